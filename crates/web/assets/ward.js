@@ -16,7 +16,7 @@ addEventListener("shift", () => {
 // The second tap of a double tap would hit the row that has just replaced the first one.
 addEventListener("click", (event) => {
   const { target, detail } = event;
-  const isButton = target instanceof HTMLElement && target.closest("main form button");
+  const isButton = target instanceof Element && target.closest("main form button");
   if (detail && isButton && Date.now() - shiftedAt < 700) event.preventDefault();
 });
 
@@ -39,14 +39,25 @@ addEventListener(
   { capture: true },
 );
 
-// The floating link to the requests is needed only while they are out of view.
-const offers = document.getElementById("offers");
-if (offers) {
-  new IntersectionObserver(
-    (entries) => document.body.classList.toggle("offers-in-view", entries.at(-1)?.isIntersecting),
-    { rootMargin: "-120px 0px" },
-  ).observe(offers);
+/** Shows the board's floating link only while the patients that it leads to are out of view. */
+function updateFloatingLink() {
+  const anchor = document.querySelector('#calling [href^="#"]')?.getAttribute("href");
+  const box = anchor ? document.querySelector(anchor)?.getBoundingClientRect() : undefined;
+  const isAway = box !== undefined && (box.bottom < 120 || box.top > innerHeight - 120);
+  document.getElementById("calling")?.classList.toggle("away", isAway);
 }
+for (const event of ["load", "scroll", "refresh"]) addEventListener(event, updateFloatingLink);
+
+/** Returns the patients that the incidents' buttons would acknowledge. */
+const shownCasualties = () =>
+  Array.from(document.querySelectorAll("[name^=seen-]"), (input) => input.outerHTML).join();
+
+// A tap that was already on its way must not acknowledge a patient who has only just appeared.
+let casualties = shownCasualties();
+addEventListener("refresh", () => {
+  if (casualties !== shownCasualties()) shiftedAt = Date.now();
+  casualties = shownCasualties();
+});
 
 /**
  * Sets up the sound button. Browsers play nothing until the user has interacted with the site, so
@@ -59,7 +70,7 @@ function createChime(button) {
   const isAudible = () => audio.state === "running" && !localStorage.getItem("muted");
   function updateLabel() {
     button.textContent = (isAudible() ? button.dataset.mute : button.dataset.enable) ?? "";
-    button.classList.toggle("main", !isAudible());
+    button.classList.toggle("muted", !isAudible());
   }
   function play() {
     if (!isAudible()) return;

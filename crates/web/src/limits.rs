@@ -136,6 +136,12 @@ pub const LIVE_STREAM_LIFETIME: Duration = Duration::from_secs(300);
 /// Maximum number of concurrent calls to identity providers. Each occupies a thread.
 pub const PROVIDER_CALLS_MAX: usize = 16;
 
+/// The most incoming patients whose note and files a ward's board shows. Each needs two reads.
+pub const CLINICAL_PREVIEWS_MAX: usize = 12;
+
+/// How long a ward's board waits for those reads, which need a quorum.
+pub const CLINICAL_PREVIEW_TIMEOUT: Duration = Duration::from_secs(2);
+
 /// The most disputed bookings on a page. Each needs its own search for another slot.
 pub const DISPUTES_MAX: usize = 20;
 

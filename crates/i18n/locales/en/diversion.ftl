@@ -69,10 +69,17 @@ diversion-what-we-treat = What we can treat
 diversion-neighbours = Neighbouring hospitals
 diversion-none = No suspensions
 diversion-suspend = Suspend
+diversion-next-hours =
+    { $hours ->
+        [one] Next hour
+       *[other] Next { $hours } hours
+    }
+diversion-hospital = Hospital
+diversion-suspend-now = Suspend now
 diversion-resume = Resume
 diversion-change = Change
 diversion-why = Why?
-diversion-how-long = Suspend for
+diversion-how-long = For how long?
 diversion-hours-until = { $hours } h, until { $time }
 diversion-effect = It ends by itself. Meanwhile new patients go elsewhere. Those on their way keep their beds, and their senders are alerted. With saturation, patients still come if there is no alternative nearby.
 diversion-back = Back without changes

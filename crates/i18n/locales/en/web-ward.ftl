@@ -18,11 +18,27 @@ web-ward-all-unchanged = All unchanged
 web-ward-unchanged = Unchanged
 web-ward-unacknowledged = Emergencies to acknowledge
 web-ward-count-again = Count again
-web-ward-available-offered = Available: { $offered }
-web-ward-held-incoming-patients = Held for incoming patients: { $kept }
-web-ward-empty-but-not-available = Empty but not available: { $aside }
-web-ward-bookings-without-bed = Bookings without a bed: { $overcommitted }
-web-ward-counted-but-registered = You counted { $claimed } beds but { $registered } are registered: correct the count, or notify the service operator.
+web-ward-available-offered = { $offered } free
+web-ward-held-incoming-patients =
+    { $kept ->
+        [one] { $kept } bed is held for an incoming patient.
+       *[other] { $kept } beds are held for incoming patients.
+    }
+web-ward-empty-but-not-available =
+    { $aside ->
+        [one] { $aside } empty bed cannot be booked
+       *[other] { $aside } empty beds cannot be booked
+    }
+web-ward-bookings-without-bed =
+    { $overcommitted ->
+        [one] { $overcommitted } booking has no bed.
+       *[other] { $overcommitted } bookings have no bed.
+    }
+web-ward-counted-but-registered =
+    { $claimed ->
+        [one] You counted { $claimed } bed, but the register says { $registered }. Correct the count, or notify the service operator.
+       *[other] You counted { $claimed } beds, but the register says { $registered }. Correct the count, or notify the service operator.
+    }
 web-ward-admission-without-booking = Admission without a booking
 web-ward-discharge-without-booking = Discharge without a booking
 web-ward-start-cleaning = Start cleaning
@@ -35,20 +51,40 @@ web-ward-out-order = Report a fault
 # Button that marks an out-of-order bed as free.
 web-ward-repaired = Repaired
 web-ward-numbers-just-changed = The bed counts have just changed. Check them, and press the button again if needed.
-web-ward-count-each-bed-once = Count each bed once; { $registered } are registered. If a patient has not arrived yet, count their bed as free: the system holds it for them.
+web-ward-count-each-bed-once =
+    { $registered ->
+        [one] { $registered } bed is registered. If its patient has not arrived, count it as empty: it stays held.
+       *[other] { $registered } beds are registered. Count each once. If its patient has not arrived, count it as empty: it stays held.
+    }
 web-ward-enter-whole-number = { $label }: enter a whole number from 0 to { $beds_per_service_max }.
 # Button that submits the bed counts.
 web-ward-report = Report
-web-ward-arrived-without-free-bed = Patients who arrived when no bed was free: { $unplaced }. Count the beds again.
+web-ward-arrived-without-free-bed =
+    { $unplaced ->
+        [one] { $unplaced } patient arrived when no bed was free. Count the beds again.
+       *[other] { $unplaced } patients arrived when no bed was free. Count the beds again.
+    }
 web-ward-arrival-another-count = There was an arrival or another count in the meantime. The current numbers are below; you had entered { $entered }.
-web-ward-patients-booking = Patients with a booking: { $booked }. Count their beds as occupied, or discharge them first.
-web-ward-counted-registered = Counted: { $all } of { $registered } registered
+web-ward-patients-booking =
+    { $booked ->
+        [one] { $booked } patient has a booking. Count their bed as occupied, or discharge them first.
+       *[other] { $booked } patients have a booking. Count their beds as occupied, or discharge them first.
+    }
+web-ward-counted-registered =
+    { $all ->
+        [one] { $all } bed counted of { $registered }
+       *[other] { $all } beds counted of { $registered }
+    }
 web-ward-beds-by-ward = Beds by ward
 web-ward-board-link = Beds by number: { $ward }
 web-ward-board-overwrites = The hospital's own system reports this ward. Correct its beds there: its next report replaces anything entered here.
 web-ward-board-beds = Beds
 web-ward-board-empty = The hospital's system has not reported this ward's beds by number since the last count.
-web-ward-board-bookable = Beds that can be booked now: { $beds }. A free bed may be reserved for a patient who is on the way.
+web-ward-board-bookable =
+    { $beds ->
+        [one] { $beds } bed can be booked. A free bed may be reserved for a patient who is on the way.
+       *[other] { $beds } beds can be booked. A free bed may be reserved for a patient who is on the way.
+    }
 web-ward-report-often = Confirm or correct the counts every 30 minutes. After 2 hours without a report, the beds are not offered.
 web-ward-service = Ward
 web-ward-sender-waits = The sender has waited for { $age }
@@ -56,6 +92,12 @@ web-ward-occupancy = Occupancy
 web-ward-last-report = Last report
 # Follows the number of free beds.
 web-ward-free-of-total = free of { $total }
+web-ward-free-among =
+    { $free ->
+        [one] bed free of { $total }
+       *[other] beds free of { $total }
+    }
+web-ward-report-due = Report due
 # Follows a percentage.
 web-ward-of-occupancy = occupancy
 web-ward-not-bookable = Without a recent report, these beds are not offered. Count them, or confirm that they are unchanged.
@@ -81,31 +123,62 @@ web-ward-answer-hour = answer by { $hour }
 web-ward-referral-id = Referral { $id }
 # On the Accept button: the ward that would receive the patient.
 web-ward-ward = For: { $ward }
-web-ward-see-requests-place = See requests for a place: { $offers_count }
-web-ward-referred = Referred by:
+web-ward-see-requests-place =
+    { $offers_count ->
+        [one] See { $offers_count } request for a place
+       *[other] See { $offers_count } requests for a place
+    }
+web-ward-referred = From:
 web-ward-accept = Accept
 web-ward-acknowledge = Acknowledge
+web-ward-acknowledge-all =
+    { $count ->
+        [one] Acknowledge
+       *[other] Acknowledge all { $count }
+    }
+web-ward-incident-patients =
+    { $count ->
+        [one] { $count } patient is coming
+       *[other] { $count } patients are coming
+    }
+web-ward-mass-casualty = Mass casualties
+web-ward-evacuation = Hospital evacuation
+web-ward-see-wristbands = See wristbands
+web-ward-triage = Triage
+web-ward-coming = Coming
+web-ward-first-in = First in
 web-ward-decline = Decline
 web-ward-referral-reason-declining = Referral { $id }: reason for declining
 web-ward-no-requests = There are no requests to answer.
 web-ward-age-mismatch = The type of bed does not fit the patient's age. Confirm the age with the sending facility, and agree on a suitable bed.
 # Followed by a countdown.
 web-ward-time-left = time left
-web-ward-place-held = place already held
+web-ward-place-held = held
 web-ward-decline-is-final = Declining cannot be undone: the search moves on to another facility at once.
 web-ward-offer-over = { $case }: that request was already answered, has expired, or was accepted elsewhere. Nothing changed; if you can still take the patient, call the sender.
 web-ward-sound-enable = Turn sound on
 web-ward-sound-mute = Mute
 web-ward-tab-week = Week
 web-ward-tab-calls = Calls
+web-ward-tab-patients = Patients
+web-ward-tab-schedule = Schedules
+web-ward-tab-stock = Stock
 web-ward-no-incoming = No patients are on their way.
 web-ward-called-off = No longer coming
 web-ward-called-off-redirected = Sent to another hospital ({ $ended }). Booked: { $booked }.
 web-ward-called-off-cancelled = The booking was cancelled ({ $ended }). Booked: { $booked }.
 web-ward-no-admitted = No patients with a booking are admitted.
 web-ward-arrives-at = arrives: { $time }
+web-ward-arrives-in = Arrives in
+web-ward-late-by = Late by
+web-ward-patient = Patient
+web-ward-reason = Reason
+web-ward-diagnosis = Diagnosis
+web-ward-pressure = Pressure
+web-ward-pulse = Pulse
+web-ward-saturation = Saturation
 web-ward-was-due = was due: { $time }
-web-ward-arrival-not-announced = no arrival time yet
+web-ward-arrival-not-announced = No arrival time
 web-ward-cannot-receive = Cancel their place
 web-ward-withdraw-question = Cancel this patient's place?
 web-ward-withdraw-referral = The place is freed and the search for another starts at once. This cancellation lowers the service's rank in later searches. Call the sender: the patient may already be on their way.
@@ -118,7 +191,11 @@ web-ward-endings-unavailable = Recent discharges, no-shows and cancellations can
 web-ward-no-bed-to-return-to = Undoing a discharge needs a free bed. If the patient is still in their bed, mark that bed as ready, then undo the discharge straight away from “Patients with a booking”.
 web-ward-dismiss = Dismiss
 web-ward-disputes = Bookings to resolve
-web-ward-disputes-count = Bookings to resolve: { $count }
+web-ward-disputes-count =
+    { $count ->
+        [one] { $count } booking to resolve
+       *[other] { $count } bookings to resolve
+    }
 web-ward-disputes-hint = These patients will come as booked. Enter each booking in the hospital's system, or move or cancel it and tell the patient.
 web-ward-disputes-none = There are no bookings to resolve.
 web-ward-disputes-reopened = marked as resolved by mistake
@@ -153,7 +230,7 @@ web-ward-patients-booking-2 = Patients with a booking
 web-ward-today-appointments = Today's appointments
 web-ward-booked-ago = booked { $age } ago
 web-ward-expected-time = expected by { $time }
-web-ward-overdue = overdue
+web-ward-overdue = Arrival overdue
 web-ward-emergency = Emergency
 web-ward-arrived = Arrived
 web-ward-earlier-arrival = The arrival was earlier
@@ -164,9 +241,24 @@ web-ward-no-show = No-show
 web-ward-seen = Seen
 web-ward-discharge-correction = Discharge or correction
 web-ward-discharged-bed-needs = Discharged: their bed needs cleaning
+web-ward-record-discharge = Record discharge
+web-ward-bed-vacated = The patient has left the bed
+web-ward-not-admitted = This patient does not occupy a bed now. Check the list under “Patients”.
+web-ward-death = Death
+web-ward-death-recorded = The death was recorded. Record the discharge once the bed is vacated.
+web-ward-transfer = Transfer to another hospital
+web-ward-transfer-by-desk = If the patient already has a place elsewhere, do not ask again. For a pathway such as a heart attack, or for special equipment, ask your referral desk.
+web-ward-transfer-effect = Red or orange books a bed at once. Tell your referral desk, which records the consent and the departure. The patient keeps their bed here until you record the discharge.
+web-ward-bed-needed = Which bed is needed?
+web-ward-age-group = Age group
+web-ward-adults = Adults
+web-ward-children = Children
+web-ward-ventilator = With a ventilator
+web-ward-isolation = With isolation
+web-ward-request-bed = Request a bed elsewhere
 web-ward-arrival-recorded-mistake = The arrival was recorded by mistake
 web-ward-overbooked = overbooked
-web-ward-not-confirmed-yet = not confirmed yet
+web-ward-not-confirmed-yet = Not confirmed yet
 web-ward-attendance-confirmed = attendance confirmed
 
 web-ward-day = Day
@@ -189,6 +281,7 @@ web-ward-already-set-shown-only = A value is already saved; it is shown only at 
 web-ward-save = Save
 web-ward-queue = Emergency queue
 web-ward-queue-counts = Emergencies on their way: { $incoming }. Arrivals in the last hour: { $arrived }.
+web-ward-arrived-last-hour = Arrivals in the last hour
 web-ward-queue-wait = Estimated wait for a patient who arrives now: { $duration }, at { $rate } per hour.
 web-ward-queue-no-rate = Enter your rate to get an estimate of the wait.
 web-ward-queue-used = New emergencies go to another hospital if it can treat them sooner.

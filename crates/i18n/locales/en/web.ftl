@@ -34,7 +34,6 @@ web-viewed-data = Viewed data
 web-denied-access = Was denied access
 # Shown as the legal basis of an entry in an access log.
 web-own-data-person-represent = The data is their own, or that of someone they represent.
-# Shown as the legal basis of an entry in an access log.
 web-duties = It is part of their job.
 # A log entry: $text says what happened to a consent, and $purposes lists what it covers.
 web-text-purposes = { $text } for { $purposes }
@@ -201,7 +200,6 @@ web-day = Which day?
 web-time = At what time?
 # A choice of day or time, with its number of free slots.
 web-1-free = { $name } · 1 free
-# A choice of day or time, with its number of free slots.
 web-name-free = { $name } · { $free } free
 web-later = Later times
 web-choose-another-day = Choose another day
@@ -235,7 +233,6 @@ web-bed-isolation-ventilator = { $ward }, with isolation and ventilator
 web-not-triaged = not triaged
 # Says when a ward last reported its beds.
 web-reported-ago = reported { $age } ago
-# Says when a ward last reported its beds.
 web-never-reported = has never reported
 web-near-label = Postcode or municipality
 web-near-credit = Approximate locations, adapted from geonames.org (CC BY) and INEGI.
@@ -269,14 +266,11 @@ web-page-show-how-connect = This page will show how to connect on that day, from
 web-time-connect-passed = The time to connect has passed.
 web-call-facility-find-out = Call the facility to find out how to connect.
 web-takes-place = Go to { $facility } for the consultation.
-# $modality is a phrase such as "by telephone".
 web-switch-consultation = Switch to a consultation { $modality }
 
 # Names a person whom the user represents.
 web-child = Your child
-# Names a person whom the user represents.
 web-person-under-guardianship = The person under your guardianship
-# Names a person whom the user represents.
 web-person-help = The person you help
 web-in-your-care-until = { $who }, in your care until { $date }
 # $who is a represented person, and $mark is a short identifier that tells such people apart.
@@ -352,6 +346,7 @@ web-close = Close
 web-open = Open
 web-undo = Undo
 web-more = More
+web-all-sections = All sections
 web-back = Back
 web-sections = Sections
 web-own-account = My account

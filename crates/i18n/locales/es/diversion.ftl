@@ -69,10 +69,17 @@ diversion-what-we-treat = Qué podemos atender
 diversion-neighbours = Hospitales vecinos
 diversion-none = Sin suspensiones
 diversion-suspend = Suspender
+diversion-next-hours =
+    { $hours ->
+        [one] Próxima hora
+       *[other] Próximas { $hours } horas
+    }
+diversion-hospital = Hospital
+diversion-suspend-now = Suspender ahora
 diversion-resume = Reanudar
 diversion-change = Cambiar
 diversion-why = ¿Por qué?
-diversion-how-long = Suspender por
+diversion-how-long = ¿Por cuánto tiempo?
 diversion-hours-until = { $hours } h, hasta { $time }
 diversion-effect = Se reanuda sola. Mientras tanto, los pacientes nuevos irán a otro hospital. Los que vienen en camino conservan su lugar, y se avisa a quien los envía. Si es por saturación, seguirán llegando cuando no haya otra opción cercana.
 diversion-back = Volver sin cambios

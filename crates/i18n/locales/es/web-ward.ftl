@@ -16,11 +16,31 @@ web-ward-all-unchanged = Todo sigue igual
 web-ward-unchanged = Sigue igual
 web-ward-unacknowledged = Urgencias por confirmar
 web-ward-count-again = Contar de nuevo
-web-ward-available-offered = Disponibles: { $offered }
-web-ward-held-incoming-patients = Apartadas para pacientes en camino: { $kept }
-web-ward-empty-but-not-available = Camas vacías que no se pueden reservar: { $aside }
-web-ward-bookings-without-bed = Reservas sin cama: { $overcommitted }
-web-ward-counted-but-registered = Contaste { $claimed } camas y hay { $registered } registradas: corrige el conteo o avisa al operador del servicio.
+web-ward-available-offered =
+    { $offered ->
+        [one] { $offered } libre
+       *[other] { $offered } libres
+    }
+web-ward-held-incoming-patients =
+    { $kept ->
+        [one] { $kept } cama está apartada para un paciente en camino.
+       *[other] { $kept } camas están apartadas para pacientes en camino.
+    }
+web-ward-empty-but-not-available =
+    { $aside ->
+        [one] { $aside } cama vacía no se puede reservar
+       *[other] { $aside } camas vacías no se pueden reservar
+    }
+web-ward-bookings-without-bed =
+    { $overcommitted ->
+        [one] { $overcommitted } reserva se quedó sin cama.
+       *[other] { $overcommitted } reservas se quedaron sin cama.
+    }
+web-ward-counted-but-registered =
+    { $claimed ->
+        [one] Contaste { $claimed } cama y el registro dice { $registered }. Corrige el conteo o avisa al operador del servicio.
+       *[other] Contaste { $claimed } camas y el registro dice { $registered }. Corrige el conteo o avisa al operador del servicio.
+    }
 web-ward-admission-without-booking = Ingreso sin reserva
 web-ward-discharge-without-booking = Egreso sin reserva
 web-ward-start-cleaning = Iniciar limpieza
@@ -30,25 +50,51 @@ web-ward-unblock = Desbloquear
 web-ward-out-order = Reportar falla
 web-ward-repaired = Reparada
 web-ward-numbers-just-changed = El conteo de camas acaba de cambiar. Revísalo y vuelve a presionar el botón si hace falta.
-web-ward-count-each-bed-once = Cuenta cada cama una sola vez; hay { $registered } registradas. Si el paciente aún no llega, cuenta su cama como libre: el sistema se la aparta.
+web-ward-count-each-bed-once =
+    { $registered ->
+        [one] Hay { $registered } cama registrada. Si su paciente aún no llega, cuéntala como vacía: sigue apartada.
+       *[other] Hay { $registered } camas registradas. Cuenta cada una solo una vez. Si su paciente aún no llega, cuéntala como vacía: sigue apartada.
+    }
 web-ward-enter-whole-number = { $label }: escribe un número entero de 0 a { $beds_per_service_max }.
 web-ward-report = Reportar
-web-ward-arrived-without-free-bed = Pacientes que llegaron sin que hubiera cama libre: { $unplaced }. Cuenta las camas de nuevo.
+web-ward-arrived-without-free-bed =
+    { $unplaced ->
+        [one] Llegó { $unplaced } paciente sin que hubiera cama libre. Cuenta las camas de nuevo.
+       *[other] Llegaron { $unplaced } pacientes sin que hubiera cama libre. Cuenta las camas de nuevo.
+    }
 web-ward-arrival-another-count = Mientras tanto hubo una llegada u otro conteo. Abajo están los números actuales; tú habías escrito { $entered }.
-web-ward-patients-booking = Pacientes con reserva: { $booked }. Cuenta sus camas en «Ocupadas» o registra primero su egreso.
-web-ward-counted-registered = Contadas: { $all } de { $registered } registradas
+web-ward-patients-booking =
+    { $booked ->
+        [one] Hay { $booked } paciente con reserva. Cuenta su cama en «Ocupadas» o registra primero su egreso.
+       *[other] Hay { $booked } pacientes con reserva. Cuenta sus camas en «Ocupadas» o registra primero su egreso.
+    }
+web-ward-counted-registered =
+    { $all ->
+        [one] { $all } cama contada de { $registered }
+       *[other] { $all } camas contadas de { $registered }
+    }
 web-ward-beds-by-ward = Camas por servicio
 web-ward-board-link = Camas por número: { $ward }
 web-ward-board-overwrites = El sistema del hospital reporta este servicio. Corrige las camas ahí: su siguiente reporte reemplaza lo que se capture aquí.
 web-ward-board-beds = Camas
 web-ward-board-empty = El sistema del hospital no ha reportado las camas de este servicio por número desde el último conteo.
-web-ward-board-bookable = Camas que se pueden reservar ahora: { $beds }. Una cama libre puede estar reservada para un paciente en camino.
+web-ward-board-bookable =
+    { $beds ->
+        [one] Se puede reservar { $beds } cama. Una cama libre puede estar reservada para un paciente en camino.
+       *[other] Se pueden reservar { $beds } camas. Una cama libre puede estar reservada para un paciente en camino.
+    }
 web-ward-report-often = Confirma o corrige el conteo cada 30 minutos. Tras 2 horas sin reporte, las camas no se ofrecen.
 web-ward-service = Servicio
 web-ward-sender-waits = Esperan respuesta desde hace { $age }
 web-ward-occupancy = Ocupación
 web-ward-last-report = Último reporte
 web-ward-free-of-total = libres de { $total }
+web-ward-free-among =
+    { $free ->
+        [one] libre de { $total }
+       *[other] libres de { $total }
+    }
+web-ward-report-due = Toca reportar
 web-ward-of-occupancy = de ocupación
 web-ward-not-bookable = Sin un reporte reciente, estas camas no se ofrecen. Cuéntalas o confirma que siguen igual.
 web-ward-only-reserved-left = Las camas vacías están reservadas. Si ocupas o bloqueas una, un paciente en camino se queda sin cama.
@@ -62,7 +108,7 @@ web-ward-out-order-2 = Fuera de servicio
 web-ward-empty-beds = Vacías, incluidas las reservadas
 web-ward-reserved = Reservadas
 web-ward-cleaning = Limpieza
-web-ward-unusable = Inhabilitadas
+web-ward-unusable = Sin uso
 
 web-ward-requests-place = Solicitudes de lugar
 web-ward-way = En camino
@@ -70,30 +116,61 @@ web-ward-waiting-age = en espera desde hace { $age }
 web-ward-answer-hour = responder antes de las { $hour }
 web-ward-referral-id = Referencia { $id }
 web-ward-ward = Para: { $ward }
-web-ward-see-requests-place = Ver solicitudes de lugar: { $offers_count }
-web-ward-referred = Refiere:
+web-ward-see-requests-place =
+    { $offers_count ->
+        [one] Ver { $offers_count } solicitud de lugar
+       *[other] Ver { $offers_count } solicitudes de lugar
+    }
+web-ward-referred = Envía:
 web-ward-accept = Aceptar
 web-ward-acknowledge = Enterado
+web-ward-acknowledge-all =
+    { $count ->
+        [one] Enterado
+       *[other] Enterado de los { $count }
+    }
+web-ward-incident-patients =
+    { $count ->
+        [one] Viene { $count } paciente
+       *[other] Vienen { $count } pacientes
+    }
+web-ward-mass-casualty = Múltiples víctimas
+web-ward-evacuation = Evacuación de un hospital
+web-ward-see-wristbands = Ver pulseras
+web-ward-triage = Triage
+web-ward-coming = Vienen
+web-ward-first-in = Primero en
 web-ward-decline = Rechazar
 web-ward-referral-reason-declining = Referencia { $id }: motivo del rechazo
 web-ward-no-requests = No hay solicitudes por responder.
 web-ward-age-mismatch = El tipo de cama no corresponde a la edad del paciente. Confirma la edad con la unidad que lo envía y acuerden una cama adecuada.
 web-ward-time-left = quedan
-web-ward-place-held = lugar ya apartado
+web-ward-place-held = apartado
 web-ward-decline-is-final = El rechazo no se puede deshacer: se busca lugar en otra unidad de inmediato.
 web-ward-offer-over = { $case }: esa solicitud ya se respondió, venció o la aceptó otra unidad. No se cambió nada; si aún puedes recibir al paciente, llama a quien lo refiere.
 web-ward-sound-enable = Activar el sonido
 web-ward-sound-mute = Silenciar
 web-ward-tab-week = Semana
 web-ward-tab-calls = Llamadas
+web-ward-tab-patients = Pacientes
+web-ward-tab-schedule = Horarios
+web-ward-tab-stock = Existencias
 web-ward-no-incoming = No hay pacientes en camino.
 web-ward-called-off = Ya no vienen
 web-ward-called-off-redirected = Se envió a otro hospital ({ $ended }). Hora de la reserva: { $booked }.
 web-ward-called-off-cancelled = Se canceló la reserva ({ $ended }). Hora de la reserva: { $booked }.
 web-ward-no-admitted = No hay pacientes ingresados con reserva.
 web-ward-arrives-at = llega: { $time }
+web-ward-arrives-in = Llega en
+web-ward-late-by = Retraso de
+web-ward-patient = Paciente
+web-ward-reason = Motivo
+web-ward-diagnosis = Diagnóstico
+web-ward-pressure = Presión
+web-ward-pulse = Pulso
+web-ward-saturation = Saturación
 web-ward-was-due = debía llegar: { $time }
-web-ward-arrival-not-announced = sin hora de llegada
+web-ward-arrival-not-announced = Sin hora de llegada
 web-ward-cannot-receive = Cancelar su lugar
 web-ward-withdraw-question = ¿Cancelar el lugar de este paciente?
 web-ward-withdraw-referral = El lugar se libera y se le busca otro de inmediato. Esta cancelación baja la prioridad del servicio en las próximas búsquedas. Llama a quien lo refiere: el paciente podría estar ya en camino.
@@ -106,7 +183,11 @@ web-ward-endings-unavailable = Por ahora no se pueden mostrar los egresos, las i
 web-ward-no-bed-to-return-to = Para deshacer un egreso hace falta una cama libre. Si el paciente sigue en la suya, márcala como lista y deshaz el egreso enseguida, desde «Pacientes con reserva».
 web-ward-dismiss = Cerrar el aviso
 web-ward-disputes = Reservas por aclarar
-web-ward-disputes-count = Reservas por aclarar: { $count }
+web-ward-disputes-count =
+    { $count ->
+        [one] { $count } reserva por aclarar
+       *[other] { $count } reservas por aclarar
+    }
 web-ward-disputes-hint = Estos pacientes vendrán según su reserva. Registra cada una en el sistema del hospital, o cámbiala o cancélala y avisa al paciente.
 web-ward-disputes-none = No hay reservas por aclarar.
 web-ward-disputes-reopened = se marcó como aclarada por error
@@ -138,7 +219,7 @@ web-ward-patients-booking-2 = Pacientes con reserva
 web-ward-today-appointments = Citas de hoy
 web-ward-booked-ago = reservada hace { $age }
 web-ward-expected-time = llegada a más tardar: { $time }
-web-ward-overdue = llegada atrasada
+web-ward-overdue = Llegada atrasada
 web-ward-emergency = Urgencia
 web-ward-arrived = Llegó
 web-ward-earlier-arrival = La llegada fue antes
@@ -148,9 +229,24 @@ web-ward-no-show = No llegó
 web-ward-seen = Atendido
 web-ward-discharge-correction = Egreso o corrección
 web-ward-discharged-bed-needs = Egresó: su cama queda por limpiar
+web-ward-record-discharge = Registrar egreso
+web-ward-bed-vacated = Ya dejó la cama
+web-ward-not-admitted = Este paciente no ocupa una cama ahora. Revisa la lista en «Pacientes».
+web-ward-death = Defunción
+web-ward-death-recorded = Se registró la defunción. Registra el egreso cuando se desocupe la cama.
+web-ward-transfer = Traslado a otro hospital
+web-ward-transfer-by-desk = Si ya tiene lugar en otro hospital, no lo pidas de nuevo. Si es un código, como infarto, o necesita un equipo especial, pídelo en tu mesa de referencia.
+web-ward-transfer-effect = Con rojo o naranja se reserva una cama de inmediato. Avisa a tu mesa de referencia: ahí registran el consentimiento y la salida. Conserva su cama aquí hasta que registres el egreso.
+web-ward-bed-needed = ¿Qué cama necesita?
+web-ward-age-group = Grupo de edad
+web-ward-adults = Adultos
+web-ward-children = Pediatría
+web-ward-ventilator = Con ventilador
+web-ward-isolation = Con aislamiento
+web-ward-request-bed = Pedir cama en otro hospital
 web-ward-arrival-recorded-mistake = La llegada se registró por error
 web-ward-overbooked = sobrecupo
-web-ward-not-confirmed-yet = aún sin confirmar
+web-ward-not-confirmed-yet = Aún sin confirmar
 web-ward-attendance-confirmed = confirmó su asistencia
 
 web-ward-day = Día
@@ -173,6 +269,7 @@ web-ward-already-set-shown-only = Ya hay uno guardado, que solo se muestra a la 
 web-ward-save = Guardar
 web-ward-queue = Fila de urgencias
 web-ward-queue-counts = Urgencias en camino: { $incoming }. Llegadas en la última hora: { $arrived }.
+web-ward-arrived-last-hour = Llegadas en la última hora
 web-ward-queue-wait = Espera estimada para quien llegue ahora: { $duration }, a razón de { $rate } por hora.
 web-ward-queue-no-rate = Indica cuántas urgencias atienden por hora para estimar la espera.
 web-ward-queue-used = Las nuevas urgencias se envían a otro hospital si ahí pueden atenderlas antes.

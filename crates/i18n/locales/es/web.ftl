@@ -330,6 +330,7 @@ web-close = Cerrar
 web-open = Abrir
 web-undo = Deshacer
 web-more = Más
+web-all-sections = Todas las secciones
 web-back = Atrás
 web-sections = Secciones
 web-own-account = Mi cuenta

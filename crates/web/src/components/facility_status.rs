@@ -1,24 +1,32 @@
 //! The page on which a hospital's staff, or an operator, suspend and resume its intake.
 
-use super::{forms, layout, suspensions};
+use super::page::Page;
+use super::{datetime, layout, suspensions};
 use crate::request::calls::allow_stale;
 use crate::request::context::RequestContext;
-use crate::request::error::{PageError, PageResult};
+use crate::request::error::{PageError, PageResult, Required};
 use crate::request::fields::{Fields, with};
+use crate::ui::{self, Button, Card, Choices, Drawer, Facts, Icon, Notice, Table, Tag};
 use i18n::t;
 use ledger::model::SuspensionReason;
 use maud::{Markup, html};
 use output::Cell;
 use output::tables::diversion;
+use serde::Deserialize;
 use wire::names::last_segment;
 use wire::v1;
 
 /// The durations to choose from, in hours.
 const HOURS: [u32; 7] = [1, 2, 4, 8, 12, 24, 72];
 
+/// How many hours the chart of the neighbours' suspensions shows.
+const CHART_HOURS: u32 = 8;
+
 /// Something that can be suspended: a ward, a capability or, with neither, all intake.
-#[derive(Default)]
+#[derive(Default, Deserialize)]
+#[serde(default)]
 struct Target {
+    #[serde(skip)]
     label: String,
     ward: String,
     capability: String,
@@ -43,7 +51,7 @@ async fn fetch_facility(context: &RequestContext<'_>) -> Result<v1::Facility, Pa
     let name = facility_name(context);
     let consistency = context.read_consistency();
     let found = rpc!(context, Catalogue.get_facility(GetFacilityRequest { name, consistency }))?;
-    found.facility.ok_or(PageError::NotFound)
+    found.facility.required("facility")
 }
 
 fn targets(context: &RequestContext<'_>, facility: &v1::Facility) -> Vec<Target> {
@@ -68,8 +76,13 @@ fn targets(context: &RequestContext<'_>, facility: &v1::Facility) -> Vec<Target>
 
 /// Renders what a hospital can treat, and its neighbours' suspensions.
 pub async fn page(context: &RequestContext<'_>) -> PageResult {
+    page_under(context, html! {}).await
+}
+
+/// Like [`page`], with `top` above the rest.
+pub async fn page_under(context: &RequestContext<'_>, top: Markup) -> PageResult {
     let facility = fetch_facility(context).await?;
-    let nearby = rpc!(
+    let mut nearby = rpc!(
         context,
         Occupancy.get_occupancy(GetOccupancyRequest {
             all_areas: true,
@@ -77,33 +90,40 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
             consistency: allow_stale(),
         })
     )?;
-    let body = html! { div.intake {
-        section.card id="targets" data-live {
-            h2 { (t!(context, "diversion-what-we-treat")) }
-            ul { @for target in targets(context, &facility) {
-                (render_target(context, &facility, &target))
-            } }
-            div.actions {
-                @let hospital = with("hospital", last_segment(&facility.name));
-                a.button href="incidents" { (t!(context, "incident-all")) }
-                a.button href=(hospital.to_url("incident-add")) {
-                    (t!(context, "incident-evacuate"))
-                }
-            }
+    nearby.hospitals.retain(|it| it.name != facility.name);
+
+    let evacuation = with("hospital", last_segment(&facility.name)).to_url("incident-add");
+    let actions = html! {
+        (Button::link(t!(context, "incident-all"), "incidents"))
+        (Button::link(t!(context, "incident-evacuate"), evacuation))
+    };
+    let body = html! {
+        (top)
+        div.split.halves {
+            (targets_card(context, &facility, None).live("targets"))
+            (neighbours_card(context, &nearby.hospitals).live("neighbours"))
         }
-        section.card id="neighbours" data-live {
-            h2 { (t!(context, "diversion-neighbours")) }
-            ul { @for hospital in nearby.hospitals.iter().filter(|it| it.name != facility.name) {
-                (render_neighbour(context, hospital))
-            } }
-        }
-    } };
-    context.live_page(&facility.display_name, "status-live", body)
+    };
+    let page = Page::new(&facility.display_name).layout("intake").live("status-live");
+    page.actions(actions).render(context, body)
 }
 
 /// Refreshes the page periodically, because it shows other facilities too.
 pub async fn stream(context: &RequestContext<'_>) -> PageResult {
     super::live::periodic_stream(context)
+}
+
+fn targets_card(
+    context: &RequestContext<'_>,
+    facility: &v1::Facility,
+    chosen: Option<&str>,
+) -> Card {
+    let rows = targets(context, facility).into_iter().map(|target| {
+        html! { li.item.sel[chosen == Some(&target.label)] {
+            (render_target(context, facility, &target))
+        } }
+    });
+    Card::new(t!(context, "diversion-what-we-treat")).list(rows)
 }
 
 fn render_target(context: &RequestContext<'_>, facility: &v1::Facility, target: &Target) -> Markup {
@@ -116,37 +136,63 @@ fn render_target(context: &RequestContext<'_>, facility: &v1::Facility, target: 
     let declared = facility.capabilities.iter().find(|it| it.code == *capability);
     let is_absent = declared.is_some_and(|it| it.absent);
     let url = target.fields(facility).to_url("suspend");
-    let name = html! { span.unseen { " " (label) } };
-    let resume = html! { button { (t!(context, "diversion-resume")) (name) } };
-    html! { li.row {
-        strong { (label) } " "
-        @if let Some(suspension) = shown {
-            span.late { (suspensions::terms(context, suspension)) }
-        } @else if capability.is_empty() {
-            span.tag { (t!(context, "diversion-available")) }
-        } @else {
-            span.tag.plain[is_absent || declared.is_none()] {
-                (context.cell_text(diversion::capability_status(facility, capability)))
+    let named = |action: &str| html! { (action) span.sr { " " (label) } };
+    let resume = Button::submit(named(t!(context, "diversion-resume")));
+
+    html! {
+        b { (label) } " "
+        div.grow.chips {
+            @if let Some(suspension) = shown {
+                (Tag::warning(suspensions::terms(context, suspension)))
+            } @else if capability.is_empty() {
+                (Tag::good(crate::translation::capitalize(t!(context, "diversion-available")))
+                    .icon(Icon::Ok))
+            } @else {
+                @let status = diversion::capability_status(facility, capability);
+                @let status = context.cell_title(status);
+                @if is_absent || declared.is_none() { (Tag::plain(status)) }
+                @else { (Tag::good(status).icon(Icon::Ok)) }
+                small { (diversion::hours_text(facility, capability, context.language)) }
             }
-            small { (diversion::hours_text(facility, capability, context.language)) }
         }
         @if own.is_some() {
-            a.button.end href=(url) { (t!(context, "diversion-change")) (name) }
-            (forms::form("resume", target.fields(facility), resume))
+            (Button::link(named(t!(context, "diversion-change")), url).quiet())
+            (resume.quiet().post("resume", target.fields(facility)))
         } @else if !is_absent {
-            a.button.end href=(url) { (t!(context, "diversion-suspend")) (name) }
+            (Button::link(named(t!(context, "diversion-suspend")), url).quiet())
         }
-    } }
+    }
 }
 
-fn render_neighbour(context: &RequestContext<'_>, hospital: &v1::RegionOccupancy) -> Markup {
-    let metres = hospital.distance_metres.unwrap_or_default().into();
-    html! { li {
-        strong { (hospital.display_name) } " "
-        small { (context.cell_text(Cell::Distance { metres })) }
-        @if hospital.suspensions.is_empty() { p { (t!(context, "diversion-none")) } }
-        (suspensions::render_all(context, &hospital.suspensions))
-    } }
+fn neighbours_card(context: &RequestContext<'_>, hospitals: &[v1::RegionOccupancy]) -> Card {
+    let bar = |seconds: u64| {
+        let total = CHART_HOURS * 3_600;
+        let suspended = seconds.min(total.into()) as u32;
+        ui::stacked_bar(&[("solid", suspended), ("ready", total - suspended)])
+    };
+    let rows = html! { @for hospital in hospitals { tr {
+        th scope="row" {
+            (hospital.display_name) " "
+            @if let Some(metres) = hospital.distance_metres.map(Into::into) {
+                small { (context.cell_text(Cell::Distance { metres })) }
+            }
+        }
+        td {
+            @if hospital.suspensions.is_empty() {
+                small { (t!(context, "diversion-none")) } (bar(0))
+            }
+            @for suspension in &hospital.suspensions {
+                small.b { (suspensions::describe(context, suspension)) }
+                @if let Some(end) = suspension.end_time {
+                    (bar(datetime::moment(end).seconds_since(context.now)))
+                }
+            }
+        }
+    } } };
+
+    let title = t!(context, "diversion-neighbours");
+    let period = t!(context, "diversion-next-hours", hours = CHART_HOURS);
+    Card::new(title).part(Table::new(title, &[t!(context, "diversion-hospital"), &period], rows))
 }
 
 /// Asks for a suspension's reason and duration.
@@ -161,53 +207,55 @@ async fn render_form(context: &RequestContext<'_>, failure: Option<String>) -> P
         |it: &Target| it.ward == fields.text("ward") && it.capability == fields.text("capability");
     let target =
         targets(context, &facility).into_iter().find(is_chosen).ok_or(PageError::NotFound)?;
-    let chosen = fields.parsed::<i32>("reason");
-    let reasons = SuspensionReason::ALL.map(|reason| reason as i32);
-    let duration_label = |hours: u32| {
-        let end = wire::time::timestamp(context.now.plus_seconds(u64::from(hours) * 3_600));
+
+    let reasons = SuspensionReason::ALL
+        .map(|reason| (reason as i32, context.cell_title(diversion::reason(reason as i32))));
+    let reasons = Choices::new("reason", t!(context, "diversion-why"), reasons);
+    let durations = HOURS.into_iter().filter_map(|hours| {
+        let end = wire::time::timestamp(context.now.plus_seconds(u64::from(hours) * 3_600))?;
         let time = context.format_short_time(end, &facility.time_zone);
-        t!(context, "diversion-hours-until", hours, time)
-    };
-    let content = html! {
-        fieldset {
-            legend { (t!(context, "diversion-why")) }
-            @for reason in reasons { label {
-                input type="radio" name="reason" value=(reason) required
-                    checked[chosen == Some(reason)];
-                " " (context.cell_title(diversion::reason(reason)))
-            } }
-        }
-        p.hint { (t!(context, "diversion-effect")) }
+        Some((hours, t!(context, "diversion-hours-until", hours, time)))
+    });
+    let durations = Choices::new("hours", t!(context, "diversion-how-long"), durations);
+    let submit = Button::submit(t!(context, "diversion-suspend-now")).icon(Icon::Pause).main();
+
+    let inputs = html! {
+        (ui::optional(failure.map(Notice::error)))
+        (reasons.value(fields.text("reason")).required())
         @if target.ward.is_empty() && target.capability.is_empty() {
-            p.hint { (t!(context, "diversion-building-effect")) }
+            small { (t!(context, "diversion-building-effect")) }
         }
-        fieldset {
-            legend { (t!(context, "diversion-how-long")) }
-            @for hours in HOURS { button name="hours" value=(hours) { (duration_label(hours)) } }
-        }
+        (durations.value(fields.text("hours")).required())
+        p.effect { (t!(context, "diversion-effect")) }
+        (ui::action_bar(submit))
     };
-    let back = fields.only(&["hospital"]).to_url("status");
-    let body = html! { div.card.suspend {
-        h2 { (facility.display_name) }
-        @if let Some(failure) = &failure { (forms::alert(failure)) }
-        (forms::form("suspend", target.fields(&facility), content))
-        p { a href=(back) { (t!(context, "diversion-back")) } }
-    } };
-    context.page(&format!("{}: {}", t!(context, "diversion-suspend"), target.label), body)
+    let drawer = Drawer {
+        title: &format!("{}: {}", t!(context, "diversion-suspend"), target.label),
+        close_url: &fields.only(&["hospital"]).to_url("status"),
+        facts: Facts::default(),
+        content: ui::form("suspend", target.fields(&facility), inputs),
+    };
+    let list = targets_card(context, &facility, Some(&target.label));
+    let body = html! { div.split.halves { (list) (drawer.render(context)) } };
+    Page::new(&facility.display_name).layout("intake").render(context, body)
+}
+
+#[derive(Deserialize)]
+struct Terms {
+    reason: i32,
+    hours: u32,
 }
 
 /// Starts the suspension, or shows the form again with the error.
 pub async fn suspend(context: &RequestContext<'_>) -> PageResult {
-    let seconds = i64::from(context.required_field::<u32>("hours")?) * 3_600;
+    let name = facility_name(context);
+    let Target { ward, capability, .. } = context.form()?;
+    let Terms { reason, hours } = context.form()?;
+    let duration = Some(prost_types::Duration { seconds: i64::from(hours) * 3_600, nanos: 0 });
+
     let result = rpc_write!(
         context,
-        Catalogue.suspend_intake(SuspendIntakeRequest {
-            name: facility_name(context),
-            ward: context.fields.text("ward").to_owned(),
-            capability: context.fields.text("capability").to_owned(),
-            reason: context.fields.parsed("reason").unwrap_or_default(),
-            duration: Some(prost_types::Duration { seconds, nanos: 0 }),
-        })
+        Catalogue.suspend_intake(SuspendIntakeRequest { name, ward, capability, reason, duration })
     );
     match result {
         Ok(response) => redirect_to_page(context, response.revision),
@@ -217,13 +265,12 @@ pub async fn suspend(context: &RequestContext<'_>) -> PageResult {
 
 /// Ends a suspension.
 pub async fn resume(context: &RequestContext<'_>) -> PageResult {
+    let name = facility_name(context);
+    let Target { ward, capability, .. } = context.form()?;
+
     let response = rpc_write!(
         context,
-        Catalogue.resume_intake(ResumeIntakeRequest {
-            name: facility_name(context),
-            ward: context.fields.text("ward").to_owned(),
-            capability: context.fields.text("capability").to_owned(),
-        })
+        Catalogue.resume_intake(ResumeIntakeRequest { name, ward, capability })
     )?;
     redirect_to_page(context, response.revision)
 }

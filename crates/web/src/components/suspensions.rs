@@ -2,6 +2,7 @@
 //! be unable to treat a patient for whom it has a bed.
 
 use crate::request::context::RequestContext;
+use crate::ui::Tag;
 use i18n::t;
 use maud::{Markup, html};
 use output::tables::{diversion, labels};
@@ -9,8 +10,9 @@ use wire::v1::{self, BedAlert};
 
 /// Describes a suspension's end time and reason.
 pub fn terms(context: &RequestContext<'_>, suspension: &v1::Suspension) -> String {
-    let time = context.format_short_time(suspension.end_time, &suspension.time_zone);
     let reason = context.cell_text(diversion::reason(suspension.reason));
+    let Some(end) = suspension.end_time else { return reason };
+    let time = context.format_short_time(end, &suspension.time_zone);
     t!(context, "diversion-until", time, reason)
 }
 
@@ -20,14 +22,12 @@ pub fn describe(context: &RequestContext<'_>, suspension: &v1::Suspension) -> St
         Some(kind) => context.kind_label(Some(kind)),
         None => context.cell_title(diversion::target(suspension)),
     };
-    format!("{target} · {}", terms(context, suspension))
+    format!("{target}. {}", terms(context, suspension))
 }
 
 /// Renders one line for each of a facility's suspensions.
 pub fn render_all(context: &RequestContext<'_>, suspensions: &[v1::Suspension]) -> Markup {
-    html! { @for suspension in suspensions {
-        p { span.late { (describe(context, suspension)) } }
-    } }
+    html! { @for suspension in suspensions { p { (Tag::warning(describe(context, suspension))) } } }
 }
 
 /// Whether an alert puts the patient's treatment in doubt, rather than their bed or whereabouts.
@@ -42,16 +42,15 @@ pub const fn concerns_treatment(alert: BedAlert) -> bool {
     )
 }
 
-/// Renders such an alert for the receiving ward, on a new line.
-pub fn ward_warning(context: &RequestContext<'_>, bed: &v1::Commitment) -> Markup {
-    let label = || context.cell_title(labels::bed_alert(bed.alert));
-    html! { @if concerns_treatment(bed.alert()) { br; span.late {
-        @if bed.status() == v1::CommitmentStatus::Arrived {
-            (label()) ". " (t!(context, "diversion-advice-arrived"))
-        } @else if bed.alert() == BedAlert::Suspended {
-            (t!(context, "pathway-ward-suspended"))
-        } @else {
-            (label()) ". " (t!(context, "diversion-call-sender"))
+/// Describes such an alert to the receiving ward.
+pub fn ward_warning(context: &RequestContext<'_>, bed: &v1::Commitment) -> Option<String> {
+    let advice = match bed.alert() {
+        alert if !concerns_treatment(alert) => return None,
+        _ if bed.status() == v1::CommitmentStatus::Arrived => {
+            t!(context, "diversion-advice-arrived")
         }
-    } } }
+        BedAlert::Suspended => return Some(t!(context, "pathway-ward-suspended").to_owned()),
+        _ => t!(context, "diversion-call-sender"),
+    };
+    Some(format!("{}. {advice}", context.cell_title(labels::bed_alert(bed.alert))))
 }

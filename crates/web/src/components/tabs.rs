@@ -83,11 +83,13 @@ impl Tab {
             Self::Desk => (Portal::Desk.into(), &[""]),
             Self::Beds => (
                 t!("web-ward-beds"),
-                &["", "refuse", "withdraw", "count", "tap", "restore", "queue"],
+                &["", "refuse", "withdraw", "count", "tap", "restore", "queue", "beds"],
             ),
             Self::Requests => (t!("web-account-requests"), &["", "refuse"]),
             Self::Status => (t!("diversion-tab"), &["status", "suspend"]),
-            Self::Patients => (t!("web-ward-patients-booking-2"), &["patients"]),
+            Self::Patients => {
+                (t!("web-ward-tab-patients"), &["patients", "discharge", "transfer", "death"])
+            }
             Self::Referrals => (
                 t!("web-referral-all"),
                 &["referrals", "referral", "referral-note", "referral-return", "referral-print"],
@@ -99,7 +101,7 @@ impl Tab {
             Self::Week => (t!("web-ward-tab-week"), &["week"]),
             Self::Calls => (t!("web-ward-tab-calls"), &["calls"]),
             Self::Schedule => (
-                t!("web-ward-consultation-schedule"),
+                t!("web-ward-tab-schedule"),
                 &[
                     "services",
                     "schedule",
@@ -116,7 +118,7 @@ impl Tab {
                 &["medicines", "line", "stock", "studies", "study", "study-search", "documents"],
             ),
             Self::Medicines => (t!("web-care-medicines"), &["medicines", "line"]),
-            Self::Stock => (t!("web-care-stock"), &["stock"]),
+            Self::Stock => (t!("web-ward-tab-stock"), &["stock"]),
             Self::Studies => (t!("web-care-studies"), &["studies", "study", "study-search"]),
             Self::Documents => (t!("web-care-documents"), &["documents"]),
             Self::Report => (t!("web-report-tab"), &["report"]),
@@ -125,7 +127,7 @@ impl Tab {
         }
     }
 
-    const fn icon(self) -> Icon {
+    pub const fn icon(self) -> Icon {
         match self {
             Self::Desk | Self::Requests => Icon::Ambulance,
             Self::Beds => Icon::Bed,
@@ -239,7 +241,8 @@ pub fn links(context: &RequestContext<'_>) -> Vec<TabLink> {
         _ => {
             let to_link = |tab: Tab| {
                 let (label, path) = tab.link(context);
-                TabLink::new(label, path, tab.definition().1.contains(&here)).icon(tab.icon())
+                let link = TabLink::new(label, path, tab.definition().1.contains(&here));
+                link.icon(tab.icon()).index(tab == Tab::Menu)
             };
             return for_user(context).into_iter().map(to_link).collect();
         }

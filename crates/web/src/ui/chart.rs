@@ -52,6 +52,34 @@ pub fn legend_entry(class: &str, label: impl Render) -> Markup {
     } }
 }
 
+/// Renders amounts side by side, each with its class. The caller shows them as text too.
+pub fn stacked_bar(parts: &[(&str, u32)]) -> Markup {
+    let sum = |end: usize| parts[..end].iter().map(|(_, amount)| amount).sum();
+    let edge = |end| percent(sum(end), sum(parts.len()));
+
+    html! { svg.shares aria-hidden="true" { @for (index, (class, _)) in parts.iter().enumerate() {
+        @if let Some((left, right)) = edge(index).zip(edge(index + 1)) {
+            rect class=(class) x={ (left) "%" } width={ (right - left) "%" } height="100%" rx="4" {}
+        }
+    } } }
+}
+
+/// Defines the fills `held`, `clean` and `shut`, which differ in more than colour.
+pub fn fill_patterns() -> Markup {
+    html! { svg.sr aria-hidden="true" {
+        @for (id, ground, path) in [
+            ("held", "o2", "M-1 1l2-2M0 6l6-6M5 7l2-2"),
+            ("clean", "o2", "M2 3h2"),
+            ("shut", "track", "M0 0l6 6M0 6l6-6"),
+        ] {
+            pattern id=(id) width="6" height="6" patternUnits="userSpaceOnUse" {
+                rect class=(ground) width="6" height="6" {}
+                path.lead d=(path) {}
+            }
+        }
+    } }
+}
+
 /// The time until a patient is treated, against its limit. All figures are minutes.
 pub struct TimeBar {
     /// The same figures in words, for screen readers.

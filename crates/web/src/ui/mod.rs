@@ -3,6 +3,7 @@
 //! A component takes finished texts and calls no service. Its styles are in `assets/style`. Pages
 //! arrange components with the layout classes `stack`, `row`, `cols` and `chips`.
 
+mod alert;
 mod appointment;
 mod button;
 mod card;
@@ -18,6 +19,7 @@ mod progress;
 mod row;
 mod table;
 
+pub use alert::*;
 pub use appointment::*;
 pub use button::*;
 pub use card::*;

@@ -14,18 +14,32 @@ pub struct TabLink {
     label: Markup,
     url: String,
     is_current: bool,
+    is_index: bool,
     icon: Option<Icon>,
     count: Markup,
 }
 
 impl TabLink {
     pub fn new(label: impl Render, url: impl Into<String>, is_current: bool) -> Self {
-        Self { label: label.render(), url: url.into(), is_current, icon: None, count: html! {} }
+        Self {
+            label: label.render(),
+            url: url.into(),
+            is_current,
+            is_index: false,
+            icon: None,
+            count: html! {},
+        }
     }
 
     /// Puts an icon before the label.
     pub fn icon(self, icon: Icon) -> Self {
         Self { icon: Some(icon), ..self }
+    }
+
+    /// Sets whether its page lists all sections. If it does not fit, the menu of the other links
+    /// takes its label, so that users find them under one name on every screen.
+    pub fn index(self, is_index: bool) -> Self {
+        Self { is_index, ..self }
     }
 
     /// Shows how many entries the section has.
@@ -77,8 +91,17 @@ fn fit_links(language: &impl Localize, links: &[TabLink], room: usize) -> Markup
         @for link in shown { (link) }
         @if !rest.is_empty() {
             details.more {
-                summary { (Icon::Down) (t!(language, "web-more")) }
-                div.card.menu { @for link in rest { (link) } }
+                summary {
+                    (Icon::Down)
+                    @if let Some(index) = rest.iter().find(|link| link.is_index) { (index.label) }
+                    @else { (t!(language, "web-more")) }
+                }
+                div.card.menu { @for link in rest {
+                    @if link.is_index {
+                        hr;
+                        (TabLink::new(t!(language, "web-all-sections"), &link.url, link.is_current))
+                    } @else { (link) }
+                } }
             }
         }
     }

@@ -4,12 +4,13 @@
 use super::count::{BedCounts, BedState};
 use super::record;
 use super::wards::{self, MOVE_BUTTONS, Ward};
-use crate::components::{forms, layout};
-use crate::request::calls::{linearizable, min_revision};
+use crate::components::layout;
+use crate::request::calls::{facility_prefix, linearizable, min_revision};
 use crate::request::context::RequestContext;
-use crate::request::error::{PageError, PageResult};
+use crate::request::error::{PageError, PageResult, Required};
 use crate::request::fields::{Fields, with};
 use crate::request::portal::HOME;
+use crate::ui::{self, Button, Field, Notice};
 use http::StatusCode;
 use i18n::t;
 use ledger::limits::BEDS_PER_SERVICE_MAX;
@@ -18,19 +19,27 @@ use wire::v1;
 
 /// Fetches a ward's capacity and current bed counts with a linearizable read.
 pub async fn fetch_ward(context: &RequestContext<'_>, name: &str) -> Result<Ward, PageError> {
+    read_ward(context, name, linearizable()).await
+}
+
+/// Like [`fetch_ward`], with any consistency.
+pub async fn read_ward(
+    context: &RequestContext<'_>,
+    name: &str,
+    consistency: Option<v1::Consistency>,
+) -> Result<Ward, PageError> {
     // Reject a ward of another facility, because the counts below are computed from the bookings of
     // the caller's facility.
     let facility = context.own_facility().await?;
-    if crate::request::calls::facility_prefix(name) != facility.name {
+    if facility_prefix(name) != facility.name {
         return Err(PageError::NotFound);
     }
     let label = context.service_label(&facility, name);
     let name = name.to_owned();
-    let consistency = linearizable();
     let response =
         rpc!(context, Capacities.get_capacity(GetCapacityRequest { name, consistency }))?;
     let bookings = super::fetch_active_bookings(context, min_revision(response.revision)).await?;
-    Ok(Ward::new(label, response.capacity.unwrap_or_default(), &bookings))
+    Ok(Ward::new(label, response.capacity.required("capacity")?, &bookings))
 }
 
 /// Reports a ward's bed count, or "unchanged" if `count` is `None`, and returns the resulting
@@ -75,10 +84,13 @@ async fn report_and_redirect(
     let name = context.fields.text("ward");
     let revision = report(context, name, count).await?;
     let code = wire::names::last_segment(name);
-    let seen = count.map(|count| count.version_token());
-    let query = notice.with("at", revision).with("open", code);
-    let url = query.with("seen", seen.unwrap_or_default()).to_url(HOME);
-    let is_facility = name == crate::request::calls::facility_prefix(name);
+    let mut query = notice.with("at", revision).with("open", code);
+    if let Some(count) = count {
+        query = query.with("seen", count.version_token());
+    }
+
+    let url = query.to_url(HOME);
+    let is_facility = name == facility_prefix(name);
     layout::redirect(&format!("{url}#{}", if is_facility { "beds" } else { code }))
 }
 
@@ -94,9 +106,9 @@ async fn change_counts(
         return report_and_redirect(context, Some(count), notice).await;
     }
     let body = html! {
-        (forms::alert(t!(context, "web-ward-numbers-just-changed")))
-        div.card { (wards::render_controls(context, &ward)) }
-        p { a href=(HOME) { (t!(context, "web-ward-change-nothing")) } }
+        (Notice::error(t!(context, "web-ward-numbers-just-changed")))
+        (ui::panel(wards::render_controls(context, &ward)))
+        (Button::link(t!(context, "web-ward-change-nothing"), HOME).quiet())
     };
     let mut response = context.page(&ward.label, body)?;
     *response.status_mut() = StatusCode::BAD_REQUEST;
@@ -132,46 +144,49 @@ pub async fn form(context: &RequestContext<'_>) -> PageResult {
     count_form(context, &fetch_ward(context, context.fields.text("ward")).await?, None)
 }
 
-/// Returns the name of the form field that counts beds in this state.
-const fn count_field_name(state: BedState) -> &'static str {
-    match state {
-        BedState::Free => "free",
-        BedState::Occupied => "occupied",
-        BedState::Dirty => "dirty",
-        BedState::Cleaning => "cleaning",
-        BedState::Blocked => "blocked",
-        BedState::OutOfOrder => "broken",
+/// The form's field for each [`BedState`].
+const COUNT_FIELDS: [&str; 6] = ["free", "occupied", "dirty", "cleaning", "blocked", "broken"];
+
+/// Returns the number typed for a state, if it is valid.
+fn typed_count(context: &RequestContext<'_>, state: BedState) -> Option<u32> {
+    context.fields.parsed(COUNT_FIELDS[state as usize]).filter(|beds| *beds <= BEDS_PER_SERVICE_MAX)
+}
+
+fn count_field(context: &RequestContext<'_>, count: BedCounts, state: BedState) -> Field {
+    let name = COUNT_FIELDS[state as usize];
+    let label = context.translate(state);
+    let beds_per_service_max = BEDS_PER_SERVICE_MAX;
+    let is_invalid = context.is_post() && typed_count(context, state).is_none();
+    let error = t!(context, "web-ward-enter-whole-number", label, beds_per_service_max);
+    let field = Field::text(name, label).input_mode("numeric").error(is_invalid.then_some(error));
+
+    // If the counts changed since the form was opened, show the current ones, so that stale input
+    // is not resubmitted unnoticed.
+    match count.version_token() == context.fields.text("seen") {
+        true => field.value(context.fields.text(name)),
+        false => field.value(count.by_state[state as usize]),
     }
 }
 
 fn count_form(context: &RequestContext<'_>, ward: &Ward, error: Option<&str>) -> PageResult {
-    let Ward { label, capacity: ward, count, reserved } = ward;
-    // If the counts changed since the form was opened, show the current ones, so that stale input
-    // is not resubmitted unnoticed.
-    let value = |state: BedState| match count.version_token() == context.fields.text("seen") {
-        true => context.fields.text(count_field_name(state)).to_owned(),
-        false => count.by_state[state as usize].to_string(),
-    };
+    let kept = ward.reserved();
     let content = html! {
-        @if let Some(error) = error { (forms::alert(error)) }
-        (super::bed_board::overwrite_warning(context, ward))
-        p.hint { (t!(context, "web-ward-count-each-bed-once", registered = ward.registered)) }
-        @if *reserved > 0 {
-            p { strong { (t!(context, "web-ward-held-incoming-patients", kept = reserved)) } }
-        }
-        div.numbers { @for state in BedState::ALL { label {
-            (context.translate(*state))
-            input name=(count_field_name(*state)) value=(value(*state)) inputmode="numeric" required
-                autocomplete="off" autofocus[*state == BedState::Free];
-        } } }
-        div.actions {
-            button.main { (t!(context, "web-ward-report")) }
-            a href=(HOME) { (t!(context, "web-ward-change-nothing")) }
-        }
+        (ui::optional(error.map(Notice::error)))
+        (ward.overwrite_warning(context))
+        p { (t!(context, "web-ward-count-each-bed-once", registered = ward.capacity.registered)) }
+        @if kept > 0 { b { (t!(context, "web-ward-held-incoming-patients", kept)) } }
+        (ui::field_grid(html! { @for &state in BedState::ALL {
+            (count_field(context, ward.count, state).required().autofocus(state == BedState::Free))
+        } }))
+        (ui::action_bar(html! {
+            (Button::submit(t!(context, "web-ward-report")).main())
+            (Button::link(t!(context, "web-ward-change-nothing"), HOME))
+        }))
     };
-    let fields = with("ward", &ward.name).with("seen", count.version_token());
-    let body = html! { (record::render_notice(context)) (forms::form("count", fields, content)) };
-    context.page(label, body)
+
+    let fields = with("ward", &ward.capacity.name).with("seen", ward.count.version_token());
+    let form = ui::panel(ui::form("count", fields, content));
+    context.page(&ward.label, html! { (record::render_notice(context)) (form) })
 }
 
 /// Submits a full bed count. If a patient arrived or another count was reported since the form was
@@ -180,30 +195,12 @@ pub async fn submit_count(context: &RequestContext<'_>) -> PageResult {
     let ward = fetch_ward(context, context.fields.text("ward")).await?;
     let count = ward.count;
     let retry = |error: &str| count_form(context, &ward, Some(error));
-    let mut by_state = [0; 6];
-    for state in BedState::ALL {
-        match context
-            .fields
-            .parsed(count_field_name(*state))
-            .filter(|beds| *beds <= BEDS_PER_SERVICE_MAX)
-        {
-            Some(beds) => by_state[*state as usize] = beds,
-            None => {
-                return retry(&t!(
-                    context,
-                    "web-ward-enter-whole-number",
-                    label = context.translate(*state),
-                    beds_per_service_max = BEDS_PER_SERVICE_MAX
-                ));
-            }
-        }
-    }
+    let typed: Vec<_> = BedState::ALL.iter().filter_map(|it| typed_count(context, *it)).collect();
+    let Ok(by_state) = <[u32; 6]>::try_from(typed) else { return count_form(context, &ward, None) };
+
     if count.version_token() != context.fields.text("seen") && count.by_state != by_state {
-        return retry(&t!(
-            context,
-            "web-ward-arrival-another-count",
-            entered = count.after_recount(by_state).version_token()
-        ));
+        let entered = count.after_recount(by_state).version_token();
+        return retry(&t!(context, "web-ward-arrival-another-count", entered));
     } else if by_state[BedState::Occupied as usize] < count.booked {
         return retry(&t!(context, "web-ward-patients-booking", booked = count.booked));
     }

@@ -1,93 +1,107 @@
-//! The portal's home page: requests for a place, incoming patients and beds.
+//! The portal's home page: emergencies, requests for a place, incoming patients and beds.
 
-use super::cases::{CaseDetails, Cases};
+use super::cases::{self, Cases};
 use super::wards::{self, Ward};
-use super::{called_off, disputes, incoming, offers, record};
-use crate::components::layout::Layout;
-use crate::components::suspensions;
+use super::{alerts, disputes, incoming, offers, record};
+use crate::components::page::Page;
 use crate::components::tabs::Tab;
+use crate::components::{datetime, facility_status, suspensions};
 use crate::referrals;
 use crate::request::context::RequestContext;
-use crate::request::error::PageResult;
+use crate::request::error::{PageResult, none_if_forbidden};
+use crate::ui::{Button, Card, Item, Notice};
 use i18n::t;
 use maud::{Markup, html};
 use output::tables::labels;
-use wire::v1;
+use wire::convert::acknowledgement::awaited;
+use wire::v1::{self, CommitmentStatus};
+
+/// How long a called-off case stays at the top: enough for staff to return from a bedside.
+const BANNER_SECONDS: u64 = 15 * 60;
 
 /// Renders the ward portal's home page.
 pub async fn page(context: &RequestContext<'_>) -> PageResult {
-    let cases = Cases::fetch(context).await?;
+    let cases = Box::pin(Cases::fetch(context)).await?;
+    let facility = &cases.facility;
+    let requests = Box::pin(offers::fetch_patients(context, &cases)).await?;
+    let incoming = Box::pin(incoming::fetch(context, &cases)).await?;
+    let incidents = alerts::fetch_incidents(context, &cases).await;
+    let wards = Ward::fetch_all(context, &cases).await?;
     let follow_ups = referrals::worklist::render_links(context).await;
-    let details = CaseDetails::fetch(context, &cases).await?;
-    let capacities = rpc_list!(
-        context,
-        Capacities
-            .list_capacities(ListCapacitiesRequest {
-                parent: cases.facility.name.clone(),
-                consistency: context.read_consistency(),
-            })
-            .capacities
-    );
-    let to_ward = |capacity: v1::Capacity| {
-        Ward::new(context.service_label(&cases.facility, &capacity.name), capacity, &cases.bookings)
-    };
-    let wards: Vec<_> = capacities.into_iter().map(to_ward).collect();
+    let answered = offers::fetch_notice(context).await?;
+
     let body = html! {
-        div.arrivals id="emergencies" data-live {
-            (incoming::render_unacknowledged(context, &cases, &details))
+        div id="emergencies" data-live {
+            (alerts::render(context, facility, &incidents, &incoming))
         }
-        div id="totals" {
-            div.row id="occupancy" data-live { (wards::render_totals(context, &wards)) }
-            (sound_button(context))
-        }
-        (called_off::render_banner(context, &cases))
-        (render_alert(context, &cases))
+        (render_call(context, &cases))
+        (render_just_called_off(context, &cases))
         (disputes::render_alert(context, &cases.bookings))
         (record::render_notice(context))
-        (offers::render_notice(context).await?)
-        div.arrivals {
-            div id="offers" data-live { (offers::render_all(context, &cases, &details, &wards)) }
-            div id="coming" data-live { (incoming::render_all(context, &cases, &details)) }
+        (answered)
+        div.offers {
+            (offers::render_all(context, &cases, &requests, &wards))
+            (incoming::render(context, facility, &incoming))
         }
-        (called_off::render(context, &cases))
-        div id="beds" data-live {
-            (suspensions::render_all(context, &cases.facility.suspensions))
-            (wards::render_all(context, &wards))
+        div.column id="beds" data-live {
+            (suspensions::render_all(context, &facility.suspensions))
+            @if !wards.is_empty() { (wards::render_all(context, &wards)) }
         }
+        (render_called_off(context, &cases))
         (follow_ups)
-        div.actions {
-            @if context.has_beds { a.button href="queue" { (t!(context, "web-ward-queue")) } }
-            a.button href="referrals" { (t!(context, "web-referral-all")) }
+        div.chips {
+            @if context.has_beds { (Button::link(t!(context, "web-ward-queue"), "queue")) }
+            (Button::link(t!(context, "web-referral-all"), "referrals"))
         }
     };
-    live_page(context, &cases.facility, &body)
+    let totals = html! { (wards::render_totals(context, &wards)) (sound_button(context)) };
+    Page::new(&facility.display_name)
+        .layout("ward")
+        .actions(totals)
+        .live("live")
+        .render(context, body)
 }
 
-/// Renders a page that refreshes itself whenever the facility changes.
-pub fn live_page(
-    context: &RequestContext<'_>,
-    facility: &v1::Facility,
-    body: &Markup,
-) -> PageResult {
-    let layout = Layout { stream: Some("live"), class: "board", ..Layout::default() };
-    Ok(context.render_layout(&facility.display_name, &layout, body))
+/// Renders the hospital's status, under the alerts that the user may see.
+pub async fn status_page(context: &RequestContext<'_>) -> PageResult {
+    let referrals = none_if_forbidden(cases::fetch_referrals(context, None).await)?;
+    let mut alerts = html! {};
+
+    if referrals.iter().flatten().any(|it| awaited(it).is_some())
+        && let Some(mut cases) = none_if_forbidden(Box::pin(Cases::fetch(context)).await)?
+    {
+        // Read only the patients that this page shows.
+        let mut beds = std::mem::take(&mut cases.bookings);
+        beds.retain(|bed| {
+            let referral = cases.referral(&bed.referral);
+            referral.is_some_and(|it| awaited(it).is_some() || !it.incident.is_empty())
+        });
+        cases.bookings = beds;
+
+        let incoming = Box::pin(incoming::fetch(context, &cases)).await?;
+        let incidents = alerts::fetch_incidents(context, &cases).await;
+        alerts = alerts::render(context, &cases.facility, &incidents, &incoming);
+    }
+    let top =
+        html! { (record::render_notice(context)) div id="emergencies" data-live { (alerts) } };
+    facility_status::page_under(context, top).await
 }
 
-/// Renders the button that switches the sound alert for new patients on and off. `ward.js` sets its
-/// label.
+/// Renders the button that switches the sound on and off. `ward.js` sets its label.
 pub fn sound_button(context: &RequestContext<'_>) -> Markup {
     let enable = t!(context, "web-ward-sound-enable");
     html! {
-        button.scripted id="sound" type="button" data-enable=(enable)
+        button.btn.scripted id="sound" type="button" data-enable=(enable)
             data-mute=(t!(context, "web-ward-sound-mute")) { (enable) }
     }
 }
 
-/// Renders an always-visible link to the unacknowledged emergencies, or else to the requests for a
-/// place, and the list of patient keys from which `ward.js` detects a new patient.
-/// `data-background` keeps the page updating in a hidden tab.
-pub fn render_alert(context: &RequestContext<'_>, cases: &Cases) -> Markup {
+/// Renders a link to the unacknowledged emergencies, or else to the requests for a place, and the
+/// keys from which `ward.js` detects a new patient. `data-background` keeps the page updating in a
+/// hidden tab.
+pub fn render_call(context: &RequestContext<'_>, cases: &Cases) -> Markup {
     let requests = cases.offers_by_patient();
+    let offers_count = requests.len();
     // A patient keeps the same key when their offer is accepted or their hold is confirmed, so that
     // the alert sounds only once per patient.
     let incoming = cases.incoming_bookings().map(|bed| match &*bed.referral {
@@ -99,19 +113,55 @@ pub fn render_alert(context: &RequestContext<'_>, cases: &Cases) -> Markup {
     // A patient who deteriorates gets a new key, and so sounds again.
     keys.extend(cases.unacknowledged().map(|it| format!("{}:{}", it.name, it.urgency)));
     keys.extend(cases.called_off.iter().map(|bed| format!("{}:called-off", bed.id)));
+
     let board = if context.page.is_empty() { String::new() } else { Tab::Beds.link(context).1 };
-    html! { div.calling id="calling" role="status" data-live data-background {
+    html! { div.calling id="calling" aria-live="polite" data-live data-background {
         span hidden data-cases=(keys.join(" ")) {}
         @if let Some(urgency) = cases.unacknowledged().map(|it| it.urgency).min() {
             @let title = format!("({}) {} · {}", cases.unacknowledged().count(),
                 context.cell_title(labels::triage(urgency)),
                 t!(context, "web-ward-unacknowledged"));
-            a.late href={ (board) "#emergencies" } data-title=(title) data-alarm { (title) }
-        } @else if !requests.is_empty() {
-            @let title = format!("({}) {}", requests.len(), t!(context, "web-ward-requests-place"));
-            a.late href={ (board) "#offers" } data-title=(title) {
-                (t!(context, "web-ward-see-requests-place", offers_count = requests.len()))
-            }
+            (Notice::error(html! {
+                a href={ (board) "#emergencies" } data-title=(title) data-alarm { (title) }
+            }))
+        } @else if offers_count > 0 {
+            @let title = format!("({offers_count}) {}", t!(context, "web-ward-requests-place"));
+            @let text = t!(context, "web-ward-see-requests-place", offers_count);
+            (Notice::warning(html! { a href={ (board) "#offers" } data-title=(title) { (text) } }))
         }
     } }
+}
+
+/// Announces the newest called-off cases in one line, because their list may be out of view.
+fn render_just_called_off(context: &RequestContext<'_>, cases: &Cases) -> Markup {
+    let is_new = |time| context.now.seconds_since(datetime::moment(time)) < BANNER_SECONDS;
+    let newest = cases.called_off.iter().filter(|bed| bed.end_time.is_some_and(is_new));
+    let numbers: Vec<_> =
+        newest.map(|bed| cases::case_number(context, &bed.referral, bed.id)).collect();
+
+    html! { div id="just-called-off" aria-live="polite" data-live { @if !numbers.is_empty() {
+        (Notice::warning(html! {
+            a href="#called-off" { (t!(context, "web-ward-called-off")) } ": " (numbers.join(", "))
+        }))
+    } } }
+}
+
+/// Lists the patients who are no longer coming, without the personal details that the facility no
+/// longer needs.
+pub fn render_called_off(context: &RequestContext<'_>, cases: &Cases) -> Markup {
+    let row = |bed: &v1::Commitment| {
+        let booked = context.format_short_time(bed.grant_time?, &bed.time_zone);
+        let ended = context.format_short_time(bed.end_time?, &bed.time_zone);
+        let reason = match bed.status() == CommitmentStatus::Transferred {
+            true => t!(context, "web-ward-called-off-redirected", booked, ended),
+            false => t!(context, "web-ward-called-off-cancelled", booked, ended),
+        };
+        let ward = context.service_label(&cases.facility, &bed.service);
+        Some(Item::new(cases::case_number(context, &bed.referral, bed.id)).meta(&[&ward, &reason]))
+    };
+
+    let rows: Vec<_> = cases.called_off.iter().filter_map(row).collect();
+    html! { div id="called-off" data-live { @if !rows.is_empty() {
+        (Card::new(t!(context, "web-ward-called-off")).counted_list(rows.iter()))
+    } } }
 }

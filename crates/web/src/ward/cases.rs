@@ -1,15 +1,12 @@
 //! The patients that a facility is asked to take, expects or has admitted.
 
-use crate::components::patients::PatientsByCase;
-use crate::components::staff::{self, StaffNames};
-use crate::components::{datetime, places};
-use crate::request::calls::FacilityDirectory;
+use super::Bookings;
+use crate::components::datetime;
 use crate::request::context::RequestContext;
 use crate::request::error::PageError;
 use i18n::t;
 use maud::{Markup, html};
 use wire::convert::acknowledgement;
-use wire::convert::need::ward_excludes_age;
 use wire::names::last_segment;
 use wire::v1::{self, CommitmentStatus as Status};
 
@@ -40,7 +37,7 @@ impl Cases {
         );
         let bookings = super::fetch_active_bookings(context, consistency).await?;
         let referrals = fetch_referrals(context, consistency).await?;
-        let called_off = Box::pin(super::called_off::fetch(context)).await?;
+        let called_off = Bookings::CalledOff.fetch(context, consistency).await?;
         Ok(Self { called_off, referrals, ..Self::new(facility, offers, bookings) })
     }
 
@@ -51,7 +48,8 @@ impl Cases {
     ) -> Self {
         offers.sort_by_cached_key(|asked| {
             let number = asked.offer.as_ref().map(|offer| offer.number);
-            (asked.urgency, datetime::moment(asked.request_time), asked.referral.clone(), number)
+            let requested = asked.request_time.map(datetime::moment);
+            (asked.urgency, requested, asked.referral.clone(), number)
         });
         Self { facility, offers, bookings, called_off: Vec::new(), referrals: Vec::new() }
     }
@@ -60,6 +58,10 @@ impl Cases {
     /// service.
     pub fn offers_by_patient(&self) -> Vec<&[v1::AskedOffer]> {
         self.offers.chunk_by(|one, other| one.referral == other.referral).collect()
+    }
+
+    pub fn referral(&self, name: &str) -> Option<&v1::Referral> {
+        self.referrals.iter().find(|referral| referral.name == name)
     }
 
     /// Iterates over the emergency patients whom no colleague has acknowledged.
@@ -100,61 +102,6 @@ pub async fn fetch_referrals(
     ))
 }
 
-/// Identifies the patients who are requesting a place or are expected, and the staff and facilities
-/// that referred them.
-pub struct CaseDetails {
-    /// The patients, keyed by resource name: the referral's for a request, and the booking's for an
-    /// incoming patient.
-    pub patients: PatientsByCase,
-    referrals: Vec<v1::Referral>,
-    origins: FacilityDirectory,
-    staff: StaffNames,
-}
-
-impl CaseDetails {
-    /// Fetches the details of the requests and incoming patients.
-    pub async fn fetch(context: &RequestContext<'_>, cases: &Cases) -> Result<Self, PageError> {
-        let requested = cases.offers.iter().map(|asked| &asked.referral);
-        let mut referrals = cases.referrals.clone();
-        let shown: Vec<_> =
-            requested.clone().chain(cases.incoming_bookings().map(|bed| &bed.referral)).collect();
-        referrals.retain(|referral| shown.contains(&&referral.name));
-        let origins = referrals.iter().map(|referral| &referral.origin).collect();
-        let origins = context.fetch_directory(origins).await?;
-        let authors = referrals.iter().filter_map(|referral| referral.author.as_ref());
-        let authors =
-            authors.chain(cases.incoming_bookings().filter_map(|bed| bed.author.as_ref()));
-        let staff = context.fetch_staff_names(authors.map(staff::login_resource).collect()).await;
-        let names = requested.chain(cases.incoming_bookings().map(|bed| &bed.name)).collect();
-        Ok(Self { patients: context.fetch_patients(names).await, referrals, origins, staff })
-    }
-
-    /// Returns the referral with this name.
-    pub fn referral(&self, name: &str) -> Option<&v1::Referral> {
-        self.referrals.iter().find(|referral| referral.name == name)
-    }
-
-    /// Renders who sends a patient: the referral's facility, phone number and author or, without a
-    /// referral, the booking's author.
-    pub fn render_sender(
-        &self,
-        context: &RequestContext<'_>,
-        referral: &str,
-        booked_by: Option<&v1::Author>,
-    ) -> Markup {
-        let referral = self.referral(referral);
-        let origin = referral.map(|referral| self.origins.get(&referral.origin));
-        let origin = origin.filter(|origin| !origin.name.is_empty());
-        let author = referral.and_then(|referral| referral.author.as_ref()).or(booked_by);
-        let author = author.and_then(|author| self.staff.get(&staff::login_resource(author)));
-        html! { @if origin.is_some() || author.is_some() { span.sender {
-            (t!(context, "web-ward-referred")) " "
-            @if let Some(author) = author { (author.text) @if origin.is_some() { " · " } }
-            @if let Some(origin) = origin { (places::facility_label(origin)) }
-        } } }
-    }
-}
-
 /// Returns the number by which staff refer to a patient's case: the referral's ID or, without a
 /// referral, the booking's ID.
 pub fn case_number(context: &RequestContext<'_>, referral: &str, booking: u64) -> String {
@@ -171,26 +118,6 @@ pub fn case_link(context: &RequestContext<'_>, referral: &str, booking: u64) -> 
         "" => number,
         id => html! { a href=(crate::referrals::url(id)) { (number) } },
     }
-}
-
-/// Renders a patient's age, sex and reason on a new line, if any is known.
-pub fn summary_line(context: &RequestContext<'_>, patients: &PatientsByCase, case: &str) -> Markup {
-    let Some(summary) = patients.summary(case) else { return html! {} };
-    let parts = [context.age_and_sex(summary), summary.reason.clone()];
-    let parts: Vec<_> = parts.into_iter().filter(|part| !part.is_empty()).collect();
-    html! { @if !parts.is_empty() { br; (parts.join(" · ")) } }
-}
-
-/// Renders a warning on a new line, if the ward `service` does not admit patients of this age.
-pub fn age_warning(
-    context: &RequestContext<'_>,
-    facility: &v1::Facility,
-    service: &str,
-    age_years: Option<u32>,
-) -> Markup {
-    html! { @if ward_excludes_age(places::service_kind(facility, service), age_years) {
-        br; span.late { (t!(context, "web-ward-age-mismatch")) }
-    } }
 }
 
 #[cfg(test)]

@@ -63,22 +63,26 @@ impl BedCounts {
     /// who arrived since. The cluster assumes that a new count includes all arrivals, so reporting
     /// those beds as free would offer them twice.
     pub fn from_report(ward: &v1::Capacity, bookings: &[v1::Commitment]) -> Self {
-        let beds = ward.beds.unwrap_or_default();
-        let free = ward.reported_available.unwrap_or_default().min(beds.free);
-        let blocked = beds.blocked.min(beds.free - free);
         let is_admitted = |entry: &&v1::Commitment| {
             entry.service == ward.name && entry.status() == CommitmentStatus::Arrived
         };
         let admitted = bookings.iter().filter(is_admitted);
         let arrived_since =
             admitted.clone().filter(|entry| !is_in_last_report(ward, entry)).count() as u32;
+        let booked = admitted.count() as u32;
+        let (Some(beds), Some(available)) = (ward.beds, ward.reported_available) else {
+            return Self { booked, unplaced_arrivals: arrived_since, ..Self::default() };
+        };
+
+        let free = available.min(beds.free);
+        let blocked = beds.blocked.min(beds.free - free);
         let left = free.saturating_sub(arrived_since);
         let occupied = beds.occupied + arrived_since.min(free);
         Self {
             by_state: [left, occupied, beds.dirty, beds.cleaning, blocked, beds.out_of_order],
             not_offered: beds.free - free - blocked,
             unplaced_arrivals: arrived_since.saturating_sub(free),
-            booked: admitted.count() as u32,
+            booked,
             surge: beds.surge,
             closed: beds.closed,
         }

@@ -1,10 +1,11 @@
 //! The list of all sections, and the choice of a job for a login that has none.
 
-use crate::components::{account_fields, forms, layout, tabs};
+use crate::components::{account_fields, layout, tabs};
 use crate::request::context::RequestContext;
 use crate::request::error::PageResult;
 use crate::request::fields::Fields;
 use crate::request::portal::HOME;
+use crate::ui::{self, Button, Card, Icon, Item};
 use i18n::t;
 use maud::html;
 use output::tables::accounts as labels;
@@ -12,19 +13,23 @@ use wire::v1::{Job, Role};
 
 /// Renders the menu.
 pub async fn page(context: &RequestContext<'_>) -> PageResult {
-    let links = tabs::ward_sections(context.has_beds).into_iter().map(|tab| tab.link(context));
-    let links = links.chain([(t!(context, "web-downtime-sheet"), "downtime".to_owned())]);
+    let sections = tabs::ward_sections(context.has_beds).into_iter().map(|tab| {
+        let (label, url) = tab.link(context);
+        Item::link(label, url).lead(tab.icon())
+    });
+    let sheet = Item::link(t!(context, "web-downtime-sheet"), "downtime").lead(Icon::Print);
     let job = i32::from(tabs::current_job(context));
-    let body = html! {
-        div.menu-links { (forms::link_list(links)) }
+
+    let account = ui::panel(html! {
         @if context.caller.job() == Job::Unspecified {
             p { (t!(context, "web-account-choose-job")) }
             (account_fields::job_form(context, "menu", &Fields::default(), Role::Facility, job))
         } @else {
             p { (t!(context, "web-account-your-job", job = context.cell_text(labels::job(job)))) }
-            p { a href="permission" { (t!(context, "web-account-take-permission")) } }
+            (Button::link(t!(context, "web-account-take-permission"), "permission"))
         }
-    };
+    });
+    let body = html! { (Card::default().list(sections.chain([sheet]))) (account) };
     context.page(t!(context, "web-account-menu"), body)
 }
 

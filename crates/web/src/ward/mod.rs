@@ -1,17 +1,19 @@
 //! The ward's portal: offers and arrivals first, then beds, admitted patients and the clinic.
 
+mod alerts;
 mod bed_board;
 mod beds;
 mod board;
-mod called_off;
 mod cases;
 mod clinic;
 mod count;
+mod departure;
 mod disputes;
 mod incoming;
 mod menu;
 mod notice;
 mod offers;
+mod patient;
 mod patients;
 mod queue;
 mod record;
@@ -23,17 +25,26 @@ pub use clinic::schedule::settings_line;
 pub use clinic::stranded::impact_fingerprint;
 pub use clinic::timetable::format_hours;
 
-use crate::components::{facility_status, live, teleconsultation};
+use crate::components::{datetime, facility_status, live, teleconsultation};
 use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult};
+use output::Cell;
+use std::cmp::Reverse;
 use wire::v1;
 
 routes! {
     GET "" => board::page;
     GET "refuse" => offers::decline_form;
     POST "offer" => offers::answer;
-    POST "acknowledge" => incoming::acknowledge;
-    GET "withdraw" => record::confirm_withdrawal;
+    POST "acknowledge" => alerts::acknowledge;
+    POST "acknowledge-incident" => alerts::acknowledge_incident;
+    GET "withdraw" => departure::confirm_withdrawal;
+    GET "discharge" => departure::page;
+    GET "transfer" => departure::transfer;
+    POST "transfer" => departure::transfer;
+    GET "death" => departure::death_form;
+    POST "death" => departure::record_death;
+    POST "undo-death" => departure::undo_death;
     POST "tap" => beds::move_bed;
     POST "restore" => beds::restore;
     POST "same" => beds::report_unchanged;
@@ -96,7 +107,7 @@ routes! {
     GET "menu" => menu::page;
     POST "menu" => menu::choose_job;
     GET "live" => stream;
-    GET "status" => facility_status::page;
+    GET "status" => board::status_page;
     GET "status-live" => facility_status::stream;
     GET "suspend" => facility_status::form;
     POST "suspend" => facility_status::suspend;
@@ -107,18 +118,50 @@ async fn stream(context: &RequestContext<'_>) -> PageResult {
     live::resource_stream(context, context.caller.facility.clone())
 }
 
+/// A list of this facility's holds and bookings.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Bookings {
+    Active,
+    CalledOff,
+    RecentlyEnded,
+}
+
+impl Bookings {
+    /// Fetches the list, with the latest ending first.
+    async fn fetch(
+        self,
+        context: &RequestContext<'_>,
+        consistency: Option<v1::Consistency>,
+    ) -> Result<Vec<v1::Commitment>, PageError> {
+        let mut all = rpc_list!(
+            context,
+            Bookings
+                .list_bookings(ListBookingsRequest {
+                    parent: context.caller.facility.clone(),
+                    consistency,
+                    called_off: self == Self::CalledOff,
+                    recently_ended: self == Self::RecentlyEnded,
+                })
+                .commitments
+        );
+        all.sort_by_key(|booking| Reverse(booking.end_time.map(datetime::moment)));
+        Ok(all)
+    }
+}
+
 /// Fetches this facility's active holds and bookings.
 async fn fetch_active_bookings(
     context: &RequestContext<'_>,
     consistency: Option<v1::Consistency>,
 ) -> Result<Vec<v1::Commitment>, PageError> {
-    Ok(rpc_list!(
-        context,
-        Bookings
-            .list_bookings(ListBookingsRequest {
-                parent: context.caller.facility.clone(),
-                consistency,
-            })
-            .commitments
-    ))
+    Bookings::Active.fetch(context, consistency).await
+}
+
+/// Returns the numbers and labels of an enumeration of the API.
+fn options<T: TryFrom<i32>>(
+    context: &RequestContext<'_>,
+    label: fn(i32) -> Cell,
+) -> Vec<(i32, String)> {
+    let numbers = (1..).take_while(|number| T::try_from(*number).is_ok());
+    numbers.map(|number| (number, context.cell_title(label(number)))).collect()
 }

@@ -2,25 +2,23 @@
 //! content in the query of its redirect, which holds booking and referral IDs but no personal data.
 
 use crate::request::context::RequestContext;
+use crate::request::fields::Fields;
+use crate::ui::{Button, Icon, Notice};
 use i18n::t;
-use maud::{Markup, html};
+use maud::{Markup, Render, html};
 
-/// Renders the message that confirms an action. `remedy` is an undo button, or a text that explains
-/// how to correct the action. The request's `again` field indicates that the action had already
-/// been carried out.
-pub fn render(context: &RequestContext<'_>, text: &str, remedy: Markup) -> Markup {
-    let dismiss = context.home_path() + &context.page;
-    html! { div.done.row.notice {
-        p role="status" {
-            (text)
-            @if context.fields.has("again") { " " (t!(context, "web-ward-done-before")) }
-        }
-        (remedy)
-        a.end href=(dismiss) { (t!(context, "web-ward-dismiss")) }
-    } }
+/// Renders the message. `remedy` is an undo button, or a text that says how to correct the action.
+/// The request's `again` field indicates that the action had already been carried out.
+pub fn render(context: &RequestContext<'_>, text: &str, remedy: impl Render) -> Markup {
+    let url = context.fields.only(&["ward"]).with("board", 1).to_url("");
+    let dismiss = Button::link(t!(context, "web-ward-dismiss"), url).quiet();
+    let text = html! {
+        (text) @if context.fields.has("again") { " " (t!(context, "web-ward-done-before")) }
+    };
+
+    Notice::success(text).action(html! { (remedy) (dismiss) }).render()
 }
 
-/// Renders the placeholder of an empty list.
-pub fn empty_state(text: &str) -> Markup {
-    html! { p.card.hint.empty { (text) } }
+pub fn undo_button(context: &RequestContext<'_>, action: &str, fields: Fields) -> Markup {
+    Button::submit(t!(context, "web-ward-undo")).icon(Icon::Undo).post(action, fields)
 }

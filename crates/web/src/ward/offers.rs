@@ -1,21 +1,22 @@
 //! Incoming requests for a place. Each patient gets one card, even if the referral was offered to
 //! several of the facility's services.
 
-use super::cases::{self, CaseDetails, Cases};
+use super::cases::{self, Cases};
 use super::notice;
+use super::patient::{self, Patient};
 use super::wards::Ward;
 use crate::components::tabs::Tab;
-use crate::components::{datetime, forms, layout, pathway, places};
+use crate::components::{datetime, layout, places};
 use crate::request::calls::{facility_prefix, linearizable};
 use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult};
 use crate::request::fields::{Fields, with};
 use crate::request::portal::HOME;
-use crate::translation::capitalize;
+use crate::ui::{self, Button, Icon, Notice, Tag};
 use i18n::t;
-use maud::{Markup, html};
+use maud::{Markup, Render, html};
 use output::tables::labels;
-use wire::convert::need::ward_excludes_age;
+use serde::Deserialize;
 use wire::names::last_segment;
 use wire::v1;
 
@@ -27,86 +28,82 @@ pub async fn render_appointment_alert(
 ) -> Markup {
     let parent = facility.name.clone();
     let pending = rpc!(context, Referrals.list_offers(ListOffersRequest { parent }));
-    let mut offers = pending.unwrap_or_default().offers;
+    let Ok(v1::ListOffersResponse { mut offers, .. }) = pending else {
+        return html! { div id="requests" data-live {} };
+    };
+
     offers.retain(|it| {
         let kind = it.need.as_ref().and_then(|need| need.kind.as_ref());
         !matches!(kind, Some(v1::need::Kind::Bed(_)))
     });
     let offers_count = offers.chunk_by(|one, other| one.referral == other.referral).count();
     let (_, board) = Tab::Requests.link(context);
-    html! { div id="requests" data-live { @if offers_count > 0 { p.alarm {
-        a href=(board) { (t!(context, "web-ward-see-requests-place", offers_count)) }
-    } } } }
+    let link =
+        html! { a href=(board) { (t!(context, "web-ward-see-requests-place", offers_count)) } };
+    html! { div id="requests" data-live { @if offers_count > 0 { (Notice::warning(link)) } } }
+}
+
+/// Fetches the patients, in the order of [`Cases::offers_by_patient`].
+pub async fn fetch_patients(
+    context: &RequestContext<'_>,
+    cases: &Cases,
+) -> Result<Vec<Patient>, PageError> {
+    let requests = cases.offers_by_patient();
+    let records = requests.iter().map(|all| (cases.referral(&all[0].referral), None)).collect();
+    patient::fetch_all(context, records).await
 }
 
 /// Renders the requests.
 pub fn render_all(
     context: &RequestContext<'_>,
     cases: &Cases,
-    details: &CaseDetails,
+    patients: &[Patient],
     wards: &[Ward],
 ) -> Markup {
-    let requests = cases.offers_by_patient();
-    let cards = requests.iter().map(|asked| {
-        let offers: Vec<_> = asked.iter().filter_map(|asked| asked.offer.as_ref()).collect();
-        html! {
-            (render_patient(context, &asked[0], &offers, &cases.facility, details))
-            (render_answers(context, &asked[0].referral, &offers, &cases.facility, wards))
-        }
-    });
-    html! {
-        (forms::list_with_count(t!(context, "web-ward-requests-place"), cards))
-        @if requests.is_empty() { (notice::empty_state(t!(context, "web-ward-no-requests"))) }
-    }
-}
+    let card = |(all, patient): (&[v1::AskedOffer], &Patient)| {
+        let asked = &all[0];
+        let offers: Vec<_> = all.iter().filter_map(|asked| asked.offer.as_ref()).collect();
+        let deadlines = offers.iter().filter_map(|offer| offer.deadline_time);
+        let due = deadlines.min_by_key(|time| datetime::moment(*time));
+        let number = cases::case_link(context, &asked.referral, 0);
+        let waited = asked.request_time.map(|time| context.render_age(time));
+        let phone = patient.origin.as_ref().map(|origin| ui::telephone(&origin.telephone));
 
-fn render_patient(
-    context: &RequestContext<'_>,
-    asked: &v1::AskedOffer,
-    offers: &[&v1::Offer],
-    facility: &v1::Facility,
-    details: &CaseDetails,
-) -> Markup {
-    let summary = details.patients.summary(&asked.referral).cloned().unwrap_or_default();
-    let patient = context.age_and_sex(&summary);
-    let need = context.need_label(asked.need.as_ref());
-    let has_age_mismatch = offers.iter().any(|offer| {
-        ward_excludes_age(places::service_kind(facility, &offer.service), summary.age_years)
-    });
-    let first_due = offers.iter().min_by_key(|offer| datetime::moment(offer.deadline_time));
-    html! {
-        div.request {
-            p {
-                (context.triage_label(asked.urgency)) " "
-                (cases::case_link(context, &asked.referral, 0))
-                (pathway::render(context, asked.need.as_ref(), None))
+        html! { li.card.pad.column {
+            div.row {
+                div.grow.stack.tight {
+                    div.chips {
+                        (patient.chips(context))
+                        (Tag::plain(context.need_label(asked.need.as_ref())))
+                    }
+                    h3.big { (patient.headline(context)) }
+                }
+                (ui::optional(due.map(|time| context.deadline(time, &cases.facility.time_zone))))
             }
-            h3 { @if patient.is_empty() { (need) } @else { (capitalize(&patient)) } }
-        }
-        @if let Some(offer) = first_due { p.timer {
-            small { (t!(context, "web-ward-time-left")) } " "
-            strong.large { (context.render_countdown(offer.deadline_time)) }
-        } }
-        p.whole {
-            @if !summary.reason.is_empty() { strong { (summary.reason) } br; }
-            @if !patient.is_empty() { (need) }
-            @if has_age_mismatch { br; span.late { (t!(context, "web-ward-age-mismatch")) } }
-        }
-        p.whole { small {
-            (context.render_elapsed(
-                |age| capitalize(&t!(context, "web-ward-waiting-age", age)), asked.request_time
+            @if offers.iter().any(|offer| patient.is_wrong_age(&cases.facility, &offer.service)) {
+                (Notice::warning(t!(context, "web-ward-age-mismatch")))
+            }
+            (patient.condition(context))
+            div.grow {
+                (patient.sent_by(context))
+                (ui::meta(&[&number, &ui::optional(waited), &ui::optional(phone)]))
+            }
+            (ui::action_bar(
+                render_answers(context, &asked.referral, &offers, &cases.facility, wards)
             ))
-            @if let Some(offer) = first_due {
-                " · " (t!(context, "web-ward-answer-hour",
-                    hour = datetime::format_hour(offer.deadline_time, &offer.time_zone)))
-            }
-            " " (details.render_sender(context, &asked.referral, None))
         } }
-    }
+    };
+
+    let requests = cases.offers_by_patient().into_iter().zip(patients);
+    html! { div.column id="offers" data-live {
+        h2 { (t!(context, "web-ward-requests-place")) (ui::badge(patients.len(), false)) }
+        @if patients.is_empty() { (ui::panel(t!(context, "web-ward-no-requests"))) }
+        @else { ul.tiles { @for request in requests { (card(request)) } } }
+    } }
 }
 
-/// Renders an accept button for each service that received an offer, and one link that declines all
-/// the offers.
+/// Renders an accept button for each service that received an offer, all but the first in a menu,
+/// and one link that declines all the offers.
 pub fn render_answers(
     context: &RequestContext<'_>,
     referral: &str,
@@ -115,40 +112,50 @@ pub fn render_answers(
     wards: &[Ward],
 ) -> Markup {
     let id = last_segment(referral);
-    html! { div.actions.answers.whole {
-        @for (index, offer) in offers.iter().enumerate() {
-            @let ward = context.service_label(facility, &offer.service);
-            @let beds = wards.iter().find(|ward| ward.capacity.name == offer.service);
-            (forms::form("offer", with("id", id).with("offer", offer.number), html! {
-                button.main[index == 0] {
-                    (t!(context, "web-ward-accept")) " "
-                    small {
-                        (t!(context, "web-ward-ward", ward))
-                        @if offer.kind() == v1::OfferKind::Held {
-                            " · " (t!(context, "web-ward-place-held"))
-                        } @else if let Some(beds) = beds {
-                            " · " (t!(context, "web-ward-available-offered", offered = beds.free()))
-                        }
-                    }
+    let mut buttons = offers.iter().enumerate().map(|(index, offer)| {
+        let ward = wards.iter().find(|ward| ward.capacity.name == offer.service);
+        let label = html! { span {
+            (t!(context, "web-ward-accept")) " "
+            small {
+                (context.service_label(facility, &offer.service))
+                @if offer.kind() == v1::OfferKind::Held {
+                    " (" (t!(context, "web-ward-place-held")) ")"
+                } @else if let Some(ward) = ward {
+                    " (" (t!(context, "web-ward-available-offered", offered = ward.free())) ")"
                 }
-            }))
-        }
-        a.button href=(with("id", id).to_url("refuse")) { (t!(context, "web-ward-decline")) }
+            }
+        } };
+        let button = Button::submit(label).icon(Icon::Ok).main_if(index == 0);
+        button.post("offer", with("id", id).with("offer", offer.number))
+    });
+
+    html! { div.answers {
+        (ui::optional(buttons.next()))
+        (Button::link(t!(context, "web-ward-decline"), with("id", id).to_url("refuse")))
+        (ui::action_menu(context, &format!("offers-{id}"), html! { @for it in buttons { (it) } }))
     } }
+}
+
+#[derive(Deserialize)]
+struct Answer {
+    /// The referral's ID.
+    id: u64,
+    offer: Option<u32>,
+    refusal: Option<i32>,
 }
 
 /// Asks for the reason for declining.
 pub async fn decline_form(context: &RequestContext<'_>) -> PageResult {
-    let id = context.required_field::<u64>("id")?;
-    let reasons = (1..).take_while(|item| v1::OfferRefusal::try_from(*item).is_ok());
-    let reasons = reasons.map(|item| (item, context.cell_title(labels::offer_refusal(item))));
-    let fields = context.fields.only(&["id", "offer"]);
-    let body = html! {
-        p { (t!(context, "web-ward-decline-is-final")) }
-        (forms::button_per_value("offer", fields, "refusal", reasons))
-        p { a href=(HOME) { (t!(context, "web-ward-change-nothing")) } }
+    let Answer { id, .. } = context.form()?;
+    let reasons = super::options::<v1::OfferRefusal>(context, labels::offer_refusal);
+
+    let inputs = html! {
+        (Notice::warning(t!(context, "web-ward-decline-is-final")))
+        @for (reason, label) in reasons { (Button::submit(label).large().value("refusal", reason)) }
+        (Button::link(t!(context, "web-ward-change-nothing"), HOME).quiet())
     };
-    context.page(&t!(context, "web-ward-referral-reason-declining", id), body)
+    let form = ui::form("offer", context.fields.only(&["id", "offer"]), inputs);
+    context.page(&t!(context, "web-ward-referral-reason-declining", id), ui::panel(form))
 }
 
 /// Accepts the offer in the `offer` field, or declines it with the reason in `refusal`. Declining
@@ -157,15 +164,18 @@ pub async fn decline_form(context: &RequestContext<'_>) -> PageResult {
 /// Only offers that are still open are answered. Otherwise a resubmitted form would get the
 /// original response to its request ID, even if the offer has changed since.
 pub async fn answer(context: &RequestContext<'_>) -> PageResult {
-    let id = context.required_field::<u64>("id")?;
-    let accepted = !context.fields.has("refusal");
-    let chosen = match accepted || context.fields.has("offer") {
-        true => Some(context.required_field::<u32>("offer")?),
-        false => None,
-    };
+    let Answer { id, offer: chosen, refusal } = context.form()?;
+    let accepted = refusal.is_none();
+    if accepted && chosen.is_none() {
+        return Err(PageError::NotFound);
+    }
+
     let facility = context.own_facility().await?.name;
     let referrals = cases::fetch_referrals(context, linearizable()).await?;
-    let referral = referrals.into_iter().find(|referral| referral.id == id).unwrap_or_default();
+    let Some(referral) = referrals.into_iter().find(|referral| referral.id == id) else {
+        return layout::redirect(&with("answer", "over").with("referral", id).to_url(HOME));
+    };
+
     let is_wanted = |offer: &&v1::Offer| {
         facility_prefix(&offer.service) == facility
             && chosen.is_none_or(|number| number == offer.number)
@@ -180,7 +190,7 @@ pub async fn answer(context: &RequestContext<'_>) -> PageResult {
                 name: referral.name.clone(),
                 offer: offer.number,
                 accepted,
-                refusal: context.fields.parsed("refusal").unwrap_or_default(),
+                refusal: refusal.unwrap_or(v1::OfferRefusal::Unspecified.into()),
                 request_id: context.request_id(offer.number)?,
             })
         )?);
@@ -206,11 +216,12 @@ fn acceptance_fields(commitment: &str) -> Fields {
 }
 
 /// Describes the answer that the user has just given, and how to take it back.
-pub async fn render_notice(context: &RequestContext<'_>) -> Result<Markup, PageError> {
+pub async fn fetch_notice(context: &RequestContext<'_>) -> Result<Markup, PageError> {
     let fields = &context.fields;
     let Some(id) = fields.parsed::<u64>("referral") else { return Ok(html! {}) };
     let case = t!(context, "web-ward-referral-id", id);
-    let undo = |to: String| html! { a.button href=(to) { (t!(context, "web-ward-undo")) } };
+    let undo =
+        |to: String| Button::link(t!(context, "web-ward-undo"), to).icon(Icon::Undo).render();
     let (text, remedy) = match fields.text("answer") {
         "accepted" => (
             t!(context, "web-ward-done-accepted", case),
@@ -226,7 +237,7 @@ pub async fn render_notice(context: &RequestContext<'_>) -> Result<Markup, PageE
             let remedy = html! { @if !origin.is_empty() { span { (sender) } } };
             (t!(context, "web-ward-done-declined", case), remedy)
         }
-        "over" => return Ok(forms::alert(&t!(context, "web-ward-offer-over", case))),
+        "over" => return Ok(Notice::error(t!(context, "web-ward-offer-over", case)).render()),
         _ => return Ok(html! {}),
     };
     Ok(notice::render(context, &text, remedy))

@@ -1,84 +1,78 @@
 //! Admitted patients.
 
 use super::cases::{self, Cases};
-use super::record::{self, BookingAction};
-use super::{board, notice};
-use crate::components::patients::PatientsByCase;
-use crate::components::{forms, suspensions};
+use super::patient::{self, Patient};
+use super::{Bookings, board, record};
+use crate::components::page::Page;
 use crate::referrals;
 use crate::request::context::RequestContext;
 use crate::request::error::PageResult;
+use crate::request::fields::with;
+use crate::ui::{self, Button, Card, Icon, Item, Notice};
 use i18n::t;
-use maud::{Markup, html};
+use maud::{Render, html};
 use wire::v1::{self, CommitmentStatus as Status};
-
-/// Renders a booking's case number and service.
-pub fn booking_label(
-    context: &RequestContext<'_>,
-    commitment: &v1::Commitment,
-    facility: &v1::Facility,
-) -> Markup {
-    html! {
-        (cases::case_link(context, &commitment.referral, commitment.id))
-        " · " (context.service_label(facility, &commitment.service))
-    }
-}
 
 /// Lists the admitted patients who have a booking, sorted by name.
 pub async fn admitted_page(context: &RequestContext<'_>) -> PageResult {
-    let cases = Cases::fetch(context).await?;
+    let cases = Box::pin(Cases::fetch(context)).await?;
     let follow_ups = referrals::worklist::render_links(context).await;
-    let mut all: Vec<_> = cases.beds().filter(|bed| bed.status() == Status::Arrived).collect();
-    let patients = context.fetch_patients(all.iter().map(|bed| &bed.name).collect()).await;
-    all.sort_by_cached_key(|bed| {
-        let name = patients.name(&bed.name);
-        (name.is_none(), name.map(input::normalize::normalize), bed.id)
+    let beds: Vec<_> = cases.beds().filter(|bed| bed.status() == Status::Arrived).collect();
+    let records = beds.iter().map(|bed| (cases.referral(&bed.referral), Some(*bed))).collect();
+    let patients = patient::fetch_all(context, records).await?;
+    let mut all: Vec<_> = patients.into_iter().zip(beds).collect();
+    all.sort_by_cached_key(|(Patient { name, .. }, bed)| {
+        (name.is_none(), name.as_deref().map(input::normalize::normalize), bed.id)
     });
+
     // The admitted patients must be listed even while the history index is rebuilt.
-    let endings = match Box::pin(record::fetch_recently_ended(context)).await {
-        Ok(ended) => {
+    let endings = match Bookings::RecentlyEnded.fetch(context, context.read_consistency()).await {
+        Ok(mut ended) => {
+            ended.retain(record::is_undoable_ending);
             let names = context.fetch_patients(ended.iter().map(|bed| &bed.name).collect()).await;
-            record::render_recently_ended(context, &ended, &names, &cases.facility.time_zone)
+            record::render_recently_ended(context, &ended, &names)
         }
-        Err(_) => html! { p.hint { (t!(context, "web-ward-endings-unavailable")) } },
+        Err(_) => Notice::warning(t!(context, "web-ward-endings-unavailable")).render(),
     };
-    let rows = all.iter().map(|bed| render_admitted(context, bed, &cases.facility, &patients));
+
+    let rows = all.iter().map(|(patient, bed)| {
+        let mistake = record::mistaken_arrival_button(context, bed);
+        let url = with("id", bed.id).to_url("discharge");
+        row(context, &cases.facility, bed, patient)
+            .end(Button::link(t!(context, "web-ward-record-discharge"), url))
+            .end(ui::action_menu(context, &format!("booking-{}", bed.id), mistake))
+    });
+    let empty = ui::empty_state(Icon::Bed, t!(context, "web-ward-no-admitted"), "");
+    let list = Card::new(t!(context, "web-ward-patients-booking-2")).live("admitted");
+
     let body = html! {
-        div id="totals" { (board::sound_button(context)) }
-        (board::render_alert(context, &cases))
+        (board::render_call(context, &cases))
         (record::render_notice(context))
         (follow_ups)
-        (super::called_off::render(context, &cases))
-        div id="admitted" data-live {
-            (forms::list_with_count(t!(context, "web-ward-patients-booking-2"), rows))
-            @if all.is_empty() { (notice::empty_state(t!(context, "web-ward-no-admitted"))) }
-        }
+        (board::render_called_off(context, &cases))
+        (list.counted_list(rows).part(ui::optional(all.is_empty().then_some(empty))))
         div id="endings" data-live { (endings) }
     };
-    board::live_page(context, &cases.facility, &body)
+    let page = Page::new(&cases.facility.display_name).wide().live("live");
+    page.actions(board::sound_button(context)).render(context, body)
 }
 
-fn render_admitted(
+/// Returns the row that identifies a booking's patient by name.
+pub fn row(
     context: &RequestContext<'_>,
-    bed: &v1::Commitment,
     facility: &v1::Facility,
-    patients: &PatientsByCase,
-) -> Markup {
-    html! {
-        p {
-            strong.patient { (context.patient_name(patients, &bed.name)) } br;
-            (booking_label(context, bed, facility))
-            (cases::summary_line(context, patients, &bed.name))
-            @let age_years = patients.age_years(&bed.name);
-            (cases::age_warning(context, facility, &bed.service, age_years))
-            (suspensions::ward_warning(context, bed))
-        }
-        details id={ "booking-" (bed.id) } {
-            summary { (t!(context, "web-ward-discharge-correction")) }
-            div.actions {
-                (record::button(context, bed, BookingAction::Discharge))
-                (record::mistaken_arrival_button(context, bed))
-            }
-        }
-    }
+    bed: &v1::Commitment,
+    patient: &Patient,
+) -> Item {
+    let name = patient.name.as_deref().unwrap_or(t!(context, "web-desk-name-unavailable"));
+    let summary = patient.summary.as_ref();
+
+    Item::new(name)
+        .meta(&[
+            &ui::optional(summary.map(|it| context.age_and_sex(it))),
+            &ui::optional(summary.map(|it| &it.reason)),
+            &context.service_label(facility, &bed.service),
+            &cases::case_link(context, &bed.referral, bed.id),
+        ])
+        .detail(patient.warnings(context, facility, bed))
 }

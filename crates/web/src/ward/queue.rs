@@ -1,10 +1,11 @@
 //! The hospital's emergency queue, and the form for its rate.
 
-use crate::components::layout::{self, Layout};
-use crate::components::{datetime, forms};
+use crate::components::page::Page;
+use crate::components::{datetime, layout};
 use crate::request::context::RequestContext;
 use crate::request::error::PageResult;
 use crate::request::fields::{Fields, with};
+use crate::ui::{self, Button, Field, Notice};
 use i18n::t;
 use maud::{Markup, html};
 use wire::v1;
@@ -50,42 +51,35 @@ async fn render(context: &RequestContext<'_>, error: Option<&str>) -> PageResult
         None if queue.stated => queue.emergencies_per_hour.to_string(),
         None => String::new(),
     };
-    let inputs = html! {
-        label {
-            (t!(context, "web-ward-queue-rate"))
-            input name="rate" inputmode="numeric" value=(rate) autocomplete="off"
-                aria-describedby="rate-hint";
-        }
-        p.hint id="rate-hint" { (t!(context, "web-ward-queue-hint")) }
-        button.main { (t!(context, "web-ward-save")) }
-    };
+
+    let field = Field::text("rate", t!(context, "web-ward-queue-rate"))
+        .value(rate)
+        .input_mode("numeric")
+        .hint(t!(context, "web-ward-queue-hint"))
+        .error(error);
+    let save = ui::action_bar(Button::submit(t!(context, "web-ward-save")).main());
     let body = html! {
-        @if let Some(error) = error { (forms::alert(error)) }
-        @if !context.fields.text("saved").is_empty() {
-            (forms::success(t!(context, "web-ward-queue-saved")))
-        }
-        div.card id="queue" data-live { (summary(context, &queue)) }
-        (forms::form("queue", Fields::default(), inputs))
+        @if context.fields.has("saved") { (Notice::success(t!(context, "web-ward-queue-saved"))) }
+        div id="queue" data-live { (summary(context, &queue)) }
+        (ui::panel(ui::form("queue", Fields::default(), html! { (field) (save) })))
     };
-    let layout = Layout { stream: Some("live"), ..Layout::default() };
-    Ok(context.render_layout(t!(context, "web-ward-queue"), &layout, &body))
+    Page::new(t!(context, "web-ward-queue")).live("live").render(context, body)
 }
 
 fn summary(context: &RequestContext<'_>, queue: &v1::GetEmergencyQueueResponse) -> Markup {
-    let incoming = queue.incoming;
-    let arrived = queue.arrived_last_hour;
-    let rate = queue.emergencies_per_hour;
-    html! {
-        p { (t!(context, "web-ward-queue-counts", incoming, arrived)) }
+    let facts = ui::Facts::default()
+        .with(t!(context, "web-ward-way"), queue.incoming)
+        .with(t!(context, "web-ward-arrived-last-hour"), queue.arrived_last_hour);
+
+    ui::panel(html! {
+        (facts)
         @if let Some(seconds) = queue.wait_seconds {
             @let duration = datetime::format_duration(seconds.div_ceil(60));
-            p { strong { (t!(context, "web-ward-queue-wait", duration, rate)) } }
+            b { (t!(context, "web-ward-queue-wait", duration, rate = queue.emergencies_per_hour)) }
         } @else {
             p { (t!(context, "web-ward-queue-no-rate")) }
         }
-        p.hint {
-            @if queue.affects_ranking { (t!(context, "web-ward-queue-used")) }
-            @else { (t!(context, "web-ward-queue-unused")) }
-        }
-    }
+        @if queue.affects_ranking { small { (t!(context, "web-ward-queue-used")) } }
+        @else { small { (t!(context, "web-ward-queue-unused")) } }
+    })
 }

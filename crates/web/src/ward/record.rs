@@ -1,20 +1,21 @@
 //! Recording what happened to a booking, and undoing it.
 
 use super::count::{BedCounts, BedState, is_in_last_report};
-use super::{beds, cases, notice, patients};
+use super::{beds, cases, notice};
 use crate::components::patients::PatientsByCase;
-use crate::components::{booking, datetime, forms, layout};
+use crate::components::{booking, datetime, layout};
 use crate::request::calls::linearizable;
 use crate::request::context::RequestContext;
-use crate::request::error::{PageError, PageResult};
+use crate::request::error::{PageError, PageResult, Required};
 use crate::request::fields::{Fields, with};
 use crate::request::portal::HOME;
+use crate::ui::{self, Button, Card, Field, Item, Notice};
 use http::StatusCode;
 use i18n::{Message, t};
 use input::values::time::parse_time;
-use maud::{Markup, html};
+use maud::{Markup, Render, html};
 use prost_types::Timestamp;
-use std::cmp::Reverse;
+use std::fmt::Display;
 use wire::names::last_segment;
 use wire::v1::{self, CommitmentStatus as Status};
 
@@ -51,6 +52,11 @@ impl BookingAction {
             .with("referral", last_segment(&booking.referral))
     }
 
+    /// Returns the fields of a form that records this action and returns to the page `back`.
+    pub fn fields(self, booking: impl Display, back: &str) -> Fields {
+        with("id", booking).with("what", self.code()).with("page", back)
+    }
+
     const fn code(self) -> &'static str {
         match self {
             Self::Arrival => "arrived",
@@ -84,40 +90,33 @@ impl BookingAction {
 }
 
 /// Renders the button that records an action on a booking and returns to the current page.
-pub fn button(
-    context: &RequestContext<'_>,
-    booking: &v1::Commitment,
-    step: BookingAction,
-) -> Markup {
-    let fields = with("id", booking.id).with("what", step.code()).with("page", &context.page);
-    forms::button("record", fields, context.translate(step.texts().0))
+pub fn button(context: &RequestContext<'_>, bed: &v1::Commitment, step: BookingAction) -> Markup {
+    let label = context.translate(step.texts().0);
+    Button::submit(label).post("record", step.fields(bed.id, &context.page))
 }
 
-/// Like [`button`], for a page's next step. It returns to the page `back`.
+/// Like [`button`], for a page's next step. It returns to the page `back`. A discharge first asks
+/// how the stay ends.
 pub fn main_button(
     context: &RequestContext<'_>,
     booking: &str,
     step: BookingAction,
     back: &str,
 ) -> Markup {
-    let fields = with("id", booking).with("what", step.code()).with("page", back);
-    forms::main_button("record", fields, context.translate(step.texts().0))
+    if step == BookingAction::Discharge {
+        let url = with("id", booking).with("page", back).to_url("discharge");
+        return Button::link(t!(context, "web-ward-record-discharge"), url).main().render();
+    }
+    let label = context.translate(step.texts().0);
+    Button::submit(label).main().post("record", step.fields(booking, back))
 }
 
 /// Renders the form that records an earlier arrival at a bed, and returns to the page `back`.
 pub fn earlier_arrival_form(context: &RequestContext<'_>, booking: &str, back: &str) -> Markup {
-    let fields = with("id", booking).with("what", BookingAction::Arrival.code()).with("page", back);
-    let content = html! {
-        label {
-            (t!(context, "web-ward-arrival-time"))
-            input type="datetime-local" name="arrived" required;
-        }
-        button { (t!(context, "web-ward-record-with-time")) }
-    };
-    html! { details id="earlier-arrival" {
-        summary { (t!(context, "web-ward-earlier-arrival")) }
-        (forms::form("record", fields, content))
-    } }
+    let field = Field::input("datetime-local", "arrived", t!(context, "web-ward-arrival-time"));
+    let field = field.required().button(Button::submit(t!(context, "web-ward-record-with-time")));
+    let form = ui::form("record", BookingAction::Arrival.fields(booking, back), field);
+    ui::disclosure("earlier-arrival", t!(context, "web-ward-earlier-arrival"), false, form)
 }
 
 /// Returns the time in that form, or `None` for any other form.
@@ -138,7 +137,7 @@ fn arrival_time(
 /// Renders the button that undoes an admitted patient's arrival.
 pub fn mistaken_arrival_button(context: &RequestContext<'_>, bed: &v1::Commitment) -> Markup {
     let fields = with("id", bed.id).with("what", MISTAKEN_ARRIVAL);
-    forms::button("record", fields, t!(context, "web-ward-arrival-recorded-mistake"))
+    Button::submit(t!(context, "web-ward-arrival-recorded-mistake")).post("record", fields)
 }
 
 /// Returns the confirmation text for the action that `fields` describes, and the button that undoes
@@ -146,8 +145,10 @@ pub fn mistaken_arrival_button(context: &RequestContext<'_>, bed: &v1::Commitmen
 fn describe(context: &RequestContext<'_>, fields: &Fields) -> Option<(String, Markup)> {
     let step = BookingAction::from_code(fields.text("done"))?;
     let id = fields.parsed("id")?;
-    let referral = fields.parsed::<u64>("referral").map(|id| id.to_string()).unwrap_or_default();
-    let case = cases::case_number(context, &referral, id);
+    let case = match fields.parsed::<u64>("referral") {
+        Some(id) => t!(context, "web-ward-referral-id", id),
+        None => cases::case_number(context, "", id),
+    };
     let what = context.translate(step.texts().1);
     if fields.has("undo") {
         let remedy = html! {
@@ -155,9 +156,8 @@ fn describe(context: &RequestContext<'_>, fields: &Fields) -> Option<(String, Ma
         };
         return Some((t!(context, "web-ward-done-undone", case, what), remedy));
     }
-    let undo = fields.only(&["id", "left"]).with("what", step.code()).with("undo", 1);
-    let undo =
-        forms::button("record", undo.with("page", &context.page), t!(context, "web-ward-undo"));
+    let undo = step.fields(id, &context.page).with("left", fields.text("left")).with("undo", 1);
+    let undo = notice::undo_button(context, "record", undo);
     Some((t!(context, "web-ward-done-recorded", case, what), undo))
 }
 
@@ -168,23 +168,9 @@ pub fn render_notice(context: &RequestContext<'_>) -> Markup {
     } }
 }
 
-/// Fetches the facility's bed bookings whose ending can still be undone, newest first.
-pub async fn fetch_recently_ended(
-    context: &RequestContext<'_>,
-) -> Result<Vec<v1::Commitment>, PageError> {
-    let mut ended = rpc_list!(
-        context,
-        Bookings
-            .list_bookings(ListBookingsRequest {
-                parent: context.caller.facility.clone(),
-                consistency: context.read_consistency(),
-                recently_ended: true,
-            })
-            .commitments
-    );
-    ended.retain(|booking| booking.number > 0 && BookingAction::that_ended(booking).is_some());
-    ended.sort_by_key(|booking| Reverse(datetime::moment(booking.end_time)));
-    Ok(ended)
+/// Returns whether a booking is for a bed, and ended in a way that the ward can undo.
+pub fn is_undoable_ending(booking: &v1::Commitment) -> bool {
+    booking.number > 0 && BookingAction::that_ended(booking).is_some()
 }
 
 /// Lists discharges, no-shows and cancellations, each with the button that undoes it.
@@ -192,56 +178,25 @@ pub fn render_recently_ended(
     context: &RequestContext<'_>,
     ended: &[v1::Commitment],
     names: &PatientsByCase,
-    zone: &str,
 ) -> Markup {
     let row = |booking: &v1::Commitment| {
         let (text, undo) = describe(context, &BookingAction::that_ended(booking)?.notice(booking))?;
-        Some(html! {
-            p {
-                @if let Some(name) = names.name(&booking.name) { strong.patient { (name) } br; }
-                (datetime::format_hour(booking.end_time, zone)) " · " (text)
-            }
-            (undo)
-        })
+        let time = datetime::format_hour(booking.end_time?, &booking.time_zone);
+        Some(Item::new(context.patient_name(names, &booking.name)).meta(&[&time, &text]).end(undo))
     };
     let rows: Vec<_> = ended.iter().filter_map(row).collect();
     html! { @if !rows.is_empty() {
-        (forms::list_with_count(t!(context, "web-ward-recent-endings"), rows.into_iter()))
+        (Card::new(t!(context, "web-ward-recent-endings")).counted_list(rows.iter()))
     } }
 }
 
 /// Fetches the booking in the `id` field with a linearizable read, and the revision that was read.
-async fn fetch_booking(context: &RequestContext<'_>) -> Result<(v1::Commitment, u64), PageError> {
+pub async fn fetch_booking(
+    context: &RequestContext<'_>,
+) -> Result<(v1::Commitment, u64), PageError> {
     let name = booking::requested_booking_name(context)?;
     let response = context.fetch_booking(&name, linearizable()).await?;
-    Ok((response.commitment.unwrap_or_default(), response.revision))
-}
-
-/// Asks for confirmation before the facility cancels a place that it had granted.
-pub async fn confirm_withdrawal(context: &RequestContext<'_>) -> PageResult {
-    let (booking, _) = fetch_booking(context).await?;
-    let facility = context.facility(&booking.service).await?;
-    let names = context.fetch_patients(vec![&booking.name]).await;
-    let fields = with("id", booking.id).with("what", BookingAction::Withdrawal.code());
-    let body = html! {
-        p.card {
-            @if let Some(name) = names.name(&booking.name) { strong.patient { (name) } br; }
-            (patients::booking_label(context, &booking, &facility))
-            (cases::summary_line(context, &names, &booking.name))
-            @let age_years = names.age_years(&booking.name);
-            (cases::age_warning(context, &facility, &booking.service, age_years))
-        }
-        p {
-            @if booking.referral.is_empty() { (t!(context, "web-ward-withdraw-booking")) }
-            @else { (t!(context, "web-ward-withdraw-referral")) }
-        }
-        div.actions {
-            @let label = context.translate(BookingAction::Withdrawal.texts().0);
-            (forms::main_button("record", fields, label))
-            a.button href=(HOME) { (t!(context, "web-ward-change-nothing")) }
-        }
-    };
-    context.page(t!(context, "web-ward-withdraw-question"), body)
+    Ok((response.commitment.required("commitment")?, response.revision))
 }
 
 /// Records the action in the `what` field for the booking `id`, or undoes it if `undo` is set.
@@ -355,14 +310,14 @@ fn confirm_resubmit(
         true => t!(context, "web-ward-undo-again", what),
         false => t!(context, "web-ward-record-again", what),
     };
+    let back = format!("{HOME}{}", context.fields.text("page"));
+
     let body = html! {
-        (forms::alert(t!(context, "web-ward-form-already-used")))
-        div.actions {
-            (forms::main_button("record", context.fields.clone(), &label))
-            a.button href={ (HOME) (context.fields.text("page")) } {
-                (t!(context, "web-ward-change-nothing"))
-            }
-        }
+        (Notice::error(t!(context, "web-ward-form-already-used")))
+        (ui::action_bar(html! {
+            (Button::submit(label).main().post("record", context.fields.clone()))
+            (Button::link(t!(context, "web-ward-change-nothing"), back))
+        }))
     };
     let mut response =
         context.page(&cases::case_number(context, &booking.referral, booking.id), body)?;

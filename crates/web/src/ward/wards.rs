@@ -1,13 +1,15 @@
 //! The wards on the portal's home page. Each ward has one row, which expands to show the buttons
 //! that report its beds.
 
+use super::cases::Cases;
 use super::count::{BedCounts, BedState};
-use super::{bed_board, notice};
-use crate::components::{forms, occupancy};
+use super::notice;
 use crate::request::context::RequestContext;
+use crate::request::error::PageError;
 use crate::request::fields::with;
+use crate::ui::{self, Button, Card, Icon, Notice, Tag};
 use i18n::{Message, t};
-use maud::{Markup, html};
+use maud::{Markup, Render, html};
 use wire::names::last_segment;
 use wire::v1::{self, CommitmentStatus, Freshness};
 
@@ -31,10 +33,10 @@ pub const MOVE_BUTTONS: [(Message, BedState, BedState, BedState); 8] = [
 
 /// The CSS class and label of each count in a ward's row, in the order of [`Ward::figures`].
 const FIGURE_COLUMNS: [(&str, Message); 5] = [
-    ("occupied", t!("web-ward-occupied")),
-    ("reserved", t!("web-ward-reserved")),
-    ("cleaning", t!("web-ward-cleaning")),
-    ("unusable", t!("web-ward-unusable")),
+    ("o5", t!("web-ward-occupied")),
+    ("held", t!("web-ward-reserved")),
+    ("clean", t!("web-ward-cleaning")),
+    ("shut", t!("web-ward-unusable")),
     ("free", t!("web-ward-free")),
 ];
 
@@ -46,18 +48,58 @@ pub struct Ward {
     pub capacity: v1::Capacity,
     /// The beds in each state. A reserved bed is still empty, so it is in [`BedState::Free`].
     pub count: BedCounts,
-    /// The beds that are held or booked for patients who have not arrived.
-    pub reserved: u32,
+    /// The active holds and bookings.
+    pub bookings: Vec<v1::Commitment>,
 }
 
 impl Ward {
     /// Combines a ward's last report with the facility's active bookings.
     pub fn new(label: String, capacity: v1::Capacity, bookings: &[v1::Commitment]) -> Self {
-        let is_expected = |booking: &&v1::Commitment| {
-            booking.service == capacity.name && booking.status() != CommitmentStatus::Arrived
-        };
-        let reserved = bookings.iter().filter(is_expected).count() as u32;
-        Self { label, count: BedCounts::from_report(&capacity, bookings), reserved, capacity }
+        let count = BedCounts::from_report(&capacity, bookings);
+        let bookings = bookings.iter().filter(|it| it.service == capacity.name).cloned().collect();
+        Self { label, capacity, count, bookings }
+    }
+
+    pub async fn fetch_all(
+        context: &RequestContext<'_>,
+        cases: &Cases,
+    ) -> Result<Vec<Self>, PageError> {
+        let capacities = rpc_list!(
+            context,
+            Capacities
+                .list_capacities(ListCapacitiesRequest {
+                    parent: cases.facility.name.clone(),
+                    consistency: context.read_consistency(),
+                })
+                .capacities
+        );
+        let label = |name: &str| context.service_label(&cases.facility, name);
+        Ok(capacities
+            .into_iter()
+            .map(|it| Self::new(label(&it.name), it, &cases.bookings))
+            .collect())
+    }
+
+    /// Returns the number of beds that are held or booked for patients who have not arrived.
+    pub fn reserved(&self) -> u32 {
+        self.bookings.iter().filter(|it| it.status() != CommitmentStatus::Arrived).count() as u32
+    }
+
+    /// Renders the age of the last report, as a warning if another is due.
+    pub fn report_age(&self, context: &RequestContext<'_>) -> Markup {
+        match self.capacity.heard_time.map(|time| context.render_age(time)) {
+            Some(age) if self.capacity.freshness() == Freshness::Fresh => age,
+            Some(age) => {
+                Tag::warning(html! { (t!(context, "web-ward-report-due")) br; (age) }).render()
+            }
+            None => Tag::warning(t!(context, "web-never-reported")).render(),
+        }
+    }
+
+    /// Warns that counts entered here do not last, if the hospital's system reports the ward.
+    pub fn overwrite_warning(&self, context: &RequestContext<'_>) -> Markup {
+        let warning = Notice::warning(t!(context, "web-ward-board-overwrites"));
+        html! { @if !self.capacity.board.is_empty() { (warning) } }
     }
 
     /// Returns whether the ward has a report that is recent enough for its beds to be booked.
@@ -73,15 +115,15 @@ impl Ward {
     /// Returns the beds that are occupied, reserved, awaiting cleaning, unusable and free.
     fn figures(&self) -> [u32; 5] {
         let [_, occupied, dirty, cleaning, ..] = self.count.by_state;
-        let known = occupied + self.reserved + dirty + cleaning + self.free();
+        let known = occupied + self.reserved() + dirty + cleaning + self.free();
         let unusable = self.count.total().saturating_sub(known);
-        [occupied, self.reserved, dirty + cleaning, unusable, self.free()]
+        [occupied, self.reserved(), dirty + cleaning, unusable, self.free()]
     }
 }
 
 /// Returns the percentage of beds that are not free.
 fn percent_taken(free: u32, total: u32) -> Option<u32> {
-    occupancy::percent(total.saturating_sub(free), total)
+    ui::percent(total.saturating_sub(free), total)
 }
 
 /// Renders the free beds and the occupancy of the wards that are reporting.
@@ -89,102 +131,66 @@ pub fn render_totals(context: &RequestContext<'_>, wards: &[Ward]) -> Markup {
     let reporting = wards.iter().filter(|ward| ward.is_reporting());
     let (free, total) = reporting
         .fold((0, 0), |(free, total), ward| (free + ward.free(), total + ward.count.total()));
-    html! { @if let Some(percent) = percent_taken(free, total) {
-        span { strong.large.free { (free) } " " (t!(context, "web-ward-free-of-total", total)) }
-        span { strong.large { (percent) " %" } " " (t!(context, "web-ward-of-occupancy")) }
-    } }
-}
 
-/// Renders all wards of the facility.
-pub fn render_all(context: &RequestContext<'_>, wards: &[Ward]) -> Markup {
-    let facility = &context.caller.facility;
-    html! { @if !wards.is_empty() { div.card.beds {
-        div.row {
-            h2 { (t!(context, "web-ward-beds-by-ward")) }
-            small { (t!(context, "web-ward-report-often")) }
-            div.end {
-                (forms::button("same", with("ward", facility),
-                    t!(context, "web-ward-all-unchanged")))
-            }
-        }
-        @if context.fields.text("open") == last_segment(facility) {
-            (notice::render(context, t!(context, "web-ward-done-same"), html! {}))
-        }
-        (svg_fill_patterns())
-        // Each row repeats these labels for screen readers.
-        div.figures.legend aria-hidden="true" {
-            span { (t!(context, "web-ward-service")) }
-            span.gauge { (t!(context, "web-ward-occupancy")) }
-            @for (class, label) in FIGURE_COLUMNS { span.figure {
-                svg { rect class=(class) width="100%" height="100%" {} }
-                (context.translate(label))
-            } }
-            span.age { (t!(context, "web-ward-last-report")) }
-        }
-        @for ward in wards { (render_row(context, ward)) }
+    html! { div.row id="occupancy" data-live { @if let Some(percent) = percent_taken(free, total) {
+        p { span.big.own { (free) } " " (t!(context, "web-ward-free-among", free, total)) }
+        p.stat { span.big { (percent) " %" } " " (t!(context, "web-ward-of-occupancy")) }
     } } }
 }
 
-/// Defines the SVG fill patterns that distinguish a bar's segments without relying on colour.
-fn svg_fill_patterns() -> Markup {
-    html! { svg.unseen aria-hidden="true" {
-        @for (id, path) in [
-            ("stripes", "M-1 1l2-2M0 6l6-6M5 7l2-2"),
-            ("dots", "M2 3h2"),
-            ("crosses", "M0 0l6 6M0 6l6-6"),
-        ] {
-            pattern id=(id) width="6" height="6" patternUnits="userSpaceOnUse" {
-                rect width="6" height="6" {}
-                path d=(path) {}
-            }
-        }
-    } }
-}
-
-fn render_bar(figures: [u32; 5]) -> Markup {
-    let total = figures.iter().sum();
-    let edge = |column: usize| {
-        occupancy::percent(figures[..column].iter().sum(), total).unwrap_or_default()
+/// Renders all wards of the facility.
+pub fn render_all(context: &RequestContext<'_>, wards: &[Ward]) -> Card {
+    let facility = &context.caller.facility;
+    let same = Button::submit(t!(context, "web-ward-all-unchanged")).icon(Icon::Ok);
+    let aside = html! {
+        small { (t!(context, "web-ward-report-often")) } (same.post("same", with("ward", facility)))
     };
-    html! { svg aria-hidden="true" {
-        @for (column, (class, _)) in FIGURE_COLUMNS.iter().enumerate() { @if figures[column] > 0 {
-            rect class=(class) x={ (edge(column)) "%" } y="1" height="18" rx="3"
-                width={ (edge(column + 1) - edge(column)) "%" } {}
-        } }
-    } }
+
+    Card::new(t!(context, "web-ward-beds-by-ward")).aside(aside).part(html! {
+        @if context.fields.text("open") == last_segment(facility) {
+            div.body { (notice::render(context, t!(context, "web-ward-done-same"), "")) }
+        }
+        (ui::fill_patterns())
+        // Each row repeats these labels for screen readers.
+        div.census aria-hidden="true" {
+            small { (t!(context, "web-ward-service")) }
+            small { (t!(context, "web-ward-occupancy")) }
+            @for (class, label) in FIGURE_COLUMNS {
+                (ui::legend_entry(class, context.translate(label)))
+            }
+            small { (t!(context, "web-ward-last-report")) }
+        }
+        @for ward in wards { (render_row(context, ward)) }
+    })
 }
 
 fn render_row(context: &RequestContext<'_>, ward: &Ward) -> Markup {
-    let capacity = &ward.capacity;
-    let figures = ward.figures();
-    let code = last_segment(&capacity.name);
+    let columns = || FIGURE_COLUMNS.into_iter().zip(ward.figures());
+    let parts: Vec<_> = columns().map(|((class, _), beds)| (class, beds)).collect();
+    let percent = percent_taken(ward.free(), ward.count.total()).filter(|_| ward.is_reporting());
+    let code = last_segment(&ward.capacity.name);
     let is_open = context.fields.text("open") == code;
-    let percent =
-        if ward.is_reporting() { percent_taken(ward.free(), ward.count.total()) } else { None };
+
     html! { div id=(code) {
         details id={ "report-" (code) } open[is_open] {
-            summary.figures {
-                strong { (ward.label) } " "
-                span.gauge {
-                    (render_bar(figures))
-                    strong { @if let Some(percent) = percent { (percent) " %" } }
+            summary.census {
+                b { (ward.label) } " "
+                span.meter {
+                    (ui::stacked_bar(&parts))
+                    b.fig { @if let Some(percent) = percent { (percent) " %" } }
                 } " "
-                @for ((class, label), beds) in FIGURE_COLUMNS.iter().zip(figures) {
-                    span class={ "figure " (class) } {
-                        small { (context.translate(*label)) } " " (beds)
-                    } " "
+                @for ((class, label), beds) in columns() {
+                    span.n.(class) { small { (context.translate(label)) } " " (beds) } " "
                 }
-                span.age { (context.report_age(capacity.heard_time, capacity.freshness())) } " "
-                span.button.main[capacity.freshness() != Freshness::Fresh] {
-                    (t!(context, "web-ward-report"))
-                }
+                span.soft { (ward.report_age(context)) } " "
+                span.btn { (t!(context, "web-ward-report")) }
             }
-            @if is_open { (render_notice(context, ward)) }
-            (bed_board::overwrite_warning(context, capacity))
-            (render_controls(context, ward))
+            div.body.stack {
+                @if is_open { (render_notice(context, ward)) }
+                (render_controls(context, ward))
+            }
         }
-        (bed_board::link(context, capacity, &ward.label))
-        (render_alarms(context, ward))
+        div.remarks { (render_remarks(context, ward)) }
     } }
 }
 
@@ -205,7 +211,7 @@ fn render_notice(context: &RequestContext<'_>, ward: &Ward) -> Markup {
     let remedy = html! {
         @if fields.has("was") && fields.text("seen") == ward.count.version_token() {
             @let undo = fields.only(&["was", "seen"]).with("ward", &ward.capacity.name);
-            (forms::button("restore", undo, t!(context, "web-ward-undo")))
+            (notice::undo_button(context, "restore", undo))
         } @else if matches!(fields.text("beds"), "moved" | "counted") {
             span { (t!(context, "web-ward-recount-to-correct")) }
         }
@@ -213,66 +219,64 @@ fn render_notice(context: &RequestContext<'_>, ward: &Ward) -> Markup {
     notice::render(context, &text, remedy)
 }
 
-fn render_alarms(context: &RequestContext<'_>, ward: &Ward) -> Markup {
+/// Renders what is wrong with a ward's count, and the link to its beds by number.
+fn render_remarks(context: &RequestContext<'_>, ward: &Ward) -> Markup {
+    let v1::Capacity { overcommitted, registered, claimed_beds, .. } = ward.capacity;
     let unplaced = ward.count.unplaced_arrivals;
-    let overcommitted = ward.capacity.overcommitted;
+    let problems = [
+        (unplaced > 0).then(|| t!(context, "web-ward-arrived-without-free-bed", unplaced)),
+        (overcommitted > 0).then(|| t!(context, "web-ward-bookings-without-bed", overcommitted)),
+        claimed_beds
+            .map(|claimed| t!(context, "web-ward-counted-but-registered", claimed, registered)),
+    ];
+
     html! {
-        @if unplaced > 0 {
-            p.alarm { (t!(context, "web-ward-arrived-without-free-bed", unplaced)) }
-        }
-        @if overcommitted > 0 {
-            p.alarm { (t!(context, "web-ward-bookings-without-bed", overcommitted)) }
-        }
-        @if let Some(claimed) = ward.capacity.claimed_beds {
-            p.alarm {
-                (t!(context, "web-ward-counted-but-registered", claimed,
-                    registered = ward.capacity.registered))
-            }
+        @for problem in problems.iter().flatten() { (Notice::warning(problem)) }
+        @if !ward.capacity.board.is_empty() {
+            @let url = with("ward", &ward.capacity.name).to_url("beds");
+            (Button::link(t!(context, "web-ward-board-link", ward = ward.label), url).quiet())
         }
     }
 }
 
 /// Renders a ward's beds by state, with the buttons that move, recount or confirm them.
 pub fn render_controls(context: &RequestContext<'_>, ward: &Ward) -> Markup {
-    let Ward { capacity, count, reserved, .. } = ward;
+    let Ward { capacity, count, .. } = ward;
     let fields = with("ward", &capacity.name);
-    let by_state = html! { div.states { @for state in BedState::ALL { div {
-        p {
-            @if *state == BedState::Free {
-                strong.large { (ward.free()) } " " (t!(context, "web-ward-free"))
-            } @else {
-                strong.large { (count.by_state[*state as usize]) } " " (context.translate(*state))
-            }
-        }
-        @for (number, (text, shown_at, from, to)) in MOVE_BUTTONS.iter().enumerate() {
-            @if shown_at == state && count.with_bed_moved(*from, *to).is_some() {
-                button name="tap" value=(number) { (context.translate(*text)) }
+    let by_state = html! { div.bed-states { @for &state in BedState::ALL { div.effect.stack.tight {
+        @let (beds, label) = match state {
+            BedState::Free => (ward.free(), t!("web-ward-free")),
+            _ => (count.by_state[state as usize], state.into()),
+        };
+        p { small { (context.translate(label)) } " " span.big { (beds) } }
+        @for (number, (text, shown_at, from, to)) in MOVE_BUTTONS.into_iter().enumerate() {
+            @if shown_at == state && count.with_bed_moved(from, to).is_some() {
+                (Button::submit(context.translate(text)).value("tap", number))
             }
         }
     } } } };
     let all = count.total();
+    let aside = count.not_offered;
     let registered = capacity.registered;
     let has_empty_bed = count.by_state[BedState::Free as usize] > 0;
+
     html! {
-        (forms::form("tap", fields.clone().with("seen", count.version_token()), by_state))
+        (ward.overwrite_warning(context))
         @if !ward.is_reporting() {
-            p.late { (t!(context, "web-ward-not-bookable")) }
-        } @else if *reserved > 0 && ward.free() == 0 && has_empty_bed {
-            p.late { (t!(context, "web-ward-only-reserved-left")) }
+            (Notice::warning(t!(context, "web-ward-not-bookable")))
+        } @else if ward.reserved() > 0 && ward.free() == 0 && has_empty_bed {
+            (Notice::warning(t!(context, "web-ward-only-reserved-left")))
         }
-        div.actions {
-            a.button href=(fields.to_url("count")) { (t!(context, "web-ward-count-again")) }
+        (ui::form("tap", fields.clone().with("seen", count.version_token()), by_state))
+        div.chips {
+            (Button::link(t!(context, "web-ward-count-again"), fields.to_url("count")))
             @if capacity.beds.is_some() {
-                (forms::button("same", fields, t!(context, "web-ward-unchanged")))
+                (Button::submit(t!(context, "web-ward-unchanged")).post("same", fields))
             }
             @if all < registered {
-                small { (t!(context, "web-ward-counted-registered", all, registered)) }
+                (Tag::plain(t!(context, "web-ward-counted-registered", all, registered)))
             }
-            @if count.not_offered > 0 {
-                small {
-                    (t!(context, "web-ward-empty-but-not-available", aside = count.not_offered))
-                }
-            }
+            @if aside > 0 { (Tag::plain(t!(context, "web-ward-empty-but-not-available", aside))) }
         }
     }
 }
