@@ -146,7 +146,7 @@ export const clinicTasks = {
       ids.push(id);
     }
     await ward.open("/web/ward/");
-    await ward.activate("Reservas por aclarar: 3");
+    await ward.activate("3 reservas por aclarar");
     await ward.expectText("rechazo 0", "ward-disputes");
     await ward.activate("Ya está en el sistema", 'li:has-text("rechazo 0")');
     await ward.activate("Deshacer");

@@ -10,10 +10,12 @@ export const diversionTasks = {
     await ward.activate("Suspender Banco de sangre");
     await ward.expectText("¿Por qué?", "ward-suspend");
     await ward.page.getByLabel("Saturación").check();
-    await ward.activate(/^72 h/);
+    await ward.page.getByLabel(/^72 h/).check();
+    await ward.activate("Suspender ahora");
     await ward.expectText("debe estar entre un segundo y 12 horas");
     await ward.page.getByLabel("Sin insumos").check();
-    await ward.activate(/^2 h/);
+    await ward.page.getByLabel(/^2 h/).check();
+    await ward.activate("Suspender ahora");
     const suspended = /Banco de sangre\W+En suspensión hasta .*sin insumos/;
     await ward.expectText(suspended);
 

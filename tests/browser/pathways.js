@@ -74,9 +74,9 @@ export const pathwayTasks = {
     await desk.activate("Sale ahora");
     await ward.open("/web/ward/");
     await ward.activate("Llegó", row);
-    await ward.activate("Pacientes con reserva");
-    await ward.expand("Egreso", row);
-    await ward.activate("Egresó", row);
+    await ward.activate("Pacientes");
+    await ward.activate("Registrar egreso", row);
+    await ward.activate("Egresó");
     await desk.expectUpdate("Contrarreferencia pendiente");
 
     const { need, treatment } = await getReferral(demo, id);

@@ -175,7 +175,8 @@ async function haveStudy({ desk, ward }, patient, curp) {
 /** Discharges the patient, and writes the counter-referral. @param {Staff} staff @param {string} id */
 async function discharge({ ward }, id) {
   await ward.open(`/web/ward/referral?id=${id}`);
-  await ward.activate("Egresó", NEXT);
+  await ward.activate("Registrar egreso", NEXT);
+  await ward.activate("Egresó");
   await ward.expectText("espera la contrarreferencia");
   await ward.open("/web/ward/");
   await ward.activate("Contrarreferencias por hacer");
@@ -210,6 +211,8 @@ async function transferAndReturn(staff, patient, curp) {
   await takeOverNote(staff, id);
   const scan = await choosePdf(desk, 5_000_000);
   await desk.activate("Adjuntar");
+  await ward.open("/web/ward/");
+  await ward.expectUpdate(new RegExp(`Mujer, .*${DIAGNOSIS}.*PDF.*Enterado`), "ward-attachment");
   await admit(staff, id);
   await ward.reloadUntil(
     new RegExp(`${NAME}.*${DIAGNOSIS}.*Historial.*Nota de traslado`),

@@ -2,11 +2,21 @@
 
 import assert from "node:assert/strict";
 import { randomUUID } from "node:crypto";
+import { registerMember } from "./patients.js";
 
 /** @typedef {import("./steps.js").Fixture} Fixture */
 
 const DAY = 86_400_000;
 const NAME = "Luis Muestra Vega";
+const NOTE = {
+  text: "Dolor de pecho",
+  diagnosis: "Infarto anterior con elevación del ST",
+  allergies: "Penicilina",
+  substances: "Negados",
+  physician: "Dra. Elena Muestra",
+  licence: "1234567",
+  findings: { systolic: 138, diastolic: 86, heartRate: 96, oxygenSaturation: 95 },
+};
 const BEDS = "#bed-general-adult";
 
 /** Returns the general ward's available, occupied, dirty and blocked beds. @param {Fixture["demo"]} demo */
@@ -108,6 +118,13 @@ async function acknowledgeAll(demo) {
     await demo.call("ward", `${name}:acknowledge`, { ward: acknowledgement.ward });
 }
 
+/** Counts the wards' entries in an access log. @param {Fixture["demo"]} demo @param {string} person */
+async function countAccesses(demo, person) {
+  const id = Buffer.from(person, "base64").toString("base64url");
+  const { events } = await demo.call("auditor", `people/${id}:whoSaw`);
+  return JSON.stringify(events).split("ROLE_FACILITY").length - 1;
+}
+
 /** @param {string} id */
 const caseRow = (id) => `li:has(strong:text-is("Referencia ${id}"))`;
 
@@ -164,7 +181,7 @@ export const wardTasks = {
     const id = await refer(demo);
     const row = caseRow(id);
     await ward.expectUpdate(new RegExp(`Solicitudes de lugar 1.*Referencia ${id}`));
-    await ward.expectUpdate(/67 años · hombre.*Neumonía <b>grave/, "ward-home");
+    await ward.expectUpdate(/Hombre, 67 años.*Neumonía <b>grave/, "ward-home");
     assert.equal(await ward.page.locator(row).count(), 1, "one card for the patient");
     assert.ok(!(await ward.page.innerText("main")).includes(NAME), "no name before accepting");
     // Pick the general ward by name. It may not be listed first, because a ward that declined an
@@ -173,14 +190,14 @@ export const wardTasks = {
     await ward.expectText(new RegExp(`Referencia ${id}: aceptada.*${NAME}`));
     const figure = (/** @type {string} */ name) => ward.page.textContent(`${BEDS} span.${name}`);
     assert.deepEqual(
-      [await figure("reserved"), await figure("free")],
+      [await figure("held"), await figure("free")],
       ["Reservadas 1", "Libres 11"],
     );
     await demo.call("desk", `referrals/${id}:advance`, {
       stage: "REFERRAL_STAGE_DEPARTED",
       expectedTime: new Date(Date.now() + 30 * 60_000).toISOString(),
     });
-    await ward.expectUpdate(/[23]\d min llega: /, "ward-incoming");
+    await ward.expectUpdate(/Llega en [23]\d min/, "ward-incoming");
 
     await ward.activate("Llegó", row);
     await ward.expand("Reportar", BEDS);
@@ -189,16 +206,17 @@ export const wardTasks = {
     await ward.activate("Ya está lista", BEDS);
     await ward.activate("Sin personal", BEDS);
     await ward.activate("Todo sigue igual");
-    await ward.activate("Pacientes con reserva");
-    await ward.expand("Egreso", row);
-    await ward.expectText(new RegExp(`${NAME}.*su cama queda por limpiar`), "ward-patients");
-    await ward.activate("Egresó", row);
+    await ward.activate("Pacientes");
+    await ward.expectText(NAME, "ward-patients");
+    await ward.activate("Registrar egreso", row);
+    await ward.expectText(new RegExp(`${NAME}.*por limpiar.*Traslado.*Defunción`), "ward-discharge");
+    await ward.activate("Egresó");
     assert.deepEqual(await reportedBeds(demo), [11, 2, 1, 1]);
     await ward.activate("Deshacer");
     await ward.expectText("se deshizo el egreso");
     assert.deepEqual(await reportedBeds(demo), [11, 3, 0, 1], "the bed is occupied again");
-    await ward.expand("Egreso", row);
-    await ward.activate("Egresó", row);
+    await ward.activate("Registrar egreso", row);
+    await ward.activate("Egresó");
     await ward.activate("Cerrar el aviso");
     await ward.expectText("Egresos, inasistencias y cancelaciones recientes", "ward-endings");
     assert.ok((await ward.page.innerText("#endings")).includes(NAME), "the patient is named");
@@ -206,8 +224,8 @@ export const wardTasks = {
     await ward.activate("Deshacer", "#endings");
     await ward.expectText("se deshizo el egreso");
     await ward.page.goto(patientsPage);
-    await ward.expand("Egreso", row);
-    await ward.activate("Egresó", row);
+    await ward.activate("Registrar egreso", row);
+    await ward.activate("Egresó");
   },
 
   async "a ward acknowledges an emergency, and is told when it worsens"(fixture) {
@@ -216,16 +234,32 @@ export const wardTasks = {
     await reportBeds(demo, 12);
     await ward.open("/web/ward/");
     const request = await bedRequest(demo);
+    const { number: person } = await registerMember(demo, { fullName: NAME });
     const { name, id = "0" } = await demo.call("desk", "referrals", {
       ...request,
-      person: await registerPatient(demo),
+      person,
+      origin: request.knownAt,
+      summary: { ageYears: 61, sex: "SEX_MALE", reason: "Dolor de pecho" },
       triage: "TRIAGE_ORANGE",
       preferredWard: `${request.knownAt}/services/bed-general-adult`,
     });
     await desk.open(`/web/desk/referral?id=${id}`);
     await desk.expectText("Aún sin confirmar de enterado", "desk-unacknowledged");
     assert.doesNotMatch(await desk.page.innerText("main"), /Aceptada/);
-    await ward.expectUpdate(/Urgencias por confirmar 1.*Solicitudes de lugar/, "ward-emergency");
+    await demo.call("desk", `${name}:advance`, {
+      stage: "REFERRAL_STAGE_DEPARTED",
+      expectedTime: new Date(Date.now() + 45 * 60_000),
+    });
+    await ward.expectUpdate(/Hombre, 61 años.*Llega en 4\d min.*Dolor de pecho/);
+    await demo.call("desk", `${name}:addNote`, { kind: "NOTE_KIND_TRANSFER", content: NOTE });
+    await ward.expectUpdate(/Infarto anterior.*Penicilina.*138\/86.*Enterado/, "ward-emergency");
+
+    const accesses = await countAccesses(demo, person);
+    await ward.page.reload();
+    await ward.activate("Estado", "header");
+    await ward.expectText(/Penicilina.*Qué podemos atender/, "ward-status-alert");
+    assert.ok(accesses > 0);
+    assert.equal(await countAccesses(demo, person), accesses, "refreshes are logged once");
     await ward.activate("Enterado", caseRow(id));
     await desk.expectUpdate("Hospital enterado");
 
@@ -238,6 +272,86 @@ export const wardTasks = {
     assert.equal(await ward.page.locator("[data-alarm]").count(), 0);
     await demo.call("desk", `${name}:close`, { reason: "CLOSE_REASON_WITHDRAWN" });
     await ward.expectUpdate(/Ya no vienen.*Se canceló la reserva/, "ward-called-off");
+  },
+
+  async "a ward acknowledges only the casualties that it saw"({ ward, demo }) {
+    await acknowledgeAll(demo);
+    const { knownAt, need } = await bedRequest(demo);
+    const own = `${knownAt}/services/bed-emergency`;
+    await demo.call("ward", "capacities:report", { counts: [{ name: own, beds: { free: 6 } }] });
+    const { incident, patients } = await demo.call("desk", "incidents", {
+      title: "Choque de autobús",
+      site: need.near,
+      justification: 1,
+      groups: [
+        { count: 4, triage: "TRIAGE_ORANGE" },
+        { count: 1, triage: "TRIAGE_YELLOW" },
+      ],
+    });
+    for (const { referral, facility } of patients)
+      if (facility !== knownAt) await demo.call("desk", `${referral}:redirect`, { ward: own });
+    await ward.open("/web/ward/");
+    await ward.expectUpdate("Vienen 5 pacientes Choque de autobús", "ward-incident");
+    assert.equal(await ward.page.getByRole("button", { name: "Enterado" }).count(), 1);
+
+    const seen = await formOf(ward, "#emergencies", "Enterado de los 5");
+    const [withdrawn, worsened, , , yellow] = patients;
+    await demo.call("desk", `${withdrawn.referral}:close`, { reason: "CLOSE_REASON_WITHDRAWN" });
+    for (const { referral } of [worsened, yellow])
+      await demo.call("desk", `${referral}:triage`, { triage: "TRIAGE_RED" });
+    await resubmit(ward, seen);
+    await ward.expectText("(2) Rojo · Urgencias por confirmar");
+    await ward.activate("Enterado de los 4");
+    await ward.expectText("Choque de autobús Vienen 4 pacientes");
+    assert.equal(await ward.page.locator("[data-alarm]").count(), 0);
+    await demo.call("desk", `${incident.name}:cancel`, {});
+  },
+
+  async "a ward requests a transfer, and records a death"({ ward, desk, demo }) {
+    await reportBeds(demo, 12);
+    const id = await refer(demo);
+    await ward.open("/web/ward/");
+    await ward.expectUpdate(`Referencia ${id}`);
+    await ward.activate("Aceptar", caseRow(id));
+    await ward.activate("Llegó", caseRow(id));
+    await ward.activate("Pacientes", "header");
+    await ward.activate("Registrar egreso", caseRow(id));
+    const choices = ward.page.url();
+
+    await ward.activate("Traslado a otro hospital");
+    await ward.expectText(NAME, "ward-transfer");
+    for (const label of ["Cuidados intensivos", "Adultos", "Rojo"])
+      await ward.page.getByLabel(label, { exact: true }).check();
+    await ward.page.fill("[name=reason]", "Choque séptico");
+    await ward.submit();
+    const path = `referrals/${ward.id()}?consistency.linearizable=true`;
+    const onward = async () => (await demo.call("operator", path)).referral;
+    assert.equal((await onward()).stage, "REFERRAL_STAGE_ACCEPTED");
+    await desk.open("/web/desk/");
+    await desk.expectUpdate(`Referencia ${ward.id()}`);
+
+    await ward.open(choices);
+    await ward.activate("Defunción");
+    await ward.expectText(NAME, "ward-death");
+    const form = await formOf(ward, "main", "Registrar la defunción");
+    await resubmit(ward, form.replace("<form", "<form novalidate"));
+    assert.equal((await onward()).closeReason, undefined, "an unconfirmed death is rejected");
+
+    const recordDeath = async () => {
+      await ward.open(choices.replace("discharge", "death"));
+      await ward.page.check("[name=checked]");
+      await ward.activate("Registrar la defunción");
+      await ward.expectText("Se registró la defunción");
+    };
+    await recordDeath();
+    assert.equal((await onward()).closeReason, "CLOSE_REASON_DIED");
+    await ward.expand("El paciente está vivo");
+    await ward.page.fill("[name=mistake]", "Era otro paciente");
+    await ward.submit();
+    await ward.expectText("Se anuló la defunción");
+    await recordDeath();
+    await ward.activate("Egresó");
+    await ward.expectText("se registró el egreso");
   },
 
   async "a ward undoes bed reports, and is told of outdated ones"({ ward, demo }) {
@@ -325,7 +439,7 @@ export const wardTasks = {
     }
     await ward.activate("Rechazar", caseRow(id));
     await ward.expectText("no se puede deshacer", "ward-decline");
-    await ward.activate(/./, ".choices");
+    await ward.activate(/./, "main form");
     await ward.expectText(/rechazada. Si fue un error, llama.*Hospital/);
     await demo.call("operator", `referrals/${id}:close`, { reason: "CLOSE_REASON_WITHDRAWN" });
   },

@@ -214,7 +214,7 @@ async function referWithConsent({ desk, ward, patient }) {
 
 /** Accepts the referral, and returns the bed's booking number. @param {Day} day @param {string} id the referral's ID */
 async function accept({ demo, desk, ward }, id) {
-  await ward.expectUpdate(new RegExp(`Referencia ${id}.*${AGE} · hombre.*${REASON}.*${CLINIC}`));
+  await ward.expectUpdate(new RegExp(`Hombre, ${AGE}.*${REASON}.*${CLINIC}.*Referencia ${id}`));
   await expectNone(ward, NAME);
   await ward.activate("Aceptar");
   await ward.expectText(new RegExp(`Referencia ${id}: aceptada.*${NAME}`));
@@ -230,7 +230,7 @@ async function accept({ demo, desk, ward }, id) {
 async function arrive({ demo, desk, ward }, bed) {
   await desk.expand("El paciente ya salió");
   await desk.activate("Llega en 30", "details[open]");
-  await ward.expectUpdate(/[23]\d min llega: /);
+  await ward.expectUpdate(/Llega en [23]\d min/);
   await ward.activate("Llegó");
   await ward.expectText("se registró la llegada");
   assert.equal((await getBooking(demo, bed)).status, "COMMITMENT_STATUS_ARRIVED");
@@ -251,9 +251,9 @@ async function stayHiddenFromOthers({ outsider }, id) {
 
 /** @param {Day} day @param {string} bed */
 async function discharge({ demo, ward }, bed) {
-  await ward.activate("Pacientes con reserva");
-  await ward.expectText(new RegExp(`${NAME}.*${AGE} · hombre.*${REASON}`));
-  await ward.expand("Egreso");
+  await ward.activate("Pacientes");
+  await ward.expectText(new RegExp(`${NAME}.*Hombre, ${AGE}.*${REASON}`));
+  await ward.activate("Registrar egreso");
   await ward.activate("Egresó");
   await ward.expectText(/se registró el egreso.*No hay pacientes ingresados/);
   assert.equal((await getBooking(demo, bed)).status, "COMMITMENT_STATUS_FULFILLED");

@@ -15,7 +15,7 @@ const BED = { area: "BED_AREA_GENERAL", ageGroup: "AGE_GROUP_ADULT" };
 
 /** @param {Browser} browser @param {Demo} demo @param {string} role */
 export function signIn(browser, demo, role) {
-  const viewport = { width: 1000, height: 800 };
+  const viewport = { width: 1024, height: 800 };
   return createVisitor(browser, demo.address, { viewport, token: demo.token(role) });
 }
 
@@ -111,19 +111,17 @@ async function receivePatient(nurse, demo, origin) {
   const expectedTime = new Date(Date.now() + 30 * 60_000);
   const departure = { stage: "REFERRAL_STAGE_DEPARTED", expectedTime };
   await demo.call("operator", `${name}:advance`, departure);
-  await nurse.reloadUntil("llega:");
-  await photographControl(nurse, "#coming", "ward-arrival", "Llegó");
+  await nurse.reloadUntil("Llega en");
   await nurse.activate("Llegó", 'li:has-text("Teresa Prueba Luna")');
-  await nurse.activate("Pacientes con reserva", "header");
+  await nurse.activate("Pacientes", "header");
   await nurse.activate("Referencia", "#admitted");
   await nurse.activate("Registrar el ingreso");
 }
 
 /** @param {Visitor} nurse */
 async function discharge(nurse) {
-  await nurse.activate("Pacientes con reserva", "header");
-  await nurse.expand("Egreso o corrección");
-  await photographControl(nurse, "#admitted li", "ward-discharge", "Egresó");
+  await nurse.activate("Pacientes", "header");
+  await nurse.activate("Registrar egreso");
   await nurse.activate("Egresó");
 }
 
@@ -143,8 +141,8 @@ async function suspend(nurse) {
   await nurse.activate("Estado", "header");
   await nurse.activate("Suspender");
   await nurse.page.getByLabel("Saturación").check();
-  await photographControl(nurse, ".suspend", "ward-suspend", "2 h");
-  await nurse.activate(/^2 h/);
+  await nurse.page.getByLabel(/^2 h/).check();
+  await nurse.activate("Suspender ahora");
   await nurse.activate("Reanudar");
 }
 
@@ -153,7 +151,6 @@ async function returnPatient(doctor, demo, origin) {
   const counts = [{ name: `${origin}/services/${WARD}`, beds: { free: 6 } }];
   await demo.call("operator", "capacities:report", { counts });
   await writeCounterReferral(doctor);
-  await photographControl(doctor, "main", "ward-return", "Medicina familiar");
   await doctor.activate("Reservar cama");
   await doctor.activate("Hoja de referencia");
   await doctor.expectText("Regresa a");
@@ -165,6 +162,7 @@ export async function takePictures(browser) {
   try {
     const origin = await addOrigin(demo);
     const user = await signIn(browser, demo, "ward");
+    await user.page.setViewportSize({ width: 1120, height: 800 });
     await chooseJob(user, /enfermería/i);
     await reportBeds(user);
     await receivePatient(user, demo, origin);
