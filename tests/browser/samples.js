@@ -23,8 +23,8 @@ export async function visitSamples({ demo, visit }) {
 
   await user.open("/");
   await user.activate("Camas del hospital");
-  await user.reloadUntil(/Solicitudes de lugar [1-9].*\d+ años · (mujer|hombre)/);
-  await user.activate("Pacientes con reserva");
+  await user.reloadUntil(/Solicitudes de lugar [1-9].*(Mujer|Hombre), \d+ años/);
+  await user.activate("Pacientes");
   await user.reloadUntil(new RegExp(`${SAMPLE_NAME}.*\\d+ años`, "u"));
 
   // Today may be a holiday or nearly over, so look at the clinic's next day.

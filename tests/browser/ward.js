@@ -189,10 +189,7 @@ export const wardTasks = {
     await ward.activate(/Aceptar.*adultos(?!,)/, row);
     await ward.expectText(new RegExp(`Referencia ${id}: aceptada.*${NAME}`));
     const figure = (/** @type {string} */ name) => ward.page.textContent(`${BEDS} span.${name}`);
-    assert.deepEqual(
-      [await figure("held"), await figure("free")],
-      ["Reservadas 1", "Libres 11"],
-    );
+    assert.deepEqual([await figure("held"), await figure("free")], ["Reservadas 1", "Libres 11"]);
     await demo.call("desk", `referrals/${id}:advance`, {
       stage: "REFERRAL_STAGE_DEPARTED",
       expectedTime: new Date(Date.now() + 30 * 60_000).toISOString(),
@@ -209,7 +206,10 @@ export const wardTasks = {
     await ward.activate("Pacientes");
     await ward.expectText(NAME, "ward-patients");
     await ward.activate("Registrar egreso", row);
-    await ward.expectText(new RegExp(`${NAME}.*por limpiar.*Traslado.*Defunción`), "ward-discharge");
+    await ward.expectText(
+      new RegExp(`${NAME}.*por limpiar.*Traslado.*Defunción`),
+      "ward-discharge",
+    );
     await ward.activate("Egresó");
     assert.deepEqual(await reportedBeds(demo), [11, 2, 1, 1]);
     await ward.activate("Deshacer");

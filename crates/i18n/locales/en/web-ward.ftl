@@ -172,6 +172,11 @@ web-ward-arrives-at = arrives: { $time }
 web-ward-arrives-in = Arrives in
 web-ward-late-by = Late by
 web-ward-patient = Patient
+web-ward-person-aged =
+    { $years ->
+        [one] { $person }, { $years } year
+       *[other] { $person }, { $years } years
+    }
 web-ward-reason = Reason
 web-ward-diagnosis = Diagnosis
 web-ward-pressure = Pressure

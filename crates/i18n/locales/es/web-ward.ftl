@@ -164,6 +164,11 @@ web-ward-arrives-at = llega: { $time }
 web-ward-arrives-in = Llega en
 web-ward-late-by = Retraso de
 web-ward-patient = Paciente
+web-ward-person-aged =
+    { $years ->
+        [one] { $person }, { $years } año
+       *[other] { $person }, { $years } años
+    }
 web-ward-reason = Motivo
 web-ward-diagnosis = Diagnóstico
 web-ward-pressure = Presión

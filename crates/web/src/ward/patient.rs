@@ -100,11 +100,20 @@ impl Patient {
         self.incident().is_none() && self.referral.as_ref().and_then(awaited).is_some()
     }
 
-    /// Returns the age and sex, or just "Patient".
+    /// Returns the sex and age as `Hombre, 67 años`, as far as they are known.
     pub fn headline(&self, context: &RequestContext<'_>) -> String {
-        let known = self.summary.as_ref().map(|it| context.age_and_sex(it));
-        let known = known.filter(|text| !text.is_empty());
-        capitalize(known.as_deref().unwrap_or(t!(context, "web-ward-patient")))
+        let summary = self.summary.as_ref();
+        let person = capitalize(match summary.map(v1::CaseSummary::sex) {
+            Some(v1::Sex::Female) => t!(context, "web-patient-female"),
+            Some(v1::Sex::Male) => t!(context, "web-patient-male"),
+            _ => t!(context, "web-ward-patient"),
+        });
+
+        match summary.and_then(|it| it.age_years) {
+            Some(0) => format!("{person}, {}", t!(context, "web-patient-age-infant")),
+            Some(years) => t!(context, "web-ward-person-aged", person, years),
+            None => person,
+        }
     }
 
     /// Renders the triage level, the pathway and the treatment to prepare.

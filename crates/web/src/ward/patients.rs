@@ -69,7 +69,7 @@ pub fn row(
 
     Item::new(name)
         .meta(&[
-            &ui::optional(summary.map(|it| context.age_and_sex(it))),
+            &ui::optional(summary.map(|_| patient.headline(context))),
             &ui::optional(summary.map(|it| &it.reason)),
             &context.service_label(facility, &bed.service),
             &cases::case_link(context, &bed.referral, bed.id),
