@@ -19,9 +19,7 @@ web-desk-use-choose-enter-take = Use ↑ ↓ to choose and Enter to take the pla
 web-desk-free = free: { $free }
 # Link under an appointment slot in the search results.
 web-desk-another-day-time = Another day or time
-# Link under an appointment slot in the search results.
 web-desk-series-visits = Series of visits
-# Link under an appointment slot in the search results.
 web-desk-consulting-room-series = Room or series
 web-desk-no-consent-needed = no consent needed
 web-desk-needs-consent = Needs their consent
@@ -135,11 +133,15 @@ web-desk-patient-left = The patient has left
 web-desk-arrives-duration = Arrives in { $duration }
 web-desk-expected-arrival = Expected arrival: { $time }
 web-desk-set-triage-level = Set the triage level
+web-desk-lower-triage-closes-note = If you lower the triage and it is no longer an emergency, a hospital of another institution cannot read the note or the allergies without the patient's consent.
 web-desk-close-referral = Close the referral
 web-desk-hospital-accepts = the hospital accepts: the patient's consent is pending
 web-desk-patient-already-another = This patient already has another bed, booking { $other }. Have it cancelled if it is not needed.
 web-desk-no-place-type-available-within = No place of this type is available within the search radius yet. One will be requested as soon as it is.
-web-desk-referrals-ahead-nationwide = Referrals ahead of this one nationwide: { $before }.
+web-desk-referrals-ahead-nationwide = { $before ->
+    [one] { $before } referral is ahead of this one nationwide.
+   *[other] { $before } referrals are ahead of this one nationwide.
+}
 web-desk-hand-over-colleague-give = Any colleague at this facility can see this referral in their worklists and continue it.
 web-desk-search-paused = The search is paused: this patient's referral { $other } already has a place of this type.
 
@@ -156,6 +158,10 @@ web-desk-ends-optional = Ends on (optional)
 web-desk-without-date-valid-year = Without an end date, the representation lasts a year or, if you enter the child's CURP, until the child turns 18. Parents and guardians can also give consent; a helper cannot. You are logged as the person who recorded it. After an extension, it only allows booking until a second person confirms it.
 # Button that records a representative.
 web-desk-record = Record
+web-desk-representative-to-confirm = To confirm: { $who }
+web-desk-representative-check = Check their ID and the proof of the relationship yourself.
+web-desk-representative-differs = That is not the person whom your colleague recorded. Check their CURP or credential.
+web-desk-representative-still-unconfirmed = Your account cannot confirm this representative. Ask at another facility of the institution, or ask an operator.
 web-desk-curp-not-belong-patient = That CURP does not belong to the patient you are serving.
 
 web-desk-book-several-places = Book several places
@@ -164,6 +170,9 @@ web-desk-consulting-room = Consulting room
 web-desk-telemedicine-station = Telemedicine station
 web-desk-telephone-at = If the hospital does not answer, telephone it. Time limit: { $time }.
 web-desk-telephone-ward = Telephone the hospital
+web-desk-telephone-now = No answer: call the hospital.
+web-desk-telephone-number = If they do not confirm, call
+web-desk-telephone-unknown = This hospital has listed no phone number. If it does not confirm, reach it by radio or through 911.
 web-desk-telephoned = I have told them by telephone
 web-desk-telephone-no-delay = Do not delay the transfer while you wait for the answer.
 web-desk-not-needed = Not needed
@@ -283,12 +292,19 @@ web-desk-death-record = Record the death
 web-desk-death-recorded = This person’s death is recorded.
 web-desk-death-mistake = If it was a mistake, explain why
 web-desk-death-undo = Undo the death record
-web-desk-death-undone = The death record was undone. Bookings restored: { $count }.
+web-desk-death-undone = { $count ->
+    [one] The death was undone, and { $count } booking was restored.
+   *[other] The death was undone, and { $count } bookings were restored.
+}
 web-desk-death-lost = These could not be restored. Ask the patient what they need before you book or refer them again. If they wear an incident’s wristband, undo the death on its page too.
 web-desk-death-patient-alive = The patient is alive
-web-desk-death-lost-count = Bookings and referrals that could not be restored: { $count }. Check this patient’s destination, and tell the person’s institution.
+web-desk-death-lost-count = { $count ->
+    [one] { $count } booking or referral was not restored. Check this patient's destination and tell their institution.
+   *[other] { $count } bookings or referrals were not restored. Check this patient's destination and tell their institution.
+}
 web-desk-death-lost-booking = Booking { $id }
 web-desk-death-lost-referral = Referral { $id }
+web-desk-details-refused = Not saved: the patient belongs to another institution. Record their consent, then save again. In an emergency, book the bed first.
 web-desk-details-saved = Details saved.
 web-desk-details-disabled = This system does not store patients' names or contact details.
 web-desk-details-need-basis = To see the details of another institution's patient you need their consent, with their credential, a code or a countersignature. Without it, you can only add missing details, once they have a place. A phone or e-mail address that you add gets no messages until the patient or their institution enters it.

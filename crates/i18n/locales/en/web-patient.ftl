@@ -1,6 +1,11 @@
-web-patient-age = { $years } years
+web-patient-age = { $years ->
+    [one] { $years } year
+   *[other] { $years } years
+}
 web-patient-age-one = 1 year
 web-patient-age-infant = under 1 year
+web-patient-age-label = Age
+web-patient-reason-label = Reason
 web-patient-female = female
 web-patient-male = male
 web-patient-no-name = Patient with no name on record

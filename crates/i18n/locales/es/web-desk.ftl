@@ -128,11 +128,15 @@ web-desk-patient-left = El paciente ya salió
 web-desk-arrives-duration = Llega en { $duration }
 web-desk-expected-arrival = Llegada prevista: { $time }
 web-desk-set-triage-level = Asignar el nivel de triage
+web-desk-lower-triage-closes-note = Si bajas el triage y deja de ser una urgencia, un hospital de otra institución ya no podrá leer la nota ni las alergias sin el consentimiento del paciente.
 web-desk-close-referral = Cerrar la referencia
 web-desk-hospital-accepts = el hospital acepta: falta el consentimiento del paciente
 web-desk-patient-already-another = Este paciente ya tiene otra cama, folio { $other }. Si no se necesita, hay que cancelarla.
 web-desk-no-place-type-available-within = Aún no hay un lugar de este tipo en el radio de búsqueda. Se solicitará en cuanto lo haya.
-web-desk-referrals-ahead-nationwide = Referencias antes que esta en todo el país: { $before }.
+web-desk-referrals-ahead-nationwide = { $before ->
+    [one] Hay { $before } referencia antes que esta en todo el país.
+   *[other] Hay { $before } referencias antes que esta en todo el país.
+}
 web-desk-hand-over-colleague-give = Cualquier colega de esta unidad ve esta referencia en sus pendientes y puede continuarla.
 web-desk-search-paused = La búsqueda está en pausa: la referencia { $other } de este paciente ya tiene un lugar de este tipo.
 
@@ -148,6 +152,10 @@ web-desk-parent-child-curp = Para madre o padre: repite la CURP del hijo, si la 
 web-desk-ends-optional = Termina el (opcional)
 web-desk-without-date-valid-year = Sin fecha, la vigencia es de un año; con la CURP de un hijo, hasta que cumpla 18. Los padres y tutores también pueden dar consentimiento; una persona de apoyo no. El registro queda a tu nombre. Si amplías la vigencia, solo permitirá agendar hasta que otra persona la confirme.
 web-desk-record = Registrar
+web-desk-representative-to-confirm = Por confirmar: { $who }
+web-desk-representative-check = Revisa tú también su identificación y el comprobante de la relación.
+web-desk-representative-differs = Esa no es la persona que registró tu colega. Revisa su CURP o credencial.
+web-desk-representative-still-unconfirmed = Tu cuenta no puede confirmar a este representante. Pídelo en otra unidad de la institución o a un operador.
 web-desk-curp-not-belong-patient = Esa CURP no es la del paciente que estás atendiendo.
 
 web-desk-book-several-places = Reservar varios lugares
@@ -156,6 +164,9 @@ web-desk-consulting-room = Consultorio
 web-desk-telemedicine-station = Estación de telemedicina
 web-desk-telephone-at = Si el hospital no responde, llámale. Hora límite: { $time }.
 web-desk-telephone-ward = Llamar al hospital
+web-desk-telephone-now = Sin respuesta: llama al hospital.
+web-desk-telephone-number = Si no confirman, llama al
+web-desk-telephone-unknown = Este hospital no registró su teléfono. Si no confirma, avísale por radio o por el 911.
 web-desk-telephoned = Ya les avisé por teléfono
 web-desk-telephone-no-delay = No retrases el traslado por esperar la respuesta.
 web-desk-not-needed = No se necesita
@@ -272,12 +283,19 @@ web-desk-death-record = Registrar la defunción
 web-desk-death-recorded = Está registrada la defunción de esta persona.
 web-desk-death-mistake = Si fue un error, explica el motivo
 web-desk-death-undo = Anular la defunción
-web-desk-death-undone = Se anuló la defunción. Reservas recuperadas: { $count }.
+web-desk-death-undone = { $count ->
+    [one] Se anuló la defunción y se recuperó { $count } reserva.
+   *[other] Se anuló la defunción y se recuperaron { $count } reservas.
+}
 web-desk-death-lost = Lo siguiente no se pudo recuperar. Pregunta al paciente qué necesita antes de volver a reservar o a referirlo. Si lleva la pulsera de un incidente, hay que anular la defunción también en esa pulsera.
 web-desk-death-patient-alive = El paciente está vivo
-web-desk-death-lost-count = Reservas y referencias que no se recuperaron: { $count }. Revisa el destino de este paciente y avisa a la institución de la persona.
+web-desk-death-lost-count = { $count ->
+    [one] No se recuperó { $count } reserva o referencia. Revisa el destino de este paciente y avisa a su institución.
+   *[other] No se recuperaron { $count } reservas o referencias. Revisa el destino de este paciente y avisa a su institución.
+}
 web-desk-death-lost-booking = Reserva con folio { $id }
 web-desk-death-lost-referral = Referencia { $id }
+web-desk-details-refused = No se guardó: el paciente es de otra institución. Registra su consentimiento y vuelve a guardar. Si es una urgencia, reserva primero la cama.
 web-desk-details-saved = Datos guardados.
 web-desk-details-disabled = Este sistema no guarda nombres ni datos de contacto de los pacientes.
 web-desk-details-need-basis = Para ver los datos de un paciente de otra institución se necesita su consentimiento, con su credencial, un código o un refrendo. Sin él, solo puedes agregar los que falten, una vez que tenga un lugar. El celular o correo que agregues no recibirá avisos hasta que lo registre el paciente o su institución.

@@ -1,6 +1,11 @@
-web-patient-age = { $years } años
+web-patient-age = { $years ->
+    [one] { $years } año
+   *[other] { $years } años
+}
 web-patient-age-one = 1 año
 web-patient-age-infant = menor de 1 año
+web-patient-age-label = Edad
+web-patient-reason-label = Motivo
 web-patient-female = mujer
 web-patient-male = hombre
 web-patient-no-name = Paciente sin nombre registrado

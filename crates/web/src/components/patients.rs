@@ -2,6 +2,9 @@
 
 use crate::request::context::RequestContext;
 use crate::request::error::PageError;
+use crate::request::portal::Portal;
+use crate::translation::capitalize;
+use crate::ui::{self, Facts, Tag};
 use calendar::Zone;
 use i18n::t;
 use ledger::limits::DISCLOSURES_MAX;
@@ -39,6 +42,23 @@ impl PatientsByCase {
     pub fn age_years(&self, case: &str) -> Option<u32> {
         self.summary(case)?.age_years
     }
+
+    /// Adds the age, sex and reason for care to a banner's facts and, at a desk, the phone.
+    pub fn add_facts(&self, context: &RequestContext<'_>, facts: Facts, case: &str) -> Facts {
+        let summary = self.summary(case);
+        let contact = self.details(case).filter(|_| context.portal == Some(Portal::Desk));
+        facts
+            .with_some(
+                t!(context, "web-patient-age-label"),
+                summary.and_then(|it| age(context, it)),
+            )
+            .with_some(
+                t!(context, "web-desk-sex"),
+                summary.and_then(|it| sex(context, it)).map(capitalize),
+            )
+            .with_some(t!(context, "web-patient-reason-label"), summary.map(|it| &it.reason))
+            .with_some(t!(context, "web-desk-mobile"), contact.map(|it| ui::telephone(&it.phone)))
+    }
 }
 
 impl RequestContext<'_> {
@@ -73,36 +93,43 @@ impl RequestContext<'_> {
 
     /// Formats an age and sex as `70 años · mujer`, omitting what is unknown.
     pub fn age_and_sex(&self, summary: &v1::CaseSummary) -> String {
-        let age = summary.age_years.map(|years| match years {
-            0 => t!(self, "web-patient-age-infant").to_owned(),
-            1 => t!(self, "web-patient-age-one").to_owned(),
-            _ => t!(self, "web-patient-age", years),
-        });
-        let sex = match summary.sex() {
-            Sex::Female => Some(t!(self, "web-patient-female")),
-            Sex::Male => Some(t!(self, "web-patient-male")),
-            Sex::Unspecified => None,
-        };
-        age.as_deref().into_iter().chain(sex).collect::<Vec<_>>().join(" · ")
+        let age = age(self, summary);
+        age.as_deref().into_iter().chain(sex(self, summary)).collect::<Vec<_>>().join(" · ")
     }
 
     /// Renders the delivery status of the latest message to a patient.
     pub fn delivery_tag(&self, status: DeliveryStatus) -> Markup {
-        let (class, text) = match status {
+        let tag = match status {
             DeliveryStatus::Unspecified => return html! {},
-            DeliveryStatus::Pending => ("plain", t!(self, "web-patient-delivery-pending")),
-            DeliveryStatus::Accepted => ("plain", t!(self, "web-patient-delivery-accepted")),
-            DeliveryStatus::Delivered => ("plain", t!(self, "web-patient-delivery-delivered")),
-            DeliveryStatus::Called => ("plain", t!(self, "web-patient-delivery-called")),
-            DeliveryStatus::Failed => ("warn", t!(self, "web-patient-delivery-failed")),
-            DeliveryStatus::NoContact => ("warn", t!(self, "web-patient-delivery-no-contact")),
+            DeliveryStatus::Pending => Tag::plain(t!(self, "web-patient-delivery-pending")),
+            DeliveryStatus::Accepted => Tag::plain(t!(self, "web-patient-delivery-accepted")),
+            DeliveryStatus::Delivered => Tag::plain(t!(self, "web-patient-delivery-delivered")),
+            DeliveryStatus::Called => Tag::plain(t!(self, "web-patient-delivery-called")),
+            DeliveryStatus::Failed => Tag::warning(t!(self, "web-patient-delivery-failed")),
+            DeliveryStatus::NoContact => Tag::warning(t!(self, "web-patient-delivery-no-contact")),
         };
-        html! { span class={ "tag " (class) } { (text) } }
+        html! { (tag) }
     }
 
     /// Returns a person's age today, if their details have a date of birth.
     pub fn age_years(&self, details: &v1::PersonDetails) -> Option<u32> {
         age_on(&details.birth_date, &Zone::MEXICO_CITY.to_local(self.now).date.to_string())
+    }
+}
+
+fn age(context: &RequestContext<'_>, summary: &v1::CaseSummary) -> Option<String> {
+    summary.age_years.map(|years| match years {
+        0 => t!(context, "web-patient-age-infant").to_owned(),
+        1 => t!(context, "web-patient-age-one").to_owned(),
+        _ => t!(context, "web-patient-age", years),
+    })
+}
+
+fn sex(context: &RequestContext<'_>, summary: &v1::CaseSummary) -> Option<&'static str> {
+    match summary.sex() {
+        Sex::Female => Some(t!(context, "web-patient-female")),
+        Sex::Male => Some(t!(context, "web-patient-male")),
+        Sex::Unspecified => None,
     }
 }
 

@@ -2,11 +2,12 @@
 
 use super::{case, series_consent};
 use crate::components::booking::BookingView;
-use crate::components::{consent, forms, layout};
+use crate::components::{consent, layout};
 use crate::request::calls::reference_by_id;
 use crate::request::context::RequestContext;
 use crate::request::error::PageResult;
 use crate::request::fields::{Fields, with};
+use crate::ui::{self, Button, Card, Field, Notice};
 use i18n::t;
 use maud::{Markup, html};
 use wire::v1::send_code_request::Use;
@@ -20,20 +21,13 @@ pub fn code_forms(
     label: &str,
 ) -> Markup {
     let is_sent = context.fields.has("sent");
-    let entry = html! {
-        label {
-            (t!(context, "web-desk-code-received"))
-            input id="otp" name="otp" inputmode="numeric" required autocomplete="off";
-        }
-        div.actions { button.main[is_sent] { (label) } }
-    };
+    let request = if is_sent { t!("web-desk-send-another-code") } else { t!("web-desk-send-code") };
+    let entry = Field::text("otp", t!(context, "web-desk-code-received")).input_mode("numeric");
+
     html! {
-        @if is_sent { (forms::success(t!(context, "web-desk-code-sent"))) }
-        (forms::button("code", send, context.translate(match is_sent {
-            true => t!("web-desk-send-another-code"),
-            false => t!("web-desk-send-code"),
-        })))
-        (forms::form(action, fields, entry))
+        @if is_sent { (Notice::success(t!(context, "web-desk-code-sent"))) }
+        div { (Button::submit(context.translate(request)).post("code", send)) }
+        (ui::form(action, fields, entry.required().button(Button::submit(label))))
     }
 }
 
@@ -44,21 +38,18 @@ pub fn consent_card(
     action: &str,
     fields: Fields,
 ) -> Markup {
-    if !context.caller.codes_enabled {
-        return html! {};
-    }
-    html! { div.card.screen {
-        h3 { (t!(context, "web-desk-consent-by-code")) }
-        p.hint { (t!(context, "web-desk-consent-by-code-hint")) }
+    let card = Card::new(t!(context, "web-desk-consent-by-code")).body(html! {
+        p.soft { (t!(context, "web-desk-consent-by-code-hint")) }
         (code_forms(context, send, (action, fields), t!(context, "web-desk-consent-with-code")))
-    } }
+    });
+    ui::optional(context.caller.codes_enabled.then_some(card))
 }
 
 /// Renders the forms for answering a hold's pending consent request with a one-time code.
 pub fn request_form(context: &RequestContext<'_>, hold: &BookingView) -> Markup {
     let id = with("id", hold.commitment.id);
     let until = consent::requested_expiry(context, hold).seconds();
-    html! { div id="request-code" data-live {
+    html! { div.screen id="request-code" data-live {
         @if let Some(number) = hold.pending_consent_request() {
             @let fields = id.clone().with("question", number).with("until", until);
             (consent_card(context, id, "answer", fields))

@@ -1,15 +1,15 @@
 //! Consents at the desk: recording a consent that gives access to the patient's records,
 //! countersigning one that a colleague recorded, and withdrawing one.
 
-use super::{codes, patient, worklists};
-use crate::components::forms::{self, TextInput};
-use crate::components::layout::{self, Layout};
-use crate::components::{consent, places};
+use super::{codes, patient};
+use crate::components::page::Page;
+use crate::components::{consent, layout, places};
 use crate::request::calls::reference_by_id;
 use crate::request::cases::Case;
 use crate::request::context::RequestContext;
-use crate::request::error::{PageError, PageResult};
-use crate::request::fields::with;
+use crate::request::error::{PageError, PageResult, Required};
+use crate::request::fields::{Fields, with};
+use crate::ui::{self, Button, Card, Field, Notice};
 use i18n::t;
 use maud::{Markup, html};
 use wire::convert::consent_term::BOOKING_DAYS;
@@ -22,26 +22,24 @@ pub async fn record_consent_page(context: &RequestContext<'_>) -> PageResult {
 
 /// Renders the consent form, with an optional message above it.
 pub async fn form(context: &RequestContext<'_>, case: &Case, reason: Option<&str>) -> PageResult {
+    let banner = patient::case_card(context, case).await;
+
     let institution = places::institution_label(&context.caller.institution_code);
-    let fields = html! {
-        label for="code" { (t!(context, "web-desk-credential-code")) }
-        p.hint id="code-hint" { (t!(context, "web-desk-scan-even-scanned-open")) }
-        input id="code" name="code" autocomplete="off" aria-describedby="code-hint";
-        div.actions { button.main { (t!(context, "web-desk-patient-consents")) } }
-    };
     let title = t!(context, "web-desk-record-consent");
-    let body = html! {
-        (patient::case_card(context, case).await)
-        h2 { (title) }
-        @if let Some(reason) = reason { (forms::alert(reason)) }
-        (super::case::earlier_case_links(context, case))
-        p { (t!(context, "web-desk-ask-authorise-book", institution, days = BOOKING_DAYS)) }
-        div.columns {
-            div.card { (forms::form("consent", case.query(), fields)) }
-            (codes::consent_card(context, case.query(), "consent", case.query()))
-        }
+    let content = html! {
+        (ui::optional(reason.map(Notice::warning)))
+        p.b { (t!(context, "web-desk-ask-authorise-book", institution, days = BOOKING_DAYS)) }
+        (Field::text("code", t!(context, "web-desk-credential-code"))
+            .hint(t!(context, "web-desk-scan-even-scanned-open")))
+        (ui::action_bar(Button::submit(t!(context, "web-desk-patient-consents")).main()))
     };
-    worklists::page_with_counts(context, title, Layout::default(), body).await
+    let body = html! {
+        (banner)
+        (super::case::earlier_case_links(context, case))
+        (Card::new(title).body(ui::form("consent", case.query(), content)))
+        (codes::consent_card(context, case.query(), "consent", case.query()))
+    };
+    Page::new(title).own_heading().render(context, body)
 }
 
 /// Records a consent for this desk's institution.
@@ -93,7 +91,7 @@ pub fn link(context: &RequestContext<'_>, id: u64) -> Markup {
 async fn fetch_consent(context: &RequestContext<'_>) -> Result<v1::Consent, PageError> {
     let id = context.fields.text("id").trim().parse();
     let id = id.map_err(|_| context.input_error(t!("web-desk-enter-only-number")))?;
-    Ok(rpc!(context, Consents.get_consent(GetConsentRequest { id }))?.consent.unwrap_or_default())
+    rpc!(context, Consents.get_consent(GetConsentRequest { id }))?.consent.required("consent")
 }
 
 /// Renders the consent in the `id` field, or an input for its number.
@@ -106,40 +104,53 @@ pub async fn show(context: &RequestContext<'_>) -> PageResult {
         Err(failure) => return lookup_page(context, Some(&failure.message(context))),
     };
     let directory = context.fetch_directory(vec![&record.recorded_at]).await?;
+    let case = Case::find_by_person(context, &record.person);
+    let title = t!(context, "web-desk-consent-id", id = record.id);
+    let heading = match &case {
+        Some(case) => html! { (patient::case_card(context, case).await) h2 { (title) } },
+        None => html! { h1 { (title) } },
+    };
+
+    let is_covered = case.is_some_and(|case| case.0.has("covered"));
+    let body = html! {
+        (heading)
+        (ui::panel(consent::summary(context, &record, &directory)))
+        (render_actions(context, &record, is_covered))
+    };
+    Page::new(&title).own_heading().render(context, body)
+}
+
+fn render_actions(context: &RequestContext<'_>, record: &v1::Consent, is_covered: bool) -> Markup {
     let principal = |author: Option<v1::Author>| author.map(|author| author.principal);
     let is_mine = principal(record.recorded_by) == principal(context.caller.author);
-    let case = Case::find_by_person(context, &record.person);
-    let id = with("id", record.id);
-    let body = html! {
-        @if let Some(case) = &case { (patient::case_card(context, case).await) }
-        div.card { (consent::summary(context, &record, &directory)) }
-        @if consent::is_in_force(context, &record) {
-            @if consent::has_single_witness(&record) && is_mine {
-                p { (t!(context, "web-desk-open-bookings-documents", id = record.id)) }
-            } @else if consent::has_single_witness(&record) {
-                p { (t!(context, "web-desk-countersign-only-also-know")) }
-                (forms::main_button("countersign", id.clone(), t!(context, "web-desk-countersign")))
-            }
-            (forms::button("withdraw", id.clone(), t!(context, "web-desk-patient-withdraws")))
+    let is_in_force = consent::is_in_force(context, record);
+    let needs_witness = is_in_force && consent::has_single_witness(record);
+    let post = |action, button: Button| button.post(action, with("id", record.id));
+
+    ui::action_bar(html! {
+        @if needs_witness && is_mine {
+            (Notice::warning(t!(context, "web-desk-open-bookings-documents", id = record.id)))
+        } @else if needs_witness {
+            p { (t!(context, "web-desk-countersign-only-also-know")) }
+            (post("countersign", Button::submit(t!(context, "web-desk-countersign")).main()))
         }
-        @if record.dispute_time.is_none()
-            && case.as_ref().is_some_and(|case| case.0.has("covered")) {
-            (forms::button("dispute", id, t!(context, "web-desk-patient-denies-giving")))
+        @if is_in_force {
+            (post("withdraw", Button::submit(t!(context, "web-desk-patient-withdraws"))))
         }
-    };
-    context.page(&t!(context, "web-desk-consent-id", id = record.id), body)
+        @if record.dispute_time.is_none() && is_covered {
+            (post("dispute", Button::submit(t!(context, "web-desk-patient-denies-giving")).quiet()))
+        }
+    })
 }
 
 fn lookup_page(context: &RequestContext<'_>, error: Option<&str>) -> PageResult {
-    let label = t!(context, "web-desk-consent-number");
-    let hint = t!(context, "web-desk-ask-colleague-recorded");
-    let button = t!(context, "web-desk-open");
-    let line =
-        TextInput { name: "id", label, hint, value: context.fields.text("id"), error, button };
-    context.page(
-        t!(context, "web-desk-countersign-withdraw"),
-        html! { form action="permit" { (line) } },
-    )
+    let field = Field::text("id", t!(context, "web-desk-consent-number"))
+        .hint(t!(context, "web-desk-ask-colleague-recorded"))
+        .button(Button::submit(t!(context, "web-desk-open")).main());
+    let field = field.value(context.fields.text("id")).error(error).required().autofocus(true);
+
+    let form = ui::filter_form("permit", &Fields::default(), field);
+    context.page(t!(context, "web-desk-countersign-withdraw"), ui::panel(form))
 }
 
 /// Marks the patient who gave the consent in the `id` field as present at the desk for the later

@@ -1,14 +1,17 @@
 //! Records the death of the patient at the desk, or undoes a mistaken record.
 
 use super::{case, patient};
-use crate::components::{forms, layout};
+use crate::components::layout;
+use crate::components::page::Page;
 use crate::referrals::closing;
 use crate::request::calls::reference_by_id;
+use crate::request::cases::Case;
 use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult};
 use crate::translation::capitalize;
+use crate::ui::{Button, Card, Notice};
 use i18n::t;
-use maud::html;
+use maud::{Markup, html};
 use wire::names::last_segment;
 use wire::v1::ErrorReason;
 
@@ -24,7 +27,6 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
         person => person?,
     };
     let body = html! {
-        (patient::case_card(context, &case).await)
         @if person.deceased {
             p { (t!(context, "web-desk-death-recorded")) }
             (closing::undo_death_form(context, "undo-death", case.query()))
@@ -32,7 +34,7 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
             (closing::death_form(context, "death", case.query()))
         }
     };
-    context.page(t!(context, "web-desk-death"), body)
+    show(context, &case, body).await
 }
 
 /// Records the death.
@@ -56,10 +58,9 @@ pub async fn undo(context: &RequestContext<'_>) -> PageResult {
     let undone = rpc_write!(context, People.record_death(RecordDeathRequest { person, mistake }))?;
     let count = undone.restored_bookings.len();
     let body = html! {
-        (patient::case_card(context, &case).await)
-        (forms::success(&t!(context, "web-desk-death-undone", count)))
+        (Notice::success(t!(context, "web-desk-death-undone", count)))
         @if !undone.not_restored.is_empty() {
-            (forms::alert(t!(context, "web-desk-death-lost")))
+            (Notice::error(t!(context, "web-desk-death-lost")))
             ul { @for name in &undone.not_restored {
                 @let id = last_segment(name);
                 @if name.starts_with("bookings/") {
@@ -69,7 +70,14 @@ pub async fn undo(context: &RequestContext<'_>) -> PageResult {
                 }
             } }
         }
-        a.button href=(case.query().to_url("bookings")) { (t!(context, "web-desk-bookings")) }
+        (Button::link(t!(context, "web-desk-bookings"), case.query().to_url("bookings")))
     };
-    context.page(t!(context, "web-desk-death"), body)
+    show(context, &case, body).await
+}
+
+async fn show(context: &RequestContext<'_>, case: &Case, content: Markup) -> PageResult {
+    let banner = patient::case_card(context, case).await;
+    let title = t!(context, "web-desk-death");
+    let body = html! { (banner) (Card::new(title).body(content)) };
+    Page::new(title).own_heading().render(context, body)
 }

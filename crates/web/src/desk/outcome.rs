@@ -2,10 +2,11 @@
 //! learned its outcome.
 
 use super::{case, referral};
-use crate::components::{booking, error_page, forms, layout};
+use crate::components::{booking, error_page, layout};
 use crate::request::cases::Case;
 use crate::request::context::RequestContext;
-use crate::request::error::{PageError, PageResult};
+use crate::request::error::{PageError, PageResult, Required};
+use crate::ui::{Button, Notice};
 use i18n::t;
 use maud::{Markup, html};
 use wire::v1::ErrorReason;
@@ -56,8 +57,8 @@ pub async fn check(context: &RequestContext<'_>) -> PageResult {
 /// Renders a warning for each request whose outcome this clerk has not learned.
 pub fn warnings(context: &RequestContext<'_>) -> Markup {
     html! { @for case in unresolved_cases(context) {
-        (forms::alert(&t!(context, "web-desk-outcome-unknown", patient = case.0.text("mark"))))
-        (check_button(context, &case))
+        (Notice::error(t!(context, "web-desk-outcome-unknown", patient = case.0.text("mark")))
+            .action(check_button(context, &case)))
     } }
 }
 
@@ -66,7 +67,7 @@ fn unresolved_cases(context: &RequestContext<'_>) -> Vec<Case> {
 }
 
 fn check_button(context: &RequestContext<'_>, case: &Case) -> Markup {
-    forms::button("outcome", case.query(), t!(context, "web-desk-outcome-check"))
+    Button::submit(t!(context, "web-desk-outcome-check")).post("outcome", case.query())
 }
 
 async fn resolve(context: &RequestContext<'_>, case: &Case) -> Result<Outcome, PageError> {
@@ -75,7 +76,7 @@ async fn resolve(context: &RequestContext<'_>, case: &Case) -> Result<Outcome, P
         Err(failure) if failure.reason() == Some(ErrorReason::UnknownRequest) => {
             return Ok(Outcome::Forgotten);
         }
-        response => response?.outcome.ok_or(PageError::NotFound)?,
+        response => response?.outcome.required("outcome")?,
     };
     Ok(match (outcome.number, outcome.commitment) {
         (Some(id), _) => Outcome::Applied {
@@ -103,9 +104,7 @@ fn report(context: &RequestContext<'_>, case: &Case, outcome: &Outcome) -> PageR
     };
     case.save(context);
 
-    let body = html! {
-        (forms::alert(context.translate(text)))
-        p { a.button.main href=(url) autofocus { (label) } }
-    };
+    let link = Button::link(label, url).main().autofocus(true);
+    let body = Notice::warning(context.translate(text)).action(link);
     context.page(t!(context, "web-desk-outcome-title"), body)
 }

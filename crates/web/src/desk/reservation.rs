@@ -1,18 +1,19 @@
 //! The desk's pages for a hold or booking, and for justifying an emergency.
 
-use super::{codes, patient, referral, summary, worklists};
+use super::{codes, patient, referral, summary};
 use crate::components::booking::{self, BookingView};
-use crate::components::layout::Layout;
-use crate::components::{consent, datetime, forms, layout, teleconsultation};
+use crate::components::page::Page;
+use crate::components::{consent, layout, teleconsultation};
 use crate::request::calls::facility_prefix;
 use crate::request::cases::Case;
 use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult, none_if_forbidden};
 use crate::request::fields::with;
 use crate::request::portal::HOME;
+use crate::ui::{self, Button, Card, Facts, Icon, Item, Notice, PatientBanner, Tag};
 use i18n::t;
-use maud::{Markup, html};
-use output::tables::labels;
+use maud::{Markup, Render, html};
+use serde::Deserialize;
 use wire::names::last_segment;
 use wire::v1::{self, CommitmentStatus as Status, JustificationReason as Reason};
 
@@ -20,56 +21,38 @@ use wire::v1::{self, CommitmentStatus as Status, JustificationReason as Reason};
 /// phone.
 pub async fn page(context: &RequestContext<'_>) -> PageResult {
     let booking = BookingView::from_id_field(context).await?;
-    let commitment = &booking.commitment;
-    let patients = context.fetch_patients(vec![&commitment.name]).await;
-    let number = case_number(context, &commitment.referral, commitment.id);
-    let header = patient::PatientHeader::from_item(
-        context,
-        &patients,
-        &commitment.name,
-        &commitment.person,
-        &number,
-    );
     let remote = teleconsultation::details(context, &booking).await?;
-    let links = html! { @if !commitment.referral.is_empty() {
-        a.button href=(referral::url(last_segment(&commitment.referral))) {
-            (t!(context, "web-desk-back-referral"))
-        }
-    } @else if let Some(case) = Case::find_by_person(context, &commitment.person) {
-        a.button href=(case.url()) { (t!(context, "web-desk-find-another-place-patient")) }
-    } };
+
+    let commitment = &booking.commitment;
+    let card = Card::new(booking.title(context)).id("slip");
+    let next_patient = Button::link(t!(context, "web-desk-next-patient"), HOME).main();
     let body = html! {
-        div.card { (header.render(&links)) }
+        div id="patient" data-live { (banner(context, &booking)) }
         (summary::send_failure_alert(context))
         @if let Some(other) = context.fields.parsed::<u64>("other") {
-            p.alarm {
-                a href=(booking::url(other)) {
-                    (t!(context, "web-desk-patient-also-booking", other))
-                }
-            }
+            @let text = t!(context, "web-desk-patient-also-booking", other);
+            (Notice::warning(html! { a href=(booking::url(other)) { (text) } }))
         }
-        h2 id="status" data-live { (title(context, &booking)) }
-        div.columns { div id="booking" data-live {
-            @if commitment.undecided_time.is_some() {
-                @let deadline = context.date_time(commitment.undecided_time, booking.zone());
-                (forms::alert(&t!(context, "web-desk-consent-booking-ended", deadline)))
-            }
-            (slip(context, &booking))
+        div.stack id="booking" data-live {
+            (alerts(context, &booking))
             (consent::request_card(context, &booking))
-            (actions(context, &booking))
-        } (codes::request_form(context, &booking)) }
+            (booking.fill_slip(context, card, &booking.with_visit(context, Facts::default())))
+            @if commitment.status() == Status::Held { (booking.hold_buttons(context)) }
+            @else { (ui::action_bar(next_patient.autofocus(true))) }
+        }
+        (codes::request_form(context, &booking))
         (remote)
-        (teleconsultation::modality_buttons(context, &booking))
         @if commitment.referral.is_empty() && commitment.end_time.is_none() {
-            (summary::form(context, &patients, &commitment.name))
+            (summary::form(context, &booking.patients, &commitment.name))
         }
     };
+
+    let title = case_number(context, &commitment.referral, commitment.id);
     let stream = with("of", "booking").with("id", commitment.id).to_url("live");
-    // Refresh the page live only while a consent request is pending, because each refresh is a read
-    // that goes into the patient's access log.
-    let stream = booking.pending_consent_request().map(|_| stream);
-    let layout = Layout { stream: stream.as_deref(), ..Layout::default() };
-    worklists::page_with_counts(context, &number, layout, body).await
+    let page = Page::new(&title).own_heading();
+    // Each refresh is a read that goes into the patient's access log.
+    let page = if booking.pending_consent_request().is_some() { page.live(&stream) } else { page };
+    page.render(context, body)
 }
 
 /// Returns the number that staff use for a case: the referral's ID or, without a referral, the
@@ -81,65 +64,58 @@ pub fn case_number(context: &RequestContext<'_>, referral: &str, booking: u64) -
     }
 }
 
-/// Returns a booking's status as a title. The booking's number is omitted if the page shows its
-/// referral's number instead.
-fn title(context: &RequestContext<'_>, booking: &BookingView) -> String {
-    let commitment = &booking.commitment;
-    match commitment.status() {
-        Status::Held | Status::Booked | Status::Cancelled => booking.title(context),
-        _ => context.cell_title(labels::commitment_status(commitment.status)),
-    }
+fn banner(context: &RequestContext<'_>, booking: &BookingView) -> Markup {
+    let BookingView { commitment, patients, .. } = booking;
+    let alias = patient::fallback_name(context, &commitment.person);
+    let name = patients.name(&commitment.name).unwrap_or(&alias);
+    let chips = html! { b { (case_number(context, &commitment.referral, commitment.id)) } };
+    let facts = patients.add_facts(context, Facts::default(), &commitment.name);
+    let end = ui::action_menu(context, "more", actions(context, booking));
+
+    PatientBanner { name, chips, facts, end }.render()
 }
 
-/// Renders a booking's slip, below a warning if its facility disputes it.
-fn slip(context: &RequestContext<'_>, booking: &BookingView) -> Markup {
+fn alerts(context: &RequestContext<'_>, booking: &BookingView) -> Markup {
     let commitment = &booking.commitment;
     html! {
+        @if let Some(time) = commitment.undecided_time {
+            @let deadline = context.date_time(time, booking.zone());
+            (Notice::warning(t!(context, "web-desk-consent-booking-ended", deadline)))
+        }
         @if commitment.status() == Status::Booked && !commitment.dispute_reason.is_empty() {
-            (forms::alert(t!(context, "web-desk-booking-disputed")))
+            (Notice::error(t!(context, "web-desk-booking-disputed"))
+                .action(ui::optional(Button::call(&booking.facility.telephone))))
         }
-        (numbered_slip(context, booking))
-    }
-}
-
-/// Renders a booking's slip, with its referral's number if it has one.
-fn numbered_slip(context: &RequestContext<'_>, booking: &BookingView) -> Markup {
-    let commitment = &booking.commitment;
-    if commitment.referral.is_empty() {
-        return booking.slip(context);
-    }
-    html! {
         (booking.alerts(context))
-        dl.slip {
-            dt { (t!(context, "web-desk-referral")) }
-            dd.large { (last_segment(&commitment.referral)) }
-            (booking::slip_lines(
-                context, &booking.facility, &commitment.service, commitment.slot_start_time
-            ))
-            @if commitment.status() == Status::Held {
-                dt { (t!(context, "web-booking-hold-expires")) }
-                dd { (context.date_time(commitment.deadline_time, booking.zone())) }
-            }
-            @if commitment.end_time.is_none() { (booking::basis_lines(context, commitment.basis)) }
-        }
     }
 }
 
 fn actions(context: &RequestContext<'_>, booking: &BookingView) -> Markup {
     let commitment = &booking.commitment;
-    let is_booked = commitment.status() == Status::Booked;
+    let change = with("service", &commitment.service).with("move", commitment.id);
     html! {
-        @if commitment.status() == Status::Held { (booking.hold_buttons(context)) }
-        @else { div.actions {
-            a.button.main href=(HOME) autofocus { (t!(context, "web-desk-next-patient")) }
-            @if is_booked && commitment.slot_start_time.is_some() {
-                @let query = with("service", &commitment.service).with("move", commitment.id);
-                a.button href=(query.to_url("hours")) { (t!(context, "web-desk-change-day-time")) }
+        @if !commitment.referral.is_empty() {
+            @let url = referral::url(last_segment(&commitment.referral));
+            (Button::link(t!(context, "web-desk-back-referral"), url))
+        } @else if let Some(case) = Case::find_by_person(context, &commitment.person) {
+            (Button::link(t!(context, "web-desk-find-another-place-patient"), case.url()))
+        }
+        (teleconsultation::modality_buttons(context, booking))
+        @if commitment.status() == Status::Booked {
+            @if commitment.slot_start_time.is_some() {
+                (Button::link(t!(context, "web-desk-change-day-time"), change.to_url("hours")))
             }
-            @if is_booked { (booking.common_buttons(context)) }
-        } }
-        @if is_booked && !commitment.referral.is_empty() {
-            p.hint.screen { (t!(context, "web-desk-cancelling-searches-again")) }
+            @if !commitment.series.is_empty() {
+                @let url = change.with("following", 1).to_url("hours");
+                (Button::link(t!(context, "web-booking-reschedule-following"), url))
+            }
+            @if !commitment.study.is_empty() {
+                @let url = with("id", last_segment(&commitment.study)).to_url("study");
+                (Button::link(t!(context, "web-care-see-study"), url))
+            }
+            hr;
+            @let url = with("id", commitment.id).to_url("cancel");
+            (Button::link(t!(context, "web-booking-cancel-booking"), url).icon(Icon::Close))
         }
     }
 }
@@ -154,31 +130,36 @@ pub async fn patient_bookings(context: &RequestContext<'_>) -> PageResult {
         return Box::pin(super::consents::form(context, &case, reason)).await;
     };
     let mut all = response.commitments;
-    all.sort_by_key(|entry| datetime::moment(entry.slot_start_time));
-    let rows = BookingView::group_into_visits(context, all).await?.into_iter().map(|entry| {
-        html! { div {
-            @let to = format!("for-{}/{}", case.0.text("case"), booking::url(entry.commitment.id));
-            @let is_here = facility_prefix(&entry.commitment.service) == context.caller.facility;
-            @if case.0.has("covered") || is_here
-                || entry.commitment.author == context.caller.author
-            {
-                a href=(to) { (title(context, &entry)) }
-            } @else { strong { (title(context, &entry)) } }
-            (slip(context, &entry))
-        } }
-    });
+    all.sort_by_key(|entry| entry.slot_start_time.map(|time| time.seconds));
+    let visits = BookingView::group_into_visits(context, all).await?;
+    let banner = patient::case_card(context, &case).await;
+
+    let title = t!(context, "web-desk-bookings");
     let mut recorded = response.consents;
     recorded.retain(|entry| case.0.has("covered") && consent::is_staff_recorded(entry));
-    let links = recorded.iter().rev().map(|entry| super::consents::link(context, entry.id));
+    let links = recorded.iter().rev().map(|it| Item::new(super::consents::link(context, it.id)));
     let body = html! {
-        (patient::case_card(context, &case).await)
-        (forms::list_with_count(t!(context, "web-desk-bookings"), rows))
+        (banner)
+        (Card::new(title).counted_list(visits.iter().map(|it| booking_row(context, &case, it))))
         @if !recorded.is_empty() {
-            (forms::list_with_count(t!(context, "web-desk-consents-staff-recorded"), links))
+            (Card::new(t!(context, "web-desk-consents-staff-recorded")).counted_list(links))
         }
     };
-    worklists::page_with_counts(context, t!(context, "web-desk-bookings"), Layout::default(), body)
-        .await
+    Page::new(title).own_heading().render(context, body)
+}
+
+fn booking_row(context: &RequestContext<'_>, case: &Case, booking: &BookingView) -> Item {
+    let commitment = &booking.commitment;
+    let url = format!("for-{}/{}", case.0.text("case"), booking::url(commitment.id));
+    let may_open = case.0.has("covered")
+        || facility_prefix(&commitment.service) == context.caller.facility
+        || commitment.author == context.caller.author;
+    let title = booking.title(context);
+
+    Item::new(html! { @if may_open { a href=(url) { (title) } } @else { (title) } })
+        .meta(&[&case_number(context, &commitment.referral, commitment.id)])
+        .detail(alerts(context, booking))
+        .detail(booking.with_visit(context, Facts::default()))
 }
 
 /// Renders a pending justification as a row. `referral` is empty if its booking has none.
@@ -190,14 +171,20 @@ pub fn justification_row(
 ) -> Markup {
     let to = with("id", entry.id).with("booking", entry.commitment_id);
     let to = to.with("referral", last_segment(referral)).to_url("justify");
-    html! {
-        a href=(to) {
-            (t!(context, "web-desk-case-justify",
-                number = case_number(context, referral, entry.commitment_id),
-                deadline = context.date_time(entry.due_time, zone)))
-        }
-        @if entry.overdue { span.late { (t!(context, "web-desk-overdue")) } }
+    let mut text = case_number(context, referral, entry.commitment_id);
+    if let Some(deadline) = entry.due_time.map(|time| context.date_time(time, zone)) {
+        text = t!(context, "web-desk-case-justify", number = text, deadline);
     }
+
+    let overdue = entry.overdue.then(|| Tag::warning(t!(context, "web-desk-overdue")));
+    Item::link(text, to).end(ui::optional(overdue)).render()
+}
+
+#[derive(Deserialize)]
+struct Justification {
+    id: u64,
+    booking: u64,
+    referral: Option<u64>,
 }
 
 /// Renders the choice of justification reasons.
@@ -209,11 +196,14 @@ pub async fn justification_form(context: &RequestContext<'_>) -> PageResult {
         (Reason::OwnInstitutionFull, t!("web-desk-own-institution-full")),
         (Reason::DeclaredInError, t!("web-desk-declared-emergency-error")),
     ];
-    let reasons = reasons.map(|(reason, text)| (reason.into(), context.translate(text).to_owned()));
-    let body = forms::button_per_value("justify", context.fields.only(&["id"]), "reason", reasons);
-    let referral = context.fields.parsed::<u64>("referral").map(|id| id.to_string());
-    let number =
-        case_number(context, &referral.unwrap_or_default(), context.required_field("booking")?);
+    let reasons = reasons.map(|(reason, text)| (reason as i32, context.translate(text)));
+
+    let Justification { id, booking, referral } = context.form()?;
+    let number = match referral {
+        Some(id) => t!(context, "web-desk-referral-id", id),
+        None => t!(context, "web-desk-booking-id", id = booking),
+    };
+    let body = ui::panel(ui::answer_form("justify", with("id", id), "reason", reasons));
     context.page(&t!(context, "web-desk-case-why-consent", number), body)
 }
 

@@ -2,18 +2,20 @@
 
 use super::{details, pathways, patient, referral};
 use crate::components::patients::PatientsByCase;
-use crate::components::{forms, layout, places};
+use crate::components::{layout, places};
 use crate::limits::REASON_CHARACTERS_MAX;
 use crate::request::calls::{FacilityDirectory, linearizable};
 use crate::request::context::RequestContext;
-use crate::request::error::{PageError, PageResult};
+use crate::request::error::{PageError, PageResult, Required};
 use crate::request::fields::with;
+use crate::ui::{self, Button, Field, Notice};
 use i18n::t;
 use input::values::need::ParsedNeed;
 use input::values::pathways::newly_suggested;
 use maud::{Markup, html};
 use output::tables;
 use prost::bytes::Bytes;
+use serde::Deserialize;
 use wire::convert::need::{need_excludes_age, ward_excludes_age};
 use wire::names::last_segment;
 use wire::v1::{self, CommitmentStatus as Status};
@@ -38,7 +40,7 @@ pub async fn put(
 /// Renders a warning if the case summary could not be sent to the receiving facility.
 pub fn send_failure_alert(context: &RequestContext<'_>) -> Markup {
     html! { @if context.fields.has("unsent") {
-        (forms::alert(t!(context, "web-desk-summary-not-sent")))
+        (Notice::error(t!(context, "web-desk-summary-not-sent")))
     } }
 }
 
@@ -63,44 +65,48 @@ pub fn has_age_mismatch(
 
 /// Renders the form that corrects the summary of `item`.
 pub fn form(context: &RequestContext<'_>, patients: &PatientsByCase, item: &str) -> Markup {
-    if !context.caller.details_enabled {
+    // Hide the form under a `for-KEY/` path, because `enter_case` does not allow its action there.
+    if !context.caller.details_enabled || !context.subject_key.is_empty() {
         return html! {};
     }
-    let summary = patients.summary(item).cloned().unwrap_or_default();
+
+    let mut fields = with("item", item);
+    let mut age = Field::input("number", "age", t!(context, "web-desk-age-years")).min(0);
+    let mut sex = details::sex_select(context);
+    let mut reason = Field::text("reason", t!(context, "web-desk-reason"));
+    if let Some(summary) = patients.summary(item) {
+        fields = fields.with("was_reason", &summary.reason);
+        sex = sex.value(summary.sex);
+        reason = reason.value(&summary.reason);
+    }
+    if let Some(years) = patients.age_years(item) {
+        age = age.value(years);
+    }
+
     let content = html! {
-        div.numbers {
-            label {
-                (t!(context, "web-desk-age-years"))
-                input type="number" name="age" min="0" value=[summary.age_years];
-            }
-            (details::sex_select(context, summary.sex))
-        }
-        label {
-            (t!(context, "web-desk-reason"))
-            input name="reason" value=(summary.reason) maxlength=(REASON_CHARACTERS_MAX)
-                autocomplete="off";
-        }
-        p.hint { (t!(context, "web-desk-reason-hint")) }
-        div.actions { button { (t!(context, "web-desk-send-summary")) } }
+        (ui::field_grid(html! { (age) (sex) }))
+        (reason.max_length(REASON_CHARACTERS_MAX).hint(t!(context, "web-desk-reason-hint")))
+        (Button::submit(t!(context, "web-desk-send-summary")))
     };
-    // Hide the form under a `for-KEY/` path, because `enter_case` does not allow its action there.
-    html! { @if context.subject_key.is_empty() { details.screen id="summary" {
-        summary { (t!(context, "web-desk-correct-summary")) }
-        (forms::form("summary", with("item", item).with("was_reason", &summary.reason), content))
-    } } }
+    let form = ui::form("summary", fields, content);
+    ui::disclosure("summary", t!(context, "web-desk-correct-summary"), false, form)
+}
+
+#[derive(Default, Deserialize)]
+#[serde(default)]
+struct Correction {
+    item: String,
+    age: Option<String>,
+    sex: i32,
+    reason: String,
 }
 
 /// Replaces the summary of the hold, booking or referral in the `item` field.
 pub async fn save(context: &RequestContext<'_>) -> PageResult {
-    let fields = &context.fields;
-    let item = context.fields.text("item");
-    let age_years = fields.parsed("age");
-    if fields.has("age") && age_years.is_none() {
-        return Err(context.input_error(t!("web-desk-age-not-number")));
-    }
-    let sex = fields.parsed("sex").unwrap_or(0);
-    let reason = fields.text("reason").trim().into();
-    let summary = v1::CaseSummary { age_years, sex, reason };
+    let Correction { ref item, age, sex, reason } = context.form()?;
+    let age_years = age.map(|age| age.trim().parse()).transpose();
+    let age_years = age_years.map_err(|_| context.input_error(t!("web-desk-age-not-number")))?;
+    let summary = v1::CaseSummary { age_years, sex, reason: reason.trim().into() };
     let revision = put(context, item, summary.clone()).await?;
 
     let page = if item.starts_with("referrals/") { "referral" } else { "booking" };
@@ -149,10 +155,10 @@ async fn pathway_question(
     let question = html! {
         @for pathway in &suggested {
             @let name = context.cell_text(tables::pathways::pathway((*pathway).into()));
-            (forms::alert(&t!(context, "pathway-suggested-by-correction", name)))
+            (Notice::warning(t!(context, "pathway-suggested-by-correction", name)))
             (bed.accept_button(context, *pathway, &t!(context, "pathway-accept", name)))
         }
-        p { a.button href=(back) { (t!(context, "pathway-keep-request")) } }
+        (Button::link(t!(context, "pathway-keep-request"), back))
     };
     Ok((!suggested.is_empty()).then_some(question))
 }
@@ -169,7 +175,7 @@ impl AwaitedBed {
         let mut name = item.to_owned();
         if !item.starts_with("referrals/") {
             let response = context.fetch_booking(item, linearizable()).await?;
-            let booking = response.commitment.ok_or(PageError::NotFound)?;
+            let booking = response.commitment.required("commitment")?;
             if booking.referral.is_empty() {
                 let is_awaited = booking.slot_start_time.is_none()
                     && matches!(booking.status(), Status::Held | Status::Booked);
@@ -182,7 +188,7 @@ impl AwaitedBed {
 
         let id = last_segment(&name).parse().map_err(|_| PageError::NotFound)?;
         let item = referral::fetch(context, id).await?;
-        let stored = item.need.as_ref().ok_or(PageError::NotFound)?;
+        let stored = item.need.as_ref().required("need")?;
         let need = ParsedNeed::from_need(stored, item.urgency);
         let is_awaited = need.bed.area != 0 && item.stage() < v1::ReferralStage::Arrived;
         Ok(is_awaited.then_some(Self { person: item.person, need, referral: Some(id) }))
@@ -196,7 +202,9 @@ impl AwaitedBed {
         label: &str,
     ) -> Markup {
         if let Some(id) = self.referral {
-            return forms::button("pathway", with("id", id).with("pathway", pathway as i32), label);
+            return Button::submit(label)
+                .value("pathway", pathway as i32)
+                .post("pathway", with("id", id));
         }
 
         let mut need = self.need.clone();

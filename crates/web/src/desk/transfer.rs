@@ -1,101 +1,70 @@
-//! A referral's page: its progress, its place, its offers, and the desk's next actions.
+//! A referral's page at the desk: the sender's alerts, next task and other actions.
 
-use super::{destination, pathways, patient, referral, summary, ward_call, worklists};
-use crate::components::layout::{self, Layout};
-use crate::components::offers::best_per_facility;
-use crate::components::pathway::expected_tier;
-use crate::components::patients::PatientsByCase;
-use crate::components::{booking, datetime, forms, places, staff};
-use crate::referrals::closing;
+use super::{destination, pathways, patient, referral, summary, ward_call};
+use crate::components::page::Page;
+use crate::components::{booking, datetime, layout};
+use crate::referrals::next_step::Task;
 use crate::referrals::page::{PortalParts, ReferralView};
-use crate::request::calls::{FacilityDirectory, facility_prefix, linearizable};
+use crate::referrals::{closing, status};
+use crate::request::calls::{facility_prefix, linearizable};
 use crate::request::context::RequestContext;
-use crate::request::error::PageResult;
-use crate::request::fields::with;
+use crate::request::error::{PageError, PageResult};
+use crate::request::fields::{Flag, with};
 use crate::request::portal::HOME;
+use crate::ui::{self, Button, Card, Icon, Notice};
 use i18n::t;
 use input::values::need::ParsedNeed;
 use maud::{Markup, html};
-use output::tables::labels;
+use serde::Deserialize;
 use wire::convert::need::is_outside_age_group;
 use wire::names::last_segment;
-use wire::v1::{self, OfferAnswer, ReferralStage as Stage};
+use wire::v1::{self, ReferralStage as Stage, Triage};
 
 /// The choices offered for the patient's remaining travel time, in minutes.
 const TRAVEL_MINUTES: [u16; 6] = [15, 30, 60, 120, 240, 480];
 
-/// Renders the referral in the `id` field.
-pub async fn page(context: &RequestContext<'_>) -> PageResult {
-    let mut item = referral::fetch_referral(context).await?;
-    update_basis(context, &mut item).await;
-    let view = Box::pin(ReferralView::fetch(context, item)).await?;
-    if is_receiving_desk(context, &view.item) {
-        return Box::pin(receiver_page(context, &view)).await;
-    }
-    let ReferralView { item, patients, directory, .. } = &view;
-    let author = item.author.as_ref().map(staff::login_resource).unwrap_or_default();
-    let staff = context.fetch_staff_names(vec![author.clone()]).await;
-    let number = referral::number(context, item);
-    let header =
-        patient::PatientHeader::from_item(context, patients, &item.name, &item.person, &number);
-    let ward_call = Box::pin(ward_call::render(context, item, directory)).await;
-    let preferred =
-        Box::pin(pathways::preferred_capabilities(context, item)).await.unwrap_or_default();
-    let chosen_tier = expected_tier(context)?;
-    let alerts = html! {
-        @if context.fields.has("missed") {
-            (forms::alert(t!(context, "web-desk-chosen-bed-taken")))
-        }
-        @if context.fields.has("outdated") {
-            (forms::alert(t!(context, "pathway-choice-outdated")))
-        }
-        @if context.fields.has("kept") { (forms::alert(t!(context, "web-desk-bed-kept"))) }
-        (summary::send_failure_alert(context))
-        (closing::render_undone(context))
-        (destination::render(context, item, directory, &preferred, chosen_tier))
-        (ward_call)
-        (pathways::render_referral(context, item, directory))
-        (render_warnings(context, item))
-        @if summary::has_age_mismatch(item, patients, directory) {
-            (forms::alert(t!(context, "web-desk-age-mismatch")))
-        }
-    };
-    let controls = render_controls(context, item, directory);
-    let header = header.render(&reopen_button(context, item, patients));
-    let parts = PortalParts { header, alerts, controls, next_action: None };
-    let shared = Box::pin(view.render(context, parts)).await;
-    let body = html! {
-        (shared)
-        @if item.stage() != Stage::Closed { (summary::form(context, patients, &item.name)) }
-        p.hint.screen {
-            @if let Some(name) = staff.get(&author) {
-                (t!(context, "web-desk-requested-by", name = name.text)) " "
-            }
-            @if item.stage() != Stage::Closed { (t!(context, "web-desk-hand-over-colleague-give")) }
-        }
-    };
-    live_page(context, item, body).await
+#[derive(Deserialize)]
+struct Query {
+    id: u64,
+    /// The form to show in place of the referral.
+    form: Option<String>,
+    /// The treatment that the clerk saw at the hospital that they chose.
+    #[serde(default)]
+    tier: i32,
+    missed: Flag,
+    outdated: Flag,
+    kept: Flag,
 }
 
-/// Renders the place, the status and the sender's actions. Once the receiver has replied, the notes
-/// matter most, so the place and the offers are left out.
-fn render_controls(
-    context: &RequestContext<'_>,
-    item: &v1::Referral,
-    directory: &FacilityDirectory,
-) -> Markup {
-    let status = referral::row(context, item, directory, None);
-    if item.stage() >= Stage::Returned && !item.replying_facility.is_empty() {
-        return html! { div.card.row.screen { (status) (actions(context, item)) } };
-    }
-    html! { div.columns {
-        div { (render_place(context, item, directory)) }
-        div.screen {
-            div.card { (status) }
-            (actions(context, item))
-            (render_offers(context, item, directory))
+/// Renders a referral, or one of its forms.
+pub async fn page(context: &RequestContext<'_>) -> PageResult {
+    let query: Query = context.form()?;
+    let mut item = referral::fetch(context, query.id).await?;
+    update_basis(context, &mut item).await;
+    let mut view = Box::pin(ReferralView::fetch(context, item)).await?;
+
+    let parts = if is_receiving_desk(context, &view.item) {
+        let link = booking_link(&view.item, t!(context, "web-desk-see-booking"));
+        let is_here =
+            view.receiver() == context.caller.facility && view.item.stage() < Stage::Returned;
+        PortalParts { menu: ui::optional(link.filter(|_| is_here)), ..PortalParts::default() }
+    } else {
+        view.alias = patient::fallback_name(context, &view.item.person);
+        if let Some(name) = &query.form
+            && let Some((title, form)) = find_form(context, &view.item, name)
+        {
+            return view.form_page(context, title, Card::new(title).id(name).body(form));
         }
-    } }
+        let preferred = Box::pin(pathways::preferred_capabilities(context, &view.item)).await;
+        let preferred: Vec<_> = preferred.into_iter().flatten().collect();
+        sender_parts(context, &view, render_alerts(context, &view, &query, &preferred))
+    };
+    view.load_history_and_files(context).await;
+
+    let title = referral::number(context, &view.item);
+    let stream = with("of", "referral").with("id", query.id).to_url("live");
+    let page = Page::new(&title).layout("case").own_heading().live(&stream);
+    page.render(context, view.render(context, parts))
 }
 
 /// Whether another facility sent the referral, and the clerk neither made it nor attends its
@@ -108,33 +77,6 @@ fn is_receiving_desk(context: &RequestContext<'_>, item: &v1::Referral) -> bool 
         && was_asked
         && item.author != context.caller.author
         && context.subject_key.is_empty()
-}
-
-/// Renders the referral without the sender's actions.
-async fn receiver_page(context: &RequestContext<'_>, view: &ReferralView) -> PageResult {
-    let item = &view.item;
-    let is_booked_here = referral::accepted_offer(item).is_some()
-        && view.receiver() == context.caller.facility
-        && !item.commitment.is_empty();
-    let controls = html! { div.card.screen {
-        (referral::row(context, item, &view.directory, None))
-        @if is_booked_here {
-            a.button href=(booking::url(last_segment(&item.commitment))) {
-                (t!(context, "web-desk-see-booking"))
-            }
-        }
-    } };
-    let header = view.render_patient(context);
-    let parts = PortalParts { header, controls, ..PortalParts::default() };
-    let body = Box::pin(view.render(context, parts)).await;
-    live_page(context, item, body).await
-}
-
-async fn live_page(context: &RequestContext<'_>, item: &v1::Referral, body: Markup) -> PageResult {
-    let number = referral::number(context, item);
-    let stream = with("of", "referral").with("id", item.id).to_url("live");
-    let layout = Layout { stream: Some(&stream), ..Layout::default() };
-    worklists::page_with_counts(context, &number, layout, body).await
 }
 
 /// Copies the current legal basis of the hold or booking to the offer that it came from. The
@@ -150,117 +92,106 @@ async fn update_basis(context: &RequestContext<'_>, item: &mut v1::Referral) {
     }
 }
 
-/// Renders a button that opens a case for the referral's patient, with the same need. A colleague
-/// who takes over can thus correct the patient's details or choose another place.
-fn reopen_button(
-    context: &RequestContext<'_>,
-    item: &v1::Referral,
-    patients: &PatientsByCase,
-) -> Markup {
-    let stored = item.need.clone().unwrap_or_default();
-    let mut need = ParsedNeed::from_need(&stored, item.urgency);
-    need.summary = patients.summary(&item.name).cloned().unwrap_or_default();
-    // A corrected age selects the age group of the next search.
-    if is_outside_age_group(need.bed.age_group(), need.summary.age_years) {
-        need.bed.age_group = v1::AgeGroup::Unspecified.into();
+fn sender_parts(context: &RequestContext<'_>, view: &ReferralView, alerts: Markup) -> PortalParts {
+    let item = &view.item;
+    let mut call = ward_call::task(context, view);
+    let urgent_call = call.take_if(|call| call.is_urgent);
+    let remarks = html! {
+        @if let (Some(current), None) = (&item.acknowledgement, &urgent_call) {
+            p { (ward_call::tag(context, current)) }
+        }
+        @if let Some(call) = call { (call.detail) (call.action) }
+        @if item.stage() == Stage::Searching && item.waits_for.is_empty() {
+            p { (t!(context, "web-desk-no-place-type-available-within")) }
+            @if let Some(before) = item.queue_position {
+                small { (t!(context, "web-desk-referrals-ahead-nationwide", before)) }
+            }
+        }
+    };
+    let exit = Button::link(t!(context, "web-desk-next-patient"), HOME).quiet().autofocus(true);
+
+    PortalParts {
+        alerts,
+        needs_decision: item.alert != 0,
+        task: urgent_call.or_else(|| next_task(context, view)),
+        exit: ui::optional(view.is_due().then_some(exit)),
+        remarks,
+        cards: status::other_hospitals(context, view),
+        forms: html! { @if item.stage() != Stage::Closed {
+            (summary::form(context, &view.patients, &item.name))
+        } @else if item.close_reason() == v1::CloseReason::Died && !item.person.is_empty() {
+            (closing::render_undo_death(context, "referral", with("id", item.id)))
+        } },
+        menu: html! {
+            (ui::optional(booking_link(item, t!(context, "web-desk-see-booking"))))
+            (ui::optional(reopen_button(context, view)))
+            @for (name, icon) in FORMS {
+                @if let Some(link) = form_link(context, item, name) {
+                    @if name == "close" { hr; }
+                    (link.icon(icon))
+                }
+            }
+        },
     }
-    let text = need.to_text(context.language);
-    html! { @if context.subject_key.is_empty() && item.stage() != Stage::Closed {
-        (patient::open_case_button(&item.person, with("need", text).with("referral", item.id),
-            t!(context, "web-desk-open-patient-places")))
-    } }
 }
 
-fn render_warnings(context: &RequestContext<'_>, item: &v1::Referral) -> Markup {
+fn render_alerts(
+    context: &RequestContext<'_>,
+    view: &ReferralView,
+    query: &Query,
+    preferred: &[String],
+) -> Markup {
+    let ReferralView { item, patients, directory, .. } = view;
+    let warn = |text: String, url: String| Notice::warning(html! { a href=(url) { (text) } });
+
     html! {
+        @if query.missed.is_set() { (Notice::error(t!(context, "web-desk-chosen-bed-taken"))) }
+        @if query.outdated.is_set() { (Notice::error(t!(context, "pathway-choice-outdated"))) }
+        @if query.kept.is_set() { (Notice::warning(t!(context, "web-desk-bed-kept"))) }
+        (summary::send_failure_alert(context))
+        (closing::render_undone(context))
+        (destination::render(context, item, directory, preferred, query.tier))
+        (pathways::render_plan(context, item.plan.as_ref()))
         @if !item.waits_for.is_empty() {
             @let other = last_segment(&item.waits_for);
-            p.alarm {
-                a href=(referral::url(other)) { (t!(context, "web-desk-search-paused", other)) }
-            }
+            (warn(t!(context, "web-desk-search-paused", other), referral::url(other)))
         }
         @for other in item.in_the_way.iter().map(|name| last_segment(name)) {
-            p.alarm {
-                a href=(booking::url(other)) {
-                    (t!(context, "web-desk-patient-already-another", other))
-                }
-            }
+            (warn(t!(context, "web-desk-patient-already-another", other), booking::url(other)))
+        }
+        @if summary::has_age_mismatch(item, patients, directory) {
+            (Notice::error(t!(context, "web-desk-age-mismatch")))
         }
     }
 }
 
-/// Renders where the patient goes, or why there is no place yet.
-fn render_place(
-    context: &RequestContext<'_>,
-    item: &v1::Referral,
-    directory: &FacilityDirectory,
-) -> Markup {
-    let Some(offer) = referral::accepted_offer(item) else {
-        return html! { div.card {
-            h2 { (context.cell_title(labels::referral_stage(item.stage))) }
-            @if item.stage() == Stage::Searching && item.waits_for.is_empty() { p {
-                (t!(context, "web-desk-no-place-type-available-within"))
-                @if let Some(before) = item.queue_position {
-                    " " (t!(context, "web-desk-referrals-ahead-nationwide", before))
-                }
-            } } @else { p { (referral::status(context, item, directory)) } }
-        } };
-    };
-    let is_bed = offer.place == offer.service;
-    let is_due = item.stage() < Stage::Arrived;
-    html! {
-        @if is_bed && is_due && !destination::has_no_bed(item) {
-            p.done { (t!(context, "web-booking-bed-booked")) }
-        }
-        dl.slip {
-            (booking::slip_lines(context, directory.get(&offer.service), &offer.service, None))
-            @if item.announced_time.is_some() && is_due {
-                dt { (t!(context, "web-desk-announced-arrival")) }
-                dd {
-                    span.large { (context.format_short_time(item.announced_time, &item.time_zone)) }
-                    " "
-                    small { (t!(context, "web-desk-time-left")) " "
-                        (context.render_countdown(item.announced_time)) }
-                }
-            }
-            @if item.expected_time.is_some() && is_due && is_bed {
-                dt { (t!(context, "web-booking-arrive")) }
-                dd { (context.date_time(item.expected_time, &item.time_zone)) }
-            }
-            (booking::basis_lines(context, offer.basis))
-        }
-        @if is_due { div.actions {
-            a.button.main href=(HOME) autofocus { (t!(context, "web-desk-next-patient")) }
-            @if is_bed { button type="button" data-print { (t!(context, "web-booking-print")) } }
-        } }
-    }
-}
+fn next_task(context: &RequestContext<'_>, view: &ReferralView) -> Option<Task> {
+    let item = &view.item;
+    let awaits_consent =
+        |it: &v1::Offer| it.commitment == item.commitment && referral::needs_consent(it);
 
-fn render_offers(
-    context: &RequestContext<'_>,
-    item: &v1::Referral,
-    directory: &FacilityDirectory,
-) -> Markup {
-    let offers = best_per_facility(&item.offers).into_iter().map(|offer| {
-        html! { p {
-            (places::facility_label(directory.get(&offer.service))) br;
-            strong { (context.cell_title(match &item.acknowledgement {
-                Some(receipt) if offer.answer() == OfferAnswer::Accepted => {
-                    labels::acknowledgement(receipt.status)
-                }
-                _ => labels::offer_answer(offer.answer),
-            })) }
-            @if offer.refusal != 0 {
-                ": " (context.cell_text(labels::offer_refusal(offer.refusal)))
-            }
-            @if offer.answer() == OfferAnswer::Open {
-                ", "
-                (t!(context, "web-desk-deadline-time",
-                    time = context.format_short_time(offer.deadline_time, &item.time_zone)))
-            }
-        } }
-    });
-    forms::list_with_count(t!(context, "web-desk-facilities-contacted"), offers)
+    match item.stage() {
+        Stage::Requested => {
+            let task = Task::new(t!("web-referral-next-triage"), triage_form(context, item));
+            Some(Task { is_urgent: true, ..task })
+        }
+        Stage::Offered if item.offers.iter().any(awaits_consent) => {
+            let link = booking_link(item, t!(context, "web-desk-ask-patient-consent"))?;
+            Some(Task::new(t!("web-referral-task-consent"), link.main().large()))
+        }
+        Stage::Accepted | Stage::TransportArranged if view.is_for_bed() => {
+            let title = t!("web-referral-task-departure");
+            let Some(minutes) = travel_minutes(item) else {
+                return Some(Task::new(title, form_link(context, item, "departure")?.main()));
+            };
+            let duration = datetime::format_duration(minutes);
+            let button = Button::submit(t!(context, "web-desk-leaves-now", duration));
+            let button = button.icon(Icon::Ambulance).main().large().value("minutes", minutes);
+            let fields = with("id", item.id).with("stage", Stage::Departed as i32);
+            Some(Task::new(title, button.post("referral", fields)))
+        }
+        _ => None,
+    }
 }
 
 /// Returns the estimated travel time to the booked bed, in minutes.
@@ -270,88 +201,120 @@ fn travel_minutes(item: &v1::Referral) -> Option<u32> {
     Some(row.way_seconds.div_ceil(60).max(1))
 }
 
-fn actions(context: &RequestContext<'_>, item: &v1::Referral) -> Markup {
-    let id = with("id", item.id);
-    let stage = item.stage();
-    let place = last_segment(&item.commitment);
-    let next_stages = [
-        (Stage::TransportArranged, t!("web-desk-transport-arranged")),
-        (Stage::Departed, t!("web-desk-patient-left")),
-    ];
-    let levels =
-        (1..=v1::Triage::Blue.into()).map(|item| (item, context.cell_title(labels::triage(item))));
-    let awaits_consent = (item.offers.iter())
-        .any(|offer| offer.commitment == item.commitment && referral::needs_consent(offer));
-    html! {
-        div.actions {
-            @if stage < Stage::Departed {
-                @if let Some(minutes) = travel_minutes(item) {
-                    @let fields =
-                        id.clone().with("stage", Stage::Departed as i32).with("minutes", minutes);
-                    (forms::button("referral", fields, &t!(context, "web-desk-leaves-now",
-                        duration = datetime::format_duration(minutes))))
-                }
-            }
-            @if !place.is_empty() { a.button href=(booking::url(place)) {
-                @if awaits_consent && stage == Stage::Offered {
-                    (t!(context, "web-desk-ask-patient-consent"))
-                }
-                @else { (t!(context, "web-desk-see-booking")) }
-            } }
-        }
-        @for (next, text) in next_stages { @if (Stage::Accepted..=next).contains(&stage) {
-            details id={ "stage-" (next as i32) } {
-                summary {
-                    @if stage == Stage::Departed { (t!(context, "web-desk-correct-arrival")) }
-                    @else { (context.translate(text)) }
-                }
-                @let arrivals = TRAVEL_MINUTES.map(|minutes| {
-                    (minutes.into(), t!(context, "web-desk-arrives-duration",
-                        duration = datetime::format_duration(minutes.into())))
-                });
-                (forms::button_per_value(
-                    "referral", id.clone().with("stage", next as i32), "minutes", arrivals
-                ))
-            }
-        } }
-        @if stage < Stage::Arrived {
-            details id="triage" open[stage == Stage::Requested] {
-                summary { (t!(context, "web-desk-set-triage-level")) }
-                (forms::button_per_value("referral", id.clone(), "triage", levels))
-            }
-            details id="close" {
-                summary { (t!(context, "web-desk-close-referral")) }
-                (closing::render(context, "referral", id))
-            }
-        } @else if item.close_reason() == v1::CloseReason::Died && !item.person.is_empty() {
-            (closing::render_undo_death(context, "referral", id))
-        }
+fn booking_link(item: &v1::Referral, label: &str) -> Option<Button> {
+    let id = last_segment(&item.commitment);
+    (!id.is_empty()).then(|| Button::link(label, booking::url(id)).icon(Icon::Document))
+}
+
+/// Renders a button that opens a case for the referral's patient, with the same need. A colleague
+/// who takes over can thus correct the patient's details or choose another place.
+fn reopen_button(context: &RequestContext<'_>, view: &ReferralView) -> Option<Markup> {
+    let item = &view.item;
+    let person = uuid::Uuid::from_slice(&item.person).ok()?;
+    let mut need = ParsedNeed::from_need(item.need.as_ref()?, item.urgency);
+    if let Some(summary) = view.patients.summary(&item.name) {
+        need.summary.clone_from(summary);
     }
+    // A corrected age selects the age group of the next search.
+    if is_outside_age_group(need.bed.age_group(), need.summary.age_years) {
+        need.bed.age_group = v1::AgeGroup::Unspecified.into();
+    }
+
+    let fields = with("need", need.to_text(context.language)).with("referral", item.id);
+    let button = Button::submit(t!(context, "web-desk-open-patient-places")).icon(Icon::Swap);
+    let is_offered = context.subject_key.is_empty() && item.stage() != Stage::Closed;
+    is_offered.then(|| button.post(HOME, fields.with("card", person)))
+}
+
+/// The forms in the action menu.
+const FORMS: [(&str, Icon); 4] = [
+    ("transport", Icon::Time),
+    ("departure", Icon::Ambulance),
+    ("triage", Icon::Live),
+    ("close", Icon::Close),
+];
+
+fn form_link(context: &RequestContext<'_>, item: &v1::Referral, name: &str) -> Option<Button> {
+    let (title, _) = find_form(context, item, name)?;
+    Some(Button::link(title, with("id", item.id).with("form", name).to_url("referral")))
+}
+
+/// Returns the title and content of one of the [`FORMS`], if the referral's stage allows it.
+fn find_form(
+    context: &RequestContext<'_>,
+    item: &v1::Referral,
+    name: &str,
+) -> Option<(&'static str, Markup)> {
+    use Stage::{Accepted, Departed, TransportArranged};
+    let id = with("id", item.id);
+    let advance = |stage: Stage| {
+        let arrivals = TRAVEL_MINUTES.map(|minutes| {
+            let duration = datetime::format_duration(minutes.into());
+            (minutes, t!(context, "web-desk-arrives-duration", duration))
+        });
+        ui::answer_form("referral", id.clone().with("stage", stage as i32), "minutes", arrivals)
+    };
+
+    let (title, form) = match (name, item.stage()) {
+        (_, stage) if stage >= Stage::Arrived => return None,
+        ("transport", Accepted | TransportArranged) => {
+            (t!("web-desk-transport-arranged"), advance(TransportArranged))
+        }
+        ("departure", Accepted | TransportArranged) => {
+            (t!("web-desk-patient-left"), advance(Departed))
+        }
+        ("departure", Departed) => (t!("web-desk-correct-arrival"), advance(Departed)),
+        ("triage", _) => (t!("web-desk-set-triage-level"), triage_form(context, item)),
+        ("close", _) => (t!("web-desk-close-referral"), closing::render(context, "referral", id)),
+        _ => return None,
+    };
+    Some((context.translate(title), form))
+}
+
+fn triage_form(context: &RequestContext<'_>, item: &v1::Referral) -> Markup {
+    let levels = (1..=Triage::Blue.into()).map(|level| (level, ui::triage(context, level)));
+    html! {
+        // The policy can make other levels an emergency, which then has an acknowledgement.
+        @if item.acknowledgement.is_some() || matches!(item.urgency(), Triage::Red | Triage::Orange)
+        { (Notice::warning(t!(context, "web-desk-lower-triage-closes-note"))) }
+        (ui::answer_form("referral", with("id", item.id), "triage", levels))
+    }
+}
+
+#[derive(Deserialize)]
+struct Change {
+    id: u64,
+    alive: Flag,
+    ward: Option<String>,
+    triage: Option<i32>,
+    stage: Option<i32>,
+    minutes: Option<u16>,
+    close: Option<i32>,
 }
 
 /// Sets the referral's `triage`, advances it to a `stage`, redirects it to a `ward`, or closes it.
 /// With `alive`, undoes the death that closed it.
 pub async fn change(context: &RequestContext<'_>) -> PageResult {
-    let id: u64 = context.required_field("id")?;
+    let Change { id, alive, ward, triage, stage, minutes, close } = context.form()?;
     let name = format!("referrals/{id}");
-    if context.fields.has("alive") {
+    if alive.is_set() {
         let undone = closing::undo_death(context, name).await?;
         return layout::redirect(&closing::with_undone(with("id", id), &undone).to_url("referral"));
     }
 
-    let changed = if context.fields.has("ward") {
-        destination::redirect(context, id, context.fields.text("ward")).await
-    } else if let Some(triage) = context.fields.parsed("triage") {
+    let changed = if let Some(ward) = ward {
+        destination::redirect(context, id, &ward).await
+    } else if let Some(triage) = triage {
         rpc_write!(context, Referrals.triage_referral(TriageReferralRequest { name, triage }))
-    } else if let Some(stage) = context.fields.parsed("stage") {
-        let travel_seconds = u64::from(context.required_field::<u16>("minutes")?) * 60;
+    } else if let Some((stage, minutes)) = stage.zip(minutes) {
+        let travel_seconds = u64::from(minutes) * 60;
         let expected_time = wire::time::timestamp(context.now.plus_seconds(travel_seconds));
         rpc_write!(
             context,
             Referrals.advance_referral(AdvanceReferralRequest { name, stage, expected_time })
         )
     } else {
-        let reason = context.required_field("close")?;
+        let reason = close.ok_or(PageError::NotFound)?;
         let death_confirmed = Some(closing::is_death_confirmed(context));
         rpc_write!(
             context,

@@ -1,47 +1,48 @@
 //! Whether the ward knows of an emergency patient, and the desk's call if it does not.
 
 use super::referral;
-use crate::components::{acknowledgement, forms, layout, places, staff};
-use crate::request::calls::FacilityDirectory;
+use crate::components::{acknowledgement, layout};
+use crate::referrals::next_step::Task;
+use crate::referrals::page::ReferralView;
 use crate::request::context::RequestContext;
 use crate::request::error::PageResult;
+use crate::ui::{self, Button, Icon, Tag};
 use i18n::t;
-use maud::{Markup, html};
+use maud::html;
 use output::tables::labels;
-use wire::v1;
+use wire::v1::{self, AcknowledgementStatus as Status};
 
 /// Whether the desk must telephone the ward now.
 pub fn is_due(item: &v1::Referral) -> bool {
-    item.acknowledgement
-        .as_ref()
-        .is_some_and(|it| it.status() == v1::AcknowledgementStatus::Overdue)
+    item.acknowledgement.as_ref().is_some_and(|it| it.status() == Status::Overdue)
 }
 
-/// Renders who acknowledged the patient or, until then, the number to call.
-pub async fn render(
-    context: &RequestContext<'_>,
-    item: &v1::Referral,
-    directory: &FacilityDirectory,
-) -> Markup {
-    let Some(current) = &item.acknowledgement else { return html! {} };
-    let status = context.cell_title(labels::acknowledgement(current.status));
-    if let Some(author) = current.author.as_ref().map(staff::login_resource) {
-        let names = context.fetch_staff_names(vec![author.clone()]).await;
-        return html! { p.done {
-            (status) " · " (context.format_short_time(current.acknowledge_time, &item.time_zone))
-            @if let Some(name) = names.get(&author) { " · " (name.text) }
-        } };
+/// Says whether the ward knows of the patient.
+pub fn tag(context: &RequestContext<'_>, current: &v1::WardAcknowledgement) -> Tag {
+    let text = context.cell_title(labels::acknowledgement(current.status));
+    match current.status() {
+        Status::Overdue => Tag::warning(text),
+        Status::Acknowledged | Status::Telephoned => Tag::good(text).icon(Icon::Ok),
+        _ => Tag::pending(text),
     }
-    let time = context.format_short_time(current.due_time, &item.time_zone);
-    html! { div.card.screen {
-        @if is_due(item) { (forms::alert(&status)) } @else {
-            p { strong { (status) } ". " (t!(context, "web-desk-telephone-at", time)) }
-        }
-        p { (places::facility_label(directory.get(&current.ward))) }
-        @if item.alert == 0 { p.hint { (t!(context, "web-desk-telephone-no-delay")) } }
-        (forms::button("telephoned", acknowledgement::fields(item, current),
-            t!(context, "web-desk-telephoned")))
-    } }
+}
+
+/// Returns the call to a ward that has not answered. It is urgent once it is due, unless the desk
+/// must first decide on the destination.
+pub fn task(context: &RequestContext<'_>, view: &ReferralView) -> Option<Task> {
+    let item = &view.item;
+    let current = wire::convert::acknowledgement::awaited(item)?;
+    let is_urgent = is_due(item) && item.alert == 0;
+    let number = &view.directory.get(&current.ward).telephone;
+
+    let detail = html! { p {
+        @if number.is_empty() { (t!(context, "web-desk-telephone-unknown")) }
+        @else { (t!(context, "web-desk-telephone-number")) " " b { (ui::telephone(number)) } "." }
+        @if item.alert == 0 { " " (t!(context, "web-desk-telephone-no-delay")) }
+    } };
+    let button = Button::submit(t!(context, "web-desk-telephoned")).main_if(is_urgent);
+    let action = button.post("telephoned", acknowledgement::fields(item, current));
+    Some(Task { title: t!("web-desk-telephone-now"), detail, action, is_urgent })
 }
 
 /// Records that the desk has spoken to the ward.

@@ -1,9 +1,9 @@
 //! The forms that close a referral before its patient arrives, and that record or undo a death.
 
-use crate::components::forms;
 use crate::request::context::RequestContext;
 use crate::request::error::PageError;
 use crate::request::fields::Fields;
+use crate::ui::{self, Button, Field, Notice};
 use i18n::t;
 use maud::{Markup, html};
 use output::tables::labels;
@@ -16,38 +16,31 @@ pub fn render(context: &RequestContext<'_>, action: &str, fields: Fields) -> Mar
     let reasons = [Withdrawn, Improved, TakenElsewhere].map(i32::from);
     let reasons = reasons.map(|reason| (reason, context.cell_title(labels::close_reason(reason))));
     html! {
-        (forms::button_per_value(action, fields.clone(), "close", reasons))
+        (ui::answer_form(action, fields.clone(), "close", reasons))
         (render_death(context, action, fields))
     }
 }
 
 /// Renders the form that closes a referral because its patient died.
 pub fn render_death(context: &RequestContext<'_>, action: &str, fields: Fields) -> Markup {
-    html! {
-        details id="death" {
-            summary { (context.cell_title(labels::close_reason(Died.into()))) }
-            (death_form(context, action, fields.with("close", i32::from(Died))))
-        }
-    }
+    let form = death_form(context, action, fields.with("close", i32::from(Died)));
+    ui::disclosure("death", context.cell_title(labels::close_reason(Died.into())), false, form)
 }
 
 /// Renders a form that records a death.
 pub fn death_form(context: &RequestContext<'_>, action: &str, fields: Fields) -> Markup {
-    let content = html! {
-        (death_confirmation(context))
-        button { (t!(context, "web-desk-death-record")) }
-    };
-    forms::form(action, fields, content)
+    let button = Button::submit(t!(context, "web-desk-death-record")).danger();
+    ui::form(action, fields, html! { (death_confirmation(context)) (ui::action_bar(button)) })
 }
 
 /// Renders the effects of a death, and a checkbox that the user must tick to submit the form.
 pub fn death_confirmation(context: &RequestContext<'_>) -> Markup {
     html! {
         p { (t!(context, "web-desk-death-effects")) }
-        p { label {
+        label.check {
             input type="checkbox" name="checked" value="1" required;
-            " " (t!(context, "web-desk-death-checked"))
-        } }
+            (t!(context, "web-desk-death-checked"))
+        }
     }
 }
 
@@ -58,19 +51,15 @@ pub fn is_death_confirmed(context: &RequestContext<'_>) -> bool {
 
 /// Renders a form that undoes a death, and posts the reason in the field `mistake`.
 pub fn undo_death_form(context: &RequestContext<'_>, action: &str, fields: Fields) -> Markup {
-    let content = html! {
-        label { (t!(context, "web-desk-death-mistake")) input name="mistake" required; }
-        button.main { (t!(context, "web-desk-death-undo")) }
-    };
-    forms::form(action, fields, content)
+    let button = Button::submit(t!(context, "web-desk-death-undo")).main();
+    let reason = Field::text("mistake", t!(context, "web-desk-death-mistake")).required();
+    ui::form(action, fields, reason.button(button))
 }
 
 /// Renders that form for a referral that a death closed.
 pub fn render_undo_death(context: &RequestContext<'_>, action: &str, fields: Fields) -> Markup {
-    html! { details id="alive" {
-        summary { (t!(context, "web-desk-death-patient-alive")) }
-        (undo_death_form(context, action, fields.with("alive", 1)))
-    } }
+    let form = undo_death_form(context, action, fields.with("alive", 1));
+    ui::disclosure("alive", t!(context, "web-desk-death-patient-alive"), false, form)
 }
 
 /// Undoes the death that closed the referral `name`.
@@ -94,10 +83,10 @@ pub fn with_undone(fields: Fields, undone: &v1::UndoResponse) -> Fields {
 pub fn render_undone(context: &RequestContext<'_>) -> Markup {
     html! {
         @if let Some(count) = context.fields.parsed::<u32>("restored") {
-            (forms::success(&t!(context, "web-desk-death-undone", count)))
+            (Notice::success(t!(context, "web-desk-death-undone", count)))
         }
         @if let Some(count) = context.fields.parsed::<u32>("lost").filter(|count| *count > 0) {
-            (forms::alert(&t!(context, "web-desk-death-lost-count", count)))
+            (Notice::error(t!(context, "web-desk-death-lost-count", count)))
         }
     }
 }

@@ -1,16 +1,18 @@
 //! Returns a discharged patient to their own facility: to an appointment, to a bed, or to neither.
 
 use super::page::ReferralView;
-use crate::components::{datetime, forms, hours, layout, places};
+use crate::components::{datetime, hours, layout};
 use crate::limits::{DAYS_SHOWN, SLOTS_FETCHED};
 use crate::request::calls::single_candidate;
 use crate::request::context::RequestContext;
-use crate::request::error::{PageError, PageResult};
+use crate::request::error::{PageError, PageResult, Required};
 use crate::request::fields::with;
 use crate::translation::capitalize;
+use crate::ui::{self, Button, Card, Item};
 use calendar::LocalDate;
 use i18n::{Message, t};
 use maud::{Markup, html};
+use serde::Deserialize;
 use wire::convert::need::ward_excludes_age;
 use wire::time::timestamp;
 use wire::v1::{self, Quota, ReturnReason};
@@ -26,125 +28,148 @@ const REASONS: [(ReturnReason, Message); 5] = [
     (ReturnReason::Other, t!("web-referral-other-reason")),
 ];
 
+#[derive(Deserialize)]
+struct Query {
+    service: Option<String>,
+    day: Option<String>,
+    #[serde(default)]
+    from: String,
+}
+
+#[derive(Deserialize)]
+struct Choice {
+    place: Option<String>,
+    reason: Option<i32>,
+}
+
 /// Renders the origin's services or, for a `service`, its days or the times of its `day`.
 pub async fn page(context: &RequestContext<'_>) -> PageResult {
+    let query: Query = context.form()?;
     let view = ReferralView::from_id_field(context).await?;
     if view.item.stage() != v1::ReferralStage::ReturnOwed {
         return layout::redirect(&super::url(view.item.id));
     }
+
     let origin = view.directory.get(&view.item.origin);
-    let choices = if context.fields.has("service") {
-        Box::pin(render_slots(context, origin)).await?
+    let choices = if let Some(service) = &query.service {
+        let day = query.day.and_then(|day| LocalDate::parse(&day).ok());
+        let midnight = |day| datetime::zone(&origin.time_zone).midnight(day);
+        let start = day.and_then(midnight).filter(|start| *start > context.now);
+        let slots = rpc!(
+            context,
+            Capacities.list_slots(ListSlotsRequest {
+                parent: service.clone(),
+                earliest_time: start.and_then(timestamp),
+                latest_time: day.and_then(|day| timestamp(midnight(day.plus_days(1)?)?)),
+                by_day: day.is_none(),
+                page_size: if day.is_some() { SLOTS_FETCHED } else { DAYS_SHOWN },
+                page_token: query.from,
+            })
+        )?;
+        let card = Card::new(context.service_label(origin, service));
+        html! { (add_slots(context, card, &origin.time_zone, day, slots)?) }
     } else {
-        Box::pin(render_services(context, &view, origin)).await?
+        let wards = rpc_list!(
+            context,
+            Capacities
+                .list_capacities(ListCapacitiesRequest { parent: origin.name.clone() })
+                .capacities
+        );
+        render_services(context, &view, wards)
     };
+
     let body = html! {
-        div.card { (view.render_patient(context)) }
-        p { (t!(context, "web-referral-returns-to")) " " (places::facility_label(origin)) }
+        p {
+            (t!(context, "web-referral-returns-to")) " " b { (origin.display_name) } " "
+            (ui::telephone(&origin.telephone))
+        }
         (choices)
-        div.actions { (view.back_link(context)) }
     };
-    context.page(t!(context, "web-referral-arrange-return"), body)
+    view.form_page(context, t!(context, "web-referral-arrange-return"), body)
 }
 
-async fn render_services(
+fn render_services(
     context: &RequestContext<'_>,
     view: &ReferralView,
-    origin: &v1::Facility,
-) -> Result<Markup, PageError> {
+    mut wards: Vec<v1::Capacity>,
+) -> Markup {
     let id = with("id", view.item.id);
-    let mut wards: Vec<v1::Capacity> = rpc_list!(
-        context,
-        Capacities
-            .list_capacities(ListCapacitiesRequest { parent: origin.name.clone() })
-            .capacities
-    );
-    let age_years = view.patients.age_years(&view.item.name);
-    wards.retain(|ward| ward.available > 0 && !ward_excludes_age(ward.kind, age_years));
+    let origin = view.directory.get(&view.item.origin);
     let mut clinics = Vec::new();
     for service in &origin.services {
         if let Some(v1::service_kind::Kind::Outpatient(_)) = service.kind.and_then(|it| it.kind) {
-            let to = id.clone().with("service", &service.name).to_url(PAGE);
-            clinics.push((context.service_label(origin, &service.name), to));
+            let url = id.clone().with("service", &service.name).to_url(PAGE);
+            clinics.push(Item::link(context.service_label(origin, &service.name), url));
         }
     }
-    let reasons = REASONS.map(|(reason, text)| (reason as i32, context.translate(text).to_owned()));
-    Ok(html! {
-        h2 { (t!(context, "web-referral-follow-up")) }
-        @if clinics.is_empty() { p { (t!(context, "web-referral-no-clinics")) } }
-        (forms::link_list(clinics))
-        h2 { (t!(context, "web-referral-bed-back")) }
-        @if wards.is_empty() { p { (t!(context, "web-referral-no-beds")) } }
-        ul.choices { @for ward in &wards { li {
-            @let name = context.service_label(origin, &ward.name);
-            (forms::button(PAGE, id.clone().with("place", &ward.name),
-                &t!(context, "web-referral-book-bed", name)))
-        } } }
-        details id="waive" {
-            summary { (t!(context, "web-referral-waive")) }
-            p.hint { (t!(context, "web-referral-hint-waive")) }
-            (forms::button_per_value(PAGE, id, "reason", reasons))
-        }
-    })
+
+    let age_years = view.patients.age_years(&view.item.name);
+    wards.retain(|ward| ward.available > 0 && !ward_excludes_age(ward.kind, age_years));
+    let beds = wards.iter().map(|ward| {
+        let name = context.service_label(origin, &ward.name);
+        (&ward.name, t!(context, "web-referral-book-bed", name))
+    });
+
+    let reasons = REASONS.map(|(reason, text)| (reason as i32, context.translate(text)));
+    html! {
+        @let card = Card::new(t!(context, "web-referral-follow-up"));
+        @if clinics.is_empty() { (card.body(t!(context, "web-referral-no-clinics"))) }
+        @else { (card.list(clinics)) }
+        @let card = Card::new(t!(context, "web-referral-bed-back"));
+        @if wards.is_empty() { (card.body(t!(context, "web-referral-no-beds"))) }
+        @else { (card.body(ui::answer_form(PAGE, id.clone(), "place", beds))) }
+        (ui::disclosure("waive", t!(context, "web-referral-waive"), false, html! {
+            p { (t!(context, "web-referral-hint-waive")) }
+            (ui::answer_form(PAGE, id, "reason", reasons))
+        }))
+    }
 }
 
-async fn render_slots(
+fn add_slots(
     context: &RequestContext<'_>,
-    origin: &v1::Facility,
-) -> Result<Markup, PageError> {
-    let service = context.fields.text("service");
-    let zone = &origin.time_zone;
-    let day = LocalDate::parse(context.fields.text("day")).ok();
-    let midnight = |day| datetime::zone(zone).midnight(day);
-    let mut response = rpc!(
-        context,
-        Capacities.list_slots(ListSlotsRequest {
-            parent: service.to_owned(),
-            earliest_time: day
-                .and_then(midnight)
-                .filter(|from| *from > context.now)
-                .and_then(timestamp),
-            latest_time: day.and_then(|day| timestamp(midnight(day.plus_days(1)?)?)),
-            by_day: day.is_none(),
-            page_size: if day.is_some() { SLOTS_FETCHED } else { DAYS_SHOWN },
-            page_token: context.fields.text("from").to_owned(),
-        })
-    )?;
-    response.slots.retain(|slot| !matches!(slot.quota(), Quota::App | Quota::WalkIn));
-    response.slots.dedup_by_key(|slot| (slot.start_time, slot.quota));
+    mut card: Card,
+    zone: &str,
+    day: Option<LocalDate>,
+    mut response: v1::ListSlotsResponse,
+) -> Result<Card, PageError> {
     let id = context.fields.only(&["id"]);
     let query = context.fields.only(&["id", "service", "day"]);
-    let days = response.days.iter().map(|day| {
-        let label = capitalize(&context.format_date(day.start_time, zone));
-        (label, query.clone().with("day", &day.date).to_url(PAGE))
+    let days = response.days.iter().filter_map(|day| {
+        let label = capitalize(&context.format_iso_day(&day.date)?);
+        Some(Item::link(label, query.clone().with("day", &day.date).to_url(PAGE)))
     });
-    Ok(html! {
-        h2 { (context.service_label(origin, service)) }
-        @if let Some(day) = day {
-            p { (capitalize(&context.format_day(day))) ", " (context.zone_label(zone)) }
-            ul.hours { @for slot in &response.slots { li {
-                @let hour = datetime::format_hour(slot.start_time, zone);
-                @let label = hour + &hours::quota_suffix(context, slot.quota);
-                (forms::button(PAGE, id.clone().with("place", &slot.name), &label))
-            } } }
-        } @else { (forms::link_list(days)) }
+
+    response.slots.retain(|slot| !matches!(slot.quota(), Quota::App | Quota::WalkIn));
+    response.slots.dedup_by_key(|slot| (slot.start_time, slot.quota));
+    let mut times = Vec::new();
+    for slot in &response.slots {
+        let hour = datetime::format_hour(slot.start_time.required("start_time")?, zone);
+        times.push((&slot.name, hour + &hours::quota_suffix(context, slot.quota)));
+    }
+    if let Some(day) = day {
+        let date = ui::meta(&[&capitalize(&context.format_day(day)), &context.zone_label(zone)]);
+        card = card.aside(date).body(ui::answer_form(PAGE, id.clone(), "place", times));
+    }
+
+    Ok(card.id("slots").list(days).foot(html! {
         @if !response.next_page_token.is_empty() {
-            @let to = query.clone().with("from", &response.next_page_token).to_url(PAGE);
-            p { a href=(to) { (t!(context, "web-later")) } }
+            @let url = query.with("from", &response.next_page_token).to_url(PAGE);
+            (Button::link(t!(context, "web-later"), url))
         } @else if response.days.is_empty() && response.slots.is_empty() {
             p { (t!(context, "web-no-slots-left")) }
         }
-        p { a href=(id.to_url(PAGE)) { (t!(context, "web-referral-other-options")) } }
-    })
+        (Button::link(t!(context, "web-referral-other-options"), id.to_url(PAGE)))
+    }))
 }
 
 /// Books the `place`, or records the `reason` for booking none.
 pub async fn submit(context: &RequestContext<'_>) -> PageResult {
     let name = super::requested_name(context)?;
-    let (candidates, reason) = match context.fields.text("place") {
-        "" => (Vec::new(), context.required_field("reason")?),
-        place => (single_candidate(place), 0),
+    let (candidates, reason) = match context.form()? {
+        Choice { place: Some(place), .. } => (single_candidate(&place), 0),
+        Choice { reason, .. } => (Vec::new(), reason.ok_or(PageError::NotFound)?),
     };
+
     let changed = rpc_write!(
         context,
         Referrals.return_referral(ReturnReferralRequest { name, candidates, reason })

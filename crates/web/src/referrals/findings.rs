@@ -1,9 +1,9 @@
 //! A transfer note's vital and danger signs, and the triage level that they suggest.
 
 use crate::request::context::RequestContext;
-use crate::request::error::PageError;
 use crate::request::fields::Fields;
 use crate::translation::capitalize;
+use crate::ui::{self, Card, Facts, Field, Tag};
 use i18n::{Language, Message, t};
 use maud::{Markup, html};
 use wire::convert::findings::sign_description;
@@ -79,19 +79,14 @@ fn parse_number(name: &str, text: &str) -> Option<u32> {
     }
 }
 
-/// Reads the submitted form.
-pub fn parse(context: &RequestContext<'_>) -> Result<v1::Findings, PageError> {
-    let form = &context.fields;
-    for (name, label) in MEASURES.into_iter().chain(AGE) {
-        if form.has(name) && parse_number(name, form.text(name)).is_none() {
-            let label = context.translate(label);
-            return Err(PageError::InvalidInput(t!(context, "web-referral-not-number", label)));
-        }
-    }
-    Ok(from_fields(form))
+/// Returns the field and label of the first measurement that is not a number.
+pub fn malformed_field(form: &Fields) -> Option<(&'static str, Message)> {
+    let mut all = MEASURES.into_iter().chain(AGE);
+    all.find(|(name, _)| form.has(name) && parse_number(name, form.text(name)).is_none())
 }
 
-fn from_fields(form: &Fields) -> v1::Findings {
+/// Reads a form that has no [`malformed_field`].
+pub fn from_fields(form: &Fields) -> v1::Findings {
     let number = |name: &str| parse_number(name, form.text(name));
     let age_months = match (number("years"), number("months")) {
         // An infant's rules depend on the month, so it is never assumed.
@@ -143,69 +138,66 @@ pub fn to_fields(findings: &v1::Findings) -> Fields {
     present.fold(form, |form, (_, name, _)| form.with(&name, 1))
 }
 
-/// Renders the form's inputs.
-pub fn inputs(context: &RequestContext<'_>, form: &Fields) -> Markup {
+/// Renders the form's inputs. `fill` gives the field of a name its value and its error.
+pub fn inputs(
+    context: &RequestContext<'_>,
+    form: &Fields,
+    fill: impl Fn(Field, &str) -> Field,
+) -> Card {
     let checkbox = |name: &str, label: Message| {
-        html! { label {
-            input type="checkbox" name=(name) value="1" checked[form.has(name)];
-            (capitalize(context.translate(label)))
-        } }
+        ui::checkbox(name, capitalize(context.translate(label)), form.has(name))
     };
-    html! {
-        h2 { (t!(context, "web-referral-vitals")) }
-        div.numbers {
-            @for (name, text) in AGE.into_iter().chain(MEASURES) { label {
-                (context.translate(text))
-                input name=(name) value=(form.text(name)) inputmode="decimal" autocomplete="off";
-            } }
-            @for (name, text, options) in LISTS { label {
-                (context.translate(text))
-                select name=(name) {
-                    option value="" { (t!(context, "web-referral-not-assessed")) }
-                    @for (number, text) in (1_usize..).zip(options) {
-                        option value=(number) selected[form.parsed(name) == Some(number)] {
-                            (context.translate(*text))
-                        }
-                    }
-                }
-            } }
+    let measures = html! {
+        @for (name, label) in AGE.into_iter().chain(MEASURES) {
+            (fill(Field::text(name, context.translate(label)).input_mode("decimal"), name))
         }
-        div.signs { (checkbox("hypercapnia", t!("web-referral-hypercapnia"))) }
-        details id="signs" open[signs().any(|(_, name, _)| form.has(&name))] {
-            summary { (t!(context, "web-referral-signs")) }
-            div.signs { @for (_, name, text) in signs() { (checkbox(&name, text)) } }
+        @for (name, label, options) in LISTS {
+            @let unset = (String::new(), t!(context, "web-referral-not-assessed"));
+            @let options = (1_u8..).zip(options)
+                .map(|(number, text)| (number.to_string(), context.translate(*text)));
+            @let options = [unset].into_iter().chain(options);
+            (fill(Field::select(name, context.translate(label), options), name))
         }
-    }
+    };
+    let has_signs = signs().any(|(_, name, _)| form.has(&name));
+    let signs = html! { @for (_, name, text) in signs() { (checkbox(&name, text)) } };
+
+    Card::new(t!(context, "web-referral-vitals")).body(html! {
+        (ui::field_grid(measures))
+        (checkbox("hypercapnia", t!("web-referral-hypercapnia")))
+        (ui::disclosure("signs", t!(context, "web-referral-signs"), has_signs, signs))
+    })
 }
 
-/// Renders the findings that were recorded.
-pub fn render(context: &RequestContext<'_>, findings: &v1::Findings) -> Markup {
+/// Adds the findings that were recorded to a note's rows.
+pub fn add_rows(context: &RequestContext<'_>, rows: Facts, findings: &v1::Findings) -> Facts {
     let form = to_fields(findings);
-    let mut values = MEASURES.map(|(name, label)| (label, form.text(name))).to_vec();
+    let mut vitals = Facts::default();
+    for (name, label) in MEASURES {
+        vitals = vitals.with(context.translate(label), form.text(name));
+    }
     for (name, label, options) in LISTS {
         let chosen = form.parsed::<usize>(name).and_then(|it| options.get(it.checked_sub(1)?));
-        values.extend(chosen.map(|option| (label, context.translate(*option))));
+        vitals =
+            vitals.with_some(context.translate(label), chosen.map(|it| context.translate(*it)));
     }
-    values.retain(|(_, value)| !value.is_empty());
-    html! {
-        div.vitals { @for (label, value) in values {
-            p { small { (context.translate(label)) } br; strong { (value) } }
-        } }
-        @if findings.hypercapnia { p { (t!(context, "web-referral-hypercapnia")) } }
-        @for text in findings.signs.iter().filter_map(|sign| sign_description(*sign)) {
-            p.late { (capitalize(context.translate(text))) }
-        }
-    }
+
+    let target = findings.hypercapnia.then(|| t!(context, "web-referral-hypercapnia"));
+    let signs = html! { @for text in findings.signs.iter().copied().filter_map(sign_description) {
+        (Tag::warning(capitalize(context.translate(text))))
+    } };
+    rows.with(t!(context, "web-referral-vital-signs"), html! { (vitals) (ui::optional(target)) })
+        .with(t!(context, "web-referral-signs"), signs)
 }
 
 /// Renders a suggested level with its reasons.
 pub fn render_suggestion(context: &RequestContext<'_>, suggestion: &v1::Suggestion) -> Markup {
-    html! { p {
-        (t!(context, "web-referral-suggested")) ": " (context.triage_label(suggestion.triage))
-        @for rule in &suggestion.reasons {
-            " · " @if context.language == Language::Es { (rule.spanish) } @else { (rule.english) }
-        }
-    } }
+    html! {
+        (ui::triage(context, suggestion.triage))
+        @for rule in &suggestion.reasons { small {
+            @if context.language == Language::Es { (rule.spanish) } @else { (rule.english) }
+        } }
+    }
 }
 
 #[cfg(test)]

@@ -7,6 +7,7 @@ use crate::limits::{EVENTS_SHOWN, REFERRAL_HISTORY_TIMEOUT};
 use crate::request::calls::FacilityDirectory;
 use crate::request::context::RequestContext;
 use crate::request::error::PageError;
+use crate::ui::{self, Card, Step, TimelineEntry};
 use i18n::{Message, t};
 use maud::{Markup, html};
 use output::tables::labels;
@@ -111,10 +112,12 @@ fn describe(
 }
 
 impl History {
-    /// Fetches the history, unless that would hold up the page.
-    pub async fn fetch(context: &RequestContext<'_>, item: &v1::Referral) -> Self {
-        let read = tokio::time::timeout(REFERRAL_HISTORY_TIMEOUT, Self::read(context, &item.name));
-        read.await.ok().and_then(Result::ok).unwrap_or_default()
+    /// Fetches the history. It stays empty if that fails or would hold up the page.
+    pub async fn load(&mut self, context: &RequestContext<'_>, name: &str) {
+        let read = tokio::time::timeout(REFERRAL_HISTORY_TIMEOUT, Self::read(context, name));
+        if let Ok(Ok(history)) = read.await {
+            *self = history;
+        }
     }
 
     async fn read(context: &RequestContext<'_>, name: &str) -> Result<Self, PageError> {
@@ -153,40 +156,38 @@ impl History {
         if !item.origin.is_empty() && item.origin != view.receiver() {
             steps.push((Stage::Returned, t!("web-referral-step-returned")));
         }
-        let current = steps.iter().map(|(stage, _)| *stage).rfind(|stage| *stage <= reached);
-        html! { ol.milestones.screen { @for (stage, label) in steps {
-            @let is_reached = stage <= reached;
-            @let event = stage_start(&self.events, stage);
-            li.reached[is_reached] aria-current=[(Some(stage) == current).then_some("step")] {
-                (context.translate(label))
-                @if is_reached { @if let Some(event) = event {
-                    br; small { (context.format_short_time(time_of(event), &item.time_zone)) }
-                } }
-            }
-        } } }
+
+        let current = steps.iter().filter(|(stage, _)| *stage <= reached).count();
+        let clock = |time| context.format_short_time(time, &item.time_zone);
+        let to_step = |(stage, label): (Stage, Message)| {
+            let note = if stage <= reached {
+                stage_start(&self.events, stage).and_then(time_of).map(clock)
+            } else {
+                let announced = item.announced_time.filter(|_| stage == Stage::Arrived);
+                announced.map(|time| t!(context, "web-referral-step-expected", time = clock(time)))
+            };
+            Step { label: context.translate(label).to_owned(), note: ui::optional(note) }
+        };
+        ui::steps(&Vec::from_iter(steps.into_iter().map(to_step)), current)
     }
 
     /// Renders the events, newest first.
-    pub fn render(&self, context: &RequestContext<'_>, item: &v1::Referral) -> Markup {
-        html! {
-            h2 { (t!(context, "web-referral-history")) }
-            @if self.events.is_empty() { p.hint { (t!(context, "web-referral-no-history")) } }
-            @let shown = self.events.iter().enumerate().rev().take(EVENTS_SHOWN);
-            ol { @for (index, event) in shown { li {
-                @if let Some(change) = change_of(event) {
-                    strong { (describe(context, change, &self.events[..index])) }
-                }
-                br;
-                small {
-                    (context.format_short_time(time_of(event), &item.time_zone))
-                    @let login = event.author.as_ref().map(login_resource).unwrap_or_default();
-                    @if let Some(name) = self.staff.get(&login) { " · " (name.text) }
-                    @if !event.author_facility.is_empty() {
-                        " · " (self.facilities.get(&event.author_facility).display_name)
-                    }
-                }
-            } } }
+    pub fn render(&self, context: &RequestContext<'_>, view: &ReferralView) -> Card {
+        let card = Card::new(t!(context, "web-referral-history")).live("history");
+        if self.events.is_empty() {
+            return card.body(t!(context, "web-referral-no-history"));
         }
+
+        let entries = self.events.iter().enumerate().rev().filter_map(|(index, event)| {
+            let author = event.author.and_then(|it| self.staff.get(&login_resource(&it)));
+            let facility = view.party_name(context, self.facilities.get(&event.author_facility));
+            Some(TimelineEntry {
+                time: context.format_short_time(time_of(event)?, &view.item.time_zone),
+                title: describe(context, change_of(event)?, &self.events[..index]),
+                note: ui::meta(&[&ui::optional(author.map(|name| &name.text)), &facility]),
+            })
+        });
+        card.part(ui::timeline(entries.take(EVENTS_SHOWN)))
     }
 }
 

@@ -4,16 +4,17 @@ pub mod closing;
 mod counter_referral;
 mod findings;
 mod history;
-mod next_step;
+pub mod next_step;
 mod note_form;
 mod notes;
 pub mod page;
+pub mod status;
 pub mod worklist;
 
 use crate::components::{layout, live};
 use crate::request::calls::linearizable;
 use crate::request::context::RequestContext;
-use crate::request::error::{PageError, PageResult};
+use crate::request::error::{PageError, PageResult, Required};
 use crate::request::fields::with;
 use crate::request::portal::Portal;
 use wire::v1;
@@ -52,7 +53,7 @@ pub async fn fetch(context: &RequestContext<'_>, id: u64) -> Result<v1::Referral
     let name = format!("referrals/{id}");
     let consistency = linearizable();
     let response = rpc!(context, Referrals.get_referral(GetReferralRequest { name, consistency }))?;
-    Ok(response.referral.unwrap_or_default())
+    response.referral.required("referral")
 }
 
 fn requested_name(context: &RequestContext<'_>) -> Result<String, PageError> {

@@ -2,32 +2,34 @@
 
 use super::notes::{is_versioned, latest};
 use super::page::ReferralView;
-use crate::components::forms;
 use crate::request::context::RequestContext;
 use crate::request::fields::with;
+use crate::ui::{Button, Icon, NextStep};
 use i18n::{Message, t};
-use maud::{Markup, html};
-use output::tables::labels;
+use maud::{Markup, Render, html};
 use wire::v1::{NoteKind, ReferralStage as Stage};
 
-/// Returns the note that the user's facility owes now.
-fn owed_note(view: &ReferralView) -> Option<NoteKind> {
-    let lacks = |kind| view.may_write(kind) && latest(&view.notes, kind).is_none();
-    // Triage starts the search, and a lost bed needs another. Neither waits for paperwork.
-    if view.item.stage() == Stage::Requested || view.item.alert != 0 {
-        None
-    } else if view.may_write(NoteKind::Answer) {
-        Some(NoteKind::Answer)
-    } else if lacks(NoteKind::CounterReferral) {
-        Some(NoteKind::CounterReferral)
-    } else if lacks(NoteKind::Transfer) && view.item.stage() < Stage::ReturnOwed {
-        Some(NoteKind::Transfer)
-    } else {
-        None
+/// Something that the user must do.
+pub struct Task {
+    pub title: Message,
+    pub detail: Markup,
+    pub action: Markup,
+    /// Whether it comes before any paperwork.
+    pub is_urgent: bool,
+}
+
+impl Task {
+    pub fn new(title: Message, action: impl Render) -> Self {
+        Self { title, detail: html! {}, action: action.render(), is_urgent: false }
     }
 }
 
-fn note_link(context: &RequestContext<'_>, view: &ReferralView, kind: NoteKind) -> Markup {
+/// Returns the link to the form for a kind of note.
+pub(super) fn note_link(
+    context: &RequestContext<'_>,
+    view: &ReferralView,
+    kind: NoteKind,
+) -> Button {
     let label = match kind {
         _ if is_versioned(kind) && latest(&view.notes, kind).is_some() => {
             t!("web-referral-update-note")
@@ -39,45 +41,43 @@ fn note_link(context: &RequestContext<'_>, view: &ReferralView, kind: NoteKind) 
         NoteKind::CounterReferral => t!("web-referral-write-counter"),
     };
     let to = with("id", view.item.id).with("kind", kind as i32).to_url("referral-note");
-    let is_owed = owed_note(view) == Some(kind);
-    html! { a.button.main[is_owed] href=(to) { (context.translate(label)) } }
+    Button::link(context.translate(label), to).icon(Icon::Pen)
 }
 
-/// Renders links to the notes that the user may write, but does not owe.
-pub fn other_notes(context: &RequestContext<'_>, view: &ReferralView) -> Markup {
-    use NoteKind::{Advice, Answer, CounterReferral, Question, Transfer};
-    html! { @for kind in [Transfer, Question, Answer, Advice, CounterReferral] {
-        @if view.may_write(kind) && owed_note(view) != Some(kind) {
-            (note_link(context, view, kind))
-        }
-    } }
-}
-
-/// Returns the user's next step, if it is the same in both portals.
-fn shared_step(context: &RequestContext<'_>, view: &ReferralView) -> Option<(Message, Markup)> {
+/// Returns the user's most pressing task. `own` is the one that their portal gives them.
+fn choose(context: &RequestContext<'_>, view: &ReferralView, own: Option<Task>) -> Option<Task> {
     let item = &view.item;
+    let here = context.caller.facility.as_str();
     let id = with("id", item.id);
-    if let Some(kind) = owed_note(view) {
-        let text = match kind {
-            NoteKind::Answer => t!("web-referral-question-open"),
-            NoteKind::CounterReferral => t!("web-referral-next-counter"),
-            _ if view.is_for_bed() => t!("web-referral-next-note"),
-            _ => t!("web-referral-next-note-visit"),
-        };
-        return Some((text, note_link(context, view, kind)));
-    }
+    let write = |title, kind| Some(Task::new(title, note_link(context, view, kind).main().large()));
     let suggestion = latest(&view.notes, NoteKind::Transfer).and_then(|it| it.suggestion.as_ref());
     let is_worse = suggestion.is_some_and(|suggestion| suggestion.triage < item.urgency);
-    if is_worse && item.stage() < Stage::Arrived && item.origin == context.caller.facility {
-        let button = forms::main_button("referral-triage", id, t!(context, "web-referral-raise"));
-        return Some((t!("web-referral-next-raise"), button));
-    }
-    if item.stage() == Stage::ReturnOwed && view.receiver() == context.caller.facility {
+
+    if item.alert != 0 || own.as_ref().is_some_and(|task| task.is_urgent) {
+        own
+    } else if view.may_write(NoteKind::Answer) {
+        write(t!("web-referral-question-open"), NoteKind::Answer)
+    } else if view.lacks(NoteKind::CounterReferral) {
+        write(t!("web-referral-next-counter"), NoteKind::CounterReferral)
+    } else if is_worse && item.stage() < Stage::Arrived && item.origin == here {
+        let button = Button::submit(t!(context, "web-referral-raise")).main().large();
+        Some(Task::new(t!("web-referral-next-raise"), button.post("referral-triage", id)))
+    } else if item.stage() == Stage::ReturnOwed && view.receiver() == here {
         let label = t!(context, "web-referral-arrange-return");
-        let link = html! { a.button.main href=(id.to_url("referral-return")) { (label) } };
-        return Some((t!("web-referral-next-return"), link));
+        let link = Button::link(label, id.to_url("referral-return")).main().large();
+        Some(Task::new(t!("web-referral-next-return"), link))
+    } else {
+        own.or_else(|| write(missing_note(view)?, NoteKind::Transfer))
     }
-    None
+}
+
+/// Says that the transfer note is missing, if the user's facility owes it.
+pub(super) fn missing_note(view: &ReferralView) -> Option<Message> {
+    let is_owed = view.lacks(NoteKind::Transfer) && view.item.stage() < Stage::ReturnOwed;
+    is_owed.then(|| match view.is_for_bed() {
+        true => t!("web-referral-next-note"),
+        false => t!("web-referral-next-note-visit"),
+    })
 }
 
 /// Describes what the referral waits for.
@@ -99,27 +99,17 @@ fn stage_text(view: &ReferralView) -> Message {
     }
 }
 
-/// Renders the next step. `portal_action` is used unless the user owes a note or a return.
-pub fn render(
+/// Renders the next step, with a portal's `exit` link after its button.
+pub(super) fn render(
     context: &RequestContext<'_>,
     view: &ReferralView,
-    portal_action: Option<Markup>,
+    own: Option<Task>,
+    exit: &Markup,
 ) -> Markup {
-    let item = &view.item;
-    let (text, action) = match shared_step(context, view) {
-        Some((text, action)) => (text, Some(action)),
-        None => (stage_text(view), portal_action),
+    let (turn, task) = match choose(context, view, own) {
+        Some(task) => (t!(context, "web-referral-your-turn"), task),
+        None => (t!(context, "web-referral-now"), Task::new(stage_text(view), "")),
     };
-    html! { div.card.row.screen id="next-step" {
-        p {
-            small {
-                @if item.stage() == Stage::Closed {
-                    (context.cell_title(labels::close_reason(item.close_reason)))
-                } @else if action.is_some() { (t!(context, "web-referral-your-turn")) }
-                @else { (t!(context, "web-referral-now")) }
-            }
-            br; strong { (context.translate(text)) }
-        }
-        @if let Some(action) = action { div.row.end { (action) } }
-    } }
+    let action = html! { (task.action) (exit) };
+    NextStep { turn, title: context.translate(task.title), detail: task.detail, action }.render()
 }

@@ -5,11 +5,15 @@ use super::page::ReferralView;
 use crate::components::datetime;
 use crate::request::context::RequestContext;
 use crate::request::error::PageError;
+use crate::ui::{self, Card, Facts, Icon, Tag};
 use i18n::t;
 use maud::{Markup, html};
 use output::tables::labels;
-use wire::convert::care::note::{fields, text};
+use wire::convert::care::note::{ALLERGIES, fields, text};
 use wire::v1::{self, NoteKind};
+
+/// The longest list of allergies that fits in the patient's banner.
+const ALLERGY_TAG_CHARACTERS_MAX: usize = 80;
 
 /// Fetches the notes of the referral `name`. The read is audited.
 pub async fn fetch(
@@ -34,39 +38,63 @@ pub fn render_all(context: &RequestContext<'_>, view: &ReferralView) -> Markup {
     html! { @for (index, note) in view.notes.iter().enumerate().rev() {
         @let later = latest(&view.notes[index + 1..], note.kind());
         @if is_versioned(note.kind()) && later.is_some() {
-            details.screen id={ "note-" (index) } {
-                summary { (t!(context, "web-referral-earlier-version")) }
-                (render(context, view, note))
-            }
+            @let title = t!(context, "web-referral-earlier-version");
+            @let content = render(context, view, note);
+            div.screen { (ui::disclosure(&format!("note-{index}"), title, false, content)) }
         } @else { (render(context, view, note)) }
     } }
 }
 
-/// Renders one note.
-pub fn render(
-    context: &RequestContext<'_>,
-    view: &ReferralView,
-    note: &v1::ReferralNote,
-) -> Markup {
-    let facility = view.directory.get(&note.facility);
-    html! { div.card.clinical {
-        h2 { (context.cell_title(labels::note_kind(note.kind))) }
-        p.hint {
-            (facility.display_name) " · "
-            (datetime::format_exact_time(note.create_time, &facility.time_zone))
-            @if note.kind() == NoteKind::Transfer { " · NOM-004-SSA3-2012" }
+/// Returns the allergies that were last recorded. A correction that omits them does not clear them.
+pub fn allergy_tag(context: &RequestContext<'_>, view: &ReferralView) -> Tag {
+    let contents = view.notes.iter().filter_map(|note| note.content.as_ref());
+    let recorded = contents.map(|it| it.allergies.trim()).rfind(|text| !text.is_empty());
+    let is_withheld =
+        latest(&view.notes, NoteKind::Transfer).is_some_and(|it| it.content.is_none());
+
+    match recorded {
+        Some(text) if text.chars().count() <= ALLERGY_TAG_CHARACTERS_MAX => {
+            Tag::warning(t!(context, "web-referral-allergies", text))
         }
-        @if let Some(content) = &note.content {
-            @if let Some(signs) = &content.findings { (findings::render(context, signs)) }
-            @if let Some(suggestion) = &note.suggestion {
-                (findings::render_suggestion(context, suggestion))
-            }
-            dl { @for field in fields(note.kind()) {
-                @let value = text(content, field.name);
-                @if !value.is_empty() {
-                    div { dt { (context.translate(field.label)) } dd { (value) } }
-                }
-            } }
-        } @else { p { (t!(context, "note-withheld")) } }
-    } }
+        Some(_) => Tag::warning(t!(context, "web-referral-allergies-in-note")),
+        None if is_withheld || view.notes_error.is_some() => {
+            Tag::pending(t!(context, "web-referral-allergies-unreadable"))
+        }
+        None => Tag::pending(t!(context, "web-referral-allergies-unrecorded")),
+    }
+}
+
+fn render(context: &RequestContext<'_>, view: &ReferralView, note: &v1::ReferralNote) -> Card {
+    let facility = view.directory.get(&note.facility);
+    let standard = (note.kind() == NoteKind::Transfer).then_some("NOM-004-SSA3-2012");
+    let time = note.create_time.map(|time| datetime::format_exact_time(time, &facility.time_zone));
+    let writer = view.party_name(context, facility);
+    let card = Card::new(context.cell_title(labels::note_kind(note.kind))).aside(ui::meta(&[
+        &writer,
+        &ui::optional(time),
+        &ui::optional(standard),
+    ]));
+    let Some(content) = &note.content else { return card.body(t!(context, "note-withheld")) };
+
+    let mut rows = Facts::default();
+    for field in fields(note.kind()) {
+        let value = html! { @match (field.name, text(content, field.name).trim()) {
+            (ALLERGIES, "") => (Tag::pending(t!(context, "note-allergies-not-recorded"))),
+            (_, "") | ("licence", _) => {},
+            (ALLERGIES, text) => b.row.tight.typed { (Icon::Warning) (text) },
+            ("diagnosis", text) => b.typed { (text) },
+            ("physician", name) => {
+                b { (name) } " " small { (t!(context, "note-field-licence")) " " (content.licence) }
+            },
+            (_, text) => p.typed { (text) },
+        } };
+        rows = rows.with(context.translate(field.label), value);
+
+        if let (ALLERGIES, Some(signs)) = (field.name, &content.findings) {
+            let level = note.suggestion.as_ref().map(|it| findings::render_suggestion(context, it));
+            rows = findings::add_rows(context, rows, signs)
+                .with_some(t!(context, "web-referral-suggested"), level);
+        }
+    }
+    card.part(rows.rows())
 }

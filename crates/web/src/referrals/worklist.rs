@@ -1,14 +1,15 @@
 //! The counter-referrals that a facility owes, the replies to it, and its incoming referrals.
 
-use crate::components::{datetime, forms};
+use super::status;
+use crate::components::page::Page;
 use crate::limits::ROWS_MAX;
 use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult};
+use crate::ui::{self, Button, Card, Icon, Item, Tag};
 use i18n::t;
 use maud::{Markup, html};
-use output::tables::labels;
 use std::cmp::Reverse;
-use wire::v1::{self, ReferralStage as Stage};
+use wire::v1;
 
 /// Returns the returns that the facility owes, oldest first, and the replies to it, newest first.
 async fn fetch_follow_ups(
@@ -27,37 +28,32 @@ async fn fetch_follow_ups(
     );
     let (mut owed, mut replies): (Vec<_>, Vec<_>) =
         all.into_iter().partition(|item| item.replying_facility == facility);
-    owed.sort_by_key(|item| datetime::moment(item.since_time));
-    replies.sort_by_key(|item| Reverse(datetime::moment(item.since_time)));
+    owed.sort_by_key(|item| item.since_time.map(|time| time.seconds));
+    replies.sort_by_key(|item| Reverse(item.since_time.map(|time| time.seconds)));
     Ok((owed, replies))
 }
 
-/// Counts the results that changed after the facility read them; zero after a failure.
-async fn count_corrections(context: &RequestContext<'_>) -> u64 {
-    let response = rpc!(
+/// Renders links to the lists and to corrected results, leaving out those that cannot be counted.
+/// It names no patient, so it records no access.
+pub async fn render_links(context: &RequestContext<'_>) -> Markup {
+    let follow_ups = Box::pin(fetch_follow_ups(context)).await;
+    let documents = rpc!(
         context,
         Documents.list_document_requests(ListDocumentRequestsRequest { count_only: true })
     );
-    response.unwrap_or_default().unread_corrections
-}
+    let link = |title: &str, url: &str, count: usize| {
+        html! { @if count > 0 { (Button::link(html! { (title) (ui::badge(count, false)) }, url)) } }
+    };
 
-/// Renders links to the lists and to corrected results, with their sizes. It names no patient, so
-/// it records no access.
-pub async fn render_links(context: &RequestContext<'_>) -> Markup {
-    let (owed, replies) = Box::pin(fetch_follow_ups(context)).await.unwrap_or_default();
-    let lists = [
-        ("owed", t!("web-referral-owed"), owed.len()),
-        ("replies", t!("web-referral-replies"), replies.len()),
-    ];
-    let corrections = Box::pin(count_corrections(context)).await;
-    html! { div.row id="follow-ups" data-live {
-        @if corrections > 0 { p.alarm { a href="documents" {
-            (t!(context, "web-care-corrected-results")) ": " (corrections)
-        } } }
-        @for (anchor, title, count) in lists {
-            @if count > 0 { p { a.button href={ "referrals#" (anchor) } {
-                (context.translate(title)) " " span.count { (count) }
-            } } }
+    html! { div.chips id="follow-ups" data-live {
+        @if let Ok(count @ 1..) = documents.map(|list| list.unread_corrections) {
+            @let title = t!(context, "web-care-corrected-results");
+            @let label = html! { (title) ":" (ui::badge(count, true)) };
+            (Button::link(label, "documents").icon(Icon::Warning))
+        }
+        @if let Ok((owed, replies)) = follow_ups {
+            (link(t!(context, "web-referral-owed"), "referrals#owed", owed.len()))
+            (link(t!(context, "web-referral-replies"), "referrals#replies", replies.len()))
         }
     } }
 }
@@ -88,25 +84,22 @@ pub(super) async fn page(context: &RequestContext<'_>) -> PageResult {
     let patients = context.fetch_patients(names).await;
     let body = html! { @for (anchor, title, list) in &lists {
         @let rows = list.iter().map(|item| row(context, item, patients.name(&item.name)));
-        div id=(anchor) data-live { (forms::list_with_count(context.translate(*title), rows)) }
+        (Card::new(context.translate(*title)).live(anchor).counted_list(rows))
     } };
-    context.live_page(t!(context, "web-referral-all"), "live", body)
+    Page::new(t!(context, "web-referral-all")).live("live").render(context, body)
 }
 
-fn row(context: &RequestContext<'_>, item: &v1::Referral, patient: Option<&str>) -> Markup {
-    let status = match item.stage() {
-        Stage::Closed => labels::close_reason(item.close_reason),
-        _ => labels::referral_stage(item.stage),
-    };
-    html! { p {
-        a href=(super::url(item.id)) {
-            @if let Some(name) = patient { strong { (name) } " · " }
-            (t!(context, "web-ward-referral-id", id = item.id))
-        }
-        " " (context.triage_label(item.urgency))
-        br; (context.need_label(item.need.as_ref())) " · " (context.cell_title(status)) " · "
-        (context.render_elapsed(|age| t!(context, "web-desk-age", age), item.since_time))
-        @if item.escalate_time.is_some() { " " span.late { (t!(context, "web-desk-overdue-3")) } }
-        @if item.question_open { br; (t!(context, "web-referral-question-open")) }
-    } }
+fn row(context: &RequestContext<'_>, item: &v1::Referral, patient: Option<&str>) -> Item {
+    let number = t!(context, "web-ward-referral-id", id = item.id);
+    let age = ui::optional(item.since_time.map(|time| context.render_age(time)));
+    let tags = html! { p.chips {
+        (ui::triage(context, item.urgency))
+        (Tag::plain(status::stage_label(context, item)))
+        @if item.escalate_time.is_some() { (Tag::warning(t!(context, "web-desk-overdue-3"))) }
+        @if item.question_open { (Tag::pending(t!(context, "web-referral-question-open"))) }
+    } };
+
+    Item::link(patient.unwrap_or(t!(context, "web-referral-patient")), super::url(item.id))
+        .meta(&[&number, &context.need_label(item.need.as_ref()), &age])
+        .detail(tags)
 }

@@ -20,6 +20,7 @@ pub struct Button {
     is_disabled: bool,
     opens_tab: bool,
     prints: bool,
+    skips_validation: bool,
 }
 
 impl Button {
@@ -99,6 +100,11 @@ impl Button {
         Self { is_disabled, ..self }
     }
 
+    /// Submits the form even if required fields are empty.
+    pub fn skip_validation(self) -> Self {
+        Self { skips_validation: true, ..self }
+    }
+
     /// Opens the link in another tab.
     pub fn new_tab(self) -> Self {
         Self { opens_tab: true, ..self }
@@ -124,7 +130,7 @@ impl Render for Button {
                 button class=(class) name=[self.name] value=[&self.value]
                     type=[self.prints.then_some("button")] data-print[self.prints]
                     aria-pressed=[self.is_selected] autofocus[self.has_focus]
-                    disabled[self.is_disabled] { (content) }
+                    disabled[self.is_disabled] formnovalidate[self.skips_validation] { (content) }
             }
         }
     }

@@ -5,6 +5,7 @@
 
 mod alert;
 mod appointment;
+mod answers;
 mod button;
 mod card;
 mod chart;
@@ -21,6 +22,7 @@ mod table;
 
 pub use alert::*;
 pub use appointment::*;
+pub use answers::*;
 pub use button::*;
 pub use card::*;
 pub use chart::*;

@@ -1,17 +1,18 @@
 //! A referral's page, with the receiving ward's next action.
 
 use super::record::{self, BookingAction};
-use super::{cases, incoming, offers};
-use crate::components::forms;
-use crate::components::layout::Layout;
+use super::{incoming, offers};
+use crate::components::page::Page;
 use crate::referrals;
+use crate::referrals::next_step::Task;
 use crate::referrals::page::{PortalParts, ReferralView};
 use crate::request::calls::facility_prefix;
 use crate::request::context::RequestContext;
 use crate::request::error::PageResult;
 use crate::request::fields::with;
+use crate::ui::{Button, Notice};
 use i18n::t;
-use maud::{Markup, html};
+use maud::html;
 use output::tables::labels;
 use wire::convert::acknowledgement::awaited;
 use wire::names::last_segment;
@@ -22,55 +23,66 @@ use wire::v1::{OfferAnswer, ReferralStage as Stage};
 pub async fn page(context: &RequestContext<'_>) -> PageResult {
     let id: u64 = context.required_field("number").or_else(|_| context.required_field("id"))?;
     let item = referrals::fetch(context, id).await?;
-    let view = Box::pin(ReferralView::fetch(context, item)).await?;
+    let mut view = Box::pin(ReferralView::fetch(context, item)).await?;
+    view.load_history_and_files(context).await;
+
+    let item = &view.item;
+    let back = with("number", id).to_url("referral");
+    let is_coming =
+        view.is_due() && view.is_for_bed() && view.receiver() == context.caller.facility;
     let parts = PortalParts {
-        header: view.render_patient(context),
-        alerts: html! { @if view.item.alert != 0 {
-            (forms::alert(&context.cell_title(labels::bed_alert(view.item.alert))))
+        alerts: html! { @if item.alert != 0 {
+            (Notice::error(context.cell_title(labels::bed_alert(item.alert))))
         } },
-        next_action: next_action(context, &view),
+        task: next_task(context, &view, &back),
+        cards: html! { @if is_coming {
+            (record::earlier_arrival_form(context, last_segment(&item.commitment), &back))
+        } },
         ..PortalParts::default()
     };
-    let body = Box::pin(view.render(context, parts)).await;
+
+    let title = t!(context, "web-ward-referral-id", id);
     let stream = with("id", id).to_url("referral-live");
-    let layout = Layout { stream: Some(&stream), hides_title: true, ..Layout::default() };
-    Ok(context.render_layout(&cases::case_number(context, &view.item.name, 0), &layout, &body))
+    let page = Page::new(&title).layout("case").own_heading().live(&stream);
+    page.render(context, view.render(context, parts))
 }
 
-fn next_action(context: &RequestContext<'_>, view: &ReferralView) -> Option<Markup> {
+fn next_task(context: &RequestContext<'_>, view: &ReferralView, back: &str) -> Option<Task> {
     let item = &view.item;
     let here = context.caller.facility.as_str();
     let mut open: Vec<_> = item.offers.iter().collect();
     open.retain(|it| it.answer() == OfferAnswer::Open && facility_prefix(&it.service) == here);
     if !open.is_empty() {
-        let facility = view.directory.get(here);
-        return Some(offers::render_answers(context, &item.name, &open, facility, &[]));
+        let answers =
+            offers::render_answers(context, &item.name, &open, view.directory.get(here), &[]);
+        return Some(Task::new(t!("web-referral-task-answer"), answers));
     }
-    if view.receiver() != here {
-        return None;
-    }
-    if awaited(item).is_some() {
-        return Some(incoming::acknowledge_button(context, item));
-    }
-    let action = match (item.stage(), view.is_for_bed()) {
-        (Stage::Accepted | Stage::TransportArranged | Stage::Departed, true) => {
-            BookingAction::Arrival
+
+    let record =
+        |action| record::main_button(context, last_segment(&item.commitment), action, back);
+    let (title, action) = match (item.stage(), view.is_for_bed()) {
+        _ if view.receiver() != here => return None,
+        _ if awaited(item).is_some() => {
+            (t!("web-referral-task-acknowledge"), incoming::acknowledge_button(context, item))
+        }
+        (_, true) if view.is_due() => {
+            (t!("web-referral-task-arrival"), record(BookingAction::Arrival))
         }
         (Stage::Arrived, true) => {
-            let label = t!(context, "web-referral-admit");
-            return Some(forms::main_button("referral-admit", with("id", item.id), label));
+            let button = Button::submit(t!(context, "web-referral-admit")).main().large();
+            let title = if item.alert == 0 {
+                t!("web-referral-task-admit")
+            } else {
+                t!("diversion-advice-arrived")
+            };
+            (title, button.post("referral-admit", with("id", item.id)))
         }
-        (Stage::Admitted, true) => BookingAction::Discharge,
-        (Stage::Arrived | Stage::Admitted, false) => BookingAction::Seen,
+        (Stage::Admitted, true) => (t!("web-referral-next-care"), record(BookingAction::Discharge)),
+        (Stage::Arrived | Stage::Admitted, false) => {
+            (t!("web-referral-next-care"), record(BookingAction::Seen))
+        }
         // Reception records the arrival for an appointment, on its day.
         _ => return None,
     };
-    let back = with("number", item.id).to_url("referral");
-    let booking = last_segment(&item.commitment);
-    Some(html! {
-        (record::main_button(context, booking, action, &back))
-        @if action == BookingAction::Arrival {
-            (record::earlier_arrival_form(context, booking, &back))
-        }
-    })
+    Some(Task::new(title, action))
 }

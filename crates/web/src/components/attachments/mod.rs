@@ -2,13 +2,13 @@
 
 pub(crate) mod transfer;
 
-use crate::components::forms;
 use crate::request::calls::linearizable;
 use crate::request::context::RequestContext;
 use crate::request::error::{PageError, none_if_forbidden};
 use crate::request::fields::with;
-use i18n::t;
-use maud::{Markup, html};
+use crate::ui::{self, Attachment, Button, Card, Field, Item, Notice, Tag};
+use i18n::{Message, t};
+use maud::{Markup, Render, html};
 use output::tables::labels;
 use wire::names::last_segment;
 use wire::v1;
@@ -16,119 +16,129 @@ use wire::v1::ErrorReason;
 
 const PAGE: &str = "attachment";
 
+/// Fetches a list of files, unless the user may not see it or its patient is gone.
 async fn fetch(
     context: &RequestContext<'_>,
     parent: &str,
-) -> Result<v1::GetAttachmentsResponse, PageError> {
+) -> Result<Option<v1::GetAttachmentsResponse>, PageError> {
     use ErrorReason::{PersonErased, PersonMissing, UnknownReferral};
     let parent = parent.to_owned();
     let consistency = linearizable();
     let list =
         rpc!(context, Documents.get_attachments(GetAttachmentsRequest { parent, consistency }));
-    match none_if_forbidden(list) {
-        Err(error)
-            if matches!(error.reason(), Some(PersonErased | PersonMissing | UnknownReferral)) =>
-        {
-            Ok(v1::GetAttachmentsResponse::default())
+    none_if_forbidden(list).or_else(|error| match error.reason() {
+        Some(PersonErased | PersonMissing | UnknownReferral) => Ok(None),
+        _ => Err(error),
+    })
+}
+
+/// A referral's files, or why they could not be listed.
+pub struct ReferralFiles(Result<Vec<v1::Attachment>, PageError>);
+
+impl ReferralFiles {
+    /// Fetches the files, if the user's facility sends or receives the patient.
+    pub async fn fetch(context: &RequestContext<'_>, parent: &str) -> Option<Self> {
+        if context.caller.facility.is_empty() {
+            return None;
         }
-        list => list.map(Option::unwrap_or_default),
+        match fetch(context, parent).await.transpose()? {
+            Ok(list) if !list.accepts_upload => None,
+            list => Some(Self(list.map(|list| list.attachments))),
+        }
+    }
+
+    /// Renders the files and the form that adds one, which returns to the page `back`.
+    pub fn render(&self, context: &RequestContext<'_>, parent: &str, back: &str) -> Markup {
+        let files = match &self.0 {
+            Ok(files) => files,
+            Err(error) => return Notice::error(error.message(context)).render(),
+        };
+        let fields = with("do", "add").with("back", back).with("parent", parent);
+        let input = file_input(context).button(Button::submit(t!(context, "web-care-attach")));
+
+        let card = Card::new(t!(context, "web-care-attachments")).id("attachments").body(html! {
+            div.tiles id="files" data-live { @for file in files { (tile(context, file, back)) } }
+            (ui::upload_form(PAGE, fields, input))
+        });
+        card.render()
     }
 }
 
-/// Renders a referral's files and the form that adds one, which returns to the page `back`. It is
-/// empty unless the user's facility sends or receives the patient.
-pub async fn section(
-    context: &RequestContext<'_>,
-    parent: &str,
-    back: &str,
-) -> Result<Markup, PageError> {
-    if context.caller.facility.is_empty() {
-        return Ok(html! {});
+fn tile(context: &RequestContext<'_>, file: &v1::Attachment, back: &str) -> Markup {
+    let id = last_segment(&file.name);
+    let is_own = file.custodian.as_ref().is_some_and(|it| it.name == context.caller.facility);
+    let source = if is_own { t!("web-care-file-own") } else { t!("web-care-file-received") };
+    let meta = ui::meta(&[&size(file), &date(context, file), &context.translate(source)]);
+    if let Some(warning) = warning(context, file).filter(|_| file.withdrawn) {
+        return Notice::warning(warning).advice(meta).render();
     }
-    let list = match fetch(context, parent).await {
-        Err(error) if error.is_retryable() => return Ok(forms::alert(&error.message(context))),
-        list => list?,
-    };
-    let fields = |action| with("do", action).with("back", back);
-    let rows = list.attachments.iter().map(|file| {
-        let is_own = file.custodian.as_ref().is_some_and(|it| it.name == context.caller.facility);
-        let remove = fields("remove").with("id", last_segment(&file.name));
-        html! {
-            (row(context, file, None))
-            @if is_own && !file.withdrawn { details id={ "file-" (last_segment(&file.name)) } {
-                summary { (t!(context, "web-care-detach")) }
-                (forms::button(PAGE, remove, t!(context, "web-care-confirm-remove")))
-            } }
-        }
-    });
-    let inputs = html! {
-        (file_input(context))
-        div.actions { button { (t!(context, "web-care-attach")) } }
-    };
-    Ok(html! { @if list.accepts_upload {
-        div id="files" data-live {
-            (forms::list_with_count(t!(context, "web-care-attachments"), rows))
-        }
-        (forms::upload_form(PAGE, fields("add").with("parent", parent), inputs))
-    } })
+
+    let title = context.translate(format_texts(file).0);
+    let url = &with("id", id).to_url(PAGE);
+    let remove = Button::submit(t!(context, "web-care-detach"))
+        .post(PAGE, with("do", "remove").with("back", back).with("id", id));
+    html! { div.row.tight {
+        div.grow { (Attachment { title, url, meta, preview: None }.render(context)) }
+        @if is_own { (ui::action_menu(context, &format!("file-{id}"), remove)) }
+    } }
 }
 
 /// Renders the results that were released to the citizen: all, or those of one request.
 pub async fn own_results(context: &RequestContext<'_>, parent: &str) -> Result<Markup, PageError> {
-    let files = fetch(context, parent).await?.attachments;
-    if files.is_empty() {
-        return Ok(html! {});
-    }
-    // A result outlives its study, and is then shown without the study's kind.
+    let list = fetch(context, parent).await?.filter(|list| !list.attachments.is_empty());
+    let Some(list) = list else { return Ok(html! {}) };
     let studies = rpc!(context, Studies.list_studies(ListStudiesRequest {}));
-    let studies = studies.unwrap_or_default().studies;
-    let rows = files.iter().map(|file| {
-        let study = studies.iter().find(|study| study.result == file.parent);
+
+    let rows = list.attachments.iter().map(|file| {
+        // A result outlives its study, and is then shown without the study's kind.
+        let study = studies.iter().flat_map(|it| &it.studies).find(|it| it.result == file.parent);
         let kind = study.map(|study| context.cell_title(labels::specialty(study.specialty)));
-        row(context, file, kind.as_deref())
+        let custodian = file.custodian.as_ref().map(|it| &it.display_name);
+        Item::new(kind.as_deref().unwrap_or(context.translate(format_texts(file).0)))
+            .meta(&[&date(context, file), &ui::optional(custodian)])
+            .detail(ui::optional(warning(context, file).map(Tag::warning)))
+            .end(html! { @if !file.withdrawn { (open_link(context, file)) } })
     });
-    Ok(forms::list_with_count(t!(context, "web-care-own-results"), rows))
+    Ok(Card::new(t!(context, "web-care-own-results")).counted_list(rows).render())
 }
 
-fn row(context: &RequestContext<'_>, file: &v1::Attachment, title: Option<&str>) -> Markup {
-    let custodian = file.custodian.clone().unwrap_or_default();
-    html! {
-        div {
-            p {
-                @if let Some(title) = title { strong { (title) } br; }
-                strong { (context.date_time(file.create_time, &custodian.time_zone)) }
-                br; (custodian.display_name)
-            }
-            @if file.withdrawn { p.late {
-                @if file.released { (t!(context, "web-care-own-result-withdrawn")) }
-                @else { (t!(context, "web-care-file-withdrawn")) }
-            } }
-            @if file.correction { p.late { (t!(context, "web-care-own-result-corrected")) } }
-        }
-        @if !file.withdrawn { (open_link(context, file)) }
+fn warning(context: &RequestContext<'_>, file: &v1::Attachment) -> Option<&'static str> {
+    match (file.withdrawn, file.released) {
+        (true, true) => Some(t!(context, "web-care-own-result-withdrawn")),
+        (true, false) => Some(t!(context, "web-care-file-withdrawn")),
+        _ => file.correction.then(|| t!(context, "web-care-own-result-corrected")),
+    }
+}
+
+fn date(context: &RequestContext<'_>, file: &v1::Attachment) -> Markup {
+    let stored = file.create_time.zip(file.custodian.as_ref());
+    ui::optional(stored.map(|(time, custodian)| context.date_time(time, &custodian.time_zone)))
+}
+
+fn size(file: &v1::Attachment) -> String {
+    match file.size_bytes.div_ceil(1_024) {
+        kilobytes @ ..1_000 => format!("{kilobytes} KB"),
+        kilobytes => format!("{:.1} MB", f64::from(kilobytes) / 1_024.0),
+    }
+}
+
+/// Returns the name of a file's format, and the label of a button that opens it.
+fn format_texts(file: &v1::Attachment) -> (Message, Message) {
+    match file.media_type.split('/').next() {
+        Some("image") => (t!("web-care-format-picture"), t!("web-care-open-picture")),
+        Some("text") => (t!("web-care-format-text"), t!("web-care-open-text")),
+        _ => (t!("web-care-format-pdf"), t!("web-care-open-pdf")),
     }
 }
 
 /// Renders the link that opens a file, with its size.
 pub fn open_link(context: &RequestContext<'_>, file: &v1::Attachment) -> Markup {
-    let label = match file.media_type.split('/').next() {
-        Some("image") => t!("web-care-open-picture"),
-        Some("text") => t!("web-care-open-text"),
-        _ => t!("web-care-open-pdf"),
-    };
-    let size = match file.size_bytes.div_ceil(1_024) {
-        kilobytes @ ..1_000 => format!("{kilobytes} KB"),
-        kilobytes => format!("{:.1} MB", f64::from(kilobytes) / 1_024.0),
-    };
-    let url = with("id", last_segment(&file.name)).to_url(PAGE);
-    html! { a.button href=(url) { (context.translate(label)) " (" (size) ")" } }
+    let label = format!("{} ({})", context.translate(format_texts(file).1), size(file));
+    Button::link(label, with("id", last_segment(&file.name)).to_url(PAGE)).render()
 }
 
-/// Renders the field for a document. It must be the last field of its form.
-pub fn file_input(context: &RequestContext<'_>) -> Markup {
-    html! { label {
-        (t!(context, "care-help-document-file"))
-        input type="file" name="file" required
-            accept="application/pdf,image/png,image/jpeg,image/webp,text/plain";
-    } }
+/// Returns the field for a document. It must be the last field of its form.
+pub fn file_input(context: &RequestContext<'_>) -> Field {
+    let types = "application/pdf,image/png,image/jpeg,image/webp,text/plain";
+    Field::file("file", t!(context, "care-help-document-file"), types).required()
 }

@@ -66,8 +66,8 @@ pub async fn upload(context: &RequestContext<'_>, parent: String) -> Result<(), 
 /// Adds or removes a referral's file, and returns to the page that has the form.
 pub async fn change(context: &RequestContext<'_>) -> PageResult {
     let back = context.fields.text("back");
-    let page = back.split(['?', '#']).next().unwrap_or_default();
-    if !page.chars().all(|c| c.is_ascii_lowercase() || c == '-') {
+    let mut page = back.chars().take_while(|c| !matches!(c, '?' | '#'));
+    if !page.all(|c| c.is_ascii_lowercase() || c == '-') {
         return Err(PageError::NotFound);
     }
     match context.fields.text("do") {

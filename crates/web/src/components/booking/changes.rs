@@ -1,14 +1,24 @@
 //! Confirms, releases, cancels, restores and moves holds and bookings.
 
-use super::{BookingView, grant_url, requested_booking_name, url};
-use crate::components::{forms, layout};
+use super::{BookingView, requested_booking_name, url};
+use crate::components::layout;
+use crate::components::page::Page;
 use crate::request::context::RequestContext;
-use crate::request::error::{PageError, PageResult};
-use crate::request::fields::with;
+use crate::request::error::{PageError, PageResult, Required};
+use crate::request::fields::{Flag, with};
+use crate::request::portal::Portal;
+use crate::ui::{self, Button, Card, Confirmation, Notice};
 use i18n::t;
 use maud::html;
+use serde::Deserialize;
 use wire::names::last_segment;
 use wire::v1::CommitmentStatus as Status;
+
+#[derive(Deserialize)]
+struct Cancellation {
+    undo: Flag,
+    following: Flag,
+}
 
 /// Redirects to the booking in the `id` field.
 pub fn redirect_to_booking(context: &RequestContext<'_>) -> PageResult {
@@ -38,29 +48,38 @@ pub async fn confirm_cancellation(context: &RequestContext<'_>) -> PageResult {
     if booking.commitment.status() != Status::Booked {
         return redirect_to_booking(context);
     }
-    let body = html! {
-        (booking.slip(context))
-        div.actions {
-            (forms::main_button("cancel", with("id", booking.commitment.id),
-                t!(context, "web-booking-yes-cancel")))
-            @if !booking.commitment.series.is_empty() {
-                @let all = with("id", booking.commitment.id).with("following", 1);
-                (forms::button("cancel", all, t!(context, "web-booking-cancel-following-visits")))
-            }
-            a.button href=(url(booking.commitment.id)) { (t!(context, "web-booking-no-keep")) }
-        }
+
+    let commitment = &booking.commitment;
+    let title = t!(context, "web-booking-cancel-booking-2");
+    let search = !commitment.referral.is_empty() && context.portal == Some(Portal::Desk);
+    let search = ui::optional(search.then(|| t!(context, "web-desk-cancelling-searches-again")));
+    let question = Confirmation {
+        question: title,
+        consequences: &[&t!(context, "web-booking-cancel-frees-place"), &search],
+        confirm: Button::submit(t!(context, "web-booking-yes-cancel")),
+        keep: Button::link(t!(context, "web-booking-no-keep"), url(commitment.id)),
     };
-    context.page(t!(context, "web-booking-cancel-booking-2"), body)
+    let following = Button::submit(t!(context, "web-booking-cancel-following-visits"));
+
+    let content = html! {
+        (question.render())
+        @if !commitment.series.is_empty() { (following.value("following", 1)) }
+        (booking.alerts(context))
+        (Card::default().part(booking.facts(context).rows()))
+    };
+    let form = ui::form("cancel", with("id", commitment.id), content);
+    Page::new(title).own_heading().render(context, form)
 }
 
 /// Cancels a booking, optionally with the `following` visits of its series, or undoes a
 /// cancellation if `undo` is set.
 pub async fn cancel(context: &RequestContext<'_>) -> PageResult {
     let name = requested_booking_name(context)?;
-    if context.fields.has("undo") {
+    let form: Cancellation = context.form()?;
+    if form.undo.is_set() {
         return undo_cancellation(context, name).await;
     }
-    if context.fields.has("following") {
+    if form.following.is_set() {
         rpc_write!(context, Bookings.cancel_series(CancelSeriesRequest { name }))?;
     } else {
         rpc_write!(
@@ -82,15 +101,10 @@ async fn undo_cancellation(context: &RequestContext<'_>, name: String) -> PageRe
         return redirect_to_booking(context);
     }
     let numbers: Vec<_> = response.still_cancelled.iter().map(|name| last_segment(name)).collect();
-    let body = html! {
-        (forms::alert(&t!(context, "web-booking-visits-series-remain",
-            numbers = numbers.join(", "))))
-        p {
-            a.button.main href=(url(context.fields.text("id"))) {
-                (t!(context, "web-booking-view-appointment"))
-            }
-        }
-    };
+    let text = t!(context, "web-booking-visits-series-remain", numbers = numbers.join(", "));
+    let label = t!(context, "web-booking-view-appointment");
+    let body =
+        Notice::warning(text).action(Button::link(label, url(context.fields.text("id"))).main());
     context.page(t!(context, "web-booking-booking-restored"), body)
 }
 
@@ -102,12 +116,12 @@ pub async fn move_to(context: &RequestContext<'_>, place: &str) -> Result<String
         let place = place.to_owned();
         let response =
             rpc_write!(context, Bookings.transfer_series(TransferSeriesRequest { name, place }))?;
-        return Ok(url(response.bookings.first().map_or(0, |first| first.id)));
+        return Ok(url(response.bookings.first().required("bookings")?.id));
     }
     let candidates = crate::request::calls::single_candidate(place);
     let response = rpc_write!(
         context,
         Bookings.transfer_booking(TransferBookingRequest { name, candidates })
     )?;
-    Ok(grant_url(&response))
+    Ok(url(response.grants.first().required("grants")?.id))
 }

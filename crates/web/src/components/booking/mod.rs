@@ -4,23 +4,26 @@ mod changes;
 mod slip;
 
 pub use changes::{cancel, confirm, confirm_cancellation, move_to, redirect_to_booking, release};
-pub use slip::{basis_lines, practitioner_lines, slip_lines};
+pub use slip::{facility_lines, slip_lines, with_basis};
 
+use crate::components::patients::PatientsByCase;
+use crate::components::places;
 use crate::components::staff::practitioner_resource;
-use crate::components::{forms, places};
 use crate::request::calls::linearizable;
 use crate::request::cases::Case;
 use crate::request::context::RequestContext;
-use crate::request::error::{PageError, none_if_forbidden};
+use crate::request::error::{PageError, Required, none_if_forbidden};
 use crate::request::fields::with;
 use crate::request::portal::Portal;
+use crate::ui::{self, Button, Notice};
 use i18n::t;
-use maud::{Markup, html};
-use output::tables::{labels, schedules};
+use maud::{Markup, Render, html};
+use output::tables::schedules;
 use wire::names::last_segment;
 use wire::v1::{self, BasisKind, CommitmentStatus as Status, Modality};
 
 /// A hold or booking with its facility.
+#[derive(Default)]
 pub struct BookingView {
     /// The hold or booking.
     pub commitment: v1::Commitment,
@@ -30,8 +33,8 @@ pub struct BookingView {
     pub teleconsultation: Option<v1::Teleconsultation>,
     /// The patient's name; empty if it is unknown or the user may not see it.
     pub patient_name: String,
-    /// The patient's age and sex, for staff.
-    patient_summary: Option<v1::CaseSummary>,
+    /// The patient, for staff.
+    pub patients: PatientsByCase,
     /// The name and room of the slot's practitioner, if the facility has recorded them.
     pub practitioner: Option<v1::DisplayName>,
     /// The facility on the patient's end of a teleconsultation. Unset in the ward portal, where
@@ -85,9 +88,8 @@ impl BookingView {
         Self::load_practitioner_names(context, std::slice::from_mut(&mut fetched)).await;
         if matches!(context.portal, Some(Portal::Desk | Portal::Ward)) {
             let case = &fetched.commitment.name;
-            let patients = context.fetch_patients(vec![case]).await;
-            fetched.patient_name = patients.name(case).unwrap_or_default().to_owned();
-            fetched.patient_summary = patients.summary(case).cloned();
+            fetched.patients = context.fetch_patients(vec![case]).await;
+            fetched.patient_name.extend(fetched.patients.name(case));
         }
         Ok(fetched)
     }
@@ -104,22 +106,13 @@ impl BookingView {
     }
 
     /// Creates a view for use in a list, without teleconsultation details or related holds.
-    const fn list_entry(commitment: v1::Commitment, facility: v1::Facility) -> Self {
-        Self {
-            commitment,
-            facility,
-            teleconsultation: None,
-            patient_name: String::new(),
-            patient_summary: None,
-            practitioner: None,
-            patient_facility: None,
-            group_holds: Vec::new(),
-        }
+    fn list_entry(commitment: v1::Commitment, facility: v1::Facility) -> Self {
+        Self { commitment, facility, ..Self::default() }
     }
 
     async fn fetch(context: &RequestContext<'_>, id: u64) -> Result<Self, PageError> {
         let fetched = context.fetch_booking(&format!("bookings/{id}"), linearizable()).await?;
-        let mut commitment = fetched.commitment.unwrap_or_default();
+        let mut commitment = fetched.commitment.required("commitment")?;
         let facility = context.facility(&commitment.service).await?;
         let teleconsultation = fetched.teleconsultation;
         let patient_facility = teleconsultation
@@ -187,15 +180,12 @@ impl BookingView {
     /// Returns the patient's own facility in a teleconsultation, which stays the same when the
     /// specialist's slot changes.
     pub fn home_facility(&self) -> Option<&v1::Facility> {
-        let has_own_unit = self
-            .teleconsultation
-            .as_ref()
-            .is_some_and(|teleconsultation| teleconsultation.sides.len() > 1);
-        if has_own_unit && self.commitment.modality() != Modality::InPerson {
-            self.patient_facility.as_ref()
-        } else {
-            None
-        }
+        let is_remote = self.commitment.modality() != Modality::InPerson;
+        self.patient_facility.as_ref().filter(|_| self.has_own_room() && is_remote)
+    }
+
+    fn has_own_room(&self) -> bool {
+        self.teleconsultation.as_ref().is_some_and(|visit| visit.sides.len() > 1)
     }
 
     /// Returns the kind of service; for a teleconsultation, the specialist's.
@@ -210,10 +200,7 @@ impl BookingView {
     pub fn is_from_home(&self) -> bool {
         match self.commitment.modality() {
             Modality::Unspecified => places::is_remote(self.kind()),
-            Modality::Video => self
-                .teleconsultation
-                .as_ref()
-                .is_none_or(|teleconsultation| teleconsultation.sides.len() < 2),
+            Modality::Video => !self.has_own_room(),
             Modality::Telephone => true,
             Modality::InPerson => false,
         }
@@ -229,15 +216,14 @@ impl BookingView {
             }
             Status::Booked => t!("web-booking-bed-booked"),
             Status::Cancelled => t!("web-booking-booking-cancelled"),
-            _ => {
-                let status = context.cell_text(labels::commitment_status(self.commitment.status));
-                return t!(
-                    context,
-                    "web-booking-number-id-status",
-                    id = self.commitment.id,
-                    status
-                );
-            }
+            Status::Arrived => t!("web-booking-status-arrived"),
+            Status::Released => t!("web-booking-status-released"),
+            Status::Expired => t!("web-booking-status-expired"),
+            Status::Fulfilled => t!("web-booking-status-fulfilled"),
+            Status::NoShow => t!("web-booking-status-no-show"),
+            Status::Transferred => t!("web-booking-status-moved"),
+            Status::Withdrawn => t!("web-booking-status-withdrawn"),
+            Status::Unreported | Status::Unspecified => t!("web-booking-status-unreported"),
         };
         context.translate(text).to_owned()
     }
@@ -274,52 +260,24 @@ impl BookingView {
 
     /// Renders the buttons of a hold, or says who can confirm it.
     pub fn hold_buttons(&self, context: &RequestContext<'_>) -> Markup {
+        let has_consent = self.pending_consent_request().is_none();
         if !self.commitment.referral.is_empty() {
-            return html! {
-                @if self.pending_consent_request().is_none() {
-                    p { (t!(context, "web-booking-hospital-yet-accept")) }
-                }
-            };
+            let notice = Notice::warning(t!(context, "web-booking-hospital-yet-accept"));
+            return ui::optional(has_consent.then_some(notice));
         }
         if !self.offers_hold_changes(context) {
-            return html! { p { (t!(context, "web-booking-held-by-other-user")) } };
+            return Notice::warning(t!(context, "web-booking-held-by-other-user")).render();
         }
-        let hold = with("id", self.commitment.id).with("fencing", self.commitment.fencing);
-        let confirm = html! { button.main autofocus { (t!(context, "web-booking-confirm")) } };
-        html! {
-            @if !self.commitment.replaces.is_empty() {
-                p {
-                    (t!(context, "web-booking-confirming-replaces-appointment",
-                        number = last_segment(&self.commitment.replaces)))
-                }
-            }
-            div.actions {
-                @if self.pending_consent_request().is_none() && !self.commitment.stranded {
-                    (forms::form("confirm", hold.clone(), confirm))
-                }
-                (forms::button("release", hold, t!(context, "web-booking-release-place")))
-            }
-        }
-    }
 
-    /// Renders the buttons common to all bookings.
-    pub fn common_buttons(&self, context: &RequestContext<'_>) -> Markup {
-        html! {
-            button type="button" data-print { (t!(context, "web-booking-print")) }
-            @if !self.commitment.series.is_empty() {
-                @let query =
-                    with("service", &self.commitment.service).with("move", self.commitment.id);
-                @let to = query.with("following", 1).to_url("hours");
-                a.button href=(to) { (t!(context, "web-booking-reschedule-following")) }
+        let hold = with("id", self.commitment.id).with("fencing", self.commitment.fencing);
+        let number = last_segment(&self.commitment.replaces);
+        let confirm = Button::submit(t!(context, "web-booking-confirm")).main().autofocus(true);
+        ui::action_bar(html! {
+            @if !number.is_empty() {
+                p { (t!(context, "web-booking-confirming-replaces-appointment", number)) }
             }
-            @if !self.commitment.study.is_empty() {
-                a.button href=(with("id", last_segment(&self.commitment.study)).to_url("study")) {
-                    (t!(context, "web-care-see-study"))
-                }
-            }
-            a.button href=(with("id", self.commitment.id).to_url("cancel")) {
-                (t!(context, "web-booking-cancel-booking"))
-            }
-        }
+            @if has_consent && !self.commitment.stranded { (confirm.post("confirm", hold.clone())) }
+            (Button::submit(t!(context, "web-booking-release-place")).post("release", hold))
+        })
     }
 }

@@ -1,223 +1,155 @@
 //! The slip of a hold or booking: a summary of its patient, place, time and practitioner.
 
 use super::{BookingView, url};
-use crate::components::{forms, places};
+use crate::components::places;
 use crate::request::context::RequestContext;
 use crate::request::fields::with;
 use crate::request::portal::Portal;
 use crate::translation::capitalize;
+use crate::ui::{self, Button, Card, Facts, Notice};
 use i18n::t;
 use maud::{Markup, html};
 use output::tables::labels;
+use prost_types::Timestamp;
 use wire::convert::need::ward_excludes_age;
 use wire::names::last_segment;
-use wire::v1::{self, CommitmentStatus as Status};
+use wire::v1::{self, BasisKind, CommitmentStatus as Status};
 
 impl BookingView {
-    /// Renders the slip lines (service, time and place) that the booking would have if it were
-    /// moved to `slot`.
-    pub fn slip_after_move(
-        &self,
-        context: &RequestContext<'_>,
-        facility: &v1::Facility,
-        slot: &v1::Slot,
-    ) -> Markup {
-        let unit = self.home_facility().unwrap_or(facility);
-        let is_from_home = self.is_from_home();
-        let destination = if is_from_home { facility } else { unit };
-        let time = slot.start_time;
-        render_slip_lines(context, destination, slot.kind, (time, &unit.time_zone), is_from_home)
-    }
-
-    /// Renders the booking's slip: its number, patient, service, time, place and practitioner.
+    /// Renders the slip for staff, under its warnings.
     pub fn slip(&self, context: &RequestContext<'_>) -> Markup {
-        self.slip_with_number(context, &html! { dd.large { (self.commitment.id) } })
+        let card = Card::new(t!(context, "web-booking-slip"));
+        html! { (self.alerts(context)) (self.fill_slip(context, card, &self.facts(context))) }
     }
 
-    /// Renders the slip with `number`, a `dd` element, in place of the plain booking number.
-    pub fn slip_with_number(&self, context: &RequestContext<'_>, number: &Markup) -> Markup {
+    /// Adds facts to a card, with a button that prints a booking, restores a cancelled one, or
+    /// opens the one that replaced it.
+    pub fn fill_slip(&self, context: &RequestContext<'_>, card: Card, facts: &Facts) -> Card {
         let commitment = &self.commitment;
-        let until = match commitment.status() {
-            Status::Held => Some(t!("web-booking-hold-expires")),
-            Status::Booked if commitment.slot_start_time.is_none() => {
-                Some(t!("web-booking-arrive"))
-            }
-            _ => None,
-        };
-        html! {
-            (self.alerts(context))
-            dl.slip {
-                dt { (t!(context, "web-booking-number")) } (number)
-                (self.patient_lines(context))
-                @let time = (commitment.slot_start_time, self.zone());
-                (render_slip_lines(
-                    context, self.destination(), self.kind(), time, self.is_from_home()
-                ))
-                (practitioner_lines(context, self.practitioner.as_ref(), self.shows_room()))
-                @if commitment.practitioner > 0 && context.portal != Some(Portal::Citizen) {
-                    dt { (t!(context, "web-booking-practitioner")) }
-                    dd { (commitment.practitioner) }
-                }
-                @if commitment.agreed_time.is_some() {
-                    dt { (t!(context, "web-booking-agreed")) }
-                    dd { (context.date_time(commitment.agreed_time, self.zone())) }
-                }
-                @if commitment.arrive_time.is_some() {
-                    dt { (t!(context, "web-booking-arrival-time")) }
-                    dd { (context.date_time(commitment.arrive_time, self.zone())) }
-                }
-                @if commitment.deadline_time.is_some() {
-                    @if let Some(until) = until {
-                        dt { (context.translate(until)) }
-                        dd {
-                            @let zone = self.zone();
-                            (context.date_time(commitment.deadline_time, zone))
-                            ", " (context.zone_label(zone))
-                        }
-                    }
-                }
-                @if commitment.end_time.is_none() { (basis_lines(context, commitment.basis)) }
-            }
-            (self.render_next_steps(context))
-        }
-    }
-
-    /// Renders the warnings that go above the slip.
-    pub fn alerts(&self, context: &RequestContext<'_>) -> Markup {
-        let commitment = &self.commitment;
-        let age_years = self.patient_summary.as_ref().and_then(|summary| summary.age_years);
-        html! {
-            @if commitment.end_time.is_none() && ward_excludes_age(self.kind(), age_years) {
-                @if context.portal == Some(Portal::Ward) {
-                    (forms::alert(t!(context, "web-ward-age-mismatch")))
-                } @else {
-                    (forms::alert(t!(context, "web-desk-age-mismatch")))
-                }
-            }
-            @if commitment.stranded {
-                (forms::alert(t!(context, "web-booking-facility-closed-slot")))
-            }
-            @if commitment.alert != 0 {
-                (forms::alert(&context.cell_title(labels::bed_alert(commitment.alert))))
-            }
-        }
-    }
-
-    fn patient_lines(&self, context: &RequestContext<'_>) -> Markup {
-        let summary = self.patient_summary.as_ref().map(|summary| context.age_and_sex(summary));
-        let name = &self.patient_name;
-        let summary = summary.unwrap_or_default();
-        html! { @if !name.is_empty() || !summary.is_empty() {
-            dt { (t!(context, "web-booking-patient")) }
-            dd {
-                @if !name.is_empty() { strong { (name) } }
-                @if !name.is_empty() && !summary.is_empty() { br; }
-                (summary)
-            }
-        } }
-    }
-
-    /// Returns whether the patient goes to the practitioner's room. In a teleconsultation, that
-    /// room can be in another facility.
-    fn shows_room(&self) -> bool {
-        !self.is_from_home() && self.destination().name == self.facility.name
-    }
-
-    /// Renders the next steps for an ended booking: a link to the booking that replaced it or, for
-    /// staff, a button to undo the cancellation.
-    fn render_next_steps(&self, context: &RequestContext<'_>) -> Markup {
-        let commitment = &self.commitment;
-        let successor = last_segment(&self.commitment.transferred_to);
-        let is_staff = matches!(context.portal, Some(Portal::Desk | Portal::Ward));
-        html! {
+        let successor = last_segment(&commitment.transferred_to);
+        let action = html! {
             @if !successor.is_empty() {
                 @let label = match commitment.slot_start_time {
                     Some(_) => t!(context, "web-booking-see-new-appointment-number", successor),
                     None => t!(context, "web-booking-see-new-bed").to_owned(),
                 };
-                p { a.button.main href=(url(successor)) { (label) } }
+                (Button::link(label, url(successor)))
+            } @else if commitment.status() == Status::Cancelled {
+                (Button::submit(t!(context, "web-booking-cancelled-mistake"))
+                    .post("cancel", with("id", commitment.id).with("undo", 1)))
+            } @else if matches!(commitment.status(), Status::Booked | Status::Arrived) {
+                (Button::print(t!(context, "web-booking-print")))
             }
-            @if is_staff && commitment.status() == Status::Cancelled {
-                (forms::button("cancel", with("id", commitment.id).with("undo", 1),
-                    t!(context, "web-booking-cancelled-mistake")))
+        };
+        card.aside(action).part(facts.rows())
+    }
+
+    /// Returns the booking's number, patient and visit.
+    pub(super) fn facts(&self, context: &RequestContext<'_>) -> Facts {
+        let patient = html! {
+            @if !self.patient_name.is_empty() { b { (self.patient_name) } " " }
+            @if let Some(summary) = self.patients.summary(&self.commitment.name) {
+                small { (context.age_and_sex(summary)) }
+            }
+        };
+        let facts = Facts::default()
+            .with(t!(context, "web-booking-number"), html! { span.big { (self.commitment.id) } })
+            .with(t!(context, "web-booking-patient"), patient);
+        self.with_visit(context, facts)
+    }
+
+    /// Adds the service, times, place, practitioner and legal basis.
+    pub fn with_visit(&self, context: &RequestContext<'_>, facts: Facts) -> Facts {
+        let commitment = &self.commitment;
+        let zone = self.zone();
+        let time = |time: Option<Timestamp>| time.map(|time| render_time(context, time, zone));
+        let is_on_site = !self.is_from_home();
+        let place = if is_on_site { t!("web-booking-where") } else { t!("web-booking-attending") };
+
+        let practitioner = self.practitioner.as_ref();
+        // In a teleconsultation, the practitioner's room can be in another facility.
+        let room =
+            practitioner.filter(|_| is_on_site && self.destination().name == self.facility.name);
+        let has_number = commitment.practitioner > 0 && context.portal != Some(Portal::Citizen);
+        let number = has_number.then_some(commitment.practitioner);
+
+        let deadline = |status| commitment.deadline_time.filter(|_| commitment.status() == status);
+        let arrival_limit =
+            deadline(Status::Booked).filter(|_| commitment.slot_start_time.is_none());
+
+        let facts = facts
+            .with(t!(context, "web-booking-what"), context.kind_label(self.kind()))
+            .with_some(t!(context, "web-booking-when"), time(commitment.slot_start_time))
+            .with(context.translate(place), facility_lines(self.destination(), is_on_site))
+            .with_some(t!(context, "web-booking-seen-by"), practitioner.map(|it| &it.text))
+            .with_some(t!(context, "web-booking-room"), room.map(|it| &it.room))
+            .with_some(t!(context, "web-booking-practitioner"), number)
+            .with_some(t!(context, "web-booking-agreed"), time(commitment.agreed_time))
+            .with_some(t!(context, "web-booking-arrival-time"), time(commitment.arrive_time))
+            .with_some(t!(context, "web-booking-hold-expires"), time(deadline(Status::Held)))
+            .with_some(t!(context, "web-booking-arrive"), time(arrival_limit));
+        with_basis(context, facts, commitment.basis.filter(|_| commitment.end_time.is_none()))
+    }
+
+    /// Renders the warnings that go above the slip.
+    pub fn alerts(&self, context: &RequestContext<'_>) -> Markup {
+        let commitment = &self.commitment;
+        let age_years = self.patients.age_years(&commitment.name);
+        let mismatch = match context.portal {
+            Some(Portal::Ward) => t!(context, "web-ward-age-mismatch"),
+            _ => t!(context, "web-desk-age-mismatch"),
+        };
+
+        html! {
+            @if commitment.end_time.is_none() && ward_excludes_age(self.kind(), age_years) {
+                (Notice::error(mismatch))
+            }
+            @if commitment.stranded {
+                (Notice::error(t!(context, "web-booking-facility-closed-slot")))
+            }
+            @if commitment.alert != 0 {
+                (Notice::error(context.cell_title(labels::bed_alert(commitment.alert))))
             }
         }
     }
 }
 
-/// Renders a practitioner's name and, if the patient goes there, their room, as slip lines.
-pub fn practitioner_lines(
-    context: &RequestContext<'_>,
-    practitioner: Option<&v1::DisplayName>,
-    shows_room: bool,
-) -> Markup {
-    html! { @if let Some(v1::DisplayName { text, room, .. }) = practitioner {
-        @if !text.is_empty() {
-            dt { (t!(context, "web-booking-seen-by")) } dd { strong { (text) } }
-        }
-        @if shows_room && !room.is_empty() {
-            dt { (t!(context, "web-booking-room")) } dd { (room) }
-        }
-    } }
-}
-
-/// Renders the service, time and place as slip lines.
+/// Renders the service, time and place of a visit that is not booked yet, as a card's rows.
 pub fn slip_lines(
     context: &RequestContext<'_>,
     facility: &v1::Facility,
     service: &str,
-    start: Option<prost_types::Timestamp>,
+    slot_start_time: Option<Timestamp>,
 ) -> Markup {
-    let kind = places::service_kind(facility, service);
-    render_slip_lines(
-        context,
-        facility,
-        kind,
-        (start, &facility.time_zone),
-        places::is_remote(kind),
-    )
+    let visit = v1::Commitment { service: service.into(), slot_start_time, ..Default::default() };
+    BookingView::list_entry(visit, facility.clone()).with_visit(context, Facts::default()).rows()
 }
 
-fn render_slip_lines(
-    context: &RequestContext<'_>,
-    facility: &v1::Facility,
-    kind: Option<v1::ServiceKind>,
-    (start, zone): (Option<prost_types::Timestamp>, &str),
-    is_from_home: bool,
-) -> Markup {
+fn render_time(context: &RequestContext<'_>, time: Timestamp, zone: &str) -> Markup {
     html! {
-        dt { (t!(context, "web-booking-what")) } dd { (context.kind_label(kind)) }
-        @if start.is_some() {
-            dt { (t!(context, "web-booking-when")) }
-            dd {
-                strong { (capitalize(&context.date_time(start, zone))) }
-                br; (context.zone_label(zone))
-            }
-        }
-        dt {
-            (context.translate(if is_from_home {
-                t!("web-booking-attending")
-            } else {
-                t!("web-booking-where")
-            }))
-        }
-        dd {
-            strong { (facility.display_name) } br;
-            (places::institution_label(&facility.institution))
-            @if !facility.address.is_empty() && !is_from_home { br; (facility.address) }
-        }
-        @if !facility.telephone.is_empty() {
-            dt { (t!(context, "web-booking-telephone")) } dd {
-                (forms::telephone_link(&facility.telephone))
-            }
-        }
+        b { (capitalize(&context.date_time(time, zone))) } " " small { (context.zone_label(zone)) }
     }
 }
 
-/// Renders the slip's lines for the legal basis, if there is one.
-pub fn basis_lines(context: &RequestContext<'_>, basis: Option<v1::Basis>) -> Markup {
-    html! { @if let Some(basis) = basis {
-        dt { (t!(context, "web-booking-legal-basis")) }
-        dd { (context.cell_title(labels::basis_kind(basis.kind))) }
-    } }
+/// Renders a facility's name, institution and phone number.
+pub fn facility_lines(facility: &v1::Facility, has_address: bool) -> Markup {
+    let institution = places::institution_label(&facility.institution);
+    let address = ui::optional(has_address.then_some(&facility.address));
+    html! {
+        b { (facility.display_name) } (ui::meta(&[&institution, &address]))
+        p { (ui::telephone(&facility.telephone)) }
+    }
+}
+
+/// Adds why another institution may treat the patient, if it needs a legal basis.
+pub fn with_basis(context: &RequestContext<'_>, facts: Facts, basis: Option<v1::Basis>) -> Facts {
+    let text = match basis.map(|basis| basis.kind()) {
+        None | Some(BasisKind::Unspecified) => return facts,
+        Some(BasisKind::Consent) => t!("web-booking-basis-consent"),
+        Some(BasisKind::JudicialOrder) => t!("web-booking-basis-order"),
+        Some(BasisKind::Emergency) => t!("web-booking-basis-emergency"),
+        Some(BasisKind::ConsentRequest) => t!("web-booking-basis-pending"),
+        Some(BasisKind::Kept) => t!("web-booking-basis-kept"),
+    };
+    facts.with(t!(context, "web-booking-legal-basis"), context.translate(text))
 }
