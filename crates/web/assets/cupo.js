@@ -57,4 +57,9 @@ for (const input of document.querySelectorAll("input")) {
   }
 }
 
+// Back may restore a page from memory, with an appointment that has changed since.
+addEventListener("pageshow", ({ persisted }) => {
+  if (persisted && /^\/web\/(citizen|m)\//.test(location.pathname)) location.reload();
+});
+
 setInterval(updateAges, 1000);
