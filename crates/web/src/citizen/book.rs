@@ -156,7 +156,8 @@ fn specialty_page(
     ];
 
     let body = html! {
-        form action="book" { (ui::hidden_inputs(&context.fields.clone().with("find", ""))) (search) }
+        @let kept = context.fields.clone().with("find", "");
+        form action="book" { (ui::hidden_inputs(&kept)) (search) }
         @if rows.is_empty() { (Notice::warning(t!(context, "web-citizen-no-specialty-found"))) }
         (Card::default().id("specialties").list(rows))
         @if clinic.is_none() {

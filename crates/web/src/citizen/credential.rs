@@ -59,7 +59,7 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
             Ok(code) => {
                 (ui::panel(html! {
                     img.qr src="code.png" alt=(t!(context, "web-citizen-credential-qr-code"));
-                    p.n { (t!(context, "web-citizen-show-code-counter", days = QR_CODE_VALID_DAYS)) }
+                    p { (t!(context, "web-citizen-show-code-counter", days = QR_CODE_VALID_DAYS)) }
                 }))
                 (ui::disclosure("text", t!(context, "web-citizen-show-code-text"), false,
                     html! { pre { (code.to_text()) } }))

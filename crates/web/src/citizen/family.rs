@@ -146,7 +146,8 @@ pub async fn choose_patient(context: &RequestContext<'_>) -> PageResult {
         relatives.iter().map(|relative| Item::link(relative.label(), relative.url("book"))),
     );
     let body = html! {
-        (Card::default().list(rows)) small { (t!(context, "web-citizen-book-child-mother-another")) }
+        (Card::default().list(rows))
+        small { (t!(context, "web-citizen-book-child-mother-another")) }
     };
     context.page(t!(context, "web-citizen-appointment-2"), body)
 }
@@ -168,7 +169,9 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
         @for relative in &relatives { (card(relative.label(), &relative.representation)) }
         h2 { (t!(context, "web-citizen-representatives")) }
         @if representatives.is_empty() { p.soft { (t!(context, "web-citizen-nobody")) } }
-        @for entry in &representatives { (card(shared::representative_label(context, entry), entry)) }
+        @for entry in &representatives {
+            (card(shared::representative_label(context, entry), entry))
+        }
     };
     context.page(t!(context, "web-citizen-my-family"), body)
 }

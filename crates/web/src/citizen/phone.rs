@@ -26,7 +26,8 @@ pub fn status(context: &RequestContext<'_>, details: &v1::PersonDetails) -> Mark
         } @else if context.caller.codes_enabled {
             (Card::new(t!(context, "web-citizen-verify-phone")).body(html! {
                 small { (t!(context, "web-citizen-verify-phone-why", digits)) }
-                (Button::submit(t!(context, "web-citizen-send-code")).post("code", Fields::default()))
+                (Button::submit(t!(context, "web-citizen-send-code"))
+                    .post("code", Fields::default()))
             }))
         }
     }
@@ -77,7 +78,7 @@ async fn render(context: &RequestContext<'_>, error: Option<&str>) -> PageResult
         (ui::form("phone", context.fields.only(&["until"]),
             code.required().autofocus(true).error(error)))
         @if let Some(until) = until.and_then(wire::time::timestamp) {
-            small { (t!(context, "web-citizen-code-expires")) " " (context.render_countdown(until)) }
+            p { (t!(context, "web-citizen-code-expires")) " " (context.render_countdown(until)) }
         }
         (again.post("code", Fields::default()))
         (Button::link(t!(context, "web-citizen-correct-number"), "details"))

@@ -34,7 +34,8 @@ pub async fn nearby_facilities(context: &RequestContext<'_>) -> PageResult {
 
     let body = html! {
         @if rows.is_empty() {
-            (Notice::warning(t!(context, "web-citizen-no-facility-institution", state = state.name)))
+            (Notice::warning(t!(context, "web-citizen-no-facility-institution",
+                state = state.name)))
         } @else {
             p.soft { (t!(context, "web-citizen-when-slot-frees-up")) }
             (Card::new(&need_label).list(rows))

@@ -152,7 +152,8 @@ pub fn request_card(context: &RequestContext<'_>, hold: &BookingView) -> Markup 
     let detail = html! { div.stack.tight {
         p { (t!(context, "web-consent-place-belongs", institutions, day)) }
         div.chips {
-            (Button::submit(yes).main().post("answer", fields.clone().with("until", until.seconds())))
+            (Button::submit(yes).main()
+                .post("answer", fields.clone().with("until", until.seconds())))
             (Button::submit(context.translate(no)).post("answer", fields))
         }
         small { (t!(context, "web-consent-without-consent-place")) }

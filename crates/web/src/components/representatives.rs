@@ -6,7 +6,7 @@ use crate::request::calls::reference_by_id;
 use crate::request::context::RequestContext;
 use crate::request::error::PageError;
 use crate::request::fields::Fields;
-use crate::ui::{self, Button, Notice};
+use crate::ui::{self, Button};
 use i18n::t;
 use maud::{Markup, html};
 use output::tables;
@@ -78,7 +78,7 @@ pub fn card(
 
     ui::panel(html! {
         p { b { (title) } small { (until) } }
-        @if representation.unconfirmed { (Notice::warning(t!(context, "web-representation-limited"))) }
+        @if representation.unconfirmed { p { (t!(context, "web-representation-limited")) } }
         (ui::disclosure(&format!("end-{key}"), t!(context, "web-end-representation"), false, end))
     })
 }

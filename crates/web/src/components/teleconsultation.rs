@@ -73,7 +73,8 @@ pub fn connection(
         @if !visit.telephone.is_empty() {
             p { (t!(context, "web-telephone")) " " (ui::telephone(&visit.telephone)) }
         } @else if !visit.has_contact {
-            p { (t!(context, "web-call-facility-find-out")) " " (ui::telephone(&facility.telephone)) }
+            p { (t!(context, "web-call-facility-find-out")) }
+            (ui::optional(Button::call(&facility.telephone)))
         } @else if datetime::moment(visit.close_time.required("close_time")?) <= context.now {
             p { (t!(context, "web-time-connect-passed")) }
         } @else if visit.video_link.is_empty() {
