@@ -14,8 +14,7 @@ async function findEmergencyRoom(citizen) {
   await citizen.activate("Urgencias cerca de mí");
   await citizen.page.fill("#near", "Iztapalapa");
   await citizen.activate("Buscar urgencias");
-  const room = citizen.page.locator(".rooms > li").first();
-  await photograph(room, "citizen-emergency", room.getByText("Ver en el mapa"));
+  await citizen.expectText("en línea recta");
 }
 
 /** @param {Visitor} citizen */
@@ -23,22 +22,20 @@ async function book(citizen) {
   const { page } = citizen;
   await citizen.open("/web/citizen/");
   await citizen.activate("Agendar una cita");
-  await citizen.activate(/./, ".choices");
+  await citizen.activate(/./, "#specialties");
   await citizen.activate(/lugar/, LAST_DAY);
-  await photograph(page.locator("main"), "citizen-times", page.locator(".hours a").first());
+  await photograph(page.locator(".days"), "citizen-times");
   await citizen.activate(HOUR, ".hours");
   await citizen.activate("Agendar esta cita");
   if (await page.getByText("Sí, autorizo").count()) await citizen.activate("Sí, autorizo");
   await citizen.expectText("Cita confirmada");
-  await photograph(page.locator(".slip"), "citizen-slip");
+  await photograph(page.locator("#slip"), "citizen-slip");
 }
 
 /** @param {Visitor} citizen */
 async function reschedule(citizen) {
-  await citizen.activate("Volver a mis citas");
-  const family = citizen.page.locator(".family");
-  await photograph(family, "citizen-family", family.locator(".button").first());
-  const visit = citizen.page.locator(".card:has(.visit)");
+  await citizen.activate("Inicio", ".tabbar");
+  const visit = citizen.page.locator("#next");
   await photograph(visit, "citizen-change", visit.getByText("Cambiar"));
   await citizen.activate("Cambiar");
   await citizen.activate(/lugar/, LAST_DAY);
@@ -51,10 +48,6 @@ async function reschedule(citizen) {
 async function answerMessage(citizen, demo) {
   const message = await readMessage(demo, new RegExp(`folio ${citizen.id()}\\b.*http`));
   await citizen.open(linkOf(message));
-  // Only a demo has this link.
-  await citizen.page.getByText("teléfono de la demostración").evaluate((link) => link.remove());
-  const body = citizen.page.locator("body");
-  await photograph(body, "citizen-message", body.getByText("Sí, voy a asistir"));
   await citizen.activate("Sí, voy a asistir");
   await citizen.activate("Cancelar la cita");
   await citizen.activate("Sí, cancelar");
