@@ -184,7 +184,7 @@ async function bookStudy({ citizen, desk, ward, demo }) {
   const [path, title] = [`studies/${id}?consistency.linearizable=true`, `estudio n.º ${id}`];
 
   await citizen.activate("Abrir la cita del estudio");
-  await citizen.activate("Reprogramar la cita");
+  await citizen.activate("Cambiar");
   await citizen.activate("Más días");
   await citizen.activate(/lugar/, LAST_DAY);
   await citizen.activate(HOUR, ".hours li:last-child");

@@ -51,7 +51,7 @@ async function bookAtOwnClinic(citizen, start, within = "main") {
   citizen.page.on("load", count);
   await citizen.activate(start, within);
   await citizen.expectText("Clínica habitual", "citizen-own-clinic");
-  await citizen.activate(/./, "main .choices");
+  await citizen.activate(/./, "#specialties");
   await citizen.activate(/lugar/, LAST_DAY);
   await citizen.activate(HOUR, ".hours");
   await citizen.activate("Agendar esta cita");
@@ -70,7 +70,7 @@ export const citizenDetailsTasks = {
     const id = citizen.id();
     const { service } = await getBooking(demo, id);
     assert.ok(service.startsWith((await ownDetails(demo)).homeFacility));
-    await citizen.expectText(new RegExp(`Folio${id}.*PacienteLaura Ejemplo Muestra`));
+    await citizen.expectText(new RegExp(`Folio${id}.*Laura Ejemplo Muestra Paciente`));
     assert.ok(await citizen.page.getByRole("link", { name: "Cómo llegar" }).count());
     const code = citizen.page.getByAltText(`Código QR del folio ${id}`);
     assert.ok(await code.evaluate((image) => /** @type {HTMLImageElement} */ (image).naturalWidth));
@@ -81,6 +81,7 @@ export const citizenDetailsTasks = {
 
     // If the citizen has not chosen a clinic, the page offers the clinic of their last booking,
     // and that booking's page can save it as their own.
+    await citizen.activate("Cuenta", ".tabbar");
     await citizen.activate("Mis datos");
     await citizen.activate("Quitar");
     await citizen.open(`${HOME}book`);
@@ -98,11 +99,11 @@ export const citizenDetailsTasks = {
     await citizen.open(`${HOME}hours?service=${facility}/services/family-medicine`);
     await citizen.activate(/lugar/, LAST_DAY);
     await citizen.activate(HOUR, ".hours");
-    await citizen.expectText(/AtiendeDra?\. /);
+    await citizen.expectText(/Medicina familiar Dra?\. /);
     await citizen.activate("Agendar esta cita");
     // The demo's hospital belongs to another institution, so the citizen must give consent.
     await citizen.activate("Sí, autorizo");
-    const slip = new RegExp(`Paciente${fullName}.*AtiendeDra?\\. .*Consultorio \\d`);
+    const slip = new RegExp(`${fullName}.*Dra?\\. .*Consultorio \\d`);
     await citizen.expectText(slip, "citizen-doctor");
     await ward.open(`/web/ward/booking?id=${citizen.id()}`);
     await ward.expectText(slip, "ward-slip");
@@ -113,6 +114,7 @@ export const citizenDetailsTasks = {
 
   async "a citizen changes, corrects and clears their details"({ citizen, demo }) {
     await citizen.open(HOME);
+    await citizen.activate("Cuenta", ".tabbar");
     await citizen.activate("Mis datos");
     const typed = { full_name: "Ana <b>Prueba</b>", phone: "55", postcode: "68000" };
     const before = await ownDetails(demo);
@@ -198,21 +200,26 @@ export const citizenDetailsTasks = {
   },
 
   async "a parent sees their child by name, with the child's appointments"({ citizen }) {
-    const row = '.family li:has-text("Tu hija o hijo")';
+    const row = '#family li:has-text("Tu hija o hijo")';
     await citizen.open(HOME);
     await citizen.activate(/./, row);
+    await citizen.activate("Cuenta", ".tabbar");
     await citizen.activate("Sus datos");
     const name = (await citizen.page.inputValue("#full_name")) || "Diego Ejemplo Muestra";
     await saveDetails(citizen, { full_name: name });
     await chooseClinic(citizen);
     await bookAtOwnClinic(citizen, "Agendar:", row);
-    await citizen.expectText(`Paciente${name}`);
+    await citizen.expectText(`${name} Paciente`);
     const id = citizen.id();
     await citizen.open(`${HOME}whom`);
     await citizen.expectText(name, "citizen-whom");
     await citizen.open(HOME);
-    await citizen.expectText(`Mi familia${name}`, "citizen-home-family");
-    await citizen.activate(/\d\d:\d\d/, `${row} p:has([href$="id=${id}"])`);
+    await citizen.expectText(
+      new RegExp(`Mi familia.*${name}.*\\d\\d:\\d\\d`),
+      "citizen-home-family",
+    );
+    await citizen.activate(name, row);
+    await citizen.activate("Ver la cita");
     assert.equal(citizen.id(), id);
     await cancelBooking(citizen);
   },
@@ -232,13 +239,15 @@ export const citizenDetailsTasks = {
     await demo.call("operator", "displayNames:put", { name: login, displayName: { text } });
     await waitForIndex(demo);
     await citizen.open(HOME);
+    await citizen.activate("Cuenta", ".tabbar");
+    await citizen.expectText("Consentimientos", "citizen-account");
     await citizen.activate("Quién consultó los datos");
-    const viewer = citizen.page.locator(".viewer", { hasText: text });
+    const viewer = citizen.page.locator("main details", { hasText: text });
     assert.equal(await viewer.count(), 1);
-    await citizen.expand("registros", `.viewer:has-text("${text}")`);
+    await citizen.expand("registros", `main details:has-text("${text}")`);
     assert.match(
       await viewer.innerText(),
-      new RegExp(`Deshizo la cancelación del folio ${id}.*Folio ${id}: .*ancelad`, "s"),
+      new RegExp(`Folio ${id}: [^.]*cancelación.*Folio ${id}: Se canceló`, "s"),
     );
     await citizen.expectText("Operador del servicio", "citizen-viewers");
     await demo.call("citizen", `${name}:cancel`, {});

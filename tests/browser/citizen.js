@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { citizenDetailsTasks } from "./citizen-details.js";
-import { cancelBooking, getBooking, HOUR, LAST_DAY, OWN_INSTITUTION } from "./steps.js";
+import { addService, cancelBooking, getBooking, HOUR, LAST_DAY, OWN_INSTITUTION } from "./steps.js";
 
 /** @typedef {import("./steps.js").Visitor} Visitor */
 
@@ -12,12 +12,15 @@ import { cancelBooking, getBooking, HOUR, LAST_DAY, OWN_INSTITUTION } from "./st
  */
 async function pickSlot(citizen, card, patient = "") {
   await citizen.open("/web/citizen/");
-  if (patient) await citizen.activate("Agendar:", `.family li:has-text("${patient}")`);
+  if (patient) await citizen.activate("Agendar:", `#family li:has-text("${patient}")`);
   else await citizen.activate("Agendar una cita");
   const elsewhere = "Otra especialidad u otra unidad";
   if (await citizen.page.getByText(elsewhere).count()) await citizen.activate(elsewhere);
   await citizen.expectText("¿Para qué", "citizen-what");
-  await citizen.activate("Pediatría");
+  await citizen.page.fill("#find", "ninos");
+  await citizen.activate("Buscar");
+  await citizen.expectText("Cirugía pediátricaOperación", "citizen-found");
+  await citizen.activate("Pediatría", "#specialties");
   await citizen.expectText("¿Dónde buscamos?", "citizen-near");
   await citizen.page.fill("#near", "Iztapalapa");
   await citizen.activate("Continuar");
@@ -39,16 +42,15 @@ export async function bookSlot(citizen, card, patient) {
 /** @param {Visitor} citizen */
 export async function revokeConsent(citizen, home = "/web/citizen/") {
   await citizen.open(`${home}permissions`);
-  await citizen.expectText(
-    "Reservas que dependen de este consentimiento: 1",
-    "citizen-permissions",
-  );
+  await citizen.expectText("1 reserva depende de este consentimiento", "citizen-permissions");
   await citizen.activate("Revocar este consentimiento");
-  await citizen.expectText("Requiere tu respuesta", "citizen-home");
-  await citizen.activate(/./, ".card");
+  // A relative's deadline is on top of the user's own page too.
+  await citizen.open("/web/citizen/");
+  await citizen.expectText(/PendientesRequiere tu respuesta.*Límite.*Agendar una/, "citizen-home");
+  await citizen.activate("Requiere tu respuesta");
   await citizen.expectText("Terminó el consentimiento", "citizen-undecided");
   await citizen.activate("Renunciar a esta reserva");
-  await citizen.expectText("negado o revocado");
+  await citizen.expectText("falta de consentimiento");
 }
 
 /** @type {Record<string, (fixture: import("./steps.js").Fixture) => Promise<void>>} */
@@ -66,6 +68,7 @@ export const citizenTasks = {
     await citizen.page.goBack();
     await citizen.expectText("Cita confirmada");
     assert.equal(citizen.id(), id, "Back books nothing");
+    assert.equal(await citizen.page.locator("main :is(a, button).btn:visible").count(), 3);
     const entry = await citizen.download("Agregar a mi calendario");
     assert.ok(
       entry.includes(`DTSTART:${start.toISOString().replace(/[-:]|\.000/g, "")}\r\n`),
@@ -75,19 +78,29 @@ export const citizenTasks = {
 
     await citizen.activate("Confirmar mi asistencia");
     await citizen.expectText("Ya confirmaste");
-    await citizen.activate("Reprogramar la cita");
+    await citizen.activate("Cambiar");
     await citizen.activate("Más días");
     await citizen.expectText("Días más próximos", "citizen-days");
     await citizen.activate(/lugar/, LAST_DAY);
     await citizen.activate(HOUR, ".hours li:nth-child(4)");
-    await citizen.expectText("Sustituye a tu cita");
+    await citizen.expectText("Sustituye a tu cita", "citizen-check-move");
+    const review = citizen.page.url();
     await citizen.activate("Agendar esta cita");
     assert.equal((await getBooking(demo, citizen.id())).transferredFrom, `bookings/${id}`);
     const moved = citizen.id();
+    for (const step of ["review", "times"]) {
+      await citizen.page.goBack();
+      assert.equal(citizen.id(), moved, `Back to the ${step} shows the new appointment`);
+    }
     await citizen.open(`/web/citizen/booking?id=${id}`);
+    await citizen.expectText("Ver la cita nueva", "citizen-moved");
     await citizen.activate("Ver la cita nueva");
     assert.equal(citizen.id(), moved);
     await cancelBooking(citizen);
+    await citizen.page.goBack();
+    await citizen.expectText("Reserva cancelada", "citizen-cancelled");
+    await citizen.open(review);
+    assert.doesNotMatch(await citizen.page.innerText("main"), /confirmada|sigue igual|Sustituye/);
 
     const changed = receipt.replace(
       /(proof=.{20})(.)/,
@@ -122,7 +135,7 @@ export const citizenTasks = {
     await citizen.activate("Agendar esta cita");
     await citizen.expectText("Necesitamos tu consentimiento");
     await citizen.activate("No autorizo");
-    await citizen.expectText("negado o revocado");
+    await citizen.expectText("falta de consentimiento");
   },
 
   async "a parent books and consents for their child"({ citizen, demo }) {
@@ -132,6 +145,10 @@ export const citizenTasks = {
     const { represents } = await demo.call("citizen", "caller");
     assert.equal((await getBooking(demo, citizen.id())).person, represents[0].person);
     const childHome = new URL(".", citizen.page.url()).pathname;
+    await citizen.activate("Citas", ".tabbar");
+    await citizen.expectText(/en nombre de.*Sus citas.*Pediatría/, "citizen-child-visits");
+    await citizen.activate("Lo mío", ".tabbar");
+    await citizen.expectText("Hola, José");
     await citizen.open(`${childHome}credential`);
     assert.ok(!citizen.page.url().includes("for-"), "only the holder can see a credential");
     await revokeConsent(citizen, childHome);
@@ -146,15 +163,16 @@ export const citizenTasks = {
     await citizen.activate("Agendar esta cita");
     await citizen.expectText("Tu primera cita ya está");
     await citizen.activate("Agendar esta cita");
+    await citizen.expectText("Mis citas", "citizen-visits");
     const visits = [];
     while (visits.length < 2) {
-      await citizen.activate(/./, ".card");
+      await citizen.activate(/./, "#visits");
       visits.push(await getBooking(demo, citizen.id()));
       await citizen.activate("fecha más próxima");
       await citizen.expectText("¿Dónde y qué día?");
       await citizen.page.goBack();
       await cancelBooking(citizen);
-      await citizen.open("/web/citizen/");
+      await citizen.activate("Citas", ".tabbar");
     }
     const minutes =
       (Date.parse(visits[1].slotStartTime) - Date.parse(visits[0].slotEndTime)) / 60_000;
@@ -189,6 +207,27 @@ export const citizenTasks = {
     await citizen.expectText("No estás en ninguna");
   },
 
+  async "a search that cannot ask for consent names the nearer clinics"({ citizen, demo }) {
+    const { facility } = await demo.call("ward", "caller");
+    const { displayName, position } = (await demo.call("ward", facility)).facility;
+    const near = `${position.latitude},${position.longitude}`;
+    await citizen.open(`/web/citizen/book?for=2&also=4&near=${near}&part=0`);
+    await citizen.expectText("Más cerca, en otra institución", "citizen-nearer");
+    assert.ok((await citizen.page.innerText("#nearer")).includes(displayName));
+  },
+
+  async "the longest list of times fits a citizen's page"({ citizen, demo }) {
+    const service = await addService(demo, "many-times", "SPECIALTY_MEDICAL_GENETICS");
+    const shifts = [{ weekdays: [1, 2, 3, 4, 5, 6, 7], slotMinutes: 15 }];
+    await demo.call("ward", `${service}/schedule:publish`, { shifts, horizonDays: 14 });
+    await citizen.open(`/web/citizen/hours?service=${service}`);
+    await citizen.reloadUntil("lugares");
+    await citizen.activate(/lugar/, LAST_DAY);
+    await citizen.expectText("Horarios posteriores", "citizen-many-times");
+    await citizen.activate("Horarios posteriores");
+    await citizen.expectText("Por la tarde16:00");
+  },
+
   async "an empty weekend search shows other days"({ citizen }) {
     await citizen.open("/web/citizen/book?for=7&near=19.36,-99.09&part=3");
     await citizen.expectText("No hay citas en ese horario", "citizen-other-hours");
@@ -215,7 +254,7 @@ export const citizenTasks = {
   },
 
   async "a calendar subscription works until its link is deactivated"({ citizen }) {
-    await citizen.open("/web/citizen/");
+    await citizen.open("/web/citizen/visits");
     await citizen.activate("Las citas en tu calendario");
     await citizen.activate("Crear un enlace");
     await citizen.expectText("Agregar a mi calendario", "citizen-subscribed");

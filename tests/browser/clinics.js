@@ -247,10 +247,11 @@ export const clinicTasks = {
     const hour = start.toLocaleTimeString("en-GB", { timeZone, timeStyle: "short" });
     await citizen.open("/web/citizen/");
     await citizen.expectText(new RegExp(`${hour}Dermatología, a distanciaUnidad Tijuana`));
-    assert.equal(await citizen.page.locator('.card:has-text("a distancia")').count(), 1);
+    await citizen.activate("Citas", ".tabbar");
+    assert.equal(await citizen.page.locator('#visits li:has-text("a distancia")').count(), 1);
     await citizen.activate(hour, ".card");
     await citizen.expectText(
-      new RegExp(`${hour}hora de TijuanaDóndeUnidad Tijuana`),
+      new RegExp(`${hour}hora de Tijuana.*Folio.*Unidad Tijuana`),
       "citizen-station",
     );
     assert.match(await citizen.download("Agregar a mi calendario"), /LOCATION:Unidad Tijuana/);
@@ -271,7 +272,7 @@ export const clinicTasks = {
     await citizen.open("/web/citizen/");
     await citizen.expectText(new RegExp(`${hour}Hora de TijuanaDermatología`), "citizen-zones");
     await citizen.activate(/./, '.card:has-text("a distancia")');
-    await citizen.expectText(/hora de TijuanaQuién atiendeUnidad Cancun/, "citizen-from-home");
+    await citizen.expectText(/hora de Tijuana.*Folio.*Unidad Cancun/, "citizen-from-home");
     await cancelBooking(citizen);
   },
 

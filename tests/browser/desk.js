@@ -413,7 +413,7 @@ export const deskTasks = {
     await desk.expectText("Pregúntale al paciente", "desk-asks");
     await desk.page.keyboard.press("Enter");
     await citizen.open("/web/citizen/");
-    await citizen.activate(`Folio ${desk.id()}`);
+    await citizen.activate("Requiere tu respuesta");
     await citizen.activate("Sí, autorizo");
     await desk.expectUpdate(/Fundamento\s*Consentimiento/i);
     await desk.submit();

@@ -84,6 +84,7 @@ export async function startProviders(demo) {
       assert.equal(await user.page.title(), "Mi credencial · Salud de prueba");
       await user.open("/web/citizen/");
       await user.expectText("Agendar una cita");
+      await user.activate(/^Cuenta/, "nav");
       assert.doesNotMatch(
         await user.page.innerText("main"),
         /consentimientos/i,

@@ -14,7 +14,8 @@ export const DESKTOP = { width: 1366, height: 768 };
 const ZOOMED = { width: 640, height: 400 };
 /** How long a step may take. A shorter time shows a failure sooner while a task is written. */
 const TIMEOUT_MS = Number(process.env.STEP_TIMEOUT_MS ?? 60_000);
-const CITIZEN_BYTES_MAX = 40_000;
+/** 40 KB, less the largest logo that an operator can add. */
+const CITIZEN_BYTES_MAX = 40_000 - 8192;
 const RULES = ["wcag2a", "wcag2aa", "wcag21a", "wcag21aa", "wcag22aa", "best-practice"];
 const AXE = readFileSync(join(import.meta.dirname, "node_modules/axe-core/axe.min.js"), "utf8");
 

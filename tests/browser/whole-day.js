@@ -150,7 +150,7 @@ async function book(day, spareMs = 20_000) {
   const startTime = new Date(remindAt + REMINDER_LEAD_MS);
   const shape = { ...row, startTime, rowSeconds: 86_400, rows: 1 };
   await demo.call("operator", `facilities/${clinic}/services/general/agendas`, { shape });
-  await patient.activate(/./, "main .choices");
+  await patient.activate(/./, "#specialties");
   await patient.activate(HOUR, ".hours li >> nth=-1");
   await patient.activate("Agendar esta cita");
   await patient.expectText(new RegExp(`Cita confirmada.*${NAME}`));
@@ -206,7 +206,7 @@ async function referWithConsent({ desk, ward, patient }) {
   await expectNone(ward, NAME, AGE, REASON);
 
   await patient.open("/web/citizen/");
-  await patient.activate(/./, '.card:has-text("Requiere tu respuesta")');
+  await patient.activate("Requiere tu respuesta");
   await patient.expectText("Necesitamos tu consentimiento", "citizen-referral-consent");
   await patient.activate("Sí, autorizo");
   return id;
@@ -262,10 +262,11 @@ async function discharge({ demo, ward }, bed) {
 /** @param {Day} day */
 async function seeWhoLooked({ patient }) {
   await patient.open("/web/citizen/");
+  await patient.activate("Cuenta", ".tabbar");
   await patient.activate("Quién consultó los datos");
   /** Opens a viewer's card, and returns its text. @param {{name: string}} staff */
   async function entriesOf({ name }) {
-    const card = `.viewer:has(h2:text-is("${name}"))`;
+    const card = `main details:has(bdi:text-is("${name}"))`;
     assert.equal(await patient.page.locator(card).count(), 1, `one card for ${name}`);
     await patient.expand("registro", card);
     return patient.page.locator(card).innerText();
