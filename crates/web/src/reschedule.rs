@@ -1,9 +1,10 @@
 //! Moves an appointment, at a desk or at a clinic's reception.
 
 use crate::components::booking::{self, BookingView};
-use crate::components::{forms, hours, layout};
+use crate::components::{hours, layout};
 use crate::request::context::RequestContext;
-use crate::request::error::PageResult;
+use crate::request::error::{PageResult, Required};
+use crate::ui::{self, Button};
 use i18n::t;
 use maud::html;
 
@@ -17,18 +18,12 @@ pub async fn move_to(context: &RequestContext<'_>) -> PageResult {
             crate::care::move_warning(context, &old.commitment, [slot.start_time, slot.end_time])
     {
         let confirmed = context.fields.clone().with("late", 1);
-        let when = context.date_time(slot.start_time, &slot.time_zone);
-        let body = html! {
-            (warning)
-            div.actions {
-                (forms::button(&context.page, confirmed,
-                    &t!(context, "web-care-move-anyway", when)))
-                a.button.main href=(booking::url(old.commitment.id)) {
-                    (t!(context, "web-ward-change-nothing"))
-                }
-            }
-        };
-        return context.page(&old.title(context), body);
+        let when = context.date_time(slot.start_time.required("start_time")?, &slot.time_zone);
+        let back = booking::url(old.commitment.id);
+        let keep = Button::link(t!(context, "web-ward-change-nothing"), back).main();
+        let confirm = Button::submit(t!(context, "web-care-move-anyway", when));
+        let buttons = ui::action_bar(html! { (keep) (confirm.post(&context.page, confirmed)) });
+        return context.page(&old.title(context), html! { (warning) (buttons) });
     }
     layout::redirect(&booking::move_to(context, &slot.name).await?)
 }

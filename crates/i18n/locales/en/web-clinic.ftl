@@ -2,11 +2,17 @@
 
 web-clinic-week = Week
 web-clinic-week-range = { $first } to { $last }
+web-clinic-week-of = Week of { $monday }
 web-clinic-previous-week = Previous week
 web-clinic-next-week = Next week
-web-clinic-close-or-open = Close or open consultation hours
+web-clinic-close-or-open = Change hours
 # Follows a number.
 web-clinic-free-this-week = free places in the week
+web-clinic-free-places =
+    { $free ->
+        [one] free place
+       *[other] free places
+    } this week
 # Follows a number.
 web-clinic-free-one-this-week = free place in the week
 # Follows a percentage.
@@ -17,7 +23,7 @@ web-clinic-free = { $free } free
 web-clinic-free-one = 1 free
 web-clinic-full = Full
 web-clinic-booked-of = { $booked } of { $places } booked
-web-clinic-booked-count = Booked: { $booked }
+web-clinic-booked-count = { $booked } booked
 web-clinic-none-booked = No appointments
 web-clinic-to-reschedule = { $stranded } to reschedule
 # In the week view: the practitioner is absent on that day.
@@ -34,6 +40,7 @@ web-clinic-see-today = See all of today's appointments
 
 web-clinic-previous-day = Previous day
 web-clinic-next-day = Next day
+web-clinic-other-day = Appointments on another day
 web-clinic-go-today = Go to today
 web-clinic-see-week = See the week
 web-clinic-close-day = Close this day: { $service }
@@ -45,7 +52,11 @@ web-clinic-name = Name
 web-clinic-all = All
 web-clinic-filter = Filter
 web-clinic-date-invalid = Day: enter a date in the years 2000 to 2178, such as 2027-01-05.
-web-clinic-totals = Appointments: { $total } · seen: { $attended } · waiting: { $waiting }
+web-clinic-totals =
+    { $total ->
+        [one] { $total } appointment
+       *[other] { $total } appointments
+    }, { $attended } seen, { $waiting } waiting
 web-clinic-day-empty = There are no appointments to show on this day.
 web-clinic-ended-unavailable = Attended and missed appointments cannot be shown or counted right now. You can still check patients in.
 web-clinic-earlier = Earlier days: no outcome recorded
@@ -63,7 +74,7 @@ web-clinic-undo-reason = Recorded by mistake at reception
 web-clinic-reception = Reception
 web-clinic-check-in = Check a patient in
 web-clinic-check-in-hint = Scan the credential or the appointment's QR code, or type the CURP, booking number or name.
-web-clinic-check-in-hint-short = Credential, QR code, CURP, booking number or name.
+web-clinic-check-in-hint-short = QR, CURP, number or name
 web-clinic-check-in-button = Check in
 web-clinic-checked-in = The patient is checked in.
 web-clinic-already-checked-in = This patient was already checked in.
@@ -87,6 +98,7 @@ web-clinic-name-too-common = Many patients have that name. Type the full name.
 web-clinic-details = Patient details
 web-clinic-details-edit = Enter or correct details
 web-clinic-details-hint = Check the details with the patient. Leave a field empty to delete it.
+web-clinic-details-withheld = You cannot see their name or phone. The patient must allow it from their own account, or a colleague must confirm their consent.
 web-clinic-details-name = Full name
 web-clinic-details-birth-date = Date of birth
 web-clinic-details-sex = Sex
@@ -135,7 +147,12 @@ web-clinic-some-weeks = some weeks only
 web-clinic-from-date = from { $date }
 web-clinic-until-date = until { $date }
 web-clinic-new-shift = New shift
-web-clinic-new-closure = New closure
+web-clinic-opens-on-holidays = Open on holidays
+web-clinic-new-closure = Close days
+web-clinic-extra-session = Extra session
+web-clinic-release-time = When a new day opens
+web-clinic-video-link = Video call link
+web-clinic-visit-phone = Phone for consultations
 web-clinic-add-service = Add a service or ward
 web-clinic-code = Code
 web-clinic-report-beds = Report the ward's beds
@@ -149,6 +166,7 @@ web-clinic-practitioner-saved = The details of { $name } were saved.
 web-clinic-room = Room
 
 web-clinic-absences = Absences from a calendar
+web-clinic-absences-upload = Upload a calendar
 web-clinic-absences-hint = Upload a practitioner's calendar to close their slots while they are away. It replaces the calendar that was imported before. Only dates and times are stored, never an event's title.
 web-clinic-absences-practitioner = Practitioner
 web-clinic-absences-choose = Choose one
@@ -158,7 +176,14 @@ web-clinic-absences-preview = Preview
 web-clinic-absences-of = Absences: { $name }
 web-clinic-absences-added = New absences
 web-clinic-absences-removed = Absences that are removed
-web-clinic-absences-slots = Slots that close: { $removed }. Slots that reopen: { $opened }.
+web-clinic-absences-slots =
+    { $removed ->
+        [one] { $removed } slot closes
+       *[other] { $removed } slots close
+    } and { $opened ->
+        [one] { $opened } reopens
+       *[other] { $opened } reopen
+    }.
 web-clinic-absences-not-cancelled = These appointments are not cancelled. You can reschedule them after the change.
 web-clinic-absences-saved = The absences were updated: { $name }.
 web-clinic-absences-undo = Undo the last import

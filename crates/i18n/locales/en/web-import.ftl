@@ -8,31 +8,63 @@ web-import-stock = Stock
 web-import-services-hint = The template already lists the current services. Add a row for each ward, with its type and number of beds, or for each clinic, with its specialty. Deleting a row does not close its service.
 web-import-hours-hint = The template already lists the services and their shifts. Use one row for each shift, such as Mon-Fri, 8:00, 14:00 and 20 minutes. A service's rows replace all its shifts. Other services do not change.
 web-import-stock-hint = The template lists the catalogue, starting with what the pharmacy has. Enter the packs, including reserved ones, and delete the rows that you do not count. You can also upload your pharmacy system's file.
-web-import-step-template = 1. Fill in the template
-web-import-step-upload = 2. Upload the file
+web-import-step-template = No file yet? Fill in the template
+web-import-step-upload = Upload the file
 web-import-upload-hint = Nothing changes until you review and confirm.
 web-import-institution = Institution
 web-import-download = Download the template
 web-import-preview = Review the changes
 web-import-preview-title = Review before importing
-web-import-summary = Changes: { $count }. Unchanged: { $unchanged }. Nothing has been applied yet.
+web-import-summary =
+    { $count ->
+        [one] { $count } change
+       *[other] { $count } changes
+    }; { $unchanged } unchanged. Nothing has been applied yet.
 web-import-changes = Changes
 web-import-subject = What changes
 web-import-before = Now
 web-import-after = After the import
 web-import-first-shown = Only the first { $max } changes are shown.
 web-import-apply = Confirm and import
-web-import-applied = The sheet was imported. Services changed: { $count }.
-web-import-interrupted = The import stopped. Changes applied: { $count }. Upload the file again to see the rest. { $service } was rejected
+web-import-applied =
+    The sheet was imported. { $count ->
+        [one] { $count } service
+       *[other] { $count } services
+    } changed.
+web-import-interrupted =
+    The import stopped after { $count ->
+        [one] { $count } change
+       *[other] { $count } changes
+    }. Upload the file again to see the rest. { $service } was rejected
 web-import-absent = Does not exist
 web-import-unconfirmed = Beds not confirmed
-web-import-beds = Beds: { $beds }
-web-import-packs = Packs: { $packs }
+web-import-beds =
+    { $beds ->
+        [one] { $beds } bed
+       *[other] { $beds } beds
+    }
+web-import-packs =
+    { $packs ->
+        [one] { $packs } pack
+       *[other] { $packs } packs
+    }
 web-import-no-hours = No hours
 web-import-beds-skipped = { $clues } { $code }: this import does not apply the number of beds ({ $beds }).
-web-import-needs-operator = Wards whose beds need confirming: { $count }. Only beds that an operator has confirmed are offered, so send them this same file to import.
-web-import-stranded = Appointments that lose their slot: { $count }
-web-import-stranded-total = Appointments that lose their slot: { $count }. They are not cancelled: the facility must reschedule them under “Consultation schedule”.
+web-import-needs-operator =
+    The beds of { $count ->
+        [one] { $count } ward
+       *[other] { $count } wards
+    } need confirming. Only beds that an operator has confirmed are offered, so send them this same file to import.
+web-import-stranded =
+    { $count ->
+        [one] { $count } appointment loses its slot
+       *[other] { $count } appointments lose their slot
+    }
+web-import-stranded-total =
+    { $count ->
+        [one] { $count } appointment loses its slot. It is not cancelled: the facility must reschedule it
+       *[other] { $count } appointments lose their slot. They are not cancelled: the facility must reschedule them
+    }.
 web-import-unknown-service = { $service }: the facility has no such clinic. Use the template's name, or add it first under “Wards and services”.
 web-import-no-facilities = That institution has no facilities in that state. Choose another state or institution.
 web-import-other-facility = Your login cannot change the facility { $clues }. Remove its rows.
@@ -41,4 +73,8 @@ web-import-former-code = { $clues } is a former CLUES. Write { $current } in its
 web-import-too-many-facilities = There are { $count } facilities, and a sheet takes up to { $max }. Split them into several files.
 web-import-too-many-changes = The sheet changes more than { $max } services. Split them into several files.
 web-import-duplicate = { $clues }: “{ $code }” would be added alongside “{ $existing }”, which is of the same type. If they are the same service, write “{ $existing }” in that row so that its places are not offered twice.
-web-import-below-reserved = { $name }: the count does not cover the reserved packs ({ $reserved }), so at least one patient will lose their reservation. Check that you counted them.
+web-import-below-reserved =
+    { $name }: the count does not cover { $reserved ->
+        [one] { $reserved } reserved pack
+       *[other] the { $reserved } reserved packs
+    }, so at least one patient will lose their reservation. Check the count.

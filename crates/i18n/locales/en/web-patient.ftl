@@ -9,6 +9,7 @@ web-patient-reason-label = Reason
 web-patient-female = female
 web-patient-male = male
 web-patient-no-name = Patient with no name on record
+web-patient-name-withheld = Name withheld
 web-patient-delivery-pending = Message pending
 web-patient-delivery-accepted = Message sent
 web-patient-delivery-delivered = Message delivered

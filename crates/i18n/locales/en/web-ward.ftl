@@ -14,7 +14,6 @@ web-ward-patients-another-appointment = One of the patients has another appointm
 web-ward-beds = Beds
 # Button that confirms that the last bed counts are still correct.
 web-ward-all-unchanged = All unchanged
-# Button that confirms that the last bed counts are still correct.
 web-ward-unchanged = Unchanged
 web-ward-unacknowledged = Emergencies to acknowledge
 web-ward-count-again = Count again
@@ -227,7 +226,6 @@ web-ward-step-discharge = the discharge
 web-ward-step-withdrawal = the cancellation
 web-ward-recorded-by-mistake = Recorded by mistake
 web-ward-form-already-used = This form was already submitted, and the booking has changed since then. Nothing changed this time.
-# $what is one of the web-ward-step-* phrases.
 web-ward-record-again = Record { $what } again
 web-ward-undo-again = Undo { $what } again
 
@@ -277,7 +275,11 @@ web-ward-slots-open-until = Slots are open until { $open_date }.
 web-ward-days-bookable-advance-1 = Days bookable in advance, 1 to 366
 web-ward-time-each-new-day = Time at which each new day's slots open
 web-ward-overbooking = Overbooking
-web-ward-seen-no-shows = Seen: { $fulfilled }. No-shows: { $no_shows }. Newly opened days get { $overbooking_percent } % more places.
+web-ward-seen-no-shows =
+    { $fulfilled } seen and { $no_shows ->
+        [one] { $no_shows } no-show
+       *[other] { $no_shows } no-shows
+    }. Newly opened days get { $overbooking_percent } % more places.
 web-ward-maximum-overbooking-0-20 = Maximum overbooking, 0 to 20 %
 web-ward-teleconsultation = Teleconsultation
 web-ward-link-https-video-example = Link (https://video.example/{ "{" }room{ "}" })
@@ -299,7 +301,7 @@ web-ward-reopen = Reopen
 web-ward-remove = Remove
 web-ward-closures-extra-sessions = Closures and extra sessions
 web-ward-appointments-lose-slot = Some appointments would lose their slot
-web-ward-not-cancelled = The affected appointments are not cancelled: they will be listed here, each with an alternative slot.
+web-ward-not-cancelled = These appointments are not cancelled: you can reschedule them after the change.
 web-ward-change-also-applies-new = Saving any change also applies newly added holidays to the schedule.
 web-ward-yes-make-change = Yes, make the change
 web-ward-change-nothing-2 = Change nothing
@@ -342,19 +344,29 @@ web-ward-add-session = Add the session
 web-ward-field-required = { $label }: this field is required.
 
 web-ward-appointments-reschedule = Appointments to reschedule: notify each patient
-web-ward-remaining-total = Total appointments left to reschedule: { $total }.
+web-ward-remaining-total =
+    { $total ->
+        [one] { $total } appointment
+       *[other] { $total } appointments
+    } left
 web-ward-move-time = Move to { $time }
-web-ward-reschedule-slot-facility = Reschedule all that have an alternative slot at this facility ({ $count })
+web-ward-reschedule-slot-facility = Reschedule the { $count } that have a slot at this facility
 web-ward-appointments-rescheduled = Appointments rescheduled: notify each patient
 # Follows an appointment in the list of rescheduled appointments.
 web-ward-now-number = is now booking { $id }, { $when }
-# Follows an appointment in the list of rescheduled appointments.
 web-ward-keeps-slot-reopened = keeps its slot, which has reopened
 web-ward-list-changed-nothing = The list has changed and nothing was applied: check it again.
 web-ward-back-schedule = Back to the schedule
 web-ward-recompute-schedule = Recompute the schedule
 web-ward-applies-current-holidays = Applies the current holidays and time zone to the days that are already open.
-web-ward-slots-opened = Slots to open: { $opened }. Slots to remove: { $removed }.
+web-ward-slots-opened =
+    { $opened ->
+        [one] { $opened } slot opens
+       *[other] { $opened } slots open
+    } and { $removed ->
+        [one] { $removed } is removed
+       *[other] { $removed } are removed
+    }.
 web-ward-patients-notify = Patients to notify: keep this list
 # Follows an appointment whose local time changed with the time zone rules.
 web-ward-time-given-now = the time that the patient was told now corresponds to { $when }

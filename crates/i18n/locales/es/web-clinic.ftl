@@ -2,19 +2,37 @@
 
 web-clinic-week = Agenda de la semana
 web-clinic-week-range = Del { $first } al { $last }
+web-clinic-week-of = Semana del { $monday }
 web-clinic-previous-week = Semana anterior
 web-clinic-next-week = Semana siguiente
-web-clinic-close-or-open = Cerrar o abrir horarios de consulta
+web-clinic-close-or-open = Cambiar horarios
 web-clinic-free-this-week = lugares libres en la semana
+web-clinic-free-places =
+    { $free ->
+        [one] lugar libre
+       *[other] lugares libres
+    } en la semana
 web-clinic-free-one-this-week = lugar libre en la semana
 web-clinic-booked = agendado
 web-clinic-practitioner-or-service = Profesional o servicio
 web-clinic-today-short = hoy
-web-clinic-free = { $free } libres
+web-clinic-free =
+    { $free ->
+        [one] { $free } libre
+       *[other] { $free } libres
+    }
 web-clinic-free-one = 1 libre
 web-clinic-full = Lleno
-web-clinic-booked-of = { $booked } de { $places } citas
-web-clinic-booked-count = Citas: { $booked }
+web-clinic-booked-of =
+    { $booked } de { $places ->
+        [one] { $places } cita
+       *[other] { $places } citas
+    }
+web-clinic-booked-count =
+    { $booked ->
+        [one] { $booked } cita
+       *[other] { $booked } citas
+    }
 web-clinic-none-booked = Sin citas
 web-clinic-to-reschedule = { $stranded } por reprogramar
 web-clinic-absent = Ausente
@@ -29,6 +47,7 @@ web-clinic-see-today = Ver todas las citas de hoy
 
 web-clinic-previous-day = Día anterior
 web-clinic-next-day = Día siguiente
+web-clinic-other-day = Citas de otro día
 web-clinic-go-today = Ir a hoy
 web-clinic-see-week = Ver la semana
 web-clinic-close-day = Cerrar este día: { $service }
@@ -40,7 +59,14 @@ web-clinic-name = Nombre
 web-clinic-all = Todos
 web-clinic-filter = Filtrar
 web-clinic-date-invalid = Día: escribe una fecha de los años 2000 a 2178, como 2027-01-05.
-web-clinic-totals = Citas: { $total } · atendidas: { $attended } · en sala: { $waiting }
+web-clinic-totals =
+    { $total ->
+        [one] { $total } cita
+       *[other] { $total } citas
+    }, { $attended ->
+        [one] { $attended } atendida
+       *[other] { $attended } atendidas
+    }, { $waiting } en sala
 web-clinic-day-empty = No hay citas que mostrar en este día.
 web-clinic-ended-unavailable = Por ahora no se muestran ni se cuentan las citas atendidas ni las inasistencias. Puedes seguir registrando llegadas.
 web-clinic-earlier = Días anteriores: falta registrar si se atendieron
@@ -57,8 +83,8 @@ web-clinic-undo-reason = Se registró por error en la recepción
 web-clinic-reception = Recepción
 web-clinic-check-in = Registrar una llegada
 web-clinic-check-in-hint = Escanea la credencial o el QR de la cita, o escribe la CURP, el folio o el nombre.
-web-clinic-check-in-hint-short = Credencial, QR, CURP, folio o nombre.
-web-clinic-check-in-button = Registrar
+web-clinic-check-in-hint-short = QR, CURP, folio o nombre
+web-clinic-check-in-button = Registrar llegada
 web-clinic-checked-in = Llegada registrada.
 web-clinic-already-checked-in = Su llegada ya estaba registrada.
 web-clinic-already-attended = Su cita de hoy ya se atendió.
@@ -81,6 +107,7 @@ web-clinic-name-too-common = Hay muchos pacientes con ese nombre. Escribe el nom
 web-clinic-details = Datos del paciente
 web-clinic-details-edit = Capturar o corregir datos
 web-clinic-details-hint = Confirma los datos con el paciente. Deja un campo vacío para borrarlo.
+web-clinic-details-withheld = No puedes ver su nombre ni su teléfono. Falta que el paciente lo autorice desde su cuenta, o que un colega confirme su consentimiento.
 web-clinic-details-name = Nombre completo
 web-clinic-details-birth-date = Fecha de nacimiento
 web-clinic-details-sex = Sexo
@@ -129,7 +156,12 @@ web-clinic-some-weeks = solo algunas semanas
 web-clinic-from-date = desde el { $date }
 web-clinic-until-date = hasta el { $date }
 web-clinic-new-shift = Nuevo turno
-web-clinic-new-closure = Nuevo cierre
+web-clinic-opens-on-holidays = Abre en días festivos
+web-clinic-new-closure = Cerrar días
+web-clinic-extra-session = Sesión extra
+web-clinic-release-time = Hora de abrir la agenda
+web-clinic-video-link = Enlace de la videollamada
+web-clinic-visit-phone = Teléfono de la consulta
 web-clinic-add-service = Agregar un servicio o una sala
 web-clinic-code = Clave
 web-clinic-report-beds = Reportar las camas de la sala
@@ -143,6 +175,7 @@ web-clinic-practitioner-saved = Se guardaron los datos de { $name }.
 web-clinic-room = Consultorio
 
 web-clinic-absences = Ausencias desde un calendario
+web-clinic-absences-upload = Subir un calendario
 web-clinic-absences-hint = Sube el calendario de un profesional para cerrar sus horarios mientras esté ausente. Sustituye al calendario que se importó antes. Solo se guardan fechas y horas, nunca el título de un evento.
 web-clinic-absences-practitioner = Profesional
 web-clinic-absences-choose = Elige uno
@@ -152,7 +185,14 @@ web-clinic-absences-preview = Ver los cambios
 web-clinic-absences-of = Ausencias: { $name }
 web-clinic-absences-added = Ausencias nuevas
 web-clinic-absences-removed = Ausencias que se quitan
-web-clinic-absences-slots = Horarios que se cierran: { $removed }. Horarios que se vuelven a abrir: { $opened }.
+web-clinic-absences-slots =
+    { $removed ->
+        [one] Se cierra { $removed } horario
+       *[other] Se cierran { $removed } horarios
+    } y { $opened ->
+        [one] se reabre { $opened }
+       *[other] se reabren { $opened }
+    }.
 web-clinic-absences-not-cancelled = Estas citas no se cancelan. Podrás reprogramarlas después del cambio.
 web-clinic-absences-saved = Se actualizaron las ausencias: { $name }.
 web-clinic-absences-undo = Deshacer la última importación

@@ -8,31 +8,66 @@ web-import-stock = Existencias
 web-import-services-hint = La plantilla ya trae los servicios actuales. Agrega una fila por sala, con su tipo y número de camas, o por consulta, con su especialidad. Borrar una fila no cierra el servicio.
 web-import-hours-hint = La plantilla ya trae los servicios y sus turnos. Usa una fila por turno; por ejemplo: L-V, 8:00, 14:00 y 20 minutos. Las filas de un servicio sustituyen todos sus turnos. Los demás servicios no cambian.
 web-import-stock-hint = La plantilla trae el catálogo, empezando por lo que tiene la farmacia. Anota los envases, incluidos los apartados, y borra las filas que no cuentes. También puedes subir el archivo de tu sistema de farmacia.
-web-import-step-template = 1. Llena la plantilla
-web-import-step-upload = 2. Sube el archivo
+web-import-step-template = ¿Aún no lo tienes? Llena la plantilla
+web-import-step-upload = Sube el archivo
 web-import-upload-hint = Nada cambia hasta que revises y confirmes.
 web-import-institution = Institución
 web-import-download = Descargar la plantilla
 web-import-preview = Revisar los cambios
 web-import-preview-title = Revisa antes de importar
-web-import-summary = Cambios: { $count }. Sin cambios: { $unchanged }. Todavía no se aplica nada.
+web-import-summary =
+    { $count ->
+        [one] { $count } cambio
+       *[other] { $count } cambios
+    }; { $unchanged ->
+        [one] { $unchanged } queda igual
+       *[other] { $unchanged } quedan igual
+    }. Todavía no se aplica nada.
 web-import-changes = Cambios
 web-import-subject = Qué cambia
 web-import-before = Ahora
 web-import-after = Después de importar
 web-import-first-shown = Solo se muestran los primeros { $max } cambios.
 web-import-apply = Confirmar e importar
-web-import-applied = Se importó la hoja. Servicios que cambiaron: { $count }.
-web-import-interrupted = La importación se detuvo. Cambios aplicados: { $count }. Vuelve a subir el archivo para ver los que faltan. Se rechazó { $service }
+web-import-applied =
+    Se importó la hoja. { $count ->
+        [one] Cambió { $count } servicio
+       *[other] Cambiaron { $count } servicios
+    }.
+web-import-interrupted =
+    La importación se detuvo después de { $count ->
+        [one] { $count } cambio
+       *[other] { $count } cambios
+    }. Vuelve a subir el archivo para ver los que faltan. Se rechazó { $service }
 web-import-absent = No existe
 web-import-unconfirmed = Camas sin confirmar
-web-import-beds = Camas: { $beds }
-web-import-packs = Envases: { $packs }
+web-import-beds =
+    { $beds ->
+        [one] { $beds } cama
+       *[other] { $beds } camas
+    }
+web-import-packs =
+    { $packs ->
+        [one] { $packs } envase
+       *[other] { $packs } envases
+    }
 web-import-no-hours = Sin horario
 web-import-beds-skipped = { $clues } { $code }: el número de camas ({ $beds }) no se aplica con esta importación.
-web-import-needs-operator = Salas con camas por confirmar: { $count }. Solo se ofrecen las camas que confirma quien opera cupo: envíale este mismo archivo para que lo importe.
-web-import-stranded = Citas que pierden su horario: { $count }
-web-import-stranded-total = Citas que pierden su horario: { $count }. No se cancelan: la unidad debe reprogramarlas en «Horarios de consulta».
+web-import-needs-operator =
+    Falta confirmar las camas de { $count ->
+        [one] { $count } sala
+       *[other] { $count } salas
+    }. Solo se ofrecen las que confirma quien opera cupo: envíale este mismo archivo para que lo importe.
+web-import-stranded =
+    { $count ->
+        [one] { $count } cita pierde
+       *[other] { $count } citas pierden
+    } su horario
+web-import-stranded-total =
+    { $count ->
+        [one] { $count } cita pierde su horario. No se cancela: la unidad debe reprogramarla
+       *[other] { $count } citas pierden su horario. No se cancelan: la unidad debe reprogramarlas
+    } en «Horarios».
 web-import-unknown-service = { $service }: la unidad no tiene esa consulta. Usa el nombre de la plantilla o agrégala primero en «Salas y servicios».
 web-import-no-facilities = Esa institución no tiene unidades en ese estado. Elige otro estado u otra institución.
 web-import-other-facility = Tu cuenta no puede modificar la unidad { $clues }. Quita sus filas.
@@ -41,4 +76,8 @@ web-import-former-code = { $clues } es una CLUES anterior. Escribe { $current } 
 web-import-too-many-facilities = Son { $count } unidades y una hoja admite hasta { $max }. Repártelas en varios archivos.
 web-import-too-many-changes = La hoja cambia más de { $max } servicios. Repártelos en varios archivos.
 web-import-duplicate = { $clues }: «{ $code }» se agregaría además de «{ $existing }», que es del mismo tipo. Si son el mismo servicio, escribe «{ $existing }» en esa fila para no ofrecer sus lugares dos veces.
-web-import-below-reserved = { $name }: el conteo no cubre los envases apartados ({ $reserved }), así que al menos un paciente perderá su apartado. Revisa que los hayas contado.
+web-import-below-reserved =
+    { $name }: el conteo no cubre { $reserved ->
+        [one] { $reserved } envase apartado
+       *[other] los { $reserved } envases apartados
+    }, así que al menos un paciente perderá su apartado. Revisa el conteo.

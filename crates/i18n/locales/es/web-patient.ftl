@@ -9,6 +9,7 @@ web-patient-reason-label = Motivo
 web-patient-female = mujer
 web-patient-male = hombre
 web-patient-no-name = Paciente sin nombre registrado
+web-patient-name-withheld = Nombre protegido
 web-patient-delivery-pending = Aviso por enviar
 web-patient-delivery-accepted = Aviso enviado
 web-patient-delivery-delivered = Aviso entregado

@@ -265,7 +265,14 @@ web-ward-slots-open-until = Hay citas abiertas hasta el { $open_date }.
 web-ward-days-bookable-advance-1 = Con cuántos días de anticipación, de 1 a 366
 web-ward-time-each-new-day = Hora a la que se abren las citas de un nuevo día
 web-ward-overbooking = Sobrecupo
-web-ward-seen-no-shows = Atendidos: { $fulfilled }. Inasistencias: { $no_shows }. Los días que se abran tendrán { $overbooking_percent } % más lugares.
+web-ward-seen-no-shows =
+    { $fulfilled ->
+        [one] { $fulfilled } cita atendida
+       *[other] { $fulfilled } citas atendidas
+    } y { $no_shows ->
+        [one] { $no_shows } falta
+       *[other] { $no_shows } faltas
+    }. Los días que se abran tendrán { $overbooking_percent } % más lugares.
 web-ward-maximum-overbooking-0-20 = Sobrecupo máximo, de 0 a 20 %
 web-ward-teleconsultation = Teleconsulta
 web-ward-link-https-video-example = Enlace (https://video.example/{ "{" }room{ "}" })
@@ -287,7 +294,7 @@ web-ward-reopen = Reabrir
 web-ward-remove = Quitar
 web-ward-closures-extra-sessions = Cierres y sesiones extra
 web-ward-appointments-lose-slot = Algunas citas perderían su horario
-web-ward-not-cancelled = Las citas afectadas no se cancelan: aparecerán aquí, cada una con un horario alternativo.
+web-ward-not-cancelled = Estas citas no se cancelan: podrás reprogramarlas después del cambio.
 web-ward-change-also-applies-new = Al guardar cualquier cambio también se aplican al horario los días festivos recién agregados.
 web-ward-yes-make-change = Sí, hacer el cambio
 web-ward-change-nothing-2 = No cambiar nada
@@ -326,9 +333,13 @@ web-ward-add-session = Agregar la sesión
 web-ward-field-required = { $label }: este dato es obligatorio.
 
 web-ward-appointments-reschedule = Citas por reprogramar: avisa a cada paciente
-web-ward-remaining-total = Total de citas por reprogramar: { $total }.
+web-ward-remaining-total =
+    { $total ->
+        [one] Falta { $total } cita
+       *[other] Faltan { $total } citas
+    }
 web-ward-move-time = Reprogramar para el { $time }
-web-ward-reschedule-slot-facility = Reprogramar todas las que tienen horario alternativo en esta unidad ({ $count })
+web-ward-reschedule-slot-facility = Reprogramar las { $count } que tienen lugar en esta unidad
 web-ward-appointments-rescheduled = Citas reprogramadas: avisa a cada paciente
 web-ward-now-number = ahora es el folio { $id }, { $when }
 web-ward-keeps-slot-reopened = conserva su horario, que volvió a abrirse
@@ -336,6 +347,13 @@ web-ward-list-changed-nothing = La lista cambió y no se aplicó nada: revísala
 web-ward-back-schedule = Volver al horario
 web-ward-recompute-schedule = Recalcular los horarios
 web-ward-applies-current-holidays = Aplica los días festivos y la zona horaria actuales a los días ya abiertos.
-web-ward-slots-opened = Horarios por abrir: { $opened }. Horarios por retirar: { $removed }.
+web-ward-slots-opened =
+    { $opened ->
+        [one] Se abre { $opened } horario
+       *[other] Se abren { $opened } horarios
+    } y { $removed ->
+        [one] se retira { $removed }
+       *[other] se retiran { $removed }
+    }.
 web-ward-patients-notify = Pacientes por avisar: guarda esta lista
 web-ward-time-given-now = la hora que se le indicó corresponde ahora al { $when }

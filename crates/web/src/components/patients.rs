@@ -17,6 +17,7 @@ use wire::v1::{self, DeliveryStatus, Sex};
 #[derive(Default)]
 pub struct PatientsByCase {
     by_case: BTreeMap<String, v1::Patient>,
+    withheld: BTreeSet<String>,
     /// Whether a call failed, so that a missing name may exist.
     is_incomplete: bool,
 }
@@ -25,6 +26,11 @@ impl PatientsByCase {
     /// Returns the details of the patient of `case`, which names a hold, booking or referral.
     pub fn details(&self, case: &str) -> Option<&v1::PersonDetails> {
         self.by_case.get(case)?.details.as_ref()
+    }
+
+    /// Returns whether the user lacks a legal basis to see the details of the patient of `case`.
+    pub fn is_withheld(&self, case: &str) -> bool {
+        self.withheld.contains(case)
     }
 
     /// Returns the full name of the patient of `case`, which names a hold, booking or referral.
@@ -73,7 +79,10 @@ impl RequestContext<'_> {
             let names = names.to_vec();
             let consistency = self.read_consistency();
             match rpc!(self, Details.get_patients(GetPatientsRequest { names, consistency })) {
-                Ok(response) => patients.by_case.extend(response.patients),
+                Ok(response) => {
+                    patients.by_case.extend(response.patients);
+                    patients.withheld.extend(response.withheld);
+                }
                 Err::<_, PageError>(_) => {
                     patients.is_incomplete = true;
                     break;
@@ -86,6 +95,7 @@ impl RequestContext<'_> {
     /// Returns a patient's name, or a placeholder text if no name is available.
     pub fn patient_name<'a>(&self, patients: &'a PatientsByCase, case: &str) -> &'a str {
         patients.name(case).unwrap_or(match patients.is_incomplete {
+            _ if patients.is_withheld(case) => t!(self, "web-patient-name-withheld"),
             true => t!(self, "web-desk-name-unavailable"),
             false => t!(self, "web-patient-no-name"),
         })

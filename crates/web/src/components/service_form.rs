@@ -1,54 +1,60 @@
 //! The forms that add a ward, or a service with appointments, to a facility.
 
-use crate::components::forms;
 use crate::request::context::RequestContext;
 use crate::request::error::PageError;
-use crate::request::fields::Fields;
+use crate::request::fields::{Fields, Flag};
 use crate::request::portal::Portal;
+use crate::ui::{self, Button, Card, Field, Item, Tag};
 use i18n::{Message, t};
 use input::catalogue;
 use ledger::limits::BEDS_PER_SERVICE_MAX;
 use maud::{Markup, html};
 use output::Cell;
 use output::tables::labels;
+use serde::Deserialize;
 use wire::v1;
 
-/// The values of the hidden field `form`, which tells the server whether the ward form or the
-/// clinic form was submitted.
-const WARD_FORM: &str = "ward";
-const CLINIC_FORM: &str = "clinic";
+#[derive(Deserialize)]
+struct ClinicForm {
+    specialty: i32,
+    remote: Flag,
+}
+
+#[derive(Deserialize)]
+struct WardForm {
+    beds: String,
+    area: i32,
+    age: i32,
+    isolation: Flag,
+    ventilator: Flag,
+}
 
 /// Returns the service code in the submitted form.
 pub fn submitted_code<'a>(context: &'a RequestContext<'_>) -> &'a str {
     context.fields.text("code").trim()
 }
 
-/// Parses the submitted form.
+/// Parses the submitted form, which its field `form` names.
 pub fn submitted_service(context: &RequestContext<'_>) -> Result<v1::ServiceRecord, PageError> {
-    let fields = &context.fields;
-    if fields.text("form") == CLINIC_FORM {
-        return Ok(catalogue::clinic_record(
-            submitted_code(context),
-            context.required_field("specialty")?,
-            fields.has("remote"),
-        ));
+    if context.fields.text("form") == "clinic" {
+        let ClinicForm { specialty, remote } = context.form()?;
+        return Ok(catalogue::clinic_record(submitted_code(context), specialty, remote.is_set()));
     }
-    let beds = fields.parsed("beds").filter(|beds| (1..=BEDS_PER_SERVICE_MAX).contains(beds));
-    let out_of_range = || {
-        PageError::InvalidInput(t!(
-            context,
-            "web-operator-number-beds-enter",
-            beds_per_service_max = BEDS_PER_SERVICE_MAX
-        ))
+
+    let form: WardForm = context.form()?;
+    let Ok(beds @ 1..=BEDS_PER_SERVICE_MAX) = form.beds.trim().parse() else {
+        let beds_per_service_max = BEDS_PER_SERVICE_MAX;
+        let message = t!(context, "web-operator-number-beds-enter", beds_per_service_max);
+        return Err(PageError::InvalidInput(message));
     };
     let bed = v1::BedType {
-        area: context.required_field("area")?,
-        age_group: context.required_field("age")?,
-        isolation: fields.has("isolation"),
-        ventilator: fields.has("ventilator"),
+        area: form.area,
+        age_group: form.age,
+        isolation: form.isolation.is_set(),
+        ventilator: form.ventilator.is_set(),
         ..Default::default()
     };
-    Ok(catalogue::ward_record(submitted_code(context), bed, beds.ok_or_else(out_of_range)?))
+    Ok(catalogue::ward_record(submitted_code(context), bed, beds))
 }
 
 /// Renders both forms, which post the `hidden` fields to `action`, and the facility's services.
@@ -59,144 +65,81 @@ pub fn render(
     facility: &v1::Facility,
 ) -> Markup {
     let is_operator = context.portal == Some(Portal::Operations);
-    let rows = facility.services.iter().map(|service| {
-        html! {
-            p {
-                strong { (wire::names::last_segment(&service.name)) } " · "
-                (context.kind_label(service.kind))
-                @if service.status() == v1::ServiceStatus::Closed {
-                    " · " (t!(context, "web-operator-closed"))
-                }
+    let form = |name: &str, title: Message, inputs: Markup| {
+        let is_submitted = context.fields.text("form") == name;
+        let code = Field::text("code", t!(context, "web-operator-code-lower-case"))
+            .id(format!("{name}-code"))
+            .value(if is_submitted { submitted_code(context) } else { "" });
+        let content = html! { (code.required()) (inputs) };
+        let form = ui::form(action, hidden.clone().with("form", name), content);
+        ui::disclosure(&format!("new-{name}"), context.translate(title), is_submitted, form)
+    };
+    let can_close = is_operator && facility.status() == v1::FacilityStatus::Open;
+    let rows = facility.services.iter().map(|it| row(context, it, can_close.then_some(hidden)));
+
+    html! {
+        (form("clinic", t!("web-operator-new-service-appointments"), clinic_inputs(context)))
+        (form("ward", t!("web-operator-new-ward"), ward_inputs(context, is_operator)))
+        (Card::new(t!(context, "web-operator-services")).counted_list(rows))
+        @if !is_operator { p.soft { (t!(context, "web-clinic-operator-closes")) } }
+    }
+}
+
+/// Returns a service's row. With `hidden` fields, it has the form that closes or reopens it.
+fn row(context: &RequestContext<'_>, service: &v1::Service, hidden: Option<&Fields>) -> Item {
+    let code = wire::names::last_segment(&service.name);
+    let is_closed = service.status() == v1::ServiceStatus::Closed;
+
+    Item::new(context.kind_label(service.kind)).meta(&[&code]).end(html! {
+        @if is_closed { (Tag::warning(t!(context, "web-ward-closed"))) }
+        @if let Some(fields) = hidden.map(|it| it.clone().with("service", code)) {
+            @if is_closed {
+                (Button::submit(t!(context, "web-operator-reopen-service", code))
+                    .post("service-status", fields.with("reopen", 1)))
+            } @else {
+                (ui::action_menu(context, &format!("close-{code}"), html! {
+                    p.pad.soft { (t!(context, "web-operator-close-service-hint")) } hr;
+                    (Button::submit(t!(context, "web-operator-close-service", code))
+                        .post("service-status", fields))
+                }))
             }
-            @if is_operator && facility.status() == v1::FacilityStatus::Open {
-                (render_status_form(context, hidden, service))
-            }
+        }
+    })
+}
+
+fn ward_inputs(context: &RequestContext<'_>, is_operator: bool) -> Markup {
+    let form = &context.fields;
+    let areas = (1..).take_while(|area| v1::BedArea::try_from(*area).is_ok());
+    let areas = areas.map(|area| (area, context.cell_title(labels::area(area))));
+    let ages = (0..).take_while(|age| v1::AgeGroup::try_from(*age).is_ok()).map(|age_group| {
+        match labels::attributes(&v1::BedType { age_group, ..Default::default() }) {
+            none if none.is_empty() => (age_group, t!(context, "web-operator-all").to_owned()),
+            attributes => (age_group, context.cell_title(Cell::List(attributes))),
         }
     });
+
     html! {
-        (Form { context, action, hidden, name: WARD_FORM }.render_ward_form())
-        (Form { context, action, hidden, name: CLINIC_FORM }.render_clinic_form())
-        (forms::list_with_count(t!(context, "web-operator-services"), rows))
-        @if !is_operator { p.hint { (t!(context, "web-clinic-operator-closes")) } }
+        (Field::input("number", "beds", t!(context, "web-operator-number-beds"))
+            .min(1).max(BEDS_PER_SERVICE_MAX).required().value(form.text("beds")))
+        (Field::select("area", t!(context, "web-operator-area"), areas).value(form.text("area")))
+        (Field::select("age", t!(context, "web-operator-age-group"), ages).value(form.text("age")))
+        (ui::checkbox("isolation", t!(context, "web-operator-isolation"), form.has("isolation")))
+        (ui::checkbox("ventilator", t!(context, "web-operator-ventilator"), form.has("ventilator")))
+        @if is_operator { p.soft { (t!(context, "web-operator-beds-offered-once-ward")) } }
+        @else { p.soft { (t!(context, "web-clinic-operator-confirms")) } }
+        (ui::action_bar(Button::submit(t!(context, "web-operator-add-ward")).main()))
     }
 }
 
-/// Renders the form with which an operator closes or reopens a service.
-fn render_status_form(
-    context: &RequestContext<'_>,
-    hidden: &Fields,
-    service: &v1::Service,
-) -> Markup {
-    let code = wire::names::last_segment(&service.name);
-    let fields = hidden.clone().with("service", code);
-    if service.status() == v1::ServiceStatus::Closed {
-        let label = t!(context, "web-operator-reopen-service", code);
-        return forms::button("service-status", fields.with("reopen", 1), &label);
-    }
-    html! { details {
-        summary { (t!(context, "web-operator-close-service", code)) }
-        p { (t!(context, "web-operator-close-service-hint")) }
-        (forms::button("service-status", fields, t!(context, "web-operator-close-service-confirm")))
-    } }
-}
+fn clinic_inputs(context: &RequestContext<'_>) -> Markup {
+    let all = (1..).take_while(|number| v1::Specialty::try_from(*number).is_ok());
+    let specialties = all.map(|number| (number, context.cell_title(labels::specialty(number))));
 
-/// The form that adds a ward, or the one that adds a service with appointments. After an error it
-/// keeps the submitted values.
-struct Form<'a> {
-    context: &'a RequestContext<'a>,
-    action: &'a str,
-    hidden: &'a Fields,
-    name: &'static str,
-}
-
-impl Form<'_> {
-    fn render_ward_form(&self) -> Markup {
-        let context = self.context;
-        let areas = (1..).take_while(|area| v1::BedArea::try_from(*area).is_ok());
-        let areas = areas.map(|area| (area.to_string(), context.cell_title(labels::area(area))));
-        let ages = (0..).take_while(|age| v1::AgeGroup::try_from(*age).is_ok()).map(|age_group| {
-            let label = match labels::attributes(&v1::BedType { age_group, ..Default::default() }) {
-                attributes if attributes.is_empty() => t!(context, "web-operator-all").to_owned(),
-                attributes => context.cell_title(Cell::List(attributes)),
-            };
-            (age_group.to_string(), label)
-        });
-        let inputs = html! {
-            label {
-                (t!(context, "web-operator-number-beds"))
-                input name="beds" type="number" min="1" max=(BEDS_PER_SERVICE_MAX) required
-                    value=(self.value("beds"));
-            }
-            (self.select("area", t!("web-operator-area"), areas.collect()))
-            (self.select("age", t!("web-operator-age-group"), ages.collect()))
-            (self.yes_or_no("isolation", t!("web-operator-isolation")))
-            (self.yes_or_no("ventilator", t!("web-operator-ventilator")))
-        };
-        let hint = if context.portal == Some(Portal::Operations) {
-            t!("web-operator-beds-offered-once-ward")
-        } else {
-            t!("web-clinic-operator-confirms")
-        };
-        self.render([t!("web-operator-new-ward"), hint, t!("web-operator-add-ward")], &inputs)
-    }
-
-    fn render_clinic_form(&self) -> Markup {
-        let all = (1..).take_while(|number| v1::Specialty::try_from(*number).is_ok());
-        let option =
-            |number: i32| (number.to_string(), self.context.cell_title(labels::specialty(number)));
-        let inputs = html! {
-            (self.select("specialty", t!("web-operator-specialty"), all.map(option).collect()))
-            (self.yes_or_no("remote", t!("web-operator-remote")))
-        };
-        self.render(
-            [
-                t!("web-operator-new-service-appointments"),
-                t!("web-operator-appointments-once-facility"),
-                t!("web-operator-add-service-2"),
-            ],
-            &inputs,
-        )
-    }
-
-    fn render(&self, [title, hint, button]: [Message; 3], inputs: &Markup) -> Markup {
-        let context = self.context;
-        let content = html! {
-            div.numbers {
-                label {
-                    (t!(context, "web-operator-code-lower-case"))
-                    input name="code" value=(self.value("code")) required autocomplete="off";
-                }
-                (inputs)
-            }
-            p { button { (context.translate(button)) } }
-        };
-        let hidden = self.hidden.clone().with("form", self.name);
-        html! {
-            h2 { (context.translate(title)) }
-            p.hint { (context.translate(hint)) }
-            (forms::form(self.action, hidden, content))
-        }
-    }
-
-    fn value(&self, field: &str) -> &str {
-        let fields = &self.context.fields;
-        if fields.text("form") == self.name { fields.text(field) } else { "" }
-    }
-
-    /// Renders a drop-down list. Each option is a value and its label.
-    fn select(&self, field: &str, label: Message, options: Vec<(String, String)>) -> Markup {
-        html! { label {
-            (self.context.translate(label))
-            select name=(field) { @for (value, text) in &options {
-                option value=(value) selected[value == self.value(field)] { (text) }
-            } }
-        } }
-    }
-
-    fn yes_or_no(&self, field: &str, label: Message) -> Markup {
-        let options = [("", t!("web-operator-no")), ("yes", t!("web-operator-yes"))];
-        let options =
-            options.map(|(value, text)| (value.into(), self.context.translate(text).into()));
-        self.select(field, label, options.into())
+    html! {
+        (Field::select("specialty", t!(context, "web-operator-specialty"), specialties)
+            .value(context.fields.text("specialty")))
+        (ui::checkbox("remote", t!(context, "web-operator-remote"), context.fields.has("remote")))
+        p.soft { (t!(context, "web-operator-appointments-once-facility")) }
+        (ui::action_bar(Button::submit(t!(context, "web-operator-add-service-2")).main()))
     }
 }

@@ -1,15 +1,19 @@
 //! The page that offers a sheet's template and takes its file.
 
 use super::scope;
-use crate::components::{forms, places};
+use crate::components::page::Page;
+use crate::components::places;
 use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult};
-use crate::request::fields::{Fields, with};
+use crate::request::fields::{Fields, Flag, with};
 use crate::request::portal::Portal;
+use crate::ui::{self, Button, Card, Field, Notice, TabLink};
 use i18n::{Message, t};
 use input::normalize::normalize;
 use maud::{Markup, html};
+use serde::Deserialize;
 use wire::names::last_segment;
+use wire::v1;
 
 /// A kind of sheet.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -19,150 +23,125 @@ pub(super) enum Sheet {
     Stock,
 }
 
+/// Each sheet's value of the `sheet` field, title and instructions, in the order of [`Sheet`].
+const SHEETS: [(&str, Message, Message); 3] = [
+    ("services", t!("web-import-services"), t!("web-import-services-hint")),
+    ("hours", t!("web-import-hours"), t!("web-import-hours-hint")),
+    ("stock", t!("web-import-stock"), t!("web-import-stock-hint")),
+];
+
 impl Sheet {
     /// Returns the user's sheets. Operators may not read a pharmacy's stock.
-    fn available(context: &RequestContext<'_>) -> &'static [Self] {
-        match context.portal {
-            Some(Portal::Ward) => &[Self::Services, Self::Hours, Self::Stock],
-            _ => &[Self::Services, Self::Hours],
-        }
+    fn available(context: &RequestContext<'_>) -> impl Iterator<Item = Self> {
+        let stock = (context.portal == Some(Portal::Ward)).then_some(Self::Stock);
+        [Self::Services, Self::Hours].into_iter().chain(stock)
     }
 
     /// Returns the sheet in the `sheet` field, or the first one.
     pub fn requested(context: &RequestContext<'_>) -> Result<Self, PageError> {
         let code = context.fields.text("sheet");
-        let mut all = Self::available(context).iter().copied();
-        all.find(|sheet| code.is_empty() || sheet.code() == code).ok_or(PageError::NotFound)
-    }
-
-    const fn code(self) -> &'static str {
-        match self {
-            Self::Services => "services",
-            Self::Hours => "hours",
-            Self::Stock => "stock",
-        }
+        let is_named = |sheet: &Self| code.is_empty() || sheet.fields().text("sheet") == code;
+        Self::available(context).find(is_named).ok_or(PageError::NotFound)
     }
 
     /// Returns the fields that select this sheet.
     pub fn fields(self) -> Fields {
-        with("sheet", self.code())
-    }
-
-    const fn title(self) -> Message {
-        match self {
-            Self::Services => t!("web-import-services"),
-            Self::Hours => t!("web-import-hours"),
-            Self::Stock => t!("web-import-stock"),
-        }
-    }
-
-    const fn hint(self) -> Message {
-        match self {
-            Self::Services => t!("web-import-services-hint"),
-            Self::Hours => t!("web-import-hours-hint"),
-            Self::Stock => t!("web-import-stock-hint"),
-        }
+        with("sheet", SHEETS[self as usize].0)
     }
 
     /// Returns the name of the template's file.
     pub fn file_name(self, context: &RequestContext<'_>) -> String {
-        let title = normalize(self.title().into_language(context.language));
+        let title = normalize(SHEETS[self as usize].1.into_language(context.language));
         format!("{}.xlsx", title.to_lowercase().replace(' ', "-"))
     }
 }
 
+#[derive(Deserialize)]
+pub(super) struct ImportForm {
+    /// The age of a stock count, and whether it lists all that the pharmacy has.
+    #[serde(default)]
+    pub minutes: u32,
+    pub complete: Flag,
+    /// How many services an import changed, and the codes of those with stranded bookings.
+    applied: Option<u32>,
+    stranded: Option<String>,
+}
+
 /// Renders the page, with the error of the form that was submitted.
-pub(super) async fn render(
-    context: &RequestContext<'_>,
-    failure: Option<&PageError>,
-) -> PageResult {
+pub(super) async fn show(context: &RequestContext<'_>, failure: Option<&PageError>) -> PageResult {
     let sheet = Sheet::requested(context)?;
-    let has_filters = sheet != Sheet::Stock && scope::only_facility(context).is_none();
-    let filters = if has_filters { render_filters(context).await? } else { Markup::default() };
-    let stranded = render_stranded(context).await?;
+    let form: ImportForm = context.form()?;
+    let mut institutions = Vec::new();
+    if sheet != Sheet::Stock && scope::only_facility(context).is_none() {
+        institutions = rpc_list!(
+            context,
+            Catalogue.list_institutions(ListInstitutionsRequest {}).institutions
+        );
+        institutions.retain(|it| scope::includes_institution(context, &it.name));
+    }
+    let stranded = match form.stranded.as_ref().filter(|_| context.portal == Some(Portal::Ward)) {
+        Some(codes) => stranded_notices(context, &context.own_facility().await?, codes),
+        None => html! {},
+    };
+
+    let title = t!(context, "web-import-title");
+    let sheets = Sheet::available(context).zip(SHEETS).map(|(other, (_, label, _))| {
+        TabLink::new(context.translate(label), other.fields().to_url("import"), other == sheet)
+    });
+    let applied = form.applied.map(|count| t!(context, "web-import-applied", count));
     let body = html! {
-        nav.actions aria-label=(t!(context, "web-import-title")) {
-            @for other in Sheet::available(context) {
-                a.button.main[*other == sheet] href=(other.fields().to_url("import"))
-                    aria-current=[(*other == sheet).then_some("page")]
-                { (context.translate(other.title())) }
-            }
+        @if let Some(message) = failure.map(|failure| failure.message(context)) {
+            (Notice::error(html! { @for line in message.lines() { (line) br; } }))
         }
-        @if let Some(failure) = failure {
-            @let message = failure.message(context);
-            p.alarm role="alert" { @for line in message.lines() { (line) br; } }
-        }
-        @if let Some(count) = context.fields.parsed::<u32>("applied") {
-            (forms::success(&t!(context, "web-import-applied", count)))
-        }
+        (ui::optional(applied.map(Notice::success)))
         (stranded)
-        div.columns {
-            form.card action="import-template" {
-                h2 { (t!(context, "web-import-step-template")) }
-                p { (context.translate(sheet.hint())) }
-                (forms::hidden_inputs(&sheet.fields()))
-                (filters)
-                div.actions { button { (t!(context, "web-import-download")) } }
-            }
-            div.card { (forms::upload_form("import", sheet.fields(), file_inputs(context, sheet))) }
+        div.split.halves {
+            (upload_card(context, sheet, &form)) (template_card(context, sheet, &institutions))
         }
     };
-    context.page(t!(context, "web-import-title"), html! { div.care { (body) } })
+    Page::new(title).wide().actions(ui::view_switch(title, sheets)).render(context, body)
 }
 
 /// Links to each service in which the import left appointments without a slot.
-async fn render_stranded(context: &RequestContext<'_>) -> Result<Markup, PageError> {
-    if !context.fields.has("stranded") || context.portal != Some(Portal::Ward) {
-        return Ok(Markup::default());
-    }
-    let facility = context.own_facility().await?;
-    let codes: Vec<&str> = context.fields.text("stranded").split(' ').collect();
-    let services = facility.services.iter().filter(|it| codes.contains(&last_segment(&it.name)));
-    Ok(html! { @for service in services { p {
-        a.late href=(with("service", &service.name).to_url("schedule")) {
-            (context.service_label(&facility, &service.name)) " · "
-            (t!(context, "web-ward-appointments-reschedule"))
+fn stranded_notices(context: &RequestContext<'_>, facility: &v1::Facility, codes: &str) -> Markup {
+    html! { @for v1::Service { name, .. } in &facility.services {
+        @if codes.split(' ').any(|code| code == last_segment(name)) {
+            @let url = with("service", name).to_url("schedule");
+            (Notice::warning(t!(context, "web-ward-appointments-reschedule"))
+                .action(Button::link(context.service_label(facility, name), url)))
         }
-    } } })
+    } }
 }
 
-fn file_inputs(context: &RequestContext<'_>, sheet: Sheet) -> Markup {
-    let minutes = context.fields.parsed::<u32>("minutes").unwrap_or(0);
-    let is_complete = context.fields.has("complete");
-    html! {
-        h2 { (t!(context, "web-import-step-upload")) }
-        p.hint { (t!(context, "web-import-upload-hint")) }
-        label { (t!(context, "web-care-file")) input type="file" name="file" required; }
+fn upload_card(context: &RequestContext<'_>, sheet: Sheet, form: &ImportForm) -> Card {
+    let content = html! {
+        (Field::file("file", t!(context, "web-care-file"), ".xlsx,.xls,.ods,.csv,.tsv,.txt")
+            .hint(t!(context, "web-import-upload-hint")).required())
         @if sheet == Sheet::Stock {
-            label {
-                (t!(context, "web-care-minutes-ago"))
-                input name="minutes" type="number" min="0" value=(minutes) required;
-            }
-            label {
-                input type="checkbox" name="complete" value="1" checked[is_complete];
-                " " (t!(context, "care-help-complete"))
-            }
+            (Field::input("number", "minutes", t!(context, "web-care-minutes-ago"))
+                .min(0).value(form.minutes).required())
+            (ui::checkbox("complete", t!(context, "care-help-complete"), form.complete.is_set()))
         }
-        div.actions { button.main { (t!(context, "web-import-preview")) } }
-    }
+        (ui::action_bar(Button::submit(t!(context, "web-import-preview")).main()))
+    };
+    let form = ui::upload_form("import", sheet.fields(), content);
+    Card::new(t!(context, "web-import-step-upload")).body(form)
 }
 
-/// Renders the lists with which a user of many facilities selects those of the template.
-async fn render_filters(context: &RequestContext<'_>) -> Result<Markup, PageError> {
-    let mut institutions =
-        rpc_list!(context, Catalogue.list_institutions(ListInstitutionsRequest {}).institutions);
-    institutions.retain(|it| scope::includes_institution(context, &it.name));
-    let fields = &context.fields;
-    Ok(html! {
-        (places::state_select(context, fields.text("state")))
-        label {
-            (t!(context, "web-import-institution"))
-            select name="institution" { @for institution in &institutions {
-                @let code = last_segment(&institution.name);
-                option value=(code) selected[fields.text("institution") == code] {
-                    (places::institution_label(&institution.name))
-                }
-            } }
+/// Offers the template. A user of many facilities selects them by state and one of `owners`.
+fn template_card(context: &RequestContext<'_>, sheet: Sheet, owners: &[v1::Institution]) -> Card {
+    let options =
+        owners.iter().map(|it| (last_segment(&it.name), places::institution_label(&it.name)));
+    let content = html! {
+        @if !owners.is_empty() {
+            (places::state_select(context, context.fields.text("state")))
+            (Field::select("institution", t!(context, "web-import-institution"), options)
+                .value(context.fields.text("institution")))
         }
+        (Button::submit(t!(context, "web-import-download")).icon(ui::Icon::Save))
+    };
+    Card::new(t!(context, "web-import-step-template")).body(html! {
+        p { (context.translate(SHEETS[sheet as usize].2)) }
+        (ui::filter_form("import-template", &sheet.fields(), content))
     })
 }

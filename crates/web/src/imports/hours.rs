@@ -2,19 +2,18 @@
 
 use super::form::Sheet;
 use super::preview::{Change, Preview, check_count, decode, encode, interrupted, short_name};
-use super::{read_file, scope, with_subject, write_file};
+use super::{scope, with_subject, write_file};
 use crate::components::layout;
 use crate::request::calls::{facility_prefix, linearizable};
 use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult};
-use crate::ward::{format_hours, impact_fingerprint, is_ward, settings_line};
+use crate::ui::Tag;
+use crate::ward::{fetch_schedules, impact_fingerprint, is_ward, shift_facts, shift_title};
 use i18n::t;
 use input::shifts::read_shift_template;
-use input::table::Warnings;
+use input::table::{TableError, Warnings};
 use input::templates;
 use maud::{Markup, html};
-use output::Cell;
-use output::tables::{self, schedules};
 use std::collections::BTreeMap;
 use wire::names::last_segment;
 use wire::v1;
@@ -25,26 +24,17 @@ type Shifts = BTreeMap<String, Vec<v1::Shift>>;
 pub(super) async fn template(context: &RequestContext<'_>) -> Result<Vec<u8>, PageError> {
     let mut all = Vec::new();
     for facility in scope::fetch_all(context).await? {
-        let current = fetch_schedules(context, &facility).await?;
+        let current = fetch_schedules(context, &facility, linearizable()).await?;
         all.push((facility, current.schedules));
     }
     let language = context.language;
     write_file(move || templates::hours(language, &all)).await
 }
 
-async fn fetch_schedules(
-    context: &RequestContext<'_>,
-    facility: &v1::Facility,
-) -> Result<v1::GetSchedulesResponse, PageError> {
-    let parent = facility.name.clone();
-    let consistency = linearizable();
-    rpc!(context, Capacities.get_schedules(GetSchedulesRequest { parent, consistency }))
-}
-
 pub(super) async fn preview(context: &RequestContext<'_>) -> PageResult {
     let own = scope::only_facility(context);
-    let (sheet, warnings) =
-        read_file(context, move |file, warnings| read_shift_template(file, own, warnings)).await?;
+    let read = move |file: &[u8], warnings: &mut _| read_shift_template(file, own, warnings);
+    let (sheet, warnings) = context.parse_upload(read, TableError::texts).await?;
     compare(context, sheet, Preview { warnings, ..Preview::default() }).await
 }
 
@@ -61,16 +51,11 @@ async fn compare(context: &RequestContext<'_>, sheet: Shifts, mut preview: Previ
     let mut stranded = 0;
     for (name, rows) in by_facility {
         let facility = scope::fetch(context, &name).await?;
-        let current = fetch_schedules(context, &facility).await?;
+        let current = fetch_schedules(context, &facility, linearizable()).await?;
         let resolved = resolve(context, &facility, rows, &mut preview.warnings)?;
         for (service, shifts) in resolved {
-            let before = current
-                .schedules
-                .iter()
-                .find(|it| it.service == service)
-                .cloned()
-                .unwrap_or_default();
-            if are_same(&before.shifts, &shifts) {
+            let before = current.schedules.iter().find(|it| it.service == service);
+            if before.is_some_and(|before| are_same(&before.shifts, &shifts)) {
                 preview.unchanged += 1;
                 continue;
             }
@@ -85,7 +70,7 @@ async fn compare(context: &RequestContext<'_>, sheet: Shifts, mut preview: Previ
             preview.changes.push(Change {
                 name: context.service_label(&facility, &request.service),
                 detail: facility.display_name.clone(),
-                before: render_shifts(context, &before),
+                before: render_shifts(context, before),
                 after: render_effect(context, &effect),
             });
             stranded += effect.affected_total;
@@ -140,27 +125,20 @@ async fn dry_run(
     result.map_err(|failure| with_subject(context, &short_name(&request.service), failure))
 }
 
-fn render_shifts(context: &RequestContext<'_>, schedule: &v1::Schedule) -> Markup {
-    html! {
-        @if schedule.shifts.is_empty() { (t!(context, "web-import-no-hours")) }
-        @for shift in &schedule.shifts { p {
-            @let days = Cell::List(shift.weekdays.iter().copied().map(tables::weekday).collect());
-            (context.cell_title(days)) " · " (format_hours(shift.from_minute, shift.until_minute))
-            @if shift.practitioner > 0 {
-                " · " (t!(context, "import-template-practitioner")) " " (shift.practitioner)
-            }
-            br;
-            (settings_line(context, schedules::SHIFT.columns(), &schedules::shift(schedule, shift)))
-        } }
-    }
+fn render_shifts(context: &RequestContext<'_>, schedule: Option<&v1::Schedule>) -> Markup {
+    let Some(schedule) = schedule else { return html! { (t!(context, "web-import-no-hours")) } };
+    html! { @for shift in &schedule.shifts { p {
+        @let owner = t!(context, "web-clinic-practitioner-number", number = shift.practitioner);
+        (shift_title(context, shift)) (shift_facts(context, shift, &owner))
+    } } }
 }
 
 fn render_effect(context: &RequestContext<'_>, effect: &v1::ScheduleResponse) -> Markup {
     let v1::ScheduleResponse { schedule, opened, removed, affected_total: count, .. } = effect;
     html! {
-        @if let Some(schedule) = schedule { (render_shifts(context, schedule)) }
+        (render_shifts(context, schedule.as_ref()))
         p { (t!(context, "web-ward-slots-opened", opened, removed)) }
-        @if *count > 0 { p.late { (t!(context, "web-import-stranded", count)) } }
+        @if *count > 0 { (Tag::warning(t!(context, "web-import-stranded", count))) }
     }
 }
 

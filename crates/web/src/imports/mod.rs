@@ -16,8 +16,6 @@ use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult};
 use crate::request::portal::Portal;
 use form::Sheet;
-use input::table::{TableError, Warnings};
-use std::fmt::Display;
 
 const WORKBOOK_TYPE: &str = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet";
 
@@ -34,7 +32,7 @@ pub fn handles(context: &RequestContext<'_>) -> bool {
 }
 
 async fn page(context: &RequestContext<'_>) -> PageResult {
-    form::render(context, None).await
+    form::show(context, None).await
 }
 
 async fn submit(context: &RequestContext<'_>) -> PageResult {
@@ -49,7 +47,7 @@ async fn submit(context: &RequestContext<'_>) -> PageResult {
     match result {
         // The error page repeats a confirmation, but cannot repeat an upload.
         Err(failure) if failure.is_retryable() && context.fields.has("confirm") => Err(failure),
-        Err(failure) => form::render(context, Some(&failure)).await,
+        Err(failure) => form::show(context, Some(&failure)).await,
         result => result,
     }
 }
@@ -63,37 +61,16 @@ async fn template(context: &RequestContext<'_>) -> PageResult {
     };
     match workbook {
         Ok(bytes) => layout::download(WORKBOOK_TYPE, &sheet.file_name(context), bytes),
-        Err(failure) => form::render(context, Some(&failure)).await,
+        Err(failure) => form::show(context, Some(&failure)).await,
     }
-}
-
-/// Parses the uploaded file on a blocking thread.
-async fn read_file<T: Send + 'static>(
-    context: &RequestContext<'_>,
-    read: impl FnOnce(&[u8], &mut Warnings) -> Result<T, TableError> + Send + 'static,
-) -> Result<(T, Warnings), PageError> {
-    let file = context.file.clone();
-    let task = tokio::task::spawn_blocking(move || {
-        let mut warnings = Warnings::default();
-        let parsed = read(&file, &mut warnings);
-        parsed.map(|parsed| (parsed, warnings))
-    });
-    task.await.map_err(internal_error)?.map_err(|error| table_error(context, &error))
 }
 
 /// Writes a workbook on a blocking thread.
 async fn write_file(
     write: impl FnOnce() -> std::io::Result<Vec<u8>> + Send + 'static,
 ) -> Result<Vec<u8>, PageError> {
-    tokio::task::spawn_blocking(write).await.map_err(internal_error)?.map_err(internal_error)
-}
-
-fn table_error(context: &RequestContext<'_>, error: &TableError) -> PageError {
-    PageError::InvalidInput(error.texts().into_language(context.language))
-}
-
-fn internal_error(error: impl Display) -> PageError {
-    PageError::Rpc(tonic::Status::internal(error.to_string()))
+    let written = tokio::task::spawn_blocking(write).await.unwrap_or_else(|it| Err(it.into()));
+    written.map_err(|error| PageError::Rpc(tonic::Status::internal(error.to_string())))
 }
 
 /// Prefixes a rejection with what it concerns. A transient error is returned as it is.

@@ -2,12 +2,14 @@
 
 use super::form::Sheet;
 use super::with_subject;
-use crate::components::forms;
+use crate::components::page::Page;
 use crate::limits::IMPORT_CHANGES_MAX;
 use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult};
 use crate::request::fields::Fields;
 use crate::translation::capitalize;
+use crate::ui::{self, Button, Card, Notice, Table};
+use crate::ward::confirmation_bar;
 use base64::prelude::{BASE64_URL_SAFE_NO_PAD as BASE64, Engine};
 use i18n::t;
 use input::table::Warnings;
@@ -39,40 +41,33 @@ impl Preview {
     pub fn render(&self, context: &RequestContext<'_>, confirmation: Option<Fields>) -> PageResult {
         let sheet = Sheet::requested(context)?;
         let count = self.changes.len();
-        let headings = [
-            t!(context, "web-import-subject"),
-            t!(context, "web-import-before"),
-            t!(context, "web-import-after"),
-        ];
+        let before = t!(context, "web-import-before");
+        let after = t!(context, "web-import-after");
         let rows = html! { @for change in self.changes.iter().take(IMPORT_CHANGES_MAX) { tr {
-            th scope="row" { (change.name) br; small { (change.detail) } }
+            th scope="row" { (change.name) small { (change.detail) } }
             td { (change.before) }
             td { (change.after) }
         } } };
-        let button = html! {
-            button.main name="confirm" value="1" { (t!(context, "web-import-apply")) }
-        };
+        let headings = [t!(context, "web-import-subject"), before, after];
+        let table = Table::new(t!(context, "web-import-changes"), &headings, rows);
+
+        let button = Button::submit(t!(context, "web-import-apply")).main().value("confirm", 1);
+        // The requests can exceed the size of an ordinary form.
+        let confirm = confirmation.map(|fields| ui::upload_form("import", fields, button));
         let body = html! {
-            p { (t!(context, "web-import-summary", count, unchanged = self.unchanged)) }
-            @for notice in &self.notices { (forms::alert(notice)) }
+            @for notice in &self.notices { (Notice::warning(notice)) }
             @for warning in self.warnings.texts() {
-                p.late { (capitalize(&warning.into_language(context.language))) }
+                (Notice::warning(capitalize(&warning.into_language(context.language))))
             }
-            @if count > 0 { (forms::table(t!(context, "web-import-changes"), &headings, rows)) }
+            @if count > 0 { (Card::default().part(table)) }
             @if count > IMPORT_CHANGES_MAX {
-                p.hint { (t!(context, "web-import-first-shown", max = IMPORT_CHANGES_MAX)) }
+                p.soft { (t!(context, "web-import-first-shown", max = IMPORT_CHANGES_MAX)) }
             }
-            div.actions {
-                // The requests can exceed the size of an ordinary form.
-                @if let Some(fields) = confirmation {
-                    (forms::upload_form("import", fields, button))
-                }
-                a.button href=(sheet.fields().to_url("import")) {
-                    (t!(context, "web-ward-change-nothing-2"))
-                }
-            }
+            (confirmation_bar(context, ui::optional(confirm), &sheet.fields().to_url("import")))
         };
-        context.page(t!(context, "web-import-preview-title"), body)
+        let summary = t!(context, "web-import-summary", count, unchanged = self.unchanged);
+        let page = Page::new(t!(context, "web-import-preview-title")).wide();
+        page.subtitle(summary).render(context, body)
     }
 }
 

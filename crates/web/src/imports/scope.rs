@@ -15,11 +15,8 @@ use wire::v1;
 /// Returns the user's facility, unless they are an operator or their login covers an institution,
 /// in which case a cookie holds today's facility.
 pub(super) fn only_facility(context: &RequestContext<'_>) -> Option<Clues> {
-    if context.portal == Some(Portal::Ward) && context.cookie("facility").is_empty() {
-        Clues::parse(last_segment(&context.caller.facility)).ok()
-    } else {
-        None
-    }
+    let has_one = context.portal == Some(Portal::Ward) && context.cookie("facility").is_empty();
+    Clues::parse(last_segment(&context.caller.facility)).ok().filter(|_| has_one)
 }
 
 pub(super) fn includes_institution(context: &RequestContext<'_>, name: &str) -> bool {
@@ -32,16 +29,14 @@ pub(super) async fn fetch_all(
     context: &RequestContext<'_>,
 ) -> Result<Vec<v1::Facility>, PageError> {
     if only_facility(context).is_some() {
-        return Ok(vec![fetch_latest(context, &context.caller.facility).await?]);
+        return Ok(vec![context.facility_at(&context.caller.facility, linearizable()).await?]);
     }
-    let state: String = context.required_field("state")?;
-    let institution: String = context.required_field("institution")?;
     let all = rpc_list!(
         context,
         Catalogue
             .list_facilities(ListFacilitiesRequest {
-                state: state.clone(),
-                institution_code: institution.clone(),
+                state: context.required_field("state")?,
+                institution_code: context.required_field("institution")?,
                 consistency: linearizable(),
             })
             .facilities
@@ -70,7 +65,7 @@ pub(super) async fn fetch(
     name: &str,
 ) -> Result<v1::Facility, PageError> {
     let clues = last_segment(name);
-    let facility = fetch_latest(context, name).await;
+    let facility = context.facility_at(name, linearizable()).await;
     let facility = facility.map_err(|failure| with_subject(context, clues, failure))?;
     let is_own = match only_facility(context) {
         Some(_) => context.own_facility().await?.name == facility.name,
@@ -86,11 +81,4 @@ pub(super) async fn fetch(
         return Ok(facility);
     };
     Err(PageError::InvalidInput(message))
-}
-
-async fn fetch_latest(context: &RequestContext<'_>, name: &str) -> Result<v1::Facility, PageError> {
-    let name = name.to_owned();
-    let consistency = linearizable();
-    let response = rpc!(context, Catalogue.get_facility(GetFacilityRequest { name, consistency }))?;
-    Ok(response.facility.unwrap_or_default())
 }

@@ -2,7 +2,7 @@
 
 use super::form::Sheet;
 use super::preview::{Change, Preview, check_count, decode, encode, interrupted};
-use super::{read_file, scope, table_error, write_file};
+use super::{scope, write_file};
 use crate::components::layout;
 use crate::request::calls::linearizable;
 use crate::request::context::RequestContext;
@@ -11,7 +11,7 @@ use crate::request::portal::Portal;
 use crate::ward::is_ward;
 use i18n::t;
 use input::import::service_changes::{self, Difference};
-use input::table::LineErrors;
+use input::table::{LineErrors, TableError};
 use input::templates;
 use maud::html;
 use wire::v1;
@@ -46,9 +46,8 @@ async fn fetch_wards(
 
 pub(super) async fn preview(context: &RequestContext<'_>) -> PageResult {
     let own = scope::only_facility(context);
-    let (sheet, warnings) =
-        read_file(context, move |file, warnings| service_changes::read(file, own, warnings))
-            .await?;
+    let read = move |file: &[u8], warnings: &mut _| service_changes::read(file, own, warnings);
+    let (sheet, warnings) = context.parse_upload(read, TableError::texts).await?;
     scope::check_count(context, sheet.len())?;
     let is_operator = context.portal == Some(Portal::Operations);
     let mut preview = Preview { warnings, ..Preview::default() };
@@ -69,7 +68,7 @@ pub(super) async fn preview(context: &RequestContext<'_>) -> PageResult {
         for (record, difference) in differences {
             unconfirmed += usize::from(!is_operator && record.beds.is_some());
             let change = describe(context, &facility, &record, difference);
-            let beds = record.beds.unwrap_or_default();
+            let code = record.code.clone();
             if difference == Difference::New {
                 additions.push(v1::AddFacilityServiceRequest {
                     parent: name.clone(),
@@ -77,21 +76,18 @@ pub(super) async fn preview(context: &RequestContext<'_>) -> PageResult {
                     ..Default::default()
                 });
                 preview.changes.push(change);
-            } else if is_operator {
-                let name = format!("{name}/services/{}", record.code);
+            } else if let Some(beds) = record.beds.filter(|_| is_operator) {
+                let name = format!("{name}/services/{code}");
                 confirmations.push(v1::ConfirmCapacityRequest { name, beds, ..Default::default() });
                 preview.changes.push(change);
-            } else {
-                preview.warnings.add(t!(
-                    "web-import-beds-skipped",
-                    clues,
-                    code = record.code,
-                    beds
-                ));
+            } else if let Some(beds) = record.beds {
+                preview.warnings.add(t!("web-import-beds-skipped", clues, code, beds));
             }
         }
     }
-    errors.into_result(()).map_err(|error| table_error(context, &error))?;
+
+    let checked = errors.into_result(()).map_err(|it| it.texts().into_language(context.language));
+    checked.map_err(PageError::InvalidInput)?;
     check_count(context, preview.changes.len())?;
     if unconfirmed > 0 {
         preview.notices.push(t!(context, "web-import-needs-operator", count = unconfirmed));
@@ -107,21 +103,16 @@ fn describe(
     record: &v1::ServiceRecord,
     difference: Difference,
 ) -> Change {
-    let before = match difference {
-        Difference::New => t!(context, "web-import-absent").to_owned(),
-        Difference::Unconfirmed => t!(context, "web-import-unconfirmed").to_owned(),
-        Difference::Beds(beds) => t!(context, "web-import-beds", beds),
-    };
+    let before = html! { @match difference {
+        Difference::New => (t!(context, "web-import-absent")),
+        Difference::Unconfirmed => (t!(context, "web-import-unconfirmed")),
+        Difference::Beds(beds) => (t!(context, "web-import-beds", beds)),
+    } };
     let after = html! {
         (context.kind_label(record.kind))
-        @if let Some(beds) = record.beds { " · " (t!(context, "web-import-beds", beds)) }
+        @if let Some(beds) = record.beds { ", " (t!(context, "web-import-beds", beds)) }
     };
-    Change {
-        name: record.code.clone(),
-        detail: facility.display_name.clone(),
-        before: html! { (before) },
-        after,
-    }
+    Change { name: record.code.clone(), detail: facility.display_name.clone(), before, after }
 }
 
 pub(super) async fn apply(context: &RequestContext<'_>) -> PageResult {
@@ -131,29 +122,25 @@ pub(super) async fn apply(context: &RequestContext<'_>) -> PageResult {
     for v1::AddFacilityServiceRequest { parent, service, .. } in additions {
         let code = &service.as_ref().ok_or(PageError::NotFound)?.code;
         let name = format!("{parent}/services/{code}");
-        let request_id = context.request_id(count)?;
         let result = rpc!(
             context,
             Catalogue.add_facility_service(AddFacilityServiceRequest {
                 parent,
                 service,
-                request_id
+                request_id: context.request_id(count)?
             })
         );
         result.map_err(|failure| interrupted(context, count, &name, failure))?;
         count += 1;
     }
-    for v1::ConfirmCapacityRequest { name, beds, .. } in confirmations {
+    for v1::ConfirmCapacityRequest { name: ward, beds, .. } in confirmations {
+        let name = ward.clone();
         let request_id = context.request_id(count)?;
-        let result = rpc!(
+        rpc!(
             context,
-            Catalogue.confirm_capacity(ConfirmCapacityRequest {
-                name: name.clone(),
-                beds,
-                request_id
-            })
-        );
-        result.map_err(|failure| interrupted(context, count, &name, failure))?;
+            Catalogue.confirm_capacity(ConfirmCapacityRequest { name, beds, request_id })
+        )
+        .map_err(|failure| interrupted(context, count, &ward, failure))?;
         count += 1;
     }
     layout::redirect(&Sheet::Services.fields().with("applied", count).to_url("import"))

@@ -1,15 +1,16 @@
 //! The sheet of a pharmacy's stock.
 
-use super::form::Sheet;
+use super::form::{ImportForm, Sheet};
 use super::preview::{Change, Preview, decode, encode};
-use super::{read_file, write_file};
+use super::write_file;
 use crate::components::layout;
 use crate::request::calls::linearizable;
 use crate::request::context::RequestContext;
-use crate::request::error::{PageError, PageResult};
+use crate::request::error::{PageError, PageResult, Required};
 use crate::request::fields::with;
 use i18n::t;
 use input::medicines::read_stock;
+use input::table::TableError;
 use input::templates;
 use ledger::model::Moment;
 use maud::html;
@@ -33,31 +34,29 @@ pub(super) async fn template(context: &RequestContext<'_>) -> Result<Vec<u8>, Pa
 async fn fetch_stock(
     context: &RequestContext<'_>,
 ) -> Result<(Vec<v1::Medicine>, BTreeMap<String, v1::Stock>), PageError> {
+    let consistency = linearizable();
+    let pharmacy = &context.caller.facility;
     let catalogue = rpc_list!(
         context,
-        Medicines.list_medicines(ListMedicinesRequest { consistency: linearizable() }).medicines
+        Medicines.list_medicines(ListMedicinesRequest { consistency }).medicines
     );
     let stock: Vec<v1::Stock> = rpc_list!(
         context,
-        Medicines
-            .list_stock(ListStockRequest {
-                facility: context.caller.facility.clone(),
-                consistency: linearizable()
-            })
-            .stock
+        Medicines.list_stock(ListStockRequest { facility: pharmacy.clone(), consistency }).stock
     );
-    let by_key = stock.into_iter().map(|it| (it.medicine.clone().unwrap_or_default().clave, it));
-    Ok((catalogue, by_key.collect()))
+    let keyed = stock.into_iter().map(|it| Some((it.medicine.as_ref()?.clave.clone(), it)));
+    Ok((catalogue, keyed.collect::<Option<_>>().required("medicine")?))
 }
 
 pub(super) async fn preview(context: &RequestContext<'_>) -> PageResult {
     let pharmacy = context.own_facility().await?;
     let now = context.now;
-    let (counts, warnings) =
-        read_file(context, move |file, warnings| read_stock(file, &pharmacy, now, warnings))
-            .await?;
+    let read = move |file: &[u8], warnings: &mut _| read_stock(file, &pharmacy, now, warnings);
+    let (counts, warnings) = context.parse_upload(read, TableError::texts).await?;
     let (catalogue, stock) = fetch_stock(context).await?;
-    let complete = context.fields.has("complete");
+    let form: ImportForm = context.form()?;
+    let complete = form.complete.is_set();
+
     let mut preview = Preview { warnings, ..Preview::default() };
     let mut unmatched: Packs = counts.iter().map(|it| (it.clave.clone(), it.packs)).collect();
     for medicine in catalogue {
@@ -93,7 +92,7 @@ pub(super) async fn preview(context: &RequestContext<'_>) -> PageResult {
     }
     // Fix the time of the count now, so that handovers during the preview are subtracted from it.
     let shown = creation_time(context.required_field::<Uuid>("request")?.as_u128());
-    let ago = u64::from(context.fields.parsed::<u32>("minutes").unwrap_or(0)) * 60_000_000;
+    let ago = u64::from(form.minutes) * 60_000_000;
     let count_time = wire::time::timestamp(Moment::from_micros(shown.micros().saturating_sub(ago)));
     let report = v1::ReportStockRequest { counts, complete, count_time, ..Default::default() };
     // A report without changes still keeps the stock on offer.
@@ -101,9 +100,8 @@ pub(super) async fn preview(context: &RequestContext<'_>) -> PageResult {
 }
 
 pub(super) async fn apply(context: &RequestContext<'_>) -> PageResult {
-    let report = decode::<v1::ReportStockRequest>(context, "report")?.pop();
-    let v1::ReportStockRequest { counts, complete, count_time, .. } =
-        report.ok_or(PageError::NotFound)?;
+    let report = decode(context, "report")?.pop().ok_or(PageError::NotFound)?;
+    let v1::ReportStockRequest { counts, complete, count_time, .. } = report;
     let facility = context.caller.facility.clone();
     rpc_write!(
         context,

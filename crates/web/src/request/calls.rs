@@ -129,8 +129,16 @@ impl RequestContext<'_> {
 
     /// Fetches the facility that a resource name belongs to.
     pub async fn facility(&self, name: &str) -> Result<v1::Facility, PageError> {
+        self.facility_at(name, allow_stale()).await
+    }
+
+    /// Like [`Self::facility`], with this consistency.
+    pub async fn facility_at(
+        &self,
+        name: &str,
+        consistency: Option<v1::Consistency>,
+    ) -> Result<v1::Facility, PageError> {
         let name = facility_prefix(name).to_owned();
-        let consistency = allow_stale();
         let fetched = rpc!(self, Catalogue.get_facility(GetFacilityRequest { name, consistency }))?;
         fetched.facility.required("facility")
     }

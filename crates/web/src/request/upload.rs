@@ -7,8 +7,9 @@ use crate::request::fields::Fields;
 use crate::request::file_stream::DOCUMENT_PAGES;
 use crate::request::portal::Portal;
 use http_body_util::{BodyExt, LengthLimitError, Limited};
-use i18n::t;
+use i18n::{Texts, t};
 use input::icalendar::{CALENDAR_BYTES_MAX, CalendarError};
+use input::table::Warnings;
 use multer::Multipart;
 use prost::bytes::Bytes;
 use std::convert::Infallible;
@@ -51,6 +52,23 @@ impl RequestContext<'_> {
         let incomplete = || self.input_error(t!("web-clinic-upload-incomplete"));
         (self.fields, self.file) = form.ok_or_else(incomplete)?;
         Ok(())
+    }
+
+    /// Parses the uploaded file on a blocking thread.
+    pub async fn parse_upload<T: Send + 'static, E: Send + 'static>(
+        &self,
+        parse: impl FnOnce(&[u8], &mut Warnings) -> Result<T, E> + Send + 'static,
+        describe: fn(&E) -> Texts<String>,
+    ) -> Result<(T, Warnings), PageError> {
+        let file = self.file.clone();
+        let task = tokio::task::spawn_blocking(move || {
+            let mut warnings = Warnings::default();
+            parse(&file, &mut warnings).map(|parsed| (parsed, warnings))
+        });
+
+        let parsed =
+            task.await.map_err(|it| PageError::Rpc(tonic::Status::from_error(it.into())))?;
+        parsed.map_err(|it| PageError::InvalidInput(describe(&it).into_language(self.language)))
     }
 }
 

@@ -29,6 +29,8 @@ pub struct Field {
     accept: Option<&'static str>,
     input_mode: Option<&'static str>,
     autocomplete: Option<&'static str>,
+    placeholder: Option<&'static str>,
+    suggestions: Vec<(String, String)>,
     is_required: bool,
     has_focus: bool,
     hides_label: bool,
@@ -80,6 +82,16 @@ impl Field {
     /// Explains what to enter.
     pub fn hint(self, hint: impl Render) -> Self {
         Self { hint: Some(hint.render()), ..self }
+    }
+
+    /// Shows a hint inside an empty input, for a field with a hidden label.
+    pub fn placeholder(self, text: &'static str) -> Self {
+        Self { placeholder: Some(text), ..self }
+    }
+
+    /// Suggests values, each with a label. The user may still type another.
+    pub fn suggestions(self, suggestions: &[(String, String)]) -> Self {
+        Self { suggestions: suggestions.to_vec(), ..self }
     }
 
     /// Shows why the value was rejected, if it was.
@@ -146,11 +158,16 @@ impl Field {
 
         html! { @match &self.control {
             Control::Input(kind) => {
+                @let list = self.suggestions.first().map(|_| format!("{id}-list"));
                 input.input type=(kind) id=(id) name=(name) value=[value] min=[&self.min]
                     max=[&self.max] maxlength=[self.max_length] accept=[self.accept]
                     inputmode=[self.input_mode] autocomplete=[self.autocomplete] spellcheck="false"
                     required[self.is_required] autofocus[self.has_focus] aria-invalid=[invalid]
-                    aria-describedby=[description] readonly[self.is_read_only];
+                    aria-describedby=[description] readonly[self.is_read_only]
+                    placeholder=[self.placeholder] list=[&list];
+                @if let Some(list) = list { datalist id=(list) {
+                    @for (value, text) in &self.suggestions { option value=(value) { (text) } }
+                } }
             }
             Control::TextArea => {
                 textarea.input id=(id) name=(name) maxlength=[self.max_length] autocomplete="off"

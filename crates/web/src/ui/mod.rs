@@ -19,6 +19,7 @@ mod popover;
 mod progress;
 mod row;
 mod table;
+mod week;
 
 pub use alert::*;
 pub use appointment::*;
@@ -36,6 +37,7 @@ pub use popover::*;
 pub use progress::*;
 pub use row::*;
 pub use table::*;
+pub use week::*;
 
 use maud::{Markup, Render, html};
 

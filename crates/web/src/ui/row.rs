@@ -7,6 +7,7 @@ use maud::{Markup, Render, html};
 /// A row of a worklist: who or what, its state, and an action.
 #[derive(Default)]
 pub struct Item {
+    id: Option<String>,
     lead: Markup,
     title: Markup,
     details: Markup,
@@ -24,6 +25,11 @@ impl Item {
     /// Creates a row that is one link. It must not contain links or buttons.
     pub fn link(title: impl Render, url: impl Into<String>) -> Self {
         Self { url: Some(url.into()), ..Self::new(title) }
+    }
+
+    /// Sets the ID that links refer to.
+    pub fn id(self, id: String) -> Self {
+        Self { id: Some(id), ..self }
     }
 
     /// Puts an icon, a disc or a chip before the title.
@@ -81,7 +87,7 @@ impl Render for Item {
             @if let Some(url) = &self.url {
                 li.linked { a.item.sel[self.is_selected] href=(url) { (content) (Icon::Next) } }
             } @else {
-                li.item.sel[self.is_selected] { (content) }
+                li.item.sel[self.is_selected] id=[&self.id] { (content) }
             }
         }
     }

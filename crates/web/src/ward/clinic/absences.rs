@@ -1,197 +1,150 @@
 //! Imports a practitioner's absences from a calendar file. Every change is previewed first.
 
-use super::period::Clinic;
+use super::period::{Clinic, fetch_schedules};
 use super::{practitioners, stranded, timetable};
-use crate::components::{datetime, forms, layout};
+use crate::components::layout;
+use crate::components::page::Page;
 use crate::request::calls::linearizable;
 use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult};
-use crate::request::fields::with;
+use crate::request::fields::{Fields, Flag, with};
 use crate::translation::capitalize;
+use crate::ui::{self, Button, Card, Field, Item, Notice};
 use base64::prelude::{BASE64_URL_SAFE_NO_PAD as BASE64, Engine};
 use i18n::t;
-use input::icalendar::{self, CalendarError, Window};
+use input::icalendar::{Window, read_absences};
 use input::table::Warnings;
 use input::values;
 use maud::{Markup, html};
 use output::tables::absences::{self, ImportEffect};
 use prost::Message;
+use serde::Deserialize;
 use wire::v1;
 
-/// Renders the upload form, and each practitioner's imported absences.
+#[derive(Deserialize)]
+struct AbsenceForm {
+    practitioner: Option<u32>,
+    until: Option<String>,
+    undo: Flag,
+    clear: Flag,
+    /// The encoded request that the user confirmed, and the [`fingerprint`]s of its preview.
+    import: Option<String>,
+    listed: Option<String>,
+    /// The practitioner whose absences were just saved.
+    saved: Option<u32>,
+}
+
+/// Renders each practitioner's imported absences and the upload form, and handles their forms.
 pub async fn page(context: &RequestContext<'_>) -> PageResult {
-    render(context, None).await
-}
-
-/// Previews an uploaded calendar, an undo or a removal, or applies a preview that the user has
-/// confirmed.
-pub async fn submit(context: &RequestContext<'_>) -> PageResult {
-    match Box::pin(preview_or_apply(context)).await {
-        Err(failure) if !failure.is_retryable() => render(context, Some(&failure)).await,
-        result => result,
-    }
-}
-
-async fn render(context: &RequestContext<'_>, failure: Option<&PageError>) -> PageResult {
+    let form: AbsenceForm = context.form()?;
     let clinic = Clinic::fetch(context).await?;
-    let schedules = clinic.schedules(context).await?;
-    let scheduled = practitioners::scheduled_practitioners(&schedules);
-    let mut importers = scheduled.clone();
-    for schedule in &schedules {
-        importers.extend(&schedule.undoable_imports);
-        let imported = schedule.exceptions.iter().filter(|one| one.imported);
-        importers.extend(imported.map(|one| one.practitioner));
+    let mut error = None;
+    if context.is_post() {
+        match Box::pin(preview_or_apply(&clinic, &form)).await {
+            Err(failure) if !failure.is_retryable() => error = Some(failure.message(context)),
+            result => return result,
+        }
     }
-    let selected = context.fields.parsed("practitioner");
-    let stranded = Box::pin(stranded_link(context, &clinic)).await?;
+
+    let schedules = clinic.schedules().await?;
+    let stranded = Box::pin(stranded::list(&clinic)).await?;
+    let mut importers = practitioners::scheduled(&schedules);
+    let people = practitioners::options(&clinic, &importers);
+    for v1::Schedule { undoable_imports, exceptions, .. } in &schedules {
+        importers.extend(undoable_imports);
+        importers.extend(exceptions.iter().filter(|it| it.imported).map(|it| it.practitioner));
+    }
+
     let body = html! {
-        @if let Some(failure) = failure { (forms::alert(&failure.message(context))) }
-        @if let Some(number) = context.fields.parsed("saved") {
-            @let name = clinic.practitioner_label(context, number);
-            (forms::success(&t!(context, "web-clinic-absences-saved", name)))
+        (ui::optional(error.map(Notice::error)))
+        @if let Some(name) = form.saved.map(|number| clinic.practitioner_label(number)) {
+            (Notice::success(t!(context, "web-clinic-absences-saved", name)))
         }
-        (stranded)
-        p.hint { (t!(context, "web-clinic-absences-hint")) }
-        @if scheduled.is_empty() { p { (t!(context, "web-clinic-practitioners-empty")) } } @else {
-            form.card.upload method="post" action="absences" enctype="multipart/form-data" {
-                label {
-                    (t!(context, "web-clinic-absences-practitioner"))
-                    select name="practitioner" required {
-                        option value="" { (t!(context, "web-clinic-absences-choose")) }
-                        @for number in scheduled {
-                            option value=(number) selected[selected == Some(number)] {
-                                (clinic.practitioner_label(context, number))
-                            }
-                        }
-                    }
-                }
-                label {
-                    (t!(context, "web-clinic-absences-file"))
-                    input type="file" name="file" accept=".ics,text/calendar" required;
-                }
-                label {
-                    (t!(context, "web-clinic-absences-until"))
-                    input type="date" name="until" value=(context.fields.text("until"));
-                }
-                button.main { (t!(context, "web-clinic-absences-preview")) }
-            }
-        }
-        @for number in importers { (render_imported(context, &clinic, &schedules, number)) }
-        p { a href="services" { (t!(context, "web-ward-consultation-schedule")) } }
+        @if people.is_empty() { (Notice::warning(t!(context, "web-clinic-practitioners-empty"))) }
+        @else { (upload_form(&clinic, people, form.saved.is_none())) }
+        @for number in importers { (ui::optional(imported_card(&clinic, &schedules, number))) }
+        (ui::optional(stranded))
     };
     context.page(t!(context, "web-clinic-absences"), body)
 }
 
-/// Renders a link to the schedule page that reschedules stranded bookings, if there are any.
-async fn stranded_link(context: &RequestContext<'_>, clinic: &Clinic) -> Result<Markup, PageError> {
-    let parent = clinic.facility.name.clone();
-    let consistency = context.read_consistency();
-    let all = rpc!(
-        context,
-        Bookings.get_stranded_bookings(GetStrandedBookingsRequest { parent, consistency })
-    )?;
-    let first = all.bookings.first().and_then(|first| first.booking.as_ref());
-    Ok(html! { @if let Some(booking) = first { p {
-        a.late href=(with("service", &booking.service).to_url("schedule")) {
-            (t!(context, "web-ward-appointments-reschedule")) " (" (all.total) ")"
-        }
-    } } })
+fn upload_form(clinic: &Clinic<'_>, people: Vec<(String, String)>, is_open: bool) -> Markup {
+    let context = clinic.context;
+    let nobody = (String::new(), t!(context, "web-clinic-absences-choose").to_owned());
+    let people = [nobody].into_iter().chain(people);
+    let content = html! {
+        p.soft { (t!(context, "web-clinic-absences-hint")) }
+        (Field::select("practitioner", t!(context, "web-clinic-practitioner"), people)
+            .value(context.fields.text("practitioner")).required())
+        (Field::file("file", t!(context, "web-clinic-absences-file"), ".ics").required())
+        (Field::input("date", "until", t!(context, "web-clinic-absences-until"))
+            .value(context.fields.text("until")))
+        (ui::action_bar(Button::submit(t!(context, "web-clinic-absences-preview")).main()))
+    };
+    let form = ui::upload_form("absences", Fields::default(), content);
+    ui::disclosure("upload", t!(context, "web-clinic-absences-upload"), is_open, form)
 }
 
-/// Renders a practitioner's upcoming imported absences, with the buttons that undo or remove them.
-fn render_imported(
-    context: &RequestContext<'_>,
-    clinic: &Clinic,
-    schedules: &[v1::Schedule],
-    number: u32,
-) -> Markup {
-    let today = clinic.today.to_string();
+/// Returns a practitioner's upcoming imported absences, with the buttons that undo or remove them.
+fn imported_card(clinic: &Clinic<'_>, schedules: &[v1::Schedule], number: u32) -> Option<Card> {
+    let context = clinic.context;
     let all = schedules.iter().flat_map(|schedule| absences::imported(schedule, number));
-    let upcoming = distinct(all.filter(|absence| absence.last_date >= today));
+    let upcoming = rows(context, all.filter(|it| it.last_date >= clinic.today.to_string()));
     let can_undo = schedules.iter().any(|schedule| schedule.undoable_imports.contains(&number));
-    let button = |action, label| {
-        forms::button("absences", with("practitioner", number).with(action, 1), label)
+
+    let fields = |action| with("practitioner", number).with(action, 1);
+    let button = |action, label| Button::submit(label).post("absences", fields(action));
+    let buttons = html! {
+        @if can_undo { (button("undo", t!(context, "web-clinic-absences-undo"))) }
+        @if !upcoming.is_empty() { (button("clear", t!(context, "web-clinic-absences-clear"))) }
     };
-    html! { @if can_undo || !upcoming.is_empty() { div.card id={ "practitioner-" (number) } {
-        (render_list(context, &clinic.practitioner_label(context, number), &upcoming))
-        div.actions {
-            @if can_undo { (button("undo", t!(context, "web-clinic-absences-undo"))) }
-            @if !upcoming.is_empty() { (button("clear", t!(context, "web-clinic-absences-clear"))) }
-        }
-    } } }
+    let card = Card::new(clinic.practitioner_label(number)).aside(buttons);
+    (can_undo || !upcoming.is_empty()).then(|| card.counted_list(upcoming.into_iter()))
 }
 
 /// Sorts absences, and lists those that several services share once.
-fn distinct<'a>(
+fn rows<'a>(
+    context: &RequestContext<'_>,
     all: impl Iterator<Item = &'a v1::ScheduleException>,
-) -> Vec<&'a v1::ScheduleException> {
+) -> Vec<Item> {
     let mut all: Vec<_> = all.collect();
     all.sort_by_key(|one| (&one.first_date, one.from_minute, &one.last_date, one.until_minute));
     all.dedup();
-    all
-}
-
-fn render_list(
-    context: &RequestContext<'_>,
-    title: &str,
-    all: &[&v1::ScheduleException],
-) -> Markup {
-    let day = |date: &str| context.format_iso_day(date);
-    let rows = all.iter().map(|absence| {
-        let v1::ScheduleException { first_date, last_date, from_minute, until_minute, .. } =
-            absence;
-        html! { p {
-            (capitalize(&day(first_date).unwrap_or_default()))
-            @if last_date != first_date { " – " (day(last_date).unwrap_or_default()) }
-            @if (*from_minute, *until_minute) != (0, 0) {
-                " · " (timetable::format_hours(*from_minute, *until_minute))
-            }
-        } }
-    });
-    forms::list_with_count(title, rows)
+    all.iter().map(|absence| Item::new(timetable::exception_title(context, absence))).collect()
 }
 
 /// Returns the import that the form describes, without a service.
 async fn requested_import(
-    context: &RequestContext<'_>,
-    clinic: &Clinic,
-    warnings: &mut Warnings,
-) -> Result<v1::ImportAbsencesRequest, PageError> {
-    let fields = &context.fields;
-    if fields.has("import") {
-        let bytes = BASE64.decode(fields.text("import")).map_err(|_| PageError::NotFound)?;
-        return Message::decode(bytes.as_slice()).map_err(|_| PageError::NotFound);
+    clinic: &Clinic<'_>,
+    form: &AbsenceForm,
+) -> Result<(v1::ImportAbsencesRequest, Warnings), PageError> {
+    if let Some(encoded) = &form.import {
+        let import = BASE64.decode(encoded).ok().and_then(|it| Message::decode(&it[..]).ok());
+        return Ok((import.ok_or(PageError::NotFound)?, Warnings::default()));
     }
-    let practitioner = context.required_field("practitioner")?;
-    let undo = fields.has("undo");
+    let practitioner = form.practitioner.ok_or(PageError::NotFound)?;
+    let undo = form.undo.is_set();
     let import = v1::ImportAbsencesRequest { practitioner, undo, ..Default::default() };
-    if undo || fields.has("clear") {
-        return Ok(import);
+    if undo || form.clear.is_set() {
+        return Ok((import, Warnings::default()));
     }
-    let until = fields.has("until").then(|| values::parse_day(fields.text("until"))).transpose();
+
+    let Clinic { context, zone, today, .. } = *clinic;
+    let until = form.until.as_deref().map(values::parse_day).transpose();
     let label = t!(context, "web-clinic-absences-until");
     let until = until.map_err(|error| context.invalid_field(label, &error))?;
-    let zone = datetime::zone(&clinic.facility.time_zone);
-    let file = context.file.clone();
-    let window = Window { zone, today: clinic.today, until };
-    let read = tokio::task::spawn_blocking(move || {
-        let mut warnings = Warnings::default();
-        (icalendar::read_absences(&file, window, &mut warnings), warnings)
-    });
-    let internal = |error: tokio::task::JoinError| tonic::Status::internal(error.to_string());
-    let (absences, found) = read.await.map_err(|error| PageError::Rpc(internal(error)))?;
-    *warnings = found;
-    let invalid =
-        |CalendarError(texts)| PageError::InvalidInput(texts.into_language(context.language));
-    Ok(v1::ImportAbsencesRequest { absences: absences.map_err(invalid)?, ..import })
+    let window = Window { zone, today, until };
+    let read = move |file: &[u8], warnings: &mut _| read_absences(file, window, warnings);
+    let (absences, warnings) = context.parse_upload(read, |error| error.0.clone()).await?;
+    Ok((v1::ImportAbsencesRequest { absences, ..import }, warnings))
 }
 
-/// Sends an import for one service. Without a request ID, it is a preview.
+/// Sends an import for one service, as this step of the form. Without a step, it is a preview.
 async fn send(
     context: &RequestContext<'_>,
     import: &v1::ImportAbsencesRequest,
     service: &str,
-    request_id: Option<String>,
+    step: Option<u32>,
     strand: bool,
 ) -> Result<v1::ScheduleResponse, PageError> {
     rpc!(
@@ -201,47 +154,45 @@ async fn send(
             practitioner: import.practitioner,
             absences: import.absences.clone(),
             undo: import.undo,
-            preview: request_id.is_none(),
-            request_id: request_id.unwrap_or_default(),
+            preview: step.is_none(),
+            request_id: step.map_or(Ok(String::new()), |step| context.request_id(step))?,
             strand,
         })
     )
 }
 
-async fn preview_or_apply(context: &RequestContext<'_>) -> PageResult {
-    let clinic = Clinic::fetch(context).await?;
-    let mut warnings = Warnings::default();
-    let import = requested_import(context, &clinic, &mut warnings).await?;
-    let parent = clinic.facility.name.clone();
-    let consistency = linearizable();
-    let all = rpc!(context, Capacities.get_schedules(GetSchedulesRequest { parent, consistency }))?;
-    let is_changed = |schedule: &&v1::Schedule| match import.undo {
-        true => schedule.undoable_imports.contains(&import.practitioner),
-        false => absences::concerns(schedule, import.practitioner),
-    };
+async fn preview_or_apply(clinic: &Clinic<'_>, form: &AbsenceForm) -> PageResult {
+    let context = clinic.context;
+    let (import, warnings) = requested_import(clinic, form).await?;
+    let v1::ImportAbsencesRequest { practitioner, undo, .. } = import;
+    let all = fetch_schedules(context, &clinic.facility, linearizable()).await?;
+
+    // Each service keeps its step, and so its request ID, if the form is sent again.
+    let mut steps = Vec::new();
     let mut effects = Vec::new();
-    // Each service keeps its index, and so its request ID, if the form is sent again.
-    for (step, before) in (0..).zip(&all.schedules).filter(|(_, before)| is_changed(before)) {
-        let response = send(context, &import, &before.service, None, false).await?;
-        effects
-            .push((step, ImportEffect::new(before, response, import.practitioner, clinic.today)));
+    for (step, before) in (0..).zip(&all.schedules) {
+        let can_undo = before.undoable_imports.contains(&practitioner);
+        if (undo && can_undo) || (!undo && absences::concerns(before, practitioner)) {
+            let response = send(context, &import, &before.service, None, false).await?;
+            effects.push(ImportEffect::new(before, response, practitioner, clinic.today));
+            steps.push(step);
+        }
     }
-    let (steps, effects): (Vec<u32>, Vec<_>) = effects.into_iter().unzip();
+
     // Apply the import only if it strands no bookings but those that the user has seen.
-    let listed: Vec<_> = context.fields.text("listed").split(' ').collect();
-    let is_confirmed = context.fields.has("import")
-        && effects.iter().all(|one| one.is_empty() || listed.contains(&fingerprint(one).as_str()));
-    if !is_confirmed {
-        return render_preview(context, &clinic, &import, &effects, &warnings).await;
+    let listed: Vec<_> = form.listed.iter().flat_map(|all| all.split(' ')).collect();
+    let was_shown = |it: &ImportEffect| it.is_empty() || listed.contains(&fingerprint(it).as_str());
+    if form.import.is_none() || !effects.iter().all(was_shown) {
+        return preview(clinic, &import, &effects, &warnings).await;
     }
+
     let mut revision = all.revision;
     for (step, effect) in steps.into_iter().zip(&effects) {
-        let id = context.request_id(step)?;
         let strand = effect.response.affected_total > 0;
-        let response = send(context, &import, &effect.service, Some(id), strand).await?;
+        let response = send(context, &import, &effect.service, Some(step), strand).await?;
         revision = revision.max(response.revision);
     }
-    layout::redirect(&with("at", revision).with("saved", import.practitioner).to_url("absences"))
+    layout::redirect(&with("at", revision).with("saved", practitioner).to_url("absences"))
 }
 
 /// Identifies the bookings that an import affects in one service.
@@ -250,70 +201,58 @@ fn fingerprint(effect: &ImportEffect) -> String {
     format!("{code}-{}", stranded::impact_fingerprint(&effect.response))
 }
 
-async fn render_preview(
-    context: &RequestContext<'_>,
-    clinic: &Clinic,
+async fn preview(
+    clinic: &Clinic<'_>,
     import: &v1::ImportAbsencesRequest,
     effects: &[ImportEffect],
     warnings: &Warnings,
 ) -> PageResult {
-    let added = distinct(effects.iter().flat_map(|effect| &effect.added));
-    let removed = distinct(effects.iter().flat_map(|effect| &effect.removed));
-    let listed: Vec<_> = effects.iter().map(fingerprint).collect();
-    let confirmed = with("import", BASE64.encode(import.encode_to_vec()));
-    let confirmed = confirmed.with("listed", listed.join(" "));
-    let affected = effects.iter().flat_map(|effect| effect.response.affected.iter().cloned());
-    let affected = v1::ScheduleResponse {
-        affected: affected.collect(),
-        affected_total: effects.iter().map(|effect| effect.response.affected_total).sum(),
-        ..Default::default()
+    let context = clinic.context;
+    let listed = effects.iter().map(fingerprint).collect::<Vec<_>>().join(" ");
+    let confirmed = with("import", BASE64.encode(import.encode_to_vec())).with("listed", listed);
+    let affected: Vec<_> = effects.iter().flat_map(|it| it.response.affected.clone()).collect();
+    let confirmation = stranded::confirmation(clinic, &affected, confirmed, "absences").await;
+
+    let added = rows(context, effects.iter().flat_map(|effect| &effect.added));
+    let removed = rows(context, effects.iter().flat_map(|effect| &effect.removed));
+    let card = |title, rows: Vec<Item>| {
+        ui::optional((!rows.is_empty()).then(|| Card::new(title).counted_list(rows.into_iter())))
     };
-    let is_unchanged = effects.iter().all(ImportEffect::is_empty);
     let body = html! {
         @if context.fields.has("import") {
-            (forms::alert(t!(context, "web-ward-list-changed-nothing")))
+            (Notice::error(t!(context, "web-ward-list-changed-nothing")))
         }
         @for warning in warnings.texts() {
-            p.late { (capitalize(&warning.into_language(context.language))) "." }
+            (Notice::warning(capitalize(&warning.into_language(context.language))))
         }
-        @if is_unchanged { (forms::success(t!(context, "icalendar-unchanged"))) } @else {
-            p.hint { (t!(context, "icalendar-preview-only")) }
-            @if !added.is_empty() {
-                (render_list(context, t!(context, "web-clinic-absences-added"), &added))
-            }
-            @if !removed.is_empty() {
-                (render_list(context, t!(context, "web-clinic-absences-removed"), &removed))
-            }
-            @for effect in effects { (render_slots(context, clinic, effect)) }
-            (stranded::render_affected(context, &affected).await?)
-            @if affected.affected_total > 0 {
-                p { (t!(context, "web-clinic-absences-not-cancelled")) }
-            }
-        }
-        div.actions {
-            @if !is_unchanged {
-                (forms::main_button("absences", confirmed, t!(context, "web-ward-yes-make-change")))
-            }
-            a.button href="absences" { (t!(context, "web-ward-change-nothing-2")) }
+        @if effects.iter().all(ImportEffect::is_empty) {
+            (Notice::success(t!(context, "icalendar-unchanged")))
+            (stranded::confirmation_bar(context, html! {}, "absences"))
+        } @else {
+            (card(t!(context, "web-clinic-absences-added"), added))
+            (card(t!(context, "web-clinic-absences-removed"), removed))
+            @for effect in effects { (slots_card(clinic, effect)) }
+            @if !affected.is_empty() { (Notice::warning(t!(context, "web-ward-not-cancelled"))) }
+            (confirmation)
         }
     };
-    let name = clinic.practitioner_label(context, import.practitioner);
-    context.page(&t!(context, "web-clinic-absences-of", name), body)
+    let name = clinic.practitioner_label(import.practitioner);
+    let title = t!(context, "web-clinic-absences-of", name);
+    Page::new(&title).subtitle(t!(context, "icalendar-preview-only")).render(context, body)
 }
 
-/// Renders the slots that an import would close in one service, by day.
-fn render_slots(context: &RequestContext<'_>, clinic: &Clinic, effect: &ImportEffect) -> Markup {
-    let v1::ScheduleResponse { opened, removed, removed_slots, .. } = &effect.response;
-    html! { div.card {
-        h2 { (clinic.service_label(context, &effect.service)) }
-        p { (t!(context, "web-clinic-absences-slots", removed, opened)) }
-        @if !removed_slots.is_empty() { ul { @for (day, starts) in effect.closed_slots() {
-            li { strong { (capitalize(&context.format_day(day))) } ": " (starts.join(", ")) }
-        } } }
-        @if removed_slots.len() < *removed as usize {
-            p.hint {
-                (t!(context, "icalendar-more-slots", shown = removed_slots.len(), total = removed))
-            }
-        }
-    } }
+/// Returns the slots that an import would close in one service, by day.
+fn slots_card(clinic: &Clinic<'_>, effect: &ImportEffect) -> Card {
+    let context = clinic.context;
+    let v1::ScheduleResponse { opened, removed, .. } = effect.response;
+    let shown = effect.response.removed_slots.len();
+    let total = removed as usize;
+    let summary = html! {
+        (t!(context, "web-clinic-absences-slots", removed, opened)) " "
+        @if shown < total { (t!(context, "icalendar-more-slots", shown, total)) }
+    };
+    let days = effect.closed_slots().into_iter().map(|(day, starts)| {
+        Item::new(capitalize(&context.format_day(day))).meta(&[&starts.join(", ")])
+    });
+    Card::new(clinic.service_label(&effect.service)).body(summary).list(days)
 }

@@ -1,184 +1,129 @@
 //! The call list: the patients whom no message reached.
 
-use super::contacts::{Contacts, fetch_deliveries, name_and_phone};
+use super::contacts::{Contacts, Subject, fetch_deliveries};
 use super::details;
 use super::period::Clinic;
-use crate::components::patients::PatientsByCase;
-use crate::components::{booking, datetime, forms, layout};
+use crate::components::page::Page;
+use crate::components::{datetime, layout};
 use crate::limits::ROWS_MAX;
 use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult};
-use crate::request::fields::with;
+use crate::request::fields::{Flag, with};
+use crate::ui::{self, Button, Card, Icon, Item};
 use i18n::{Message, t};
-use maud::{Markup, html};
+use maud::html;
+use serde::Deserialize;
 use std::cmp::Reverse;
 use wire::names::last_segment;
 use wire::v1::{self, DeliveryStatus, ErrorReason, MessageKind};
 
+/// A message that a call replaces.
+struct Call {
+    delivery: v1::Delivery,
+    /// `None` for a result or a medicine.
+    booking: Option<v1::Commitment>,
+}
+
 /// Lists the patients to call, soonest appointment first, and those who were called.
 pub async fn page(context: &RequestContext<'_>) -> PageResult {
-    let clinic = Clinic::fetch(context).await?;
-    let unreached = fetch_deliveries(context, true).await?;
-    let deliveries = fetch_deliveries(context, false).await?;
-    let mut all = crate::ward::fetch_active_bookings(context, context.read_consistency()).await?;
-    // Cancelled appointments are not among the active ones. Fetch those still to call first.
-    let mut cancelled: Vec<_> =
-        deliveries.values().filter(|it| it.kind() == MessageKind::Cancellation).collect();
-    cancelled.sort_by_key(|delivery| delivery.status() == DeliveryStatus::Called);
-    for delivery in cancelled.into_iter().take(ROWS_MAX) {
-        match context.fetch_booking(&delivery.name, context.read_consistency()).await {
-            Err(error) if error.reason() == Some(ErrorReason::Forgotten) => {}
-            response => all.extend(response?.commitment.filter(|it| it.end_time.is_some())),
-        }
-    }
-    all.sort_by_key(|booking| (datetime::moment(booking.slot_start_time), booking.id));
-    let to_call: Vec<_> = all.iter().filter(|one| unreached.contains_key(&one.id)).collect();
-    let call_time = |booking: &v1::Commitment| {
-        let call = deliveries.get(&booking.id).filter(|one| one.status() == DeliveryStatus::Called);
-        call.map(|call| datetime::moment(call.update_time))
-    };
-    let mut called: Vec<_> = all.iter().filter(|one| call_time(one).is_some()).collect();
-    called.sort_by_key(|booking| Reverse(call_time(booking)));
-    let shown = to_call.iter().take(ROWS_MAX).chain(called.iter().take(ROWS_MAX));
-    let shown: Vec<_> = shown.copied().collect();
-    let contacts = Contacts::with_deliveries(context, &shown, deliveries).await;
-    let care = care_calls(context).await?;
-    let row = |booking: &&v1::Commitment| row(context, &clinic, &contacts, booking);
-    let body = html! {
-        p.hint { (t!(context, "web-clinic-calls-hint")) }
-        div id="calls" data-live {
-            (care.pending)
-            (forms::list_with_count(t!(context, "web-clinic-calls-pending"),
-                to_call.iter().map(row)))
-            @if to_call.is_empty() && care.pending.0.is_empty() {
-                p { (t!(context, "web-clinic-calls-empty")) }
-            }
-            @if !called.is_empty() {
-                (forms::list_with_count(t!(context, "web-clinic-calls-made"),
-                    called.iter().map(row)))
-            }
-            (care.made)
-        }
-    };
-    context.live_page(t!(context, "web-clinic-calls"), "live", body)
-}
+    let clinic = &Clinic::fetch(context).await?;
+    let active = clinic.active_bookings().await?;
+    let mut care = fetch_calls(context, &active, true).await?;
+    let mut visits: Vec<_> = care.extract_if(.., |call| call.booking.is_some()).collect();
+    let mut made = fetch_calls(context, &active, false).await?;
 
-fn row(
-    context: &RequestContext<'_>,
-    clinic: &Clinic,
-    contacts: &Contacts,
-    booking: &v1::Commitment,
-) -> Markup {
-    let delivery = contacts.delivery(booking).cloned().unwrap_or_default();
-    let fields = with("id", booking.id);
-    html! {
-        p {
-            (contacts.render(context, clinic, booking)) br;
-            (context.delivery_tag(delivery.status()))
-            @if let Some(subject) = call_topic(delivery.kind()) { " " (context.translate(subject)) }
-        }
-        div.actions {
-            @if delivery.status() == DeliveryStatus::Called {
-                (forms::button("calls", fields, t!(context, "web-clinic-undo")))
-            } @else {
-                @if details::is_editable(booking) {
-                    a href=(fields.to_url("details")) { (t!(context, "web-clinic-details-edit")) }
-                }
-                @let label = t!(context, "web-clinic-calls-reached");
-                (forms::button("calls", fields.with("reached", 1), label))
-            }
-        }
-    }
-}
-
-/// The lists of calls about results and medicines. A list without rows is empty markup.
-struct CareCalls {
-    pending: Markup,
-    made: Markup,
-}
-
-async fn care_calls(context: &RequestContext<'_>) -> Result<CareCalls, PageError> {
-    let mut pending = fetch_care_deliveries(context, true).await?;
     // A patient who relies on a wrong result, or may travel in vain, comes first.
-    pending.sort_by_key(|delivery| {
-        matches!(delivery.kind(), MessageKind::ResultReleased | MessageKind::MedicineReserved)
+    let good_news = [MessageKind::ResultReleased, MessageKind::MedicineReserved];
+    care.sort_by_key(|call| good_news.contains(&call.delivery.kind()));
+    visits.sort_by_key(|call| call.booking.as_ref()?.slot_start_time.map(datetime::moment));
+    made.sort_by_key(|call| Reverse(call.delivery.update_time.map(datetime::moment)));
+    let lists = [
+        (t!(context, "web-clinic-calls-results-pending"), &care),
+        (t!(context, "web-clinic-calls-pending"), &visits),
+        (t!(context, "web-clinic-calls-made"), &made),
+    ];
+
+    let mut records = Vec::new();
+    for Call { delivery, booking } in lists.iter().flat_map(|(_, all)| all.iter().take(ROWS_MAX)) {
+        records.push(booking.as_ref().map_or(&delivery.name, |booking| &booking.name));
+    }
+    let patients = context.fetch_patients(records).await;
+    let contacts = Contacts { clinic, patients, deliveries: None };
+
+    let body = html! { div.column id="calls" data-live {
+        @if care.is_empty() && visits.is_empty() {
+            (ui::panel(ui::empty_state(Icon::Ok, t!(context, "web-clinic-calls-empty"), "")))
+        }
+        @for (title, calls) in lists.iter().filter(|(_, calls)| !calls.is_empty()) {
+            (Card::new(title).counted_list(calls.iter().map(|call| row(&contacts, call))))
+        }
+    } };
+    let page = Page::new(t!(context, "web-clinic-calls")).wide().live("live");
+    page.subtitle(t!(context, "web-clinic-calls-hint")).render(context, body)
+}
+
+/// Fetches the calls to make, or else those that were made.
+async fn fetch_calls(
+    context: &RequestContext<'_>,
+    active: &[v1::Commitment],
+    is_pending: bool,
+) -> Result<Vec<Call>, PageError> {
+    let mut calls = Vec::new();
+    let mut lookups = 0;
+    for subject in [Subject::Result, Subject::Medicine, Subject::Booking] {
+        let mut deliveries = fetch_deliveries(context, subject, is_pending).await?;
+        deliveries.retain(|delivery| is_pending || delivery.status() == DeliveryStatus::Called);
+
+        for delivery in deliveries {
+            let id =
+                last_segment(&delivery.name).parse().ok().filter(|_| subject == Subject::Booking);
+            let mut booking = active.iter().find(|it| Some(it.id) == id).cloned();
+            // A cancelled appointment is not among the active ones.
+            if delivery.kind() == MessageKind::Cancellation && lookups < ROWS_MAX {
+                lookups += 1;
+                match context.fetch_booking(&delivery.name, context.read_consistency()).await {
+                    Err(error) if error.reason() == Some(ErrorReason::Forgotten) => {}
+                    response => booking = response?.commitment,
+                }
+            }
+            if booking.is_some() || subject != Subject::Booking {
+                calls.push(Call { delivery, booking });
+            }
+        }
+    }
+    Ok(calls)
+}
+
+fn row(contacts: &Contacts<'_>, Call { delivery, booking }: &Call) -> Item {
+    let context = contacts.clinic.context;
+    let v1::Delivery { name, kind, sequence, .. } = delivery;
+    let pickup = delivery.pharmacy.as_ref().zip(delivery.expire_time).map(|(pharmacy, time)| {
+        let until = context.date_time(time, &pharmacy.time_zone);
+        t!(context, "web-clinic-calls-pickup", name = pharmacy.display_name, until)
     });
-    let mut made = fetch_care_deliveries(context, false).await?;
-    made.retain(|delivery| delivery.status() == DeliveryStatus::Called);
-    made.sort_by_key(|delivery| Reverse(datetime::moment(delivery.update_time)));
-
-    let shown = pending.iter().take(ROWS_MAX).chain(made.iter().take(ROWS_MAX));
-    let patients = context.fetch_patients(shown.map(|delivery| &delivery.name).collect()).await;
-    let list = |title: &str, deliveries: &[v1::Delivery]| {
-        let rows = deliveries.iter().map(|delivery| care_row(context, &patients, delivery));
-        html! { @if !deliveries.is_empty() { (forms::list_with_count(title, rows)) } }
-    };
-    Ok(CareCalls {
-        pending: list(t!(context, "web-clinic-calls-results-pending"), &pending),
-        made: list(t!(context, "web-clinic-calls-results-made"), &made),
-    })
-}
-
-async fn fetch_care_deliveries(
-    context: &RequestContext<'_>,
-    unreached_only: bool,
-) -> Result<Vec<v1::Delivery>, PageError> {
-    let mut all = Vec::new();
-    for medicines in [false, true] {
-        let listed: Vec<v1::Delivery> = rpc_list!(
-            context,
-            Messages
-                .list_deliveries(ListDeliveriesRequest {
-                    parent: context.caller.facility.clone(),
-                    consistency: context.read_consistency(),
-                    unreached_only,
-                    results: !medicines,
-                    medicines,
-                })
-                .deliveries
-        );
-        all.extend(listed);
-    }
-    Ok(all)
-}
-
-fn care_row(
-    context: &RequestContext<'_>,
-    patients: &PatientsByCase,
-    delivery: &v1::Delivery,
-) -> Markup {
-    let number = last_segment(&delivery.name);
-    let fields = with("name", &delivery.name).with("kind", delivery.kind);
-    let (title, fields) = match delivery.sequence {
-        Some(it) => (t!(context, "web-care-line-number", number), fields.with("sequence", it)),
-        None => (t!(context, "web-clinic-calls-result", number), fields),
+    let facts = ui::meta(&[&contacts.phone(name), &contacts.number(name), &ui::optional(pickup)]);
+    let record = with("name", name).with("kind", kind);
+    let record = sequence.iter().fold(record, |all, sequence| all.with("sequence", sequence));
+    let (item, fields) = match booking {
+        Some(booking) => (contacts.call_item(booking), with("id", booking.id)),
+        None => (Item::new(contacts.title(name)).detail(facts), record),
     };
 
-    html! {
-        p {
-            (name_and_phone(context, patients, &delivery.name))
-            (title)
-            @if let Some(pharmacy) = &delivery.pharmacy {
-                @let until = context.date_time(delivery.expire_time, &pharmacy.time_zone);
-                " · " (t!(context, "web-clinic-calls-pickup", name = pharmacy.display_name, until))
-            }
-            br;
-            (context.delivery_tag(delivery.status()))
-            @if let Some(subject) = call_topic(delivery.kind()) { " " (context.translate(subject)) }
-        }
-        div.actions {
-            @if delivery.status() == DeliveryStatus::Called {
-                (forms::button("calls", fields, t!(context, "web-clinic-undo")))
-            } @else {
-                @let label = t!(context, "web-clinic-calls-reached");
-                (forms::button("calls", fields.with("reached", 1), label))
-            }
-        }
+    let topic = call_topic(delivery.kind()).map(|topic| context.translate(topic));
+    let item = item.detail(ui::optional(topic));
+    if delivery.status() == DeliveryStatus::Called {
+        let undo = Button::submit(t!(context, "web-undo")).icon(Icon::Undo).quiet();
+        return item.end(undo.post("calls", fields));
     }
+
+    let editable = booking.as_ref().filter(|booking| details::is_editable(booking));
+    let reached = Button::submit(t!(context, "web-clinic-calls-reached")).icon(Icon::Ok);
+    item.end(context.delivery_tag(delivery.status()))
+        .end(ui::optional(editable.map(|booking| details::edit_link(context, booking).quiet())))
+        .end(reached.post("calls", fields.with("reached", 1)))
 }
 
-/// Returns what the clerk must tell the patient by phone, in place of an undelivered message of
-/// this kind.
+/// Returns what the clerk must tell the patient in place of an undelivered message.
 const fn call_topic(kind: MessageKind) -> Option<Message> {
     match kind {
         MessageKind::Unspecified => None,
@@ -195,21 +140,25 @@ const fn call_topic(kind: MessageKind) -> Option<Message> {
     }
 }
 
-/// Records a call about the booking `id`, or about the result or line `name`. Unless the `reached`
-/// field is set, the patient goes back on the call list.
+/// A call about the booking `id`, or about the result or medicine `name`.
+#[derive(Deserialize)]
+struct CallForm {
+    id: Option<u64>,
+    name: Option<String>,
+    #[serde(default)]
+    kind: i32,
+    sequence: Option<u32>,
+    reached: Flag,
+}
+
+/// Records a call. Unless the patient was reached, they go back on the list.
 pub async fn record(context: &RequestContext<'_>) -> PageResult {
-    let (name, kind) = if context.fields.has("name") {
-        (context.required_field("name")?, context.required_field("kind")?)
-    } else {
-        (booking::requested_booking_name(context)?, MessageKind::Unspecified.into())
-    };
-    let sequence = context.fields.has("sequence").then(|| context.required_field("sequence"));
-    let sequence = sequence.transpose()?;
-    let reached = context.fields.has("reached");
+    let CallForm { id, name, kind, sequence, reached } = context.form()?;
+    let name = name.or(id.map(|id| format!("bookings/{id}"))).ok_or(PageError::NotFound)?;
 
     let response = rpc_write!(
         context,
-        Messages.record_call(RecordCallRequest { name, reached, kind, sequence })
+        Messages.record_call(RecordCallRequest { name, kind, sequence, reached: reached.is_set() })
     )?;
     layout::redirect(&with("at", response.revision).to_url("calls"))
 }

@@ -1,25 +1,24 @@
 //! Check-in at the counter, by credential, CURP, booking number or name.
 
-use super::contacts::Contacts;
 use super::details;
-use super::period::{Appointments, Clinic, Period, sort_by_time};
-use super::visits::VisitList;
-use crate::components::forms::{self, TextInput};
+use super::period::{Appointment, Appointments, Clinic};
+use super::visits::{RowStyle, VisitList};
+use crate::components::page::Page;
 use crate::components::{card, layout, places, tabs};
 use crate::limits::ROWS_MAX;
 use crate::request::calls::{facility_prefix, linearizable, person_reference};
 use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult};
 use crate::request::fields::{Fields, with};
-use crate::ward::fetch_active_bookings;
+use crate::ui::{self, Button, Card, Field, Icon, Notice};
 use calendar::LocalDate;
 use i18n::{Message, t};
 use maud::{Markup, html};
-use std::collections::BTreeSet;
+use serde::Deserialize;
 use wire::convert::service::is_study;
-use wire::names::last_segment;
+use wire::v1::ErrorReason::{Forgotten, PersonErased, UnknownPerson};
 use wire::v1::service_kind::Kind;
-use wire::v1::{self, CommitmentStatus as Status, ErrorReason};
+use wire::v1::{self, CommitmentStatus as Status};
 
 /// What the clerk typed or scanned.
 #[derive(Debug, PartialEq, Eq)]
@@ -40,160 +39,124 @@ impl Query {
     }
 }
 
-/// Renders the check-in input. With `is_compact`, which is for use beside other content, the hint
-/// is omitted.
-pub fn form(context: &RequestContext<'_>, error: Option<&str>, is_compact: bool) -> Markup {
-    let input = TextInput {
-        name: "card",
-        label: t!(context, "web-clinic-check-in"),
-        hint: match is_compact {
-            true => t!(context, "web-clinic-check-in-hint-short"),
-            false => t!(context, "web-clinic-check-in-hint"),
-        },
-        value: error.map_or("", |_| context.fields.text("card")),
-        error,
-        button: t!(context, "web-clinic-check-in-button"),
-    };
-    // If the clerk has just pressed a button in a list, do not take the focus, so that the browser
-    // returns to that row.
-    let has_focus = !context.fields.has("changed") || is_compact;
-    forms::form("check-in", Fields::default(), input.render_with_focus(has_focus))
+#[derive(Deserialize)]
+struct CheckInForm {
+    card: Option<String>,
+    /// The appointment that was just checked in.
+    id: Option<u64>,
 }
 
-/// Renders the check-in input and, after a check-in, the current status of the appointment `id`.
+/// Renders the check-in box.
+pub fn form(context: &RequestContext<'_>, error: Option<String>, has_focus: bool) -> Markup {
+    let field = Field::text("card", t!(context, "web-clinic-check-in"))
+        .hide_label()
+        .placeholder(t!(context, "web-clinic-check-in-hint-short"))
+        .value(if error.is_some() { context.fields.text("card") } else { "" })
+        .button(Button::submit(t!(context, "web-clinic-check-in-button")).main());
+    let field = field.error(error).required().autofocus(has_focus);
+    html! { div.scanner.screen { (ui::form("check-in", Fields::default(), field)) } }
+}
+
+/// Checks a patient in, or shows the appointment that was just checked in.
 pub async fn page(context: &RequestContext<'_>) -> PageResult {
+    let CheckInForm { card, id } = context.form()?;
     let clinic = Clinic::fetch(context).await?;
-    let Some(id) = context.fields.parsed("id") else {
-        return render(context, &clinic, html! {}, &[]).await;
-    };
-    let booking = fetch_appointment(context, id).await?;
-    let verdict = match booking.status() {
-        Status::Arrived => forms::success(t!(context, "web-clinic-checked-in")),
-        _ => html! {},
-    };
-    render(context, &clinic, verdict, &[booking]).await
+
+    let mut error = None;
+    if let Some(typed) = card.filter(|_| context.is_post()) {
+        match Box::pin(check_in(&clinic, typed.trim())).await {
+            Err(failure) if !failure.is_retryable() => error = Some(failure.message(context)),
+            result => return result,
+        }
+    } else if let Some(id) = id {
+        let found = find_by_number(&clinic, id).await?;
+        let has_arrived = found.all.iter().any(|it| it.booking.status() == Status::Arrived);
+        let verdict = has_arrived.then(|| Notice::success(t!(context, "web-clinic-checked-in")));
+        return show(&clinic, verdict, &found).await;
+    }
+
+    let hint = ui::empty_state(Icon::Card, t!(context, "web-clinic-check-in-hint"), "");
+    render(context, error, ui::panel(hint))
 }
 
-/// Finds the patient's appointments, and records the patient's arrival if exactly one appointment
-/// qualifies.
-pub async fn submit(context: &RequestContext<'_>) -> PageResult {
-    let clinic = Clinic::fetch(context).await?;
-    match Box::pin(check_in(context, &clinic)).await {
-        Err(failure) if !failure.is_retryable() => {
-            let body = form(context, Some(&failure.message(context)), false);
-            context.page(t!(context, "web-clinic-reception"), body)
+/// Finds the patient's appointments, and records the arrival if exactly one qualifies.
+async fn check_in(clinic: &Clinic<'_>, typed: &str) -> PageResult {
+    let context = clinic.context;
+    let query = Query::parse(typed);
+    let mut found = match query {
+        Query::Folio(id) => find_by_number(clinic, context.current_booking_id(id).await?).await?,
+        Query::Name => find_by_name(clinic, typed.to_owned()).await?,
+        Query::Identifier => find_by_identifier(clinic, typed).await?,
+    };
+    found.all.sort_by_key(|it| it.date != clinic.today);
+    found.all.truncate(ROWS_MAX);
+
+    let chosen = match query {
+        // Several people can share a name, so let the clerk choose the patient.
+        Query::Name => Err(t!("web-clinic-choose-patient")),
+        _ => choose(tabs::current_job(context), &clinic.facility, &found.all, clinic.today),
+    };
+    match chosen {
+        Ok(id) => {
+            let name = format!("bookings/{id}");
+            let done = rpc_write!(context, Bookings.record_arrival(RecordArrivalRequest { name }))?;
+            layout::redirect(&with("id", id).with("at", done.revision).to_url("check-in"))
         }
-        result => result,
+        Err(reason) => show(clinic, Some(Notice::warning(context.translate(reason))), &found).await,
     }
 }
 
-async fn check_in(context: &RequestContext<'_>, clinic: &Clinic) -> PageResult {
-    let typed = context.fields.text("card").trim();
-    let query = Query::parse(typed);
-    let complete = |all| Appointments { all, lacks_ended: false };
-    let Appointments { all: mut found, lacks_ended } = match query {
-        Query::Folio(id) => {
-            let id = context.current_booking_id(id).await?;
-            complete(vec![fetch_appointment(context, id).await?])
-        }
-        Query::Name => complete(find_by_name(context, typed).await?),
-        Query::Identifier => find_by_identifier(context, clinic, typed).await?,
-    };
-    let date_of = |booking: &v1::Commitment| clinic.date_of(booking.slot_start_time);
-    found.sort_by_key(|booking| date_of(booking) != clinic.today);
-    found.truncate(ROWS_MAX);
-    let dated: Vec<_> = found.iter().map(|booking| (date_of(booking), booking)).collect();
-    let verdict =
-        match choose_for_job(tabs::current_job(context), &clinic.facility, &dated, clinic.today) {
-            // Several people can share a name, so let the clerk choose the patient.
-            _ if query == Query::Name => html! { p { (t!(context, "web-clinic-choose-patient")) } },
-            Ok(booking) => {
-                let name = booking.name.clone();
-                let response =
-                    rpc_write!(context, Bookings.record_arrival(RecordArrivalRequest { name }))?;
-                let fields = with("id", booking.id).with("at", response.revision);
-                return layout::redirect(&fields.to_url("check-in"));
-            }
-            Err(reason) => forms::alert(context.translate(reason)),
-        };
-    let verdict = html! {
-        (verdict)
-        @if lacks_ended { (forms::alert(t!(context, "web-clinic-ended-unavailable"))) }
-    };
-    render(context, clinic, verdict, &found).await
-}
-
-/// Chooses among the appointments that staff with this job receive. A laboratory receives only
-/// studies.
-fn choose_for_job<'a>(
+/// Returns the number of the patient's only booked appointment today, or else why they cannot be
+/// checked in. A laboratory receives only studies.
+fn choose(
     job: v1::Job,
     facility: &v1::Facility,
-    appointments: &[(LocalDate, &'a v1::Commitment)],
+    appointments: &[Appointment],
     today: LocalDate,
-) -> Result<&'a v1::Commitment, Message> {
-    if job != v1::Job::Laboratory {
-        return choose_appointment(appointments, today);
-    }
-
-    let mut studies = appointments.to_vec();
-    studies.retain(|(_, booking)| {
-        let kind = places::service_kind(facility, &booking.service).and_then(|it| it.kind);
-        matches!(kind, Some(Kind::Outpatient(specialty)) if is_study(specialty))
+) -> Result<u64, Message> {
+    let is_laboratory = job == v1::Job::Laboratory;
+    let mut received = appointments.iter().filter(|it| {
+        let kind = places::service_kind(facility, &it.booking.service).and_then(|it| it.kind);
+        !is_laboratory || matches!(kind, Some(Kind::Outpatient(specialty)) if is_study(specialty))
     });
-    if studies.is_empty() {
-        return Err(t!("web-clinic-not-a-study"));
-    }
-    choose_appointment(&studies, today)
-}
-
-/// Chooses the appointment to check in: the patient's only booked appointment today. Otherwise
-/// returns a message that explains why the patient cannot be checked in.
-fn choose_appointment<'a>(
-    appointments: &[(LocalDate, &'a v1::Commitment)],
-    today: LocalDate,
-) -> Result<&'a v1::Commitment, Message> {
-    let of_today = appointments.iter().filter(|(date, _)| *date == today).map(|(_, one)| *one);
+    let of_today = received.clone().filter(|it| it.date == today).map(|it| &it.booking);
     let has = |status| of_today.clone().any(|booking| booking.status() == status);
-    let expected: Vec<_> = of_today.clone().filter(|one| one.status() == Status::Booked).collect();
-    match expected[..] {
-        // If the patient has already arrived, a second scan must not check them in for their next
-        // appointment too.
-        _ if has(Status::Arrived) => Err(t!("web-clinic-already-checked-in")),
-        [booking] if booking.stranded => Err(t!("web-clinic-slot-closed")),
-        [booking] => Ok(booking),
-        [_, _, ..] => Err(t!("web-clinic-several")),
-        [] if has(Status::NoShow) => Err(t!("web-clinic-marked-absent")),
-        [] if has(Status::Fulfilled) => Err(t!("web-clinic-already-attended")),
-        [] if appointments.iter().any(|(_, one)| one.status() == Status::Booked) => {
-            Err(t!("web-clinic-another-day"))
+    let expected: Vec<_> = of_today.clone().filter(|it| it.status() == Status::Booked).collect();
+
+    Err(match expected[..] {
+        // A second scan must not check the patient in for their next appointment too.
+        _ if has(Status::Arrived) => t!("web-clinic-already-checked-in"),
+        [booking] if booking.stranded => t!("web-clinic-slot-closed"),
+        [booking] => return Ok(booking.id),
+        [_, _, ..] => t!("web-clinic-several"),
+        [] if is_laboratory && received.clone().next().is_none() => t!("web-clinic-not-a-study"),
+        [] if has(Status::NoShow) => t!("web-clinic-marked-absent"),
+        [] if has(Status::Fulfilled) => t!("web-clinic-already-attended"),
+        [] if received.any(|it| it.booking.status() == Status::Booked) => {
+            t!("web-clinic-another-day")
         }
-        [] => Err(t!("web-clinic-not-active")),
-    }
+        [] => t!("web-clinic-not-active"),
+    })
 }
 
-/// Fetches an appointment at the user's facility.
-async fn fetch_appointment(
-    context: &RequestContext<'_>,
-    id: u64,
-) -> Result<v1::Commitment, PageError> {
+async fn find_by_number(clinic: &Clinic<'_>, id: u64) -> Result<Appointments, PageError> {
+    let context = clinic.context;
     let booking = match context.fetch_booking(&format!("bookings/{id}"), linearizable()).await {
         Ok(response) => response.commitment,
         Err(failure) if failure.is_retryable() => return Err(failure),
-        Err(failure) if failure.reason() == Some(ErrorReason::Forgotten) => return Err(failure),
+        Err(failure) if failure.reason() == Some(Forgotten) => return Err(failure),
         Err(_) => None,
     };
+
     match booking.filter(|booking| facility_prefix(&booking.service) == context.caller.facility) {
-        Some(booking) if booking.number == 0 => Ok(booking),
+        Some(booking) if booking.number == 0 => Ok(clinic.appointments([booking])),
         Some(_) => Err(PageError::InvalidInput(t!(context, "web-clinic-folio-is-bed", id))),
         None => Err(PageError::InvalidInput(t!(context, "web-clinic-folio-unknown", id))),
     }
 }
 
-async fn find_by_name(
-    context: &RequestContext<'_>,
-    name: &str,
-) -> Result<Vec<v1::Commitment>, PageError> {
-    let query = name.to_owned();
+async fn find_by_name(clinic: &Clinic<'_>, query: String) -> Result<Appointments, PageError> {
+    let context = clinic.context;
     let response = rpc!(
         context,
         Details.search_patients(SearchPatientsRequest { query, facility_only: true })
@@ -201,151 +164,124 @@ async fn find_by_name(
     if response.truncated {
         return Err(context.input_error(t!("web-clinic-name-too-common")));
     }
-    let cases = response.matches.iter().flat_map(|patient| &patient.names);
-    let cases = cases.filter(|case| case.starts_with("bookings/"));
-    let ids: BTreeSet<u64> = cases.filter_map(|case| last_segment(case).parse().ok()).collect();
-    let mut all = fetch_active_bookings(context, context.read_consistency()).await?;
-    all.retain(|booking| booking.slot_start_time.is_some() && ids.contains(&booking.id));
-    sort_by_time(&mut all);
-    if all.is_empty() { Err(context.input_error(t!("web-clinic-name-unknown"))) } else { Ok(all) }
+
+    let cases: Vec<_> = response.matches.into_iter().flat_map(|patient| patient.names).collect();
+    let mut found = clinic.appointments(clinic.active_bookings().await?);
+    found.all.retain(|it| cases.contains(&format!("bookings/{}", it.booking.id)));
+    match found.all[..] {
+        [] => Err(context.input_error(t!("web-clinic-name-unknown"))),
+        _ => Ok(found),
+    }
 }
 
-async fn find_by_identifier(
-    context: &RequestContext<'_>,
-    clinic: &Clinic,
-    identifier: &str,
-) -> Result<Appointments, PageError> {
-    let (person, generation) = card::identify(context, identifier)?;
+async fn find_by_identifier(clinic: &Clinic<'_>, typed: &str) -> Result<Appointments, PageError> {
+    let Clinic { context, today, .. } = *clinic;
+    let (person, generation) = card::identify(context, typed)?;
     let person = person_reference(person);
     let purpose = v1::Purpose::Booking.into();
     let verified = rpc!(context, People.verify(VerifyRequest { person, purpose, generation }))?;
-    match verified.reason() {
-        _ if verified.permitted => {}
-        ErrorReason::UnknownPerson | ErrorReason::PersonErased => {
-            return Err(context.input_error(t!("web-clinic-no-appointment")));
-        }
-        _ => return Err(context.input_error(t!("web-clinic-no-legal-basis"))),
+    if !verified.permitted || (generation > 0 && !verified.credential_good) {
+        return Err(context.input_error(match verified.reason() {
+            _ if verified.permitted => t!("web-clinic-credential-void"),
+            UnknownPerson | PersonErased => {
+                t!("web-clinic-no-appointment")
+            }
+            _ => t!("web-clinic-no-legal-basis"),
+        }));
     }
-    if generation > 0 && !verified.credential_good {
-        return Err(context.input_error(t!("web-clinic-credential-void")));
-    }
-    let is_own =
-        |booking: &v1::Commitment| !booking.person.is_empty() && booking.person == verified.number;
-    let active = fetch_active_bookings(context, context.read_consistency()).await?;
-    let dated: Vec<_> = active
-        .iter()
-        .filter(|booking| booking.slot_start_time.is_some() && is_own(booking))
-        .map(|booking| (clinic.date_of(booking.slot_start_time), booking))
-        .collect();
+
+    let is_own = |it: &v1::Commitment| !it.person.is_empty() && it.person == verified.number;
+    let active = clinic.active_bookings().await?;
+    let mut found = clinic.appointments(active.iter().filter(|it| is_own(it)).cloned());
     // Ended appointments only explain a failed check-in, so a normal one never waits for history.
-    if let Ok(booking) =
-        choose_for_job(tabs::current_job(context), &clinic.facility, &dated, clinic.today)
-    {
-        return Ok(Appointments { all: vec![booking.clone()], lacks_ended: false });
+    if choose(tabs::current_job(context), &clinic.facility, &found.all, today).is_err() {
+        found = clinic.with_ended(active, today..=today).await?;
+        found.all.retain(|it| is_own(&it.booking));
     }
-    let mut found = clinic.with_ended(context, Period::day(clinic.today), active).await?;
-    found.all.retain(is_own);
-    if !found.all.is_empty() {
-        Ok(found)
-    } else if found.lacks_ended {
-        Err(context.input_error(t!("web-clinic-no-active-appointment")))
-    } else {
-        Err(context.input_error(t!("web-clinic-no-appointment")))
+
+    match found.all[..] {
+        [] if found.lacks_ended => Err(context.input_error(t!("web-clinic-no-active-appointment"))),
+        [] => Err(context.input_error(t!("web-clinic-no-appointment"))),
+        _ => Ok(found),
     }
 }
 
-async fn render(
-    context: &RequestContext<'_>,
-    clinic: &Clinic,
-    verdict: Markup,
-    found: &[v1::Commitment],
-) -> PageResult {
-    let found: Vec<_> = found.iter().collect();
-    let contacts = Contacts::fetch(context, &found).await;
-    let list = VisitList { context, clinic, contacts: &contacts, back: with("page", "check-in") };
-    let is_one_person = found.iter().all(|booking| booking.person == found[0].person);
-    let editable = found.iter().find(|booking| is_one_person && details::is_editable(booking));
+async fn show(clinic: &Clinic<'_>, verdict: Option<Notice>, found: &Appointments) -> PageResult {
+    let list = VisitList::fetch(clinic, found, found.all.iter().collect(), None).await;
+    let mut bookings = found.all.iter().map(|it| &it.booking);
+    let is_one_person = bookings.clone().all(|it| it.person == found.all[0].booking.person);
+    let contact =
+        bookings.find_map(|it| details::card(clinic.context, &list.contacts.patients, it));
+
     let body = html! {
-        (form(context, None, false))
-        (verdict)
-        @if !found.is_empty() { div.panel { (list.render(&found, true)) } }
-        @if let Some(booking) = editable {
-            (details::summary(context, &contacts.patients, booking))
-        }
-        p { a href="day" { (t!(context, "web-clinic-see-today")) } }
+        (ui::optional(verdict))
+        (list.notices())
+        (Card::default().list(found.all.iter().map(|it| list.row(it, RowStyle::Dated))))
+        @if is_one_person { (ui::optional(contact)) }
     };
-    context.page(t!(context, "web-clinic-reception"), body)
+    render(clinic.context, None, body)
+}
+
+fn render(context: &RequestContext<'_>, error: Option<String>, body: Markup) -> PageResult {
+    let page = Page::new(t!(context, "web-clinic-reception")).layout("reception");
+    let day = Button::link(t!(context, "web-clinic-see-today"), "day");
+    page.actions(html! { (form(context, error, true)) (day) }).render(context, body)
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
 
-    #[test]
-    fn typed_text_is_a_folio_a_name_or_an_identifier() {
-        for (text, expected) in [
-            ("27", Query::Folio(27)),
-            ("Folio 27", Query::Folio(27)),
-            ("José Ejemplo", Query::Name),
-            ("XEXA200101MDFBBB09", Query::Identifier),
-        ] {
-            assert_eq!(Query::parse(text), expected, "{text}");
-        }
+    const TODAY: u32 = 5;
+    const LATER: u32 = 6;
+
+    /// Chooses between a consultation and, if there is a second appointment, a study.
+    fn decide(job: v1::Job, appointments: &[(u32, Status)]) -> Result<u64, &'static str> {
+        let kind = Some(Kind::Outpatient(v1::Specialty::Laboratory.into()));
+        let kind = Some(v1::ServiceKind { kind });
+        let services = vec![v1::Service { name: "lab".into(), kind, ..Default::default() }];
+        let date = |day| LocalDate::new(2027, 1, day).unwrap();
+        let all = (0..).zip(appointments).map(|(id, &(day, status))| {
+            let service = if id == 0 { "cardiology" } else { "lab" }.into();
+            let status = status.into();
+            let booking = v1::Commitment { id, service, status, ..Default::default() };
+            Appointment { booking, start: Default::default(), date: date(day) }
+        });
+
+        let facility = v1::Facility { services, ..Default::default() };
+        choose(job, &facility, &all.collect::<Vec<_>>(), date(TODAY)).map_err(|text| text.id())
     }
 
     #[test]
-    fn laboratory_never_checks_in_a_consultation() {
-        let today = LocalDate::new(2027, 1, 5).unwrap();
-        let later = LocalDate::new(2027, 1, 6).unwrap();
-        let kind = Some(Kind::Outpatient(v1::Specialty::Laboratory.into()));
-        let service = v1::Service {
-            name: "lab".into(),
-            kind: Some(v1::ServiceKind { kind }),
-            ..Default::default()
-        };
-        let facility = v1::Facility { services: vec![service], ..Default::default() };
-        let [study, visit] = ["lab", "cardiology"].map(|service| v1::Commitment {
-            service: service.into(),
-            status: Status::Booked.into(),
-            ..Default::default()
-        });
-
-        for (appointments, expected) in [
-            (&[(today, &visit), (today, &study)][..], Ok(&study)),
-            (&[(today, &visit), (later, &study)], Err(t!("web-clinic-another-day"))),
-            (&[(today, &visit)], Err(t!("web-clinic-not-a-study"))),
-        ] {
-            let chosen = choose_for_job(v1::Job::Laboratory, &facility, appointments, today);
-            assert_eq!(chosen.map_err(|text| text.id()), expected.map_err(|text| text.id()));
-        }
+    fn typed_text_is_a_folio_a_name_or_an_identifier() {
+        assert_eq!(Query::parse("27"), Query::Folio(27));
+        assert_eq!(Query::parse("Folio 27"), Query::Folio(27));
+        assert_eq!(Query::parse("José Ejemplo"), Query::Name);
+        assert_eq!(Query::parse("XEXA200101MDFBBB09"), Query::Identifier);
     }
 
     #[test]
     fn only_a_single_expected_appointment_of_today_is_checked_in() {
         use Status::{Arrived, Booked, Cancelled, Fulfilled, NoShow};
-        let today = LocalDate::new(2027, 1, 5).unwrap();
-        let later = LocalDate::new(2027, 1, 6).unwrap();
         for (appointments, expected) in [
-            (&[(today, Booked), (later, Booked)][..], Ok(0)),
-            (&[(today, Fulfilled), (today, Booked)], Ok(1)),
-            (&[(today, Booked), (today, Booked)], Err(t!("web-clinic-several"))),
-            (&[(today, Arrived), (today, Booked)], Err(t!("web-clinic-already-checked-in"))),
-            (&[(today, NoShow), (later, Booked)], Err(t!("web-clinic-marked-absent"))),
-            (&[(today, Fulfilled)], Err(t!("web-clinic-already-attended"))),
-            (&[(later, Booked)], Err(t!("web-clinic-another-day"))),
-            (&[(today, Cancelled)], Err(t!("web-clinic-not-active"))),
+            (&[(TODAY, Booked), (LATER, Booked)][..], Ok(0)),
+            (&[(TODAY, Fulfilled), (TODAY, Booked)], Ok(1)),
+            (&[(TODAY, Booked), (TODAY, Booked)], Err("web-clinic-several")),
+            (&[(TODAY, Arrived), (TODAY, Booked)], Err("web-clinic-already-checked-in")),
+            (&[(TODAY, NoShow), (LATER, Booked)], Err("web-clinic-marked-absent")),
+            (&[(TODAY, Fulfilled)], Err("web-clinic-already-attended")),
+            (&[(LATER, Booked)], Err("web-clinic-another-day")),
+            (&[(TODAY, Cancelled)], Err("web-clinic-not-active")),
         ] {
-            let bookings: Vec<_> = (0..)
-                .zip(appointments)
-                .map(|(id, (_, status))| v1::Commitment {
-                    id,
-                    status: (*status).into(),
-                    ..Default::default()
-                })
-                .collect();
-            let dated: Vec<_> = appointments.iter().map(|(date, _)| *date).zip(&bookings).collect();
-            let decided = choose_appointment(&dated, today).map(|booking| booking.id);
-            assert_eq!(decided.map_err(|text| text.id()), expected.map_err(|text| text.id()));
+            assert_eq!(decide(v1::Job::Receptionist, appointments), expected);
         }
+    }
+
+    #[test]
+    fn laboratory_never_checks_in_a_consultation() {
+        let [today, later] = [TODAY, LATER].map(|day| (day, Status::Booked));
+        assert_eq!(decide(v1::Job::Laboratory, &[today, today]), Ok(1));
+        assert_eq!(decide(v1::Job::Laboratory, &[today, later]), Err("web-clinic-another-day"));
+        assert_eq!(decide(v1::Job::Laboratory, &[today]), Err("web-clinic-not-a-study"));
     }
 }

@@ -2,129 +2,122 @@
 //! messages.
 
 use super::period::Clinic;
+use crate::components::booking;
 use crate::components::patients::PatientsByCase;
-use crate::components::{booking, forms};
 use crate::request::context::RequestContext;
 use crate::request::error::PageError;
+use crate::ui::{self, Item, Tag};
 use i18n::t;
-use maud::{Markup, html};
-use std::collections::BTreeMap;
+use maud::{Markup, Render, html};
 use wire::names::last_segment;
 use wire::v1::{self, DeliveryStatus, MessageKind};
 
-/// The patients of some bookings, and the latest message about each booking.
-pub struct Contacts {
-    /// The patients.
+/// The patients of some records, and the latest message about each booking.
+pub struct Contacts<'a> {
+    pub clinic: &'a Clinic<'a>,
     pub patients: PatientsByCase,
-    deliveries: BTreeMap<u64, v1::Delivery>,
+    /// `None` if the messages were not fetched.
+    pub deliveries: Option<Vec<v1::Delivery>>,
 }
 
-/// Fetches the latest message about each active booking of the user's facility, by booking ID.
+/// What a message is about.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum Subject {
+    Booking,
+    Result,
+    Medicine,
+}
+
+/// Fetches the latest message about each of the facility's records of one kind.
 pub async fn fetch_deliveries(
     context: &RequestContext<'_>,
+    subject: Subject,
     unreached_only: bool,
-) -> Result<BTreeMap<u64, v1::Delivery>, PageError> {
-    let all = rpc_list!(
+) -> Result<Vec<v1::Delivery>, PageError> {
+    Ok(rpc_list!(
         context,
         Messages
             .list_deliveries(ListDeliveriesRequest {
                 parent: context.caller.facility.clone(),
                 consistency: context.read_consistency(),
                 unreached_only,
+                results: subject == Subject::Result,
+                medicines: subject == Subject::Medicine,
             })
             .deliveries
-    );
-    let with_id = |entry: v1::Delivery| Some((last_segment(&entry.name).parse().ok()?, entry));
-    Ok(all.into_iter().filter_map(with_id).collect())
+    ))
 }
 
-impl Contacts {
-    /// Fetches the patients and latest messages of these bookings. Data that cannot be fetched is
-    /// left out.
-    pub async fn fetch(context: &RequestContext<'_>, bookings: &[&v1::Commitment]) -> Self {
-        let deliveries = match bookings {
-            [] => BTreeMap::new(),
-            _ => fetch_deliveries(context, false).await.unwrap_or_default(),
+impl<'a> Contacts<'a> {
+    /// Fetches the patients and messages of these bookings, and leaves out what is unavailable.
+    pub async fn fetch(clinic: &'a Clinic<'a>, bookings: Vec<&v1::Commitment>) -> Self {
+        let deliveries = match bookings[..] {
+            [] => None,
+            _ => fetch_deliveries(clinic.context, Subject::Booking, false).await.ok(),
         };
-        Self::with_deliveries(context, bookings, deliveries).await
-    }
-
-    /// Like [`Contacts::fetch`], for a page that has already fetched the latest messages.
-    pub async fn with_deliveries(
-        context: &RequestContext<'_>,
-        bookings: &[&v1::Commitment],
-        deliveries: BTreeMap<u64, v1::Delivery>,
-    ) -> Self {
         let names = bookings.iter().map(|booking| &booking.name).collect();
-        Self { patients: context.fetch_patients(names).await, deliveries }
+        Self { clinic, patients: clinic.context.fetch_patients(names).await, deliveries }
     }
 
     /// Returns the latest message about a booking.
     pub fn delivery(&self, booking: &v1::Commitment) -> Option<&v1::Delivery> {
-        self.deliveries.get(&booking.id)
+        let suffix = format!("/{}", booking.id);
+        self.deliveries.as_ref()?.iter().find(|delivery| delivery.name.ends_with(&suffix))
     }
 
-    /// Returns the patient's name or, if there is none, the booking's number.
-    pub fn title(&self, context: &RequestContext<'_>, booking: &v1::Commitment) -> String {
-        let name = self.patients.name(&booking.name);
-        name.map_or_else(|| format_booking_number(context, booking.id), str::to_owned)
+    /// Returns the patient's name or, without one, the record's number.
+    pub fn title(&self, record: &str) -> String {
+        let number = || format_number(self.clinic.context, record);
+        self.patients.name(record).map_or_else(number, str::to_owned)
     }
 
-    /// Renders a line with the patient's name and phone, if either is known.
-    pub fn name_and_phone(&self, context: &RequestContext<'_>, booking: &v1::Commitment) -> Markup {
-        name_and_phone(context, &self.patients, &booking.name)
+    /// Renders the record's number, unless it is the [`title`](Self::title).
+    pub fn number(&self, record: &str) -> Markup {
+        ui::optional(self.patients.name(record).map(|_| format_number(self.clinic.context, record)))
     }
 
-    /// Renders the name and phone of a patient whom staff must contact, above a line that describes
-    /// the appointment.
-    pub fn render(
-        &self,
-        context: &RequestContext<'_>,
-        clinic: &Clinic,
-        booking: &v1::Commitment,
-    ) -> Markup {
-        html! {
-            (self.name_and_phone(context, booking))
-            a href=(booking::url(booking.id)) { (format_booking_number(context, booking.id)) }
-            " · " (clinic.service_label(context, &booking.service))
-            @if booking.slot_start_time.is_some() {
-                " · " (context.date_time(booking.slot_start_time, &booking.time_zone))
-            }
+    /// Renders the patient's phone number, if the user may see their details.
+    pub fn phone(&self, record: &str) -> Markup {
+        html! { @if let Some(details) = self.patients.details(record) {
+            @if details.phone.is_empty() { (t!(self.clinic.context, "web-clinic-no-phone")) }
+            @else { b { (ui::telephone(&details.phone)) } }
+        } @else if self.patients.is_withheld(record) {
+            (t!(self.clinic.context, "web-patient-name-withheld"))
+        } }
+    }
+
+    /// Starts a booking's row. Its title opens the booking until that ends.
+    pub fn item(&self, booking: &v1::Commitment) -> Item {
+        let title = self.title(&booking.name);
+        match booking.end_time {
+            None => Item::new(html! { a href=(booking::url(booking.id)) { (title) } }),
+            Some(_) => Item::new(title),
         }
+    }
+
+    /// Returns the row of a patient whom staff must tell about their booking.
+    pub fn call_item(&self, booking: &v1::Commitment) -> Item {
+        let v1::Commitment { name, service, slot_start_time, time_zone, .. } = booking;
+        let service = self.clinic.service_label(service);
+        let start = slot_start_time.map(|time| self.clinic.context.date_time(time, time_zone));
+        let start = ui::optional(start);
+        self.item(booking).meta(&[&self.phone(name), &self.number(name), &service, &start])
     }
 
     /// Renders the delivery status of a change notice. A delivered confirmation or reminder does
     /// not count, because it still gives the old time.
-    pub fn change_notice_tag(
-        &self,
-        context: &RequestContext<'_>,
-        booking: &v1::Commitment,
-    ) -> Markup {
+    pub fn change_notice_tag(&self, booking: &v1::Commitment) -> Markup {
         let relevant = self.delivery(booking).filter(|delivery| {
             delivery.kind() == MessageKind::Change || delivery.status() == DeliveryStatus::NoContact
         });
         match relevant {
-            Some(delivery) => context.delivery_tag(delivery.status()),
-            None => html! { span.tag.plain { (t!(context, "web-clinic-not-told")) } },
+            Some(delivery) => self.clinic.context.delivery_tag(delivery.status()),
+            None => Tag::pending(t!(self.clinic.context, "web-clinic-not-told")).render(),
         }
     }
 }
 
-/// Renders a line with the name and phone of a record's patient, if either is known.
-pub fn name_and_phone(
-    context: &RequestContext<'_>,
-    patients: &PatientsByCase,
-    record: &str,
-) -> Markup {
-    html! { @if let Some(details) = patients.details(record) {
-        strong { (context.patient_name(patients, record)) } " · "
-        @if details.phone.is_empty() { (t!(context, "web-clinic-no-phone")) }
-        @else { (forms::telephone_link(&details.phone)) }
-        br;
-    } }
-}
-
-/// Formats a booking's number as `Folio 27`.
-pub fn format_booking_number(context: &RequestContext<'_>, id: impl std::fmt::Display) -> String {
-    format!("{} {id}", t!(context, "web-booking-number"))
+/// Formats the number in a record's name as `Folio 27`.
+pub fn format_number(context: &RequestContext<'_>, record: &str) -> String {
+    format!("{} {}", t!(context, "web-booking-number"), last_segment(record))
 }

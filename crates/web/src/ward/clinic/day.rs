@@ -1,25 +1,27 @@
 //! The appointments of one day, with filters.
 
-use super::contacts::Contacts;
-use super::period::{Appointments, Clinic, Period, add_days};
-use super::visits::{self, VisitList};
+use super::period::{Appointment, Clinic, add_days};
+use super::visits::{self, RowStyle, VisitList};
 use super::{appointments, check_in, practitioners};
-use crate::components::{forms, layout};
+use crate::components::layout;
+use crate::components::page::Page;
 use crate::limits::ROWS_MAX;
 use crate::referrals::worklist;
 use crate::request::context::RequestContext;
 use crate::request::error::PageResult;
 use crate::request::fields::{Fields, with};
+use crate::translation::capitalize;
+use crate::ui::{self, Button, Card, Field, Icon};
 use crate::ward::{disputes, offers};
 use calendar::LocalDate;
 use i18n::{Message, t};
 use input::normalize::normalize;
 use maud::{Markup, html};
+use serde::Deserialize;
 use wire::names::last_segment;
 use wire::v1::{self, CommitmentStatus as Status};
 
-/// The query fields that filter the list of appointments. The `name` filter is left out, because a
-/// patient's name must not appear in URLs.
+/// The filters that may go into a URL, which a patient's name must not.
 pub const FILTER_FIELDS: [&str; 5] = ["date", "practitioner", "service", "status", "skip"];
 
 /// The values of the `status` filter.
@@ -30,97 +32,82 @@ const STATUS_FILTERS: [(&str, Status); 4] = [
     ("absent", Status::NoShow),
 ];
 
-/// Redirects the old URL of a practitioner's day to the day's list, filtered by that practitioner.
-pub async fn redirect_practitioner(context: &RequestContext<'_>) -> PageResult {
-    layout::redirect(&context.fields.only(&FILTER_FIELDS).to_url("day"))
+/// The query of a day or a week.
+#[derive(Deserialize)]
+pub struct Query {
+    pub date: Option<String>,
+    /// The booking whose step was just recorded.
+    pub changed: Option<u64>,
+    practitioner: Option<u32>,
+    service: Option<String>,
+    status: Option<String>,
+    name: Option<String>,
+    skip: Option<usize>,
 }
 
-/// Applies the submitted filters. Without a `name` filter, redirects to the list's URL, where it
-/// updates live. With one, renders the list directly, to keep the name out of the URL.
-pub async fn filter(context: &RequestContext<'_>) -> PageResult {
-    match context.fields.text("name").trim() {
-        "" => layout::redirect(&context.fields.only(&FILTER_FIELDS).to_url("day")),
-        name => render(context, name).await,
+impl Query {
+    fn status(&self) -> Option<Status> {
+        let code = self.status.as_deref()?;
+        STATUS_FILTERS.iter().find(|(other, _)| *other == code).map(|(_, status)| *status)
     }
+
+    /// Returns whether a booking is confirmed, and passes the filters other than day and name.
+    fn matches(&self, booking: &v1::Commitment) -> bool {
+        booking.status() != Status::Held
+            && self.status().is_none_or(|status| status == booking.status())
+            && self.practitioner.is_none_or(|number| number == booking.practitioner)
+            && self.service.as_ref().is_none_or(|code| code == last_segment(&booking.service))
+    }
+}
+
+struct Day<'a> {
+    clinic: &'a Clinic<'a>,
+    query: Query,
+    date: LocalDate,
+    schedules: Vec<v1::Schedule>,
+    matching: Vec<&'a Appointment>,
+    /// The number of matching appointments before those of `list`.
+    skip: usize,
+    list: VisitList<'a>,
+}
+
+/// Redirects to the day's list with the request's filters.
+pub async fn redirect(context: &RequestContext<'_>) -> PageResult {
+    layout::redirect(&context.fields.only(&FILTER_FIELDS).to_url("day"))
 }
 
 /// Lists the appointments on `date` and, for today, the earlier ones that have no outcome.
 pub async fn page(context: &RequestContext<'_>) -> PageResult {
-    render(context, "").await
-}
-
-async fn render(context: &RequestContext<'_>, name: &str) -> PageResult {
-    let clinic = Clinic::fetch(context).await?;
-    let date = clinic.requested_date(context)?;
-    let schedules = clinic.schedules(context).await?;
-    let Appointments { all, lacks_ended } = clinic.appointments(context, Period::day(date)).await?;
-    let day_of = |booking: &v1::Commitment| clinic.date_of(booking.slot_start_time);
-    let mut matching: Vec<_> =
-        all.iter().filter(|entry| matches_filters(&context.fields, entry)).collect();
-    matching
-        .retain(|entry| day_of(entry) == date || (date == clinic.today && day_of(entry) < date));
-    matching.sort_by_key(|entry| day_of(entry) < date);
-    if !name.is_empty() {
-        let patients = context.fetch_patients(matching.iter().map(|one| &one.name).collect()).await;
-        matching.retain(|entry| {
-            patients.name(&entry.name).is_some_and(|full| name_matches(full, name))
-        });
+    let mut query: Query = context.form()?;
+    query.name = query.name.filter(|name| context.is_post() && !name.trim().is_empty());
+    if context.is_post() && query.name.is_none() {
+        return redirect(context).await;
     }
-    let skip = context.fields.parsed("skip").filter(|skip| *skip < matching.len()).unwrap_or(0);
-    let shown: Vec<_> = matching.iter().copied().skip(skip).take(ROWS_MAX).collect();
-    let changed = visits::changed_booking(context, &all);
-    let contacts = Contacts::fetch(context, &[&shown, changed.as_slice()].concat()).await;
-    let back = context.fields.only(&FILTER_FIELDS);
-    let list = VisitList { context, clinic: &clinic, contacts: &contacts, back };
-    let (of_day, earlier): (Vec<_>, Vec<_>) = shown.iter().partition(|one| day_of(one) == date);
-    let whole_day: Vec<_> = matching.iter().copied().filter(|one| day_of(one) == date).collect();
+
+    let clinic = &Clinic::fetch(context).await?;
+    let date = clinic.parse_date(query.date.as_deref())?;
+    let schedules = clinic.schedules().await?;
+    let active = clinic.active_bookings().await?;
+    let disputes = disputes::render_alert(context, &active);
+    let found = clinic.with_ended(active, date..=date).await?;
     let requests = Box::pin(offers::render_appointment_alert(context, &clinic.facility)).await;
     let follow_ups = Box::pin(worklist::render_links(context)).await;
-    let body = html! {
-        (disputes::render_alert(context, &all))
-        div.screen { (requests) (follow_ups) }
-        p.hint { (description(context, &clinic, date)) }
-        @if date == clinic.today { div.screen { (check_in::form(context, None, false)) } }
-        div id="notice" data-live { (list.notice(changed)) }
-        section.panel {
-            (toolbar(context, &clinic, date, &schedules))
-            (filter_form(context, &clinic, date, &schedules, name))
-            div id="day" data-live {
-                @if lacks_ended { (forms::alert(t!(context, "web-clinic-ended-unavailable"))) }
-                p.totals { (visits::totals(context, &whole_day)) }
-                (list.render(&of_day, false))
-                @if whole_day.is_empty() && !lacks_ended {
-                    p.empty { (t!(context, "web-clinic-day-empty")) }
-                }
-                @if !earlier.is_empty() {
-                    h2 { (t!(context, "web-clinic-earlier")) } (list.render(&earlier, true))
-                }
-                (pager(context, skip, matching.len(), name))
-            }
-        }
-        p.screen { a.button href="book" { (t!(context, "web-front-book")) } }
-        div.screen { (appointments::lookup_form(context)) }
-    };
-    let title = match date == clinic.today {
-        true => t!(context, "web-ward-today-appointments").to_owned(),
-        false => t!(context, "web-ward-appointments-date", date = context.format_day(date)),
-    };
-    // A live update refetches the page's URL, which lacks the `name` filter, so a list that is
-    // filtered by name cannot update live.
-    if name.is_empty() {
-        context.live_page(&title, "live", body)
-    } else {
-        context.page(&title, body)
-    }
-}
 
-/// Returns whether a confirmed appointment passes the filters other than its day and name.
-fn matches_filters(filters: &Fields, booking: &v1::Commitment) -> bool {
-    let status = STATUS_FILTERS.iter().find(|(code, _)| *code == filters.text("status"));
-    booking.status() != Status::Held
-        && status.is_none_or(|(_, status)| *status == booking.status())
-        && filters.parsed("practitioner").is_none_or(|number: u32| number == booking.practitioner)
-        && ["", last_segment(&booking.service)].contains(&filters.text("service"))
+    let mut matching: Vec<_> = found.all.iter().filter(|it| query.matches(&it.booking)).collect();
+    matching.retain(|it| it.date == date || (date == clinic.today && it.date < date));
+    matching.sort_by_key(|it| it.date < date);
+    if let Some(typed) = &query.name {
+        let cases = matching.iter().map(|it| &it.booking.name).collect();
+        let patients = context.fetch_patients(cases).await;
+        let is_match = |name| name_matches(name, typed);
+        matching.retain(|it| patients.name(&it.booking.name).is_some_and(is_match));
+    }
+
+    let skip = query.skip.filter(|skip| *skip < matching.len()).unwrap_or(0);
+    let shown = matching.iter().copied().skip(skip).take(ROWS_MAX).collect();
+    let list = VisitList::fetch(clinic, &found, shown, query.changed).await;
+    let day = Day { clinic, query, date, schedules, matching, skip, list };
+    day.render(context, html! { (disputes) (requests) (follow_ups) })
 }
 
 /// Returns whether each word of `query` begins a word of `name`, ignoring case and accents.
@@ -130,123 +117,150 @@ fn name_matches(name: &str, query: &str) -> bool {
     parts.all(|part| words.iter().any(|word| word.starts_with(&part)))
 }
 
-/// Describes the list, so that a printed copy says what it covers.
-fn description(context: &RequestContext<'_>, clinic: &Clinic, date: LocalDate) -> String {
-    let fields = &context.fields;
-    let mut parts = vec![clinic.facility.display_name.clone()];
-    parts.extend((date == clinic.today).then(|| context.format_day(date)));
-    parts.extend(fields.parsed("practitioner").map(|one| clinic.practitioner_label(context, one)));
-    parts.extend(
-        fields.has("service").then(|| clinic.service_label(context, fields.text("service"))),
-    );
-    let status = STATUS_FILTERS.iter().find(|(code, _)| *code == fields.text("status"));
-    let status = status.and_then(|(_, status)| visits::status_label(*status));
-    parts.extend(status.map(|label| context.translate(label).to_owned()));
-    parts.retain(|part| !part.is_empty());
-    parts.join(" · ")
-}
-
-/// Renders the links to the previous and the next day or week.
-pub fn prev_next_links(context: &RequestContext<'_>, links: [(Message, String); 2]) -> Markup {
-    html! { @for ((label, url), arrow) in links.into_iter().zip(["‹", "›"]) {
-        a.button.arrow href=(url) {
-            span aria-hidden="true" { (arrow) } span.unseen { (context.translate(label)) }
-        }
-    } }
-}
-
-fn toolbar(
-    context: &RequestContext<'_>,
-    clinic: &Clinic,
-    date: LocalDate,
-    schedules: &[v1::Schedule],
-) -> Markup {
+/// Renders the `title` of the day or week that starts on `first`, between links to its neighbours.
+pub fn navigation(clinic: &Clinic<'_>, title: &str, first: LocalDate, days: i16) -> Markup {
+    let context = clinic.context;
     let filters = context.fields.only(&FILTER_FIELDS).with("skip", "");
-    let on = |days| filters.clone().with("date", add_days(date, days)).to_url("day");
-    let practitioner = filters.parsed::<u32>("practitioner");
-    let selected = schedules.iter().filter(|schedule| match filters.text("service") {
-        "" => schedule.shifts.iter().any(|shift| Some(shift.practitioner) == practitioner),
-        code => code == last_segment(&schedule.service),
-    });
-    let closure = filters.only(&["practitioner"]).with("set", "closure").with("first_date", date);
-    let links = [(t!("web-clinic-previous-day"), on(-1)), (t!("web-clinic-next-day"), on(1))];
-    html! { div.row.toolbar.screen {
-        (prev_next_links(context, links))
-        @if date != clinic.today {
-            a href=(filters.clone().with("date", "").to_url("day")) {
-                (t!(context, "web-clinic-go-today"))
-            }
-        }
-        a href=(with("date", date).to_url("week")) { (t!(context, "web-clinic-see-week")) }
-        div.row.end {
-            @if date >= clinic.today {
-                @for schedule in selected {
-                    @let url =
-                        closure.clone().with("service", &schedule.service).to_url("schedule");
-                    @let service = clinic.service_label(context, &schedule.service);
-                    a.button href={ (url) "#closure" } {
-                        (t!(context, "web-clinic-close-day", service))
-                    }
-                }
-            }
-            button type="button" data-print { (t!(context, "web-clinic-print")) }
-        }
-    } }
-}
-
-fn filter_form(
-    context: &RequestContext<'_>,
-    clinic: &Clinic,
-    date: LocalDate,
-    schedules: &[v1::Schedule],
-    name: &str,
-) -> Markup {
-    let select = |field: &str, label: Message, options: Vec<(String, String)>| {
-        html! { @if !options.is_empty() { label {
-            (context.translate(label))
-            select name=(field) {
-                option value="" { (t!(context, "web-clinic-all")) }
-                @for (value, text) in &options {
-                    option value=(value) selected[value == context.fields.text(field)] { (text) }
-                }
-            }
-        } } }
+    let url = |date| filters.clone().with("date", date).to_url(&context.page);
+    let [previous, next] = match days {
+        1 => [t!(context, "web-clinic-previous-day"), t!(context, "web-clinic-next-day")],
+        _ => [t!(context, "web-clinic-previous-week"), t!(context, "web-clinic-next-week")],
     };
-    let mut numbers = practitioners::scheduled_practitioners(schedules);
-    numbers.extend(context.fields.parsed::<u32>("practitioner"));
-    let people =
-        numbers.iter().map(|one| (one.to_string(), clinic.practitioner_label(context, *one)));
-    let services = clinic.services().map(|service| {
-        (last_segment(&service.name).to_owned(), clinic.service_label(context, &service.name))
-    });
-    let statuses = STATUS_FILTERS.iter().filter_map(|(code, status)| {
-        Some(((*code).to_owned(), context.translate(visits::status_label(*status)?).to_owned()))
-    });
-    let content = html! { div.filters.screen {
-        label { (t!(context, "web-ward-day")) input type="date" name="date" value=(date); }
-        (select("practitioner", t!("web-clinic-practitioner"), people.collect()))
-        (select("service", t!("web-clinic-service"), services.collect()))
-        (select("status", t!("web-clinic-status"), statuses.collect()))
-        label {
-            (t!(context, "web-clinic-name")) input name="name" value=(name) autocomplete="off";
+    let arrow = |label, by| Button::link(html! { span.sr { (label) } }, url(add_days(first, by)));
+
+    html! {
+        div.row.grow {
+            (arrow(previous, -days).icon(Icon::Back))
+            h2 { (title) }
+            (arrow(next, days).icon(Icon::Next))
         }
-        button { (t!(context, "web-clinic-filter")) }
-    } };
-    forms::form("day", Fields::default(), content)
+        @if !(first..add_days(first, days)).contains(&clinic.today) {
+            (Button::link(t!(context, "web-clinic-go-today"), url(clinic.today)).quiet())
+        }
+    }
 }
 
-/// Renders the buttons that page through a list of more than [`ROWS_MAX`] appointments.
-fn pager(context: &RequestContext<'_>, skip: usize, total: usize, name: &str) -> Markup {
-    let last = total.min(skip + ROWS_MAX);
-    let from = |skip| context.fields.only(&FILTER_FIELDS).with("name", name).with("skip", skip);
-    html! { @if total > ROWS_MAX { div.row.toolbar {
-        (t!(context, "web-clinic-rows-shown", first = skip + 1, last, total))
-        @if skip > 0 {
-            @let label = t!(context, "web-clinic-rows-previous");
-            (forms::button("day", from(skip.saturating_sub(ROWS_MAX)), label))
+impl Day<'_> {
+    fn render(&self, context: &RequestContext<'_>, alerts: Markup) -> PageResult {
+        let Self { clinic, query, date, .. } = self;
+        let title = match *date == clinic.today {
+            true => t!(context, "web-ward-today-appointments"),
+            false => t!(context, "web-clinic-other-day"),
+        };
+        // The subtitle names the filters, so that a printed copy says what it covers.
+        let page = Page::new(title).layout("reception").subtitle(ui::meta(&[
+            &clinic.facility.display_name,
+            &ui::optional(query.practitioner.map(|number| clinic.practitioner_label(number))),
+            &ui::optional(query.service.as_ref().map(|code| clinic.service_label(code))),
+            &ui::optional(query.status().map(|status| visits::status_label(context, status))),
+        ]));
+        let page = page.actions(html! {
+            // After a button in a row, the focus must not take the browser away from that row.
+            @if *date == clinic.today { (check_in::form(context, None, query.changed.is_none())) }
+            (Button::link(t!(context, "web-front-book"), "book").icon(Icon::Plus))
+        });
+
+        let lookup = appointments::number_field(context, "id", t!("web-ward-find-appointment"));
+        let body = html! { (alerts) (self.list.notices()) div.split {
+            div.column id="day" data-live { (self.lists(context)) }
+            div.column.screen {
+                (ui::panel(self.filter_form(context)))
+                (ui::panel(html! { form action="booking" { (lookup) } }))
+            }
+        } };
+        // A live update refetches the page's URL, which lacks the name.
+        if query.name.is_none() { page.live("live") } else { page }.render(context, body)
+    }
+
+    fn lists(&self, context: &RequestContext<'_>) -> Markup {
+        let Self { clinic, date, matching, list, .. } = self;
+        let whole_day = &matching[..matching.partition_point(|it| it.date == *date)];
+        let (of_day, earlier): (Vec<_>, Vec<_>) =
+            list.shown.iter().partition(|it| it.date == *date);
+        let rows = |all: Vec<_>, style| all.into_iter().map(move |it| list.row(it, style));
+        let head = html! {
+            div.head.row {
+                (navigation(clinic, &capitalize(&context.format_day(*date)), *date, 1))
+                small { (visits::totals(context, whole_day)) }
+                (self.menu(context))
+            }
+            @if whole_day.is_empty() {
+                (ui::empty_state(Icon::Calendar, t!(context, "web-clinic-day-empty"), ""))
+            }
+        };
+
+        html! {
+            (Card::default().part(head).list(rows(of_day, RowStyle::Full)))
+            @if !earlier.is_empty() {
+                (Card::new(t!(context, "web-clinic-earlier")).list(rows(earlier, RowStyle::Dated)))
+            }
+            @if matching.len() > ROWS_MAX { (self.pager(context)) }
         }
-        @if last < total { (forms::button("day", from(last), t!(context, "web-clinic-rows-next"))) }
-    } } }
+    }
+
+    fn menu(&self, context: &RequestContext<'_>) -> Markup {
+        let Self { clinic, query, date, .. } = self;
+        let closable = self.schedules.iter().filter(|schedule| match &query.service {
+            _ if *date < clinic.today => false,
+            Some(code) => code == last_segment(&schedule.service),
+            None => schedule.shifts.iter().any(|it| Some(it.practitioner) == query.practitioner),
+        });
+        let closure = context.fields.only(&["practitioner"]).with("first_date", date);
+        let closure = closure.with("set", "closure");
+
+        let actions = html! {
+            (Button::print(t!(context, "web-clinic-print")))
+            (Button::link(t!(context, "web-clinic-see-week"), with("date", date).to_url("week"))
+                .icon(Icon::Calendar))
+            @for schedule in closable {
+                @let form = closure.clone().with("service", &schedule.service);
+                @let service = clinic.service_label(&schedule.service);
+                (Button::link(t!(context, "web-clinic-close-day", service), form.to_url("schedule"))
+                    .icon(Icon::Close))
+            }
+        };
+        ui::action_menu(context, "day-menu", actions)
+    }
+
+    fn filter_form(&self, context: &RequestContext<'_>) -> Markup {
+        let clinic = self.clinic;
+        let select = |name, label: Message, mut options: Vec<(String, String)>| {
+            options.insert(0, (String::new(), t!(context, "web-clinic-all").to_owned()));
+            Field::select(name, context.translate(label), options).value(context.fields.text(name))
+        };
+        let mut people = practitioners::scheduled(&self.schedules);
+        people.extend(self.query.practitioner);
+        let services = clinic.services().map(|service| last_segment(&service.name));
+        let services = services.map(|code| (code.to_owned(), clinic.service_label(code)));
+        let statuses =
+            STATUS_FILTERS.map(|(code, it)| (code.to_owned(), visits::status_label(context, it)));
+
+        let content = html! {
+            (Field::input("date", "date", t!(context, "web-ward-day")).value(self.date))
+            @let people = practitioners::options(clinic, &people);
+            (select("practitioner", t!("web-clinic-practitioner"), people))
+            (select("service", t!("web-clinic-service"), services.collect()))
+            (select("status", t!("web-clinic-status"), statuses.into()))
+            (Field::text("name", t!(context, "web-clinic-name")).value(context.fields.text("name")))
+            (Button::submit(t!(context, "web-clinic-filter")))
+        };
+        ui::form("day", Fields::default(), content)
+    }
+
+    fn pager(&self, context: &RequestContext<'_>) -> Markup {
+        let total = self.matching.len();
+        let last = total.min(self.skip + ROWS_MAX);
+        let filters = context.fields.only(&FILTER_FIELDS).with("name", context.fields.text("name"));
+        let go = |label, to| Button::submit(label).post("day", filters.clone().with("skip", to));
+
+        html! { div.row.wrap {
+            (t!(context, "web-clinic-rows-shown", first = self.skip + 1, last, total))
+            @if self.skip > 0 {
+                (go(t!(context, "web-clinic-rows-previous"), self.skip.saturating_sub(ROWS_MAX)))
+            }
+            @if last < total { (go(t!(context, "web-clinic-rows-next"), last)) }
+        } }
+    }
 }
 
 #[cfg(test)]
@@ -255,14 +269,8 @@ mod tests {
 
     #[test]
     fn a_name_matches_by_word_prefixes_in_any_order() {
-        for (query, expected) in [
-            ("jose", true),
-            ("PEÑA jo", true),
-            ("pena", true),
-            ("ose", false),
-            ("josé ruiz", false),
-        ] {
-            assert_eq!(name_matches("José Ejemplo Peña", query), expected, "{query}");
-        }
+        let matches = |query| name_matches("José Ejemplo Peña", query);
+        assert_eq!(["jose", "PEÑA jo", "pena"].map(matches), [true; 3]);
+        assert_eq!(["ose", "josé ruiz"].map(matches), [false; 2]);
     }
 }

@@ -1,14 +1,16 @@
 //! Entering and correcting a patient's details at the counter.
 
-use super::contacts::format_booking_number;
+use super::contacts::format_number;
 use crate::components::booking::{self, BookingView};
+use crate::components::layout;
+use crate::components::page::Page;
 use crate::components::patients::PatientsByCase;
-use crate::components::{forms, layout};
 use crate::request::calls::{linearizable, reference_by_id};
 use crate::request::context::RequestContext;
 use crate::request::details_form;
 use crate::request::error::{PageError, PageResult, none_if_forbidden};
 use crate::request::fields::{Fields, with};
+use crate::ui::{self, Button, Card, Field, Icon, Item, Notice};
 use i18n::{Language, Message, t};
 use maud::{Markup, html};
 use wire::v1::{self, Sex};
@@ -29,60 +31,60 @@ pub fn is_editable(booking: &v1::Commitment) -> bool {
     !booking.person.is_empty() && booking.end_time.is_none()
 }
 
-/// Renders a patient's contact details, so that the clerk can confirm them with the patient.
-pub fn summary(
+/// Renders a patient's contact details for the clerk to confirm, or says why they are withheld.
+pub fn card(
     context: &RequestContext<'_>,
     patients: &PatientsByCase,
     booking: &v1::Commitment,
-) -> Markup {
-    if !context.caller.details_enabled {
-        return html! {};
-    }
-    let details = patients.details(&booking.name).cloned().unwrap_or_default();
-    html! { div.card.row.screen {
-        div {
-            strong { (context.patient_name(patients, &booking.name)) } br;
-            @if details.phone.is_empty() { (t!(context, "web-clinic-no-phone")) }
-            @else { (forms::telephone_link(&details.phone)) }
-            @if !details.email.is_empty() { " · " (details.email) }
-        }
-        a.button.end href=(with("id", booking.id).to_url("details")) {
-            (t!(context, "web-clinic-details-edit"))
-        }
-    } }
+) -> Option<Markup> {
+    let item = Item::new(context.patient_name(patients, &booking.name));
+    let item = match patients.details(&booking.name) {
+        _ if !context.caller.details_enabled || !is_editable(booking) => return None,
+        Some(it) if !it.phone.is_empty() => item.meta(&[&ui::telephone(&it.phone), &it.email]),
+        Some(it) => item.meta(&[&t!(context, "web-clinic-no-phone"), &it.email]),
+        None if !patients.is_withheld(&booking.name) => item,
+        None => item.meta(&[&t!(context, "web-clinic-details-withheld")]),
+    };
+
+    let item = item.lead(ui::disc(Icon::User)).end(edit_link(context, booking).icon(Icon::Pen));
+    Some(html! { div.screen { (Card::default().list([item])) } })
+}
+
+/// Returns the link to the form for a booking's patient.
+pub fn edit_link(context: &RequestContext<'_>, booking: &v1::Commitment) -> Button {
+    Button::link(t!(context, "web-clinic-details-edit"), with("id", booking.id).to_url("details"))
 }
 
 /// Renders the form for the patient of the booking `id`.
 pub async fn page(context: &RequestContext<'_>) -> PageResult {
     let booking = fetch_booking(context).await?;
     let response = context.fetch_details(&booking.person, linearizable()).await;
+
     // Staff who may not read a patient's details may still add those that are missing.
-    let stored = none_if_forbidden(response)?.and_then(|one| one.details).unwrap_or_default();
-    let values = details_form::initial_values(&stored);
-    render(context, booking.id, &values, None)
+    let values = match none_if_forbidden(response)?.map(|response| response.details) {
+        Some(Some(stored)) => details_form::initial_values(&stored),
+        Some(None) => Fields::default(),
+        None => with("withheld", 1),
+    };
+    render(context, &booking, &values, None)
 }
 
-/// Saves only the fields that the clerk changed, so that concurrent edits to the other fields are
-/// kept.
+/// Saves only the fields that the clerk changed, so that concurrent edits to the others are kept.
 pub async fn save(context: &RequestContext<'_>) -> PageResult {
     let booking = fetch_booking(context).await?;
     let changes = details_form::changes(&context.fields).map_err(|it| context.input_error(it))?;
-    let Some((details, clear)) = changes else {
-        return layout::redirect(&booking::url(booking.id));
-    };
+    let Some((details, clear)) = changes else { return booking::redirect_to_booking(context) };
+
     let person = reference_by_id(&booking.person);
     let details = Some(details);
-    let result = rpc_write!(
+    let saved = with("id", booking.id).with("saved", 1);
+    match rpc_write!(
         context,
         Details.put_person_details(PutPersonDetailsRequest { person, details, clear })
-    );
-    match result {
-        Ok(response) => {
-            let fields = with("id", booking.id).with("at", response.revision).with("saved", 1);
-            layout::redirect(&fields.to_url("booking"))
-        }
+    ) {
+        Ok(response) => layout::redirect(&saved.with("at", response.revision).to_url("booking")),
         Err(failure) if failure.is_retryable() => Err(failure),
-        Err(failure) => render(context, booking.id, &context.fields, Some(&failure)),
+        Err(failure) => render(context, &booking, &context.fields, Some(&failure)),
     }
 }
 
@@ -94,50 +96,42 @@ async fn fetch_booking(context: &RequestContext<'_>) -> Result<v1::Commitment, P
 
 fn render(
     context: &RequestContext<'_>,
-    id: u64,
+    booking: &v1::Commitment,
     values: &Fields,
     failure: Option<&PageError>,
 ) -> PageResult {
-    let field = failure.and_then(PageError::rejected_field).unwrap_or_default();
-    let rejected = DETAIL_INPUTS.iter().find(|(name, ..)| field.rsplit('.').next() == Some(name));
-    let error = failure.map(|failure| match rejected {
-        Some((_, label, _)) => failure.message_with_label(context, context.translate(*label)),
-        None => failure.message(context),
+    let rejected = failure.and_then(PageError::rejected_field);
+    let is_rejected = |name: &str| rejected.as_ref().is_some_and(|field| field.ends_with(name));
+    let other = failure.filter(|_| !DETAIL_INPUTS.iter().any(|(name, ..)| is_rejected(name)));
+    let [name, others @ ..] = DETAIL_INPUTS.map(|(name, label, kind)| {
+        let label = context.translate(label);
+        let error = failure.filter(|_| is_rejected(name));
+        let field = match kind {
+            "select" => Field::select(name, label, options(context, name)),
+            _ => Field::input(kind, name, label).autofocus(error.is_some()),
+        };
+        field.value(values.text(name)).error(error.map(|it| it.message_with_label(context, label)))
     });
-    let hidden = details_form::with_originals(with("id", id), values);
-    let content = html! {
-        div.details { @for (name, label, kind) in DETAIL_INPUTS { label {
-            (context.translate(label))
-            @if kind == "select" { (select(context, name, values.text(name))) } @else {
-                @let is_rejected = rejected.is_some_and(|(other, ..)| *other == name);
-                input type=(kind) name=(name) value=(values.text(name)) autocomplete="off"
-                    autofocus[is_rejected] aria-invalid=[is_rejected.then_some("true")];
-            }
-        } } }
-        div.actions {
-            button.main { (t!(context, "web-ward-save")) }
-            a.button href=(booking::url(id)) { (t!(context, "web-ward-change-nothing")) }
-        }
-    };
-    let body = html! {
-        @if let Some(error) = &error { (forms::alert(error)) }
-        p.hint { (format_booking_number(context, id)) " · "
-            (t!(context, "web-clinic-details-hint")) }
-        (forms::form("details", hidden, content))
-    };
-    context.page(t!(context, "web-clinic-details"), body)
+
+    let content = ui::panel(html! {
+        @if let Some(failure) = other { (Notice::error(failure.message(context))) }
+        @if values.has("withheld") { (Notice::warning(t!(context, "web-clinic-details-withheld"))) }
+        @else { p.soft { (t!(context, "web-clinic-details-hint")) } }
+        (name) div.tiles { @for field in others { (field) } }
+        (ui::action_bar(Button::submit(t!(context, "web-ward-save")).main()))
+    });
+    let hidden = values.only(&["withheld"]).with("id", booking.id);
+    Page::new(t!(context, "web-clinic-details"))
+        .subtitle(format_number(context, &booking.name))
+        .back(booking::url(booking.id))
+        .render(context, ui::form("details", details_form::with_originals(hidden, values), content))
 }
 
-fn select(context: &RequestContext<'_>, name: &str, current: &str) -> Markup {
-    let options = match name {
-        "sex" => [
-            (i32::from(Sex::Female).to_string(), t!(context, "web-patient-female")),
-            (i32::from(Sex::Male).to_string(), t!(context, "web-patient-male")),
-        ],
+fn options(context: &RequestContext<'_>, name: &str) -> [(String, &'static str); 3] {
+    let [first, second] = match name {
+        "sex" => [(Sex::Female, t!("web-patient-female")), (Sex::Male, t!("web-patient-male"))]
+            .map(|(sex, label)| (i32::from(sex).to_string(), context.translate(label))),
         _ => [Language::Es, Language::En].map(|one| (one.tag().to_owned(), t!(one, "web-english"))),
     };
-    html! { select name=(name) {
-        option value="" { (t!(context, "web-clinic-details-unknown")) }
-        @for (value, text) in options { option value=(value) selected[value == current] { (text) } }
-    } }
+    [(String::new(), t!(context, "web-clinic-details-unknown")), first, second]
 }

@@ -1,6 +1,8 @@
 //! Counts the places and appointments of each practitioner on each day.
 
-use crate::components::datetime;
+use super::period::Appointment;
+use crate::components::datetime::moment;
+use crate::request::error::{PageError, Required};
 use calendar::LocalDate;
 use ledger::model::Moment;
 use prost_types::Timestamp;
@@ -18,8 +20,7 @@ pub enum RowKey {
 }
 
 impl RowKey {
-    /// Returns the row that a slot or shift counts towards: its practitioner's or, if it has none,
-    /// its service's.
+    /// Returns the row that a slot or shift counts towards.
     pub fn new(practitioner: u32, service: &str) -> Self {
         match practitioner {
             0 => Self::Service(service.to_owned()),
@@ -39,58 +40,66 @@ pub struct SlotCounts {
     pub free: u32,
     /// The appointments whose slots were closed.
     pub stranded: u32,
-    /// Whether any slot is closed.
     pub has_closed_slots: bool,
 }
 
 /// One row of the weekly overview, for a practitioner or a service.
 #[derive(Default)]
 pub struct Row {
-    /// The services that this row covers.
     pub services: BTreeSet<String>,
     /// The days that have slots or appointments.
     pub days: BTreeMap<LocalDate, SlotCounts>,
 }
 
-/// Builds the rows of the weekly overview by counting `slots`, which must be sorted by time, and
-/// the `appointments` of the same days.
-pub fn build_rows(
+/// The rows of the weekly overview.
+pub type Rows = BTreeMap<RowKey, Row>;
+
+/// Returns the row of a practitioner or service, and adds the service to it.
+pub fn row_for<'a>(rows: &'a mut Rows, practitioner: u32, service: &str) -> &'a mut Row {
+    let row = rows.entry(RowKey::new(practitioner, service)).or_default();
+    row.services.insert(service.to_owned());
+    row
+}
+
+/// Counts `slots`, which must be sorted by time, and the `appointments` of the same days.
+pub fn build_rows<'a>(
     slots: &[v1::Slot],
-    appointments: &[&v1::Commitment],
+    appointments: impl IntoIterator<Item = &'a Appointment>,
     now: Moment,
-    date_of: impl Fn(Option<Timestamp>) -> LocalDate,
-) -> BTreeMap<RowKey, Row> {
-    let mut rows = BTreeMap::<RowKey, Row>::new();
+    date_of: impl Fn(Timestamp) -> LocalDate,
+) -> Result<Rows, PageError> {
+    let mut rows = Rows::new();
     let mut taken = BTreeMap::<&str, u32>::new();
-    for booking in appointments {
-        let row = rows.entry(RowKey::new(booking.practitioner, &booking.service)).or_default();
-        row.services.insert(booking.service.clone());
-        let load = row.days.entry(date_of(booking.slot_start_time)).or_default();
+    for Appointment { booking, date, .. } in appointments {
+        let row = row_for(&mut rows, booking.practitioner, &booking.service);
+        let load = row.days.entry(*date).or_default();
         *(if booking.stranded { &mut load.stranded } else { &mut load.booked }) += 1;
         *taken.entry(&booking.place).or_default() += u32::from(booking.status() != Status::NoShow);
     }
-    let mut latest = BTreeMap::<RowKey, &v1::Slot>::new();
+
+    let mut latest = BTreeMap::<RowKey, (&str, Moment)>::new();
     for slot in slots {
-        let owner = RowKey::new(slot.practitioner, &slot.service);
-        let row = rows.entry(owner.clone()).or_default();
-        row.services.insert(slot.service.clone());
-        let load = row.days.entry(date_of(slot.start_time)).or_default();
+        let start = slot.start_time.required("start_time")?;
+        let end = moment(slot.end_time.required("end_time")?);
+        let row = row_for(&mut rows, slot.practitioner, &slot.service);
+        let load = row.days.entry(date_of(start)).or_default();
         load.has_closed_slots |= slot.blocked;
+
         // A practitioner who offers the same hour in two services can fill only one of them.
-        let is_parallel = latest.get(&owner).is_some_and(|other| {
-            other.service != slot.service
-                && datetime::moment(slot.start_time) < datetime::moment(other.end_time)
-        });
+        let owner = RowKey::new(slot.practitioner, &slot.service);
+        let overlapping = latest.get(&owner).filter(|(_, until)| moment(start) < *until);
+        let is_parallel = overlapping.is_some_and(|(service, _)| *service != slot.service);
         if slot.blocked || slot.practitioner_busy || is_parallel {
             continue;
         }
-        latest.insert(owner, slot);
+
+        latest.insert(owner, (&slot.service, end));
         load.places += slot.capacity;
-        if datetime::moment(slot.end_time) > now {
+        if end > now {
             load.free += slot.capacity.saturating_sub(*taken.get(&*slot.name).unwrap_or(&0));
         }
     }
-    rows
+    Ok(rows)
 }
 
 #[cfg(test)]
@@ -111,15 +120,13 @@ mod tests {
         };
         let closed = v1::Slot { blocked: true, ..slot("a", 11, 7) };
         let slots = [slot("a", 8, 7), slot("a", 10, 7), slot("b", 10, 7), slot("c", 10, 0), closed];
-        let booking = |place: &str, stranded| v1::Commitment {
-            place: place.to_owned(),
-            practitioner: 7,
-            stranded,
-            ..Default::default()
-        };
-        let appointments = [&booking("a-10", false), &booking("a-11", true)];
         let date = LocalDate::new(2027, 1, 5).unwrap();
-        let rows = build_rows(&slots, &appointments, Moment::from_seconds(9 * 3_600), |_| date);
+        let booked = [("a-10", false), ("a-11", true)].map(|(place, stranded)| {
+            let place = place.to_owned();
+            let booking = v1::Commitment { place, practitioner: 7, stranded, ..Default::default() };
+            Appointment { booking, start: Timestamp::default(), date }
+        });
+        let rows = build_rows(&slots, &booked, Moment::from_seconds(9 * 3_600), |_| date).unwrap();
         assert_eq!(
             rows[&RowKey::Practitioner(7)].days[&date],
             SlotCounts { places: 4, booked: 1, free: 1, stranded: 1, has_closed_slots: true }

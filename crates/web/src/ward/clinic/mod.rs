@@ -3,19 +3,17 @@
 
 pub mod absences;
 pub mod appointments;
-pub mod book;
 pub mod calls;
 pub mod check_in;
-pub mod contacts;
+mod contacts;
 pub mod day;
 pub mod details;
 mod load;
-pub mod orders;
 pub mod period;
 pub mod practitioners;
 pub mod schedule;
+pub mod schedule_form;
 pub mod services;
-mod shifts;
 pub mod stranded;
 pub mod timetable;
 pub mod visits;

@@ -2,6 +2,7 @@
 
 use crate::components::datetime;
 use crate::components::staff::StaffNames;
+use crate::request::calls::allow_stale;
 use crate::request::context::RequestContext;
 use crate::request::error::PageError;
 use crate::ward::fetch_active_bookings;
@@ -11,127 +12,107 @@ use i18n::t;
 use ledger::model::Day;
 use prost_types::Timestamp;
 use std::collections::{BTreeMap, BTreeSet};
+use std::ops::RangeInclusive;
 use wire::v1::commitment_change::Kind as Change;
+use wire::v1::event::Happening;
 use wire::v1::service_kind::Kind;
 use wire::v1::{self, CommitmentStatus as Status};
 
 /// The user's facility, with the names of its practitioners.
-pub struct Clinic {
-    /// The facility.
+pub struct Clinic<'a> {
+    pub context: &'a RequestContext<'a>,
     pub facility: v1::Facility,
-    /// The display names of its practitioners.
-    pub names: StaffNames,
     /// The current date at the facility.
     pub today: LocalDate,
-    zone: Zone,
+    pub zone: Zone,
+    names: StaffNames,
 }
 
-/// A facility's appointments.
+/// A hold or booking of a slot.
+pub struct Appointment {
+    pub booking: v1::Commitment,
+    pub start: Timestamp,
+    /// The date of `start` at the facility.
+    pub date: LocalDate,
+}
+
+/// A facility's appointments, sorted by time.
 pub struct Appointments {
-    /// The appointments, sorted by time.
-    pub all: Vec<v1::Commitment>,
+    pub all: Vec<Appointment>,
     /// Whether the ended ones are missing, because the history is unavailable. The clinic must keep
     /// working meanwhile, so pages show a warning instead of failing.
     pub lacks_ended: bool,
 }
 
-/// The local days from `first` to `last`, inclusive.
-#[derive(Clone, Copy)]
-pub struct Period {
-    /// The first day.
-    pub first: LocalDate,
-    /// The last day.
-    pub last: LocalDate,
-}
-
-impl Period {
-    /// Returns the period of one day.
-    pub const fn day(date: LocalDate) -> Self {
-        Self { first: date, last: date }
-    }
-
-    /// Returns whether the period includes a day.
-    pub fn contains(self, date: LocalDate) -> bool {
-        (self.first..=self.last).contains(&date)
-    }
-}
+/// A range of local days.
+pub type Period = RangeInclusive<LocalDate>;
 
 /// Returns the date `days` later, or earlier if `days` is negative.
 pub fn add_days(date: LocalDate, days: i16) -> LocalDate {
     LocalDate::from_day(Day(date.day_number().0.saturating_add_signed(days)))
 }
 
-impl Clinic {
+/// Fetches a facility's schedules.
+pub async fn fetch_schedules(
+    context: &RequestContext<'_>,
+    facility: &v1::Facility,
+    consistency: Option<v1::Consistency>,
+) -> Result<v1::GetSchedulesResponse, PageError> {
+    let parent = facility.name.clone();
+    rpc!(context, Capacities.get_schedules(GetSchedulesRequest { parent, consistency }))
+}
+
+impl<'a> Clinic<'a> {
     /// Fetches the user's facility.
-    pub async fn fetch(context: &RequestContext<'_>) -> Result<Self, PageError> {
-        let name = context.caller.facility.clone();
-        let facility = match context.read_consistency() {
-            None => context.facility(&name).await?,
-            consistency => {
-                rpc!(context, Catalogue.get_facility(GetFacilityRequest { name, consistency }))?
-                    .facility
-                    .unwrap_or_default()
-            }
-        };
+    pub async fn fetch(context: &'a RequestContext<'a>) -> Result<Self, PageError> {
+        let consistency = context.read_consistency().or(allow_stale());
+        let facility = context.facility_at(&context.caller.facility, consistency).await?;
         let names = context.fetch_staff_names(vec![facility.name.clone()]).await;
         let zone = datetime::zone(&facility.time_zone);
-        Ok(Self { facility, names, today: zone.to_local(context.now).date, zone })
+        Ok(Self { context, facility, names, today: zone.to_local(context.now).date, zone })
     }
 
-    /// Returns the day in the `date` field, or today if there is none.
-    pub fn requested_date(&self, context: &RequestContext<'_>) -> Result<LocalDate, PageError> {
-        if !context.fields.has("date") {
-            return Ok(self.today);
-        }
-        let date = LocalDate::parse(context.fields.text("date").trim()).ok();
-        // Reject a date outside the range that `add_days` supports, which is narrower than that of
-        // `LocalDate`.
+    /// Parses a date. Without one, returns today.
+    pub fn parse_date(&self, text: Option<&str>) -> Result<LocalDate, PageError> {
+        let date = text.map_or(Some(self.today), |text| LocalDate::parse(text.trim()).ok());
+        // `add_days` supports a narrower range than `LocalDate`.
         date.filter(|date| add_days(*date, 0) == *date)
-            .ok_or_else(|| context.input_error(t!("web-clinic-date-invalid")))
+            .ok_or_else(|| self.context.input_error(t!("web-clinic-date-invalid")))
     }
 
     /// Returns the facility's date at a time.
-    pub fn date_of(&self, time: Option<Timestamp>) -> LocalDate {
+    pub fn date_of(&self, time: Timestamp) -> LocalDate {
         self.zone.to_local(datetime::moment(time)).date
     }
 
     /// Iterates over the open services that offer appointments rather than beds.
     pub fn services(&self) -> impl Iterator<Item = &v1::Service> {
-        self.facility
-            .services
-            .iter()
-            .filter(|service| !is_ward(service) && service.status() != v1::ServiceStatus::Closed)
+        let all = self.facility.services.iter();
+        all.filter(|service| !is_ward(service) && service.status() != v1::ServiceStatus::Closed)
     }
 
     /// Returns a service's label, with its code if the facility has several of its kind.
-    pub fn service_label(&self, context: &RequestContext<'_>, service: &str) -> String {
-        context.service_label(&self.facility, service)
+    pub fn service_label(&self, service: &str) -> String {
+        self.context.service_label(&self.facility, service)
+    }
+
+    /// Returns a practitioner's name and room, if either is recorded.
+    pub fn practitioner(&self, number: u32) -> Option<&v1::DisplayName> {
+        self.names.practitioner(&self.facility.name, number)
     }
 
     /// Returns a practitioner's name or, if they have none, their staff number.
-    pub fn practitioner_label(&self, context: &RequestContext<'_>, number: u32) -> String {
-        let name = self.names.practitioner(&self.facility.name, number);
-        match name.filter(|name| !name.text.is_empty()) {
+    pub fn practitioner_label(&self, number: u32) -> String {
+        match self.practitioner(number).filter(|name| !name.text.is_empty()) {
             Some(name) => name.text.clone(),
-            None => t!(context, "web-clinic-practitioner-number", number),
+            None => t!(self.context, "web-clinic-practitioner-number", number),
         }
     }
 
-    /// Returns a practitioner's room; empty if they have none.
-    pub fn room(&self, number: u32) -> &str {
-        self.names.practitioner(&self.facility.name, number).map_or("", |name| &name.room)
-    }
-
     /// Fetches the schedules of the open services.
-    pub async fn schedules(
-        &self,
-        context: &RequestContext<'_>,
-    ) -> Result<Vec<v1::Schedule>, PageError> {
-        let parent = self.facility.name.clone();
-        let consistency = context.read_consistency();
-        let mut all =
-            rpc!(context, Capacities.get_schedules(GetSchedulesRequest { parent, consistency }))?
-                .schedules;
+    pub async fn schedules(&self) -> Result<Vec<v1::Schedule>, PageError> {
+        let consistency = self.context.read_consistency();
+        let mut all = fetch_schedules(self.context, &self.facility, consistency).await?.schedules;
         all.retain(|schedule| self.services().any(|service| service.name == schedule.service));
         Ok(all)
     }
@@ -139,118 +120,109 @@ impl Clinic {
     /// Fetches all slots of these services in a period, sorted by time.
     pub async fn slots(
         &self,
-        context: &RequestContext<'_>,
         services: BTreeSet<&String>,
-        period: Period,
+        period: &Period,
     ) -> Result<Vec<v1::Slot>, PageError> {
-        let (earliest_time, latest_time) = self.bounds(period);
         let mut all = Vec::new();
         for service in services.into_iter().filter(|service| !service.is_empty()) {
             all.extend(rpc_list!(
-                context,
+                self.context,
                 Capacities
                     .list_slots(ListSlotsRequest {
                         parent: service.clone(),
-                        earliest_time,
-                        latest_time,
+                        earliest_time: self.time_at(*period.start(), 0),
+                        latest_time: self.time_at(add_days(*period.end(), 1), 0),
                         show_full: true,
-                        consistency: context.read_consistency(),
+                        consistency: self.context.read_consistency(),
                     })
                     .slots
             ));
         }
-        all.sort_by_key(|slot| (datetime::moment(slot.start_time), slot.number));
+
+        all.sort_by_key(|slot| (slot.start_time.map(datetime::moment), slot.number));
         Ok(all)
     }
 
-    /// Fetches all active appointments, whatever their date, and the appointments in `period` that
-    /// ended with an outcome. Holds are included, and cancelled bookings are not.
-    pub async fn appointments(
-        &self,
-        context: &RequestContext<'_>,
-        period: Period,
-    ) -> Result<Appointments, PageError> {
-        let active = fetch_active_bookings(context, context.read_consistency()).await?;
-        self.with_ended(context, period, active).await
+    /// Fetches the active holds and bookings, whatever their date.
+    pub async fn active_bookings(&self) -> Result<Vec<v1::Commitment>, PageError> {
+        fetch_active_bookings(self.context, self.context.read_consistency()).await
     }
 
-    /// Returns the appointments among `all` the active bookings, and those that ended in `period`.
+    /// Returns the appointments among these bookings.
+    pub fn appointments(&self, bookings: impl IntoIterator<Item = v1::Commitment>) -> Appointments {
+        let dated = bookings.into_iter().filter_map(|booking| {
+            let start = booking.slot_start_time?;
+            Some(Appointment { booking, start, date: self.date_of(start) })
+        });
+
+        let mut all: Vec<_> = dated.collect();
+        all.sort_by_key(|it| (it.start.seconds, it.booking.id));
+        Appointments { all, lacks_ended: false }
+    }
+
+    /// Returns the appointments among `active`, and those of `period` that ended with an outcome.
     pub async fn with_ended(
         &self,
-        context: &RequestContext<'_>,
+        active: Vec<v1::Commitment>,
         period: Period,
-        mut all: Vec<v1::Commitment>,
     ) -> Result<Appointments, PageError> {
-        let active: BTreeSet<_> = all.iter().map(|booking| booking.id).collect();
-        all.retain(|booking| booking.slot_start_time.is_some());
-        let mut lacks_ended = false;
-        // An outcome can be recorded at most one day before its appointment, so a period that
-        // starts after tomorrow has no outcomes to fetch.
-        if period.first <= add_days(self.today, 1) {
-            match Box::pin(self.ended_appointments(context, period, &active)).await {
-                Err(error) if error.reason() == Some(v1::ErrorReason::HistoryUnavailable) => {
-                    lacks_ended = true;
-                }
-                ended => all.extend(ended?),
-            }
+        // An outcome can be recorded at most one day before its appointment.
+        let period = *period.start()..=add_days(self.today, 1).min(*period.end());
+        if period.is_empty() {
+            return Ok(self.appointments(active));
         }
-        sort_by_time(&mut all);
-        Ok(Appointments { all, lacks_ended })
+
+        match Box::pin(self.fetch_ended(&period, active.iter().map(|it| it.id).collect())).await {
+            Err(error) if error.reason() == Some(v1::ErrorReason::HistoryUnavailable) => {
+                Ok(Appointments { lacks_ended: true, ..self.appointments(active) })
+            }
+            ended => Ok(self.appointments(active.into_iter().chain(ended?))),
+        }
     }
 
-    async fn ended_appointments(
+    async fn fetch_ended(
         &self,
-        context: &RequestContext<'_>,
-        period: Period,
-        active: &BTreeSet<u64>,
+        period: &Period,
+        active: BTreeSet<u64>,
     ) -> Result<Vec<v1::Commitment>, PageError> {
-        let last = period.last.min(add_days(self.today, 1));
-        let (start_time, end_time) = self.bounds(Period { last, ..period });
-        let times =
-            v1::FacilityTimes { facility: self.facility.name.clone(), start_time, end_time };
-        let by = Some(v1::list_booking_history_request::By::FacilityTimes(times));
+        let context = self.context;
+        let by = Some(v1::list_booking_history_request::By::FacilityTimes(v1::FacilityTimes {
+            facility: self.facility.name.clone(),
+            start_time: self.time_at(*period.start(), 0),
+            end_time: self.time_at(add_days(*period.end(), 1), 0),
+        }));
         let histories = rpc_list!(
             context,
             Bookings.list_booking_history(ListBookingHistoryRequest { by: by.clone() }).histories
         );
+
         let mut ended = Vec::new();
         for history in histories.iter().filter(|history| !active.contains(&history.id)) {
-            ended.extend(match rebuild_ended_booking(history) {
-                Some(booking) => Some(booking),
+            if let Some(booking) = rebuild_ended_booking(history) {
+                ended.push(booking);
+            } else {
                 // The history lags, so it may not yet have an outcome that was just recorded.
-                None => fetch_booking(context, &history.name).await,
-            });
+                let current = context.fetch_booking(&history.name, context.read_consistency());
+                ended.extend(current.await.ok().and_then(|response| response.commitment));
+            }
         }
-        ended.retain(|booking| {
-            booking.number == 0
-                && matches!(
-                    booking.status(),
-                    Status::Fulfilled | Status::NoShow | Status::Unreported
-                )
-        });
+        let outcomes = [Status::Fulfilled, Status::NoShow, Status::Unreported];
+        ended.retain(|booking| booking.number == 0 && outcomes.contains(&booking.status()));
+
         // Events do not name the practitioner, but the slot does.
-        let services = ended.iter().map(|booking| &booking.service).collect();
-        let slots = self.slots(context, services, period).await?;
-        let practitioners: BTreeMap<_, _> =
-            slots.iter().map(|slot| (&slot.name, slot.practitioner)).collect();
+        let slots = self.slots(ended.iter().map(|it| &it.service).collect(), period).await?;
+        let owners: BTreeMap<_, _> = slots.iter().map(|it| (&it.name, it.practitioner)).collect();
         for booking in &mut ended {
-            booking.practitioner = practitioners.get(&booking.place).copied().unwrap_or_default();
+            booking.practitioner = *owners.get(&booking.place).unwrap_or(&booking.practitioner);
         }
         Ok(ended)
     }
 
-    /// Returns the start of the period's first day, and the start of the day after its last day.
-    fn bounds(&self, period: Period) -> (Option<Timestamp>, Option<Timestamp>) {
-        let start = |date: LocalDate| {
-            wire::time::timestamp(moment_at_minute(self.zone, date.day_number(), 0).ok()?)
-        };
-        (start(period.first), start(add_days(period.last, 1)))
+    /// Returns the time of a minute of a local day.
+    pub fn time_at(&self, date: LocalDate, minute: u32) -> Option<Timestamp> {
+        let moment = moment_at_minute(self.zone, date.day_number(), minute.try_into().ok()?);
+        wire::time::timestamp(moment.ok()?)
     }
-}
-
-/// Sorts appointments by their start.
-pub fn sort_by_time(appointments: &mut [v1::Commitment]) {
-    appointments.sort_by_key(|booking| (datetime::moment(booking.slot_start_time), booking.id));
 }
 
 /// Returns whether a service has beds instead of appointments.
@@ -258,20 +230,12 @@ pub fn is_ward(service: &v1::Service) -> bool {
     matches!(service.kind.and_then(|kind| kind.kind), Some(Kind::Bed(_)))
 }
 
-async fn fetch_booking(context: &RequestContext<'_>, name: &str) -> Option<v1::Commitment> {
-    context.fetch_booking(name, context.read_consistency()).await.ok()?.commitment
-}
-
 /// Rebuilds an ended booking from its events. Returns `None` if the booking has not ended, or its
 /// end was undone.
 fn rebuild_ended_booking(history: &v1::BookingHistory) -> Option<v1::Commitment> {
-    let (event, change) = history.events.iter().rev().find_map(|event| match &event.happening {
-        Some(v1::event::Happening::Commitment(change))
-            if matches!(change.kind(), Change::Ended | Change::Corrected) =>
-        {
-            Some((event, change))
-        }
-        _ => None,
+    let (event, change) = history.events.iter().rev().find_map(|event| {
+        let Happening::Commitment(change) = event.happening.as_ref()? else { return None };
+        matches!(change.kind(), Change::Ended | Change::Corrected).then_some((event, change))
     })?;
     (change.kind() == Change::Ended).then(|| v1::Commitment {
         number: change.number,
@@ -306,15 +270,12 @@ mod tests {
                 let kind = kind.into();
                 let status = status.into();
                 let change = v1::CommitmentChange { kind, status, ..Default::default() };
-                let happening = Some(v1::event::Happening::Commitment(change));
+                let happening = Some(Happening::Commitment(change));
                 v1::Event { happening, ..Default::default() }
             });
             let history = v1::BookingHistory { events: events.collect(), ..Default::default() };
-            assert_eq!(
-                rebuild_ended_booking(&history).map(|booking| booking.status()),
-                expected,
-                "{changes:?}"
-            );
+            let status = rebuild_ended_booking(&history).map(|booking| booking.status());
+            assert_eq!(status, expected, "{changes:?}");
         }
     }
 }

@@ -1,392 +1,339 @@
 //! A clinic's schedule, closures and extra sessions.
 
-use super::period::Clinic;
-use super::shifts::{self, CLOSURE_FORM, EXTRA_SESSION_FORM, SHIFT};
+use super::period::{Clinic, fetch_schedules};
+use super::schedule_form::{self, CLOSURE, EXTRA_SESSION, Form, Rejection, SETTINGS, SHIFT};
 use super::{practitioners, stranded, timetable};
-use crate::components::{datetime, forms, layout, places};
-use crate::request::calls;
+use crate::components::page::Page;
+use crate::components::{datetime, layout, places};
 use crate::request::calls::linearizable;
 use crate::request::context::RequestContext;
-use crate::request::error::{PageError, PageResult};
-use crate::request::fields::with;
-use crate::translation::capitalize;
+use crate::request::error::{PageError, PageResult, Required};
+use crate::request::fields::{Fields, Flag, with};
+use crate::ui::{self, Button, Card, Drawer, Facts, Icon, Item, Notice, Tag};
 use base64::prelude::{BASE64_URL_SAFE_NO_PAD as BASE64, Engine};
 use calendar::{DAY_MINUTES, LocalDate};
 use i18n::t;
 use input::shifts::{parse_minute_of_day, parse_number};
 use maud::{Markup, html};
-use output::tables::{self, schedules};
-use output::{Cell, Column};
 use prost::Message;
-use wire::time::timestamp;
-use wire::v1;
+use serde::Deserialize;
+use wire::v1::{self, ErrorReason::WouldStrand};
 
-/// The columns left out of a shift's list of settings, because they apply to the whole service or
-/// already appear in the shift's heading.
-const UNLISTED_COLUMNS: [&str; 9] = [
-    "service",
-    "open_date",
-    "time_zone",
-    "zone_data",
-    "outdated",
-    "days",
-    "from",
-    "to",
-    "practitioner",
-];
-
-/// Returns the service's schedule, which may be empty, and the revision at which it was read.
-async fn fetch_schedule(context: &RequestContext<'_>) -> Result<(v1::Schedule, u64), PageError> {
-    let service: String = context.required_field("service")?;
-    let parent = calls::facility_prefix(&service).to_owned();
-    let consistency = linearizable();
-    let all = rpc!(context, Capacities.get_schedules(GetSchedulesRequest { parent, consistency }))?;
-    let matching = all.schedules.into_iter().find(|entry| entry.service == service);
-    Ok((matching.unwrap_or(v1::Schedule { service, ..Default::default() }), all.revision))
+/// A request about a schedule. It names a shift, exception or blocked time by its [`content_key`].
+#[derive(Deserialize)]
+struct Query {
+    service: String,
+    /// The name of the form that is open or submitted.
+    set: Option<String>,
+    shift: Option<String>,
+    exception: Option<String>,
+    blocked: Option<String>,
+    /// Whether the user has accepted that bookings lose their slots.
+    strand: Flag,
 }
 
-/// Returns a key that identifies a shift or exception in a form by its content, regardless of its
-/// position in the list.
+struct ScheduleView<'a> {
+    clinic: Clinic<'a>,
+    query: Query,
+    /// It has no shifts until the service publishes one.
+    schedule: v1::Schedule,
+    revision: u64,
+    /// The staff numbers and names of the facility's practitioners.
+    people: Vec<(String, String)>,
+}
+
+/// Identifies a shift or exception by its content, regardless of its position in the list.
 fn content_key(message: &impl Message) -> String {
     BASE64.encode(message.encode_to_vec())
 }
 
-/// Returns the URL of the schedule page of the request's service.
+fn find_by_key<'a, T: Message>(all: &'a [T], key: &Option<String>) -> Option<&'a T> {
+    all.iter().find(|entry| *key == Some(content_key(*entry)))
+}
+
+/// Returns the URL of the schedule of the request's service or, without one, of all services.
 pub fn url(context: &RequestContext<'_>) -> String {
-    context.fields.only(&["service"]).to_url("schedule")
+    let page = if context.fields.has("service") { "schedule" } else { "services" };
+    context.fields.only(&["service"]).to_url(page)
 }
 
-/// Renders the schedule of one service.
+/// Renders the schedule of one service, and applies a submitted change.
 pub async fn page(context: &RequestContext<'_>) -> PageResult {
-    render(context, None).await
-}
-
-async fn render(context: &RequestContext<'_>, error: Option<&str>) -> PageResult {
-    let (schedule, _) = fetch_schedule(context).await?;
-    let clinic = Clinic::fetch(context).await?;
-    let facility = &clinic.facility;
-    let fields = with("service", &schedule.service);
-    if !facility.services.iter().any(|service| service.name == schedule.service) {
-        return Err(PageError::NotFound);
+    let view = ScheduleView::fetch(context).await?;
+    let mut rejection = None;
+    if context.is_post() {
+        match Box::pin(view.apply(false)).await {
+            Ok(_) => return layout::redirect(&url(context)),
+            Err(it) if it.error.reason() != Some(WouldStrand) => rejection = Some(it),
+            Err(_) => return Box::pin(confirm_stranding(context, &view)).await,
+        }
     }
-    let stranded = Box::pin(stranded::list(context, &clinic)).await?;
-    let body = html! {
-        @if let Some(error) = error { (forms::alert(error)) }
-        p.hint { (facility.display_name) ", " (context.zone_label(&facility.time_zone)) }
-        @if schedule.outdated { p.alarm { (t!(context, "web-ward-time-zone-rules-system")) } }
-        (stranded)
-        (timetable::render(context, &clinic, std::slice::from_ref(&schedule)))
-        (practitioners::suggestions(context, &clinic, &clinic.schedules(context).await?))
-        div.columns {
-            div {
-                (shift_list(context, &clinic, &schedule))
-                div.card {
-                    h3 { (t!(context, "web-clinic-new-shift")) }
-                    @if schedule.shifts.is_empty() {
-                        p { (t!(context, "web-ward-first-shift-replaces-all")) }
-                    }
-                    (SHIFT.render_add_form(context, &schedule.service))
-                }
-                p { a href="practitioners" { (t!(context, "web-clinic-practitioners")) } }
-            }
-            div {
-                (exception_list(context, &clinic, &schedule))
-                div.card id="closure" {
-                    h3 { (t!(context, "web-clinic-new-closure")) }
-                    (CLOSURE_FORM.render_add_form(context, &schedule.service))
-                    (shifts::extra_session_form(context, &schedule.service))
-                    p { a href="absences" { (t!(context, "web-clinic-absences")) } }
-                    (render_holidays(context, &schedule))
-                }
-                @if !schedule.shifts.is_empty() { p {
-                    a href=(fields.to_url("recompute")) {
-                        (t!(context, "web-ward-recompute-schedule"))
-                    }
-                } }
-            }
-            @if !schedule.shifts.is_empty() { (settings_forms(context, &schedule, facility)) }
-        }
-        p { a href=(fields.to_url("subscription")) { (t!(context, "web-appointments-calendar")) } }
-    };
-    context.page(&clinic.service_label(context, &schedule.service), body)
+
+    let stranded = Box::pin(stranded::list(&view.clinic)).await?;
+    view.render(stranded, rejection.as_ref())
 }
 
-fn remove_button(context: &RequestContext<'_>, field: &str, entry: &impl Message) -> Markup {
-    let fields = context.fields.only(&["service"]).with(field, content_key(entry));
-    forms::button("schedule", fields, t!(context, "web-ward-remove"))
+async fn confirm_stranding(context: &RequestContext<'_>, view: &ScheduleView<'_>) -> PageResult {
+    let affected = view.apply(true).await.map_err(|rejection| rejection.error)?.affected;
+    let confirmed = context.fields.clone().with("strand", 1);
+    let patients = stranded::confirmation(&view.clinic, &affected, confirmed, &url(context)).await;
+
+    let notice = Notice::warning(t!(context, "web-ward-not-cancelled"))
+        .advice(t!(context, "web-ward-change-also-applies-new"));
+    context.page(t!(context, "web-ward-appointments-lose-slot"), html! { (notice) (patients) })
 }
 
-fn shift_list(context: &RequestContext<'_>, clinic: &Clinic, schedule: &v1::Schedule) -> Markup {
-    let rows = schedule.shifts.iter().map(|entry| {
-        let days = Cell::List(entry.weekdays.iter().copied().map(tables::weekday).collect());
-        let hours = timetable::format_hours(entry.from_minute, entry.until_minute);
-        let cells = schedules::shift(schedule, entry);
-        html! {
-            div.entry {
-                p {
-                    strong { (context.cell_title(days)) " · " (hours) }
-                    (practitioner(context, clinic, entry.practitioner)) br;
-                    (settings_line(context, schedules::SHIFT.columns(), &cells))
-                }
-                (shifts::edit_form(context, schedule, entry, &content_key(entry)))
-            }
-            // The only remaining shift cannot be removed. To end a schedule, set a last day on its
-            // shift instead.
-            @if schedule.shifts.len() > 1 { (remove_button(context, "shift", entry)) }
-        }
-    });
-    forms::list_with_count(t!(context, "web-ward-shifts"), rows)
-}
-
-fn exception_list(
-    context: &RequestContext<'_>,
-    clinic: &Clinic,
-    schedule: &v1::Schedule,
-) -> Markup {
-    let describe = |entry: &v1::ScheduleException| {
-        let day = |date: &str| context.format_iso_day(date);
-        let last = if entry.last_date == entry.first_date { None } else { day(&entry.last_date) };
-        let cells = schedules::exception(schedule, entry, "");
-        let mut columns = schedules::EXCEPTION.columns().iter().zip(cells.iter());
-        let kind = columns.find(|(column, _)| column.key == "kind").map(|(_, cell)| cell.clone());
-        html! { p {
-            strong {
-                (capitalize(&day(&entry.first_date).unwrap_or_default()))
-                @if let Some(last) = last { " – " (last) }
-                @if (entry.from_minute, entry.until_minute) != (0, 0) {
-                    " · " (timetable::format_hours(entry.from_minute, entry.until_minute))
-                }
-            }
-            (practitioner(context, clinic, entry.practitioner)) br;
-            small {
-                (context.cell_title(kind.unwrap_or(Cell::Empty)))
-                @if entry.slot_minutes > 0 {
-                    " · " (t!(context, "web-clinic-slot-minutes", minutes = entry.slot_minutes))
-                }
-                @if entry.capacity > 1 {
-                    " · " (t!(context, "web-clinic-slot-capacity", capacity = entry.capacity))
-                }
-            }
-        } }
-    };
-    let exceptions = schedule.exceptions.iter().filter(|entry| !entry.imported).map(|entry| {
-        html! { (describe(entry)) (remove_button(context, "exception", entry)) }
-    });
-    let blocked = schedule.blocked_times.iter().map(|entry| {
-        let time = with("service", &schedule.service).with("blocked", content_key(entry));
-        html! { (describe(entry)) (forms::button("reopen", time, t!(context, "web-ward-reopen"))) }
-    });
-    let imported = schedule.exceptions.iter().filter(|entry| entry.imported).map(|entry| {
-        html! { (describe(entry)) a href="absences" { (t!(context, "web-clinic-from-calendar")) } }
-    });
-    let rows: Vec<_> = exceptions.chain(blocked).chain(imported).collect();
-    forms::list_with_count(t!(context, "web-ward-closures-extra-sessions"), rows.into_iter())
-}
-
-fn practitioner(context: &RequestContext<'_>, clinic: &Clinic, number: u32) -> Markup {
-    html! { @if number > 0 { " · " (clinic.practitioner_label(context, number)) } }
-}
-
-/// Renders a shift's non-empty settings on one line.
-pub fn settings_line(context: &RequestContext<'_>, columns: &[Column], cells: &[Cell]) -> Markup {
-    let pairs = columns
-        .iter()
-        .zip(cells)
-        .filter(|(column, cell)| !UNLISTED_COLUMNS.contains(&column.key) && **cell != Cell::Empty);
-    html! { small { @for (nth, (column, cell)) in pairs.enumerate() {
-        @if nth > 0 { " · " }
-        (context.translate(column.titles)) " " (cell.to_display_text(context.language))
-    } } }
-}
-
-/// Reopens the blocked time whose key is in the `blocked` field, if it is still blocked.
+/// Reopens a blocked time, if it is still blocked.
 pub async fn reopen(context: &RequestContext<'_>) -> PageResult {
-    let (schedule, _) = fetch_schedule(context).await?;
-    let matching = schedule
-        .blocked_times
-        .iter()
-        .find(|entry| content_key(*entry) == context.fields.text("blocked"));
-    if let Some(closed) = matching {
-        let zone = datetime::zone(&schedule.time_zone);
-        let day = LocalDate::parse(&closed.first_date).ok();
-        let at = |minute: u32| {
-            timestamp(
-                calendar::schedule::moment_at_minute(
-                    zone,
-                    day?.day_number(),
-                    minute.try_into().ok()?,
-                )
-                .ok()?,
-            )
-        };
-        let from = closed.from_minute;
-        let until = closed.until_minute;
-        let until = if until > from { until } else { until + u32::from(DAY_MINUTES) };
-        let service = schedule.service.clone();
-        let start_time = at(from);
-        let end_time = at(until);
-        let window = Some(v1::SlotWindow { service, start_time, end_time, blocked: false });
+    let ScheduleView { mut clinic, query, schedule, .. } = ScheduleView::fetch(context).await?;
+    // The schedule keeps its former time zone until it is recomputed.
+    clinic.zone = datetime::zone(&schedule.time_zone);
+
+    if let Some(closed) = find_by_key(&schedule.blocked_times, &query.blocked) {
+        let day = LocalDate::parse(&closed.first_date).ok().required("first_date")?;
+        let overnight = if closed.until_minute > closed.from_minute { 0 } else { DAY_MINUTES };
+        let window = Some(v1::SlotWindow {
+            service: query.service,
+            start_time: clinic.time_at(day, closed.from_minute),
+            end_time: clinic.time_at(day, closed.until_minute + u32::from(overnight)),
+            blocked: false,
+        });
         rpc_write!(context, Capacities.block_slots(BlockSlotsRequest { window }))?;
     }
     layout::redirect(&url(context))
 }
 
-fn render_holidays(context: &RequestContext<'_>, schedule: &v1::Schedule) -> Markup {
-    html! { @if !schedule.holidays.is_empty() { details {
-        summary { (t!(context, "web-ward-holidays")) }
-        ul { @for entry in &schedule.holidays { li { (entry.date) ": " (entry.display_name) } } }
-    } } }
-}
+impl<'a> ScheduleView<'a> {
+    async fn fetch(context: &'a RequestContext<'a>) -> Result<Self, PageError> {
+        let query: Query = context.form()?;
+        let clinic = Clinic::fetch(context).await?;
+        if !clinic.facility.services.iter().any(|service| service.name == query.service) {
+            return Err(PageError::NotFound);
+        }
 
-/// Renders one form each for the booking horizon, overbooking and teleconsultation contacts.
-fn settings_forms(
-    context: &RequestContext<'_>,
-    schedule: &v1::Schedule,
-    facility: &v1::Facility,
-) -> Markup {
-    let line = |name: &str, label: i18n::Message, value: &str, is_set: bool| {
-        let is_submitted = context.fields.text("set") == name;
-        let content = html! {
-            label for=(name) { (context.translate(label)) }
-            @if is_set { p.hint { (t!(context, "web-ward-already-set-shown-only")) } }
-            div.line {
-                @let value = if is_submitted { context.fields.text(name) } else { value };
-                input id=(name) name=(name) value=(value) autocomplete="off";
-                button { (t!(context, "web-ward-save")) }
-            }
-        };
-        forms::form("schedule", with("service", &schedule.service).with("set", name), content)
-    };
-    let v1::Schedule { fulfilled, no_shows, overbooking_percent, .. } = schedule;
-    let open_date = context.format_iso_day(&schedule.open_date).unwrap_or_default();
-    let release = datetime::format_time_of_day(schedule.release_minute);
-    html! {
-        div.card {
-            h2 { (t!(context, "web-ward-when-slots-booked")) }
-            p { (t!(context, "web-ward-slots-open-until", open_date)) }
-            (line("horizon", t!("web-ward-days-bookable-advance-1"),
-                &schedule.horizon_days.to_string(), false))
-            (line("release", t!("web-ward-time-each-new-day"), &release, false))
-        }
-        div.card {
-            h2 { (t!(context, "web-ward-overbooking")) }
-            p { (t!(context, "web-ward-seen-no-shows", fulfilled, no_shows, overbooking_percent)) }
-            (line("overbooking", t!("web-ward-maximum-overbooking-0-20"),
-                &schedule.overbooking_max_percent.to_string(), false))
-        }
-        @if places::is_remote(places::service_kind(facility, &schedule.service)) { div.card {
-            h2 { (t!(context, "web-ward-teleconsultation")) }
-            (line("link", t!("web-ward-link-https-video-example"), "", schedule.has_video_link))
-            (line("telephone", t!("web-ward-number-patients-call"), "", schedule.has_telephone))
-        } }
+        let all = fetch_schedules(context, &clinic.facility, linearizable()).await?;
+        let people = practitioners::options(&clinic, &practitioners::scheduled(&all.schedules));
+        let service = query.service.clone();
+        let published = all.schedules.into_iter().find(|it| it.service == service);
+        let schedule = published.unwrap_or(v1::Schedule { service, ..Default::default() });
+        Ok(Self { clinic, query, schedule, revision: all.revision, people })
     }
-}
 
-/// Applies the submitted schedule change. If the change would leave existing bookings without a
-/// slot (stranded), asks for confirmation first.
-pub async fn change(context: &RequestContext<'_>) -> PageResult {
-    match Box::pin(apply_change(context, false)).await {
-        Ok(_) => layout::redirect(&url(context)),
-        Err(failure) if failure.reason() == Some(v1::ErrorReason::WouldStrand) => {
-            let confirmed = context.fields.clone().with("strand", 1);
-            let preview = Box::pin(apply_change(context, true)).await?;
-            let body = html! {
-                p {
-                    (t!(context, "web-ward-not-cancelled")) " "
-                    (t!(context, "web-ward-change-also-applies-new"))
-                }
-                (stranded::render_affected(context, &preview).await?)
-                div.actions {
-                    (forms::main_button("schedule", confirmed,
-                        t!(context, "web-ward-yes-make-change")))
-                    a.button href=(url(context)) { (t!(context, "web-ward-change-nothing-2")) }
-                }
-            };
-            context.page(t!(context, "web-ward-appointments-lose-slot"), body)
-        }
-        Err(failure) => render(context, Some(&error_message(context, &failure))).await,
-    }
-}
+    /// Applies or previews the submitted change.
+    async fn apply(&self, preview: bool) -> Result<v1::ScheduleResponse, Rejection> {
+        let Self { query, schedule, clinic: Clinic { context, .. }, .. } = self;
+        let service = query.service.clone();
+        let strand = query.strand.is_set();
+        let is_open = |name| query.set.as_deref() == Some(name);
 
-/// Returns the error message, with the rejected API field replaced by its label on this page.
-fn error_message(context: &RequestContext<'_>, failure: &PageError) -> String {
-    let field = failure.rejected_field().unwrap_or_default();
-    let label = match field.rsplit('.').next().unwrap_or_default() {
-        "shifts" => Some(t!(context, "web-ward-shifts")),
-        "exception" => Some(t!(context, "web-ward-closures-extra-sessions")),
-        "horizon_days" => Some(t!(context, "web-ward-days-bookable-advance-1")),
-        "release_minute" => Some(t!(context, "web-ward-time-each-new-day")),
-        "overbooking_max_percent" => Some(t!(context, "web-ward-overbooking")),
-        "video_link" => Some(t!(context, "web-ward-link-https-video-example")),
-        "telephone" => Some(t!(context, "web-ward-number-patients-call")),
-        other => shifts::label(context, other),
-    };
-    label.map_or_else(
-        || failure.message(context),
-        |label| failure.message_with_label(context, label),
-    )
-}
-
-async fn apply_change(
-    context: &RequestContext<'_>,
-    preview: bool,
-) -> Result<v1::ScheduleResponse, PageError> {
-    let (schedule, revision) = fetch_schedule(context).await?;
-    let v1::Schedule { service, mut shifts, exceptions, .. } = schedule;
-    let fields = &context.fields;
-    let strand = context.fields.has("strand");
-    let form =
-        [CLOSURE_FORM, EXTRA_SESSION_FORM].into_iter().find(|entry| entry.is_submitted(context));
-    let remove = fields.has("exception");
-    if form.is_some() || remove {
-        let exception = match form {
+        let remove = query.exception.is_some();
+        let exception = match [CLOSURE, EXTRA_SESSION].iter().find(|form| is_open(form.name)) {
             Some(form) => Some(form.read(context, |cells| cells.parse_exception())?),
-            None => {
-                exceptions.into_iter().find(|entry| content_key(entry) == fields.text("exception"))
-            }
+            None => find_by_key(&schedule.exceptions, &query.exception).cloned(),
         };
-        if exception.is_none() {
+        if exception.is_some() {
+            return Ok(rpc_write!(
+                context,
+                Capacities.except_schedule(ExceptScheduleRequest {
+                    service,
+                    exception,
+                    remove,
+                    strand,
+                    preview
+                })
+            )?);
+        } else if remove {
             return Ok(v1::ScheduleResponse::default());
         }
-        return rpc_write!(
-            context,
-            Capacities.except_schedule(ExceptScheduleRequest {
-                service,
-                exception,
-                remove,
-                strand,
-                preview
-            })
-        );
-    }
-    let new = SHIFT
-        .is_submitted(context)
-        .then(|| SHIFT.read(context, |cells| cells.parse_shift()))
-        .transpose()?;
-    match shifts.iter().position(|entry| content_key(entry) == fields.text("shift")) {
-        Some(at) => drop(shifts.splice(at..=at, new)),
-        None if new.is_some() && fields.has("shift") => {
-            return Err(context.input_error(t!("web-ward-list-changed-nothing")));
+
+        let mut shifts = schedule.shifts.clone();
+        let new = is_open(SHIFT.name).then(|| SHIFT.read(context, |cells| cells.parse_shift()));
+        let new = new.transpose()?;
+        match shifts.iter().position(|shift| Some(content_key(shift)) == query.shift) {
+            Some(at) => drop(shifts.splice(at..=at, new)),
+            None if new.is_some() && query.shift.is_some() => {
+                return Err(context.input_error(t!("web-ward-list-changed-nothing")).into());
+            }
+            None => shifts.extend(new),
         }
-        None => shifts.extend(new),
+
+        let typed = |name| is_open(name).then(|| context.fields.text(name).trim());
+        let read = |name, parse: fn(&str) -> _| {
+            typed(name).map(parse).transpose().map_err(|error| context.invalid_input(&error))
+        };
+        Ok(rpc_write!(
+            context,
+            Capacities.publish_schedule(PublishScheduleRequest {
+                service,
+                shifts,
+                strand,
+                preview,
+                expected_revision: Some(self.revision),
+                horizon_days: read("horizon", parse_number::<1>)?,
+                release_minute: read("release", parse_minute_of_day)?,
+                overbooking_max_percent: read("overbooking", parse_number::<0>)?,
+                video_link: typed("link").map(str::to_owned),
+                telephone: typed("telephone").map(str::to_owned)
+            })
+        )?)
     }
-    let set = |name| (fields.text("set") == name).then(|| fields.text(name).trim());
-    let read = |name, read: fn(&str) -> _| {
-        set(name).map(read).transpose().map_err(|error| context.invalid_input(&error))
-    };
-    rpc_write!(
-        context,
-        Capacities.publish_schedule(PublishScheduleRequest {
-            service,
-            shifts,
-            strand,
-            preview,
-            expected_revision: Some(revision),
-            horizon_days: read("horizon", parse_number::<1>)?,
-            release_minute: read("release", parse_minute_of_day)?,
-            overbooking_max_percent: read("overbooking", parse_number::<0>)?,
-            video_link: set("link").map(str::to_owned),
-            telephone: set("telephone").map(str::to_owned)
+
+    fn render(&self, stranded: Option<Card>, rejection: Option<&Rejection>) -> PageResult {
+        let Self { clinic, schedule, .. } = self;
+        let Clinic { context, ref facility, .. } = *clinic;
+        let form = self.query.set.as_deref().and_then(Form::find);
+        let form = form.or(schedule.shifts.is_empty().then_some(SHIFT));
+
+        let open = |form: Form| Button::link(context.translate(form.title), self.form_url(&form));
+        let link =
+            |label, page| Button::link(label, with("service", &schedule.service).to_url(page));
+        let recompute = link(t!(context, "web-ward-recompute-schedule"), "recompute");
+        let actions = html! {
+            (open(SHIFT).icon(Icon::Plus).main_if(form.is_none())) (open(CLOSURE))
+            (ui::action_menu(context, "schedule-menu", html! {
+                (open(EXTRA_SESSION))
+                (Button::link(t!(context, "web-clinic-practitioners"), "practitioners"))
+                (Button::link(t!(context, "web-clinic-absences"), "absences"))
+                (link(t!(context, "web-appointments-calendar"), "subscription"))
+                @if !schedule.shifts.is_empty() { (recompute) }
+            }))
+        };
+
+        let body = html! {
+            @if schedule.outdated {
+                (Notice::warning(t!(context, "web-ward-time-zone-rules-system")).action(&recompute))
+            }
+            @if let (None, Some(rejection)) = (&form, rejection) {
+                (Notice::error(rejection.error.message(context)))
+            }
+            div.split {
+                div.column {
+                    (ui::optional(stranded)) (self.shifts(context)) (self.exceptions(context))
+                    (ui::optional(timetable::card(clinic, std::slice::from_ref(schedule))))
+                }
+                @if let Some(form) = &form { (self.drawer(form, rejection)) }
+                @else { (self.settings(context)) }
+            }
+        };
+        let title = clinic.service_label(&schedule.service);
+        let place = ui::meta(&[&facility.display_name, &context.zone_label(&facility.time_zone)]);
+        Page::new(&title).wide().subtitle(place).actions(actions).render(context, body)
+    }
+
+    fn form_url(&self, form: &Form) -> String {
+        with("service", &self.schedule.service).with("set", form.name).to_url("schedule")
+    }
+
+    fn entry_fields(&self, kind: &str, entry: &impl Message) -> Fields {
+        with("service", &self.schedule.service).with(kind, content_key(entry))
+    }
+
+    fn drawer(&self, form: &Form, rejection: Option<&Rejection>) -> Markup {
+        let context = self.clinic.context;
+        let edited = find_by_key(&self.schedule.shifts, &self.query.shift);
+        let values = match edited {
+            _ if context.is_post() => context.fields.clone(),
+            Some(shift) => schedule_form::shift_values(context, shift),
+            None => (context.fields.clone())
+                .with("horizon", self.schedule.horizon_days)
+                .with("release", datetime::format_time_of_day(self.schedule.release_minute))
+                .with("overbooking", self.schedule.overbooking_max_percent),
+        };
+
+        let title = context.translate(edited.map_or(form.title, |_| t!("web-ward-change-shift")));
+        let content = html! {
+            p.soft { (ui::optional(self.note(context, form))) }
+            (form.render(context, &values, &self.people, rejection))
+        };
+        Drawer { title, close_url: &url(context), facts: Facts::default(), content }.render(context)
+    }
+
+    /// Describes the current state of what a form changes.
+    fn note(&self, context: &RequestContext<'_>, form: &Form) -> Option<String> {
+        let schedule = &self.schedule;
+        let v1::Schedule { shifts, fulfilled, no_shows, overbooking_percent, .. } = schedule;
+        let open_date = context.format_iso_day(&schedule.open_date);
+        let already_set = t!(context, "web-ward-already-set-shown-only");
+
+        Some(match form.name {
+            "shift" if shifts.is_empty() => t!(context, "web-ward-first-shift-replaces-all").into(),
+            "horizon" => t!(context, "web-ward-slots-open-until", open_date = open_date?),
+            "release" => datetime::format_time_of_day(schedule.release_minute),
+            "overbooking" => {
+                t!(context, "web-ward-seen-no-shows", fulfilled, no_shows, overbooking_percent)
+            }
+            "link" if schedule.has_video_link => already_set.into(),
+            "telephone" if schedule.has_telephone => already_set.into(),
+            _ => return None,
         })
-    )
+    }
+
+    fn settings(&self, context: &RequestContext<'_>) -> Markup {
+        let v1::Schedule { service, holidays, .. } = &self.schedule;
+        let is_remote = places::is_remote(places::service_kind(&self.clinic.facility, service));
+        let [in_person @ .., _, _] = &SETTINGS;
+        let rows = if is_remote { &SETTINGS[..] } else { in_person }.iter().map(|form| {
+            let note = ui::optional(self.note(context, form));
+            Item::link(context.translate(form.title), self.form_url(form)).meta(&[&note])
+        });
+        let days = holidays.iter().fold(Facts::default(), |all, holiday| {
+            all.with_some(&holiday.display_name, context.format_iso_day(&holiday.date))
+        });
+
+        html! { div.column {
+            (Card::default().list(rows))
+            @if !holidays.is_empty() {
+                (ui::disclosure("holidays", t!(context, "web-ward-holidays"), false, days))
+            }
+        } }
+    }
+
+    fn shifts(&self, context: &RequestContext<'_>) -> Card {
+        let all = &self.schedule.shifts;
+        let rows = all.iter().map(|shift| {
+            let fields = self.entry_fields("shift", shift);
+            let edit = fields.clone().with("set", SHIFT.name).to_url("schedule");
+            let remove = Button::submit(t!(context, "web-ward-remove")).quiet();
+            let practitioner = self.clinic.practitioner_label(shift.practitioner);
+            Item::new(timetable::shift_title(context, shift))
+                .detail(schedule_form::shift_facts(context, shift, &practitioner))
+                .selected(self.query.shift == Some(content_key(shift)))
+                // The only shift cannot be removed. Its last day ends the schedule instead.
+                .end(ui::optional((all.len() > 1).then(|| remove.post("schedule", fields))))
+                .end(Button::link(t!(context, "web-ward-change-shift"), edit))
+        });
+        Card::new(t!(context, "web-ward-shifts")).counted_list(rows)
+    }
+
+    fn exceptions(&self, context: &RequestContext<'_>) -> Card {
+        let remove = |label, page, fields| Button::submit(label).quiet().post(page, fields);
+        let mut rows = Vec::new();
+        for entry in self.schedule.exceptions.iter().filter(|entry| !entry.imported) {
+            let fields = self.entry_fields("exception", entry);
+            rows.push((entry, remove(t!(context, "web-ward-remove"), "schedule", fields)));
+        }
+        for entry in &self.schedule.blocked_times {
+            let fields = self.entry_fields("blocked", entry);
+            rows.push((entry, remove(t!(context, "web-ward-reopen"), "reopen", fields)));
+        }
+        let source = html! { a href="absences" { (t!(context, "web-clinic-from-calendar")) } };
+        let imported = self.schedule.exceptions.iter().filter(|entry| entry.imported);
+        rows.extend(imported.map(|entry| (entry, source.clone())));
+
+        let rows = rows.into_iter().map(|(entry, action)| {
+            let v1::ScheduleException { practitioner, slot_minutes: minutes, capacity, .. } =
+                *entry;
+            let kind = match (minutes, practitioner) {
+                (0, 0) => Tag::plain(t!(context, "web-ward-closed")),
+                (0, _) => Tag::plain(t!(context, "web-clinic-absent")),
+                _ => Tag::good(t!(context, "web-clinic-extra-session")),
+            };
+            Item::new(timetable::exception_title(context, entry)).end(kind).end(action).meta(&[
+                &html! { @if practitioner > 0 { (self.clinic.practitioner_label(practitioner)) } },
+                &html! { @if minutes > 0 { (t!(context, "web-clinic-slot-minutes", minutes)) } },
+                &html! { @if capacity > 1 { (t!(context, "web-clinic-slot-capacity", capacity)) } },
+            ])
+        });
+        Card::new(t!(context, "web-ward-closures-extra-sessions")).counted_list(rows)
+    }
 }

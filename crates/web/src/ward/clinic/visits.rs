@@ -1,231 +1,229 @@
 //! Lists of appointments, with the buttons that record or undo each step of a visit: arrived,
 //! attended or missed.
 
-use super::contacts::{Contacts, format_booking_number};
+use super::contacts::Contacts;
 use super::day::FILTER_FIELDS;
-use super::period::Clinic;
-use crate::components::{booking, datetime, forms, layout, teleconsultation};
+use super::period::{Appointment, Appointments, Clinic};
+use crate::components::{datetime, layout};
 use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult};
-use crate::request::fields::Fields;
+use crate::request::fields::{Fields, with};
 use crate::translation::capitalize;
+use crate::ui::{self, Button, Icon, Item, Notice, Tag};
+use crate::ward::cases::case_link;
 use i18n::{Message, t};
 use ledger::limits::{ARRIVAL_EARLY_SECONDS_MAX, CORRECTION_WINDOW_SECONDS};
 use maud::{Markup, html};
 use output::tables::{labels, schedules};
+use serde::Deserialize;
 use wire::v1::{self, CommitmentStatus as Status, Modality};
 
-/// Renders the appointments of one page.
+/// The steps that undo a status.
+const UNDO_STEPS: [(&str, Status); 3] = [
+    ("undo-arrived", Status::Arrived),
+    ("undo-seen", Status::Fulfilled),
+    ("undo-absent", Status::NoShow),
+];
+
+/// The appointments of one page.
 pub struct VisitList<'a> {
-    /// The request.
-    pub context: &'a RequestContext<'a>,
-    /// The facility.
-    pub clinic: &'a Clinic,
-    /// The patients of the appointments.
-    pub contacts: &'a Contacts,
-    /// The form fields that bring the user back to this page after pressing a button: the page's
-    /// name in `page`, and its filters.
-    pub back: Fields,
+    pub contacts: Contacts<'a>,
+    pub shown: Vec<&'a Appointment>,
+    /// The booking whose step was just recorded. A filter may have removed it from `shown`.
+    changed: Option<&'a v1::Commitment>,
+    lacks_ended: bool,
 }
 
-/// Returns the label that clinic pages use for a booking status, or `None` if they have no label of
-/// their own for it.
-pub const fn status_label(status: Status) -> Option<Message> {
+/// How much a row shows.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum RowStyle {
+    /// The patient, the practitioner and the next step, for a side column.
+    Brief,
+    Full,
+    /// The date too.
+    Dated,
+}
+
+/// Names a booking's status as reception does.
+pub fn status_label(context: &RequestContext<'_>, status: Status) -> String {
     match status {
-        Status::Booked => Some(t!("web-clinic-status-expected")),
-        Status::Arrived => Some(t!("web-clinic-status-waiting")),
-        Status::Fulfilled => Some(t!("web-ward-seen")),
-        Status::NoShow => Some(t!("web-ward-no-show")),
-        _ => None,
+        Status::Booked => t!(context, "web-clinic-status-expected").to_owned(),
+        Status::Arrived => t!(context, "web-clinic-status-waiting").to_owned(),
+        Status::Fulfilled => t!(context, "web-ward-seen").to_owned(),
+        Status::NoShow => t!(context, "web-ward-no-show").to_owned(),
+        _ => context.cell_title(labels::commitment_status(status.into())),
     }
 }
 
-/// Summarises a day as `24 citas · 9 atendidas · 2 en sala`.
-pub fn totals(context: &RequestContext<'_>, bookings: &[&v1::Commitment]) -> String {
-    let count = |status| bookings.iter().filter(|booking| booking.status() == status).count();
-    t!(
-        context,
-        "web-clinic-totals",
-        total = bookings.len(),
-        attended = count(Status::Fulfilled),
-        waiting = count(Status::Arrived)
-    )
+/// Summarises a day as `24 citas, 9 atendidas, 2 en sala`.
+pub fn totals(context: &RequestContext<'_>, day: &[&Appointment]) -> String {
+    let count = |status| day.iter().filter(|it| it.booking.status() == status).count();
+    let attended = count(Status::Fulfilled);
+    t!(context, "web-clinic-totals", total = day.len(), attended, waiting = count(Status::Arrived))
 }
 
-impl VisitList<'_> {
-    /// Renders appointments with their buttons.
-    pub fn render(&self, bookings: &[&v1::Commitment], shows_dates: bool) -> Markup {
-        html! { @if !bookings.is_empty() {
-            ul.visits { @for booking in bookings { (self.row(booking, shows_dates)) } }
-        } }
+impl<'a> VisitList<'a> {
+    /// Fetches the patients of the appointments `shown`, which are among those `found`.
+    pub async fn fetch(
+        clinic: &'a Clinic<'a>,
+        found: &'a Appointments,
+        shown: Vec<&'a Appointment>,
+        changed: Option<u64>,
+    ) -> Self {
+        let changed = found.all.iter().map(|it| &it.booking).find(|it| Some(it.id) == changed);
+        let bookings = shown.iter().map(|it| &it.booking).chain(changed).collect();
+        let contacts = Contacts::fetch(clinic, bookings).await;
+        Self { contacts, shown, changed, lacks_ended: found.lacks_ended }
     }
 
-    /// Confirms the step that was just recorded for the booking in the `changed` field, and offers
-    /// to undo it. A filter may have removed the booking from the list.
-    pub fn notice(&self, changed: Option<&v1::Commitment>) -> Markup {
-        html! { @if let Some(booking) = changed {
-            div.done.row.screen role="status" {
-                span { (self.contacts.title(self.context, booking)) ": " (self.status(booking)) }
-                div.end { (self.undo_button(booking)) }
-            }
-        } }
-    }
-
-    fn row(&self, booking: &v1::Commitment, shows_date: bool) -> Markup {
-        let Self { context, clinic, contacts, .. } = self;
-        let mut facts = vec![
-            contacts.patients.summary(&booking.name).map(|summary| context.age_and_sex(summary)),
-            contacts
-                .patients
-                .name(&booking.name)
-                .map(|_| format_booking_number(context, booking.id)),
-            Some(match booking.practitioner {
-                0 => clinic.service_label(context, &booking.service),
-                number => clinic.practitioner_label(context, number),
-            }),
-            Some(clinic.room(booking.practitioner).to_owned()),
-        ];
-        if shows_date {
-            facts.insert(0, Some(context.format_date(booking.slot_start_time, &booking.time_zone)));
-        }
-        let facts: Vec<_> = facts.into_iter().flatten().filter(|fact| !fact.is_empty()).collect();
-        let title = contacts.title(context, booking);
-        html! { li id={ "visit-" (booking.id) } {
-            time { (datetime::format_hour(booking.slot_start_time, &booking.time_zone)) }
-            div.who {
-                @if booking.end_time.is_none() { a href=(booking::url(booking.id)) { (title) } }
-                @else { strong { (title) } }
-                small { (facts.join(" · ")) }
-                @if !booking.referral.is_empty() {
-                    (crate::ward::cases::case_link(context, &booking.referral, booking.id))
+    /// Warns of an incomplete list, and offers to undo the step that was just recorded.
+    pub fn notices(&self) -> Markup {
+        let context = self.contacts.clinic.context;
+        html! { div.stack id="notice" data-live {
+            @if self.lacks_ended { (Notice::warning(t!(context, "web-clinic-ended-unavailable"))) }
+            @if let Some(booking) = self.changed {
+                @let status = status_label(context, booking.status());
+                @let text = format!("{}: {status}", self.contacts.title(&booking.name));
+                @match undo_step(context, booking).map(|step| fields(context, booking, step)) {
+                    Some(fields) => (ui::undo(context, text, "visit", fields)),
+                    None => div.screen { (Notice::success(text)) },
                 }
             }
-            div.state { (self.tags(booking)) }
-            div.buttons { (self.buttons(booking)) }
         } }
     }
 
-    fn status(&self, booking: &v1::Commitment) -> String {
-        match status_label(booking.status()) {
-            Some(label) => self.context.translate(label).to_owned(),
-            None => self.context.cell_title(labels::commitment_status(booking.status)),
-        }
+    /// Returns an appointment's row.
+    pub fn row(&self, appointment: &Appointment, style: RowStyle) -> Item {
+        let Contacts { clinic, patients, .. } = &self.contacts;
+        let context = clinic.context;
+        let Appointment { booking, start, date } = appointment;
+        let age = ui::optional(patients.summary(&booking.name).map(|it| context.age_and_sex(it)));
+        let room = ui::optional(clinic.practitioner(booking.practitioner).map(|name| &name.room));
+        let day = html! { @if style == RowStyle::Dated { b { (context.format_day(*date)) } } };
+        let number = self.contacts.number(&booking.name);
+        let referral = Some(&booking.referral).filter(|name| !name.is_empty());
+        let referral = ui::optional(referral.map(|name| case_link(context, name, booking.id)));
+        let host = match booking.practitioner {
+            0 => clinic.service_label(&booking.service),
+            number => clinic.practitioner_label(number),
+        };
+
+        let item = self.contacts.item(booking).id(format!("visit-{}", booking.id));
+        let item = match style {
+            RowStyle::Brief => item.meta(&[&host]),
+            _ => item.meta(&[&day, &age, &number, &host, &room, &referral]),
+        };
+        item.lead(html! { time { (datetime::format_hour(*start, &booking.time_zone)) } })
+            .selected(self.changed.is_some_and(|changed| changed.id == booking.id))
+            .end(html! { p.chips { (self.tags(appointment, style)) } })
+            .end(html! { div.row.end { (self.buttons(appointment, style)) } })
     }
 
-    fn tags(&self, booking: &v1::Commitment) -> Markup {
-        let context = self.context;
-        let is_expected = booking.status() == Status::Booked;
-        let is_late = is_expected && datetime::moment(booking.slot_start_time) < context.now;
+    fn tags(&self, Appointment { booking, start, .. }: &Appointment, style: RowStyle) -> Markup {
+        let context = self.contacts.clinic.context;
+        let label = status_label(context, booking.status());
+        let status = match booking.status() {
+            _ if booking.stranded => Tag::warning(t!(context, "web-clinic-status-stranded")),
+            _ if booking.patient_waiting => Tag::good(t!(context, "web-video-patient-waiting")),
+            Status::Booked if datetime::moment(*start) < context.now => Tag::warning(
+                context.render_elapsed(|age| t!(context, "web-clinic-status-late", age), *start),
+            ),
+            Status::Arrived => Tag::good(label).icon(Icon::Time),
+            Status::Fulfilled => Tag::plain(label).icon(Icon::Ok),
+            _ => Tag::plain(label),
+        };
+
         html! {
-            @if booking.stranded {
-                span.tag.warn { (t!(context, "web-clinic-status-stranded")) }
-            } @else if booking.patient_waiting {
-                span.tag { (t!(context, "web-video-patient-waiting")) }
-            } @else if is_late {
-                span.tag.warn { span {
-                    (context.render_elapsed(
-                        |age| t!(context, "web-clinic-status-late", age), booking.slot_start_time
-                    ))
-                } }
-            } @else {
-                span.tag.plain[booking.status() != Status::Arrived] { (self.status(booking)) }
-            }
+            (status)
             @if booking.modality != 0 {
-                span.tag { (context.cell_title(schedules::modality(booking.modality))) }
+                (Tag::good(context.cell_title(schedules::modality(booking.modality))))
             }
             @if !booking.overcapacity_reason.is_empty() {
-                span.tag.plain { (capitalize(t!(context, "web-ward-overbooked"))) }
+                (Tag::plain(capitalize(t!(context, "web-ward-overbooked"))))
             }
-            @if is_expected && booking.attending_time.is_some() {
-                span.tag { (capitalize(t!(context, "web-ward-attendance-confirmed"))) }
-            } @else if let Some(delivery) = self.contacts.delivery(booking) {
-                @if is_expected { (context.delivery_tag(delivery.status())) }
-            }
-        }
-    }
-
-    fn buttons(&self, booking: &v1::Commitment) -> Markup {
-        let now = self.context.now;
-        let start = datetime::moment(booking.slot_start_time);
-        let is_today = self.clinic.date_of(booking.slot_start_time) == self.clinic.today;
-        let can_connect = booking.modality() == Modality::Video
-            && matches!(booking.status(), Status::Booked | Status::Arrived)
-            && (is_today || booking.patient_waiting);
-        html! {
-            @if can_connect {
-                @let patient = self.contacts.title(self.context, booking);
-                (teleconsultation::connect_button(self.context, booking.id, &patient))
-            }
-            @if booking.status() == Status::Booked {
-                @if start <= now { (self.button(booking, "absent", t!("web-ward-no-show"))) }
-                @if start.seconds_since(now) <= ARRIVAL_EARLY_SECONDS_MAX {
-                    (self.button(booking, "arrived", t!("web-ward-arrived")))
+            @if booking.status() == Status::Booked && style != RowStyle::Brief {
+                @if booking.attending_time.is_some() {
+                    (Tag::good(capitalize(t!(context, "web-ward-attendance-confirmed"))))
+                } @else if let Some(delivery) = self.contacts.delivery(booking) {
+                    (context.delivery_tag(delivery.status()))
                 }
             }
-            (self.undo_button(booking))
-            @if booking.status() == Status::Arrived {
-                (self.button(booking, "seen", t!("web-ward-seen")))
-            }
         }
     }
 
-    fn undo_button(&self, booking: &v1::Commitment) -> Markup {
-        let age = self.context.now.seconds_since(datetime::moment(booking.end_time));
-        let step = match booking.status() {
-            Status::Arrived => "undo-arrived",
-            Status::Fulfilled if age < CORRECTION_WINDOW_SECONDS => "undo-seen",
-            Status::NoShow if age < CORRECTION_WINDOW_SECONDS => "undo-absent",
-            _ => return html! {},
-        };
-        self.button(booking, step, t!("web-clinic-undo"))
-    }
+    fn buttons(&self, appointment: &Appointment, style: RowStyle) -> Markup {
+        let Clinic { context, today, .. } = *self.contacts.clinic;
+        let Appointment { booking, start, date } = appointment;
+        let start = datetime::moment(*start);
+        let is_expected = booking.status() == Status::Booked;
+        let has_arrived = booking.status() == Status::Arrived;
+        let is_video = booking.modality() == Modality::Video && (is_expected || has_arrived);
+        let patient = self.contacts.title(&booking.name);
+        let label = |text: Message| html! { (context.translate(text)) span.sr { ": " (patient) } };
+        let post = |button: Button, step| button.post("visit", fields(context, booking, step));
 
-    fn button(&self, booking: &v1::Commitment, step: &str, label: Message) -> Markup {
-        let fields = self.back.clone().with("id", booking.id).with("step", step);
-        let content = html! { button.quiet[!matches!(step, "arrived" | "seen")] {
-            (self.context.translate(label))
-            span.unseen { ": " (self.contacts.title(self.context, booking)) }
-        } };
-        forms::form("visit", fields, content)
+        html! {
+            @if style != RowStyle::Brief {
+                @if let Some(step) = undo_step(context, booking) {
+                    (post(Button::submit(label(t!("web-undo"))).icon(Icon::Undo).quiet(), step))
+                } @else if is_expected && start <= context.now {
+                    (post(Button::submit(label(t!("web-ward-no-show"))).quiet(), "absent"))
+                }
+            }
+            @if is_video && (*date == today || booking.patient_waiting) {
+                @let room = with("id", booking.id).to_url("connect");
+                (Button::link(label(t!("web-video-connect")), room).icon(Icon::Video).new_tab())
+            }
+            @if is_expected && start.seconds_since(context.now) <= ARRIVAL_EARLY_SECONDS_MAX {
+                (post(Button::submit(label(t!("web-ward-arrived"))), "arrived"))
+            }
+            @if has_arrived { (post(Button::submit(label(t!("web-ward-seen"))), "seen")) }
+        }
     }
 }
 
-/// Returns the booking in the `changed` field.
-pub fn changed_booking<'a>(
-    context: &RequestContext<'_>,
-    bookings: &'a [v1::Commitment],
-) -> Option<&'a v1::Commitment> {
-    let id = context.fields.parsed::<u64>("changed")?;
-    bookings.iter().find(|booking| booking.id == id)
+fn undo_step(context: &RequestContext<'_>, booking: &v1::Commitment) -> Option<&'static str> {
+    let age = booking.end_time.map(|end| context.now.seconds_since(datetime::moment(end)));
+    let (step, _) = UNDO_STEPS.iter().find(|(_, status)| *status == booking.status())?;
+    age.is_none_or(|age| age < CORRECTION_WINDOW_SECONDS).then_some(step)
 }
 
-/// Records or undoes the `step` of the booking `id`, and returns to its row on the calling `page`.
+/// Returns the fields of a [`StepForm`], with the filters of the current page.
+fn fields(context: &RequestContext<'_>, booking: &v1::Commitment, step: &str) -> Fields {
+    let back = context.fields.only(&FILTER_FIELDS).with("page", &context.page);
+    back.with("id", booking.id).with("step", step)
+}
+
+#[derive(Deserialize)]
+struct StepForm {
+    id: u64,
+    step: String,
+    page: Option<String>,
+}
+
+/// Records or undoes a step, and returns to the booking's row on the calling page.
 pub async fn record(context: &RequestContext<'_>) -> PageResult {
-    let id = context.required_field::<u64>("id")?;
-    let name = booking::requested_booking_name(context)?;
-    let response = match context.fields.text("step") {
+    let StepForm { id, step, page } = context.form()?;
+    let name = format!("bookings/{id}");
+    let undone = UNDO_STEPS.iter().find(|(code, _)| *code == step);
+    let response = match step.as_str() {
         "arrived" => rpc_write!(context, Bookings.record_arrival(RecordArrivalRequest { name })),
         "absent" => rpc_write!(context, Bookings.record_no_show(RecordNoShowRequest { name })),
         "seen" => rpc_write!(context, Bookings.record_fulfilment(RecordFulfilmentRequest { name })),
-        "undo-arrived" => undo(context, name, Status::Arrived).await,
-        "undo-absent" => undo(context, name, Status::NoShow).await,
-        "undo-seen" => undo(context, name, Status::Fulfilled).await,
-        _ => Err(PageError::NotFound),
+        _ => rpc_write!(
+            context,
+            Bookings.correct_booking(CorrectBookingRequest {
+                name,
+                recorded: undone.ok_or(PageError::NotFound)?.1.into(),
+                reason: t!(context, "web-clinic-undo-reason").to_owned(),
+            })
+        ),
     }?;
+
     let fields = context.fields.only(&FILTER_FIELDS).with("at", response.revision);
-    layout::redirect(&match context.fields.text("page") {
-        "check-in" => fields.with("id", id).to_url("check-in"),
-        "week" => fields.with("changed", id).to_url("week"),
+    layout::redirect(&match page.as_deref() {
+        Some("check-in") => fields.with("id", id).to_url("check-in"),
+        Some("week") => fields.with("changed", id).to_url("week"),
         _ => format!("{}#visit-{id}", fields.with("changed", id).to_url("day")),
     })
-}
-
-async fn undo(
-    context: &RequestContext<'_>,
-    name: String,
-    recorded: Status,
-) -> Result<v1::ChangeResponse, PageError> {
-    let recorded = recorded.into();
-    let reason = t!(context, "web-clinic-undo-reason").to_owned();
-    rpc_write!(context, Bookings.correct_booking(CorrectBookingRequest { name, recorded, reason }))
 }
