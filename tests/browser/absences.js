@@ -41,7 +41,7 @@ export const absenceTasks = {
     await ward.expectText("Línea 4: el evento se repite sin fin", "ward-absences-error");
     await upload(ward, start);
     await ward.expectText(
-      new RegExp(`se cierran: 4.*08:00, 08:30, 09:00, 09:30.*Folio ${first} `),
+      new RegExp(`Se cierran 4 horarios.*08:00, 08:30, 09:00, 09:30.*Folio ${first} `),
       "ward-absences-preview",
     );
     assert.ok(!(await ward.page.content()).includes("rodilla"));
@@ -53,11 +53,12 @@ export const absenceTasks = {
     await ward.expectText(/Se actualizaron las ausencias.*Matrícula 4713 1/, "ward-absences");
     assert.ok((await getBooking(demo, first)).stranded);
 
+    await ward.expand("Subir un calendario");
     await upload(ward, start);
     await ward.expectText("Las ausencias ya están al día");
     await ward.activate("No cambiar nada");
     await ward.activate("Deshacer la última importación");
-    await ward.expectText(/Ausencias que se quitan 1.*se vuelven a abrir: 4/);
+    await ward.expectText(/Ausencias que se quitan 1.*se reabren 4/);
     await ward.activate("Sí, hacer el cambio");
     await ward.expectText("Se actualizaron las ausencias");
     assert.ok(!(await getBooking(demo, first)).stranded);

@@ -99,7 +99,7 @@ async function collectMedicine({ citizen, ward, operator, demo }) {
   const lots = "999.000.0002.00,2,01/2090\n999.000.0002.00,9,01/2020\n";
   await upload(ward, `clave,existencia,caducidad\n${lots}`);
   await ward.activate("Revisar los cambios");
-  await ward.expectText(/ya caducaron.*Ejemplol.*Envases: 0.*Envases: 2/, "import-stock-preview");
+  await ward.expectText(/ya caducaron.*Ejemplol.*0 envases.*2 envases/, "import-stock-preview");
   await ward.activate("Confirmar e importar");
   await ward.expectText("Se reportaron las existencias", "ward-stock");
   await upload(ward, `clave,existencia,caducidad\n${lots}`);
@@ -115,7 +115,7 @@ async function collectMedicine({ citizen, ward, operator, demo }) {
   await ward.open("/web/ward/import?sheet=stock");
   await upload(ward, "clave,existencia\n999.000.0002.00,0\n");
   await ward.activate("Revisar los cambios");
-  await ward.expectText("no cubre los envases apartados (2)");
+  await ward.expectText("no cubre los 2 envases apartados");
 
   await citizen.open("/web/citizen/");
   await citizen.activate("Medicamentos");

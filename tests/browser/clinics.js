@@ -8,10 +8,10 @@ import { cancelBooking, getBooking, openNewSchedule } from "./steps.js";
 
 const SUNDAYS = { days: "domingo", from: "03:00", to: "04:00", minutes: "20" };
 
-/** @param {Visitor} ward @param {string} form @param {Record<string, string>} fields */
-async function submitForm(ward, form, fields) {
+/** Fills in and submits the open form. @param {Visitor} ward @param {Record<string, string>} fields */
+async function submitForm(ward, fields) {
   for (const [name, value] of Object.entries(fields))
-    await ward.page.locator(`form:has([value=${form}]) [name=${name}]:visible`).first().fill(value);
+    await ward.page.fill(`.drawer [name=${name}]`, value);
   await ward.submit();
 }
 
@@ -34,21 +34,24 @@ export const clinicTasks = {
       const legs = [{ candidates: [{ name: day.place }] }];
       grants.push(...(await demo.call("desk", "bookings", { legs })).grants);
     }
-    await submitForm(ward, "shift", { ...SUNDAYS, practitioner: "4711" });
-    await ward.expectText(/Domingo · 03:00–04:00 · Matrícula 4711/, "ward-schedule");
+    await ward.activate("Nuevo turno");
+    await submitForm(ward, { ...SUNDAYS, practitioner: "4711" });
+    await ward.expectText(/Domingo, 03:00–04:00 Matrícula 4711/, "ward-schedule");
     await ward.activate("Quitar", 'li:has-text("03:00")');
-    await submitForm(ward, "closure", { first_date: date });
+    await ward.activate("Cerrar días");
+    await submitForm(ward, { first_date: date });
     await ward.expectText(
       new RegExp(`perderían su horario.*Folio ${grants[3].id} `),
       "ward-strand",
     );
     await ward.activate("Sí, hacer el cambio");
+    await ward.expectText("Citas por reprogramar", "ward-stranded");
     await ward.activate("Reprogramar para el", `li:has(a:text-is("Folio ${grants[0].id}"))`);
     await ward.activate("Volver al horario");
     assert.equal((await getBooking(demo, grants[0].id)).status, "COMMITMENT_STATUS_TRANSFERRED");
     await ward.activate("Recalcular los horarios");
     await ward.expectText(
-      new RegExp(`Horarios por retirar: 0.*Folio ${grants[1].id} `),
+      new RegExp(`se retiran 0.*Folio ${grants[1].id} `),
       "ward-recompute",
     );
     await demo.call("desk", `bookings/${grants[3].id}:cancel`, {});
@@ -57,13 +60,13 @@ export const clinicTasks = {
     await ward.activate("Sí, hacer el cambio");
     const exception = { firstDate: date };
     await demo.call("ward", `${service}/schedule:except`, { exception, remove: true });
-    await ward.activate("que tienen horario alternativo en esta unidad");
-    await ward.expectText(`Folio ${grants[1].id} · conserva su horario`);
+    await ward.activate("que tienen lugar en esta unidad");
+    await ward.expectText(`Folio ${grants[1].id} conserva su horario`);
     await demo.call("ward", `${service}/schedule:except`, { exception, strand: true });
     await ward.activate("Volver al horario");
-    await ward.activate("que tienen horario alternativo en esta unidad");
+    await ward.activate("que tienen lugar en esta unidad");
     await ward.expectText(
-      new RegExp(`Folio ${grants[2].id} · ahora es el folio .*:`),
+      new RegExp(`El folio ${grants[2].id} ahora es el .*:`),
       "ward-moved",
     );
     assert.equal((await getBooking(demo, grants[1].id)).status, "COMMITMENT_STATUS_TRANSFERRED");
@@ -73,7 +76,8 @@ export const clinicTasks = {
 
   async "a clinic lists a practitioner's day, and cancels and restores a series"({ ward, demo }) {
     const service = await openNewSchedule(ward, demo, "PLASTIC_SURGERY");
-    await submitForm(ward, "shift", { ...SUNDAYS, practitioner: "4712" });
+    await ward.activate("Nuevo turno");
+    await submitForm(ward, { ...SUNDAYS, practitioner: "4712" });
     const earlyQuery = `${service}/slots?hours.until_minute=200&consistency.linearizable=true`;
     const [slot] = (await demo.call("desk", earlyQuery)).slots;
     const series = { place: slot.name, count: 4, bestEffort: true };
@@ -83,10 +87,10 @@ export const clinicTasks = {
     const date = new Date(slot.startTime).toLocaleDateString("sv", { timeZone: slot.timeZone });
 
     await ward.open("/web/ward/day");
-    await ward.page.fill(".filters [name=date]", date);
+    await ward.page.fill("#date", date);
     await ward.page.selectOption("select[name=practitioner]", "4712");
     await ward.activate("Filtrar");
-    await ward.expectText(`03:00Folio ${first}Matrícula 4712`, "ward-practitioner");
+    await ward.expectText(`03:00Folio ${first} Matrícula 4712`, "ward-practitioner");
     await ward.open(`/web/ward/practitioner?practitioner=4712&date=${date}`);
     await ward.activate(`Folio ${first}`);
     await ward.activate("Cancelar la reserva");
@@ -107,11 +111,14 @@ export const clinicTasks = {
 
   async "a clinic sets a walk-in quota and swaps two appointments"({ ward, demo }) {
     const service = await openNewSchedule(ward, demo, "CARDIOTHORACIC_SURGERY");
+    await ward.activate("Nuevo turno");
     await ward.expand("Cuotas");
-    await submitForm(ward, "shift", { ...SUNDAYS, walk_in: "2" });
+    await submitForm(ward, { ...SUNDAYS, walk_in: "2" });
+    await ward.activate("Sobrecupo");
     await ward.page.fill("#overbooking", "15");
     await ward.submit();
-    await ward.expectText("fichas 2", "ward-quotas");
+    await ward.activate("Sobrecupo");
+    await ward.expectText("Fichas: 2", "ward-quotas");
     assert.equal(await ward.page.inputValue("#overbooking"), "15");
     await ward.activate("Quitar", 'li:has-text("03:00")');
 
@@ -154,7 +161,7 @@ export const clinicTasks = {
     assert.ok(!(await getBooking(demo, ids[0])).disputeReason);
 
     await ward.activate("Reprogramar", 'li:has-text("rechazo 1")');
-    await ward.expectText("ahora es el folio");
+    await ward.expectText(/ahora es el \d+/);
     await ward.open("/web/ward/disputes");
     await ward.activate("Cancelar", 'li:has-text("rechazo 2")');
     await ward.activate("Sí");
@@ -172,36 +179,39 @@ export const clinicTasks = {
       return schedules.find((/** @type {any} */ item) => item.service === service);
     };
     const date = await lastFreeDay(demo, service);
+    await ward.activate("Nuevo turno");
     await ward.expand("Cupo, pausas");
-    await ward.page.selectOption("[name=on_holidays]:visible", "yes");
+    await ward.page.check("[name=on_holidays]");
     const advanced = { first_date: date, buffer: "10", every_weeks: "2" };
-    await submitForm(ward, "shift", { ...SUNDAYS, ...advanced, capacity: "dos" });
+    await submitForm(ward, { ...SUNDAYS, ...advanced, capacity: "dos" });
     await ward.expectText(
-      "Pacientes por horario (1 si se omite): debe ser un número",
+      "Pacientes por horario (1 si se omite)Debe ser un número",
       "ward-shift",
     );
-    await submitForm(ward, "shift", { capacity: "2", first_date: "" });
+    await submitForm(ward, { capacity: "2", first_date: "" });
     await ward.expectText("«Primer día» es obligatorio");
-    await submitForm(ward, "shift", { first_date: date });
+    await submitForm(ward, { first_date: date });
     const added = (await getSchedule()).shifts.at(-1);
     const { firstDate, bufferMinutes, everyWeeks, capacity, onHolidays } = added;
     assert.deepEqual(
       [firstDate, bufferMinutes, everyWeeks, capacity, onHolidays],
       [date, 10, 2, 2, true],
     );
-    await ward.expand("Cambiar este turno", 'li:has-text("03:00")');
-    await submitForm(ward, "shift", { to: "tarde" });
-    await ward.expectText("Hasta (14:00):", "ward-change-shift");
-    await submitForm(ward, "shift", { to: "05:00" });
+    await ward.activate("Cambiar este turno", 'li:has-text("03:00")');
+    await submitForm(ward, { to: "tarde" });
+    await ward.expectText("Hasta (14:00)", "ward-change-shift");
+    assert.equal(await ward.page.inputValue("#to[aria-invalid]"), "tarde");
+    await submitForm(ward, { to: "05:00" });
     assert.deepEqual((await getSchedule()).shifts.at(-1), { ...added, untilMinute: 300 });
     await ward.activate("Quitar", 'li:has-text("03:00")');
 
+    await ward.activate("Cerrar días");
     await ward.expand("Cerrar solo unas horas");
-    await submitForm(ward, "closure", { first_date: date, from: "23:00" });
-    await ward.expand("Abrir una sesión extra");
-    await submitForm(ward, "extra", { first_date: date, from: "06:00", to: "07:00", minutes: " " });
+    await submitForm(ward, { first_date: date, from: "23:00" });
+    await ward.activate("Abrir una sesión extra");
+    await submitForm(ward, { first_date: date, from: "06:00", to: "07:00", minutes: " " });
     await ward.expectText("Minutos por cita: este dato es obligatorio", "ward-extra");
-    await submitForm(ward, "extra", { minutes: "30" });
+    await submitForm(ward, { minutes: "30" });
     const exceptions = (await getSchedule()).exceptions.map((/** @type {any} */ item) =>
       [item.firstDate, item.fromMinute, item.slotMinutes ?? 0].join(" "),
     );
@@ -209,8 +219,10 @@ export const clinicTasks = {
     await ward.activate("Quitar", 'li:has-text("23:00")');
     await ward.activate("Quitar", 'li:has-text("06:00")');
 
-    await submitForm(ward, "horizon", { horizon: "70" });
-    await submitForm(ward, "release", { release: "8:30" });
+    await ward.activate("Cuándo se puede reservar");
+    await submitForm(ward, { horizon: "70" });
+    await ward.activate("Hora de abrir la agenda");
+    await submitForm(ward, { release: "8:30" });
     const { horizonDays, releaseMinute } = await getSchedule();
     assert.deepEqual([horizonDays, releaseMinute], [70, 510]);
   },

@@ -10,7 +10,7 @@ const SERVICES = "CLUES,Nombre de la unidad,Servicio,Tipo de cama,Camas,Especial
 const HOURS = "Servicio,Días,Desde,Hasta,Minutos";
 
 /** @param {Visitor} user */
-const tabs = (user) => user.page.locator("header .tabs a").allInnerTexts();
+const tabs = (user) => user.page.locator("header .sections a").allInnerTexts();
 
 /**
  * Creates an empty facility, far from the other tasks' searches, and signs a staff member in.
@@ -52,7 +52,7 @@ export const jobTasks = {
     await manager.page.selectOption("[name=job]:visible", { label: "Farmacia" });
     await fill(manager, { name: "Eva Muestra", new: "eva.muestra" });
     await register(staff, (await shownLinks(manager))[0], "medicines");
-    assert.deepEqual(await tabs(staff), ["Medicamentos", "Existencias de la farmacia", "Menú"]);
+    assert.deepEqual(await tabs(staff), ["Medicamentos", "Existencias", "Menú"]);
     assert.equal(await staff.page.locator("main a[href^=studies]").count(), 0);
 
     await staff.open("/web/ward/day");
@@ -90,13 +90,16 @@ export const jobTasks = {
     await demo.call("operator", `${services}/piel/schedule:publish`, { shifts, horizonDays: 14 });
 
     await user.activate("Agendar una cita");
-    await user.reloadUntil(/Dermatología/);
+    await user.reloadUntil(/Dermatología/, "reception-services");
     await user.activate("Dermatología");
     await user.activate(/lugar/, LAST_DAY);
     await user.activate(HOUR);
+    await user.submit("XEXA71");
     await user.expectText("CURP", "reception-patient");
+    assert.equal(await user.page.inputValue("#card[aria-invalid]"), "XEXA71");
     await user.page.fill("[name=card]", "XEXA710521MCHXXX01");
     await user.activate("Apartar");
+    await user.expectText("Confirmar", "reception-hold");
     await user.activate("Confirmar");
     const first = user.id();
 
@@ -131,10 +134,10 @@ export const jobTasks = {
     await preview(manager, SERVICES, ...rows, `${other},,Ajena,general,3,`);
     await manager.expectText(`no puede modificar la unidad ${other}`, "import-error");
     await preview(manager, SERVICES, ...rows);
-    await manager.expectText(/Cambios: 2.*por confirmar: 1.*piso-2.*Camas: 12/, "import-preview");
+    await manager.expectText(/2 cambios.*camas de 1 sala.*piso-2.*12 camas/, "import-preview");
     assert.deepEqual((await get()).facility.services ?? [], []);
     await manager.activate("Confirmar e importar");
-    await manager.expectText("Servicios que cambiaron: 2");
+    await manager.expectText("Cambiaron 2 servicios");
     assert.match(await capacity(), /REGISTRATION_STATUS_PROPOSED/);
 
     await operator.open("/web/operator/services");
@@ -144,7 +147,7 @@ export const jobTasks = {
     await operator.page.selectOption("[name=institution]", "IMB");
     assert.match(await operator.download("Descargar la plantilla"), /CHIMB999972.*piso-2/);
     await preview(operator, SERVICES, ...rows);
-    await operator.expectText(/Cambios: 1. Sin cambios: 1.*Camas sin confirmar/);
+    await operator.expectText(/1 cambio; 1 queda igual.*Camas sin confirmar/);
     await operator.activate("Confirmar e importar");
     assert.match(await capacity(), /REGISTRATION_STATUS_CONFIRMED/);
     assert.match(await capacity(), /"registered":12\b/);
@@ -161,11 +164,11 @@ export const jobTasks = {
     await preview(manager, HOURS, "Piel,martes,8:00,10:00,30", "Ojos,lunes,8:00,10:00,30");
     await manager.expectText("ojos: la unidad no tiene esa consulta");
     await preview(manager, HOURS, "Piel,martes,8:00,10:00,30");
-    await manager.expectText(/Cambios: 1.*Sin horario.*8:00–10:00/, "import-hours");
+    await manager.expectText(/1 cambio;.*Sin horario.*8:00–10:00/, "import-hours");
     await manager.activate("Confirmar e importar");
     assert.match(await manager.download("Descargar la plantilla"), /piel.*08:00.*10:00/);
     await preview(manager, HOURS, "Piel,martes,8:00,10:00,30");
-    await manager.expectText("Cambios: 0. Sin cambios: 1");
+    await manager.expectText("0 cambios; 1 queda igual");
     await manager.activate("No cambiar nada");
 
     await preview(manager, HOURS, "Piel,jueves,8:00,10:00,30");
@@ -173,9 +176,9 @@ export const jobTasks = {
     const { place } = (await demo.call("desk", query)).days[2];
     await demo.call("desk", "bookings", { legs: [{ candidates: [{ name: place }] }] });
     await manager.activate("Confirmar e importar");
-    await manager.expectText(/no se aplicó nada.*pierden su horario: 1/);
+    await manager.expectText(/no se aplicó nada.*1 cita pierde su horario/);
     await manager.activate("Confirmar e importar");
-    await manager.expectText("Servicios que cambiaron: 1");
+    await manager.expectText("Cambió 1 servicio");
     assert.equal(await manager.page.locator("main a[href^=schedule]").count(), 1);
 
     const eyes = { code: "ojos", kind: { outpatient: "SPECIALTY_OPHTHALMOLOGY" } };
@@ -188,7 +191,7 @@ export const jobTasks = {
     }
     await preview(manager, HOURS, "Piel,lunes,8:00,10:00,30", "Ojos,lunes,8:00,10:00,30");
     await manager.activate("Confirmar e importar");
-    await manager.expectText("Dermatología · Citas por reprogramar");
-    await manager.expectText("Oftalmología · Citas por reprogramar");
+    await manager.expectText(/Citas por reprogramar.*Dermatología/);
+    await manager.expectText(/Citas por reprogramar.*Oftalmología/);
   },
 };

@@ -172,7 +172,7 @@ export const messageTasks = {
     const date = new Date(slotStartTime).toLocaleDateString("sv", { timeZone });
     await ward.open(`/web/ward/day?service=video&date=${date}`);
     await ward.expectUpdate(/Paciente en espera.*Conectar/, "ward-video");
-    const href = await ward.page.getAttribute(`#visit-${id} a.main`, "href");
+    const href = await ward.page.getAttribute(`#visit-${id} a[href^=connect]`, "href");
     const url = new URL(href ?? "", ward.page.url()).href;
     const response = await ward.page.request.get(url, { maxRedirects: 0 });
     assert.equal(response.headers().location, citizen.page.url());

@@ -98,19 +98,19 @@ export const receptionTasks = {
     await ward.page.fill("[name=full_name]", `Inés ${surname}`);
     await ward.page.fill("[name=phone]", "");
     await ward.submit();
-    await ward.expectText(`Inés ${surname}Sin teléfono`);
+    await ward.expectText(`Inés ${surname} Sin teléfono`);
 
     await ward.open("/web/ward/check-in");
     await scan(ward, `ines ${surname}`);
     await ward.expectText(new RegExp(`elige su cita.*Inés ${surname}.*En sala`));
     await ward.open(`/web/ward/day?service=${code}`);
-    await ward.expectText("Citas: 3 · atendidas: 0 · en sala: 2", "clinic-day");
+    await ward.expectText("3 citas, 0 atendidas, 2 en sala", "clinic-day");
     await ward.page.fill("[name=name]", "muestra ines");
     await ward.submit();
-    await ward.expectText(new RegExp(`Citas: 1 .*Inés ${surname}`));
+    await ward.expectText(new RegExp(`1 cita, .*Inés ${surname}`));
     assert.equal(new URL(ward.page.url()).search, "");
     await ward.activate("Atendido", `#visit-${id}`);
-    await ward.expectText("Citas: 3 · atendidas: 1 · en sala: 1", "clinic-attended");
+    await ward.expectText("3 citas, 1 atendida, 1 en sala", "clinic-attended");
     await ward.activate("Deshacer", "#notice");
     await ward.activate("Deshacer", `#visit-${id}`);
     assert.equal(await status(id), "BOOKED");
@@ -147,12 +147,32 @@ export const receptionTasks = {
     await demo.call("citizen", `consents/${consent.id ?? 0}:revoke`, { given });
   },
 
+  async "check-in says that a name is withheld"({ ward, citizen, demo }) {
+    await citizen.open("/web/citizen/");
+    const person = { number: (await demo.call("citizen", "caller")).person };
+    await demo.call("citizen", "people:putDetails", { person, details: { fullName: "Eva Oculta" } });
+    // A consent that rests on one clerk's word does not open the details to that clerk.
+    const untilTime = new Date(Date.now() + 2 * 864e5);
+    const scope = { purposes: ["PURPOSE_BOOKING"], untilTime };
+    const given = { channel: "CHANNEL_COUNTER", witness: "2" };
+    await demo.call("ward", "consents", { person, scope, given });
+    const { slots } = await openSlotsNow(demo, await addService(demo, "z-withheld", 47));
+    const id = await book(demo, slots[1], person.number);
+
+    await ward.open("/web/ward/check-in");
+    await scan(ward, id);
+    await ward.expectText(/Llegada registrada.*Nombre protegido/, "clinic-withheld");
+    assert.doesNotMatch(await ward.page.innerText("main"), /Oculta|sin nombre|Sin teléfono/);
+    await ward.activate("Atendido");
+  },
+
   async "a clinic adds a service, names its doctor and closes a day"({ ward, demo }) {
     const code = "z-week";
     const practitioner = "4801";
     const doctor = "Dra. Ana Prueba";
     await ward.open("/web/ward/services");
     await ward.activate("Agregar un servicio");
+    await ward.expand("Nuevo servicio de consulta");
     const form = ward.page.locator("form:has([name=form][value=clinic])");
     await form.locator("[name=specialty]").selectOption("44");
     await form.locator("[name=code]").fill("no/vale");
@@ -172,7 +192,7 @@ export const receptionTasks = {
     await names.locator("[name=room]").fill("Consultorio 4");
     await ward.submit();
     await ward.expectText(`Se guardaron los datos de ${doctor}`, "clinic-practitioners");
-    await ward.activate("Horarios de consulta", "main");
+    await ward.activate("Horarios", "header");
     await ward.expectText(new RegExp(`${doctor}.*Consultorio 408:00–10:00`), "clinic-hours");
 
     // Close a weekday, because the week leaves out a weekend day on which no clinic opens.
@@ -187,14 +207,14 @@ export const receptionTasks = {
     await ward.activate("1 de 4 citas", row);
     await ward.expectText("Olga Ejemplo");
     await ward.activate("Cerrar este día");
-    await ward.activate("Cerrar esos días");
-    await ward.expectText(/perderían su horario.*Olga Ejemplo · .*5550000102/, "clinic-closing");
+    await ward.activate("Guardar");
+    await ward.expectText(/perderían su horario.*Olga Ejemplo .*5550000102/, "clinic-closing");
     await ward.activate("Sí, hacer el cambio");
     await ward.open(week);
     await ward.expectText("1 por reprogramar", "clinic-week-closed");
     await ward.open(`/web/ward/schedule?service=${service}`);
     await ward.activate("Reprogramar para el", 'li:has-text("Olga Ejemplo")');
-    await ward.expectText(/Olga Ejemplo · .*5550000102.*ahora es el folio/);
+    await ward.expectText(/Olga Ejemplo .*5550000102.*ahora es el \d+/);
     await ward.open(week);
     assert.match(await ward.page.locator(row).innerText(), /Ausente/);
     await ward.activate("Semana siguiente");
@@ -209,7 +229,7 @@ export const receptionTasks = {
     const id = await book(demo, slots[2], patient.number);
     const row = `li:has-text("${fullName}")`;
     await ward.open("/web/ward/calls");
-    await ward.expectUpdate(`${fullName} · Sin teléfono`, "clinic-calls");
+    await ward.expectUpdate(`${fullName} Sin teléfono`, "clinic-calls");
     await ward.activate("Ya le avisé", row);
     await ward.expectText(new RegExp(`Ya avisados por teléfono.*${fullName}`));
     await ward.activate("Deshacer", row);

@@ -157,9 +157,9 @@ async function haveStudy({ desk, ward }, patient, curp) {
   const title = `estudio n.º ${desk.id()}`;
   await ward.open("/web/ward/day");
   // Late in the evening, the first slot is tomorrow's.
-  if (!(await ward.page.locator(".visits").count())) await ward.activate("Día siguiente");
-  await ward.activate("Llegó", ".visits");
-  await ward.activate("Atendido", ".visits");
+  if (!(await ward.page.locator("#day .list").count())) await ward.activate("Día siguiente");
+  await ward.activate("Llegó", "#day .list");
+  await ward.activate("Atendido", "#day .list");
   await ward.open("/web/ward/studies");
   await ward.activate(title);
   const result = await choosePdf(ward, 300_000);

@@ -35,7 +35,7 @@ export async function visitSamples({ demo, visit }) {
   );
   const { date } = days[1];
   await user.open(`/web/ward/day?date=${date}`);
-  await user.reloadUntil(new RegExp(`${SAMPLE_NAME}.*Dra?\\. ${SAMPLE_NAME} · Consultorio`, "u"));
+  await user.reloadUntil(new RegExp(`${SAMPLE_NAME}.*Dra?\\. ${SAMPLE_NAME} Consultorio`, "u"));
 
   await user.open("/");
   await user.activate("Mis citas");

@@ -39,17 +39,22 @@ export const serviceTasks = {
     await operator.submit();
     await operator.expectText("Hospital <b>Ejemplo</b>");
 
+    await operator.expand("Nueva sala con camas");
     await operator.page.fill("[name=beds]", "6");
-    await addService(operator, "ward", "uci/2", { age: "Adultos", ventilator: "Sí" });
+    await operator.page.check("[name=ventilator]");
+    await addService(operator, "ward", "uci/2", { age: "Adultos" });
     assert.equal(await operator.page.locator("main [role=alert]").count(), 1);
     // The other fields keep their values after the error.
     await addService(operator, "ward", "uci");
     await operator.expectText("Se agregó el servicio uci.", "operations-services");
+    await operator.expand("Nueva sala con camas");
     await operator.page.fill("[name=beds]", "9");
     await addService(operator, "ward", "uci");
     await operator.expectText("Esa sala ya existe", "operations-services-error");
-    await addService(operator, "clinic", "piel", { specialty: "Dermatología", remote: "Sí" });
-    await operator.expectText(/Se agregó el servicio piel.*piel · Dermatología, a distancia/);
+    await operator.expand("Nuevo servicio de consulta");
+    await operator.page.check("[name=remote]");
+    await addService(operator, "clinic", "piel", { specialty: "Dermatología" });
+    await operator.expectText(/Se agregó el servicio piel.*Dermatología, a distancia piel/);
 
     const { services, ...rest } = (await get()).facility;
     assert.deepEqual({ ...rest, services: [] }, { ...before, services: [] });
@@ -60,8 +65,7 @@ export const serviceTasks = {
     assert.deepEqual(kind("piel"), { teleconsultation: "SPECIALTY_DERMATOLOGY" });
     assert.match(JSON.stringify(await get("/services/uci/capacity")), /"registered":6\b/);
 
-    await operator.expand("Cerrar piel");
-    await operator.activate("Sí, cerrar el servicio");
+    await operator.activate("Cerrar piel");
     await operator.expectText("Se cerró el servicio piel", "operations-service-closed");
     await operator.activate("Reabrir piel");
     await operator.expectText("Se reabrió el servicio piel");

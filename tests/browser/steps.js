@@ -70,6 +70,6 @@ export async function openNewSchedule(ward, demo, specialty, shift = {}) {
   const shifts = [{ weekdays: ["WEEKDAY_TUESDAY"], ...hours, ...shift }];
   await demo.call("ward", `${service}/schedule:publish`, { shifts, horizonDays: 60 });
   await ward.open("/web/ward/services");
-  await ward.activate(/./, `.choices li:has([href$="${code}"])`);
+  await ward.activate(/./, `main li:has([href$="${code}"])`);
   return service;
 }

@@ -72,7 +72,7 @@ async function checkIn(user) {
   const number = user.id();
   await user.activate("Citas de hoy", "header");
   await user.page.fill("[name=card]", number);
-  await user.activate(/^Registrar$/);
+  await user.activate("Registrar llegada");
   // In a day's last hour, the appointment is tomorrow, so the arrival is not recorded by itself.
   if (await button(user, /^Llegó/).isVisible()) await user.activate(/^Llegó/);
   await photograph(user.page.locator("main"), "laboratory-check-in", button(user, "Atendido"));

@@ -43,7 +43,7 @@ async function confirmBeds(user, demo, clues) {
   await chooseFile(user, "salas.csv", headings, `${clues},,Piso 2,general,12`);
   await user.activate("Revisar los cambios");
   await user.activate("Confirmar e importar");
-  await user.expectText("Servicios que cambiaron: 1");
+  await user.expectText("Cambió 1 servicio");
 }
 
 /** @param {Visitor} user */
