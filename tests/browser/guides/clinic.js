@@ -68,36 +68,31 @@ async function checkIn(user, demo, service) {
   await book(demo, service, { fullName: "Noé Ejemplo Ríos", phone });
   await user.activate("Citas de hoy", "header");
   await user.page.fill("#card", curp);
-  await user.activate("Registrar");
+  await user.activate("Registrar llegada");
   await user.expectText("Llegada registrada");
   await photographControl(user, "main", "clinic-check-in", "Capturar o corregir datos");
   await openDoctorsDay(user);
-  await photographControl(user, "section.panel", "clinic-day", "Atendido");
-  await user.activate("Atendido", ".visits");
+  await photographControl(user, "#day .card", "clinic-day", "Atendido");
+  await user.activate("Atendido", "#day");
 }
 
 /** @param {Visitor} user */
 async function callPatient(user) {
   await user.activate("Llamadas", "header");
   await user.reloadUntil("Tomás Prueba Luna");
-  await photographControl(user, "#calls", "clinic-calls", "Ya le avisé");
   await user.activate("Ya le avisé");
 }
 
 /** @param {Visitor} user @param {string} date */
 async function reschedule(user, date) {
   await openDoctorsDay(user);
-  await user.page.fill(".filters [name=date]", date);
+  await user.page.fill("#date", date);
   await user.activate("Filtrar");
   await user.activate("Cerrar este día");
-  await user.activate("Cerrar esos días");
+  await user.activate("Guardar");
   await user.activate("Sí, hacer el cambio");
-  await user.activate("Menú", "header");
-  await user.activate("Horarios de consulta");
-  await user.activate(/vascular/i, ".choices");
-  await photographControl(user, "ul:has([action=move])", "clinic-reschedule", "Reprogramar");
   await user.activate("Reprogramar para el");
-  await user.expectText("ahora es el folio");
+  await user.expectText("ahora es el");
 }
 
 /** @param {Visitor} user */
@@ -105,7 +100,7 @@ async function viewWeek(user) {
   await user.activate("Semana", "header");
   await user.activate("Semana siguiente");
   await keepRows(user, 3);
-  await photograph(user.page.locator("section[aria-labelledby=week]"), "clinic-week");
+  await photograph(user.page.locator("#week"), "clinic-week");
 }
 
 /** @param {Visitor} doctor @param {Demo} demo */
@@ -117,7 +112,6 @@ async function acceptRequest(doctor, demo) {
   await doctor.reloadUntil("Ver solicitudes de lugar: 1");
   await doctor.activate("Ver solicitudes de lugar");
   await doctor.reloadUntil("Insuficiencia venosa");
-  await photographControl(doctor, "#offers li", "clinic-request", "Aceptar");
   await doctor.activate("Aceptar");
   await doctor.expectText("aceptada");
 }
@@ -131,7 +125,6 @@ async function orderStudy(doctor, demo) {
   await doctor.page.selectOption("[name=kind]", { label: "Muestras de laboratorio" });
   await doctor.page.selectOption("[name=visit]", { label: "Medicina familiar" });
   await doctor.activate("Buscar horarios");
-  await photographControl(doctor, ".rows > li", "clinic-study", "Agendar estos horarios");
   await doctor.activate("Agendar estos horarios");
   await doctor.expectText("Cambiar los horarios");
 }
@@ -149,7 +142,6 @@ async function attendVideoVisit(doctor, demo) {
   await doctor.activate("Citas de hoy", "header");
   await doctor.activate(/^Llegó/, `#visit-${id}`);
   await doctor.expectText("Paciente en espera");
-  await photographControl(doctor, `#visit-${id}`, "clinic-video", "Conectar");
   await doctor.activate("Atendido", `#visit-${id}`);
 }
 

@@ -43,8 +43,6 @@ async function invite(user) {
 /** @param {Visitor} user */
 async function revokeAndReinvite(user) {
   await user.activate("eva.muestra");
-  const row = user.page.locator(".drawer");
-  await photograph(row, "manager-account", button(user, "Emitir una invitación nueva"));
   await user.activate("Revocar la cuenta");
   await user.activate("eva.muestra");
   await user.activate("Emitir una invitación nueva");
@@ -53,8 +51,9 @@ async function revokeAndReinvite(user) {
 
 /** @param {Visitor} user */
 async function addService(user) {
-  await user.activate("Horarios de consulta", "header");
+  await user.activate("Horarios", "header");
   await user.activate("Agregar un servicio o una sala");
+  await user.expand("Nuevo servicio de consulta");
   const form = user.page.locator("form", { hasText: "Agregar el servicio" });
   await form.getByLabel("Clave").fill("dermatologia");
   await form.getByLabel("Especialidad").selectOption({ label: "Dermatología" });
@@ -67,8 +66,8 @@ async function addShift(user) {
   const form = card(user, "Nuevo turno");
   await fillByLabel(form, { Días: "lun-vie", Desde: "8:00", Hasta: "14:00" });
   await fillByLabel(form, { "Minutos por cita": "30", Matrícula: "205" });
-  await photograph(form, "manager-shift", button(user, "Agregar el turno"));
-  await user.activate("Agregar el turno");
+  await photograph(form, "manager-shift", button(user, "Guardar"));
+  await user.activate("Guardar");
   await user.expectText("Turnos 1");
 }
 
@@ -77,21 +76,21 @@ async function closeDay(user, demo) {
   const { facility } = await demo.call("ward", "caller");
   const path = `${facility}/services/family-medicine/slots?by_day=true`;
   const { days } = await demo.call("ward", path);
-  await user.activate("Horarios de consulta", "header");
+  await user.activate("Horarios", "header");
   await user.activate("Medicina familiar");
-  const form = card(user, "Nuevo cierre");
+  await user.activate("Cerrar días");
+  const form = card(user, "Cerrar días");
   await fillByLabel(form, { "Primer día": days[1].date, "esta matrícula": "101" });
-  await photograph(form, "manager-closure", button(user, "Cerrar esos días"));
-  await user.activate("Cerrar esos días");
+  await user.activate("Guardar");
   await user.activate("Sí, hacer el cambio");
 }
 
 /** @param {Visitor} user */
 async function reschedule(user) {
-  const row = user.page.locator(".rows > li", { hasText: "Reprogramar para el" }).first();
+  const row = user.page.locator(".list > li", { hasText: "Reprogramar para el" }).first();
   await photograph(row, "manager-reschedule", button(user, "Reprogramar para el"));
   await user.activate("Reprogramar para el");
-  await user.expectText("ahora es el folio");
+  await user.expectText("ahora es el");
   await user.activate("Volver al horario");
   await user.activate("Quitar", "form:has([name=exception])");
   await user.expectText("Cierres y sesiones extra 0");
@@ -107,28 +106,26 @@ async function importHours(user) {
   await user.activate("Revisar los cambios");
   await photograph(user.page.locator("main"), "manager-import", button(user, "Confirmar"));
   await user.activate("Confirmar e importar");
-  await user.expectText("Servicios que cambiaron: 1");
+  await user.expectText("Cambió 1 servicio");
 }
 
 /** @param {Visitor} user */
 async function suspend(user) {
   await user.activate("Estado", "header");
-  const link = user.page.getByRole("link", { name: "Suspender Recepción" });
-  await photograph(user.page.locator("#targets"), "manager-status", link);
   await user.activate("Suspender Recepción");
   await user.page.getByLabel("Saturación").check();
-  await user.activate(/^2 h/);
+  await user.page.getByLabel(/^2 h/).check();
+  await user.activate("Suspender ahora");
   await user.activate("Reanudar Recepción");
 }
 
 /** @param {Visitor} user */
 async function readReport(user) {
   await user.activate("Informe", "header");
+  await user.expand("Lugar y fechas");
   await user.page.getByLabel("Lugar", { exact: true }).selectOption("MX");
   await user.page.getByLabel("Institución", { exact: true }).selectOption("");
   await user.activate("Ver informe");
   await user.reloadUntil("Días hasta la cita, por especialidad");
-  const tiles = user.page.locator(".figure-tiles");
-  await photograph(tiles, "manager-report", tiles.getByText("Tiempo hasta la cita"));
   await user.download("Exportar a CSV");
 }
