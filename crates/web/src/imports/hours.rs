@@ -66,7 +66,7 @@ async fn compare(context: &RequestContext<'_>, sheet: Shifts, mut preview: Previ
                 expected_revision: Some(current.revision),
                 ..Default::default()
             };
-            let effect = dry_run(context, &request).await?;
+            let effect = publish(context, &request, None).await?;
             preview.changes.push(Change {
                 name: context.service_label(&facility, &request.service),
                 detail: facility.display_name.clone(),
@@ -112,17 +112,27 @@ fn are_same(before: &[v1::Shift], after: &[v1::Shift]) -> bool {
     before.len() == after.len() && before.iter().all(|shift| after.contains(&parse(shift)))
 }
 
-async fn dry_run(
+/// Publishes a schedule as this step of the form. Without a step, it is a preview.
+async fn publish(
     context: &RequestContext<'_>,
     request: &v1::PublishScheduleRequest,
+    step: Option<u32>,
 ) -> Result<v1::ScheduleResponse, PageError> {
-    let service = request.service.clone();
-    let shifts = request.shifts.clone();
-    let result = rpc_write!(
+    let result = rpc!(
         context,
-        Capacities.publish_schedule(PublishScheduleRequest { service, shifts, preview: true })
+        Capacities.publish_schedule(PublishScheduleRequest {
+            service: request.service.clone(),
+            shifts: request.shifts.clone(),
+            strand: request.strand,
+            expected_revision: step.and(request.expected_revision),
+            preview: step.is_none(),
+            request_id: context.request_id(step.unwrap_or(0))?,
+        })
     );
-    result.map_err(|failure| with_subject(context, &short_name(&request.service), failure))
+    result.map_err(|failure| match step {
+        Some(step) => interrupted(context, step, &request.service, failure),
+        None => with_subject(context, &short_name(&request.service), failure),
+    })
 }
 
 fn render_shifts(context: &RequestContext<'_>, schedule: Option<&v1::Schedule>) -> Markup {
@@ -147,7 +157,7 @@ pub(super) async fn apply(context: &RequestContext<'_>) -> PageResult {
     let mut requests: Vec<v1::PublishScheduleRequest> = decode(context, "schedules")?;
     let mut impacts = Vec::new();
     for request in &mut requests {
-        let effect = dry_run(context, request).await?;
+        let effect = publish(context, request, None).await?;
         request.strand = effect.affected_total > 0;
         impacts.push(impact_fingerprint(&effect));
     }
@@ -159,21 +169,9 @@ pub(super) async fn apply(context: &RequestContext<'_>) -> PageResult {
     let fields = Sheet::Hours.fields().with("applied", requests.len());
     let mut stranded = Vec::new();
     for (step, request) in (0..).zip(requests) {
-        let v1::PublishScheduleRequest { service, shifts, strand, expected_revision, .. } = request;
-        let request_id = context.request_id(step)?;
-        let result = rpc!(
-            context,
-            Capacities.publish_schedule(PublishScheduleRequest {
-                service: service.clone(),
-                shifts,
-                strand,
-                expected_revision,
-                request_id
-            })
-        );
-        result.map_err(|failure| interrupted(context, step, &service, failure))?;
-        if strand && facility_prefix(&service) == context.caller.facility {
-            stranded.push(last_segment(&service).to_owned());
+        publish(context, &request, Some(step)).await?;
+        if request.strand && facility_prefix(&request.service) == context.caller.facility {
+            stranded.push(last_segment(&request.service).to_owned());
         }
     }
     layout::redirect(&fields.with("stranded", stranded.join(" ")).to_url("import"))

@@ -83,8 +83,8 @@ routes! {
     GET "schedule" => clinic::schedule::page;
     POST "schedule" => clinic::schedule::page;
     POST "reopen" => clinic::schedule::reopen;
-    POST "move" => clinic::stranded::move_one;
-    POST "move-all" => clinic::stranded::move_all;
+    POST "move" => clinic::stranded::move_bookings;
+    POST "move-all" => clinic::stranded::move_bookings;
     GET "recompute" => clinic::stranded::recompute;
     POST "recompute" => clinic::stranded::recompute;
     GET "week" => clinic::week::page;

@@ -19,18 +19,15 @@ use input::normalize::normalize;
 use maud::{Markup, html};
 use serde::Deserialize;
 use wire::names::last_segment;
-use wire::v1::{self, CommitmentStatus as Status};
+use wire::v1;
+use wire::v1::CommitmentStatus::{self as Status, Arrived, Booked, Fulfilled, NoShow};
 
 /// The filters that may go into a URL, which a patient's name must not.
 pub const FILTER_FIELDS: [&str; 5] = ["date", "practitioner", "service", "status", "skip"];
 
 /// The values of the `status` filter.
-const STATUS_FILTERS: [(&str, Status); 4] = [
-    ("expected", Status::Booked),
-    ("waiting", Status::Arrived),
-    ("attended", Status::Fulfilled),
-    ("absent", Status::NoShow),
-];
+const STATUS_FILTERS: [(&str, Status); 4] =
+    [("expected", Booked), ("waiting", Arrived), ("attended", Fulfilled), ("absent", NoShow)];
 
 /// The query of a day or a week.
 #[derive(Deserialize)]
@@ -174,10 +171,11 @@ impl Day<'_> {
 
     fn lists(&self, context: &RequestContext<'_>) -> Markup {
         let Self { clinic, date, matching, list, .. } = self;
-        let whole_day = &matching[..matching.partition_point(|it| it.date == *date)];
-        let (of_day, earlier): (Vec<_>, Vec<_>) =
-            list.shown.iter().partition(|it| it.date == *date);
-        let rows = |all: Vec<_>, style| all.into_iter().map(move |it| list.row(it, style));
+        let is_of_day = |it: &&Appointment| it.date == *date;
+        let whole_day = &matching[..matching.partition_point(is_of_day)];
+        let (of_day, earlier) = list.shown.split_at(list.shown.partition_point(is_of_day));
+        let of_day = of_day.iter().map(|it| list.row(it, RowStyle::Full));
+        let earlier = earlier.iter().map(|it| list.row(it, RowStyle::Dated));
         let head = html! {
             div.head.row {
                 (navigation(clinic, &capitalize(&context.format_day(*date)), *date, 1))
@@ -190,10 +188,8 @@ impl Day<'_> {
         };
 
         html! {
-            (Card::default().part(head).list(rows(of_day, RowStyle::Full)))
-            @if !earlier.is_empty() {
-                (Card::new(t!(context, "web-clinic-earlier")).list(rows(earlier, RowStyle::Dated)))
-            }
+            (Card::default().part(head).list(of_day))
+            @if earlier.len() > 0 { (Card::new(t!(context, "web-clinic-earlier")).list(earlier)) }
             @if matching.len() > ROWS_MAX { (self.pager(context)) }
         }
     }

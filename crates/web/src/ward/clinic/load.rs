@@ -21,11 +21,8 @@ pub enum RowKey {
 
 impl RowKey {
     /// Returns the row that a slot or shift counts towards.
-    pub fn new(practitioner: u32, service: &str) -> Self {
-        match practitioner {
-            0 => Self::Service(service.to_owned()),
-            number => Self::Practitioner(number),
-        }
+    pub fn new(number: u32, service: &str) -> Self {
+        if number == 0 { Self::Service(service.to_owned()) } else { Self::Practitioner(number) }
     }
 }
 

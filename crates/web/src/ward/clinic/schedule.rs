@@ -308,17 +308,17 @@ impl<'a> ScheduleView<'a> {
     fn exceptions(&self, context: &RequestContext<'_>) -> Card {
         let remove = |label, page, fields| Button::submit(label).quiet().post(page, fields);
         let mut rows = Vec::new();
-        for entry in self.schedule.exceptions.iter().filter(|entry| !entry.imported) {
+        for entry in &self.schedule.exceptions {
             let fields = self.entry_fields("exception", entry);
-            rows.push((entry, remove(t!(context, "web-ward-remove"), "schedule", fields)));
+            let source = html! { a href="absences" { (t!(context, "web-clinic-from-calendar")) } };
+            let button = remove(t!(context, "web-ward-remove"), "schedule", fields);
+            rows.push((entry, if entry.imported { source } else { button }));
         }
         for entry in &self.schedule.blocked_times {
             let fields = self.entry_fields("blocked", entry);
             rows.push((entry, remove(t!(context, "web-ward-reopen"), "reopen", fields)));
         }
-        let source = html! { a href="absences" { (t!(context, "web-clinic-from-calendar")) } };
-        let imported = self.schedule.exceptions.iter().filter(|entry| entry.imported);
-        rows.extend(imported.map(|entry| (entry, source.clone())));
+        rows.sort_by_key(|(entry, _)| entry.imported);
 
         let rows = rows.into_iter().map(|(entry, action)| {
             let v1::ScheduleException { practitioner, slot_minutes: minutes, capacity, .. } =

@@ -86,35 +86,29 @@ fn card(
 
 #[derive(Deserialize)]
 struct MoveForm {
-    id: u64,
-    place: String,
+    id: Option<String>,
+    place: Option<String>,
 }
 
-/// Moves a booking, if it is still stranded or disputed, and shows the patient to notify.
-pub async fn move_one(context: &RequestContext<'_>) -> PageResult {
-    let MoveForm { id, place } = context.form()?;
-    let clinic = Clinic::fetch(context).await?;
-    let id = id.to_string();
-    let moved = move_booking(context, &id, &place, 0).await?;
-    Box::pin(outcome_page(&clinic, &[(&id, Ok(moved))])).await
-}
-
-/// Moves each booking in the form to the slot that was suggested for it, and shows each outcome.
-pub async fn move_all(context: &RequestContext<'_>) -> PageResult {
+/// Moves the form's bookings, if they are still stranded or disputed, and shows each outcome.
+pub async fn move_bookings(context: &RequestContext<'_>) -> PageResult {
+    let form: MoveForm = context.form()?;
     let clinic = Clinic::fetch(context).await?;
     let mut outcomes = Vec::new();
+    if let (Some(id), Some(to)) = (form.id.as_deref(), &form.place) {
+        outcomes.push((id, Ok(move_booking(context, id, to, 0).await?)));
+    }
     for (name, to) in context.fields.iter() {
         let Some(id) = name.strip_prefix(DESTINATION_PREFIX) else { continue };
         outcomes.push((id, move_booking(context, id, to, outcomes.len() as u32).await));
     }
-    Box::pin(outcome_page(&clinic, &outcomes)).await
+
+    let moved = outcomes.iter().filter_map(|(_, one)| one.as_ref().ok()?.as_ref()).collect();
+    render_outcomes(&Contacts::fetch(&clinic, moved).await, &outcomes)
 }
 
-async fn outcome_page(clinic: &Clinic<'_>, outcomes: &[(&str, MoveResult)]) -> PageResult {
-    let context = clinic.context;
-    let moved = outcomes.iter().filter_map(|(_, one)| one.as_ref().ok()?.as_ref()).collect();
-    let contacts = Contacts::fetch(clinic, moved).await;
-
+fn render_outcomes(contacts: &Contacts<'_>, outcomes: &[(&str, MoveResult)]) -> PageResult {
+    let context = contacts.clinic.context;
     let mut rows = Vec::new();
     for (id, outcome) in outcomes {
         let old = format_number(context, id);
@@ -125,7 +119,7 @@ async fn outcome_page(clinic: &Clinic<'_>, outcomes: &[(&str, MoveResult)]) -> P
                 let when = context.date_time(start, &new.time_zone);
                 Item::new(contacts.title(&new.name))
                     .meta(&[&contacts.phone(&new.name)])
-                    .detail(t!(context, "web-ward-number-now", was = id, id = new.id, when))
+                    .line(t!(context, "web-ward-number-now", was = id, id = new.id, when))
                     .end(contacts.change_notice_tag(new))
             }
             Err(failure) => Item::new(old).detail(Notice::error(failure.message(context))),

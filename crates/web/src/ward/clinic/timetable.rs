@@ -18,11 +18,6 @@ fn format_hours(from: u32, until: u32) -> String {
     format!("{}–{}", format_time_of_day(from), format_time_of_day(until))
 }
 
-/// Abbreviates a weekday, where Monday is 1.
-pub fn short_weekday(context: &RequestContext<'_>, number: i32) -> String {
-    context.cell_title(tables::weekday(number)).chars().take(3).collect()
-}
-
 /// Formats a shift's days and hours.
 pub fn shift_title(context: &RequestContext<'_>, shift: &v1::Shift) -> String {
     let days = Cell::List(shift.weekdays.iter().copied().map(tables::weekday).collect());

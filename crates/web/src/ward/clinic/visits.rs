@@ -16,14 +16,12 @@ use ledger::limits::{ARRIVAL_EARLY_SECONDS_MAX, CORRECTION_WINDOW_SECONDS};
 use maud::{Markup, html};
 use output::tables::{labels, schedules};
 use serde::Deserialize;
-use wire::v1::{self, CommitmentStatus as Status, Modality};
+use wire::v1::CommitmentStatus::{self as Status, Arrived, Booked, Fulfilled, NoShow};
+use wire::v1::{self, Modality};
 
 /// The steps that undo a status.
-const UNDO_STEPS: [(&str, Status); 3] = [
-    ("undo-arrived", Status::Arrived),
-    ("undo-seen", Status::Fulfilled),
-    ("undo-absent", Status::NoShow),
-];
+const UNDO_STEPS: [(&str, Status); 3] =
+    [("undo-arrived", Arrived), ("undo-seen", Fulfilled), ("undo-absent", NoShow)];
 
 /// The appointments of one page.
 pub struct VisitList<'a> {
@@ -47,10 +45,10 @@ pub enum RowStyle {
 /// Names a booking's status as reception does.
 pub fn status_label(context: &RequestContext<'_>, status: Status) -> String {
     match status {
-        Status::Booked => t!(context, "web-clinic-status-expected").to_owned(),
-        Status::Arrived => t!(context, "web-clinic-status-waiting").to_owned(),
-        Status::Fulfilled => t!(context, "web-ward-seen").to_owned(),
-        Status::NoShow => t!(context, "web-ward-no-show").to_owned(),
+        Booked => t!(context, "web-clinic-status-expected").to_owned(),
+        Arrived => t!(context, "web-clinic-status-waiting").to_owned(),
+        Fulfilled => t!(context, "web-ward-seen").to_owned(),
+        NoShow => t!(context, "web-ward-no-show").to_owned(),
         _ => context.cell_title(labels::commitment_status(status.into())),
     }
 }
@@ -58,8 +56,8 @@ pub fn status_label(context: &RequestContext<'_>, status: Status) -> String {
 /// Summarises a day as `24 citas, 9 atendidas, 2 en sala`.
 pub fn totals(context: &RequestContext<'_>, day: &[&Appointment]) -> String {
     let count = |status| day.iter().filter(|it| it.booking.status() == status).count();
-    let attended = count(Status::Fulfilled);
-    t!(context, "web-clinic-totals", total = day.len(), attended, waiting = count(Status::Arrived))
+    let attended = count(Fulfilled);
+    t!(context, "web-clinic-totals", total = day.len(), attended, waiting = count(Arrived))
 }
 
 impl<'a> VisitList<'a> {
@@ -125,11 +123,11 @@ impl<'a> VisitList<'a> {
         let status = match booking.status() {
             _ if booking.stranded => Tag::warning(t!(context, "web-clinic-status-stranded")),
             _ if booking.patient_waiting => Tag::good(t!(context, "web-video-patient-waiting")),
-            Status::Booked if datetime::moment(*start) < context.now => Tag::warning(
+            Booked if datetime::moment(*start) < context.now => Tag::warning(
                 context.render_elapsed(|age| t!(context, "web-clinic-status-late", age), *start),
             ),
-            Status::Arrived => Tag::good(label).icon(Icon::Time),
-            Status::Fulfilled => Tag::plain(label).icon(Icon::Ok),
+            Arrived => Tag::good(label).icon(Icon::Time),
+            Fulfilled => Tag::plain(label).icon(Icon::Ok),
             _ => Tag::plain(label),
         };
 
@@ -141,7 +139,7 @@ impl<'a> VisitList<'a> {
             @if !booking.overcapacity_reason.is_empty() {
                 (Tag::plain(capitalize(t!(context, "web-ward-overbooked"))))
             }
-            @if booking.status() == Status::Booked && style != RowStyle::Brief {
+            @if booking.status() == Booked && style != RowStyle::Brief {
                 @if booking.attending_time.is_some() {
                     (Tag::good(capitalize(t!(context, "web-ward-attendance-confirmed"))))
                 } @else if let Some(delivery) = self.contacts.delivery(booking) {
@@ -155,8 +153,8 @@ impl<'a> VisitList<'a> {
         let Clinic { context, today, .. } = *self.contacts.clinic;
         let Appointment { booking, start, date } = appointment;
         let start = datetime::moment(*start);
-        let is_expected = booking.status() == Status::Booked;
-        let has_arrived = booking.status() == Status::Arrived;
+        let is_expected = booking.status() == Booked;
+        let has_arrived = booking.status() == Arrived;
         let is_video = booking.modality() == Modality::Video && (is_expected || has_arrived);
         let patient = self.contacts.title(&booking.name);
         let label = |text: Message| html! { (context.translate(text)) span.sr { ": " (patient) } };

@@ -5,12 +5,13 @@ use super::load::{self, Row, RowKey, Rows, SlotCounts};
 use super::period::{Clinic, add_days};
 use super::visits::{self, RowStyle, VisitList};
 use super::{check_in, day, services, timetable};
-use crate::components::layout;
 use crate::components::page::Page;
+use crate::components::{hours, layout};
 use crate::limits::NEXT_APPOINTMENTS_SHOWN;
 use crate::request::context::RequestContext;
 use crate::request::error::PageResult;
 use crate::request::fields::with;
+use crate::translation::capitalize;
 use crate::ui::{self, Button, Card, Icon, Tag};
 use crate::ward::disputes;
 use calendar::{LocalDate, Weekday};
@@ -154,12 +155,11 @@ impl Week<'_> {
 
     fn heading(&self, context: &RequestContext<'_>, date: LocalDate) -> Markup {
         let free: u32 = self.rows.values().filter_map(|row| Some(row.days.get(&date)?.free)).sum();
-        let iso_date = date.to_string();
+        let tile = hours::date_tile(context, date);
 
         html! { th.today[date == self.clinic.today] scope="col" {
             a.b href=(with("date", date).to_url("day")) {
-                (timetable::short_weekday(context, date.weekday() as i32 + 1)) " "
-                (iso_date["YYYY-MM-".len()..].trim_start_matches('0'))
+                @if let Some(tile) = tile { (capitalize(&tile.weekday)) " " (tile.day) }
                 @if date == self.clinic.today { ", " (t!(context, "web-clinic-today-short")) }
             }
             @if let Some(holiday) = self.holiday(date) { small { (holiday) } }
