@@ -89,10 +89,11 @@ export const consentTasks = {
   async "a colleague records consent, and is told who confirms the hold"(fixture) {
     const { desk, citizen, curp } = fixture;
     await holdAndAsk(desk, curp);
+    await desk.expectText("Falta que el paciente dé su consentimiento", "desk-hold");
     const colleague = await signInColleague(fixture);
     await colleague.open(desk.page.url());
     await colleague.activate("El paciente acepta: registrar");
-    await colleague.expectText(/Fundamento\s*Consentimiento/i);
+    await colleague.expectText("El paciente dio su consentimiento");
     await colleague.open("/web/desk/");
     await colleague.submit(`folio ${desk.id()}`);
     await colleague.expectText("debe confirmarlo quien lo apartó", "desk-other-hold");
@@ -112,9 +113,10 @@ export const consentTasks = {
     await colleague.open("/web/desk/");
     await colleague.submit(curp);
     await colleague.activate("Sus reservas");
+    await colleague.expectText("Lugar apartado", "desk-bookings");
     await colleague.activate("Lugar apartado");
     await colleague.activate("El paciente acepta: confirmar");
-    await colleague.expectText("Cita confirmada");
+    await colleague.expectText(/Cita confirmada\s*Imprimir/, "desk-slip");
     await cancelBooking(colleague);
   },
 
@@ -141,6 +143,13 @@ export const consentTasks = {
 
   async "a colleague countersigns a statement"({ desk, citizen, curp, demo }) {
     await reopenPatient(desk, curp, "ni le ha dado su consentimiento");
+    const patientUrl = desk.page.url();
+    await desk.activate("Sus datos");
+    await desk.submit("Laura Ejemplo");
+    await desk.expectText("No se guardó: el paciente es de otra", "desk-details-refused");
+    assert.doesNotMatch(await desk.page.innerText("main"), /ask_person/);
+    assert.equal(await desk.page.inputValue("#full_name"), "Laura Ejemplo");
+    await desk.open(patientUrl);
     await desk.activate("Registrar su consentimiento");
     await desk.activate("El paciente acepta");
     await desk.expectText("pide a un colega");

@@ -29,15 +29,29 @@ export const getReferral = async (demo, id) =>
 
 /** @param {Fixture["desk"]} desk */
 export async function closeReferral(desk) {
-  await desk.expand("Cerrar la referencia");
+  await desk.activate("Cerrar la referencia");
   await desk.activate("Fue a otra parte");
   await desk.expectText("Cerrada");
 }
 
-/** Signs in another clerk of the desk's facility. @param {Fixture} fixture */
+/** Signs in another clerk of the desk's facility. @param {Pick<Fixture, "demo" | "visit">} fixture */
 export async function signInColleague({ demo, visit }) {
   const clues = (await demo.call("desk", "caller")).facility.replace("facilities/", "");
   return visit({ token: await demo.issueToken("desk:77", clues) });
+}
+
+/** @param {Fixture["desk"]} clerk @param {string} patient @param {string} representative */
+async function confirmRepresentative(clerk, patient, representative) {
+  await clerk.open("/web/desk/");
+  await clerk.submit(patient);
+  await clerk.activate("Sus representantes");
+  await clerk.expectText("Por confirmar", "desk-confirm-representative");
+  await clerk.page.fill("[id^=card-][name]", newCurp());
+  await clerk.activate("Confirmar");
+  await clerk.expectText("no es la persona que registró tu colega");
+  await clerk.page.fill("[id^=card-][name]", representative);
+  await clerk.activate("Confirmar");
+  assert.doesNotMatch(await clerk.page.innerText("main"), /(Sin|Por) confirmar/);
 }
 
 /** Justifies the desk's emergencies from its home page. @param {Fixture["desk"]} desk */
@@ -78,7 +92,13 @@ async function openTeleconsultation(demo) {
 
 /** @type {Record<string, (fixture: Fixture) => Promise<void>>} */
 export const deskTasks = {
-  async "a desk registers a helper and reschedules their booking"({ desk, citizen, curp, demo }) {
+  async "a desk registers a helper and reschedules their booking"({
+    desk,
+    citizen,
+    curp,
+    demo,
+    visit,
+  }) {
     const mother = await coverPatient(demo, "1920-01-01", "M");
     await desk.open("/web/desk/");
     await desk.submit(mother);
@@ -90,12 +110,14 @@ export const deskTasks = {
     await desk.submit();
     await desk.expectText("18 años");
     await desk.page.selectOption("#kind", { index: 3 });
-    await desk.activate("Registrar");
+    await desk.activate(/^Registrar$/);
     await desk.expectText("Persona de apoyo (clave", "desk-representatives");
     await desk.expectText("Sin confirmar: solo permite agendar");
     await bookSlot(citizen, OWN_INSTITUTION, "a la que apoyas");
     await citizen.expectText("Cita confirmada");
     const booked = citizen.page.url();
+    assert.equal(await desk.page.getByRole("button", { name: "Confirmar" }).count(), 0);
+    await confirmRepresentative(await signInColleague({ demo, visit }), mother, curp);
     await desk.open(motherUrl);
     await desk.activate("Sus reservas");
     await desk.activate("Cita confirmada");
@@ -139,7 +161,7 @@ export const deskTasks = {
     await desk.submit("cama adulto verde");
     await desk.activate("Referir al paciente");
     const id = desk.id();
-    await desk.expand("Cerrar la referencia");
+    await desk.activate("Cerrar la referencia");
     await desk.expand("Murió");
     await desk.expectText("se cancelan las reservas", "desk-referral-death");
     await desk.page.getByRole("button", { name: "Registrar la defunción" }).click();
@@ -167,7 +189,10 @@ export const deskTasks = {
     assert.doesNotMatch(stored, /mujer|infarto/, "the summary is in no URL or readable cookie");
     await desk.expectText("Enviar aquí", "desk-emergency");
     await desk.submit();
-    await desk.expectText(/Cama reservada.*Hospital.*Calle del Ejemplo.*Teléfono/, "desk-booked");
+    await desk.expectText(
+      /Cama reservada.*Hospital.*Calle del Ejemplo.*llama al \d/,
+      "desk-booked",
+    );
     const id = desk.id();
     const folio = (await getReferral(demo, id)).commitment.replace("bookings/", "");
     assert.equal((await getBooking(demo, folio)).basis.kind, "BASIS_KIND_EMERGENCY");
@@ -215,7 +240,7 @@ export const deskTasks = {
     const otherWard = await desk.page.inputValue(`${second} [name=place]`);
     await sendPatient(desk, second);
     assert.equal(desk.id(), id, "the case keeps its number");
-    await desk.expectText(/45 años · fractura/);
+    await desk.expectText(/45 años Motivo fractura/);
     assert.equal((await getReferral(demo, id)).offers.at(-1).service, otherWard);
     await desk.open("/web/desk/");
     await justifyAll(desk);
@@ -224,7 +249,7 @@ export const deskTasks = {
     await colleague.open("/web/desk/");
     await colleague.activate(`Referencia ${id}`, "#list-transfers");
     await colleague.activate("Sale ahora");
-    await colleague.expectText(/Llegada anunciada.*faltan/, "desk-transfer");
+    await colleague.expectText(/Llegada Prevista: .*En camino/, "desk-transfer");
     assert.ok((await getReferral(demo, id)).announcedTime);
     await desk.expectUpdate(new RegExp(`Referencia ${id}.*Llegada prevista`), "desk-transfers");
     await colleague.activate("buscar otro lugar");
@@ -277,7 +302,7 @@ export const deskTasks = {
     await desk.open("/web/desk/");
     await desk.activate(`Referencia ${id}`, "#list-alerts");
     await sendPatient(desk, "#destinations");
-    await desk.expectText("Cama reservada");
+    await desk.expectText(/En camino.*Recibe/);
     const turned = await getReferral(demo, id);
     assert.equal(turned.stage, "REFERRAL_STAGE_DEPARTED");
     assert.notEqual(turned.offers.at(-1).service, name);
@@ -295,7 +320,7 @@ export const deskTasks = {
     await desk.activate("Rojo");
     await sendPatient(desk);
     const id = desk.id();
-    await desk.expectText(/45 años · hombre · herida en el pie/);
+    await desk.expectText(/45 años Sexo Hombre Motivo herida en el pie/);
     await desk.activate("Abrir su registro");
     await desk.activate("Sus datos");
     await desk.page.fill("[name=full_name]", "Íñigo Prueba Muestra");
@@ -415,7 +440,7 @@ export const deskTasks = {
     await citizen.open("/web/citizen/");
     await citizen.activate("Requiere tu respuesta");
     await citizen.activate("Sí, autorizo");
-    await desk.expectUpdate(/Fundamento\s*Consentimiento/i);
+    await desk.expectUpdate("El paciente dio su consentimiento");
     await desk.submit();
     await desk.expectText("Cama reservada");
     await revokeConsent(citizen);

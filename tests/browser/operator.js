@@ -52,7 +52,7 @@ export const operatorTasks = {
     const row = new RegExp(`Referencia ${desk.id()} .*Responsable del siguiente paso.*Hospital`);
     await operator.expectText(row, "operations-overdue");
     await operator.open("/web/operator/");
-    await desk.expand("Cerrar la referencia");
+    await desk.activate("Cerrar la referencia");
     await desk.activate("Fue a otra parte");
     await operator.expectUpdate(`con plazo vencido ${before}`);
   },

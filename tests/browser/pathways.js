@@ -61,7 +61,8 @@ export const pathwayTasks = {
     assert.equal(await desk.page.locator(tier).inputValue(), "1");
     await sendPatient(desk, `#places li:has([value="${hospital.place}"])`);
     const id = desk.id();
-    await desk.expectText("Límite para el tratamiento de elección", "desk-pathway-booked");
+    await desk.expectText("Límite para el tratamiento", "desk-pathway-booked");
+    assert.equal(await desk.page.locator(".countdown").count(), 1);
     await desk.expectText("Aún sin confirmar de enterado");
 
     const clues = hospital.facility.replace("facilities/", "");

@@ -18,6 +18,7 @@ const RECEIVER = { clues: "DFIMB999952", displayName: "Hospital Regional Muestra
 const NAME = "Teresa Prueba Luna";
 const DIAGNOSIS = "Neumonía <b>grave</b>";
 const DOCTOR = { physician: "Dra. Elena Muestra", licence: "1234567" };
+const TELEPHONE = "55 5555 0150";
 const NEXT = "#next-step";
 
 /** @param {Pilot} pilot */
@@ -37,6 +38,7 @@ async function openHospitals(pilot) {
   ].map((facility) => ({
     ...facility,
     institutionCode: "IMB",
+    telephone: TELEPHONE,
     municipality: 9015,
     position: { latitude: 19.43, longitude: -99.14 },
     timeZone: "America/Mexico_City",
@@ -79,7 +81,7 @@ async function choosePdf(user, size) {
 
 /** @param {Visitor} user @param {Buffer} expected */
 async function expectPdf({ page }, expected) {
-  const link = await page.locator("a", { hasText: "Abrir PDF" }).first().getAttribute("href");
+  const link = await page.locator("a", { hasText: "PDF" }).first().getAttribute("href");
   const response = await page.request.get(new URL(link ?? "", page.url()).href);
   assert.equal(response.headers()["content-type"], "application/pdf");
   assert.ok(expected.equals(await response.body()), "the file arrives unchanged");
@@ -91,31 +93,47 @@ async function openPatient(desk, curp) {
   await desk.submit(curp);
 }
 
+/** @param {Visitor} user */
+async function expectEachFactOnce({ page }) {
+  const text = await page.innerText("main");
+  for (const fact of [RECEIVER.displayName, "Cama reservada"])
+    assert.equal(text.split(fact).length - 1, 1, fact);
+  for (const part of [".countdown", ".next", ".btn.main"])
+    assert.equal(await page.locator(`main ${part}:visible`).count(), 1, part);
+}
+
 /** Books an emergency bed, and returns the referral's ID. @param {Staff} staff @param {string} curp */
 async function referEmergency({ desk }, curp) {
   await openPatient(desk, curp);
   await desk.submit("UCI naranja motivo: disnea");
   await sendPatient(desk);
-  await desk.expectText(/Falta la nota de traslado.*Cama reservada/);
+  await desk.expectText(/Alergias: falta el dato.*Falta la nota de traslado/, "referral-booked");
+  await desk.expectText(`llama al ${TELEPHONE}`);
+  await expectEachFactOnce(desk);
   return desk.id();
 }
 
 /** @param {Staff} staff */
 async function writeTransferNote({ desk }) {
-  await desk.activate("Escribir la nota de traslado", NEXT);
+  await desk.activate("Escribir la nota de traslado");
   await fill(desk, { diagnosis: DIAGNOSIS, substances: "Negados", temperature_tenths: "38.5" });
   await desk.expand("Datos de alarma");
   await desk.page.check("[name=sign_shock]");
   await desk.activate("Ver el triage sugerido");
   await desk.expectText(/Triage sugerido: rojo.*datos de choque/i, "referral-note");
-  await fill(desk, { ...DOCTOR, licence: "12a" });
+  assert.equal(await desk.page.locator("#allergies:invalid").count(), 1);
+  await fill(desk, { ...DOCTOR, allergies: "Penicilina", licence: "12a" });
   await desk.activate("Enviar la nota");
   await desk.expectText(/«Cédula profesional».*solo dígitos/);
   await fill(desk, DOCTOR);
   await desk.activate("Enviar la nota");
-  await desk.expectText(new RegExp(`38\\.5.*disnea.*${DIAGNOSIS}`), "referral-sender");
+  await desk.expectText(new RegExp(`disnea.*${DIAGNOSIS}.*38\\.5`), "referral-sender");
   await desk.activate("Aplicar el triage sugerido", NEXT);
-  await desk.expectText(/falta que llegue.*Triage asignado: rojo/);
+  await desk.expectText(/Cama reservada.*Triage asignado: rojo/);
+  await expectEachFactOnce(desk);
+  await desk.activate("Asignar el nivel de triage");
+  await desk.expectText("otra institución ya no podrá leer la nota", "referral-triage");
+  await desk.activate("Volver a la referencia");
 }
 
 /** @param {Staff} staff @param {string} id */
@@ -139,9 +157,8 @@ async function admit({ ward }, id) {
 async function withdrawFile({ desk, ward }) {
   await choosePdf(desk, 100);
   await desk.activate("Adjuntar");
-  await ward.expectUpdate("Abrir PDF (1 KB)");
-  await desk.expand("Retirar el archivo");
-  await desk.activate("Sí, retirarlo");
+  await ward.expectUpdate("Documento PDF 1 KB");
+  await desk.activate("Retirar el archivo");
   await ward.expectUpdate("La unidad retiró este archivo");
 }
 
@@ -215,7 +232,7 @@ async function transferAndReturn(staff, patient, curp) {
   await ward.expectUpdate(new RegExp(`Mujer, .*${DIAGNOSIS}.*PDF.*Enterado`), "ward-attachment");
   await admit(staff, id);
   await ward.reloadUntil(
-    new RegExp(`${NAME}.*${DIAGNOSIS}.*Historial.*Nota de traslado`),
+    new RegExp(`${NAME}.*Alergias: Penicilina.*${DIAGNOSIS}.*Historial.*Nota de traslado`),
     "referral-receiver",
   );
   await withdrawFile(staff);
@@ -223,11 +240,12 @@ async function transferAndReturn(staff, patient, curp) {
   await haveStudy(staff, patient, curp);
   await discharge(staff, id);
   await ward.activate("Medicina general");
-  await ward.activate(/./, ".choices li:last-child");
-  await ward.activate(HOUR, ".hours");
+  await ward.activate(/./, "#slots li:last-child");
+  await ward.expectText("Ver las demás opciones", "referral-return-times");
+  await ward.activate(HOUR, "#slots");
   await ward.expectText(`Regresa a ${ORIGIN.displayName}`);
   const text = await ward.page.locator("main").innerText();
-  const booking = /Regresa a.*?· Folio (\d+)/s.exec(text)?.[1];
+  const booking = /Regresa a.*?Folio (\d+)/s.exec(text)?.[1];
   await ward.open(`/web/ward/booking?id=${booking}`);
   await ward.expectText(ORIGIN.displayName);
   assert.equal(await ward.page.locator('a[href^="cancel?"], [action="exchange"]').count(), 0);
@@ -237,7 +255,7 @@ async function transferAndReturn(staff, patient, curp) {
   await openReply(staff, id);
   await expectPdf(desk, report);
   await desk.activate("Hoja de referencia");
-  const sheet = new RegExp(`${NAME}.*Regresa a.*Amoxicilina.*${DIAGNOSIS}`);
+  const sheet = new RegExp(`Imprimir.*${NAME}.*Penicilina.*Regresa a.*Amoxicilina.*${DIAGNOSIS}`);
   await desk.expectText(sheet, "referral-sheet");
   assert.equal(await reportedAdmissions(staff), "<5");
 }
@@ -248,7 +266,7 @@ async function returnToBed(staff, curp) {
   const id = await referEmergency(staff, curp);
   await receivingDesk.open(`/web/desk/referral?id=${id}`);
   await receivingDesk.expectText(NAME, "referral-receiving-desk");
-  for (const control of ["#triage", "#close", "#summary"]) {
+  for (const control of ['[href*="form=triage"]', '[href*="form=close"]', "#summary"]) {
     assert.equal(await desk.page.locator(control).count(), 1, control);
     assert.equal(await receivingDesk.page.locator(control).count(), 0, control);
   }
@@ -300,11 +318,11 @@ async function acceptAppointment({ desk, ward }, curp) {
   await desk.submit("cardiología verde");
   await desk.activate("Referir");
   await ward.open(`/web/ward/referral?id=${desk.id()}`);
-  await ward.reloadUntil("Aceptar");
+  await ward.reloadUntil("Aceptar", "referral-request");
   await ward.activate("Aceptar", NEXT);
   await desk.page.reload();
   await desk.activate("Hoja de referencia");
-  await desk.expectText(/Cita en Hospital Regional Muestra · Cardiología · .*\d:00 · Folio/);
+  await desk.expectText(/Recibe Hospital Regional Muestra.*Cardiología .*\d:00 Folio/);
 }
 
 /**

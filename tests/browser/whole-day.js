@@ -198,7 +198,10 @@ async function referWithConsent({ desk, ward, patient }) {
   await desk.expectText(new RegExp(`${HOSPITAL}.*Requiere su consentimiento`));
   await expectNoTrace(desk);
   await desk.activate("Referir");
-  await desk.expectText(new RegExp(`${NAME}.*${AGE} · hombre · ${REASON}`));
+  await desk.expectText(
+    new RegExp(`${NAME}.*${AGE} Sexo Hombre Motivo ${REASON}`),
+    "referral-offered",
+  );
   const id = desk.id();
 
   await ward.open("/web/ward/");
@@ -219,7 +222,7 @@ async function accept({ demo, desk, ward }, id) {
   await ward.activate("Aceptar");
   await ward.expectText(new RegExp(`Referencia ${id}: aceptada.*${NAME}`));
   await expectNoTrace(ward);
-  await desk.expectUpdate(new RegExp(`Cama reservada.*${HOSPITAL}.*Fundamento\\s*Consentimiento`));
+  await desk.expectUpdate(new RegExp(`Cama reservada.*${HOSPITAL}.*dio su consentimiento`));
   const { referral } = await demo.call("auditor", `referrals/${id}?consistency.linearizable=true`);
   const bed = referral.commitment.replace("bookings/", "");
   assert.equal((await getBooking(demo, bed)).basis.kind, "BASIS_KIND_CONSENT");
@@ -228,8 +231,9 @@ async function accept({ demo, desk, ward }, id) {
 
 /** @param {Day} day @param {string} bed */
 async function arrive({ demo, desk, ward }, bed) {
-  await desk.expand("El paciente ya salió");
-  await desk.activate("Llega en 30", "details[open]");
+  await desk.activate("El paciente ya salió");
+  await desk.expectText("Llega en 15 min", "referral-departure");
+  await desk.activate("Llega en 30");
   await ward.expectUpdate(/Llega en [23]\d min/);
   await ward.activate("Llegó");
   await ward.expectText("se registró la llegada");
