@@ -40,6 +40,7 @@ web-referral-task-arrival = Say when the patient arrives.
 web-referral-task-admit = Say when the patient is in their bed.
 web-referral-task-consent = The patient has not consented yet.
 web-referral-task-departure = Say when the patient leaves.
+web-referral-task-new-arrival = Say when they will reach the new hospital.
 web-referral-now = Right now
 web-referral-next-note = The transfer note is missing. Do not delay an emergency to write it.
 web-referral-next-raise = The note's signs suggest a more urgent triage level.

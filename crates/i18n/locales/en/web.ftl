@@ -276,7 +276,7 @@ web-in-your-care-until = { $who }, in your care until { $date }
 # $who is a represented person, and $mark is a short identifier that tells such people apart.
 web-code-mark = { $who } (code { $mark })
 web-valid-until = Valid until { $until }.
-web-representation-limited = Unconfirmed: it only allows booking, moving and cancelling. To confirm it, a second staff member checks the documents and records it again. Accounts that one manager invited count as one person: ask another unit of the institution, or an operator.
+web-representation-limited = Unconfirmed: it only allows booking, moving and cancelling. A second staff member must check the documents and confirm it.
 web-end-representation = End the representation
 web-yes-end = Yes, end the representation. It can only be resumed at the counter
 

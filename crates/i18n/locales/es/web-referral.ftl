@@ -40,6 +40,7 @@ web-referral-task-arrival = Avisa cuando llegue el paciente.
 web-referral-task-admit = Avisa cuando el paciente ocupe su cama.
 web-referral-task-consent = Falta el consentimiento del paciente.
 web-referral-task-departure = Avisa cuando salga el paciente.
+web-referral-task-new-arrival = Indica cuándo llega al nuevo hospital.
 web-referral-now = En este momento
 web-referral-next-note = Falta la nota de traslado. No retrases una urgencia por escribirla.
 web-referral-next-raise = Los signos de la nota sugieren un triage más urgente.

@@ -265,7 +265,7 @@ web-person-help = La persona a la que apoyas
 web-in-your-care-until = { $who }, a tu cargo hasta { $date }
 web-code-mark = { $who } (clave { $mark })
 web-valid-until = Vigente hasta el { $until }.
-web-representation-limited = Sin confirmar: solo permite agendar, cambiar y cancelar citas. Para confirmarla, otra persona del personal revisa los documentos y la registra de nuevo. Las cuentas invitadas por la misma persona cuentan como una sola: pídelo en otra unidad de la institución o a un operador.
+web-representation-limited = Sin confirmar: solo permite agendar, cambiar y cancelar citas. Falta que otra persona del personal revise los documentos y la confirme.
 web-end-representation = Terminar la representación
 web-yes-end = Sí, terminar la representación. Para reanudarla hay que acudir a la ventanilla
 

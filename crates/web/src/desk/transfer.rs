@@ -18,7 +18,7 @@ use maud::{Markup, html};
 use serde::Deserialize;
 use wire::convert::need::is_outside_age_group;
 use wire::names::last_segment;
-use wire::v1::{self, ReferralStage as Stage, Triage};
+use wire::v1::{self, BedAlert, ReferralStage as Stage, Triage};
 
 /// The choices offered for the patient's remaining travel time, in minutes.
 const TRAVEL_MINUTES: [u16; 6] = [15, 30, 60, 120, 240, 480];
@@ -112,7 +112,8 @@ fn sender_parts(context: &RequestContext<'_>, view: &ReferralView, alerts: Marku
 
     PortalParts {
         alerts,
-        needs_decision: item.alert != 0,
+        needs_decision: item.alternative.is_some()
+            || !matches!(item.alert(), BedAlert::Unspecified | BedAlert::DestinationChanged),
         task: urgent_call.or_else(|| next_task(context, view)),
         exit: ui::optional(view.is_due().then_some(exit)),
         remarks,
@@ -178,6 +179,10 @@ fn next_task(context: &RequestContext<'_>, view: &ReferralView) -> Option<Task> 
         Stage::Offered if item.offers.iter().any(awaits_consent) => {
             let link = booking_link(item, t!(context, "web-desk-ask-patient-consent"))?;
             Some(Task::new(t!("web-referral-task-consent"), link.main().large()))
+        }
+        Stage::Departed if item.alert != 0 => {
+            let link = form_link(context, item, "departure")?;
+            Some(Task::new(t!("web-referral-task-new-arrival"), link.main().large()))
         }
         Stage::Accepted | Stage::TransportArranged if view.is_for_bed() => {
             let title = t!("web-referral-task-departure");

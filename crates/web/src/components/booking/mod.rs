@@ -31,8 +31,6 @@ pub struct BookingView {
     pub facility: v1::Facility,
     /// The teleconsultation that the booking belongs to, if any.
     pub teleconsultation: Option<v1::Teleconsultation>,
-    /// The patient's name; empty if it is unknown or the user may not see it.
-    pub patient_name: String,
     /// The patient, for staff.
     pub patients: PatientsByCase,
     /// The name and room of the slot's practitioner, if the facility has recorded them.
@@ -87,9 +85,7 @@ impl BookingView {
         }
         Self::load_practitioner_names(context, std::slice::from_mut(&mut fetched)).await;
         if matches!(context.portal, Some(Portal::Desk | Portal::Ward)) {
-            let case = &fetched.commitment.name;
-            fetched.patients = context.fetch_patients(vec![case]).await;
-            fetched.patient_name.extend(fetched.patients.name(case));
+            fetched.patients = context.fetch_patients(vec![&fetched.commitment.name]).await;
         }
         Ok(fetched)
     }

@@ -47,7 +47,7 @@ impl BookingView {
     /// Returns the booking's number, patient and visit.
     pub(super) fn facts(&self, context: &RequestContext<'_>) -> Facts {
         let patient = html! {
-            @if !self.patient_name.is_empty() { b { (self.patient_name) } " " }
+            @if let Some(name) = self.patients.name(&self.commitment.name) { b { (name) } " " }
             @if let Some(summary) = self.patients.summary(&self.commitment.name) {
                 small { (context.age_and_sex(summary)) }
             }
