@@ -118,7 +118,7 @@ export const incidentTasks = {
     const card = `li:has(a:text-is("Pulsera ${id}-001"))`;
     await ward.open("/web/ward/");
     await ward.expectUpdate(`Pulsera ${id}-001`);
-    await ward.activate("Enterado", card);
+    await ward.activate("Enterado", "#emergencies");
     await desk.expectUpdate("Hospital enterado");
     await ward.activate("Llegó", card);
     await desk.expectUpdate("Por llegar: 2 de 3");

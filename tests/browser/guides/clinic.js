@@ -109,8 +109,8 @@ async function acceptRequest(doctor, demo) {
   const request = { origin: await addOrigin(demo), triage: "TRIAGE_GREEN", need };
   await refer(demo, "Teresa Prueba Luna", "Insuficiencia venosa", request);
   await doctor.activate("Citas de hoy", "header");
-  await doctor.reloadUntil("Ver solicitudes de lugar: 1");
-  await doctor.activate("Ver solicitudes de lugar");
+  await doctor.reloadUntil("Ver 1 solicitud de lugar");
+  await doctor.activate("Ver 1 solicitud de lugar");
   await doctor.reloadUntil("Insuficiencia venosa");
   await doctor.activate("Aceptar");
   await doctor.expectText("aceptada");

@@ -38,7 +38,7 @@ async function receivePatient(ward, wristband) {
   const card = `li:has(a:text-is("Pulsera ${wristband}"))`;
   await ward.open("/web/ward/");
   await ward.reloadUntil(`Pulsera ${wristband}`);
-  await ward.activate("Enterado", card);
+  await ward.activate("Enterado", "#emergencies");
   await ward.activate("Llegó", card);
   await ward.activate("Estado", "header");
   await ward.activate("Incidentes");
