@@ -173,7 +173,7 @@ pub(crate) fn establishments(country: SyntheticCountry) -> Vec<Establishment> {
 }
 
 /// Returns invented capabilities for a level of care. General hospitals leave dialysis unknown.
-fn sample_capabilities(level: Level) -> Option<Arc<FacilityCapabilities>> {
+pub(crate) fn sample_capabilities(level: Level) -> Option<Arc<FacilityCapabilities>> {
     let is_general = match level {
         Level::NotApplicable | Level::First => return None,
         Level::Second => true,

@@ -163,8 +163,11 @@ impl DemoRun<'_> {
         let own =
             others.extract_if(.., |own| samples::facility_name(own) == manual_facility).next();
         if let Some(own) = &own {
-            samples::open_clinic(&desk_session, own).await?;
+            samples::open_clinic(&desk_session, own, has_samples).await?;
             samples::set_login_names(&desk_session, &manual_facility).await?;
+            if has_samples {
+                samples::issue_job_tokens(self.logins, own.record.clues)?;
+            }
         }
         screen.print(t!("message-phone-address", address = self.phone));
         let stop = CancellationToken::new();
@@ -192,15 +195,21 @@ impl DemoRun<'_> {
         ));
         let rate = self.demo.rate;
         let seed = self.demo.seed;
+        let mut spared = Vec::new();
         if let Some(own) = own
             && has_samples
         {
-            let cases = samples::run_sample_cases(Arc::clone(&desk_session), own, others, seed);
+            spared.push(manual_facility.clone());
+            spared.extend(samples::heart_centres(&own).iter().map(samples::facility_name));
+            let counter = samples::at_counter(new_session(&addresses)?, &own);
+            let session = Arc::clone(&desk_session);
+            let cases = samples::run_sample_cases(session, counter, own, others, seed);
             tasks.spawn(stop.clone().run_until_cancelled_owned(cases).map(drop));
         }
         let desks =
             LoadGenerator::new(desk_session, Arc::clone(&counters), Arc::clone(&history), rate)
-                .with_sample_names_at(&manual_facility);
+                .with_sample_names_at(&manual_facility)
+                .sparing(spared);
         let booking_stop = stop.clone();
         tasks.spawn(async move { desks.run(rate, seed, booking_stop).await });
         self.monitor(&mut screen, &mut events, &counters).await?;

@@ -53,6 +53,8 @@ pub struct LoadGenerator {
     live_max: usize,
     /// The facility whose patients get sample names.
     named_facility: Option<Arc<str>>,
+    /// The facilities at which the desks never book.
+    spared_facilities: Arc<[String]>,
 }
 
 /// A live booking that will be cancelled later.
@@ -73,7 +75,21 @@ impl LoadGenerator {
     ) -> Self {
         let live_max = usize::try_from(rate * BOOKING_LIFETIME_SECONDS).unwrap_or(usize::MAX);
         let live_bookings = Arc::new(Mutex::new(VecDeque::new()));
-        Self { session, counters, history, live_bookings, live_max, named_facility: None }
+        Self {
+            session,
+            counters,
+            history,
+            live_bookings,
+            live_max,
+            named_facility: None,
+            spared_facilities: Arc::default(),
+        }
+    }
+
+    /// Keeps the desks' short-lived bookings away from these facilities.
+    #[must_use]
+    pub fn sparing(self, facilities: Vec<String>) -> Self {
+        Self { spared_facilities: facilities.into(), ..self }
     }
 
     /// Gives sample names to the patients who are booked at this facility.
@@ -156,10 +172,11 @@ impl LoadGenerator {
             ..SearchPlacesRequest::default()
         };
         let result = self.session.read(call!(BookingServiceClient::search_places, request)).await;
-        let Ok(result) = result else {
+        let Ok(mut result) = result else {
             self.counters.record_failure();
             return None;
         };
+        result.candidates.retain(|found| !self.spared_facilities.contains(&found.facility));
         let by_number = |number| Place { place: Some(PlaceName::Number(number)) };
         let candidates: Vec<Place> =
             result.candidates.iter().map(|result| by_number(result.place_number)).collect();

@@ -1,17 +1,18 @@
 //! The family medicine clinic of the demo's hospital: named doctors, their patients, and the
 //! studies that they order.
 
-use super::patients::{citizen, new_patient, put_display_name, reference};
+use super::patients::{citizen, new_patient, put_display_name, reference, today};
+use super::staff::RECEPTIONIST;
 use super::{facility_name, request_id};
 use crate::bootstrap::{AGENDA_DAYS, check_outcomes};
 use crate::error::DemoError;
-use crate::people::{CITIZEN_CURP, DESK_AUTHOR, OPERATOR, register};
+use crate::people::{CITIZEN_CURP, DESK_AUTHOR, OPERATOR, child_curp, register};
 use bytes::Bytes;
 use client::import::import_batch;
 use client::{ClientError, Session, call};
 use ledger::model::{ServiceKind, Specialty};
 use ledger::operations::PutService;
-use synthetic::{Establishment, SeededRng};
+use synthetic::Establishment;
 use wire::v1;
 use wire::v1::booking_service_client::BookingServiceClient;
 use wire::v1::capacity_service_client::CapacityServiceClient;
@@ -20,7 +21,7 @@ use wire::v1::person_reference::Person as Identifier;
 use wire::v1::referral_service_client::ReferralServiceClient;
 use wire::v1::study_service_client::StudyServiceClient as Studies;
 
-const SERVICE_CODE: &str = "family-medicine";
+pub(super) const SERVICE_CODE: &str = "family-medicine";
 
 /// Each doctor's staff number and name, and the hours at which their weekday shift starts and ends.
 const DOCTORS: [(u32, &str, [u32; 2]); 4] = [
@@ -30,21 +31,27 @@ const DOCTORS: [(u32, &str, [u32; 2]); 4] = [
     (104, "Dr. Pablo Ejemplo", [16, 20]),
 ];
 
-/// The code and the kind of each study service. Each is open on weekdays from 7:00 to 13:00.
+/// The same for a clinic that never closes, so that a demo is busy at any hour of any day.
+const DOCTORS_AROUND_THE_CLOCK: [(u32, &str, [u32; 2]); 5] = [
+    (101, "Dra. Ana Ejemplo", [7, 15]),
+    (102, "Dr. Luis Muestra", [9, 17]),
+    (103, "Dra. Sofía Prueba", [13, 21]),
+    (104, "Dr. Pablo Ejemplo", [16, 24]),
+    (105, "Dra. Nora Muestra", [0, 8]),
+];
+
+/// The code and the kind of each study service.
 const STUDIES: [(&str, v1::Specialty); 3] = [
     ("laboratory", v1::Specialty::Laboratory),
     ("x-ray", v1::Specialty::XRay),
     ("ct", v1::Specialty::Ct),
 ];
 
-/// The percentage of slots to book in each successive group of 32 slots (about one day), starting
-/// with the earliest group.
-const BOOKED_PERCENT: [u32; 5] = [80, 65, 50, 35, 20];
-
 /// Adds the clinic to a hospital, and publishes its doctors' hours.
 pub(crate) async fn open_clinic(
     session: &Session,
     hospital: &Establishment,
+    never_closes: bool,
 ) -> Result<(), DemoError> {
     let mut record = hospital.record.clone();
     let facility = facility_name(hospital);
@@ -62,10 +69,16 @@ pub(crate) async fn open_clinic(
     if existing.schedules.iter().any(|schedule| schedule.service == service) {
         return Ok(());
     }
-    publish_hours(session, service, &DOCTORS.map(|(number, _, hours)| (number, hours))).await?;
+
+    let doctors: &[_] = if never_closes { &DOCTORS_AROUND_THE_CLOCK } else { &DOCTORS };
+    let shifts: Vec<_> = doctors.iter().map(|(number, _, hours)| (*number, *hours)).collect();
+    publish_hours(session, service, &shifts, never_closes).await?;
+    let shifts = [(0, if never_closes { [0, 24] } else { [7, 13] })];
     for (code, _) in STUDIES {
-        publish_hours(session, format!("{facility}/services/{code}"), &[(0, [7, 13])]).await?;
+        publish_hours(session, format!("{facility}/services/{code}"), &shifts, never_closes)
+            .await?;
     }
+
     let request = v1::SetIntakeRequest {
         name: format!("{facility}/services/ct"),
         intake: Some(v1::Intake { order_required: Some(true), ..Default::default() }),
@@ -75,21 +88,26 @@ pub(crate) async fn open_clinic(
         expected_revision: None,
     };
     session.send(call!(ReferralServiceClient::set_intake, request)).await?;
-    for ((number, name, _), room) in DOCTORS.into_iter().zip(1..) {
+
+    let names = doctors.iter().zip(1..).map(|((number, name, _), room)| {
         let practitioner = format!("{facility}/practitioners/{number}");
-        put_display_name(session, practitioner, name, format!("Consultorio {room}")).await?;
-    }
+        put_display_name(session, practitioner, name, format!("Consultorio {room}"))
+    });
+    futures::future::try_join_all(names).await?;
     Ok(())
 }
 
-/// Publishes a weekday shift for each practitioner; number 0 is none in particular.
+/// Publishes a shift for each practitioner; number 0 is none in particular.
 async fn publish_hours(
     session: &Session,
     service: String,
     hours: &[(u32, [u32; 2])],
+    never_closes: bool,
 ) -> Result<(), ClientError> {
+    let last_day = if never_closes { v1::Weekday::Sunday } else { v1::Weekday::Friday };
     let shifts = hours.iter().map(|&(practitioner, [from, until])| v1::Shift {
-        weekdays: (v1::Weekday::Monday as i32..=v1::Weekday::Friday as i32).collect(),
+        weekdays: (v1::Weekday::Monday as i32..=last_day as i32).collect(),
+        on_holidays: never_closes,
         from_minute: from * 60,
         until_minute: until * 60,
         slot_minutes: 30,
@@ -108,6 +126,7 @@ async fn publish_hours(
 
 /// Books a study of each kind for a sample patient, with a consultation after its result.
 pub(super) async fn book_studies(
+    counter: &Session,
     session: &Session,
     hospital: &Establishment,
 ) -> Result<(), ClientError> {
@@ -133,46 +152,20 @@ pub(super) async fn book_studies(
             person,
             study_place: pair.study.unwrap_or_default().place,
             visit_place: pair.visit.unwrap_or_default().place,
-            author: Some(DESK_AUTHOR),
+            author: Some(RECEPTIONIST),
             request_id: request_id(),
             ..Default::default()
         };
-        // A simulated desk may have taken a slot since it was found.
-        drop(session.send(call!(Studies::book_study, request)).await);
+        // A visitor may have taken a slot since it was found.
+        drop(counter.send(call!(Studies::book_study, request)).await);
     }
     Ok(())
 }
 
-/// Books the citizen and sample patients into some of the clinic's next free slots.
-pub(super) async fn book_appointments(
+/// Books the demo's citizen and their child, unless an earlier demo on the same data did.
+pub(super) async fn book_family(
     session: &Session,
     hospital: &Establishment,
-    seed: u64,
-) -> Result<(), ClientError> {
-    let facility = facility_name(hospital);
-    let request = v1::ListSlotsRequest {
-        parent: format!("{facility}/services/{SERVICE_CODE}"),
-        page_size: 32 * BOOKED_PERCENT.len() as i32,
-        ..Default::default()
-    };
-    let slots = session.read(call!(CapacityServiceClient::list_slots, request)).await?.slots;
-    if let Some(slot) = slots.last() {
-        book_citizen(session, hospital, slot.number).await?;
-    }
-    let mut rng = SeededRng::new(seed, 1 << 42);
-    for (day, percent) in slots.chunks(32).zip(BOOKED_PERCENT) {
-        let chosen: Vec<_> = day.iter().filter(|_| rng.percent_chance(percent)).collect();
-        let bookings = chosen.into_iter().map(|slot| book_new_patient(session, slot.number));
-        futures::future::try_join_all(bookings).await?;
-    }
-    Ok(())
-}
-
-/// Books the demo's citizen, unless they have a booking from an earlier demo on the same data.
-async fn book_citizen(
-    session: &Session,
-    hospital: &Establishment,
-    slot: u64,
 ) -> Result<(), ClientError> {
     let request = v1::GetPermissionsRequest {
         person: citizen(),
@@ -180,27 +173,29 @@ async fn book_citizen(
         author: Some(DESK_AUTHOR),
     };
     let record = session.read(call!(ConsentServiceClient::get_permissions, request)).await?;
-    if record.commitments.is_empty() {
-        let person = register(session, Identifier::Curp(CITIZEN_CURP.to_owned())).await?;
-        book(session, Bytes::copy_from_slice(&person), slot).await;
+    if !record.commitments.is_empty() {
+        return Ok(());
+    }
+
+    for (curp, days) in [(CITIZEN_CURP.to_owned(), 5), (child_curp(today()), 8)] {
+        let request = v1::ListSlotsRequest {
+            parent: format!("{}/services/{SERVICE_CODE}", facility_name(hospital)),
+            earliest_time: wire::time::timestamp(output::tables::now().plus_seconds(days * 86_400)),
+            practitioner: DOCTORS[1].0,
+            page_size: 1,
+            ..Default::default()
+        };
+        let slots = session.read(call!(CapacityServiceClient::list_slots, request)).await?.slots;
+        let Some(slot) = slots.first() else { continue };
+        let person = register(session, Identifier::Curp(curp)).await?;
+        book(session, DESK_AUTHOR, Bytes::copy_from_slice(&person), slot.number).await;
     }
     Ok(())
 }
 
-async fn book_new_patient(session: &Session, slot: u64) -> Result<(), ClientError> {
-    book(session, new_patient(session).await?, slot).await;
-    Ok(())
-}
-
-async fn book(session: &Session, person: Bytes, slot: u64) {
+pub(super) async fn book(session: &Session, author: v1::Author, person: Bytes, slot: u64) {
     let candidates = vec![v1::Place { place: Some(v1::place::Place::Number(slot)) }];
-    let request = v1::BookRequest {
-        legs: vec![v1::Leg { candidates }],
-        person,
-        author: Some(DESK_AUTHOR),
-        request_id: request_id(),
-        ..Default::default()
-    };
-    // A simulated desk may have taken the slot since it was listed.
-    drop(session.send(call!(BookingServiceClient::book, request)).await);
+    let legs = vec![v1::Leg { candidates }];
+    // A visitor may have taken the slot since it was listed.
+    drop(send!(session, author, BookingServiceClient::book, BookRequest { legs, person }));
 }

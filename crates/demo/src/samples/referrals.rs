@@ -1,25 +1,31 @@
 //! Sample referrals between hospitals, in every stage.
 
 use super::patients::new_patient;
-use super::{facility_name, request_id};
+use super::staff::OTHER_HOSPITALS_DESK;
+use super::{facility_name, request_id, wait_minutes};
 use crate::people::{DESK_AUTHOR, OPERATOR};
 use client::{ClientError, Session, call};
+use futures::stream::{FuturesUnordered, StreamExt};
 use std::time::Duration;
 use synthetic::{Establishment, SHORTAGE_STATES, SeededRng};
+use tokio::time::MissedTickBehavior;
 use wire::convert::place::position_message;
-use wire::v1::booking_service_client::BookingServiceClient;
+use wire::v1::booking_service_client::BookingServiceClient as Bookings;
 use wire::v1::details_service_client::DetailsServiceClient;
-use wire::v1::referral_service_client::ReferralServiceClient;
+use wire::v1::referral_service_client::ReferralServiceClient as Referrals;
 use wire::v1::{self, BedArea, ReferralStage as Stage, Triage};
 
 /// Pause between new referrals elsewhere in the country.
 const REFERRAL_INTERVAL: Duration = Duration::from_secs(4);
 
-/// The demo's hospital gets a new offer after this many referrals elsewhere: every four minutes.
-const ROUNDS_PER_OFFER: u32 = 60;
+/// The minutes between new referrals to and from the demo's hospital.
+const LOCAL_INTERVAL_MINUTES: u64 = 4;
 
-/// The desk that refers patients from other hospitals.
-const OTHER_HOSPITALS_DESK: v1::Author = v1::Author { principal: 101, role: v1::Role::Desk as i32 };
+/// How long an offer waits for a visitor's answer. A yellow one would expire after ten minutes.
+const ANSWER_MINUTES: u64 = 8;
+
+/// How long a patient stays in a bed, or waits for one that does not exist.
+const STAY_MINUTES: u64 = 20;
 
 /// A sample reason for a referral, with the bed and the triage level that it needs.
 type Condition = (&'static str, BedArea, Triage);
@@ -46,16 +52,15 @@ struct Case<'a> {
     near: &'a Establishment,
     author: v1::Author,
     condition: Condition,
-    /// The stage to which the demo advances the referral.
+    /// The stage to which the demo advances the referral at once. The rest takes real time.
     stage: Stage,
 }
 
-/// Creates referrals to and from the demo's `hospital` and in the shortage region, and then a
-/// steady flow between the `others`. It never returns.
+/// Keeps referring patients from the `neighbour` to the demo's `hospital`, from there to a heart
+/// `centre`, and between the `others`. It never returns.
 pub(super) async fn refer_patients(
     session: &Session,
-    hospital: &Establishment,
-    neighbour: &Establishment,
+    [neighbour, hospital, centre]: [&Establishment; 3],
     others: &[Establishment],
     seed: u64,
 ) {
@@ -67,30 +72,60 @@ pub(super) async fn refer_patients(
         stage,
     };
     let incoming = |nth: usize, stage| case(neighbour, hospital, SAMPLE_CONDITIONS[nth], stage);
-    let outgoing = |nth: usize, stage| case(hospital, neighbour, SAMPLE_CONDITIONS[nth], stage);
-    let mut first = vec![
+    let outgoing = |nth: usize, stage| case(hospital, centre, SAMPLE_CONDITIONS[nth], stage);
+    let first = [
         incoming(2, Stage::Arrived),
         incoming(4, Stage::Departed),
         incoming(0, Stage::Offered),
         incoming(1, Stage::Offered),
         outgoing(5, Stage::Offered),
         outgoing(2, Stage::Departed),
+        outgoing(3, Stage::Departed),
+        outgoing(1, Stage::Arrived),
     ];
     let short = others.iter().filter(|other| SHORTAGE_STATES.contains(&other.record.clues.state()));
-    first.extend(
-        short.take(3).map(|origin| case(origin, origin, UNPLACEABLE_CONDITION, Stage::Searching)),
-    );
-    // Errors are expected: a ward may fill, or the user may have killed the servers.
-    futures::future::join_all(first.into_iter().map(|case| refer(session, case))).await;
+    let short: Vec<_> = short.take(3).collect();
+
     let mut rng = SeededRng::new(seed, 1 << 43);
-    for round in 1_u32.. {
+    let mut running = FuturesUnordered::from_iter(first.map(|case| refer(session, case)));
+    let mut shortage_due = output::tables::now();
+    let mut local_due = shortage_due.plus_seconds(60 * LOCAL_INTERVAL_MINUTES);
+    let mut timer = tokio::time::interval(REFERRAL_INTERVAL);
+    timer.set_missed_tick_behavior(MissedTickBehavior::Delay);
+    loop {
+        tokio::select! {
+            _ = timer.tick() => {}
+            // Errors are expected: a ward may fill, or a visitor may take a case over.
+            Some(_) = running.next() => continue,
+        }
+
+        let start = |case| running.push(refer(session, case));
         let origin = rng.pick(others);
-        let next = match round % ROUNDS_PER_OFFER {
-            0 => incoming(rng.below(3) as usize, Stage::Offered),
-            _ => case(origin, origin, *rng.pick(&SAMPLE_CONDITIONS), Stage::Departed),
-        };
-        drop(refer(session, next).await);
-        tokio::time::sleep(REFERRAL_INTERVAL).await;
+        start(case(origin, origin, *rng.pick(&SAMPLE_CONDITIONS), Stage::Departed));
+        let now = output::tables::now();
+        if now >= local_due {
+            local_due = now.plus_seconds(60 * LOCAL_INTERVAL_MINUTES);
+            start(incoming(rng.below(3) as usize, Stage::Offered));
+            start(outgoing(rng.below(3) as usize, Stage::Offered));
+        }
+        if now >= shortage_due {
+            shortage_due = now.plus_seconds(60 * STAY_MINUTES);
+            for origin in &short {
+                start(case(origin, origin, UNPLACEABLE_CONDITION, Stage::Searching));
+            }
+        }
+    }
+}
+
+fn sample_findings(referral: u64) -> v1::Findings {
+    let mut rng = SeededRng::new(referral, 0);
+    v1::Findings {
+        systolic: Some(rng.between(112, 150)),
+        diastolic: Some(rng.between(66, 92)),
+        heart_rate: Some(rng.between(76, 104)),
+        respiratory_rate: Some(rng.between(16, 20)),
+        oxygen_saturation: Some(rng.between(94, 98)),
+        ..Default::default()
     }
 }
 
@@ -116,7 +151,7 @@ async fn refer(session: &Session, case: Case<'_>) -> Result<(), ClientError> {
         request_id: request_id(),
         ..Default::default()
     };
-    let created = session.send(call!(ReferralServiceClient::create_referral, request)).await?;
+    let created = session.send(call!(Referrals::create_referral, request)).await?;
     let request = v1::PutCaseSummaryRequest {
         name: created.name.clone(),
         summary: Some(v1::CaseSummary { reason: reason.to_owned(), ..Default::default() }),
@@ -132,6 +167,8 @@ async fn refer(session: &Session, case: Case<'_>) -> Result<(), ClientError> {
             text: "Requiere atención especializada con la que no cuenta la unidad.".into(),
             diagnosis: reason.into(),
             substances: "Negados.".into(),
+            allergies: if created.id % 3 == 0 { "Penicilina" } else { "Ninguna conocida" }.into(),
+            findings: Some(sample_findings(created.id)),
             treatment: "Vía venosa permeable y monitoreo continuo.".into(),
             physician: "Dra. Elena Muestra".into(),
             licence: "00000000".into(),
@@ -143,23 +180,33 @@ async fn refer(session: &Session, case: Case<'_>) -> Result<(), ClientError> {
         ..Default::default()
     };
     session.send(call!(DetailsServiceClient::add_referral_note, request)).await?;
-    advance_to_stage(session, created.name, case).await
+    follow(session, created.name, case).await
 }
 
-/// Advances a sample referral to the stage that its case specifies, by accepting one of its open
-/// offers and recording the patient's transfer.
-async fn advance_to_stage(
-    session: &Session,
-    name: String,
-    case: Case<'_>,
-) -> Result<(), ClientError> {
-    if case.stage < Stage::Departed {
-        return Ok(());
+/// Takes a sample referral to its end, so that cases do not pile up.
+async fn follow(session: &Session, name: String, case: Case<'_>) -> Result<(), ClientError> {
+    match case.stage {
+        Stage::Searching => wait_minutes(STAY_MINUTES).await,
+        Stage::Offered => wait_minutes(ANSWER_MINUTES).await,
+        _ => {}
     }
+
     let want = Some(v1::consistency::Want::Linearizable(true));
     let request = v1::GetReferralRequest { name, consistency: Some(v1::Consistency { want }) };
-    let response = session.read(call!(ReferralServiceClient::get_referral, request)).await?;
-    let referral = response.referral.unwrap_or_default();
+    let response = session.read(call!(Referrals::get_referral, request)).await?;
+    let referral = response.referral.ok_or(ClientError::IncompleteResponse { what: "referral" })?;
+    if referral.stage() == Stage::Searching {
+        let name = referral.name;
+        let reason = v1::CloseReason::TakenElsewhere.into();
+        send!(
+            session,
+            case.author,
+            Referrals::close_referral,
+            CloseReferralRequest { name, reason }
+        )?;
+        return Ok(());
+    }
+
     let open = referral.offers.iter().filter(|offer| offer.answer() == v1::OfferAnswer::Open);
     let wanted = facility_name(case.near);
     if let Some(offer) = open.min_by_key(|offer| !offer.service.starts_with(&wanted)) {
@@ -171,7 +218,7 @@ async fn advance_to_stage(
             request_id: request_id(),
             ..Default::default()
         };
-        session.send(call!(ReferralServiceClient::answer_offer, request)).await?;
+        session.send(call!(Referrals::answer_offer, request)).await?;
     }
     if let Some(awaited) = referral.acknowledgement {
         let request = v1::AcknowledgeReferralRequest {
@@ -181,9 +228,11 @@ async fn advance_to_stage(
             request_id: request_id(),
             ..Default::default()
         };
-        session.send(call!(ReferralServiceClient::acknowledge_referral, request)).await?;
+        session.send(call!(Referrals::acknowledge_referral, request)).await?;
     }
-    let arrival = output::tables::now().plus_seconds(60 * (15 + referral.id % 30));
+
+    let travel_minutes = 10 + referral.id % 15;
+    let arrival = output::tables::now().plus_seconds(60 * travel_minutes);
     let request = v1::AdvanceReferralRequest {
         name: referral.name,
         stage: Stage::Departed.into(),
@@ -192,15 +241,15 @@ async fn advance_to_stage(
         request_id: request_id(),
         ..Default::default()
     };
-    let departed = session.send(call!(ReferralServiceClient::advance_referral, request)).await?;
-    if case.stage == Stage::Arrived {
-        let request = v1::RecordArrivalRequest {
-            name: departed.commitment,
-            author: Some(OPERATOR),
-            request_id: request_id(),
-            ..Default::default()
-        };
-        session.send(call!(BookingServiceClient::record_arrival, request)).await?;
+    let departed = session.send(call!(Referrals::advance_referral, request)).await?;
+    if case.stage != Stage::Arrived {
+        wait_minutes(travel_minutes).await;
     }
-    Ok(())
+
+    let name = departed.commitment.clone();
+    send!(session, OPERATOR, Bookings::record_arrival, RecordArrivalRequest { name })?;
+    wait_minutes(STAY_MINUTES).await;
+
+    let name = departed.commitment;
+    send!(session, OPERATOR, Bookings::record_discharge, RecordDischargeRequest { name }).map(drop)
 }

@@ -1,0 +1,147 @@
+//! A simulated receptionist, who keeps the clinic's agenda busy and records its patients' visits.
+
+use super::clinic::{SERVICE_CODE, book};
+use super::patients::new_patient;
+use super::staff::{RECEPTIONIST, job_author};
+use super::{facility_name, request_id};
+use client::{ClientError, Session, call};
+use futures::future::{join_all, try_join_all};
+use std::collections::BTreeSet;
+use std::time::Duration;
+use synthetic::{Establishment, SeededRng};
+use wire::v1::booking_service_client::BookingServiceClient as Bookings;
+use wire::v1::capacity_service_client::CapacityServiceClient;
+use wire::v1::details_service_client::DetailsServiceClient as Details;
+use wire::v1::{self, CommitmentStatus as Status, Job};
+
+/// The percentage of slots to book in each of the next periods of 24 hours.
+const BOOKED_PERCENT: [u32; 7] = [70, 70, 60, 55, 45, 35, 25];
+
+/// The bookings of the first round, which reach into tomorrow, and of each later one.
+const FIRST_ROUND_BOOKINGS: usize = 80;
+const ROUND_BOOKINGS: usize = 20;
+
+const ROUND_INTERVAL: Duration = Duration::from_secs(20);
+
+/// How long before their slot patients arrive, and how long after it they count as absent.
+const MARGIN_SECONDS: i64 = 20 * 60;
+
+/// One in this many patients does not come.
+const ABSENCE_ODDS: u64 = 8;
+
+pub(super) struct Reception<'a> {
+    session: &'a Session,
+    /// A session at the hospital's counter, which may book the slots of the shift in progress.
+    counter: &'a Session,
+    facility: String,
+    /// The slots that were booked once. Those that a visitor frees stay free.
+    filled: BTreeSet<u64>,
+    seed: u64,
+}
+
+impl<'a> Reception<'a> {
+    pub fn new(
+        session: &'a Session,
+        counter: &'a Session,
+        hospital: &Establishment,
+        seed: u64,
+    ) -> Self {
+        Self { session, counter, facility: facility_name(hospital), filled: BTreeSet::new(), seed }
+    }
+
+    /// Fills the day, as if the current shift had been worked from its start.
+    pub async fn start(&mut self) -> Result<(), ClientError> {
+        self.book_patients(FIRST_ROUND_BOOKINGS).await?;
+        self.record_visits().await
+    }
+
+    /// Keeps working. The next round makes up for one that fails.
+    pub async fn run(mut self) {
+        loop {
+            tokio::time::sleep(ROUND_INTERVAL).await;
+            drop(self.book_patients(ROUND_BOOKINGS).await);
+            drop(self.record_visits().await);
+        }
+    }
+
+    async fn book_patients(&mut self, count: usize) -> Result<(), ClientError> {
+        let request = v1::ListSlotsRequest {
+            parent: format!("{}/services/{SERVICE_CODE}", self.facility),
+            page_size: client::limits::PAGE_SIZE_MAX,
+            ..Default::default()
+        };
+        let listed = self.counter.read(call!(CapacityServiceClient::list_slots, request)).await?;
+
+        let now = output::tables::now().seconds() as i64;
+        let wanted = listed.slots.iter().filter_map(|slot| {
+            let days = (slot.start_time?.seconds - now) / 86_400;
+            let percent = *BOOKED_PERCENT.get(days as usize)?;
+            SeededRng::new(self.seed, slot.number).percent_chance(percent).then_some(slot.number)
+        });
+        let slots: Vec<_> = wanted.filter(|slot| self.filled.insert(*slot)).take(count).collect();
+        for group in slots.chunks(ROUND_BOOKINGS) {
+            try_join_all(group.iter().map(|slot| self.book_patient(*slot))).await?;
+        }
+        Ok(())
+    }
+
+    async fn book_patient(&self, slot: u64) -> Result<(), ClientError> {
+        book(self.counter, RECEPTIONIST, new_patient(self.session).await?, slot).await;
+        Ok(())
+    }
+
+    /// Advances the receptionist's own appointments. Those of a visitor are left to them.
+    async fn record_visits(&self) -> Result<(), ClientError> {
+        let want = Some(v1::consistency::Want::Linearizable(true));
+        let request = v1::ListBookingsRequest {
+            parent: self.facility.clone(),
+            page_size: client::limits::PAGE_SIZE_MAX,
+            consistency: Some(v1::Consistency { want }),
+            ..Default::default()
+        };
+        let listed = self.session.read(call!(Bookings::list_bookings, request)).await?;
+        let own = listed.commitments.iter().filter(|visit| visit.author == Some(RECEPTIONIST));
+        join_all(own.map(|visit| self.record_visit(visit))).await.into_iter().collect()
+    }
+
+    async fn record_visit(&self, visit: &v1::Commitment) -> Result<(), ClientError> {
+        let Some((start, end)) = visit.slot_start_time.zip(visit.slot_end_time) else {
+            return Ok(());
+        };
+        let now = output::tables::now().seconds() as i64;
+        let counter = self.counter;
+        let name = visit.name.clone();
+        let is_expected = visit.status() == Status::Booked;
+        if is_expected && visit.id.is_multiple_of(ABSENCE_ODDS) {
+            if now >= end.seconds + MARGIN_SECONDS {
+                send!(
+                    counter,
+                    RECEPTIONIST,
+                    Bookings::record_no_show,
+                    RecordNoShowRequest { name }
+                )?;
+            }
+            return Ok(());
+        }
+
+        if is_expected && now >= start.seconds - MARGIN_SECONDS {
+            let name = name.clone();
+            send!(counter, RECEPTIONIST, Bookings::record_arrival, RecordArrivalRequest { name })?;
+        }
+        if now >= end.seconds {
+            // This read gives the auditor something to see.
+            let job = if visit.practitioner == 0 { Job::Laboratory } else { Job::ClinicDoctor };
+            let author = job_author(job);
+            let names = vec![name.clone()];
+            let request = v1::GetPatientsRequest { names, author: Some(author), consistency: None };
+            self.session.read(call!(Details::get_patients, request)).await?;
+            send!(
+                counter,
+                RECEPTIONIST,
+                Bookings::record_fulfilment,
+                RecordFulfilmentRequest { name }
+            )?;
+        }
+        Ok(())
+    }
+}
