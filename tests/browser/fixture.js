@@ -9,11 +9,11 @@ import { createVisitor, DESKTOP, PHONE } from "./visitor.js";
  * @typedef {import("./demo.js").Demo} Demo @typedef {import("playwright-core").Browser} Browser
  */
 
-/** The label of each role's portal on the front page. */
+/** The label of a card for each role on a demo's front page. */
 export const PORTALS = {
   citizen: "Mis citas",
   desk: "Mesa de referencia",
-  ward: "Camas del hospital",
+  ward: "Enfermería",
   operator: "Sala de situación",
   auditor: "Auditoría",
 };

@@ -99,7 +99,7 @@ export const operatorTasks = {
       // A live page that loses its cookie redirects itself, so each role gets a new visitor.
       const user = await visit();
       await user.open("/");
-      await user.expectText("Encuentra una cama o una cita", "front");
+      await user.expectText("Hay cupo.", "front");
       await user.activate(portal);
       assert.equal(new URL(user.page.url()).pathname, `/web/${role}/`);
       await user.close();
@@ -129,7 +129,7 @@ export const operatorTasks = {
       /Llamar al 911.*desde Tijuana.*Tijuana.*en línea recta/,
       "emergency-rooms",
     );
-    assert.equal(await page.locator('.rooms a[href^="tel:"]').count(), 8);
+    assert.equal(await page.locator('#rooms a[href^="tel:"]').count(), 8);
     await citizen.open("/web/emergency?near=here");
     assert.equal(await page.locator("main [role=alert]").count(), 1);
   },

@@ -216,7 +216,9 @@ async function openReply({ desk }, id) {
 /** @param {Staff} staff */
 async function reportedAdmissions({ director }) {
   await director.open("/web/ward/report");
-  return director.page.locator('[data-figure="time-to-bed"] [data-count]').first().innerText();
+  assert.doesNotMatch(await director.page.innerText("main"), /Historial de muestra/);
+  const tile = await director.page.locator(".kpi", { hasText: "Tiempo a cama" }).innerText();
+  return tile.match(/(\S+) pacientes?/)?.[1];
 }
 
 /** @param {Staff} staff @param {Visitor} patient @param {string} curp */

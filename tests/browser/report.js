@@ -6,10 +6,12 @@ import assert from "node:assert/strict";
 export async function readReport({ visit }) {
   const user = await visit();
   await user.open("/");
-  await user.activate("Camas del hospital");
-  await user.open("/web/ward/report");
+  await user.activate("Dirección");
   await user.expectText(/Tiempo a cama.*Los conteos menores de 5/, "report-hospital");
+  await user.expectText(/Historial de muestra.*min menos/);
+  assert.equal(await user.page.locator("#trend circle.mark").count(), 8, "eight weeks");
 
+  await user.expand("Lugar y fechas");
   await user.page.getByLabel("Lugar", { exact: true }).selectOption("MX");
   await user.page.getByLabel("Institución", { exact: true }).selectOption("");
   await user.activate("Ver informe");
@@ -20,6 +22,7 @@ export async function readReport({ visit }) {
   await user.activate("Horas de desvío");
   await user.expectText(/Tendencia: Horas de desvío/, "report-trend");
 
+  await user.expand("Lugar y fechas");
   await user.page.fill("#clues", "ASSSA999999");
   await user.activate("Ver informe");
   await user.expectText("Esa CLUES no existe", "report-unknown-facility");

@@ -4,7 +4,36 @@ import assert from "node:assert/strict";
 
 const SAMPLE_NAME = /\p{Lu}\p{Ll}+ (Ejemplo|Muestra|Prueba)/u.source;
 
-/** Visits the wall, ward, clinic and citizen. @param {import("./steps.js").Fixture} fixture */
+/**
+ * Each card, the page that it opens, and a text that the page repeats at least so often.
+ * @type {[string, string, string, number][]}
+ */
+const BUSY_PAGES = [
+  ["Mesa de referencia", "desk/", SAMPLE_NAME, 2],
+  ["Enfermería", "ward/", "\\d años", 3],
+  ["Médico de hospitalización", "ward/", "\\d años", 3],
+  ["Médico de consulta", "ward/day", SAMPLE_NAME, 8],
+  ["Recepción", "ward/day", SAMPLE_NAME, 8],
+  ["Farmacia", "ward/medicines", "Insulina", 6],
+  ["Laboratorio", "ward/studies", SAMPLE_NAME, 6],
+  ["Administración", "ward/services", "Medicina familiar", 1],
+  ["Dirección", "ward/report", "Historial de muestra", 1],
+  ["Auditoría", "auditor/", SAMPLE_NAME, 3],
+];
+
+/** @param {import("./demo.js").Demo} demo */
+async function findCatheterisation(demo) {
+  const { facility } = await demo.call("desk", "caller");
+  const near = (await demo.call("desk", facility)).facility.position;
+  const bed = { area: "BED_AREA_EMERGENCY", ageGroup: "AGE_GROUP_ADULT" };
+  const need = { bed, near, pathway: "PATHWAY_HEART_ATTACK" };
+  const { candidates, plan } = await demo.call("desk", "places:search", { need });
+
+  assert.equal(candidates[0].treatment.tier, "TREATMENT_TIER_PRIMARY");
+  assert.ok(candidates[0].cost.waySeconds < 3600 && !plan, "no first step is needed");
+}
+
+/** Opens every card of the front page. @param {import("./steps.js").Fixture} fixture */
 export async function visitSamples({ demo, visit }) {
   const user = await visit();
   await user.open("/");
@@ -21,21 +50,20 @@ export async function visitSamples({ demo, visit }) {
   assert.ok(rows.length >= 56, "eight weeks of history");
   assert.ok(new Set(rows.map((row) => row.split(",")[1])).size > 1, "occupancy varies");
 
+  for (const [card, path, row, count] of BUSY_PAGES) {
+    await user.open("/");
+    await user.activate(card);
+    assert.equal(new URL(user.page.url()).pathname, `/web/${path}`);
+    await user.reloadUntil(new RegExp(`(${row}.*?){${count}}`, "u"), `samples-${card}`);
+  }
   await user.open("/");
-  await user.activate("Camas del hospital");
+  await user.activate("Enfermería");
   await user.reloadUntil(/Solicitudes de lugar [1-9].*(Mujer|Hombre), \d+ años/);
   await user.activate("Pacientes");
   await user.reloadUntil(new RegExp(`${SAMPLE_NAME}.*\\d+ años`, "u"));
-
-  // Today may be a holiday or nearly over, so look at the clinic's next day.
-  const { facility } = await demo.call("ward", "caller");
-  const { days } = await demo.call(
-    "ward",
-    `${facility}/services/family-medicine/slots?by_day=true`,
-  );
-  const { date } = days[1];
-  await user.open(`/web/ward/day?date=${date}`);
-  await user.reloadUntil(new RegExp(`${SAMPLE_NAME}.*Dra?\\. ${SAMPLE_NAME} Consultorio`, "u"));
+  await user.open("/web/ward/day");
+  await user.expectText(new RegExp(`${SAMPLE_NAME}.*Dra?\\. ${SAMPLE_NAME} Consultorio`, "u"));
+  await findCatheterisation(demo);
 
   await user.open("/");
   await user.activate("Mis citas");

@@ -148,6 +148,9 @@ pub const DISPUTES_MAX: usize = 20;
 /// The hospitals on a report's page. The country has over a thousand, which the export lists.
 pub const REPORT_HOSPITALS_MAX: usize = 25;
 
+/// The days of a report's trend, unless the user chooses its first day.
+pub const REPORT_TREND_DAYS: u16 = 56;
+
 /// How long after its upload a citizen's home announces a result. Only the journal knows whether
 /// they have opened it.
 pub const RESULT_NOTICE_SECONDS: u64 = 30 * 86_400;

@@ -22,15 +22,23 @@ web-front-no-data = No data
 
 web-front-what = What do you need to do?
 web-front-citizen-for = For you and your family
-web-front-citizen = Book, move or cancel a visit, in person or by video.
+web-front-citizen = Book, change or cancel your family’s appointments.
 web-front-desk-for = For referring staff
 web-front-desk = Find the nearest suitable bed and reserve it.
 web-front-ward-for = For hospitals and clinics
 web-front-ward = Accept transfers, report your beds and run the day's appointments.
+web-front-nurse = Receive patients and report free beds.
+web-front-ward-doctor = Read each case and accept transfers.
+web-front-clinic-doctor = See today’s patients and order studies.
+web-front-receptionist = Check patients in and book appointments.
+web-front-pharmacist = Reserve and hand over medicines.
+web-front-laboratory = Carry out studies and send the results.
+web-front-administrator = Set up services and their hours.
+web-front-director = See how long patients wait, week by week.
 web-front-operator-for = For coordinators
-web-front-operator = See the country's occupancy and which states are near their limit.
+web-front-operator = See which states are short of beds.
 web-front-auditor-for = For oversight
-web-front-auditor = Review who saw each record, and on what legal basis.
+web-front-auditor = Check who read each record, and why.
 
 web-front-life-at-risk = If a life is at risk, do not wait.
 web-front-call = Call { $number }
@@ -39,7 +47,10 @@ web-front-closed = Out of service: { $closed }. The nearest open hospital is { $
 web-front-all-closed = Out of service: { $closed }. Call 911 to find out where to go.
 web-front-no-rooms = No emergency rooms are registered yet.
 web-front-distance = { $distance } in a straight line
-web-front-free = Free beds: { $free }
+web-front-free = { $free ->
+    [one] { $free } free bed
+   *[other] { $free } free beds
+    }
 web-front-full = No free beds
 web-front-out-of-service = Out of service: go to another hospital
 web-front-unreported = No recent report

@@ -4,7 +4,7 @@ web-report-tab = Report
 web-report-title = Report: { $place }
 web-report-country = Whole country
 web-report-period = From { $first } to { $last }.
-web-report-compared = Compared with the preceding period of equal length.
+web-report-compared = Compared with the previous period.
 web-report-invalid-period = Check the dates. The first day cannot be after the last, or after today.
 web-report-place = Place
 web-report-institution = Institution
@@ -13,6 +13,13 @@ web-report-other-facility = Or a CLUES
 web-report-from = From
 web-report-until = Until
 web-report-show = Show report
+web-report-change = Place and dates
+web-report-patient-count = { $count ->
+    [one] { $number } patient
+   *[other] { $number } patients
+    }
+web-report-unfinished = { $number } still waiting
+web-report-unserved = { $number } without a place
 web-report-export = Export to CSV
 web-report-export-trends = Export all trends
 web-report-one-day = 1 day
@@ -22,7 +29,7 @@ web-report-more = { $size } more
 web-report-less = { $size } less
 web-report-unchanged = No change
 web-report-fraction = { $part } of { $whole }
-web-report-median-and-p90 = Median · 90th percentile: { $p90 }
+web-report-median-and-p90 = Median. 9 in 10 waited up to { $p90 }.
 web-report-waiting-and-unserved = still waiting: { $waiting } · left without a place: { $unserved }
 web-report-with-suspension = With any service suspended
 web-report-trend = Trend: { $figure }

@@ -281,8 +281,8 @@ web-end-representation = End the representation
 web-yes-end = Yes, end the representation. It can only be resumed at the counter
 
 web-login-find-bed-appointment = Find a bed or an appointment
-web-login-beds-appointments-teleconsultations = Beds, appointments and teleconsultations in public hospitals and clinics.
-web-login-demo-sign-role = This is a demo: sign in with any role.
+web-login-beds-appointments-teleconsultations = Find and book beds, appointments and video visits in Mexico’s public health services.
+web-login-demo-sign-role = In this demo you can try any job.
 web-login-sign = Sign in
 web-login-session-expired = Your session has expired. Sign in again to continue where you left off.
 web-login-sign-name = Sign in with { $name }
@@ -331,6 +331,7 @@ web-workplace-ward = Ward
 # The name of the operators' section of the site, which shows national occupancy.
 web-workplace-operations = Operations room
 web-workplace-auditor = Audit
+web-gallery-title = Components
 web-guide = Help
 web-guides = User guides
 web-guide-contents = Contents

@@ -17,15 +17,23 @@ web-front-no-data = Sin datos
 
 web-front-what = ¿Qué necesitas hacer?
 web-front-citizen-for = Para ti y tu familia
-web-front-citizen = Agenda, cambia o cancela una consulta, presencial o a distancia.
+web-front-citizen = Agenda, cambia o cancela las citas de tu familia.
 web-front-desk-for = Para quien refiere
 web-front-desk = Encuentra la cama adecuada más cercana y resérvala.
 web-front-ward-for = Para hospitales y clínicas
 web-front-ward = Acepta traslados, reporta tus camas y atiende las citas del día.
+web-front-nurse = Recibe pacientes y reporta las camas libres.
+web-front-ward-doctor = Lee cada caso y acepta los traslados.
+web-front-clinic-doctor = Atiende las citas de hoy y pide estudios.
+web-front-receptionist = Registra quién llegó y agenda citas.
+web-front-pharmacist = Aparta y entrega medicamentos.
+web-front-laboratory = Atiende los estudios y envía los resultados.
+web-front-administrator = Organiza los servicios y sus horarios.
+web-front-director = Mira cuánto se espera, semana a semana.
 web-front-operator-for = Para quien coordina
-web-front-operator = Mira la ocupación del país y qué estados se acercan a su límite.
+web-front-operator = Mira en qué estados faltan camas.
 web-front-auditor-for = Para quien supervisa
-web-front-auditor = Revisa quién consultó cada dato y con qué fundamento legal.
+web-front-auditor = Revisa quién consultó cada dato y por qué.
 
 web-front-life-at-risk = Si una vida peligra, no esperes.
 web-front-call = Llamar al { $number }
@@ -34,7 +42,10 @@ web-front-closed = Fuera de servicio: { $closed }. El hospital abierto más cerc
 web-front-all-closed = Fuera de servicio: { $closed }. Llama al 911 para saber adónde ir.
 web-front-no-rooms = Aún no hay salas de urgencias registradas.
 web-front-distance = A { $distance } en línea recta
-web-front-free = Camas libres: { $free }
+web-front-free = { $free ->
+    [one] { $free } cama libre
+   *[other] { $free } camas libres
+    }
 web-front-full = Sin camas libres
 web-front-out-of-service = Fuera de servicio: ve a otro hospital
 web-front-unreported = Sin reporte reciente

@@ -4,7 +4,7 @@ web-report-tab = Informe
 web-report-title = Informe: { $place }
 web-report-country = Todo el país
 web-report-period = Del { $first } al { $last }.
-web-report-compared = Frente al periodo anterior de igual duración.
+web-report-compared = Frente al periodo anterior.
 web-report-invalid-period = Revisa las fechas. El primer día no puede ser posterior al último ni a hoy.
 web-report-place = Lugar
 web-report-institution = Institución
@@ -13,6 +13,13 @@ web-report-other-facility = O una CLUES
 web-report-from = Desde
 web-report-until = Hasta
 web-report-show = Ver informe
+web-report-change = Lugar y fechas
+web-report-patient-count = { $count ->
+    [one] { $number } paciente
+   *[other] { $number } pacientes
+    }
+web-report-unfinished = { $number } aún en espera
+web-report-unserved = { $number } sin lugar
 web-report-export = Exportar a CSV
 web-report-export-trends = Exportar todas las tendencias
 web-report-one-day = 1 día
@@ -22,7 +29,7 @@ web-report-more = { $size } más
 web-report-less = { $size } menos
 web-report-unchanged = Sin cambio
 web-report-fraction = { $part } de { $whole }
-web-report-median-and-p90 = Mediana · percentil 90: { $p90 }
+web-report-median-and-p90 = Mediana. 9 de cada 10 esperaron hasta { $p90 }.
 web-report-waiting-and-unserved = aún en espera: { $waiting } · salieron sin lugar: { $unserved }
 web-report-with-suspension = Con algún servicio suspendido
 web-report-trend = Tendencia: { $figure }

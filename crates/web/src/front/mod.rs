@@ -3,136 +3,123 @@
 
 pub(crate) mod emergency;
 
-use crate::components::layout::Layout;
-use crate::components::{forms, map};
+use crate::components::map;
+use crate::components::page::Page;
 use crate::request::caller::demo_token;
 use crate::request::calls::allow_stale;
 use crate::request::context::RequestContext;
 use crate::request::error::PageResult;
 use crate::request::fields::with;
 use crate::request::portal::{Portal, ROOT};
+use crate::ui::{self, Button, Icon};
 use i18n::{Message, t};
-use maud::{Markup, html};
-use output::Cell;
-use wire::v1;
+use maud::{Markup, Render, html};
+use wire::v1::{self, BedArea, Job};
 
-/// Renders the landing page. If the national figures are unavailable, it still links to the
-/// portals.
+/// A card's portal, job, icon and purpose.
+type Entry = (Portal, Option<Job>, Icon, Message);
+
+const ENTRIES: [Entry; 13] = [
+    (Portal::Citizen, None, Icon::Calendar, t!("web-front-citizen")),
+    (Portal::Desk, None, Icon::Swap, t!("web-front-desk")),
+    (Portal::Ward, None, Icon::Bed, t!("web-front-ward")),
+    (Portal::Ward, Some(Job::Nurse), Icon::Bed, t!("web-front-nurse")),
+    (Portal::Ward, Some(Job::WardDoctor), Icon::Ambulance, t!("web-front-ward-doctor")),
+    (Portal::Ward, Some(Job::ClinicDoctor), Icon::User, t!("web-front-clinic-doctor")),
+    (Portal::Ward, Some(Job::Receptionist), Icon::People, t!("web-front-receptionist")),
+    (Portal::Ward, Some(Job::Pharmacist), Icon::Pill, t!("web-front-pharmacist")),
+    (Portal::Ward, Some(Job::Laboratory), Icon::Flask, t!("web-front-laboratory")),
+    (Portal::Ward, Some(Job::Administrator), Icon::Time, t!("web-front-administrator")),
+    (Portal::Ward, Some(Job::Director), Icon::Chart, t!("web-front-director")),
+    (Portal::Operations, None, Icon::Live, t!("web-front-operator")),
+    (Portal::Auditor, None, Icon::Shield, t!("web-front-auditor")),
+];
+
+/// Serves the landing page, even if the national figures are unavailable.
 pub async fn page(context: &RequestContext<'_>) -> PageResult {
     let is_demo = demo_token(context, Portal::Citizen).await.is_some();
     let consistency = allow_stale();
     let country = rpc!(context, Occupancy.get_occupancy(GetOccupancyRequest { consistency })).ok();
     let country = country.filter(|country| !country.areas.is_empty());
-    let title = t!(context, "web-login-find-bed-appointment");
-    let body = html! {
-        div.hero.dark {
-            div {
-                p.slogan { (t!(context, "web-front-slogan")) }
-                p.lead {
-                    strong { (title) "." } " "
-                    (t!(context, "web-login-beds-appointments-teleconsultations"))
-                }
-                div.actions {
-                    a.button.main href={ (ROOT) "emergency" } {
-                        (t!(context, "web-front-emergency"))
-                    }
-                    a.button href=(Portal::Citizen.path()) { (t!(context, "web-front-book")) }
-                }
-                p.hint {
-                    (t!(context, "web-front-no-sign-in")) " " (forms::telephone_link("911")) "."
-                }
-                @if let Some(country) = &country { (figures(context, country)) }
+
+    let body = html! { (hero(context, country.as_ref())) (entries(context, is_demo)) };
+    let page = Page::new(t!(context, "web-login-find-bed-appointment"));
+    page.layout("landing").own_heading().render(context, body)
+}
+
+fn hero(context: &RequestContext<'_>, country: Option<&v1::GetOccupancyResponse>) -> Markup {
+    let slogan = t!(context, "web-front-slogan");
+    let (start, last_word) = slogan.rsplit_once(' ').unwrap_or(("", slogan));
+    let emergency = Button::link(t!(context, "web-front-emergency"), format!("{ROOT}emergency"));
+
+    html! { div.hero.dark {
+        div.stack {
+            h1 { (start) " " span.own { (last_word) } }
+            p { (t!(context, "web-login-beds-appointments-teleconsultations")) }
+            div.row.wrap {
+                (emergency.icon(Icon::Pin).main())
+                (Button::link(t!(context, "web-front-book"), Portal::Citizen.path()))
             }
-            @if let Some(country) = &country { (country_map(context, country)) }
+            p.soft { (t!(context, "web-front-no-sign-in")) " " (ui::telephone("911")) "." }
+            @if let Some(country) = country { hr; (figures(context, country)) }
         }
-        section.roles {
-            h2 { (t!(context, "web-front-what")) }
-            @if is_demo { " " span.hint { (t!(context, "web-login-demo-sign-role")) } }
-            ul { @for portal in Portal::ALL { (role_card(context, *portal, is_demo)) } }
-        }
-    };
-    let header = html! { @if is_demo { span.tag { (t!(context, "web-front-demo")) } } };
-    let layout = Layout { class: "front", header, hides_title: true, ..Layout::default() };
-    Ok(context.render_layout(title, &layout, &body))
+        @if let Some(country) = country { figure.over {
+            @let percent = map::percent_text(country.total.as_ref().and_then(|it| it.beds?.percent));
+            (map::render(context, &country.states, |_| None))
+            figcaption.stack.tight {
+                b { (t!(context, "web-front-intensive-at", percent)) } (map::legend(context))
+            }
+        } }
+    } }
 }
 
 fn figures(context: &RequestContext<'_>, country: &v1::GetOccupancyResponse) -> Markup {
-    let free = |wanted: &dyn Fn(v1::BedArea) -> bool| -> u64 {
-        let areas = country.areas.iter().filter(|item| wanted(item.area()));
-        areas.map(|item| u64::from(item.beds.unwrap_or_default().free)).sum()
+    let free = |area: Option<BedArea>| -> u32 {
+        let areas = country.areas.iter().filter(|it| area.is_none_or(|area| area == it.area()));
+        areas.filter_map(|it| Some(it.beds?.free)).sum()
     };
     let figures = [
-        (free(&|_| true), t!("web-front-free-beds")),
-        (free(&|area| area == v1::BedArea::Intensive), t!("web-front-free-intensive")),
-        (country.clinics.into(), t!("web-front-clinics")),
+        (free(None), t!(context, "web-front-free-beds")),
+        (free(Some(BedArea::Intensive)), t!(context, "web-front-free-intensive")),
+        (country.clinics, t!(context, "web-front-clinics")),
     ];
+
     html! {
-        p.now {
-            strong { (t!(context, "web-front-now")) } " · "
-            (context.render_elapsed(|age| t!(context, "web-front-age", age), country.time))
+        p.row.tight.own {
+            (Icon::Live) b { (t!(context, "web-front-now")) }
+            @if let Some(time) = country.time { " " span.soft { (context.render_age(time)) } }
         }
-        ul.figures { @for (number, label) in figures {
-            li { b { (context.cell_text(Cell::Count(number))) } " " (context.translate(label)) }
+        ul.cols { @for (number, label) in figures {
+            li { p.big { (context.format_count(number)) } " " (label) }
         } }
     }
 }
 
-fn country_map(context: &RequestContext<'_>, country: &v1::GetOccupancyResponse) -> Markup {
-    let percent = map::percent_text(country.total.as_ref().and_then(|total| total.beds?.percent));
-    html! {
-        figure {
-            (map::render(context, &country.states, |_| None))
-            figcaption {
-                strong { (t!(context, "web-front-intensive-at", percent)) } (map::legend(context))
+/// Renders the cards. Only a demo has one for each job, because a real account has its own job.
+fn entries(context: &RequestContext<'_>, is_demo: bool) -> Markup {
+    let is_shown = |(portal, job, ..): &Entry| *portal != Portal::Ward || job.is_some() == is_demo;
+    let card = |(portal, job, icon, purpose): Entry| {
+        let name = job.map_or(context.translate(portal).to_owned(), |job| {
+            context.cell_title(output::tables::accounts::job(job.into()))
+        });
+        let fields = with("trial", 1).with("job", job.map_or(0, i32::from));
+        let control = match is_demo {
+            true => Button::submit(name).quiet().post(&(portal.path() + "sign-in"), fields),
+            false => Button::link(name, portal.path()).quiet().render(),
+        };
+        ui::entry_card(icon, control, context.translate(purpose))
+    };
+
+    html! { section.stack {
+        div.chips {
+            h2 { (t!(context, "web-front-what")) }
+            @if is_demo {
+                p.soft { (t!(context, "web-login-demo-sign-role")) }
+                a.end href={ (ROOT) "components" } { (t!(context, "web-gallery-title")) }
             }
         }
-    }
-}
-
-/// Returns who a portal is for, what they do there, and its icon as SVG path data.
-fn portal_description(portal: Portal) -> (Message, Message, &'static str) {
-    match portal {
-        Portal::Citizen => (
-            t!("web-front-citizen-for"),
-            t!("web-front-citizen"),
-            "M4 6h16v14H4zM4 11h16M8 3v5M16 3v5",
-        ),
-        Portal::Desk => {
-            (t!("web-front-desk-for"), t!("web-front-desk"), "M4 8h16l-4-4M20 16H4l4 4")
-        }
-        Portal::Ward => (
-            t!("web-front-ward-for"),
-            t!("web-front-ward"),
-            "M3 5v14M3 16h18M21 19v-7l-2-2h-8v6M7 12v1",
-        ),
-        Portal::Operations => {
-            (t!("web-front-operator-for"), t!("web-front-operator"), "M4 4v16h16M8 15l4-5 3 2 5-6")
-        }
-        Portal::Auditor => (
-            t!("web-front-auditor-for"),
-            t!("web-front-auditor"),
-            "M10 4a6 6 0 1 0 .1 0M15 15l6 6M7 10l2 2 4-4",
-        ),
-    }
-}
-
-fn role_card(context: &RequestContext<'_>, portal: Portal, is_demo: bool) -> Markup {
-    let (audience, purpose, icon) = portal_description(portal);
-    let name = context.translate(portal);
-    html! {
-        li.card {
-            svg viewBox="0 0 24 24" aria-hidden="true" { path d=(icon) {} }
-            div {
-                @if is_demo {
-                    (forms::button(&(portal.path() + "sign-in"), with("trial", 1), name))
-                } @else {
-                    a href=(portal.path()) { (name) }
-                }
-                small { (context.translate(audience)) }
-            }
-            p { (context.translate(purpose)) }
-        }
-    }
+        ul.tiles { @for entry in ENTRIES.into_iter().filter(is_shown) { (card(entry)) } }
+    } }
 }
 
 #[cfg(test)]

@@ -1,42 +1,33 @@
 //! Sign-in to a staff account, with a password and an authenticator code.
 
-use crate::components::{account_fields, forms};
+use super::Form;
+use crate::components::account_fields;
 use crate::login::session::start_session;
-use crate::request::caller::fetch_caller;
 use crate::request::context::RequestContext;
 use crate::request::error::PageResult;
 use crate::request::portal::Portal;
+use crate::ui::{self, Button, Field};
 use i18n::t;
 use maud::{Markup, html};
 use wire::v1;
 
-/// Returns whether a portal's sign-in page offers password sign-in with a staff account.
-pub(super) async fn offers_account_login(context: &RequestContext<'_>, portal: Portal) -> bool {
-    matches!(portal, Portal::Desk | Portal::Ward)
-        && fetch_caller(context, "").await.is_ok_and(|caller| caller.accounts_enabled)
-}
-
 /// Renders the sign-in form.
-pub(super) fn form(context: &RequestContext<'_>, error: Option<&str>) -> Markup {
+pub(super) fn form(context: &RequestContext<'_>, form: &Form, is_main: bool) -> Markup {
+    let username = Field::text("username", t!(context, "web-account-username"));
     let label = t!(context, "web-account-password");
-    let inputs = html! { div.narrow {
-        @if let Some(error) = error { (forms::alert(error)) }
-        label for="username" { (t!(context, "web-account-username")) }
-        input id="username" name="username" value=(context.fields.text("username")) required
-            autocomplete="username" autocapitalize="none" spellcheck="false";
+    let inputs = html! {
+        (username.value(&form.username).autocomplete("username").required())
         (account_fields::password("password", label, "current-password", None))
         (account_fields::code(context))
-        p { button.main { (t!(context, "web-account-sign-in")) } }
-        p.hint { (t!(context, "web-account-lost")) }
-    } };
-    forms::form("sign-in", context.fields.only(&["next"]), inputs)
+        (ui::action_bar(Button::submit(t!(context, "web-account-sign-in")).main_if(is_main)))
+        small { (t!(context, "web-account-lost")) }
+    };
+    ui::panel(ui::form("sign-in", context.fields.only(&["next"]), inputs))
 }
 
 /// Signs in with the submitted form.
-pub(super) async fn submit(context: &RequestContext<'_>) -> PageResult {
-    let username = context.fields.text("username").to_owned();
-    let password = context.fields.text("password").to_owned();
-    let code = context.fields.text("code").to_owned();
+pub(super) async fn submit(context: &RequestContext<'_>, form: Form) -> PageResult {
+    let Form { username, password, code, .. } = form;
     let session = rpc!(
         context,
         Accounts.sign_in_to_account(SignInToAccountRequest { username, password, code })

@@ -6,19 +6,36 @@ mod code;
 pub(crate) mod providers;
 pub(crate) mod session;
 
-use crate::components::forms::{self, TextInput};
 use crate::components::layout;
+use crate::components::page::Page;
 use crate::login::session::{has_portal_role, start_session};
-use crate::request::caller::{demo_token, fetch_caller};
+use crate::request::caller::{demo_token, fetch_caller, named_demo_token};
 use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult};
-use crate::request::fields::{Fields, with};
+use crate::request::fields::{Fields, Flag, with};
 use crate::request::portal::{HOME, Portal, ROOT};
+use crate::ui::{self, Button, Field, Notice};
 use http::{HeaderValue, Response};
 use i18n::t;
 use maud::html;
 use tonic::Code;
 use tonic::body::Body;
+
+/// The fields of all the sign-in forms. Those of the other forms are empty.
+#[derive(Default, serde::Deserialize)]
+#[serde(default)]
+struct Form {
+    next: String,
+    ended: Flag,
+    trial: Flag,
+    /// The job that a demo's visitor chose.
+    job: u8,
+    token: String,
+    username: String,
+    password: String,
+    curp: String,
+    code: String,
+}
 
 /// Authenticates the user. Returns `None` if the requested page may be served, or else the response
 /// to send instead, such as a redirect to the sign-in page.
@@ -62,56 +79,59 @@ pub async fn authenticate(
 }
 
 async fn page(context: &RequestContext<'_>, portal: Portal, error: Option<&str>) -> PageResult {
-    let next = context.fields.only(&["next"]);
+    let form: Form = context.form()?;
     let is_demo = demo_token(context, portal).await.is_some();
     let available = providers::available_providers(context, portal).await;
-    let has_accounts = account::offers_account_login(context, portal).await;
-    let has_codes = code::is_offered(context, portal).await;
+    let offered = fetch_caller(context, "").await;
+    let has_accounts = matches!(portal, Portal::Desk | Portal::Ward)
+        && offered.as_ref().is_ok_and(|it| it.accounts_enabled);
+    let has_codes = portal == Portal::Citizen && offered.is_ok_and(|it| it.code_sign_in_enabled);
     let has_buttons = is_demo || !available.is_empty();
-    // Show an error in the form that was submitted.
-    let (account_error, error) = match has_accounts && context.fields.has("username") {
-        true => (error, None),
-        false => (None, error),
-    };
+
+    let next = with("next", &form.next);
+    let title = t!(context, "web-login-sign");
     let label = t!(context, "web-login-access-token");
-    let hint = t!(context, "web-login-paste-token-service");
-    let button = t!(context, "web-login-sign");
-    let token = TextInput { name: "token", label, hint, value: "", error, button };
+    let needs_token = !form.token.is_empty() || !has_buttons && !has_accounts && !has_codes;
+    let token = Field::text("token", label).hint(t!(context, "web-login-paste-token-service"));
+    let token = token.required().autofocus(needs_token);
+    let token = token.button(Button::submit(title).main_if(needs_token));
     let body = html! {
-        @if context.fields.has("ended") { (forms::alert(t!(context, "web-login-session-expired"))) }
+        @if form.ended.is_set() { (Notice::warning(t!(context, "web-login-session-expired"))) }
+        (ui::optional(error.map(Notice::error)))
         @if is_demo {
-            (forms::main_button("sign-in", next.clone().with("trial", 1),
-                t!(context, "web-login-enter-demo")))
+            (Button::submit(t!(context, "web-login-enter-demo")).main().large()
+                .post("sign-in", next.clone().with("trial", 1)))
         }
-        // Offer the identity providers as links instead of forms, because the content security
-        // policy forbids forms that lead to another site.
+        // These are links, because the content security policy forbids forms that leave the site.
         @for (number, name) in &available {
-            @let to = next.clone().with("number", number).to_url("provider");
-            p { a.button.main href=(to) { (t!(context, "web-login-sign-name", name)) } }
+            @let url = next.clone().with("number", number).to_url("provider");
+            (Button::link(t!(context, "web-login-sign-name", name), url).main_if(!is_demo).large())
         }
-        @if has_accounts { (account::form(context, account_error)) }
-        @if has_codes { (code::curp_form(context, None, !has_buttons && error.is_none())) }
-        details open[error.is_some() || !has_buttons && !has_accounts && !has_codes] {
-            summary { (t!(context, "web-login-sign-name", name = label.to_lowercase())) }
-            (forms::form("sign-in", next, token.render_with_focus(error.is_some() || !has_codes)))
-        }
-        @if portal == Portal::Citizen { p { (t!(context, "web-login-no-account")) } }
+        @if has_accounts { (account::form(context, &form, !has_buttons)) }
+        @if has_codes { (code::curp_form(context, &form, None, !has_buttons && !needs_token)) }
+        @let summary = t!(context, "web-login-sign-name", name = label.to_lowercase());
+        (ui::disclosure("with-token", summary, needs_token, ui::form("sign-in", next, token)))
+        @if portal == Portal::Citizen { p.soft { (t!(context, "web-login-no-account")) } }
     };
-    context.page(button, body)
+    Page::new(title).subtitle(context.translate(portal)).render(context, body)
 }
 
 async fn submit(context: &RequestContext<'_>, portal: Portal) -> PageResult {
-    if portal == Portal::Citizen && context.fields.has("curp") {
-        return code::submit(context).await;
-    }
-    let token = match context.fields.has("trial") {
-        true => demo_token(context, portal).await.ok_or(PageError::NotFound)?,
-        false => context.fields.text("token").to_owned(),
+    let form: Form = context.form()?;
+    let result = if portal == Portal::Citizen && !form.curp.is_empty() {
+        return code::submit(context, &form).await;
+    } else if form.trial.is_set() {
+        let shared = demo_token(context, portal).await.ok_or(PageError::NotFound)?;
+        let own = named_demo_token(context, &format!("{}-job-{}", portal.code(), form.job)).await;
+        let started =
+            start_session(context, portal, own.unwrap_or(shared).trim(), &form.next).await;
+        started.inspect(|_| context.set_cookie(&portal.path(), "job", form.job))
+    } else if form.username.is_empty() {
+        start_session(context, portal, form.token.trim(), &form.next).await
+    } else {
+        account::submit(context, form).await
     };
-    let result = match context.fields.has("username") {
-        true => account::submit(context).await,
-        false => start_session(context, portal, token.trim(), context.fields.text("next")).await,
-    };
+
     match result {
         Err(failure) => page(context, portal, Some(&failure.message(context))).await,
         result => result,
@@ -138,23 +158,18 @@ async fn choose_facility(context: &RequestContext<'_>) -> PageResult {
         // user's institution.
         match rpc!(context, Referrals.list_offers(ListOffersRequest { parent: parent.clone() })) {
             Ok(_) => {
-                context.set_cookie(
-                    &context.home_path(),
-                    "facility",
-                    context.facility(&parent).await?.name,
-                );
+                let facility = context.facility(&parent).await?;
+                context.set_cookie(&context.home_path(), "facility", facility.name);
                 return layout::redirect(HOME);
             }
             Err(failure) => error = Some(failure.message(context)),
         }
     }
-    let label = t!(context, "web-login-facility-clues");
-    let hint = t!(context, "web-login-eleven-characters");
-    let error = error.as_deref();
-    let button = t!(context, "web-login-sign");
-    let line = TextInput { name: "clues", label, hint, value, error, button };
-    context.page(
-        t!(context, "web-login-facility-working-today"),
-        forms::form(HOME, Fields::default(), html! { (line) }),
-    )
+
+    let field = Field::text("clues", t!(context, "web-login-facility-clues"))
+        .hint(t!(context, "web-login-eleven-characters"))
+        .button(Button::submit(t!(context, "web-login-sign")).main());
+    let field = field.value(value).error(error).required().autofocus(true);
+    let form = ui::form(HOME, Fields::default(), field);
+    context.page(t!(context, "web-login-facility-working-today"), ui::panel(form))
 }

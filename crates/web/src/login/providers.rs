@@ -5,12 +5,13 @@
 //! redirect URI, to prevent mix-up attacks (RFC 9700 §4.4.2.2).
 
 use crate::components::layout;
+use crate::login::session::start_session;
 use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult};
 use crate::request::fields::{Fields, with};
 use crate::request::portal::{Portal, ROOT};
+use crate::settings;
 use crate::state::providers::ProviderCache;
-use crate::{login, settings};
 use auth::{AuthError, Pkce, Provider, SignInError, Tokens};
 use base64::prelude::{BASE64_URL_SAFE_NO_PAD as BASE64, Engine};
 use i18n::t;
@@ -58,11 +59,8 @@ pub async fn start_sign_in(context: &RequestContext<'_>, workplace: Portal) -> P
     let pkce = Pkce::new(rand::random());
     let verifier = pkce.verifier();
     let login_state = context.fields.only(&["next"]).with("workplace", workplace.code());
-    context.set_cookie(
-        &callback_path(number),
-        "trip",
-        login_state.with("state", &state).with("verifier", verifier),
-    );
+    let login_state = login_state.with("state", &state).with("verifier", verifier);
+    context.set_cookie(&callback_path(number), "trip", login_state);
     if number == LLAVE_MX_NUMBER {
         return layout::redirect(&llave_mx_sign_in_url(context, &state).await?);
     }
@@ -77,8 +75,8 @@ pub async fn start_sign_in(context: &RequestContext<'_>, workplace: Portal) -> P
         let page = provider.sign_in_url()?;
         let query = query
             .with("client_id", &config.client)
-            .with("scope", config.scope.as_deref().unwrap_or("openid"))
-            .with("resource", config.resource.as_deref().unwrap_or_default());
+            .with("scope", config.scope.as_deref().unwrap_or("openid"));
+        let query = config.resource.iter().fold(query, |query, it| query.with("resource", it));
         Ok(format!("{page}{}{query}", if page.contains('?') { '&' } else { '?' }))
     });
     layout::redirect(&page.await?)
@@ -109,17 +107,13 @@ pub async fn callback(context: &RequestContext<'_>) -> PageResult {
     let workplace = if is_valid { Portal::from_code(login_state.text("workplace")) } else { None };
     let workplace =
         workplace.ok_or_else(|| context.input_error(t!("web-sign-cancelled-not-started")))?;
+
+    let next = login_state.text("next");
     if number == LLAVE_MX_NUMBER {
         let proof = Some(Proof::LlaveMxCode(code));
         let request_id = Uuid::now_v7().to_string();
         let response = rpc!(context, Access.sign_in(SignInRequest { proof, request_id }))?;
-        return login::session::start_session(
-            context,
-            workplace,
-            &response.token,
-            login_state.text("next"),
-        )
-        .await;
+        return start_session(context, workplace, &response.token, next).await;
     }
     let verifier = login_state.text("verifier").to_owned();
     let redirect_uri = redirect_uri(context, number);
@@ -127,12 +121,7 @@ pub async fn callback(context: &RequestContext<'_>) -> PageResult {
         provider.redeem_code([&code, &verifier, &redirect_uri], config.resource.as_deref())
     });
     let tokens = tokens.await?;
-    let signed_in = login::session::start_session(
-        context,
-        workplace,
-        tokens.access.reveal(),
-        login_state.text("next"),
-    );
+    let signed_in = start_session(context, workplace, tokens.access.reveal(), next);
     signed_in.await.inspect(|_| store_refresh_token(context, &workplace.path(), number, &tokens))
 }
 
@@ -182,13 +171,8 @@ async fn call_provider<T: Send + 'static>(
     // Make a call to the cluster's API first, so that this request counts against the rate limit of
     // the client's address.
     crate::request::caller::fetch_caller(context, "").await?;
-    let failed = || {
-        PageError::InvalidInput(t!(
-            context,
-            "web-sign-failed-not-responding",
-            name = settings_entry.name
-        ))
-    };
+    let name = &settings_entry.name;
+    let failed = || PageError::InvalidInput(t!(context, "web-sign-failed-not-responding", name));
     let ProviderCache { discovered, threads } = &context.site.providers;
     let permit = Arc::clone(threads).try_acquire_owned().map_err(|_| failed())?;
     let discovered = Arc::clone(discovered);

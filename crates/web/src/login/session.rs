@@ -21,20 +21,16 @@ pub async fn start_session(
     token: &str,
     next: &str,
 ) -> PageResult {
-    if token.len() > COOKIE_BYTES_MAX {
-        return Err(PageError::InvalidInput(t!(
-            context,
-            "web-login-token-more-characters-too",
-            cookie_bytes_max = COOKIE_BYTES_MAX
-        )));
+    let cookie_bytes_max = COOKIE_BYTES_MAX;
+    if token.len() > cookie_bytes_max {
+        let text = t!(context, "web-login-token-more-characters-too", cookie_bytes_max);
+        return Err(PageError::InvalidInput(text));
     }
     if !has_portal_role(&fetch_caller(context, token).await?, portal) {
-        return Err(PageError::InvalidInput(t!(
-            context,
-            "web-login-account-not-role",
-            workplace = context.translate(portal)
-        )));
+        let workplace = context.translate(portal);
+        return Err(PageError::InvalidInput(t!(context, "web-login-account-not-role", workplace)));
     }
+
     for (name, value) in [("login", token), ("renewal", ""), ("facility", ""), ("job", "")] {
         context.set_cookie(&portal.path(), name, value);
     }

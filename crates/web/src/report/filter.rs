@@ -5,6 +5,7 @@ use crate::request::context::RequestContext;
 use crate::request::error::PageError;
 use crate::request::fields::Fields;
 use crate::request::portal::Portal;
+use crate::ui::{self, Button, Field};
 use geography::STATES;
 use http::StatusCode;
 use i18n::{Message, t};
@@ -15,11 +16,21 @@ use wire::v1;
 /// The `place` of the whole country. Other places are a state's two letters or a CLUES.
 const COUNTRY: &str = "MX";
 
+/// The choices in the URL. An empty one has its default.
+#[derive(Default, serde::Deserialize)]
+#[serde(default)]
+pub struct Query {
+    pub place: String,
+    clues: String,
+    institution: String,
+    pub from: String,
+    until: String,
+    pub trend: String,
+}
+
 /// A report's query, with the user's workplace as the default.
 pub struct Filter {
-    place: String,
-    /// An institution's code; empty for all.
-    institution: String,
+    pub query: Query,
     own_facility: Option<v1::Facility>,
     /// The institutions that the user may choose.
     institutions: Vec<v1::Institution>,
@@ -44,48 +55,40 @@ impl Filter {
             Catalogue.list_institutions(ListInstitutionsRequest {}).institutions
         );
         institutions.retain(|it| is_national || last_segment(&it.name) == own_institution);
-        let (place, institution) = match context.fields.text("place") {
-            "" => (own_place, own_institution),
-            place => (place, context.fields.text("institution")),
-        };
-        let place = match context.fields.text("clues").trim() {
-            "" => place.to_ascii_uppercase(),
-            clues => clues.to_ascii_uppercase(),
-        };
-        let institution = institution.to_owned();
+
+        let mut query: Query = context.form()?;
+        if query.place.is_empty() {
+            query.place = own_place.to_owned();
+            query.institution = own_institution.to_owned();
+        }
+        let clues = query.clues.trim();
+        query.place = if clues.is_empty() { &query.place } else { clues }.to_ascii_uppercase();
         let dates = context.fields.only(&["from", "until"]);
-        let fields = dates.with("place", &place).with("institution", &institution);
-        Ok(Self { place, institution, own_facility, institutions, fields })
+        let fields = dates.with("place", &query.place).with("institution", &query.institution);
+        Ok(Self { query, own_facility, institutions, fields })
     }
 
     fn is_facility(&self) -> bool {
-        self.place.len() > COUNTRY.len()
+        self.query.place.len() > COUNTRY.len()
     }
 
-    fn has_institution(&self) -> bool {
-        !self.is_facility() && !self.institution.is_empty()
+    fn institution(&self) -> Option<&str> {
+        Some(self.query.institution.as_str()).filter(|it| !it.is_empty() && !self.is_facility())
     }
 
     /// Names the chosen facilities in a file name.
     pub fn code(&self) -> String {
-        if self.has_institution() {
-            format!("{}-{}", self.place, self.institution)
-        } else {
-            self.place.clone()
-        }
+        let place = &self.query.place;
+        self.institution().map_or(place.clone(), |code| format!("{place}-{code}"))
     }
 
     /// Names the chosen facilities in a heading.
     pub fn label(&self, context: &RequestContext<'_>, report: &v1::GetReportResponse) -> String {
-        let place = match self.place.as_str() {
+        let place = match self.query.place.as_str() {
             COUNTRY => t!(context, "web-report-country"),
             _ => report.display_name.as_str(),
         };
-        if self.has_institution() {
-            format!("{place} · {}", institution_label(&self.institution))
-        } else {
-            place.to_owned()
-        }
+        self.institution().map_or(place.into(), |it| format!("{place} · {}", institution_label(it)))
     }
 
     /// Describes a rejection that the user can correct in the form.
@@ -101,80 +104,49 @@ impl Filter {
     pub async fn fetch(
         &self,
         context: &RequestContext<'_>,
+        first_date: &str,
     ) -> Result<v1::GetReportResponse, PageError> {
-        let region = match self.place.as_str() {
+        let region = match self.query.place.as_str() {
             COUNTRY => String::new(),
             clues if self.is_facility() => format!("facilities/{clues}"),
             state => state.to_owned(),
         };
-        let institution = if self.has_institution() {
-            format!("institutions/{}", self.institution)
-        } else {
-            String::new()
-        };
+        let institution = self.institution().map_or("".into(), |it| format!("institutions/{it}"));
         rpc!(
             context,
             Reports.get_report(GetReportRequest {
                 region,
                 institution,
-                first_date: self.fields.text("from").to_owned(),
-                last_date: self.fields.text("until").to_owned(),
+                first_date: first_date.to_owned(),
+                last_date: self.query.until.clone(),
                 consistency: context.read_consistency(),
             })
         )
     }
 
-    pub fn form(
-        &self,
-        context: &RequestContext<'_>,
-        report: Option<&v1::GetReportResponse>,
-    ) -> Markup {
+    pub fn form(&self, context: &RequestContext<'_>, place_name: &str) -> Markup {
+        let Query { place, institution, from, until, .. } = &self.query;
         let own = self.own_facility.iter();
-        let mut places: Vec<(&str, &str)> =
-            own.map(|own| (last_segment(&own.name), own.display_name.as_str())).collect();
-        if self.is_facility() && places.iter().all(|(code, _)| *code != self.place) {
-            let name = report.map_or(&self.place, |report| &report.display_name);
-            places.push((self.place.as_str(), name.as_str()));
+        let mut places = Vec::from_iter(own.map(|it| (last_segment(&it.name), &*it.display_name)));
+        if self.is_facility() && places.iter().all(|(code, _)| code != place) {
+            places.push((place, place_name));
         }
         places.push((COUNTRY, t!(context, "web-report-country")));
         places.extend(STATES.iter().map(|state| (state.clues_prefix, state.name)));
-        let from = report.map_or(self.fields.text("from"), |it| it.first_date.as_str());
-        let until = report.map_or(self.fields.text("until"), |it| it.last_date.as_str());
-        html! { form.figure-filter action="report" {
-            div {
-                label for="place" { (t!(context, "web-report-place")) }
-                select id="place" name="place" { @for (code, name) in places {
-                    option value=(code) selected[code == self.place] { (name) }
-                } }
-            }
-            div {
-                label for="institution" { (t!(context, "web-report-institution")) }
-                select id="institution" name="institution" {
-                    option value="" { (t!(context, "web-report-all-institutions")) }
-                    @for it in &self.institutions {
-                        @let code = last_segment(&it.name);
-                        option value=(code) selected[code == self.institution] { (it.display_name) }
-                    }
-                }
-            }
-            div {
-                label for="clues" { (t!(context, "web-report-other-facility")) }
-                input id="clues" name="clues" type="text" minlength="11" maxlength="11";
-            }
-            div {
-                label for="from" { (t!(context, "web-report-from")) }
-                input id="from" name="from" type="date" value=(from);
-            }
-            div {
-                label for="until" { (t!(context, "web-report-until")) }
-                input id="until" name="until" type="date" value=(until);
-            }
-            button.main type="submit" { (t!(context, "web-report-show")) }
-            @if report.is_some() {
-                a.button href=(self.fields.to_url("report.csv")) {
-                    (t!(context, "web-report-export"))
-                }
-            }
+        let mut codes = vec![("", t!(context, "web-report-all-institutions"))];
+        codes
+            .extend(self.institutions.iter().map(|it| (last_segment(&it.name), &*it.display_name)));
+
+        html! { form.stack action="report" {
+            (Field::select("place", t!(context, "web-report-place"), places).value(place))
+            (Field::text("clues", t!(context, "web-report-other-facility")).max_length(11))
+            (Field::select("institution", t!(context, "web-report-institution"), codes)
+                .value(institution))
+            (ui::field_grid(html! {
+                (Field::input("date", "from", t!(context, "web-report-from")).value(from))
+                (Field::input("date", "until", t!(context, "web-report-until")).value(until))
+            }))
+            (Button::submit(t!(context, "web-report-show")).main())
         } }
     }
 }

@@ -6,13 +6,17 @@ mod tiles;
 mod trend;
 mod values;
 
-use crate::components::forms;
-use crate::components::layout::{self, Layout};
+use crate::components::layout;
+use crate::components::page::Page;
+use crate::limits::REPORT_TREND_DAYS;
 use crate::request::context::RequestContext;
-use crate::request::error::PageResult;
+use crate::request::error::{PageResult, Required};
 use crate::request::portal::Portal;
+use crate::ui::{self, Button, Facts, Icon, Notice, Tag};
+use calendar::LocalDate;
 use filter::Filter;
 use i18n::t;
+use ledger::model::Day;
 use maud::{Markup, html};
 use output::tables::reports;
 use wire::v1::{self, FigureKind};
@@ -28,49 +32,75 @@ pub fn handles(context: &RequestContext<'_>) -> bool {
         && matches!(context.page.as_str(), "report" | "report.csv")
 }
 
+struct View {
+    filter: Filter,
+    report: v1::GetReportResponse,
+    /// The trends, which may begin before the report's period.
+    trend: Vec<v1::Figure>,
+}
+
 async fn page(context: &RequestContext<'_>) -> PageResult {
     let filter = Filter::read(context).await?;
-    let layout = Layout { class: "figures-page", ..Layout::default() };
-    let report = match filter.fetch(context).await {
+    let report = match filter.fetch(context, &filter.query.from).await {
         Ok(report) => report,
         Err(error) => {
             let Some(problem) = filter.problem(&error) else { return Err(error) };
-            let body = html! {
-                (forms::alert(context.translate(problem)))
-                (filter.form(context, None))
-            };
-            let mut page = context.render_layout(t!(context, "web-report-tab"), &layout, &body);
+            let notice = Notice::error(context.translate(problem));
+            let body = html! { (notice) (ui::panel(filter.form(context, &filter.query.place))) };
+            let mut page = context.page(t!(context, "web-report-tab"), body)?;
             *page.status_mut() = error.status();
             return Ok(page);
         }
     };
-    let place = filter.label(context, &report);
-    let first = context.format_iso_day(&report.first_date).unwrap_or_default();
-    let last = context.format_iso_day(&report.last_date).unwrap_or_default();
-    let body = html! {
-        p.hint {
-            (t!(context, "web-report-period", first, last)) " "
-            @if !report.previous.is_empty() { (t!(context, "web-report-compared")) }
-            @if report.first_recorded_date > report.first_date {
-                @let day = context.format_iso_day(&report.first_recorded_date).unwrap_or_default();
-                strong { (t!(context, "report-records-begin", day)) }
-            }
-        }
-        (filter.form(context, Some(&report)))
-        (tiles::render(context, &filter, &report))
-        div.figure-panels {
-            (trend::render(context, &filter, &report))
-            (tables::specialties(context, &report))
-            (tables::shares(context, &report, FigureKind::Declines))
-            (tables::shares(context, &report, FigureKind::PathwaysInTime))
-        }
-        (tables::hospitals(context, &filter, &report))
-        (definitions(context, &report))
+
+    let trend = if filter.query.from.is_empty() && report.first_recorded_date < report.first_date {
+        let last = LocalDate::parse(&report.last_date).ok().required("last_date")?.day_number();
+        let first = Day(last.0.saturating_sub(REPORT_TREND_DAYS - 1));
+        filter.fetch(context, &wire::time::day_text(first)).await?.trend
+    } else {
+        report.trend.clone()
     };
-    Ok(context.render_layout(&t!(context, "web-report-title", place), &layout, &body))
+    render(context, &View { filter, report, trend })
 }
 
-fn definitions(context: &RequestContext<'_>, report: &v1::GetReportResponse) -> Markup {
+fn render(context: &RequestContext<'_>, view: &View) -> PageResult {
+    use FigureKind::*;
+    let View { filter, report, .. } = view;
+    let day = |date| context.format_iso_day(date).required("date");
+    let first = day(&report.first_date)?;
+    let period = html! {
+        (t!(context, "web-report-period", first, last = day(&report.last_date)?)) " "
+        @if !report.previous.is_empty() { (t!(context, "web-report-compared")) }
+        @if let Some(day) = context.format_iso_day(&report.last_sample_date) {
+            p { (Tag::warning(t!(context, "report-sample-history", day))) }
+        }
+        @if report.first_recorded_date > report.first_date {
+            b { (t!(context, "report-records-begin", day = day(&report.first_recorded_date)?)) }
+        }
+    };
+    let export = Button::link(t!(context, "web-report-export"), filter.fields.to_url("report.csv"));
+    let actions = html! {
+        @let label = html! { (t!(context, "web-report-change")) (Icon::Down) };
+        (ui::popover("filter", label, false, filter.form(context, &report.display_name)))
+        (export.icon(Icon::Save).main())
+    };
+
+    let body = html! {
+        (tiles::render(context, view, [TimeToBed, TimeToAppointment, NoShows, Diversion]))
+        div.tiles.plots { (trend::render(context, view)) (tables::specialties(context, report)) }
+        (tiles::render(context, view, [TimeToAcceptance, Declines, Unanswered, PathwaysInTime]))
+        div.tiles.plots {
+            @for kind in [Declines, PathwaysInTime] { (tables::shares(context, view, kind)) }
+        }
+        (tables::hospitals(context, view))
+        small { (t!(context, "web-report-suppressed", min = report.min_count)) }
+        (definitions(context))
+    };
+    let title = t!(context, "web-report-title", place = filter.label(context, report));
+    Page::new(&title).wide().subtitle(period).actions(actions).render(context, body)
+}
+
+fn definitions(context: &RequestContext<'_>) -> Markup {
     let definitions = [
         (FigureKind::TimeToAcceptance, t!("web-report-define-acceptance")),
         (FigureKind::TimeToBed, t!("web-report-define-bed")),
@@ -81,28 +111,25 @@ fn definitions(context: &RequestContext<'_>, report: &v1::GetReportResponse) -> 
         (FigureKind::Diversion, t!("web-report-define-diversion")),
         (FigureKind::PathwaysInTime, t!("web-report-define-pathways")),
     ];
-    html! {
-        p.hint { (t!(context, "web-report-suppressed", min = report.min_count)) }
-        details {
-            summary { (t!(context, "web-report-definitions")) }
-            p { (t!(context, "web-report-define-waits")) }
-            dl { @for (kind, text) in definitions {
-                dt { (values::title(context, kind)) }
-                dd { (context.translate(text)) }
-            } }
-        }
-    }
+    let facts = definitions.into_iter().fold(Facts::default(), |facts, (kind, text)| {
+        facts.with(values::title(context, kind), context.translate(text))
+    });
+    let content = html! { p { (t!(context, "web-report-define-waits")) } (facts.rows()) };
+    ui::disclosure("definitions", t!(context, "web-report-definitions"), false, content)
 }
 
 async fn export(context: &RequestContext<'_>) -> PageResult {
     let filter = Filter::read(context).await?;
-    let report = filter.fetch(context).await?;
-    let (kind, figures) = if context.fields.has("trend") {
+    let report = filter.fetch(context, &filter.query.from).await?;
+    let (kind, figures) = if !filter.query.trend.is_empty() {
         ("trend", report.trend)
     } else {
         ("report", [report.figures, report.breakdown, report.hospitals].concat())
     };
-    let name = format!("{kind}-{}-{}-{}.csv", filter.code(), report.first_date, report.last_date);
+
+    let prefix = if report.last_sample_date.is_empty() { "" } else { "sample-" };
+    let code = filter.code();
+    let name = format!("{prefix}{kind}-{code}-{}-{}.csv", report.first_date, report.last_date);
     let rows = reports::FIGURE.with_rows(figures.iter().map(reports::figure));
     layout::download_csv(context, &name, &rows)
 }

@@ -1,10 +1,10 @@
 //! The figures by specialty, reason, pathway and hospital. A table without rows is left out.
 
-use super::filter::Filter;
+use super::View;
 use super::values::{self, amount, count, fraction, main_value, p90};
-use crate::components::forms;
 use crate::limits::REPORT_HOSPITALS_MAX;
 use crate::request::context::RequestContext;
+use crate::ui::{self, Card, Table};
 use i18n::t;
 use maud::{Markup, html};
 use output::tables::reports;
@@ -24,14 +24,19 @@ fn rank(figure: &Figure) -> f64 {
 
 /// Renders a figure's value, with a bar on which `most` fills the width.
 fn bar(context: &RequestContext<'_>, figure: &Figure, most: f64) -> Markup {
-    let width = |value: f64| format!("{:.0}%", 100.0 * value / most.max(1.0));
-    html! { span.figure-bar {
-        b { (amount(context, figure.kind(), main_value(figure))) }
-        svg aria-hidden="true" {
-            @if let Some(value) = p90(figure) { rect.upper width=(width(value)) height="100%" {} }
-            @if let Some(value) = main_value(figure) { rect width=(width(value)) height="100%" {} }
-        }
-    } }
+    let value = main_value(figure);
+    ui::range_bar(amount(context, figure.kind(), value), value, p90(figure), most)
+}
+
+/// Names the two series of a wait. `upper` is the class of the second.
+pub fn legend(context: &RequestContext<'_>, upper: &str) -> Markup {
+    let median = ui::legend_entry("mark", t!(context, "web-report-median"));
+    html! { (median) (ui::legend_entry(upper, t!(context, "web-report-p90"))) }
+}
+
+fn card(title: &str, aside: Markup, headings: &[&str], rows: Markup) -> Markup {
+    let card = Card::new(title).aside(aside);
+    html! { @if !rows.0.is_empty() { (card.part(Table::new(title, headings, rows))) } }
 }
 
 pub fn specialties(context: &RequestContext<'_>, report: &GetReportResponse) -> Markup {
@@ -51,40 +56,27 @@ pub fn specialties(context: &RequestContext<'_>, report: &GetReportResponse) -> 
         td { (count(context, figure.count)) }
         td { (count(context, figure.waiting)) }
     } } };
-    html! { @if !figures.is_empty() {
-        div.card { (forms::table(t!(context, "web-report-by-specialty"), &headings, rows)) }
-    } }
+    card(t!(context, "web-report-by-specialty"), legend(context, "pale"), &headings, rows)
 }
 
 /// Renders the declines by reason, or the pathways.
-pub fn shares(
-    context: &RequestContext<'_>,
-    report: &GetReportResponse,
-    kind: FigureKind,
-) -> Markup {
-    let figures = breakdown(report, kind);
+pub fn shares(context: &RequestContext<'_>, view: &View, kind: FigureKind) -> Markup {
     let (title, group) = match kind {
         FigureKind::Declines => (t!("web-report-by-reason"), t!("web-report-reason")),
         _ => (t!("web-report-by-pathway"), t!("web-report-pathway")),
     };
     let headings = [group, t!("web-report-share"), t!("web-report-cases")];
-    let headings = headings.map(|heading| context.translate(heading));
+    let figures = breakdown(&view.report, kind);
     let rows = html! { @for figure in &figures { tr {
         th scope="row" { (context.cell_title(reports::group(figure))) }
-        td { (bar(context, figure, 100.0)) }
+        td { (bar(context, figure, rank(figures[0]))) }
         td { (fraction(context, figure)) }
     } } };
-    html! { @if !figures.is_empty() {
-        div.card { (forms::table(context.translate(title), &headings, rows)) }
-    } }
+    card(context.translate(title), html! {}, &headings.map(|it| context.translate(it)), rows)
 }
 
 /// Renders the hospitals that decline most.
-pub fn hospitals(
-    context: &RequestContext<'_>,
-    filter: &Filter,
-    report: &GetReportResponse,
-) -> Markup {
+pub fn hospitals(context: &RequestContext<'_>, View { filter, report, .. }: &View) -> Markup {
     let kinds = [FigureKind::Declines, FigureKind::Unanswered, FigureKind::Diversion];
     let mut all = Vec::new();
     for figures in report.hospitals.chunk_by(|a, b| a.facility == b.facility) {
@@ -94,29 +86,23 @@ pub fn hospitals(
         }
     }
     all.sort_by(|a, b| rank(b.0).total_cmp(&rank(a.0)).then(rank(b.2).total_cmp(&rank(a.2))));
+
     let most_hours = report.hospitals.iter().filter_map(|it| it.hours).fold(0.0, f64::max);
     let titles = kinds.map(|kind| values::title(context, kind));
-    let headings: [&str; 5] = [
-        t!(context, "web-report-hospital"),
-        &titles[0],
-        t!(context, "web-report-cases"),
-        &titles[1],
-        &titles[2],
-    ];
+    let cases = t!(context, "web-report-cases");
+    let headings = [t!(context, "web-report-hospital"), &titles[0], cases, &titles[1], &titles[2]];
     let rows = html! { @for (declines, unanswered, hours) in all.iter().take(REPORT_HOSPITALS_MAX) {
         @let fields = filter.fields.clone().with("place", last_segment(&declines.facility));
         tr {
             th scope="row" { a href=(fields.to_url("report")) { (declines.display_name) } }
-            td { (bar(context, declines, 100.0)) }
+            td { (bar(context, declines, rank(all[0].0))) }
             td { (fraction(context, declines)) }
             td { (count(context, unanswered.count)) }
             td { (bar(context, hours, most_hours)) }
         }
     } };
-    html! { @if !all.is_empty() { div.card {
-        (forms::table(t!(context, "web-report-by-hospital"), &headings, rows))
-        @if all.len() > REPORT_HOSPITALS_MAX {
-            p.hint { (t!(context, "web-report-more-hospitals", count = all.len())) }
-        }
-    } } }
+    let note = html! { @if all.len() > REPORT_HOSPITALS_MAX {
+        small { (t!(context, "web-report-more-hospitals", count = all.len())) }
+    } };
+    card(t!(context, "web-report-by-hospital"), note, &headings, rows)
 }

@@ -1,50 +1,54 @@
 //! The headline figures, each compared with the previous period.
 
-use super::filter::Filter;
-use super::values::{self, amount, count, main_value};
+use super::View;
+use super::values::{self, amount, count, main_value, p90};
 use crate::request::context::RequestContext;
+use crate::ui::{self, Tag};
 use i18n::t;
 use maud::{Markup, html};
-use wire::v1::{Figure, FigureKind, GetReportResponse};
+use wire::v1::{Figure, FigureCount, FigureKind};
 
-pub fn render(context: &RequestContext<'_>, filter: &Filter, report: &GetReportResponse) -> Markup {
-    html! { div.figure-tiles { @for figure in &report.figures {
+pub fn render(context: &RequestContext<'_>, view: &View, kinds: [FigureKind; 4]) -> Markup {
+    let find = |kind| view.report.figures.iter().find(|it| it.kind() == kind);
+
+    html! { div.tiles { @for figure in kinds.into_iter().filter_map(find) {
         @let kind = figure.kind();
-        @let code = values::code(kind);
-        @let url = filter.fields.clone().with("trend", code).to_url("report");
-        div.card data-figure=(code) {
-            h2 { a href={ (url) "#trend" } { (values::title(context, kind)) } }
-            p.row {
-                b { (amount(context, kind, main_value(figure))) } " "
-                @if let Some(change) = change(context, figure, &report.previous) { (change) }
-            }
-            @if figure.waiting.is_some() {
-                @let p90 = amount(context, kind, values::p90(figure));
-                @let waiting = count(context, figure.waiting);
-                @let unserved = count(context, figure.unserved);
-                @if figure.p90.is_some() { p { (t!(context, "web-report-median-and-p90", p90)) } }
-                p.hint {
-                    (t!(context, "web-report-patients")) ": "
-                    span data-count { (count(context, figure.count)) } " · "
-                    (t!(context, "web-report-waiting-and-unserved", waiting, unserved))
-                }
-            } @else if figure.total.is_some() {
-                p.hint { (values::fraction(context, figure)) }
-            } @else {
-                p.hint { (t!(context, "web-report-with-suspension")) }
-            }
-        }
+        @let url = view.filter.fields.clone().with("trend", values::code(kind)).to_url("report");
+        @let title = html! { a href={ (url) "#trend" } { (values::title(context, kind)) } };
+        @let value = amount(context, kind, main_value(figure));
+        @let change = ui::optional(change(context, figure, &view.report.previous));
+        (ui::key_figure(title, value, change, base(context, figure)))
     } } }
 }
 
+/// Says what a figure counts.
+fn base(context: &RequestContext<'_>, figure: &Figure) -> Markup {
+    let p90 = amount(context, figure.kind(), p90(figure));
+    let number = count(context, figure.count);
+    let all =
+        figure.count.map(|it| t!(context, "web-report-patient-count", count = it.value, number));
+    let shown = |it| (it != Some(FigureCount::default())).then(|| count(context, it));
+    let waiting = shown(figure.waiting).map(|number| t!(context, "web-report-unfinished", number));
+    let unserved = shown(figure.unserved).map(|number| t!(context, "web-report-unserved", number));
+    let [all, waiting, unserved] = [all, waiting, unserved].map(ui::optional);
+
+    html! {
+        @if figure.p90.is_some() { (t!(context, "web-report-median-and-p90", p90)) }
+        @if figure.waiting.is_some() { (ui::meta(&[&all, &waiting, &unserved])) }
+        @else if figure.total.is_some() { (values::fraction(context, figure)) }
+        @else { (t!(context, "web-report-with-suspension")) }
+    }
+}
+
 /// Renders the change since the previous period, as a warning if it is for the worse.
-fn change(context: &RequestContext<'_>, figure: &Figure, previous: &[Figure]) -> Option<Markup> {
+fn change(context: &RequestContext<'_>, figure: &Figure, previous: &[Figure]) -> Option<Tag> {
     let before = previous.iter().find(|it| it.kind == figure.kind)?;
     let difference = main_value(figure)? - main_value(before)?;
     let number = values::number(context, difference.abs());
     if number == "0" {
-        return Some(html! { span.tag.plain { (t!(context, "web-report-unchanged")) } });
+        return Some(Tag::plain(t!(context, "web-report-unchanged")));
     }
+
     let size = match figure.percent {
         Some(_) if number == "1" => t!(context, "web-report-one-point").to_owned(),
         Some(_) => t!(context, "web-report-points", number),
@@ -52,8 +56,9 @@ fn change(context: &RequestContext<'_>, figure: &Figure, previous: &[Figure]) ->
     };
     let has_risen = difference > 0.0;
     let is_worse = has_risen != (figure.kind() == FigureKind::PathwaysInTime);
-    Some(html! { span.tag.warn[is_worse].plain[!is_worse] {
-        @if has_risen { (t!(context, "web-report-more", size)) }
-        @else { (t!(context, "web-report-less", size)) }
-    } })
+    let text = match has_risen {
+        true => t!(context, "web-report-more", size),
+        false => t!(context, "web-report-less", size),
+    };
+    Some(if is_worse { Tag::warning(text) } else { Tag::plain(text) })
 }

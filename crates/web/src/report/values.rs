@@ -44,19 +44,15 @@ pub fn amount(context: &RequestContext<'_>, kind: FigureKind, value: Option<f64>
 }
 
 pub fn count(context: &RequestContext<'_>, count: Option<FigureCount>) -> String {
-    if count.is_none() {
-        return "—".to_owned();
-    }
-    context.cell_text(reports::count(count))
+    if count.is_none() { "—".to_owned() } else { context.cell_text(reports::count(count)) }
 }
 
-/// Formats an ISO date as `7 Dec 2026`.
+/// Formats an ISO date as `7 Dec`.
 pub fn short_date(context: &RequestContext<'_>, date: &str) -> String {
     let parts: Vec<usize> = date.split('-').filter_map(|part| part.parse().ok()).collect();
-    let [year, month @ 1..=12, day] = parts[..] else { return date.to_owned() };
+    let [_, month @ 1..=12, day] = parts[..] else { return date.to_owned() };
     let name = t!(context, "web-january-february-march").split(' ').nth(month - 1);
-    let month: String = name.unwrap_or_default().chars().take(3).collect();
-    format!("{day} {month} {year}")
+    name.map_or_else(|| date.to_owned(), |month| format!("{day} {month:.3}"))
 }
 
 /// Formats a share as `27 of 150`, or as its count alone if either number is withheld.

@@ -21,13 +21,13 @@ pub async fn fetch_caller(
 /// loopback name or address. The host check prevents another website from obtaining the token by
 /// pointing its own name at this machine (DNS rebinding).
 pub async fn demo_token(context: &RequestContext<'_>, portal: Portal) -> Option<String> {
-    if !context.is_local() {
-        return None;
-    }
-    let folder = context.site.settings.config.trial_logins.as_ref()?;
-    fetch_caller(context, "")
-        .await
-        .ok()
-        .filter(|identity| identity.proof() == CallerProof::Word)?;
-    tokio::fs::read_to_string(folder.join(format!("{}.token", portal.code()))).await.ok()
+    named_demo_token(context, portal.code()).await
+}
+
+/// Like [`demo_token`], for the file `NAME.token`.
+pub async fn named_demo_token(context: &RequestContext<'_>, name: &str) -> Option<String> {
+    let folder =
+        context.site.settings.config.trial_logins.as_ref().filter(|_| context.is_local())?;
+    fetch_caller(context, "").await.ok().filter(|it| it.proof() == CallerProof::Word)?;
+    tokio::fs::read_to_string(folder.join(format!("{name}.token"))).await.ok()
 }

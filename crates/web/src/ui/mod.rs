@@ -4,8 +4,8 @@
 //! arrange components with the layout classes `stack`, `row`, `cols` and `chips`.
 
 mod alert;
-mod appointment;
 mod answers;
+mod appointment;
 mod button;
 mod card;
 mod chart;
@@ -19,11 +19,12 @@ mod popover;
 mod progress;
 mod row;
 mod table;
+mod trend;
 mod week;
 
 pub use alert::*;
-pub use appointment::*;
 pub use answers::*;
+pub use appointment::*;
 pub use button::*;
 pub use card::*;
 pub use chart::*;
@@ -37,6 +38,7 @@ pub use popover::*;
 pub use progress::*;
 pub use row::*;
 pub use table::*;
+pub use trend::*;
 pub use week::*;
 
 use maud::{Markup, Render, html};

@@ -144,6 +144,11 @@ impl Attachment<'_> {
     }
 }
 
+/// Renders a list item that is one large target for `control`, a quiet button.
+pub fn entry_card(icon: Icon, control: impl Render, purpose: &str) -> Markup {
+    html! { li.card.door { div.row { (disc(icon)) (control) } small { (purpose) } } }
+}
+
 /// The state of a slot in an agenda.
 #[derive(Clone, Copy)]
 pub enum Slot {
