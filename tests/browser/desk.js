@@ -465,7 +465,7 @@ export const deskTasks = {
 
     await openSlot(1);
     await desk.expectText("Teleconsulta desde esta unidad", "desk-several");
-    const option = desk.page.locator('#room option[value*="/room/"]');
+    const option = desk.page.locator("#room option", { hasText: "(room)" });
     await desk.page.selectOption("#room", await option.getAttribute("value"));
     await desk.activate("Apartar todos estos lugares juntos");
     await desk.activate("El paciente acepta");

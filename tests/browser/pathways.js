@@ -120,7 +120,7 @@ export const pathwayTasks = {
     await desk.page.fill("#onset", new Date(Date.now() - 150 * 60_000).toISOString());
     await desk.activate("Contar desde esta hora");
     const steps = /Primero, trombólisis aquí.*Después, /;
-    await desk.expectText(/Venció hace 3\d min.*Ninguna opción cumple el límite.* tarde/);
+    await desk.expectText(/Venció hace 3\d min.*Ninguno a tiempo.* tarde/);
     await desk.expectText(steps, "desk-two-steps");
     await sendPatient(desk, "#places");
     await desk.expectText(steps);

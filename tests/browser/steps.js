@@ -28,7 +28,7 @@ export async function avoidEndOfHour() {
  * @param {Visitor} desk
  */
 export async function sendPatient(desk, within = "#places") {
-  await desk.tabTo(/Enviar aquí|Dejar en tu unidad|Desviar aquí/, within);
+  await desk.tabTo(/Enviar aquí|Dejar aquí|Desviar aquí/, within);
   if (await desk.page.evaluate(() => document.activeElement?.matches("summary"))) {
     await desk.page.keyboard.press("Enter");
     await desk.tabTo("Sí, enviar", within);

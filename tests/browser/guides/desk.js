@@ -35,7 +35,6 @@ async function recordDetails(desk, demo, curp) {
   await desk.page.fill("[name=phone]", "5500000123");
   await desk.activate("Guardar los datos");
   const send = "Enviar un código a su celular";
-  await photograph(desk.page.locator(".columns"), "desk-details", button(desk, send));
   await desk.page.fill("#otp", await receiveCode(demo, () => desk.activate(send)));
   await desk.activate("Verificar el celular");
   await desk.expectText(/Verificado/);
@@ -44,12 +43,11 @@ async function recordDetails(desk, demo, curp) {
 /** @param {Visitor} desk @param {string} curp */
 async function bookEmergencyBed(desk, curp) {
   await search(desk, curp);
-  await desk.submit("UCI mujer 70 años infarto rojo");
-  await photograph(desk.page.locator(".need"), "desk-pathway", button(desk, "Sí, activar"));
-  await desk.activate("No, buscar sin código");
-  await omit(desk.page.locator(".places > li:nth-child(n + 3)"));
-  const best = desk.page.locator(".places button.main");
-  await photograph(desk.page.locator(".results > section"), "desk-bed", best);
+  const form = desk.page.locator("[action=case] .card").first();
+  await photograph(form, "desk-pathway", button(desk, "Código Infarto"));
+  await desk.submit("UCI mujer 70 años neumonía rojo");
+  await omit(desk.page.locator("#places li:nth-child(n + 4)"));
+  await photograph(desk.page.locator("#places"), "desk-bed", button(desk, "Enviar aquí"));
   await desk.submit();
   await desk.expectText("Cama reservada");
 }
@@ -59,35 +57,30 @@ async function followTransfer(desk) {
   const { page } = desk;
   const id = desk.id();
   await desk.activate("Ya les avisé por teléfono");
-  await photograph(page.locator("#referral .columns"), "desk-transfer", button(desk, "Sale ahora"));
+  await photograph(page.locator("#next-step"), "desk-transfer", button(desk, "Sale ahora"));
   await desk.activate("Sale ahora");
   await desk.open("/web/desk/");
   await desk.reloadUntil("Llegada prevista");
-  // Only a demo has this button.
-  await omit(button(desk, "Paciente de demostración"));
-  await omit(page.locator("#lists + div, #counts"));
-  await photograph(page.locator("body"), "desk-home", page.locator("#find"));
   await justifyAll(desk);
   await search(desk, `referencia ${id}`);
   await closeReferral(desk);
 }
 
 /**
- * Holds a slot at the first facility whose row has the text `basis`.
- * @param {Visitor} desk @param {string} curp @param {string} basis
+ * Holds a slot at the first facility whose row matches `filter`.
+ * @param {Visitor} desk @param {string} curp @param {string} filter
  */
-async function holdSlot(desk, curp, basis) {
+async function holdSlot(desk, curp, filter) {
   await search(desk, curp);
   await desk.submit("medicina interna");
-  await desk.activate("otro día u hora", `.places li:has-text("${basis}")`);
+  await desk.activate("Otro día u hora", `#places li${filter}`);
   await desk.activate(/lugar/, LAST_DAY);
   await desk.activate(HOUR, ".hours");
 }
 
 /** @param {Visitor} desk @param {string} curp */
 async function bookAndCancel(desk, curp) {
-  await holdSlot(desk, curp, "no requiere consentimiento");
-  await photograph(desk.page.locator("#booking"), "desk-appointment", button(desk, "Confirmar"));
+  await holdSlot(desk, curp, ':not(:has-text("consentimiento"))');
   await desk.activate("Confirmar");
   await search(desk, curp);
   await desk.activate("Sus reservas");
@@ -99,9 +92,8 @@ async function bookAndCancel(desk, curp) {
 
 /** @param {Visitor} desk @param {string} curp */
 async function askConsent(desk, curp) {
-  await holdSlot(desk, curp, "requiere su consentimiento");
+  await holdSlot(desk, curp, ':has-text("consentimiento")');
   const accept = "El paciente acepta: confirmar";
-  await photograph(desk.page.locator("#booking .card"), "desk-consent", button(desk, accept));
   await desk.activate(accept);
   await desk.expectText("Cita confirmada");
 }
@@ -110,7 +102,7 @@ async function askConsent(desk, curp) {
 export async function takePictures(browser) {
   const demo = await startQuietDemo(100);
   try {
-    const options = { token: demo.token("desk"), viewport: { width: 1000, height: 360 } };
+    const options = { token: demo.token("desk"), viewport: { width: 860, height: 720 } };
     const desk = await createVisitor(browser, demo.address, options);
     const { curp } = await registerMember(demo);
     await recordDetails(desk, demo, curp);

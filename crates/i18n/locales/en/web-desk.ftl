@@ -28,7 +28,7 @@ web-desk-legal-basis = legal basis: { $basis_kind }
 web-desk-hold = Hold
 web-desk-hold-ask-consent = Hold and ask for consent
 web-desk-book-now = Send here
-web-desk-keep-here = Keep at your facility
+web-desk-keep-here = Keep here
 web-desk-send-question = Send the patient to { $name }?
 web-desk-send-ask-doctor = Check with the doctor first.
 web-desk-send-confirm = Yes, send
@@ -114,7 +114,7 @@ web-desk-no-need-entered-yet = no bed type or specialty entered yet
 web-desk-emergencies-justify = Emergencies to justify
 web-desk-overdue-2 = Overdue
 web-desk-waiting-triage = Waiting for triage
-web-desk-searching-place = Searching for a place
+web-desk-searching-place = Finding a place
 web-desk-awaiting-transfer-transit = Awaiting transfer or in transit
 web-desk-arrived = Arrived
 

@@ -26,7 +26,7 @@ web-desk-legal-basis = fundamento: { $basis_kind }
 web-desk-hold = Apartar
 web-desk-hold-ask-consent = Apartar y pedir consentimiento
 web-desk-book-now = Enviar aquí
-web-desk-keep-here = Dejar en tu unidad
+web-desk-keep-here = Dejar aquí
 web-desk-send-question = ¿Enviar al paciente a { $name }?
 web-desk-send-ask-doctor = Confírmalo antes con el médico.
 web-desk-send-confirm = Sí, enviar
@@ -112,7 +112,7 @@ web-desk-no-need-entered-yet = aún sin tipo de cama ni especialidad
 web-desk-emergencies-justify = Urgencias por justificar
 web-desk-overdue-2 = Plazo vencido
 web-desk-waiting-triage = En espera de triage
-web-desk-searching-place = En búsqueda de lugar
+web-desk-searching-place = Buscando lugar
 web-desk-awaiting-transfer-transit = Por trasladar o en camino
 web-desk-arrived = Ya llegaron
 

@@ -1,4 +1,4 @@
-//! Display text for facilities, needs and triage levels.
+//! Display text for facilities, needs and travel.
 
 use crate::components::datetime;
 use crate::request::context::RequestContext;
@@ -119,11 +119,6 @@ impl RequestContext<'_> {
         let required = need.into_iter().flat_map(|need| &need.capabilities);
         parts.extend(required.map(|code| self.cell_text(diversion::capability(code))));
         parts.join(" + ")
-    }
-
-    /// Renders a triage level with its colour and name.
-    pub fn triage_label(&self, level: i32) -> Markup {
-        ui::triage(self, level)
     }
 
     /// Formats a travel time, and marks it if it is an estimate.

@@ -172,6 +172,8 @@ pub async fn show(
             view.render_results(context, &request, &results)
         };
         match Box::pin(search).await {
+            // A pathway's time bars need the sidebar's space.
+            Ok(body) if typed.pathway != 0 => return page.render(context, body),
             Ok(body) => return worklists::page_with_sidebar(context, page, body).await,
             Err(failure) => error = Some(failure),
         }

@@ -71,8 +71,8 @@ pub fn render(
     });
     let current = current.filter(|(_, limitations)| advice.is_some() || !limitations.0.is_empty());
     let current = current.map(|(facility, limitations)| {
-        Item::new(&facility.display_name)
-            .meta(&[&t!(context, "web-desk-current-destination")])
+        Item::new(t!(context, "web-desk-current-destination"))
+            .meta(&[&ui::optional(advice.map(|_| &facility.display_name))])
             .detail(html! { div.chips { (limitations) } })
             .end(ui::optional(Button::call(&facility.telephone)))
     });

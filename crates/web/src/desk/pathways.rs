@@ -2,9 +2,8 @@
 
 use super::need::CaseWithNeed;
 use super::{onset, referral};
+use crate::components::datetime;
 use crate::components::pathway::capability_names;
-use crate::components::{datetime, places};
-use crate::request::calls::FacilityDirectory;
 use crate::request::context::RequestContext;
 use crate::request::error::PageError;
 use crate::ui::{Button, Notice};
@@ -123,26 +122,4 @@ pub async fn preferred_capabilities(
     let need = item.need.as_ref().filter(|need| need.pathway != 0)?;
     let policy = rpc!(context, Policies.get_policy(GetPolicyRequest {})).ok()?.policy?;
     Some(policy.pathways.into_iter().find(|rule| rule.pathway == need.pathway)?.capabilities)
-}
-
-/// Renders a referral's time limit and its stabilising hospital, until the patient arrives.
-pub fn render_referral(
-    context: &RequestContext<'_>,
-    item: &v1::Referral,
-    directory: &FacilityDirectory,
-) -> Markup {
-    let primary = item.treatment.as_ref().filter(|it| it.tier() == TreatmentTier::Primary);
-    let start = item.need.as_ref().and_then(|need| need.onset_time).or(item.request_time);
-    let deadline = primary.map(|treatment| {
-        let due = datetime::moment(start).plus_seconds(treatment.limit_seconds.into());
-        context.format_short_time(wire::time::timestamp(due), &item.time_zone)
-    });
-    let plan = render_plan(context, item.plan.as_ref());
-    html! { (plan) @if !item.stabilising_ward.is_empty() { div.card {
-        @if let Some(time) = deadline { p { strong { (t!(context, "pathway-deadline", time)) } } }
-        p {
-            (t!(context, "pathway-stabilising-title")) ": "
-            (places::facility_label(directory.get(&item.stabilising_ward)))
-        }
-    } } }
 }

@@ -1,10 +1,8 @@
 //! The banner that identifies the patient at the top of the desk's pages.
 
-use crate::components::patients::PatientsByCase;
 use crate::request::cases::Case;
 use crate::request::context::RequestContext;
 use crate::request::fields::{Fields, with};
-use crate::translation::capitalize;
 use crate::ui::{self, Button, Facts, Icon, PatientBanner};
 use i18n::t;
 use maud::{Markup, html};
@@ -61,44 +59,6 @@ pub fn open_case_button(person: &[u8], fields: Fields, label: &str) -> Markup {
     html! { @if let Ok(person) = Uuid::from_slice(person) {
         (Button::submit(label).post("./", fields.with("card", person)))
     } }
-}
-
-/// A patient's name, and a line of facts under it.
-pub struct PatientHeader {
-    name: String,
-    facts: Vec<String>,
-}
-
-impl PatientHeader {
-    /// Describes the patient of the hold, booking or referral `item`, whose number is `number`.
-    pub fn from_item(
-        context: &RequestContext<'_>,
-        patients: &PatientsByCase,
-        item: &str,
-        person: &[u8],
-        number: &str,
-    ) -> Self {
-        let summary = patients.summary(item).cloned().unwrap_or_default();
-        let phone = patients.details(item).map(|details| details.phone.clone());
-        Self {
-            name: patients.name(item).map_or_else(|| fallback_name(context, person), str::to_owned),
-            facts: vec![
-                number.to_owned(),
-                context.age_and_sex(&summary),
-                summary.reason,
-                phone.unwrap_or_default(),
-            ],
-        }
-    }
-
-    /// Renders the patient, with these links beside them.
-    pub fn render(mut self, links: &Markup) -> Markup {
-        self.facts.retain(|fact| !fact.is_empty());
-        html! { div.patient {
-            div { h2 { (self.name) } p.hint { (capitalize(&self.facts.join(" · "))) } }
-            div.row.end.screen { (links) }
-        } }
-    }
 }
 
 /// Returns the banner of the patient at the desk.

@@ -127,7 +127,10 @@ impl<'a> Results<'a> {
             scale_seconds: 0,
             zone: self.zone(),
         };
-        for place in ranked.iter().chain(relaxed(remedies).map(|(place, _)| place)) {
+        // A hospital that is hours past the limit would shrink the other bars to nothing.
+        let scaled = ranked.iter().take(if rule.is_some() { 2 } else { ranked.len() });
+        let others = relaxed(remedies).map(|(place, _)| place).chain(&remedies.stabilising);
+        for place in scaled.chain(others) {
             comparison.fit(&self.hospital(place, Listing::Override)?);
         }
 
@@ -337,6 +340,8 @@ impl<'a> Results<'a> {
             row.time_bar = html! { p { (t!(context, "pathway-no-road-hint")) } };
             row.time.clear();
             row.caption = html! {};
+        } else if hospital.seconds_to_treatment() == 0 {
+            row.caption = html! { (t!(context, "web-no-travel")) };
         } else if !place.travel_measured {
             row.caption = html! { (t!(context, "web-time-approximate", time = row.caption.0)) };
         }
@@ -357,7 +362,7 @@ impl<'a> Results<'a> {
                     None => t!(context, "web-desk-free-beds", count),
                 }))
                 @if let Some(v1::need::Kind::Bed(needed)) = self.request.need.kind {
-                    @if needed.area != bed.area || ![0, bed.age_group].contains(&needed.age_group) {
+                    @if needed.area != bed.area || ![0, needed.age_group].contains(&bed.age_group) {
                         (Tag::plain(context.kind_label(place.kind)))
                     }
                 }

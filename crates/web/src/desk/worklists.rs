@@ -2,7 +2,6 @@
 
 use super::summary::has_age_mismatch;
 use super::{case, outcome, referral, reservation, ward_call};
-use crate::components::layout::Layout;
 use crate::components::page::Page;
 use crate::components::patients::PatientsByCase;
 use crate::components::tabs::BOARD_URL;
@@ -133,16 +132,6 @@ pub async fn page_with_sidebar(
     }
 }
 
-/// Replaced by [`page_with_sidebar`].
-pub async fn page_with_counts(
-    context: &RequestContext<'_>,
-    title: &str,
-    layout: Layout<'_>,
-    body: Markup,
-) -> PageResult {
-    Ok(context.render_layout(title, &layout, &body))
-}
-
 /// Renders the home page.
 pub async fn home(context: &RequestContext<'_>) -> PageResult {
     render_home(context, Markup::default()).await
@@ -182,7 +171,7 @@ pub async fn render_home(context: &RequestContext<'_>, found: Markup) -> PageRes
         },
     };
     let body = html! {
-        (found) (outcome::warnings(context)) (start) (follow_ups) (home.render(context)?)
+        (found) (outcome::warnings(context)) (start) (follow_ups) (home.render(context))
     };
     let page = Page::new(&facility.display_name).wide().live("live");
     home.lists.frame(context, page.header(card::search_box(context, true)), &body)
@@ -198,7 +187,7 @@ struct Home {
 }
 
 impl Home {
-    fn render(&self, context: &RequestContext<'_>) -> Result<Markup, PageError> {
+    fn render(&self, context: &RequestContext<'_>) -> Markup {
         let lists = &self.lists;
         let mut justifications = Vec::new();
         for entry in &lists.unjustified {
@@ -217,7 +206,7 @@ impl Home {
         let tools = tools.map(|(label, page, icon)| Item::link(label, page).lead(icon));
         let recent = self.cases.iter().map(|case| self.case_row(context, case));
 
-        Ok(html! { div.split {
+        html! { div.split {
             div.column id="lists" data-live {
                 @for ((anchor, _, title), list) in REFERRAL_WORKLISTS.iter().zip(&lists.referrals) {
                     @let beds = lists.beds.iter().filter(|_| *anchor == "alerts");
@@ -234,7 +223,7 @@ impl Home {
                 (Card::default().list(tools))
                 (list_card("recent", t!(context, "web-desk-served-computer"), recent))
             }
-        } })
+        } }
     }
 
     fn referral_row(&self, context: &RequestContext<'_>, item: &v1::Referral) -> Item {
