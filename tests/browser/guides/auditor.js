@@ -23,8 +23,8 @@ async function searchAndVerify(auditor, curp) {
   await auditor.submit(curp);
   await keepRows(auditor, 3);
   await photograph(auditor.page.locator("main"), "auditor-person");
-  const receipt = await auditor.download("↓");
-  await auditor.activate("Auditoría", "header");
+  const receipt = await auditor.download(/^\d+$/);
+  await auditor.activate("Buscar", "nav");
   await auditor.activate("Verificar un comprobante");
   await auditor.page.getByLabel("Texto del comprobante").fill(receipt);
   await auditor.activate(/^Verificar$/);
@@ -33,8 +33,7 @@ async function searchAndVerify(auditor, curp) {
 
 /** @param {Visitor} auditor */
 async function reviewFinding(auditor) {
-  await auditor.activate("Auditoría", "header");
-  await auditor.activate("Accesos inusuales", "header");
+  await auditor.activate("Por revisar", "nav");
   await auditor.page.locator("[name=note]").first().fill("El lector de credenciales no servía");
   const card = ":is(li, .card):has([name=note])";
   await photographControl(auditor, card, "auditor-finding", "Marcar como revisado");
@@ -54,9 +53,7 @@ export async function takePictures(browser) {
     const auditor = await signIn(browser, demo, "auditor");
     await searchAndVerify(auditor, curp);
     await reviewFinding(auditor);
-    await auditor.activate("Resumen", "header");
-    await keepRows(auditor, 1);
-    await photographControl(auditor, "main", "auditor-summary", "Descargar CSV");
+    await auditor.activate("Resumen", "nav");
     await auditor.download("Descargar CSV");
     await auditor.close();
   } finally {

@@ -20,7 +20,7 @@ export async function takePictures(browser) {
     await openAllDay(demo);
     await bookStudy(user);
     await cancelAndRebook(user);
-    const title = await user.page.innerText("h1");
+    const title = `estudio n.º ${user.id()}`;
     await checkIn(user);
     await sendResult(user, title);
     await correctResult(user, title);
@@ -45,16 +45,16 @@ async function bookStudy(user) {
   await user.page.selectOption("[name=kind]", "49");
   await user.page.selectOption("[name=visit]", { label: "Medicina familiar" });
   await user.activate("Buscar horarios");
-  const option = user.page.locator(".rows > li").first();
+  const option = user.page.locator(".list > li").first();
   await photograph(option, "laboratory-book", button(user, "Agendar estos horarios"));
   await user.activate("Agendar estos horarios");
 }
 
 /** @param {Visitor} user */
 async function cancelAndRebook(user) {
-  const title = await user.page.innerText("h1");
-  await user.expand("Cancelar el estudio");
-  await user.activate("Cancelarlo y conservar la consulta");
+  const title = `estudio n.º ${user.id()}`;
+  await user.activate("Cancelar el estudio");
+  await user.activate("Sí, cancelarlo");
   await openStudy(user, title);
   await user.activate("Volver a agendar");
   await user.activate("Agendar estos horarios");
@@ -62,7 +62,7 @@ async function cancelAndRebook(user) {
 
 /** @param {Visitor} user @param {string} title */
 async function openStudy(user, title) {
-  await user.activate("Estudios", "header");
+  await user.activate("Estudios", ".tabbar");
   await user.activate(title);
 }
 
@@ -70,12 +70,11 @@ async function openStudy(user, title) {
 async function checkIn(user) {
   await user.activate("Abrir la cita del estudio");
   const number = user.id();
-  await user.activate("Citas de hoy", "header");
+  await user.activate("Citas de hoy", ".tabbar");
   await user.page.fill("[name=card]", number);
   await user.activate("Registrar llegada");
   // In a day's last hour, the appointment is tomorrow, so the arrival is not recorded by itself.
   if (await button(user, /^Llegó/).isVisible()) await user.activate(/^Llegó/);
-  await photograph(user.page.locator("main"), "laboratory-check-in", button(user, "Atendido"));
   await user.activate("Atendido");
 }
 
@@ -83,7 +82,7 @@ async function checkIn(user) {
 async function sendResult(user, title) {
   await openStudy(user, title);
   await chooseFile(user, "resultado.pdf", "%PDF-1.7", "Resultado de muestra");
-  await photograph(card(user, "Solicitud n.º"), "laboratory-result", button(user, /^Enviar$/));
+  await photograph(card(user, "Lo solicita"), "laboratory-result", button(user, /^Enviar$/));
   await user.activate(/^Enviar$/);
   await user.expectText(/Solicitados a esta unidad.*Enviado/);
   await user.activate("Mostrar al paciente");
@@ -94,9 +93,8 @@ async function correctResult(user, title) {
   await openStudy(user, title);
   await user.page.getByText("Enviar una corrección").click();
   await chooseFile(user, "corregido.pdf", "%PDF-1.7", "Corrección de muestra");
-  await photograph(card(user, "Solicitud n.º"), "laboratory-correct", button(user, /^Enviar$/));
   await user.activate(/^Enviar$/);
-  await user.expand("Retirar lo enviado");
+  await user.activate("Retirar lo enviado");
   await user.activate("Sí, retirarlo");
 
   await openStudy(user, title);
@@ -110,15 +108,13 @@ async function publishDocument(user) {
   await openPatient(user, "Documentos");
   await user.page.getByText("Agregar un documento al índice").click();
   await chooseFile(user, "resumen.pdf", "%PDF-1.7", "Resumen de muestra");
-  const form = card(user, "Agregar un documento al índice");
-  await photograph(form, "laboratory-publish", button(user, /^Agregar$/));
   await user.activate(/^Agregar$/);
   await user.expectText("Índice de documentos 3");
 }
 
 /** @param {Visitor} user */
 async function requestDocument(user) {
-  const index = user.page.locator(".rows").first();
+  const index = card(user, "Índice de documentos");
   await photograph(index, "laboratory-request", button(user, "Solicitar"));
   await user.activate("Solicitar");
   await user.reloadUntil(/Solicitados a otras unidades.*Abrir (texto|PDF)/);

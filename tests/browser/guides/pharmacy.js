@@ -31,17 +31,16 @@ async function enterLine(user) {
   await openPatient(user, "Medicamentos");
   const form = card(user, "Registrar un medicamento no surtido");
   await fillByLabel(form, { Folio: "A-1042", Medicamento: "Ejemplol", "Envases que faltan": "2" });
-  await photograph(form, "pharmacy-enter", button(user, "Registrar y buscar existencias"));
   await user.activate("Registrar y buscar existencias");
 }
 
 /** @param {Visitor} user */
 async function reserveAndCancel(user) {
-  await photograph(user.page.locator(".rows"), "pharmacy-reserve", button(user, "Apartar aquí"));
+  await photograph(card(user, "Farmacias con"), "pharmacy-reserve", button(user, "Apartar aquí"));
   await user.activate("Apartar aquí");
-  await user.expectText(/Envases apartados: 2.*Código de entrega/);
+  await user.expectText(/2 envases por recoger.*Código de entrega/);
   await user.activate("Liberar el apartado");
-  await user.expand("Cancelar este medicamento");
+  await user.activate("Cancelar este medicamento");
   await user.activate("Sí, cancelarlo");
   await user.expectText("Cancelado");
   await user.activate("Otro paciente");
@@ -49,15 +48,14 @@ async function reserveAndCancel(user) {
 
 /** Hands over by code, undoes it, and hands over by CURP. @param {Visitor} user */
 async function handOver(user) {
-  await user.activate("Medicamento n.º");
+  await user.activate(/José.*Muestrina/);
   const code = await user.page.innerText("#pickup-code");
-  await user.activate("Medicamentos", "header");
+  await user.activate("Medicamentos", ".tabbar");
   await user.submit(code);
   await photograph(card(user, "Entregar"), "pharmacy-hand-over", button(user, "Entregar"));
   await user.activate("Entregar");
   await openPatient(user, "Medicamentos");
-  await user.activate("Medicamento n.º", '.card:has-text("Muestrina")');
-  await photograph(user.page.locator(".care"), "pharmacy-undo", button(user, "Deshacer"));
+  await user.activate("Muestrina");
   await user.activate("Deshacer");
   await user.page.getByLabel("CURP del paciente").fill(CURP);
   await user.activate("Entregar");
@@ -66,7 +64,7 @@ async function handOver(user) {
 
 /** @param {Visitor} user */
 async function importStock(user) {
-  await user.activate("Existencias de la farmacia", "header");
+  await user.activate("Existencias", ".tabbar");
   await user.activate("Usar una plantilla y revisar los cambios antes");
   await user.download("Descargar la plantilla");
   await chooseFile(user, "conteo.csv", "clave,envases", "999.000.0001.00,35", "999.000.0002.00,20");
@@ -78,9 +76,9 @@ async function importStock(user) {
 
 /** @param {Visitor} user */
 async function countMedicine(user) {
+  await user.expand("Contar un medicamento");
   const form = card(user, "Contar un medicamento").locator("form");
   await fillByLabel(form, { Medicamento: "Ejemplol", "Envases en el anaquel": "18" });
-  await photograph(form, "pharmacy-count", button(user, "Guardar conteo"));
   await user.activate("Guardar conteo");
-  await user.expectText(/28 tabletas \(ejemplo\)18/);
+  await user.expectText(/28 tabletas \(ejemplo\)999\.000\.0002\.0018/);
 }
