@@ -46,7 +46,7 @@ export async function activateAccount(user, demo, duties, startPage) {
 
 /** Opens the sample citizen in a tab. @param {Visitor} user @param {string} tab */
 export async function openPatient(user, tab) {
-  await user.activate(tab, "header");
+  await user.activate(tab, "nav");
   await user.page.getByLabel("Credencial o CURP del paciente").fill(CURP);
   await user.activate("Abrir paciente");
 }

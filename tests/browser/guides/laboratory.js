@@ -62,7 +62,7 @@ async function cancelAndRebook(user) {
 
 /** @param {Visitor} user @param {string} title */
 async function openStudy(user, title) {
-  await user.activate("Estudios", ".tabbar");
+  await user.activate("Estudios", "nav");
   await user.activate(title);
 }
 
@@ -70,7 +70,7 @@ async function openStudy(user, title) {
 async function checkIn(user) {
   await user.activate("Abrir la cita del estudio");
   const number = user.id();
-  await user.activate("Citas de hoy", ".tabbar");
+  await user.activate("Citas de hoy", "nav");
   await user.page.fill("[name=card]", number);
   await user.activate("Registrar llegada");
   // In a day's last hour, the appointment is tomorrow, so the arrival is not recorded by itself.

@@ -50,7 +50,7 @@ async function reserveAndCancel(user) {
 async function handOver(user) {
   await user.activate(/José.*Muestrina/);
   const code = await user.page.innerText("#pickup-code");
-  await user.activate("Medicamentos", ".tabbar");
+  await user.activate("Medicamentos", "nav");
   await user.submit(code);
   await photograph(card(user, "Entregar"), "pharmacy-hand-over", button(user, "Entregar"));
   await user.activate("Entregar");
@@ -64,7 +64,7 @@ async function handOver(user) {
 
 /** @param {Visitor} user */
 async function importStock(user) {
-  await user.activate("Existencias", ".tabbar");
+  await user.activate("Existencias", "nav");
   await user.activate("Usar una plantilla y revisar los cambios antes");
   await user.download("Descargar la plantilla");
   await chooseFile(user, "conteo.csv", "clave,envases", "999.000.0001.00,35", "999.000.0002.00,20");

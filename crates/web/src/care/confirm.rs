@@ -1,9 +1,10 @@
 //! Asks before a step that cannot be undone.
 
-use crate::components::page::Page;
+use crate::components::{layout, page::Page};
 use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult};
 use crate::request::fields::Fields;
+use crate::request::portal::HOME;
 use crate::ui::{self, Button, Confirmation};
 use i18n::t;
 use maud::Markup;
@@ -22,6 +23,11 @@ pub fn button(label: &str, page: &str, fields: Fields, object: &str) -> Markup {
 }
 
 pub async fn page(context: &RequestContext<'_>) -> PageResult {
+    // The error page of a rejected step links back here, without the form.
+    if !context.is_post() {
+        return layout::redirect(HOME);
+    }
+
     let step: Step = context.form()?;
     let cancel = t!("web-care-confirm-cancel");
     let remove = t!("web-care-confirm-remove");

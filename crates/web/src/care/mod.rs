@@ -23,6 +23,7 @@ use crate::request::portal::Portal;
 routes! {
     POST "care-patient" => frame::choose_patient;
     POST "care-consent" => consent::grant;
+    GET "care-confirm" => confirm::page;
     POST "care-confirm" => confirm::page;
     GET "medicines" => medicines::page;
     POST "medicines" => medicines::page;

@@ -98,7 +98,7 @@ fn upload(context: &RequestContext<'_>, request: &DocumentRequest) -> Markup {
         @if is_result && request.reader_key.is_none() {
             (ui::checkbox("release", t!(context, "web-care-release-too"), is_released))
         }
-        (attachments::file_input(context))
+        (attachments::file_input(context).id(format!("{}/file", request.name)))
         (ui::action_bar(send))
     };
     let fields = frame::query_for(context, &request.name).with("do", "send");
