@@ -33,7 +33,8 @@ pub(super) fn inputs(context: &RequestContext<'_>, account: &v1::Account) -> Mar
     let reset = Button::submit(t!(context, "web-account-default-permissions")).value("defaults", 1);
     html! {
         fieldset { legend { (t!(context, "web-account-permissions")) } (ui::field_grid(boxes)) }
-        p.chips { (Button::submit(t!(context, "web-account-save-permissions"))) (reset.quiet()) }
+        (ui::action_bar(Button::submit(t!(context, "web-account-save-permissions")).main()))
+        (reset.quiet())
     }
 }
 

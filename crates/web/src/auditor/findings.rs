@@ -115,9 +115,13 @@ fn row(
     };
     let note = Field::text("note", context.translate(label)).id(&finding.name);
     let note = if finding.open { note.required() } else { note }.max_length(REASON_BYTES_MAX);
+    let submit = Button::submit(context.translate(action)).main_if(is_first && finding.open);
     let content = html! {
         p { (view::staff_link(context, login, &viewer.display_name, &author.to_url("journal"))) }
-        p { (explanation(context, finding)) }
+        p {
+            (explanation(context, finding)) " "
+            a href=(evidence) { (t!(context, "web-auditor-see-accesses")) }
+        }
         @for review in &finding.reviews { p.effect {
             @let auditor = review.auditor.as_ref().required("auditor")?;
             @let account = events::login_label(context, auditor.login.required("login")?);
@@ -130,10 +134,7 @@ fn row(
             (review.note)
         } }
         (note.value(if form.finding == finding.name { &form.note } else { "" }))
-        (ui::action_bar(html! {
-            (Button::submit(context.translate(action)).main_if(is_first && finding.open))
-            (Button::link(t!(context, "web-auditor-see-accesses"), evidence).quiet())
-        }))
+        (ui::action_bar(submit))
     };
 
     let day = context.format_iso_day(&finding.day).required("day")?;
