@@ -108,7 +108,8 @@ async fn render(context: &RequestContext<'_>, error: Option<&str>) -> PageResult
         (key_card(context, &invitation))
         (Card::new(t!(context, "web-account-step-password")).body(html! {
             (Field::text("username", t!(context, "web-account-username")).value(&account.username)
-                .hint(t!(context, "web-account-username-hint")).autocomplete("username").read_only())
+                .hint(t!(context, "web-account-username-hint")).autocomplete("username")
+                .read_only())
             (password("password", t!(context, "web-account-password")).hint(hint))
             (password("again", t!(context, "web-account-password-again")))
         }))

@@ -50,7 +50,8 @@ pub(super) fn forms(
             .error(error_at("name")))
         (Field::text("new", t!(context, "web-account-username")).value(&typed.new).required()
             .hint(t!(context, "web-account-username-example")).error(error_at("new")))
-        (account_fields::job(context, own_role, typed.job).hint(t!(context, "web-account-job-hint")))
+        (account_fields::job(context, own_role, typed.job)
+            .hint(t!(context, "web-account-job-hint")))
         @if own_role == Role::Operator {
             (role().value(typed.role))
             (ui::checkbox("manager", t!(context, "web-account-is-manager"), typed.manager.is_set()))

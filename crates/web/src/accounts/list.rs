@@ -124,7 +124,8 @@ fn drawer(
     let content = html! {
         @if account.state() != State::Revoked {
             (account_fields::job_form(context, "accounts-job", &fields, role, account.job))
-            (ui::form("accounts-permissions", fields.clone(), permissions::inputs(context, account)))
+            @let inputs = permissions::inputs(context, account);
+            (ui::form("accounts-permissions", fields.clone(), inputs))
             hr;
             (button(t!(context, "web-account-revoke"), "accounts-revoke"))
         }

@@ -71,7 +71,7 @@ async fn overview(context: &RequestContext<'_>) -> Result<[Markup; 2], PageError
             (Item::link(context.cell_title(accesses::rule(it.rule)), "findings")
                 .meta(&[&viewer.display_name, &login]))
         }
-        @if found.open_count == 0 { (Item::default().line(t!(context, "web-auditor-nothing-open"))) }
+        @if found.open_count == 0 { li.soft { (t!(context, "web-auditor-nothing-open")) } }
     };
     let week = html! {
         h2 { (filter::period(context, coverage).required("coverage")?) }

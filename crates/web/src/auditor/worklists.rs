@@ -7,7 +7,7 @@ use crate::request::error::{PageResult, Required};
 use crate::request::fields::{Fields, with};
 use crate::ui::{self, Button, Card, Facts, Item, TabLink};
 use i18n::t;
-use maud::{Markup, html};
+use maud::{Markup, Render, html};
 use output::tables::NO_FACILITY;
 
 /// Creates a worklist's page, with the links to the others.
@@ -55,7 +55,7 @@ pub async fn disputes(context: &RequestContext<'_>) -> PageResult {
     let staff = |author: Option<_>| author.map(|_| author_link(context, author, &names));
     let rows = html! { @for (index, it) in page.consents.iter().enumerate() {
         @let witness = it.given.and_then(|given| given.witness);
-        @let witness = witness.map(|it| html! { (t!(context, "web-auditor-witness", witness = it)) });
+        @let witness = witness.map(|witness| t!(context, "web-auditor-witness", witness).render());
         @let recorded = t!(context, "web-auditor-consent-recorded", id = it.id);
         @let review = Button::submit(t!(context, "web-auditor-mark-reviewed")).main_if(index == 0);
         li.stack {
