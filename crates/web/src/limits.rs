@@ -67,8 +67,9 @@ pub const TIMES_SHOWN: usize = 64;
 /// exceeds [`TIMES_SHOWN`] because several practitioners' slots can start at the same time.
 pub const SLOTS_FETCHED: i32 = client::limits::PAGE_SIZE_MAX;
 
-/// Maximum number of pending matters on a citizen's home page, the most urgent first.
-pub const PENDING_SHOWN: usize = 10;
+/// Maximum number of one patient's visits that the home page lists as pending. Their list of
+/// appointments marks the rest.
+pub const PENDING_VISITS_SHOWN: usize = 4;
 
 /// The number of appointments on a page of a patient's list, so that it stays within 40 KB.
 pub const VISITS_SHOWN: usize = 20;

@@ -6,7 +6,7 @@ use super::{Paging, appointment, details};
 use crate::components::booking::{self, BookingView};
 use crate::components::page::Page;
 use crate::components::{datetime, hours};
-use crate::limits::{PENDING_SHOWN, VISITS_SHOWN};
+use crate::limits::{PENDING_VISITS_SHOWN, VISITS_SHOWN};
 use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult, none_if_forbidden};
 use crate::request::portal::ROOT;
@@ -28,9 +28,14 @@ struct Overview {
 impl Overview {
     async fn load(context: &RequestContext<'_>, lacks_contact: bool) -> Result<Self, PageError> {
         let permissions = super::fetch_own_permissions(context).await?;
-        let mut matters = pending::fetch(context, &permissions, lacks_contact).await;
+        let others = pending::fetch(context, &permissions, lacks_contact).await;
         let visits = visits_by_date(context, permissions.commitments).await?;
-        matters.extend(visits.iter().filter_map(|visit| Matter::of_visit(context, visit)));
+
+        let mut matters: Vec<_> =
+            visits.iter().filter_map(|it| Matter::of_visit(context, it)).collect();
+        matters.sort_by_key(Matter::urgency);
+        matters.truncate(PENDING_VISITS_SHOWN);
+        matters.extend(others);
 
         let visit_count = visits.len();
         let next = visits.into_iter().find(|visit| Matter::of_visit(context, visit).is_none());
@@ -38,7 +43,7 @@ impl Overview {
     }
 }
 
-/// Sorts visits by date. Those whose time has passed without an outcome come last.
+/// Sorts visits by date. Those that ended over an hour ago without an outcome come last.
 async fn visits_by_date(
     context: &RequestContext<'_>,
     mut all: Vec<v1::Commitment>,
@@ -93,7 +98,7 @@ fn render(
     }
     matters.sort_by_key(|(matter, _)| matter.urgency());
 
-    let rows = matters.iter().take(PENDING_SHOWN).map(|(matter, who)| matter.row(context, *who));
+    let rows = matters.iter().map(|(matter, relative)| matter.row(context, *relative));
     let searches = referrals.iter().map(|entry| {
         let stage = context.cell_title(labels::referral_stage(entry.stage));
         Item::new(t!(context, "web-citizen-we-looking-place"))
