@@ -36,7 +36,7 @@ async function chooseClinic(citizen) {
   await citizen.expectText("Elegir esta clínica", "citizen-clinics");
   const name = await citizen.page.locator(".card h2").first().innerText();
   await citizen.activate("Elegir esta clínica");
-  await citizen.expectText(`Clínica habitual${name}`);
+  await citizen.expectText(`Clínica habitual ${name}`);
   return name;
 }
 

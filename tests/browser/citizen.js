@@ -46,7 +46,7 @@ export async function revokeConsent(citizen, home = "/web/citizen/") {
   await citizen.activate("Revocar este consentimiento");
   // A relative's deadline is on top of the user's own page too.
   await citizen.open("/web/citizen/");
-  await citizen.expectText(/PendientesRequiere tu respuesta.*Límite.*Agendar una/, "citizen-home");
+  await citizen.expectText(/Pendientes Requiere tu respuesta.*Límite.*Agendar una/, "citizen-home");
   await citizen.activate("Requiere tu respuesta");
   await citizen.expectText("Terminó el consentimiento", "citizen-undecided");
   await citizen.activate("Renunciar a esta reserva");

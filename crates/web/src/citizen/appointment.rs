@@ -127,8 +127,13 @@ fn slip(
     let role = t!(context, "web-booking-patient");
     // In a teleconsultation, the practitioner's room can be in another facility.
     let shows_room = !is_from_home && booking.destination().name == booking.facility.name;
+    let is_void =
+        entry.stranded || hours::has_ended(booking) && entry.status() != Status::Fulfilled;
+    let void = is_void.then(|| ui::Tag::warning(t!(context, "web-citizen-time-void")));
+    let start = entry.slot_start_time.filter(|_| !is_confirmed);
+
     let rows = [
-        entry.slot_start_time.filter(|_| !is_confirmed).map(|start| time_row(context, start, zone)),
+        start.map(|start| time_row(context, start, zone).detail(ui::optional(void))),
         patient.map(|it| Item::new(&it.full_name).lead(Icon::Card).meta(&[&role])),
         Some(service_row(context, booking.kind(), booking.practitioner.as_ref(), shows_room)),
         Some(hours::facility_row(booking.destination(), is_from_home)),
