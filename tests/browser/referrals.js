@@ -128,7 +128,7 @@ async function writeTransferNote({ desk }) {
   await fill(desk, DOCTOR);
   await desk.activate("Enviar la nota");
   await desk.expectText(new RegExp(`disnea.*${DIAGNOSIS}.*38\\.5`), "referral-sender");
-  await desk.activate("Aplicar el triage sugerido", NEXT);
+  await desk.activate("Aplicar el triage sugerido");
   await desk.expectText(/Cama reservada.*Triage asignado: rojo/);
   await expectEachFactOnce(desk);
   await desk.activate("Asignar el nivel de triage");

@@ -33,6 +33,7 @@ web-referral-request-repeated = Request repeated
 web-referral-step-discharged = Discharge
 web-referral-step-returned = Counter-referral
 web-referral-your-turn = Your turn
+web-referral-step-pending = Not yet
 web-referral-step-expected = Expected: { $time }
 web-referral-task-answer = Can you take this patient?
 web-referral-task-acknowledge = Confirm that you know of this patient.

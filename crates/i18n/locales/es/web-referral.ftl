@@ -33,6 +33,7 @@ web-referral-request-repeated = Solicitud repetida
 web-referral-step-discharged = Alta
 web-referral-step-returned = Contrarreferencia
 web-referral-your-turn = Te toca a ti
+web-referral-step-pending = Pendiente
 web-referral-step-expected = Prevista: { $time }
 web-referral-task-answer = ¿Pueden recibir a este paciente?
 web-referral-task-acknowledge = Confirma que ya saben de este paciente.

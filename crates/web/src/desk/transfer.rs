@@ -100,6 +100,8 @@ fn sender_parts(context: &RequestContext<'_>, view: &ReferralView, alerts: Marku
         @if let (Some(current), None) = (&item.acknowledgement, &urgent_call) {
             p { (ward_call::tag(context, current)) }
         }
+        // The transfer must not wait for the call.
+        @if urgent_call.is_some() { (ui::optional(departure(context, view, false))) }
         @if let Some(call) = call { (call.detail) (call.action) }
         @if item.stage() == Stage::Searching && item.waits_for.is_empty() {
             p { (t!(context, "web-desk-no-place-type-available-within")) }
@@ -108,7 +110,7 @@ fn sender_parts(context: &RequestContext<'_>, view: &ReferralView, alerts: Marku
             }
         }
     };
-    let exit = Button::link(t!(context, "web-desk-next-patient"), HOME).quiet().autofocus(true);
+    let exit = Button::link(t!(context, "web-desk-next-patient"), HOME).autofocus(true);
 
     PortalParts {
         alerts,
@@ -178,32 +180,30 @@ fn next_task(context: &RequestContext<'_>, view: &ReferralView) -> Option<Task> 
         }
         Stage::Offered if item.offers.iter().any(awaits_consent) => {
             let link = booking_link(item, t!(context, "web-desk-ask-patient-consent"))?;
-            Some(Task::new(t!("web-referral-task-consent"), link.main().large()))
+            Some(Task::new(t!("web-referral-task-consent"), link.main()))
         }
         Stage::Departed if item.alert != 0 => {
             let link = form_link(context, item, "departure")?;
-            Some(Task::new(t!("web-referral-task-new-arrival"), link.main().large()))
+            Some(Task::new(t!("web-referral-task-new-arrival"), link.main()))
         }
-        Stage::Accepted | Stage::TransportArranged if view.is_for_bed() => {
-            let title = t!("web-referral-task-departure");
-            let Some(minutes) = travel_minutes(item) else {
-                return Some(Task::new(title, form_link(context, item, "departure")?.main()));
-            };
-            let duration = datetime::format_duration(minutes);
-            let button = Button::submit(t!(context, "web-desk-leaves-now", duration));
-            let button = button.icon(Icon::Ambulance).main().large().value("minutes", minutes);
-            let fields = with("id", item.id).with("stage", Stage::Departed as i32);
-            Some(Task::new(title, button.post("referral", fields)))
-        }
-        _ => None,
+        _ => Some(Task::new(t!("web-referral-task-departure"), departure(context, view, true)?)),
     }
 }
 
-/// Returns the estimated travel time to the booked bed, in minutes.
-fn travel_minutes(item: &v1::Referral) -> Option<u32> {
-    let offer = referral::accepted_offer(item).filter(|offer| offer.place == offer.service)?;
-    let row = item.decision.as_ref()?.rows.iter().find(|row| row.service == offer.service)?;
-    Some(row.way_seconds.div_ceil(60).max(1))
+/// Renders the button that records the departure for a bed, with the estimated travel time.
+fn departure(context: &RequestContext<'_>, view: &ReferralView, is_main: bool) -> Option<Markup> {
+    let item = &view.item;
+    let is_waiting = view.is_for_bed() && item.stage() < Stage::Departed;
+    let offer = referral::accepted_offer(item).filter(|_| is_waiting)?;
+    let mut rows = item.decision.iter().flat_map(|decision| &decision.rows);
+    let Some(row) = rows.find(|row| row.service == offer.service) else {
+        return Some(html! { (form_link(context, item, "departure")?.main_if(is_main)) });
+    };
+
+    let minutes = row.way_seconds.div_ceil(60).max(1);
+    let label = t!(context, "web-desk-leaves-now", duration = datetime::format_duration(minutes));
+    let fields = with("id", item.id).with("stage", Stage::Departed as i32).with("minutes", minutes);
+    Some(Button::submit(label).icon(Icon::Ambulance).main_if(is_main).post("referral", fields))
 }
 
 fn booking_link(item: &v1::Referral, label: &str) -> Option<Button> {

@@ -1,14 +1,14 @@
 //! Returns a discharged patient to their own facility: to an appointment, to a bed, or to neither.
 
 use super::page::ReferralView;
-use crate::components::{datetime, hours, layout};
+use crate::components::{booking, datetime, hours, layout};
 use crate::limits::{DAYS_SHOWN, SLOTS_FETCHED};
 use crate::request::calls::single_candidate;
 use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult, Required};
 use crate::request::fields::with;
 use crate::translation::capitalize;
-use crate::ui::{self, Button, Card, Item};
+use crate::ui::{self, Button, Card, Facts, Item};
 use calendar::LocalDate;
 use i18n::{Message, t};
 use maud::{Markup, html};
@@ -78,13 +78,9 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
         render_services(context, &view, wards)
     };
 
-    let body = html! {
-        p {
-            (t!(context, "web-referral-returns-to")) " " b { (origin.display_name) } " "
-            (ui::telephone(&origin.telephone))
-        }
-        (choices)
-    };
+    let label = t!(context, "web-referral-returns-to");
+    let place = Facts::default().with(label, booking::facility_lines(context, origin, false));
+    let body = html! { (Card::default().part(place.rows())) (choices) };
     view.form_page(context, t!(context, "web-referral-arrange-return"), body)
 }
 

@@ -160,7 +160,7 @@ pub fn inputs(
         }
     };
     let has_signs = signs().any(|(_, name, _)| form.has(&name));
-    let signs = html! { @for (_, name, text) in signs() { (checkbox(&name, text)) } };
+    let signs = html! { div.tiles { @for (_, name, text) in signs() { (checkbox(&name, text)) } } };
 
     Card::new(t!(context, "web-referral-vitals")).body(html! {
         (ui::field_grid(measures))

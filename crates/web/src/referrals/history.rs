@@ -157,18 +157,20 @@ impl History {
             steps.push((Stage::Returned, t!("web-referral-step-returned")));
         }
 
+        steps.retain(|(stage, _)| *stage <= reached || item.stage() != Stage::Closed);
         let current = steps.iter().filter(|(stage, _)| *stage <= reached).count();
         let clock = |time| context.format_short_time(time, &item.time_zone);
-        let to_step = |(stage, label): (Stage, Message)| {
+        let to_step = |(index, (stage, label)): (usize, (Stage, Message))| {
             let note = if stage <= reached {
                 stage_start(&self.events, stage).and_then(time_of).map(clock)
+            } else if let (Stage::Arrived, Some(time)) = (stage, item.announced_time) {
+                Some(t!(context, "web-referral-step-expected", time = clock(time)))
             } else {
-                let announced = item.announced_time.filter(|_| stage == Stage::Arrived);
-                announced.map(|time| t!(context, "web-referral-step-expected", time = clock(time)))
+                (index == current).then(|| t!(context, "web-referral-step-pending").to_owned())
             };
             Step { label: context.translate(label).to_owned(), note: ui::optional(note) }
         };
-        ui::steps(&Vec::from_iter(steps.into_iter().map(to_step)), current)
+        ui::steps(&Vec::from_iter(steps.into_iter().enumerate().map(to_step)), current)
     }
 
     /// Renders the events, newest first.

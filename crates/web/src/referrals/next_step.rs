@@ -49,9 +49,7 @@ fn choose(context: &RequestContext<'_>, view: &ReferralView, own: Option<Task>) 
     let item = &view.item;
     let here = context.caller.facility.as_str();
     let id = with("id", item.id);
-    let write = |title, kind| Some(Task::new(title, note_link(context, view, kind).main().large()));
-    let suggestion = latest(&view.notes, NoteKind::Transfer).and_then(|it| it.suggestion.as_ref());
-    let is_worse = suggestion.is_some_and(|suggestion| suggestion.triage < item.urgency);
+    let write = |title, kind| Some(Task::new(title, note_link(context, view, kind).main()));
 
     if item.alert != 0 || own.as_ref().is_some_and(|task| task.is_urgent) {
         own
@@ -59,16 +57,29 @@ fn choose(context: &RequestContext<'_>, view: &ReferralView, own: Option<Task>) 
         write(t!("web-referral-question-open"), NoteKind::Answer)
     } else if view.lacks(NoteKind::CounterReferral) {
         write(t!("web-referral-next-counter"), NoteKind::CounterReferral)
-    } else if is_worse && item.stage() < Stage::Arrived && item.origin == here {
-        let button = Button::submit(t!(context, "web-referral-raise")).main().large();
-        Some(Task::new(t!("web-referral-next-raise"), button.post("referral-triage", id)))
+    } else if let Some(button) = raise_button(context, view, true) {
+        Some(Task::new(t!("web-referral-next-raise"), button))
     } else if item.stage() == Stage::ReturnOwed && view.receiver() == here {
         let label = t!(context, "web-referral-arrange-return");
-        let link = Button::link(label, id.to_url("referral-return")).main().large();
+        let link = Button::link(label, id.to_url("referral-return")).main();
         Some(Task::new(t!("web-referral-next-return"), link))
     } else {
         own.or_else(|| write(missing_note(view)?, NoteKind::Transfer))
     }
+}
+
+/// Renders the sender's button that applies the note's triage level, if that is more urgent.
+pub(super) fn raise_button(
+    context: &RequestContext<'_>,
+    view: &ReferralView,
+    is_main: bool,
+) -> Option<Markup> {
+    let item = &view.item;
+    let suggestion = latest(&view.notes, NoteKind::Transfer)?.suggestion.as_ref()?;
+    let may_triage = item.stage() < Stage::Arrived && item.origin == context.caller.facility;
+    let button = Button::submit(t!(context, "web-referral-raise")).icon(Icon::Warning);
+    (may_triage && suggestion.triage < item.urgency)
+        .then(|| button.main_if(is_main).post("referral-triage", with("id", item.id)))
 }
 
 /// Says that the transfer note is missing, if the user's facility owes it.

@@ -167,8 +167,10 @@ impl ReferralView {
 
     /// Returns the banner of a form, which only identifies the patient.
     pub(super) fn short_banner(&self, context: &RequestContext<'_>) -> PatientBanner<'_> {
-        let facts = Facts::default().with(t!(context, "web-desk-referral"), self.item.id);
-        PatientBanner { facts, ..self.banner(context, self.back_link(context).render()) }
+        let banner = self.banner(context, self.back_link(context).render());
+        let chips =
+            html! { (t!(context, "web-desk-referral-id", id = self.item.id)) (banner.chips) };
+        PatientBanner { chips, facts: Facts::default(), ..banner }
     }
 
     /// Renders a page with a short form about the referral.
@@ -197,6 +199,7 @@ impl ReferralView {
         let menu = html! {
             (Button::link(t!(context, "web-referral-sheet"), sheet).icon(Icon::Print))
             @for kind in &self.writable_kinds { (next_step::note_link(context, self, *kind)) }
+            (ui::optional(next_step::raise_button(context, self, false)))
             (parts.menu)
         };
         let end = html! {

@@ -72,7 +72,8 @@ pub fn card(context: &RequestContext<'_>, view: &ReferralView, notes: &Markup) -
 /// Returns the hospitals and the booked place. It leaves out a sender that is the `reader`.
 pub fn facts(context: &RequestContext<'_>, view: &ReferralView, reader: &str) -> Facts {
     let item = &view.item;
-    let describe = |name: &str| booking::facility_lines(view.directory.get(name), view.is_due());
+    let describe =
+        |name: &str| booking::facility_lines(context, view.directory.get(name), view.is_due());
     let is_return = item.stage() == Stage::Returned;
     let receiver = Some(view.receiver()).filter(|name| !name.is_empty());
     let origin = Some(&*item.origin).filter(|it| !it.is_empty() && (is_return || *it != reader));

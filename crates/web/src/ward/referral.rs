@@ -69,7 +69,7 @@ fn next_task(context: &RequestContext<'_>, view: &ReferralView, back: &str) -> O
             (t!("web-referral-task-arrival"), record(BookingAction::Arrival))
         }
         (Stage::Arrived, true) => {
-            let button = Button::submit(t!(context, "web-referral-admit")).main().large();
+            let button = Button::submit(t!(context, "web-referral-admit")).main();
             let title = if item.alert == 0 {
                 t!("web-referral-task-admit")
             } else {

@@ -53,11 +53,6 @@ pub fn url(id: impl std::fmt::Display) -> String {
     with("id", id).to_url("booking")
 }
 
-/// Returns the URL of the page of the first hold or booking that a response grants.
-pub fn grant_url(response: &v1::GrantResponse) -> String {
-    url(response.grants.first().map_or(0, |grant| grant.id))
-}
-
 impl BookingView {
     /// Fetches the booking in the `id` field.
     pub async fn from_id_field(context: &RequestContext<'_>) -> Result<Self, PageError> {

@@ -80,7 +80,7 @@ impl BookingView {
         let facts = facts
             .with(t!(context, "web-booking-what"), context.kind_label(self.kind()))
             .with_some(t!(context, "web-booking-when"), time(commitment.slot_start_time))
-            .with(context.translate(place), facility_lines(self.destination(), is_on_site))
+            .with(context.translate(place), facility_lines(context, self.destination(), is_on_site))
             .with_some(t!(context, "web-booking-seen-by"), practitioner.map(|it| &it.text))
             .with_some(t!(context, "web-booking-room"), room.map(|it| &it.room))
             .with_some(t!(context, "web-booking-practitioner"), number)
@@ -132,12 +132,18 @@ fn render_time(context: &RequestContext<'_>, time: Timestamp, zone: &str) -> Mar
 }
 
 /// Renders a facility's name, institution and phone number.
-pub fn facility_lines(facility: &v1::Facility, has_address: bool) -> Markup {
+pub fn facility_lines(
+    context: &RequestContext<'_>,
+    facility: &v1::Facility,
+    has_address: bool,
+) -> Markup {
     let institution = places::institution_label(&facility.institution);
     let address = ui::optional(has_address.then_some(&facility.address));
     html! {
         b { (facility.display_name) } (ui::meta(&[&institution, &address]))
-        p { (ui::telephone(&facility.telephone)) }
+        @if !facility.telephone.is_empty() {
+            p { (t!(context, "web-booking-telephone")) ": " (ui::telephone(&facility.telephone)) }
+        }
     }
 }
 
