@@ -334,16 +334,18 @@ impl<'a> Results<'a> {
 
         let distance = place.distance_metres.map(|metres| Cell::Distance { metres: metres.into() });
         let distance = ui::optional(distance.map(|cell| context.cell_text(cell)));
+        let seconds = hospital.seconds_to_treatment();
         let report = context.report_age(place.heard_time, place.freshness());
         row.meta = ui::meta(&[&institution, &distance, &report]);
         if place.unreachable {
             row.time_bar = html! { p { (t!(context, "pathway-no-road-hint")) } };
             row.time.clear();
             row.caption = html! {};
-        } else if hospital.seconds_to_treatment() == 0 {
+        } else if seconds == 0 {
             row.caption = html! { (t!(context, "web-no-travel")) };
-        } else if !place.travel_measured {
-            row.caption = html! { (t!(context, "web-time-approximate", time = row.caption.0)) };
+        } else {
+            let duration = context.travel_time(seconds, place.travel_measured);
+            row.caption = html! { (t!(context, "web-desk-treated-in", duration)) };
         }
         Ok(row.render())
     }

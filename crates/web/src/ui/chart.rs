@@ -7,7 +7,7 @@ use maud::{Markup, Render, html};
 pub const OCCUPANCY_THRESHOLDS: [u32; 4] = [60, 70, 80, 90];
 
 /// The narrowest part of a time bar that has room for its minutes, in percent.
-const LABELLED_PERCENT_MIN: u32 = 9;
+const LABELLED_PERCENT_MIN: u32 = 14;
 
 /// Returns `part` as a rounded percentage of `total`, or `None` if the total is zero.
 pub fn percent(part: u32, total: u32) -> Option<u32> {
