@@ -100,7 +100,7 @@ export const incidentTasks = {
     await desk.page.fill("#find", `${id}-001`);
     await desk.submit();
     await desk.activate("Rojo", "#assignment");
-    await desk.expectText("Aún sin confirmar de enterado", "incident-patient");
+    await desk.expectText("Sin confirmar", "incident-patient");
     const retriaged = await first();
     await desk.activate(/./, "#alternatives");
     assert.notEqual((await first()).facility, retriaged.facility);

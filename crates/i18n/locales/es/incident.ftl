@@ -63,6 +63,8 @@ incident-assign = Agregar y asignar
 incident-confirm-evacuation = Cerrar la recepción y evacuar
 incident-progress = Por llegar: { $pending } de { $total }
 incident-finished = Sin traslados pendientes
+incident-call-hospital = No responde: llama
+incident-unconfirmed = Sin confirmar
 incident-active = Incidentes activos
 incident-opened-ago = Abierto hace { $age }
 incident-patient-count = { $count ->
@@ -90,7 +92,7 @@ incident-green-count = { $count ->
    *[other] { $count } verdes
     }
 incident-no-answer = Sin respuesta
-incident-treated-within = Atención en { $time } o menos
+incident-treated-within = Atención: máx. { $time }
 incident-arrives-at = Llega: { $time }
 incident-rows-shown = { $first } a { $last } de { $total }, los más graves primero
 incident-previous-rows = Anteriores

@@ -202,10 +202,10 @@ fn row(
         a.b id={ "patient-" (referral) } href=(url) { (patient.wristband) }
         (ui::triage(context, patient.triage))
     };
-    let row = Item::new(&patient.facility_display_name)
-        .lead(lead)
-        .meta(&[&context.need_label(patient.need.as_ref())])
-        .detail(patient::render_tags(context, patient));
+    let row = Item::new(&patient.facility_display_name).lead(lead).meta(&[
+        &context.need_label(patient.need.as_ref()),
+        &patient::render_tags(context, patient),
+    ]);
     if !incident.complete || Phase::of(patient) != Phase::OnSite || patient.facility.is_empty() {
         return row.end(patient::render_stage(context, patient, &incident.time_zone));
     }

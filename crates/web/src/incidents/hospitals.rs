@@ -56,8 +56,11 @@ impl Distribution {
             card = card.body(Notice::warning(t!(context, "incident-unplaced", count)));
         }
 
-        let hospitals = self.by_hospital().into_iter().enumerate();
-        card.counted_list(hospitals.map(|(index, (hospital, patients))| {
+        // Only a few rows fit on the board, so those with a warning come first.
+        let mut hospitals: Vec<_> = self.by_hospital().into_iter().enumerate().collect();
+        hospitals
+            .sort_by_key(|(_, (_, all))| all.iter().all(|it| incidents::warning(it).is_none()));
+        card.counted_list(hospitals.into_iter().map(|(index, (hospital, patients))| {
             row(context, hospital, &patients).lead(html! { span.disc.rank { (index + 1) } })
         }))
     }

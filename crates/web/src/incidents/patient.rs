@@ -11,8 +11,9 @@ use crate::request::fields::{Fields, Flag};
 use crate::ui::{self, Button, Card, Field, Icon, Item, Notice, Tag};
 use i18n::t;
 use maud::{Markup, html};
-use output::tables::{incidents, labels};
+use output::tables::labels;
 use serde::Deserialize;
+use wire::v1::AcknowledgementStatus as Status;
 use wire::v1::{self, CloseReason, IncidentPatient, ReferralStage as Stage};
 
 pub(super) const PAGE: &str = "incident-patient";
@@ -80,10 +81,14 @@ pub(super) fn render_stage(
 
 /// Returns a problem with the patient's bed, or their ward's missing acknowledgement.
 pub(super) fn warning(context: &RequestContext<'_>, patient: &IncidentPatient) -> Option<Tag> {
-    let text = context.cell_title(incidents::warning(patient)?);
-    let status = patient.acknowledgement.as_ref().map(v1::WardAcknowledgement::status);
-    let has_time = patient.alert == 0 && status == Some(v1::AcknowledgementStatus::Pending);
-    Some(if has_time { Tag::pending(text) } else { Tag::warning(text) })
+    if patient.alert != 0 {
+        return Some(Tag::warning(context.cell_title(labels::bed_alert(patient.alert))));
+    }
+    match patient.acknowledgement.as_ref()?.status() {
+        Status::Pending => Some(Tag::pending(t!(context, "incident-unconfirmed"))),
+        Status::Overdue => Some(Tag::warning(t!(context, "incident-call-hospital"))),
+        _ => None,
+    }
 }
 
 pub(super) fn render_tags(context: &RequestContext<'_>, patient: &IncidentPatient) -> Markup {

@@ -41,7 +41,7 @@ impl Alerts {
     ) -> Result<Self, PageError> {
         let state = &region.total.as_ref().required("total")?.name;
         let overdue = fetch_referrals(context, state, Worklist::Overdue).await?;
-        let calls = group_calls(fetch_referrals(context, state, Worklist::Unacknowledged).await?)?;
+        let calls = fetch_calls(context, state).await?;
 
         let parties = overdue.iter().take(rows).flat_map(|it| [&it.origin, &it.owner_facility]);
         let names = parties.chain(calls.iter().take(rows).map(|it| &it.hospital)).collect();
@@ -101,7 +101,7 @@ impl Alerts {
                 .end(ui::optional(is_closure(it).then(|| closed_tag(context))))
         });
 
-        html! { div.alerts {
+        html! {
             (Card::new(title).live("calls").list(calls))
             (Card::new(t!(context, "incident-active")).live("incidents")
                 .counted_list(self.incidents.iter().map(|it| incidents::row(context, it))))
@@ -109,7 +109,7 @@ impl Alerts {
                 .counted_list(suspensions))
             (Card::new(t!(context, "web-operator-overdue-referrals")).live("late")
                 .counted_list(self.overdue.iter().map(|it| self.overdue_row(context, it))))
-        } }
+        }
     }
 
     fn unacknowledged(&self) -> usize {
@@ -203,7 +203,18 @@ async fn fetch_referrals(
     ))
 }
 
-fn group_calls(mut referrals: Vec<Referral>) -> Result<Vec<Call>, PageError> {
+/// Fetches the unacknowledged patients that a state sends or receives, grouped by hospital.
+async fn fetch_calls(context: &RequestContext<'_>, state: &str) -> Result<Vec<Call>, PageError> {
+    let mut referrals = fetch_referrals(context, "", Worklist::Unacknowledged).await?;
+    if !state.is_empty() {
+        let sent = fetch_referrals(context, state, Worklist::Unacknowledged).await?;
+        let prefix = format!("facilities/{state}");
+        referrals.retain(|referral| {
+            referral.acknowledgement.as_ref().is_some_and(|it| it.ward.starts_with(&prefix))
+                || sent.iter().any(|it| it.id == referral.id)
+        });
+    }
+
     let asked = |it: &Referral| it.acknowledgement.as_ref()?.request_time.map(datetime::moment);
     referrals.sort_by_key(|it| (it.urgency, asked(it)));
 

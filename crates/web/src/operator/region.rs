@@ -56,7 +56,7 @@ fn render(context: &RequestContext<'_>, region: &Region, alerts: Option<Alerts>)
                 (suspensions::render_all(context, &current.suspensions))
             }
         }
-        (ui::optional(alerts.map(|it| it.render(context))))
+        @if let Some(alerts) = alerts { div.alerts { (alerts.render(context)) } }
         div.tiles id="totals" data-live { (tiles(context, region)) }
         div.tiles {
             (chart::card(context, Period::Weeks, &history.daily))

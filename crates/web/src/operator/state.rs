@@ -1,6 +1,7 @@
 //! A state on one screen: its alerts, and a map of its hospitals.
 
-use super::alerts::Alerts;
+use super::alerts::{Alerts, closed_tag};
+use super::figures;
 use super::health::Health;
 use super::selection::{MAIN_AREAS, RegionSelection, area_label, region_url};
 use crate::components::map::percent_text;
@@ -10,7 +11,7 @@ use crate::limits::ROWS_MAX;
 use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult};
 use crate::request::portal::HOME;
-use crate::ui::{Button, Card, Facts};
+use crate::ui::{Button, Card, Facts, Item};
 use geography::Outline;
 use i18n::t;
 use maud::{Markup, Render, html};
@@ -19,6 +20,9 @@ use wire::v1;
 /// The length of the state's longer side, and the least distance between markers, in SVG units.
 const STATE_SIZE: f64 = 270.0;
 const MARKER_SPACING: f64 = 9.0;
+
+/// The space for an average letter of a town's name, in SVG units.
+const LETTER_WIDTH: f64 = 4.0;
 
 /// The occupancy from which a hospital is marked as full.
 const FULL_PERCENT: u32 = 90;
@@ -99,8 +103,15 @@ pub async fn page(context: &RequestContext<'_>, selection: RegionSelection) -> P
         (context.clock(""))
     };
     let map = map_card(context, outline, &found, &alerts.incidents);
-    let body =
-        html! { div.panels.state { (alerts.render(context)) (map) } (health.summary(context)) };
+    let hospitals = found.hospitals.iter().map(|it| {
+        let row = Item::link(&it.display_name, region_url(context, &it.name));
+        row.end(if it.intake_closed { closed_tag(context) } else { figures::meter(it) })
+    });
+    let fullest = Card::new(t!(context, "web-operator-hospitals-fullest-first")).live("beds");
+    let body = html! {
+        div.panels.state { div.alerts { (alerts.render(context)) (fullest.list(hospitals)) } (map) }
+        (health.summary(context))
+    };
 
     let title = t!(context, "web-operator-state-now", state = outline.state.name);
     Page::new(&title).layout("room dark").live("live").actions(actions).render(context, body)
@@ -147,7 +158,7 @@ fn map_card(
         .foot(areas)
 }
 
-/// Renders the map. Its links need a pointer, so the state's figures list the same hospitals.
+/// Renders the map. Its links need a pointer, so the page also lists its places.
 fn render_map(outline: Outline, places: &[Place<'_>]) -> Markup {
     let polygons: Vec<_> = outline.polygons().collect();
     let projection = fit(&polygons.concat());
@@ -155,17 +166,35 @@ fn render_map(outline: Outline, places: &[Place<'_>]) -> Markup {
     let points = spread(points.map(|position| projection.point(position)));
 
     html! { svg.region viewBox="-150 -150 300 300" aria-hidden="true" {
+        path.land d=(base::land_path(&projection)) {}
         @for polygon in &polygons {
             @let corners = polygon.iter().map(|position| projection.point(*position));
             polygon.land.here points={ @for (x, y) in corners { (x) "," (y) " " } } {}
         }
-        (base::render(&projection, &points))
+        (town_names(outline, &projection, points.clone()))
         @for (place, (x, y)) in places.iter().zip(&points) {
             a href=(place.url) tabindex="-1" transform={ "translate(" (x) " " (y) ")" } {
                 title { (place.name) } (place.marker)
             }
         }
     } }
+}
+
+/// Names the state's towns above or below them, where a name covers none of the `taken` points.
+fn town_names(outline: Outline, projection: &Projection, mut taken: Vec<Point>) -> Markup {
+    let names = outline.state.towns.iter().filter_map(|town| {
+        let position = [town.north_centidegrees, -town.west_centidegrees];
+        let (x, y) = projection.point(position.map(|it| f64::from(it) / 100.0));
+        let half_width = town.name.chars().count() as f64 * LETTER_WIDTH / 2.0;
+        let y = [y + 11.0, y - 11.0, y + 20.0, y - 20.0].into_iter().find(|y| {
+            let gap = |it: &Point| ((it.0 - x).abs() - half_width).max((it.1 - y).abs());
+            taken.iter().all(|it| gap(it) >= MARKER_SPACING)
+        })?;
+
+        taken.extend([(x - half_width, y), (x, y), (x + half_width, y)]);
+        Some(html! { text.axis x=(x) y=(y) dy="2.5" { (town.name) } })
+    });
+    html! { @for name in names { (name) } }
 }
 
 /// Returns the projection that fills the map with these positions.

@@ -63,7 +63,7 @@ struct Town {
 }
 
 /// Renders the base map. No name covers one of `marks`, each of which has the size of a pin.
-pub fn render(projection: &Projection, marks: &[Point]) -> Markup {
+pub(super) fn render(projection: &Projection, marks: &[Point]) -> Markup {
     let land = land_path(projection);
     html! {
         @if !land.is_empty() { path.land.here d=(land) {} }
@@ -75,7 +75,7 @@ pub fn render(projection: &Projection, marks: &[Point]) -> Markup {
 }
 
 /// Returns the polygons whose bounding boxes touch the map, as SVG path data.
-fn land_path(projection: &Projection) -> String {
+pub fn land_path(projection: &Projection) -> String {
     let spans_map = |points: &[Point], axis: fn(&Point) -> f64| {
         points.iter().any(|point| axis(point) < HALF_SIZE)
             && points.iter().any(|point| axis(point) > -HALF_SIZE)
