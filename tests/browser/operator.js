@@ -69,6 +69,8 @@ export const operatorTasks = {
     await operator.expectText(/Ocupación nacional \d+\s%.*\d+–\d+\s%/, "operations-wall");
     assert.equal(await page.locator(".map path").count(), 32);
     assert.equal(await page.locator("#fullest tbody tr").count(), 5);
+    await operator.activate("del sistema");
+    await operator.expectText("Estado del sistema", "operations-health");
   },
 
   async "an operator drills down from the wall and exports the history"({ operator, demo }) {

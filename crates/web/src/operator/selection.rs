@@ -126,10 +126,10 @@ impl RegionSelection {
         let areas = (0..).take_while(|area| BedArea::try_from(*area).is_ok());
         let others = areas.filter(|area| !MAIN_AREAS.contains(area));
 
-        html! {
+        html! { div.row.areas {
             (ui::view_switch(t!(context, "web-operator-area"), MAIN_AREAS.map(tab)))
             (ui::action_menu(context, "areas", html! { @for area in others { (tab(area)) } }))
-        }
+        } }
     }
 }
 

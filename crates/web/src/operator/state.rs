@@ -3,13 +3,14 @@
 use super::alerts::{Alerts, closed_tag};
 use super::figures;
 use super::health::Health;
-use super::selection::{MAIN_AREAS, RegionSelection, area_label, region_url};
+use super::selection::{MAIN_AREAS, RegionSelection, area_label};
 use crate::components::map::percent_text;
 use crate::components::nearby_map::base::{self, Projection};
 use crate::components::page::Page;
 use crate::limits::ROWS_MAX;
 use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult};
+use crate::request::fields::with;
 use crate::request::portal::HOME;
 use crate::ui::{Button, Card, Facts, Item};
 use geography::Outline;
@@ -104,7 +105,7 @@ pub async fn page(context: &RequestContext<'_>, selection: RegionSelection) -> P
     };
     let map = map_card(context, outline, &found, &alerts.incidents);
     let hospitals = found.hospitals.iter().map(|it| {
-        let row = Item::link(&it.display_name, region_url(context, &it.name));
+        let row = Item::link(&it.display_name, hospital_url(it));
         row.end(if it.intake_closed { closed_tag(context) } else { figures::meter(it) })
     });
     let fullest = Card::new(t!(context, "web-operator-hospitals-fullest-first")).live("beds");
@@ -115,6 +116,11 @@ pub async fn page(context: &RequestContext<'_>, selection: RegionSelection) -> P
 
     let title = t!(context, "web-operator-state-now", state = outline.state.name);
     Page::new(&title).layout("room dark").live("live").actions(actions).render(context, body)
+}
+
+/// Returns the URL of a hospital's figures for all its beds.
+fn hospital_url(hospital: &v1::RegionOccupancy) -> String {
+    with("hospital", wire::names::last_segment(&hospital.name)).with("area", 0).to_url(HOME)
 }
 
 fn map_card(
@@ -128,7 +134,7 @@ fn map_card(
         Some(Place { marker: Marker::Incident, name: &it.title, url, position: it.site? })
     });
     let hospitals = found.hospitals.iter().filter_map(|it| {
-        let url = region_url(context, &it.name);
+        let url = hospital_url(it);
         Some(Place { marker: Marker::of(it), name: &it.display_name, url, position: it.position? })
     });
     let places: Vec<_> = sites.chain(hospitals).collect();
@@ -169,7 +175,7 @@ fn render_map(outline: Outline, places: &[Place<'_>]) -> Markup {
         path.land d=(base::land_path(&projection)) {}
         @for polygon in &polygons {
             @let corners = polygon.iter().map(|position| projection.point(*position));
-            polygon.land.here points={ @for (x, y) in corners { (x) "," (y) " " } } {}
+            path.land.here d={ "M" @for (x, y) in corners { " " (x) " " (y) } "z" } {}
         }
         (town_names(outline, &projection, points.clone()))
         @for (place, (x, y)) in places.iter().zip(&points) {
