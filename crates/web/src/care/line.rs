@@ -65,9 +65,10 @@ pub fn row(
         }
         @if let Some(it) = &line.reservation {
             @let until = time_at(context, it.expire_time, &it.pharmacy)?;
-            @let elsewhere = it.pharmacy.as_ref().filter(|_| !is_reserved_here(context, line));
-            (ui::meta(&[&ui::optional(elsewhere.map(|it| &it.display_name)),
-                &t!(context, "web-care-collect-by", until)]))
+            @if !is_reserved_here(context, line) {
+                small { (it.pharmacy.as_ref().required("pharmacy")?.display_name) " " }
+            }
+            small { (t!(context, "web-care-collect-by", until)) }
         }
         (unreached(context, line))
     };
@@ -131,8 +132,8 @@ fn summary(context: &RequestContext<'_>, line: &Line) -> Result<Markup, PageErro
             (confirm::button(label, "line", fields(context, line, "cancel"), name))
         }
     } };
-    let title = html! { (name) " " (status(context, line)) };
-    let card = Card::new(title).aside(ui::action_menu(context, "actions", actions));
+    let menu = ui::action_menu(context, "actions", actions);
+    let card = Card::new(name).aside(html! { (status(context, line)) (menu) });
 
     Ok(html! {
         (with_handover(context, card, line, ""))
@@ -191,7 +192,7 @@ fn supplies(context: &RequestContext<'_>, line: &Line) -> Result<Card, PageError
 
         let time = time_at(context, it.time, &it.pharmacy)?;
         let item = Item::new(t!(context, "web-care-supply", packs = it.packs, time));
-        rows.push(item.line(parts::facility(&it.pharmacy)?).end(ui::optional(undo)));
+        rows.push(item.line(parts::facility(&it.pharmacy)?).status(ui::optional(undo)));
     }
     Ok(Card::new(t!(context, "web-care-supplies")).counted_list(rows.iter()))
 }

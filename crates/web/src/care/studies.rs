@@ -163,8 +163,8 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
         }
     }
 
-    let title = html! { (title(context, &study)) " " (status(context, &study)) };
-    let card = Card::new(title).aside(actions(context, &study));
+    let aside = html! { (status(context, &study)) (actions(context, &study)) };
+    let card = Card::new(title(context, &study)).aside(aside);
     let heading = t!("care-column-study");
     if next.is_empty() {
         let card = with_slots(context, card, &study)?;
