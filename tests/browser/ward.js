@@ -254,6 +254,7 @@ export const wardTasks = {
     await demo.call("desk", `${name}:addNote`, { kind: "NOTE_KIND_TRANSFER", content: NOTE });
     await ward.expectUpdate(/Infarto anterior.*Penicilina.*138\/86.*Enterado/, "ward-emergency");
 
+    assert.equal(await ward.page.locator("#calling.away").count(), 0, "the alert is in view");
     const accesses = await countAccesses(demo, person);
     await ward.page.reload();
     await ward.activate("Estado", "header");

@@ -41,7 +41,7 @@ addEventListener(
 
 /** Shows the board's floating link only while the patients that it leads to are out of view. */
 function updateFloatingLink() {
-  const anchor = document.querySelector('#calling [href^="#"]')?.getAttribute("href");
+  const anchor = document.querySelector('#calling a[href^="#"]')?.getAttribute("href");
   const box = anchor ? document.querySelector(anchor)?.getBoundingClientRect() : undefined;
   const isAway = box !== undefined && (box.bottom < 120 || box.top > innerHeight - 120);
   document.getElementById("calling")?.classList.toggle("away", isAway);

@@ -230,7 +230,7 @@ web-ward-record-again = Record { $what } again
 web-ward-undo-again = Undo { $what } again
 
 web-ward-patients-booking-2 = Patients with a booking
-web-ward-today-appointments = Today's appointments
+web-ward-today-appointments = Today's visits
 web-ward-booked-ago = booked { $age } ago
 web-ward-expected-time = expected by { $time }
 web-ward-overdue = Arrival overdue

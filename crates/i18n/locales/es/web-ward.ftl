@@ -108,7 +108,7 @@ web-ward-out-order-2 = Fuera de servicio
 web-ward-empty-beds = Vacías, incluidas las reservadas
 web-ward-reserved = Reservadas
 web-ward-cleaning = Limpieza
-web-ward-unusable = Sin uso
+web-ward-unusable = No usables
 
 web-ward-requests-place = Solicitudes de lugar
 web-ward-way = En camino

@@ -52,11 +52,12 @@ pub fn render(
     let listed = all.iter().filter(|it| !it.patient.has_own_alert());
     let rows: Vec<_> = listed.map(|it| it.row(context, facility)).collect();
 
-    html! { div.column id="coming" data-live {
+    // An empty list would contradict the alerts above it.
+    html! { div.column id="coming" data-live { @if all.is_empty() || !rows.is_empty() {
         h2 { (t!(context, "web-ward-way")) (ui::badge(rows.len(), false)) }
         @if rows.is_empty() { (ui::panel(t!(context, "web-ward-no-incoming"))) }
         @else { (Card::default().list(rows)) }
-    } }
+    } } }
 }
 
 /// Renders the button that acknowledges a patient, while the sender waits for it.
