@@ -105,10 +105,7 @@ async function collectMedicine({ citizen, ward, operator, demo }) {
   await upload(ward, `clave,existencia,caducidad\n${lots}`);
   await ward.activate("Reportar existencias");
   await ward.expectText(/Se reportaron las existencias.*ya caducaron/);
-  const message = await readMessage(
-    demo,
-    new RegExp(`pendiente ${id} .*esta apartado`),
-  );
+  const message = await readMessage(demo, new RegExp(`pendiente ${id} .*esta apartado`));
   assert.doesNotMatch(message, /Ejemplol|999\.000/);
   const code = message.match(/codigo: (\d{6})/)?.[1] ?? assert.fail(message);
 
