@@ -50,10 +50,7 @@ export const clinicTasks = {
     await ward.activate("Volver al horario");
     assert.equal((await getBooking(demo, grants[0].id)).status, "COMMITMENT_STATUS_TRANSFERRED");
     await ward.activate("Recalcular los horarios");
-    await ward.expectText(
-      new RegExp(`se retiran 0.*Folio ${grants[1].id} `),
-      "ward-recompute",
-    );
+    await ward.expectText(new RegExp(`se retiran 0.*Folio ${grants[1].id} `), "ward-recompute");
     await demo.call("desk", `bookings/${grants[3].id}:cancel`, {});
     await ward.activate("Sí, hacer el cambio");
     await ward.expectText("La lista cambió");
@@ -65,10 +62,7 @@ export const clinicTasks = {
     await demo.call("ward", `${service}/schedule:except`, { exception, strand: true });
     await ward.activate("Volver al horario");
     await ward.activate("que tienen lugar en esta unidad");
-    await ward.expectText(
-      new RegExp(`El folio ${grants[2].id} ahora es el .*:`),
-      "ward-moved",
-    );
+    await ward.expectText(new RegExp(`El folio ${grants[2].id} ahora es el .*:`), "ward-moved");
     assert.equal((await getBooking(demo, grants[1].id)).status, "COMMITMENT_STATUS_TRANSFERRED");
     await ward.activate("Volver al horario");
     await ward.activate("Quitar", 'li:has-text("cerrado")');
@@ -184,10 +178,7 @@ export const clinicTasks = {
     await ward.page.check("[name=on_holidays]");
     const advanced = { first_date: date, buffer: "10", every_weeks: "2" };
     await submitForm(ward, { ...SUNDAYS, ...advanced, capacity: "dos" });
-    await ward.expectText(
-      "Pacientes por horario (1 si se omite)Debe ser un número",
-      "ward-shift",
-    );
+    await ward.expectText("Pacientes por horario (1 si se omite)Debe ser un número", "ward-shift");
     await submitForm(ward, { capacity: "2", first_date: "" });
     await ward.expectText("«Primer día» es obligatorio");
     await submitForm(ward, { first_date: date });

@@ -150,7 +150,10 @@ export const receptionTasks = {
   async "check-in says that a name is withheld"({ ward, citizen, demo }) {
     await citizen.open("/web/citizen/");
     const person = { number: (await demo.call("citizen", "caller")).person };
-    await demo.call("citizen", "people:putDetails", { person, details: { fullName: "Eva Oculta" } });
+    await demo.call("citizen", "people:putDetails", {
+      person,
+      details: { fullName: "Eva Oculta" },
+    });
     // A consent that rests on one clerk's word does not open the details to that clerk.
     const untilTime = new Date(Date.now() + 2 * 864e5);
     const scope = { purposes: ["PURPOSE_BOOKING"], untilTime };

@@ -70,6 +70,7 @@ async function checkIn(user, demo, service) {
   await user.page.fill("#card", curp);
   await user.activate("Registrar llegada");
   await user.expectText("Llegada registrada");
+  await user.page.locator("main").evaluate((main) => main.style.setProperty("flex", "none"));
   await photographControl(user, "main", "clinic-check-in", "Capturar o corregir datos");
   await openDoctorsDay(user);
   await photographControl(user, "#day .card", "clinic-day", "Atendido");
@@ -153,6 +154,7 @@ export async function takePictures(browser) {
     const { timeZone } = (await demo.call("ward", facility)).facility;
     await avoidEndOfDay(timeZone);
     const user = await signIn(browser, demo, "ward");
+    await user.page.setViewportSize({ width: 1280, height: 800 });
     await chooseJob(user, /recepción/i);
     await viewWeek(user);
     const service = await openClinic(demo, timeZone);

@@ -104,6 +104,7 @@ async function importHours(user) {
   const headings = "Servicio,Días,Desde,Hasta,Minutos,Matrícula";
   await chooseFile(user, "horarios.csv", headings, "dermatologia,L-V,8:00,15:00,20,205");
   await user.activate("Revisar los cambios");
+  await user.page.locator("main").evaluate((main) => main.style.setProperty("flex", "none"));
   await photograph(user.page.locator("main"), "manager-import", button(user, "Confirmar"));
   await user.activate("Confirmar e importar");
   await user.expectText("Cambió 1 servicio");

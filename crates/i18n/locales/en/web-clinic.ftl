@@ -29,7 +29,7 @@ web-clinic-to-reschedule = { $stranded } to reschedule
 # In the week view: the practitioner is absent on that day.
 web-clinic-absent = Away
 web-clinic-holiday = Holiday
-web-clinic-not-open-yet = Not bookable yet
+web-clinic-not-open-yet = Not open yet
 # In the week view: there are no consultation hours on that day.
 web-clinic-no-session = No session
 web-clinic-past-appointments = Past appointments

@@ -81,8 +81,7 @@ fn card(clinic: &Clinic<'_>, number: u32, failure: Option<&PageError>) -> Card {
         Some(stored) => with("text", &stored.text).with("room", &stored.room),
         None => Default::default(),
     };
-    let is_room =
-        failure.and_then(PageError::rejected_field).is_some_and(|it| it.ends_with("room"));
+    let is_room = failure.and_then(|it| it.rejected_field()).is_some_and(|it| it.ends_with("room"));
     let field = |name, label, is_rejected: bool| {
         let error = failure.filter(|_| is_rejected).map(|it| it.message_with_label(context, label));
         let field = Field::text(name, label).id(format!("{name}-{number}"));

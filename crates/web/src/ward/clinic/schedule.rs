@@ -9,7 +9,7 @@ use crate::request::calls::linearizable;
 use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult, Required};
 use crate::request::fields::{Fields, Flag, with};
-use crate::ui::{self, Button, Card, Drawer, Facts, Icon, Item, Notice, Tag};
+use crate::ui::{self, Button, Card, Drawer, Facts, Item, Notice, Tag};
 use base64::prelude::{BASE64_URL_SAFE_NO_PAD as BASE64, Engine};
 use calendar::{DAY_MINUTES, LocalDate};
 use i18n::t;
@@ -185,11 +185,10 @@ impl<'a> ScheduleView<'a> {
         let form = form.or(schedule.shifts.is_empty().then_some(SHIFT));
 
         let open = |form: Form| Button::link(context.translate(form.title), self.form_url(&form));
-        let link =
-            |label, page| Button::link(label, with("service", &schedule.service).to_url(page));
+        let link = |label, to| Button::link(label, with("service", &schedule.service).to_url(to));
         let recompute = link(t!(context, "web-ward-recompute-schedule"), "recompute");
         let actions = html! {
-            (open(SHIFT).icon(Icon::Plus).main_if(form.is_none())) (open(CLOSURE))
+            (open(SHIFT).main_if(form.is_none())) (open(CLOSURE))
             (ui::action_menu(context, "schedule-menu", html! {
                 (open(EXTRA_SESSION))
                 (Button::link(t!(context, "web-clinic-practitioners"), "practitioners"))

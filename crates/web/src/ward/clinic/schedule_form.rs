@@ -169,18 +169,17 @@ impl Form {
             let is_required = self.required.iter().any(|input| input.0 == name);
             if is_required { field.required() } else { field }.render()
         };
-        let grid = |inputs: &[Input]| ui::field_grid(html! { @for it in inputs { (field(it)) } });
+        let fields = |inputs: &[Input]| html! { @for input in inputs { (field(input)) } };
 
         let content = html! {
             @if rejected.is_none() {
                 (ui::optional(message(context.translate(self.title)).map(Notice::error)))
             }
-            (grid(self.required))
-            @for input in self.optional { (field(input)) }
+            (ui::field_grid(fields(self.required))) (fields(self.optional))
             @for (index, (heading, inputs)) in self.collapsed.iter().enumerate() {
                 @let is_open = inputs.iter().any(|it| values.has(it.0) || rejected == Some(it.0));
                 @let heading = context.translate(*heading);
-                (ui::disclosure(&format!("group-{index}"), heading, is_open, grid(inputs)))
+                (ui::disclosure(&format!("group-{index}"), heading, is_open, fields(inputs)))
             }
             (ui::action_bar(Button::submit(t!(context, "web-ward-save")).main()))
         };

@@ -51,7 +51,7 @@ fn card(
     let mut local_moves = Fields::default();
     for entry in &all.bookings {
         let booking = entry.booking.as_ref().required("booking")?;
-        let mut item = contacts.call_item(booking).detail(contacts.change_notice_tag(booking));
+        let mut item = contacts.call_item(booking).status(contacts.change_notice_tag(booking));
         if booking.study_needs_rebooking {
             let study = with("id", last_segment(&booking.study)).to_url("study");
             item = item.end(Button::link(t!(context, "web-care-see-study"), study));
