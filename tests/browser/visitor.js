@@ -251,6 +251,9 @@ async function auditPage(page, devtools, name) {
     if (folder)
       await page.screenshot({ path: join(folder, `${name}-${size.width}.png`), fullPage: true });
   }
+  // Show the whole page, or axe takes a control that scrolls under a sticky bar for a small one.
+  const height = await page.evaluate(() => document.documentElement.scrollHeight);
+  await page.setViewportSize({ ...PHONE, height });
   // Unlike `page.evaluate`, this lets the browser reuse the code that it compiled for the last page.
   await devtools.send("Runtime.evaluate", { expression: AXE });
   const options = { runOnly: RULES, preload: false, resultTypes: ["violations"] };
@@ -286,7 +289,7 @@ export function auditResults() {
   for (const [name, html] of audited) writeFileSync(join(folder, `${name}.html`), html);
   const jar = join(import.meta.dirname, "node_modules/vnu-jar/build/dist/vnu.jar");
   // The optimising compiler would cost more time than it saves in so short a run.
-  const flags = ["-XX:TieredStopAtLevel=1", "-jar", jar, "--errors-only", folder];
+  const flags = ["-XX:TieredStopAtLevel=1", "-Xss8m", "-jar", jar, "--errors-only", folder];
   const checked = spawnSync("java", flags, { encoding: "utf8" });
   rmSync(folder, { recursive: true });
   if (checked.status !== 0)
