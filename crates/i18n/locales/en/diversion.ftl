@@ -80,6 +80,7 @@ diversion-resume = Resume
 diversion-change = Change
 diversion-why = Why?
 diversion-how-long = For how long?
+diversion-ends-at = until { $time }
 diversion-hours-until = { $hours } h, until { $time }
 diversion-effect = It ends by itself. Meanwhile new patients go elsewhere. Those on their way keep their beds, and their senders are alerted. With saturation, patients still come if there is no alternative nearby.
 diversion-back = Back without changes

@@ -80,6 +80,7 @@ diversion-resume = Reanudar
 diversion-change = Cambiar
 diversion-why = ¿Por qué?
 diversion-how-long = ¿Por cuánto tiempo?
+diversion-ends-at = hasta { $time }
 diversion-hours-until = { $hours } h, hasta { $time }
 diversion-effect = Se reanuda sola. Mientras tanto, los pacientes nuevos irán a otro hospital. Los que vienen en camino conservan su lugar, y se avisa a quien los envía. Si es por saturación, seguirán llegando cuando no haya otra opción cercana.
 diversion-back = Volver sin cambios

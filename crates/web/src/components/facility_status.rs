@@ -214,7 +214,7 @@ async fn render_form(context: &RequestContext<'_>, failure: Option<String>) -> P
     let durations = HOURS.into_iter().filter_map(|hours| {
         let end = wire::time::timestamp(context.now.plus_seconds(u64::from(hours) * 3_600))?;
         let time = context.format_short_time(end, &facility.time_zone);
-        Some((hours, t!(context, "diversion-hours-until", hours, time)))
+        Some((hours, html! { (hours) " h " small { (t!(context, "diversion-ends-at", time)) } }))
     });
     let durations = Choices::new("hours", t!(context, "diversion-how-long"), durations);
     let submit = Button::submit(t!(context, "diversion-suspend-now")).icon(Icon::Pause).main();
