@@ -226,8 +226,8 @@ const isPresent = (locator) => locator.evaluateAll((all) => all.length > 0);
 function tabsTo([target]) {
   if (!target) return undefined;
   const all = document.querySelectorAll("a, button, summary, input, select, textarea, [tabindex]");
-  // Tab stops only at the checked button of a radio group.
-  const skipped = "fieldset:has([type=radio]:checked) [type=radio]:not(:checked)";
+  // Tab stops only at the checked button of a radio group, and at no link of a map.
+  const skipped = "fieldset:has([type=radio]:checked) [type=radio]:not(:checked), a[tabindex='-1']";
   const stops = Array.from(all).filter((item) => item.checkVisibility() && !item.matches(skipped));
   const current = stops.indexOf(document.activeElement ?? document.body);
   return current < 0 ? 1 : stops.indexOf(target) - current;
