@@ -153,7 +153,7 @@ pub fn quota_suffix(context: &RequestContext<'_>, quota: i32) -> String {
 /// empty if the clocks there and in `zone` agree.
 pub fn local_time_suffix(
     context: &RequestContext<'_>,
-    time: Option<Timestamp>,
+    time: Timestamp,
     zone: &str,
     here: &v1::Facility,
 ) -> String {

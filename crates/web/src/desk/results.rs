@@ -326,7 +326,7 @@ impl<'a> Results<'a> {
             row.time = datetime::format_hour(start, zone);
             row.caption = html! {
                 (context.format_date(start, zone))
-                (hours::local_time_suffix(context, Some(start), zone, &self.origin))
+                (hours::local_time_suffix(context, start, zone, &self.origin))
                 (hours::quota_suffix(context, place.quota))
             };
             return Ok(row.render());
