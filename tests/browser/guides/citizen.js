@@ -58,7 +58,8 @@ async function answerMessage(citizen, demo) {
 export async function takePictures(browser) {
   const demo = await startQuietDemo(100);
   try {
-    const options = { token: demo.token("citizen"), viewport: PHONE };
+    // On a tall screen, the bottom bars cover nothing.
+    const options = { token: demo.token("citizen"), viewport: { ...PHONE, height: 1000 } };
     const citizen = await createVisitor(browser, demo.address, options);
     await findEmergencyRoom(citizen);
     await book(citizen);
