@@ -69,7 +69,10 @@ fn render(
             (Notice::success(t!(context, "web-citizen-confirmed-attendance")))
         }
         (consent::request_card(context, booking))
-        (ui::optional(question(context, booking)))
+        (ui::optional(keep_or_release(context, booking)))
+        @if entry.status() == Status::Held && booking.pending_consent_request().is_none() {
+            (booking.hold_buttons(context))
+        }
         (remote)
         (slip(context, booking, patient, is_confirmed))
         @if is_booked && !entry.transferred_from.is_empty() {
@@ -167,41 +170,23 @@ pub async fn qr_code(context: &RequestContext<'_>) -> PageResult {
     Ok(layout::content_response("image/png", picture.map_err(|_| PageError::NotFound)?))
 }
 
-/// Asks whether the patient wants a held place, or keeps a booking whose legal basis has ended.
-fn question(context: &RequestContext<'_>, booking: &BookingView) -> Option<Markup> {
-    let entry = &booking.commitment;
-    let id = with("id", entry.id);
-    let ask = |detail, action| {
-        let turn = t!(context, "web-citizen-needs-answer");
-        let title = t!(context, "web-citizen-want-place");
-        Some(html! { (NextStep { turn, title, detail, action }) })
-    };
-
-    if let Some(due) = pending::decision_deadline(entry) {
-        let due = context.date_time(due, booking.zone());
-        let keep = Button::submit(t!(context, "web-citizen-keep")).main();
-        let buttons = html! {
-            (keep.post("decide", id.clone().with("keep", 1)))
-            (Button::submit(t!(context, "web-citizen-release")).post("decide", id))
-        };
-        return ask(html! { (t!(context, "web-citizen-consent-coverage-booking", due)) }, buttons);
-    }
-    if entry.status() != Status::Held || booking.pending_consent_request().is_some() {
-        return None;
-    }
-    if !entry.referral.is_empty() {
-        return Some(html! { (Notice::warning(t!(context, "web-booking-hospital-yet-accept"))) });
-    }
-
-    let hold = id.with("fencing", entry.fencing);
-    let confirm = Button::submit(t!(context, "web-booking-confirm")).main();
+/// Asks whether the patient keeps a booking whose legal basis has ended.
+fn keep_or_release(
+    context: &RequestContext<'_>,
+    booking: &BookingView,
+) -> Option<NextStep<'static>> {
+    let due = context.date_time(pending::decision_deadline(&booking.commitment)?, booking.zone());
     let buttons = html! {
-        @if !entry.stranded { (confirm.post("confirm", hold.clone())) }
-        (Button::submit(t!(context, "web-booking-release-place")).post("release", hold))
+        (Button::submit(t!(context, "web-citizen-keep")).main().value("keep", 1))
+        (Button::submit(t!(context, "web-citizen-release")))
     };
-    let number = last_segment(&entry.replaces);
-    let replaces = t!(context, "web-booking-confirming-replaces-appointment", number);
-    ask(html! { @if !number.is_empty() { (replaces) } }, buttons)
+
+    Some(NextStep {
+        turn: t!(context, "web-citizen-needs-answer"),
+        title: t!(context, "web-citizen-want-place"),
+        detail: html! { (t!(context, "web-citizen-consent-coverage-booking", due)) },
+        action: ui::form("decide", with("id", booking.commitment.id), buttons),
+    })
 }
 
 /// Returns the link to the page on which the patient picks another time for this appointment.
