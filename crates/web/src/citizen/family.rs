@@ -163,10 +163,10 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
 
     let card = |title: String, entry| shared::card(context, &title, entry, Fields::default());
     let body = html! {
-        (ui::panel(t!(context, "web-citizen-book-child-mother-another")))
         h2 { (t!(context, "web-citizen-people-represent")) }
         @if relatives.is_empty() { p.soft { (t!(context, "web-citizen-nobody")) } }
         @for relative in &relatives { (card(relative.label(), &relative.representation)) }
+        (ui::panel(t!(context, "web-citizen-book-child-mother-another")))
         h2 { (t!(context, "web-citizen-representatives")) }
         @if representatives.is_empty() { p.soft { (t!(context, "web-citizen-nobody")) } }
         @for entry in &representatives {

@@ -78,7 +78,7 @@ pub fn card(
 
     ui::panel(html! {
         p { b { (title) } small { (until) } }
-        @if representation.unconfirmed { p { (t!(context, "web-representation-limited")) } }
+        @if representation.unconfirmed { small { (t!(context, "web-representation-limited")) } }
         (ui::disclosure(&format!("end-{key}"), t!(context, "web-end-representation"), false, end))
     })
 }
