@@ -112,7 +112,11 @@ web-citizen-choose-another-day-time = Choose another day or time
 web-citizen-my-credential = My credential
 web-citizen-covered-institutions = You are covered by: { $institutions }.
 web-citizen-credential-qr-code = Your credential's QR code
-web-citizen-show-code-counter = Show this code at the counter. A screenshot is valid for up to { $days } days.
+web-citizen-show-code-counter =
+    { $days ->
+        [one] Show this code at the counter. A screenshot is valid for up to { $days } day.
+       *[other] Show this code at the counter. A screenshot is valid for up to { $days } days.
+    }
 web-citizen-show-code-text = Show the code as text
 web-citizen-no-valid-credential = You have no valid credential. Request one at your clinic; until then your CURP is enough.
 web-citizen-see-code-account-verified = To see your code, have your account verified. Until then use your printed credential or CURP.
@@ -159,8 +163,8 @@ web-citizen-another-institution-serve = Another institution can serve you only w
 web-citizen-not-given-consent = You have not given any consent.
 web-citizen-bookings-depend =
     { $commitments_count ->
-        [one] { $commitments_count } booking depends on this consent. If you revoke it, you decide whether to keep the booking.
-       *[other] { $commitments_count } bookings depend on this consent. If you revoke it, you decide whether to keep them.
+        [one] { $commitments_count } booking depends on this consent. If you withdraw it, you decide whether to keep the booking.
+       *[other] { $commitments_count } bookings depend on this consent. If you withdraw it, you decide whether to keep them.
     }
 web-citizen-withdraw-consent = Withdraw this consent
 # Button to report a consent that the patient did not give.

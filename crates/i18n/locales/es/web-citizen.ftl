@@ -110,7 +110,11 @@ web-citizen-choose-another-day-time = Elegir otro día u hora
 web-citizen-my-credential = Mi credencial
 web-citizen-covered-institutions = Eres derechohabiente de: { $institutions }.
 web-citizen-credential-qr-code = Código QR de tu credencial
-web-citizen-show-code-counter = Muestra este código en la ventanilla. Una captura de pantalla es válida hasta por { $days } días.
+web-citizen-show-code-counter =
+    { $days ->
+        [one] Muestra este código en la ventanilla. Una captura de pantalla sirve hasta por { $days } día.
+       *[other] Muestra este código en la ventanilla. Una captura de pantalla sirve hasta por { $days } días.
+    }
 web-citizen-show-code-text = Ver el código como texto
 web-citizen-no-valid-credential = No tienes una credencial vigente. Solicítala en tu clínica; mientras tanto, basta con tu CURP.
 web-citizen-see-code-account-verified = Para ver tu código, verifica tu cuenta. Mientras tanto, usa tu credencial impresa o tu CURP.
