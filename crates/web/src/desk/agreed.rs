@@ -74,9 +74,9 @@ fn render_hospital(context: &RequestContext<'_>, hospital: &v1::Facility) -> Mar
     let meta = ui::meta(&[&places::institution_label(&hospital.institution), &clues]);
     let wards = html! {
         (suspensions::render_all(context, &hospital.suspensions))
-        div.chips { @for ward in hospital.services.iter().filter(is_open_ward) {
+        ul.chips { @for ward in hospital.services.iter().filter(is_open_ward) { li {
             (Button::submit(context.service_label(hospital, &ward.name)).value("place", &ward.name))
-        } }
+        } } }
     };
 
     ui::disclosure(clues, html! { (hospital.display_name) (meta) }, false, wards)

@@ -81,10 +81,10 @@ fn series_card(context: &RequestContext<'_>, slot: &v1::Slot, is_main: bool) -> 
             (field("number", "weeks", t!(context, "web-desk-interval-weeks"))
                 .min(1).max(YEAR_WEEKS))
         }))
-        (ui::action_bar(html! {
+        div.chips {
             (Button::submit(t!(context, "web-desk-book-all-none")).main_if(is_main))
             (Button::submit(t!(context, "web-desk-book-available")).value("some", 1))
-        }))
+        }
     };
 
     Card::new(t!(context, "web-desk-series-visits-time")).body(ui::form(
