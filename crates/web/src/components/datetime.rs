@@ -12,9 +12,9 @@ use prost_types::Timestamp;
 /// The number of seconds in a day without a daylight saving change.
 pub const DAY_SECONDS: u64 = 86_400;
 
-/// Converts a timestamp to a `Moment`. `None` gives the epoch.
-pub fn moment(time: impl Into<Option<Timestamp>> + Copy) -> Moment {
-    time.into().and_then(|time| wire::time::moment("", &time).ok()).unwrap_or(Moment::ZERO)
+/// Converts a timestamp to a `Moment`. A time before the epoch gives the epoch.
+pub fn moment(time: Timestamp) -> Moment {
+    wire::time::moment("", &time).unwrap_or(Moment::ZERO)
 }
 
 /// Parses a time zone, defaulting to Mexico City for data without a facility.
@@ -22,12 +22,12 @@ pub fn zone(name: &str) -> Zone {
     Zone::parse(name).unwrap_or(Zone::MEXICO_CITY)
 }
 
-fn to_local_time(time: impl Into<Option<Timestamp>> + Copy, name: &str) -> LocalDateTime {
+fn to_local_time(time: Timestamp, name: &str) -> LocalDateTime {
     zone(name).to_local(moment(time))
 }
 
 /// Formats a local time as `08:30`.
-pub fn format_hour(time: impl Into<Option<Timestamp>> + Copy, zone: &str) -> String {
+pub fn format_hour(time: Timestamp, zone: &str) -> String {
     format_time_of_day(to_local_time(time, zone).time.second_of_day() / 60)
 }
 
@@ -46,7 +46,7 @@ pub fn format_duration(minutes: u32) -> String {
 }
 
 /// Formats a local time as `2027-01-05 08:30:15`.
-pub fn format_exact_time(time: impl Into<Option<Timestamp>> + Copy, zone: &str) -> String {
+pub fn format_exact_time(time: Timestamp, zone: &str) -> String {
     let LocalDateTime { date, time, .. } = to_local_time(time, zone);
     format!("{date} {time}")
 }
@@ -67,19 +67,19 @@ impl RequestContext<'_> {
     }
 
     /// Formats the local date of a timestamp.
-    pub fn format_date(&self, time: impl Into<Option<Timestamp>> + Copy, zone: &str) -> String {
+    pub fn format_date(&self, time: Timestamp, zone: &str) -> String {
         self.format_day(to_local_time(time, zone).date)
     }
 
     /// Formats a timestamp as `martes 5 de enero, 08:30`.
-    pub fn date_time(&self, time: impl Into<Option<Timestamp>> + Copy, zone: &str) -> String {
+    pub fn date_time(&self, time: Timestamp, zone: &str) -> String {
         format!("{}, {}", self.format_date(time, zone), format_hour(time, zone))
     }
 
     /// Formats a timestamp, omitting the date if it is today.
     pub fn format_short_time(
         &self,
-        time: impl Into<Option<Timestamp>> + Copy,
+        time: Timestamp,
         name: &str,
     ) -> String {
         let is_today = to_local_time(time, name).date == zone(name).to_local(self.now).date;
@@ -105,7 +105,7 @@ impl RequestContext<'_> {
     pub fn render_elapsed(
         &self,
         text: impl FnOnce(&str) -> String,
-        time: impl Into<Option<Timestamp>> + Copy,
+        time: Timestamp,
     ) -> Markup {
         let text = text("{}");
         let (before, after) = text.split_once("{}").unwrap_or((&text, ""));
@@ -117,7 +117,7 @@ impl RequestContext<'_> {
     }
 
     /// Renders the time left until `time`, which the page's script counts down to zero.
-    pub fn render_countdown(&self, time: impl Into<Option<Timestamp>> + Copy) -> Markup {
+    pub fn render_countdown(&self, time: Timestamp) -> Markup {
         let then = moment(time).seconds();
         let seconds = moment(time).seconds_since(self.now);
         html! { span data-until=(then) { (self.cell_text(Cell::Age { seconds })) } }

@@ -1,35 +1,10 @@
 //! Responses other than pages: files and redirects.
 
-use crate::components::page::Page;
 use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult};
 use http::{HeaderValue, Response, StatusCode, header};
-use maud::Markup;
 use output::{Format, Printer, Rows};
 use tonic::body::Body;
-
-/// Replaced by [`Page`].
-#[derive(Default)]
-pub struct Layout<'a> {
-    pub stream: Option<&'a str>,
-    pub class: &'a str,
-    pub header: Markup,
-    pub hides_title: bool,
-}
-
-impl RequestContext<'_> {
-    /// Replaced by [`Page`].
-    pub fn live_page(&self, title: &str, stream: &str, body: Markup) -> PageResult {
-        Page::new(title).wide().live(stream).render(self, body)
-    }
-
-    /// Replaced by [`Page`].
-    pub fn render_layout(&self, title: &str, layout: &Layout<'_>, body: &Markup) -> Response<Body> {
-        let page = Page::new(title).wide().header(&layout.header);
-        let page = if let Some(stream) = layout.stream { page.live(stream) } else { page };
-        page.response(self, body)
-    }
-}
 
 /// Builds a response with this media type.
 pub fn content_response(
