@@ -47,7 +47,7 @@ addEventListener("click", (event) => {
 });
 
 for (const input of document.querySelectorAll("input")) {
-  if (input.type === "file") {
+  if (input.type === "file" && input.form?.enctype !== "multipart/form-data") {
     input.onchange = async () => {
       const text = await input.files?.[0]?.slice(0, 16384).text();
       for (const area of document.querySelectorAll("textarea")) area.value = text ?? "";

@@ -2,7 +2,7 @@
 
 use crate::request::calls::{linearizable, reference_by_id};
 use crate::request::context::RequestContext;
-use crate::request::error::PageError;
+use crate::request::error::{PageError, Required};
 use prost::bytes::Bytes;
 use wire::v1;
 
@@ -42,7 +42,7 @@ impl RequestContext<'_> {
         &self,
         person: Option<v1::PersonReference>,
     ) -> Result<v1::Person, PageError> {
-        Ok(rpc!(self, People.get_person(GetPersonRequest { person }))?.person.unwrap_or_default())
+        rpc!(self, People.get_person(GetPersonRequest { person }))?.person.required("person")
     }
 
     /// Fetches a person's name and contact details.

@@ -73,7 +73,8 @@ pub fn initials(name: &str) -> Markup {
     let letters = words.filter_map(|word| word.chars().next().filter(|it| it.is_uppercase()));
     let letters: String = letters.take(2).collect();
 
-    if letters.is_empty() { disc(Icon::User) } else { disc(letters) }
+    // A placeholder such as "Unidentified patient" has only one capital.
+    if letters.chars().count() < 2 { disc(Icon::User) } else { disc(letters) }
 }
 
 /// Renders an icon or a few letters in a disc.
