@@ -5,7 +5,7 @@ use crate::components::near;
 use crate::request::context::RequestContext;
 use crate::request::error::PageError;
 use crate::request::fields::Fields;
-use crate::ui::{Button, Card, Icon, Item, Picker};
+use crate::ui::{Button, Card, Item, Picker};
 use geography::{LocationMatches, State};
 use i18n::t;
 use maud::{Markup, html};
@@ -41,9 +41,7 @@ pub fn form(
 
     html! {
         (Card::default().list(clinic.into_iter().chain(home)))
-        button.btn type="button" data-locate=(t!(context, "web-citizen-we-could-not-get")) {
-            (Icon::Pin) (t!(context, "web-citizen-use-my-location"))
-        }
+        (near::locate_button(context))
         (near::form(context, &context.page, fields, t!(context, "web-citizen-continue")))
         @if let Some(state) = postcode.and_then(geography::state_of_postcode) {
             h2 { (t!(context, "web-citizen-nearest-town")) }

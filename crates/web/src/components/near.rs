@@ -4,7 +4,7 @@ use crate::request::context::RequestContext;
 use crate::request::error::PageError;
 use crate::request::fields::Fields;
 use crate::translation::capitalize;
-use crate::ui::{self, Button, Field};
+use crate::ui::{self, Button, Field, Icon};
 use i18n::t;
 use input::location;
 use maud::{Markup, html};
@@ -48,4 +48,11 @@ pub fn field(context: &RequestContext<'_>, button: &str) -> Markup {
         }
         small { (t!(context, "web-near-credit")) }
     }
+}
+
+/// Renders the button that opens this page again with the device's position as `near`.
+pub fn locate_button(context: &RequestContext<'_>) -> Markup {
+    html! { button.btn type="button" data-locate=(t!(context, "web-citizen-we-could-not-get")) {
+        (Icon::Pin) (t!(context, "web-citizen-use-my-location"))
+    } }
 }

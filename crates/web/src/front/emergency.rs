@@ -33,9 +33,7 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
             },
         }
         (ui::panel(html! {
-            button.btn.large type="button" data-locate=(t!(context, "web-front-not-located")) {
-                (Icon::Pin) (t!(context, "web-front-locate"))
-            }
+            (near::locate_button(context))
             (near::form(context, "emergency", &Fields::default(), t!(context, "web-front-search")))
         }))
     };

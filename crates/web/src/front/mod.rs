@@ -64,10 +64,10 @@ fn hero(context: &RequestContext<'_>, country: Option<&v1::GetOccupancyResponse>
             @if let Some(country) = country { hr; (figures(context, country)) }
         }
         @if let Some(country) = country { figure.over {
-            @let percent = map::percent_text(country.total.as_ref().and_then(|it| it.beds?.percent));
+            @let share = map::percent_text(country.total.as_ref().and_then(|it| it.beds?.percent));
             (map::render(context, &country.states, |_| None))
             figcaption.stack.tight {
-                b { (t!(context, "web-front-intensive-at", percent)) } (map::legend(context))
+                b { (t!(context, "web-front-intensive-at", percent = share)) } (map::legend(context))
             }
         } }
     } }

@@ -1,8 +1,7 @@
 //! Sign-in to a staff account, with a password and an authenticator code.
 
-use super::Form;
+use super::{Form, start_session};
 use crate::components::account_fields;
-use crate::login::session::start_session;
 use crate::request::context::RequestContext;
 use crate::request::error::PageResult;
 use crate::request::portal::Portal;

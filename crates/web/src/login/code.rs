@@ -1,9 +1,8 @@
 //! A citizen's sign-in with their CURP and a code sent to their phone. The CURP travels only in
 //! form bodies, never in a URL or a cookie.
 
-use super::Form;
+use super::{Form, start_session};
 use crate::components::page::Page;
-use crate::login::session::start_session;
 use crate::request::calls::person_reference;
 use crate::request::context::RequestContext;
 use crate::request::error::PageResult;

@@ -4,11 +4,10 @@
 pub(crate) mod account;
 mod code;
 pub(crate) mod providers;
-pub(crate) mod session;
 
 use crate::components::layout;
 use crate::components::page::Page;
-use crate::login::session::{has_portal_role, start_session};
+use crate::limits::COOKIE_BYTES_MAX;
 use crate::request::caller::{demo_token, fetch_caller, named_demo_token};
 use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult};
@@ -20,6 +19,7 @@ use i18n::t;
 use maud::html;
 use tonic::Code;
 use tonic::body::Body;
+use wire::v1::{self, CallerProof};
 
 /// The fields of all the sign-in forms. Those of the other forms are empty.
 #[derive(Default, serde::Deserialize)]
@@ -81,7 +81,7 @@ pub async fn authenticate(
 async fn page(context: &RequestContext<'_>, portal: Portal, error: Option<&str>) -> PageResult {
     let form: Form = context.form()?;
     let is_demo = demo_token(context, portal).await.is_some();
-    let available = providers::available_providers(context, portal).await;
+    let available = providers::available(context, portal).await;
     let offered = fetch_caller(context, "").await;
     let has_accounts = matches!(portal, Portal::Desk | Portal::Ward)
         && offered.as_ref().is_ok_and(|it| it.accounts_enabled);
@@ -136,6 +136,34 @@ async fn submit(context: &RequestContext<'_>, portal: Portal) -> PageResult {
         Err(failure) => page(context, portal, Some(&failure.message(context))).await,
         result => result,
     }
+}
+
+fn has_portal_role(caller: &v1::GetCallerResponse, portal: Portal) -> bool {
+    matches!(caller.proof(), CallerProof::Token | CallerProof::Certificate)
+        && caller.author.is_some_and(|author| author.role() == portal.role())
+}
+
+/// Starts a session in a portal with this token, and redirects to the `next` page.
+async fn start_session(
+    context: &RequestContext<'_>,
+    portal: Portal,
+    token: &str,
+    next: &str,
+) -> PageResult {
+    let cookie_bytes_max = COOKIE_BYTES_MAX;
+    if token.len() > cookie_bytes_max {
+        let text = t!(context, "web-login-token-more-characters-too", cookie_bytes_max);
+        return Err(PageError::InvalidInput(text));
+    }
+    if !has_portal_role(&fetch_caller(context, token).await?, portal) {
+        let workplace = context.translate(portal);
+        return Err(PageError::InvalidInput(t!(context, "web-login-account-not-role", workplace)));
+    }
+
+    for (name, value) in [("login", token), ("renewal", ""), ("facility", ""), ("job", "")] {
+        context.set_cookie(&portal.path(), name, value);
+    }
+    layout::redirect(&(portal.path() + next))
 }
 
 async fn sign_out(context: &RequestContext<'_>, portal: Portal) -> PageResult {

@@ -4,8 +4,8 @@
 //! Providers are numbered from 1 in the order of the settings; Llave MX is 0. Each has its own
 //! redirect URI, to prevent mix-up attacks (RFC 9700 §4.4.2.2).
 
+use super::start_session;
 use crate::components::layout;
-use crate::login::session::start_session;
 use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult};
 use crate::request::fields::{Fields, with};
@@ -24,23 +24,15 @@ const LLAVE_MX_NUMBER: usize = 0;
 const LLAVE_MX_NAME: &str = "Llave MX";
 
 /// Returns the number and name of each provider available for a portal.
-pub async fn available_providers(
-    context: &RequestContext<'_>,
-    workplace: Portal,
-) -> Vec<(usize, String)> {
-    if workplace == Portal::Citizen {
-        let page = llave_mx_sign_in_url(context, "-").await;
+pub async fn available(context: &RequestContext<'_>, portal: Portal) -> Vec<(usize, String)> {
+    if portal == Portal::Citizen {
+        let page = llave_mx_url(context, "-").await;
         return page.iter().map(|_| (LLAVE_MX_NUMBER, LLAVE_MX_NAME.to_owned())).collect();
     }
-    (1..)
-        .zip(context.site.settings.config.provider.iter().map(|provider| provider.name.clone()))
-        .collect()
+    (1..).zip(context.site.settings.config.provider.iter().map(|it| it.name.clone())).collect()
 }
 
-async fn llave_mx_sign_in_url(
-    context: &RequestContext<'_>,
-    state: &str,
-) -> Result<String, PageError> {
+async fn llave_mx_url(context: &RequestContext<'_>, state: &str) -> Result<String, PageError> {
     Ok(rpc!(context, Access.get_sign_in_page(GetSignInPageRequest { state: state.into() }))?.uri)
 }
 
@@ -53,16 +45,16 @@ fn redirect_uri(context: &RequestContext<'_>, number: usize) -> String {
 }
 
 /// Starts sign-in by redirecting the browser to a provider.
-pub async fn start_sign_in(context: &RequestContext<'_>, workplace: Portal) -> PageResult {
+pub async fn start_sign_in(context: &RequestContext<'_>, portal: Portal) -> PageResult {
     let number = context.required_field("number")?;
     let state = BASE64.encode(rand::random::<[u8; 32]>());
     let pkce = Pkce::new(rand::random());
     let verifier = pkce.verifier();
-    let login_state = context.fields.only(&["next"]).with("workplace", workplace.code());
+    let login_state = context.fields.only(&["next"]).with("workplace", portal.code());
     let login_state = login_state.with("state", &state).with("verifier", verifier);
     context.set_cookie(&callback_path(number), "trip", login_state);
     if number == LLAVE_MX_NUMBER {
-        return layout::redirect(&llave_mx_sign_in_url(context, &state).await?);
+        return layout::redirect(&llave_mx_url(context, &state).await?);
     }
     let query = with("response_type", "code")
         .with("redirect_uri", redirect_uri(context, number))
@@ -94,26 +86,24 @@ pub async fn callback(context: &RequestContext<'_>) -> PageResult {
     // Show the provider's error only if the OAuth `state` parameter matches the one in this
     // browser's cookie. Otherwise any link could put its own text on this page.
     if state_matches && context.fields.has("error") {
-        let name = if number == LLAVE_MX_NUMBER {
-            LLAVE_MX_NAME
-        } else {
-            &provider_settings(context, number)?.name
+        let name = match number {
+            LLAVE_MX_NUMBER => LLAVE_MX_NAME,
+            _ => &provider_settings(context, number)?.name,
         };
         let error = context.fields.text("error");
         let description = context.fields.text("error_description");
         return Err(to_page_error(context, name, &SignInError::rejected(name, error, description)));
     }
     let is_valid = state_matches && !code.is_empty();
-    let workplace = if is_valid { Portal::from_code(login_state.text("workplace")) } else { None };
-    let workplace =
-        workplace.ok_or_else(|| context.input_error(t!("web-sign-cancelled-not-started")))?;
+    let portal = if is_valid { Portal::from_code(login_state.text("workplace")) } else { None };
+    let portal = portal.ok_or_else(|| context.input_error(t!("web-sign-cancelled-not-started")))?;
 
     let next = login_state.text("next");
     if number == LLAVE_MX_NUMBER {
         let proof = Some(Proof::LlaveMxCode(code));
         let request_id = Uuid::now_v7().to_string();
         let response = rpc!(context, Access.sign_in(SignInRequest { proof, request_id }))?;
-        return start_session(context, workplace, &response.token, next).await;
+        return start_session(context, portal, &response.token, next).await;
     }
     let verifier = login_state.text("verifier").to_owned();
     let redirect_uri = redirect_uri(context, number);
@@ -121,8 +111,8 @@ pub async fn callback(context: &RequestContext<'_>) -> PageResult {
         provider.redeem_code([&code, &verifier, &redirect_uri], config.resource.as_deref())
     });
     let tokens = tokens.await?;
-    let signed_in = start_session(context, workplace, tokens.access.reveal(), next);
-    signed_in.await.inspect(|_| store_refresh_token(context, &workplace.path(), number, &tokens))
+    let signed_in = start_session(context, portal, tokens.access.reveal(), next);
+    signed_in.await.inspect(|_| store_refresh_token(context, &portal.path(), number, &tokens))
 }
 
 fn store_refresh_token(context: &RequestContext<'_>, path: &str, number: usize, tokens: &Tokens) {
@@ -144,10 +134,8 @@ pub async fn renew(context: &RequestContext<'_>, error: &PageError) -> Option<St
         return None;
     }
     let (number, refresh) = stored_refresh_token(context)?;
-    let tokens =
-        call_provider(context, number, move |provider, _| provider.refresh_tokens(&refresh))
-            .await
-            .ok()?;
+    let renewal = call_provider(context, number, move |it, _| it.refresh_tokens(&refresh));
+    let tokens = renewal.await.ok()?;
     store_refresh_token(context, &context.home_path(), number, &tokens);
     context.set_cookie(&context.home_path(), "login", tokens.access.reveal());
     Some(tokens.access.reveal().to_owned())

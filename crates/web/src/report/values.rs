@@ -58,12 +58,9 @@ pub fn short_date(context: &RequestContext<'_>, date: &str) -> String {
 /// Formats a share as `27 of 150`, or as its count alone if either number is withheld.
 pub fn fraction(context: &RequestContext<'_>, figure: &Figure) -> String {
     let part = count(context, figure.count);
-    if figure.count.is_none() || figure.total.is_none() {
-        return part;
+    match figure.count.and(figure.total) {
+        None => part,
+        Some(total) if total == FigureCount::default() => t!(context, "web-report-no-cases").into(),
+        total => t!(context, "web-report-fraction", part, whole = count(context, total)),
     }
-    if figure.total == Some(FigureCount::default()) {
-        return t!(context, "web-report-no-cases").to_owned();
-    }
-    let whole = count(context, figure.total);
-    t!(context, "web-report-fraction", part, whole)
 }
