@@ -38,11 +38,8 @@ export async function visitSamples({ demo, visit }) {
   const user = await visit();
   await user.open("/");
   await user.activate("Sala de situación");
-  await user.reloadUntil(/En traslado[1-9]\d*En espera de lugar: [1-9]/, "samples-wall");
-  await user.page
-    .locator("#curve")
-    .getByLabel(/Ocupación entre \d+ y \d+\s%/)
-    .waitFor();
+  await user.reloadUntil(/En traslado [1-9]\d* [1-9]\d* en espera/, "samples-wall");
+  await user.page.getByLabel(/Ocupación entre \d+ y \d+\s%/).first().waitFor();
   await user.expectText(/Ver todos \([1-9]\d* cerca del límite\)/);
   await user.activate("Ver todos");
   await user.expectText(/Cerca de \d+\s%/);
@@ -62,6 +59,7 @@ export async function visitSamples({ demo, visit }) {
   await user.activate("Pacientes");
   await user.reloadUntil(new RegExp(`${SAMPLE_NAME}.*\\d+ años`, "u"));
   await user.open("/web/ward/day");
+  await user.activate("Día siguiente");
   await user.expectText(new RegExp(`${SAMPLE_NAME}.*Dra?\\. ${SAMPLE_NAME} Consultorio`, "u"));
   await findCatheterisation(demo);
 

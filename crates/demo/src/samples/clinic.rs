@@ -22,6 +22,7 @@ use wire::v1::referral_service_client::ReferralServiceClient;
 use wire::v1::study_service_client::StudyServiceClient as Studies;
 
 pub(super) const SERVICE_CODE: &str = "family-medicine";
+pub(super) const WALK_IN_CODE: &str = "general-practice";
 
 /// Each doctor's staff number and name, and the hours at which their weekday shift starts and ends.
 const DOCTORS: [(u32, &str, [u32; 2]); 4] = [
@@ -59,6 +60,10 @@ pub(crate) async fn open_clinic(
     {
         let kind = ServiceKind::Outpatient(Specialty(*specialty as u16));
         record.services.push(PutService::new(code, kind));
+    }
+    if never_closes {
+        let kind = ServiceKind::Outpatient(Specialty(v1::Specialty::GeneralPractice as u16));
+        record.services.push(PutService::new(WALK_IN_CODE, kind));
     }
     check_outcomes(&import_batch(session, &[&record], false).await?, &[])?;
     let request = v1::GetSchedulesRequest { parent: facility.clone(), consistency: None };

@@ -73,12 +73,16 @@ pub(crate) async fn run_sample_cases(
         let mut reception = reception::Reception::new(session, &counter, &hospital, seed);
         report("staff name", staff::set_names(session).await);
         report("affiliation feed", patients::affiliate_family(session, &hospital).await);
-        report("booking create", clinic::book_family(session, &hospital).await);
-        report("booking create", reception.start().await);
-        for _ in 0..2 {
-            report("study book", clinic::book_studies(&counter, session, &hospital).await);
-        }
-        report("medicine", medicines::open_pharmacies(session, &hospital, &neighbours).await);
+        let agenda = async {
+            report("booking create", clinic::book_family(session, &hospital).await);
+            report("booking create", reception.start().await);
+            for _ in 0..2 {
+                report("study book", clinic::book_studies(&counter, session, &hospital).await);
+            }
+        };
+        let pharmacies = medicines::open_pharmacies(session, &hospital, &neighbours);
+        report("medicine", tokio::join!(pharmacies, agenda).0);
+
         tokio::join!(reception.run(), async {
             if let Some(custodian) = custodian {
                 report("document publish", documents::keep_documents(session, custodian).await);

@@ -1,16 +1,17 @@
 //! A simulated receptionist, who keeps the clinic's agenda busy and records its patients' visits.
 
-use super::clinic::{SERVICE_CODE, book};
+use super::clinic::{SERVICE_CODE, WALK_IN_CODE, book};
 use super::patients::new_patient;
 use super::staff::{RECEPTIONIST, job_author};
 use super::{facility_name, request_id};
+use crate::bootstrap::slot_number;
 use client::{ClientError, Session, call};
 use futures::future::{join_all, try_join_all};
 use std::collections::BTreeSet;
 use std::time::Duration;
 use synthetic::{Establishment, SeededRng};
 use wire::v1::booking_service_client::BookingServiceClient as Bookings;
-use wire::v1::capacity_service_client::CapacityServiceClient;
+use wire::v1::capacity_service_client::CapacityServiceClient as Capacities;
 use wire::v1::details_service_client::DetailsServiceClient as Details;
 use wire::v1::{self, CommitmentStatus as Status, Job};
 
@@ -20,6 +21,10 @@ const BOOKED_PERCENT: [u32; 7] = [70, 70, 60, 55, 45, 35, 25];
 /// The bookings of the first round, which reach into tomorrow, and of each later one.
 const FIRST_ROUND_BOOKINGS: usize = 80;
 const ROUND_BOOKINGS: usize = 20;
+
+/// The walk-in patients of a new demo. All but the last three have had their slot.
+const WALK_INS: u16 = 14;
+const WALK_IN_SECONDS: u32 = 15 * 60;
 
 const ROUND_INTERVAL: Duration = Duration::from_secs(20);
 
@@ -49,10 +54,41 @@ impl<'a> Reception<'a> {
         Self { session, counter, facility: facility_name(hospital), filled: BTreeSet::new(), seed }
     }
 
-    /// Fills the day, as if the current shift had been worked from its start.
+    /// Fills the day, as if the clinic had been at work for hours.
     pub async fn start(&mut self) -> Result<(), ClientError> {
+        match self.book_walk_ins().await {
+            // An earlier demo on the same data has already filled these hours.
+            Err(error) if error.reason() == Some(v1::ErrorReason::AgendaOverlaps) => {}
+            result => result?,
+        }
         self.book_patients(FIRST_ROUND_BOOKINGS).await?;
         self.record_visits().await
+    }
+
+    /// Publishes and fills an agenda, because a new schedule has no slots in the past.
+    async fn book_walk_ins(&self) -> Result<(), ClientError> {
+        let step = i64::from(WALK_IN_SECONDS);
+        let seconds =
+            (output::tables::now().seconds() as i64 / step + 3 - i64::from(WALK_INS)) * step;
+        let shape = Some(v1::AgendaShape {
+            start_time: Some(prost_types::Timestamp { seconds, nanos: 0 }),
+            step_seconds: WALK_IN_SECONDS,
+            length_seconds: WALK_IN_SECONDS,
+            columns: WALK_INS.into(),
+            row_seconds: 86_400,
+            rows: 1,
+            capacity: 1,
+        });
+        let service = format!("{}/services/{WALK_IN_CODE}", self.facility);
+        let published = send!(
+            self.counter,
+            RECEPTIONIST,
+            Capacities::publish_agenda,
+            PublishAgendaRequest { service, shape }
+        )?;
+
+        let slots = (0..WALK_INS).map(|index| slot_number(published.agenda, index));
+        try_join_all(slots.map(|slot| self.book_patient(slot))).await.map(drop)
     }
 
     /// Keeps working. The next round makes up for one that fails.
@@ -70,7 +106,7 @@ impl<'a> Reception<'a> {
             page_size: client::limits::PAGE_SIZE_MAX,
             ..Default::default()
         };
-        let listed = self.counter.read(call!(CapacityServiceClient::list_slots, request)).await?;
+        let listed = self.counter.read(call!(Capacities::list_slots, request)).await?;
 
         let now = output::tables::now().seconds() as i64;
         let wanted = listed.slots.iter().filter_map(|slot| {
@@ -130,7 +166,7 @@ impl<'a> Reception<'a> {
         }
         if now >= end.seconds {
             // This read gives the auditor something to see.
-            let job = if visit.practitioner == 0 { Job::Laboratory } else { Job::ClinicDoctor };
+            let job = if visit.study.is_empty() { Job::ClinicDoctor } else { Job::Laboratory };
             let author = job_author(job);
             let names = vec![name.clone()];
             let request = v1::GetPatientsRequest { names, author: Some(author), consistency: None };
