@@ -66,10 +66,9 @@ pub fn shares(context: &RequestContext<'_>, view: &View, kind: FigureKind) -> Ma
         _ => (t!("web-report-by-pathway"), t!("web-report-pathway")),
     };
     let headings = [group, t!("web-report-share"), t!("web-report-cases")];
-    let figures = breakdown(&view.report, kind);
-    let rows = html! { @for figure in &figures { tr {
+    let rows = html! { @for figure in breakdown(&view.report, kind) { tr {
         th scope="row" { (context.cell_title(reports::group(figure))) }
-        td { (bar(context, figure, rank(figures[0]))) }
+        td { (bar(context, figure, 100.0)) }
         td { (fraction(context, figure)) }
     } } };
     card(context.translate(title), html! {}, &headings.map(|it| context.translate(it)), rows)
