@@ -15,6 +15,7 @@ import {
 /** @param {import("playwright-core").Browser} browser */
 export async function takePictures(browser) {
   await withHospital(browser, async (user, demo) => {
+    await user.page.setViewportSize({ width: 1100, height: 800 });
     await activateAccount(user, demo, { job: "JOB_ADMINISTRATOR", manager: true }, "services");
     await invite(user);
     await revokeAndReinvite(user);
