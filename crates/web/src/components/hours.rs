@@ -157,7 +157,6 @@ pub fn local_time_suffix(
     zone: &str,
     here: &v1::Facility,
 ) -> String {
-    let Some(time) = time else { return String::new() };
     if datetime::format_hour(time, zone) == datetime::format_hour(time, &here.time_zone) {
         return String::new();
     }

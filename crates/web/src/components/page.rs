@@ -22,7 +22,6 @@ pub struct Page<'a> {
     header: Markup,
     back_url: Option<String>,
     stream: Option<&'a str>,
-    tabs: Option<Vec<TabLink>>,
     layout: &'static str,
     is_wide: bool,
     has_own_heading: bool,
@@ -80,11 +79,6 @@ impl<'a> Page<'a> {
         Self { header: content.render(), ..self }
     }
 
-    /// Replaces the portal's tabs.
-    pub fn tabs(self, tabs: Vec<TabLink>) -> Self {
-        Self { tabs: Some(tabs), ..self }
-    }
-
     /// Adds a link to the previous step.
     pub fn back(self, url: impl Into<String>) -> Self {
         Self { back_url: Some(url.into()), ..self }
@@ -101,8 +95,8 @@ impl<'a> Page<'a> {
     }
 
     /// Renders the page.
-    pub fn response(mut self, context: &RequestContext<'_>, body: &Markup) -> Response<Body> {
-        let tabs = self.tabs.take().unwrap_or_else(|| tabs::links(context));
+    pub fn response(self, context: &RequestContext<'_>, body: &Markup) -> Response<Body> {
+        let tabs = tabs::links(context);
         let content = html! {
             (self.top_bar(context, &tabs))
             @if self.stream.is_some() { (outage_banner(context)) }
