@@ -210,7 +210,7 @@ impl ReferralView {
         let is_busy = parts.task.is_some() || parts.needs_decision;
         let missing_note = next_step::missing_note(self).filter(|_| is_busy).map(|text| {
             let link = next_step::note_link(context, self, NoteKind::Transfer);
-            Card::default().part(ui::empty_state(Icon::Document, context.translate(text), link))
+            Notice::warning(context.translate(text)).action(link)
         });
 
         html! {
@@ -222,6 +222,8 @@ impl ReferralView {
                     div.screen id="next-step" data-live { @if !parts.needs_decision {
                         (next_step::render(context, self, parts.task, &parts.exit))
                     } }
+                    (status::card(context, self, &parts.remarks))
+                    div.stack id="related" data-live { (parts.cards) }
                     div.stack id="notes" data-live {
                         (ui::optional(missing_note)) (self.render_notes(context))
                     }
@@ -230,8 +232,6 @@ impl ReferralView {
                     }
                 }
                 div.column {
-                    (status::card(context, self, &parts.remarks))
-                    div.stack id="related" data-live { (parts.cards) }
                     (self.history.render(context, self))
                     (parts.forms)
                 }

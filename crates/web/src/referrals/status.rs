@@ -65,8 +65,8 @@ pub fn card(context: &RequestContext<'_>, view: &ReferralView, notes: &Markup) -
     Card::new(title)
         .live("status")
         .aside(html! { @if is_late { (Tag::warning(t!(context, "web-desk-overdue-3"))) } })
-        .part(facts(context, view, &context.caller.facility).rows())
-        .part(html! { @if !notes.0.is_empty() { div.foot.stack.tight { (notes) } } })
+        .body(facts(context, view, &context.caller.facility))
+        .part(html! { @if !notes.0.is_empty() { div.foot.chips { (notes) } } })
 }
 
 /// Returns the hospitals and the booked place. It leaves out a sender that is the `reader`.
