@@ -6,10 +6,11 @@ use crate::components::{consent, layout};
 use crate::request::calls::reference_by_id;
 use crate::request::context::RequestContext;
 use crate::request::error::PageResult;
-use crate::request::fields::{Fields, with};
+use crate::request::fields::{Fields, Flag, with};
 use crate::ui::{self, Button, Card, Field, Notice};
 use i18n::t;
 use maud::{Markup, html};
+use serde::Deserialize;
 use wire::v1::send_code_request::Use;
 
 /// Renders a button that sends a code with the fields `send`, and a form that submits the code to
@@ -57,17 +58,25 @@ pub fn request_form(context: &RequestContext<'_>, hold: &BookingView) -> Markup 
     } }
 }
 
+#[derive(Deserialize)]
+struct CodeRequest {
+    id: Flag,
+    count: Flag,
+    verify: Flag,
+}
+
 /// Sends a one-time code to the patient of the hold in the `id` field, or else of the current case.
 /// The code confirms a consent or, if the `verify` field is set, verifies the phone number.
 pub async fn send(context: &RequestContext<'_>) -> PageResult {
-    let (person, query, page) = if context.fields.has("id") {
+    let form: CodeRequest = context.form()?;
+    let (person, query, page) = if form.id.is_set() {
         let hold = BookingView::from_id_field(context).await?.commitment;
         (hold.person, with("id", hold.id), "booking")
-    } else if context.fields.has("count") {
+    } else if form.count.is_set() {
         (case::require_case(context)?.person(), series_consent::query(context), "several")
     } else {
         let case = case::require_case(context)?;
-        let page = if context.fields.has("verify") { "details" } else { "consent" };
+        let page = if form.verify.is_set() { "details" } else { "consent" };
         (case.person(), case.query(), page)
     };
     context.mark_present(&person);

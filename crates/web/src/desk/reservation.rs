@@ -207,10 +207,15 @@ pub async fn justification_form(context: &RequestContext<'_>) -> PageResult {
     context.page(&t!(context, "web-desk-case-why-consent", number), body)
 }
 
+#[derive(Deserialize)]
+struct Answer {
+    id: u64,
+    reason: i32,
+}
+
 /// Records the justification.
 pub async fn justify(context: &RequestContext<'_>) -> PageResult {
-    let id = context.required_field("id")?;
-    let reason = context.required_field("reason")?;
+    let Answer { id, reason } = context.form()?;
     rpc_write!(context, Policies.justify(JustifyRequest { id, reason }))?;
     layout::redirect(HOME)
 }

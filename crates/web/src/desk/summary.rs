@@ -117,11 +117,16 @@ pub async fn save(context: &RequestContext<'_>) -> PageResult {
     }
 }
 
+#[derive(Deserialize)]
+struct PathwayChoice {
+    id: u64,
+    pathway: i32,
+}
+
 /// Sets the pathway of the referral `id`. Its page then shows whether the hospital can treat it.
 pub async fn set_pathway(context: &RequestContext<'_>) -> PageResult {
-    let id: u64 = context.required_field("id")?;
+    let PathwayChoice { id, pathway } = context.form()?;
     let name = format!("referrals/{id}");
-    let pathway = context.required_field("pathway")?;
 
     let changed = rpc_write!(
         context,

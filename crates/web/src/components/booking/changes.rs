@@ -108,11 +108,18 @@ async fn undo_cancellation(context: &RequestContext<'_>, name: String) -> PageRe
     context.page(t!(context, "web-booking-booking-restored"), body)
 }
 
+#[derive(Deserialize)]
+struct Move {
+    r#move: u64,
+    following: Flag,
+}
+
 /// Moves the booking in the `move` field to a place, optionally with the `following` visits of its
 /// series. Returns the URL of the new booking.
 pub async fn move_to(context: &RequestContext<'_>, place: &str) -> Result<String, PageError> {
-    let name = format!("bookings/{}", context.required_field::<u64>("move")?);
-    if context.fields.has("following") {
+    let form: Move = context.form()?;
+    let name = format!("bookings/{}", form.r#move);
+    if form.following.is_set() {
         let place = place.to_owned();
         let response =
             rpc_write!(context, Bookings.transfer_series(TransferSeriesRequest { name, place }))?;
