@@ -16,6 +16,7 @@ web-referral-bed-lost = The bed is gone
 web-referral-due = Deadline
 web-referral-due-answer = Answer by
 web-referral-due-treatment = Treatment by
+web-referral-treatment-late = The treatment's time limit has passed
 web-referral-allergies = Allergies: { $text }
 web-referral-allergies-in-note = Allergies: read the note
 web-referral-allergies-unreadable = Allergies: cannot be shown

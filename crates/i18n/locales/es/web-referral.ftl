@@ -16,6 +16,7 @@ web-referral-bed-lost = Se quedó sin cama
 web-referral-due = Límite
 web-referral-due-answer = Límite para responder
 web-referral-due-treatment = Límite para el tratamiento
+web-referral-treatment-late = Ya pasó el límite para el tratamiento
 web-referral-allergies = Alergias: { $text }
 web-referral-allergies-in-note = Alergias: lee la nota
 web-referral-allergies-unreadable = Alergias: no se pueden ver

@@ -1,6 +1,6 @@
 //! The desk's pages for a hold or booking, and for justifying an emergency.
 
-use super::{codes, patient, referral, summary};
+use super::{codes, patient, referral, summary, worklists};
 use crate::components::booking::{self, BookingView};
 use crate::components::page::Page;
 use crate::components::{consent, layout, teleconsultation};
@@ -52,7 +52,7 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
     let page = Page::new(&title).own_heading();
     // Each refresh is a read that goes into the patient's access log.
     let page = if booking.pending_consent_request().is_some() { page.live(&stream) } else { page };
-    page.render(context, body)
+    worklists::with_tab_alert(context, page).await.render(context, body)
 }
 
 /// Returns the number that staff use for a case: the referral's ID or, without a referral, the

@@ -1,6 +1,6 @@
 //! A referral's page at the desk: the sender's alerts, next task and other actions.
 
-use super::{destination, pathways, patient, referral, summary, ward_call};
+use super::{destination, pathways, patient, referral, summary, ward_call, worklists};
 use crate::components::page::Page;
 use crate::components::{booking, datetime, layout};
 use crate::referrals::next_step::Task;
@@ -11,7 +11,7 @@ use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult};
 use crate::request::fields::{Flag, with};
 use crate::request::portal::HOME;
-use crate::ui::{self, Button, Card, Icon, Notice};
+use crate::ui::{self, Button, Card, Icon, Notice, Tag};
 use i18n::t;
 use input::values::need::ParsedNeed;
 use maud::{Markup, html};
@@ -64,7 +64,7 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
     let title = referral::number(context, &view.item);
     let stream = with("of", "referral").with("id", query.id).to_url("live");
     let page = Page::new(&title).layout("case").own_heading().live(&stream);
-    page.render(context, view.render(context, parts))
+    worklists::with_tab_alert(context, page).await.render(context, view.render(context, parts))
 }
 
 /// Whether another facility sent the referral, and the clerk neither made it nor attends its
@@ -100,8 +100,14 @@ fn sender_parts(context: &RequestContext<'_>, view: &ReferralView, alerts: Marku
         @if let (Some(current), None) = (&item.acknowledgement, &urgent_call) {
             p { (ward_call::tag(context, current)) }
         }
-        // The transfer must not wait for the call.
-        @if urgent_call.is_some() { (ui::optional(departure(context, view, false))) }
+        @if let (Some(time), Some(_)) = (item.announced_time, &item.alternative) {
+            @let time = context.format_short_time(time, &item.time_zone);
+            (Tag::plain(html! { (t!(context, "web-desk-announced-arrival")) ": " (time) }))
+        }
+        // Neither a call nor an alert may block the transfer.
+        @if urgent_call.is_some() || is_in_doubt(item) {
+            (ui::optional(departure(context, view, false)))
+        }
         @if let Some(call) = call { (call.detail) (call.action) }
         @if item.stage() == Stage::Searching && item.waits_for.is_empty() {
             p { (t!(context, "web-desk-no-place-type-available-within")) }
@@ -114,8 +120,7 @@ fn sender_parts(context: &RequestContext<'_>, view: &ReferralView, alerts: Marku
 
     PortalParts {
         alerts,
-        needs_decision: item.alternative.is_some()
-            || !matches!(item.alert(), BedAlert::Unspecified | BedAlert::DestinationChanged),
+        needs_decision: item.alternative.is_some(),
         task: urgent_call.or_else(|| next_task(context, view)),
         exit: ui::optional(view.is_due().then_some(exit)),
         remarks,
@@ -168,6 +173,11 @@ fn render_alerts(
     }
 }
 
+/// Whether an alert questions the destination, so that leaving is not the obvious next step.
+fn is_in_doubt(item: &v1::Referral) -> bool {
+    !matches!(item.alert(), BedAlert::Unspecified | BedAlert::DestinationChanged)
+}
+
 fn next_task(context: &RequestContext<'_>, view: &ReferralView) -> Option<Task> {
     let item = &view.item;
     let awaits_consent =
@@ -182,6 +192,7 @@ fn next_task(context: &RequestContext<'_>, view: &ReferralView) -> Option<Task> 
             let link = booking_link(item, t!(context, "web-desk-ask-patient-consent"))?;
             Some(Task::new(t!("web-referral-task-consent"), link.main()))
         }
+        _ if is_in_doubt(item) => None,
         Stage::Departed if item.alert != 0 => {
             let link = form_link(context, item, "departure")?;
             Some(Task::new(t!("web-referral-task-new-arrival"), link.main()))

@@ -94,14 +94,19 @@ impl Worklists {
         self.referrals.iter().flat_map(|list| list.iter().take(ROWS_MAX))
     }
 
-    /// Renders a page beside the size of each list. The browser's tab shows the number of alerts.
-    fn frame(&self, context: &RequestContext<'_>, mut page: Page<'_>, body: &Markup) -> PageResult {
+    /// Shows the number of destinations to check in the browser's tab.
+    fn alert<'a>(&self, context: &RequestContext<'_>, page: Page<'a>) -> Page<'a> {
+        let text = t!(context, "web-desk-check-destination");
+        match self.referrals[0].len() + self.beds.len() {
+            0 => page,
+            count => page.tab_alert(&format!("({count}) {text}")),
+        }
+    }
+
+    /// Renders a page beside the size of each list.
+    fn frame(&self, context: &RequestContext<'_>, page: Page<'_>, body: &Markup) -> PageResult {
         let mut sizes = self.referrals.each_ref().map(Vec::len);
         sizes[0] += self.beds.len();
-        if sizes[0] > 0 {
-            let alerts = t!(context, "web-desk-check-destination");
-            page = page.tab_alert(&format!("({}) {alerts}", sizes[0]));
-        }
 
         let title = t!(context, "web-desk-pending-work");
         let justify = ("justify", Icon::Shield, t!("web-desk-emergencies-justify"));
@@ -116,7 +121,7 @@ impl Worklists {
                     .icon(icon).count(count, is_urgent))
             }
         } };
-        page.render(context, html! { (body) (sidebar) })
+        self.alert(context, page).render(context, html! { (body) (sidebar) })
     }
 }
 
@@ -129,6 +134,14 @@ pub async fn page_with_sidebar(
     match Box::pin(Worklists::fetch(context)).await {
         Ok(lists) => lists.frame(context, page, &body),
         Err(_) => page.render(context, body),
+    }
+}
+
+/// Adds the worklists' alerts to the tab of a page that has no sidebar.
+pub async fn with_tab_alert<'a>(context: &RequestContext<'_>, page: Page<'a>) -> Page<'a> {
+    match Box::pin(Worklists::fetch(context)).await {
+        Ok(lists) => lists.alert(context, page),
+        Err(_) => page,
     }
 }
 

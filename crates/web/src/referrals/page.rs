@@ -207,7 +207,7 @@ impl ReferralView {
         };
         let steps = (!parts.needs_decision).then(|| self.history.render_progress(context, self));
         // Without another task, the missing note is the next step itself.
-        let is_busy = parts.task.is_some() || parts.needs_decision;
+        let is_busy = parts.task.is_some() || self.item.alert != 0;
         let missing_note = next_step::missing_note(self).filter(|_| is_busy).map(|text| {
             let link = next_step::note_link(context, self, NoteKind::Transfer);
             Notice::warning(context.translate(text)).action(link)

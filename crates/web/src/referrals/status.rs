@@ -7,6 +7,7 @@ use crate::request::calls::facility_prefix;
 use crate::request::context::RequestContext;
 use crate::ui::{self, Card, Countdown, Facts, Item, Tag};
 use i18n::t;
+use ledger::model::Moment;
 use maud::{Markup, html};
 use output::tables::labels;
 use wire::v1::{self, BedAlert, OfferAnswer, ReferralStage as Stage, TreatmentTier};
@@ -27,17 +28,22 @@ pub fn deadline(context: &RequestContext<'_>, view: &ReferralView) -> Option<Cou
         _ => return None,
     };
 
-    let primary = item.treatment.as_ref().filter(|it| it.tier() == TreatmentTier::Primary);
-    let start = item.need.as_ref().and_then(|need| need.onset_time).or(item.request_time);
-    let limit = primary.zip(start).filter(|_| view.is_due()).and_then(|(treatment, start)| {
-        wire::time::timestamp(datetime::moment(start).plus_seconds(treatment.limit_seconds.into()))
-    });
-
+    // A missed treatment limit is a warning on the status, and must not hide when the bed is lost.
+    let limit =
+        treatment_limit(view).filter(|it| *it > context.now).and_then(wire::time::timestamp);
     let all = [of_stage, (limit, t!("web-referral-due-treatment"))].into_iter();
     let all = all.filter_map(|(time, label)| Some((time?, context.translate(label))));
     let (time, label) = all.min_by_key(|(time, _)| time.seconds)?;
     let clock = format!("{label}: {}", context.format_short_time(time, &item.time_zone));
     Some(Countdown { clock, ..context.deadline(time, &item.time_zone) })
+}
+
+/// Returns the limit of the preferred treatment, while the patient is on the way to it.
+fn treatment_limit(view: &ReferralView) -> Option<Moment> {
+    let item = &view.item;
+    let treatment = item.treatment.as_ref().filter(|it| it.tier() == TreatmentTier::Primary)?;
+    let start = item.need.as_ref()?.onset_time.or(item.request_time)?;
+    view.is_due().then(|| datetime::moment(start).plus_seconds(treatment.limit_seconds.into()))
 }
 
 /// Names a referral's stage and, if it is closed, the reason.
@@ -60,11 +66,15 @@ pub fn card(context: &RequestContext<'_>, view: &ReferralView, notes: &Markup) -
         (Stage::Accepted, _) if view.is_for_bed() => t!(context, "web-booking-bed-booked"),
         _ => &stage_label(context, item),
     };
-    let is_late = item.escalate_time.is_some() && item.alert == 0;
+    let warning = if treatment_limit(view).is_some_and(|limit| limit <= context.now) {
+        Some(t!(context, "web-referral-treatment-late"))
+    } else {
+        (item.escalate_time.is_some() && item.alert == 0).then(|| t!(context, "web-desk-overdue-3"))
+    };
 
     Card::new(title)
         .live("status")
-        .aside(html! { @if is_late { (Tag::warning(t!(context, "web-desk-overdue-3"))) } })
+        .aside(ui::optional(warning.map(Tag::warning)))
         .body(facts(context, view, &context.caller.facility))
         .part(html! { @if !notes.0.is_empty() { div.foot.chips { (notes) } } })
 }
