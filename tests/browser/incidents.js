@@ -100,7 +100,7 @@ export const incidentTasks = {
     await desk.page.fill("#find", `${id}-001`);
     await desk.submit();
     await desk.activate("Rojo", "#assignment");
-    await desk.expectText("Sin confirmar", "incident-patient");
+    await desk.expectText("Sin «Enterado»", "incident-patient");
     const retriaged = await first();
     await desk.activate(/./, "#alternatives");
     assert.notEqual((await first()).facility, retriaged.facility);

@@ -64,7 +64,7 @@ web-operator-more-areas = More
 web-operator-national = National occupancy
 web-operator-occupancy = Occupancy
 # A change in occupancy, in percentage points.
-web-operator-points = { $change } pts
+web-operator-points = { $change } pp
 # Follows the change in occupancy over the last day.
 web-operator-in-day = in 24 h
 web-operator-of-beds = { $all ->

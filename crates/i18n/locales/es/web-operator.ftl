@@ -62,7 +62,7 @@ web-operator-add-service-2 = Agregar el servicio
 web-operator-more-areas = Más
 web-operator-national = Ocupación nacional
 web-operator-occupancy = Ocupación
-web-operator-points = { $change } pts
+web-operator-points = { $change } pp
 web-operator-in-day = en 24 h
 web-operator-of-beds = { $all ->
     [one] { $taken } de { $all } cama
