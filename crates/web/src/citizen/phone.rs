@@ -4,8 +4,8 @@ use super::details;
 use crate::components::layout;
 use crate::request::calls::reference_by_id;
 use crate::request::context::RequestContext;
-use crate::request::error::{PageResult, Required};
-use crate::request::fields::{Fields, with};
+use crate::request::error::PageResult;
+use crate::request::fields::Fields;
 use crate::ui::{self, Button, Card, Field, Icon, Tag};
 use i18n::t;
 use ledger::model::Moment;
@@ -38,9 +38,10 @@ pub async fn send_code(context: &RequestContext<'_>) -> PageResult {
     let person = reference_by_id(&context.caller.person);
     let code_use = Use::ConfirmPhone.into();
     let sent = rpc_write!(context, Messages.send_code(SendCodeRequest { person, code_use }))?;
-    layout::redirect(
-        &with("until", sent.expire_time.required("expire_time")?.seconds).to_url("phone"),
-    )
+
+    // A resubmitted form gets no expiry if its code has been used.
+    let until = sent.expire_time.map(|time| time.seconds);
+    layout::redirect(&Fields::default().with_some("until", until).to_url("phone"))
 }
 
 /// Renders the form for entering the one-time code. The `until` field holds the code's expiry time.
