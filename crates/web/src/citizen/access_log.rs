@@ -13,6 +13,7 @@ use client::limits::HISTORY_PAGE_MAX;
 use i18n::t;
 use maud::{Markup, html};
 use prost_types::Timestamp;
+use serde::Deserialize;
 use std::cmp::Reverse;
 use wire::v1::{self, event::Happening};
 
@@ -83,9 +84,8 @@ struct Log {
     complete_from: Option<u64>,
 }
 
-async fn fetch_log(context: &RequestContext<'_>) -> Result<Log, PageError> {
+async fn fetch_log(context: &RequestContext<'_>, mut from: String) -> Result<Log, PageError> {
     let mut log = Log::default();
-    let mut from = context.fields.text("from").to_owned();
     for _ in 0..ACCESS_PAGES_MAX {
         let person = context.caller.person.clone();
         let page_size = HISTORY_PAGE_MAX;
@@ -110,13 +110,20 @@ fn describe(context: &RequestContext<'_>, event: &v1::Event) -> String {
     Vec::from_iter([text].into_iter().chain(events::legal_basis(context, event))).join(". ")
 }
 
-/// Lists the other people who read the patient's data or made decisions about the patient. For
-/// paging, the `from` field holds a page token, and only events older than the revision in the
-/// `before` field are shown.
+#[derive(Deserialize)]
+struct Query {
+    /// The page token.
+    #[serde(default)]
+    from: String,
+    /// The revision before which the page starts.
+    before: Option<u64>,
+}
+
+/// Lists the other people who read the patient's data or made decisions about the patient.
 pub async fn page(context: &RequestContext<'_>) -> PageResult {
-    let log = fetch_log(context).await?;
-    let revisions =
-        log.complete_from.unwrap_or(0)..context.fields.parsed("before").unwrap_or(u64::MAX);
+    let Query { from, before } = context.form()?;
+    let log = fetch_log(context, from).await?;
+    let revisions = log.complete_from.unwrap_or(0)..before.unwrap_or(u64::MAX);
     let mut all = Vec::new();
     for event in log.events {
         if event.author != context.caller.author && revisions.contains(&event.revision) {

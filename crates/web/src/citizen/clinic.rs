@@ -10,6 +10,7 @@ use crate::request::fields::with;
 use crate::ui::{self, Button, Notice};
 use i18n::t;
 use maud::html;
+use serde::Deserialize;
 use std::cmp::Reverse;
 use wire::v1::list_booking_history_request::By;
 use wire::v1::service_kind::Kind;
@@ -114,14 +115,21 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
     context.page(title, body)
 }
 
+#[derive(Deserialize)]
+struct Choice {
+    #[serde(default)]
+    facility: String,
+    id: Option<u64>,
+}
+
 /// Saves the `facility` field as the patient's usual clinic, or clears that choice if the field is
 /// empty. Then redirects to the booking in the `id` field, if there is one.
 pub async fn save(context: &RequestContext<'_>) -> PageResult {
-    let home_facility = context.fields.text("facility").to_owned();
+    let Choice { facility: home_facility, id } = context.form()?;
     let clear = home_facility.is_empty().then(|| "home_facility".to_owned());
     let changed = v1::PersonDetails { home_facility, ..Default::default() };
     details::put(context, changed, clear.into_iter().collect()).await?;
-    layout::redirect(&match context.fields.parsed::<u64>("id") {
+    layout::redirect(&match id {
         Some(id) => format!("{}&clinic=1", booking::url(id)),
         None => details::SAVED_URL.to_owned(),
     })

@@ -7,10 +7,11 @@ use crate::limits::PLACES_SHOWN;
 use crate::request::calls::linearizable;
 use crate::request::context::RequestContext;
 use crate::request::error::PageResult;
-use crate::request::fields::with;
+use crate::request::fields::{Flag, with};
 use crate::ui::{self, Button, Card, Icon, Item, Notice, Tag};
 use i18n::t;
 use maud::{Markup, html};
+use serde::Deserialize;
 use wire::v1;
 
 /// Lists the nearest facilities of the user's institution that offer the service, whether or not
@@ -125,10 +126,16 @@ fn delivery_card(context: &RequestContext<'_>, details: Option<&v1::PersonDetail
     })
 }
 
+#[derive(Deserialize)]
+struct Change {
+    service: String,
+    join: Flag,
+}
+
 /// Joins or leaves the waiting list of `service`.
 pub async fn join_or_leave(context: &RequestContext<'_>) -> PageResult {
-    let service = context.required_field("service")?;
-    if context.fields.has("join") {
+    let Change { service, join } = context.form()?;
+    if join.is_set() {
         rpc_write!(context, Bookings.join_waiting_list(JoinWaitingListRequest { service }))?;
     } else {
         rpc_write!(context, Bookings.leave_waiting_list(LeaveWaitingListRequest { service }))?;

@@ -13,6 +13,7 @@ use i18n::t;
 use ledger::model::Moment;
 use maud::{Markup, html};
 use output::tables::NO_FACILITY;
+use serde::Deserialize;
 use std::collections::BTreeSet;
 use wire::convert::consent_term;
 use wire::time::timestamp;
@@ -163,12 +164,20 @@ pub fn request_card(context: &RequestContext<'_>, hold: &BookingView) -> Markup 
     html! { div tabindex="-1" autofocus { (question) } }
 }
 
+#[derive(Deserialize)]
+struct Answer {
+    question: u64,
+    /// When the consent ends, in seconds; absent if the patient declines.
+    until: Option<u64>,
+}
+
 /// Records the patient's answer to a consent request. If the patient consents, also confirms the
 /// hold, provided that the signed-in user created it, or is a clerk who may change it.
 pub async fn answer(context: &RequestContext<'_>) -> PageResult {
+    let Answer { question, until } = context.form()?;
     // Send the end that the page showed, not a term, so that the patient gets exactly the date that
     // they agreed to.
-    let until_time = context.fields.parsed("until").map(Moment::from_seconds).and_then(timestamp);
+    let until_time = until.map(Moment::from_seconds).and_then(timestamp);
     let granted = until_time.is_some();
     // Take the patient from the hold, because the clerk who witnesses the answer may not be the one
     // who created the hold.
@@ -176,7 +185,7 @@ pub async fn answer(context: &RequestContext<'_>) -> PageResult {
     rpc_write!(
         context,
         Consents.answer_consent_request(AnswerConsentRequestRequest {
-            id: context.required_field("question")?,
+            id: question,
             given: consent_statement(context),
             granted,
             until_time,

@@ -12,14 +12,22 @@ use base64::prelude::{BASE64_URL_SAFE_NO_PAD as BASE64, Engine};
 use i18n::t;
 use maud::html;
 use prost::Message;
+use serde::Deserialize;
 use wire::v1;
 
 /// The prefix of the line that holds the proof.
 const PROOF_PREFIX: &str = "cupo-receipt-1:";
 
+#[derive(Deserialize)]
+struct Query {
+    id: Option<u64>,
+    revision: Option<u64>,
+}
+
 /// Downloads the receipt of `revision`, or of the latest event of the booking `id`.
 pub async fn download(context: &RequestContext<'_>) -> PageResult {
-    let revision = match context.fields.parsed("id") {
+    let Query { id, revision } = context.form()?;
+    let revision = match id {
         Some(id) => {
             let mut all = events::booking_history(context, id).await?;
             all.retain(|event| {
@@ -27,11 +35,11 @@ pub async fn download(context: &RequestContext<'_>) -> PageResult {
             });
             all.last().ok_or(PageError::NotFound)?.revision
         }
-        None => context.required_field("revision")?,
+        None => revision.ok_or(PageError::NotFound)?,
     };
     let proof = rpc!(context, Audit.prove(ProveRequest { revision }))?;
     let fields = with("revision", revision)
-        .with("id", context.fields.text("id"))
+        .with_some("id", id)
         .with("proof", BASE64.encode(proof.encode_to_vec()));
     let text = format!(
         "{}\n\n{PROOF_PREFIX}{fields}\n",

@@ -3,9 +3,11 @@
 use crate::components::{icalendar, layout};
 use crate::request::context::RequestContext;
 use crate::request::error::PageResult;
+use crate::request::fields::Flag;
 use crate::ui::{self, Button, Notice};
 use i18n::t;
 use maud::html;
+use serde::Deserialize;
 
 /// Renders the buttons that create or revoke the calendar subscription URL.
 pub async fn page(context: &RequestContext<'_>) -> PageResult {
@@ -22,10 +24,17 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
     context.page(t!(context, "web-appointments-calendar"), ui::panel(body))
 }
 
+#[derive(Deserialize)]
+struct Change {
+    #[serde(default)]
+    service: String,
+    end: Flag,
+}
+
 /// Creates or revokes the calendar subscription URL.
 pub async fn create_or_revoke(context: &RequestContext<'_>) -> PageResult {
-    let service = context.fields.text("service").to_owned();
-    if context.fields.has("end") {
+    let Change { service, end } = context.form()?;
+    if end.is_set() {
         rpc_write!(context, Access.end_calendar(EndCalendarRequest { service }))?;
         return layout::redirect(
             &context.fields.only(&["service"]).with("ended", 1).to_url("subscription"),
