@@ -195,21 +195,20 @@ impl DemoRun<'_> {
         ));
         let rate = self.demo.rate;
         let seed = self.demo.seed;
-        let mut spared = Vec::new();
+        let session = Arc::clone(&desk_session);
+        let mut desks =
+            LoadGenerator::new(session, Arc::clone(&counters), Arc::clone(&history), rate)
+                .with_sample_names_at(&manual_facility);
         if let Some(own) = own
             && has_samples
         {
-            spared.push(manual_facility.clone());
+            let mut spared = vec![manual_facility];
             spared.extend(samples::heart_centres(&own).iter().map(samples::facility_name));
+            desks = desks.sparing(spared);
             let counter = samples::at_counter(new_session(&addresses)?, &own);
-            let session = Arc::clone(&desk_session);
-            let cases = samples::run_sample_cases(session, counter, own, others, seed);
+            let cases = samples::run_sample_cases(desk_session, counter, own, others, seed);
             tasks.spawn(stop.clone().run_until_cancelled_owned(cases).map(drop));
         }
-        let desks =
-            LoadGenerator::new(desk_session, Arc::clone(&counters), Arc::clone(&history), rate)
-                .with_sample_names_at(&manual_facility)
-                .sparing(spared);
         let booking_stop = stop.clone();
         tasks.spawn(async move { desks.run(rate, seed, booking_stop).await });
         self.monitor(&mut screen, &mut events, &counters).await?;

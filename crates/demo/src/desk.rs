@@ -5,6 +5,7 @@
 use super::counters::Counters;
 use super::history::{History, Outcome, Person};
 use super::people::{DESK_AUTHOR, register_with_consent};
+use super::samples::OTHER_HOSPITALS_DESK;
 use bytes::Bytes;
 use client::{ClientError, Session, call, is_final};
 use geography::STATES;
@@ -21,7 +22,7 @@ use wire::v1::booking_service_client::BookingServiceClient;
 use wire::v1::need::Kind;
 use wire::v1::place::Place as PlaceName;
 use wire::v1::{
-    AgeGroup, BedArea, BedNeed, BookRequest, CancelBookingRequest, CandidateView,
+    AgeGroup, Author, BedArea, BedNeed, BookRequest, CancelBookingRequest, CandidateView,
     ConfirmHoldRequest, CreateHoldRequest, GrantResponse, Leg, Need, Place, Position,
     SearchPlacesRequest, SlotNeed, Specialty,
 };
@@ -51,6 +52,7 @@ pub struct LoadGenerator {
     history: Arc<History>,
     live_bookings: Arc<Mutex<VecDeque<LiveBooking>>>,
     live_max: usize,
+    author: Author,
     /// The facility whose patients get sample names.
     named_facility: Option<Arc<str>>,
     /// The facilities at which the desks never book.
@@ -81,15 +83,16 @@ impl LoadGenerator {
             history,
             live_bookings,
             live_max,
+            author: DESK_AUTHOR,
             named_facility: None,
             spared_facilities: Arc::default(),
         }
     }
 
-    /// Keeps the desks' short-lived bookings away from these facilities.
+    /// Keeps the desks' short-lived bookings away from these facilities and the visitor's worklists.
     #[must_use]
     pub fn sparing(self, facilities: Vec<String>) -> Self {
-        Self { spared_facilities: facilities.into(), ..self }
+        Self { spared_facilities: facilities.into(), author: OTHER_HOSPITALS_DESK, ..self }
     }
 
     /// Gives sample names to the patients who are booked at this facility.
@@ -191,7 +194,7 @@ impl LoadGenerator {
         let request = BookRequest {
             legs: items,
             person: Bytes::copy_from_slice(&person),
-            author: Some(DESK_AUTHOR),
+            author: Some(self.author),
             request_id: Uuid::now_v7().to_string(),
             ..BookRequest::default()
         };
@@ -206,7 +209,7 @@ impl LoadGenerator {
         let request = CreateHoldRequest {
             legs: items,
             person: Bytes::copy_from_slice(&person),
-            author: Some(DESK_AUTHOR),
+            author: Some(self.author),
             request_id: Uuid::now_v7().to_string(),
             ..CreateHoldRequest::default()
         };
@@ -217,7 +220,7 @@ impl LoadGenerator {
         let request = ConfirmHoldRequest {
             name,
             fencing: granted.fencing,
-            author: Some(DESK_AUTHOR),
+            author: Some(self.author),
             request_id: Uuid::now_v7().to_string(),
             ..ConfirmHoldRequest::default()
         };
@@ -237,7 +240,7 @@ impl LoadGenerator {
         self.history.record(person, Outcome::Cancelled { id, confirmed: false });
         let request = CancelBookingRequest {
             name: format!("bookings/{id}"),
-            author: Some(DESK_AUTHOR),
+            author: Some(self.author),
             request_id: Uuid::now_v7().to_string(),
             ..CancelBookingRequest::default()
         };

@@ -28,7 +28,7 @@ mod staff;
 pub(crate) use beds::heart_centres;
 pub(crate) use clinic::open_clinic;
 pub(crate) use patients::{put_sample_details, set_login_names};
-pub(crate) use staff::issue_job_tokens;
+pub(crate) use staff::{OTHER_HOSPITALS_DESK, issue_job_tokens};
 
 use client::Session;
 use std::fmt::Display;

@@ -196,15 +196,7 @@ async fn follow(session: &Session, name: String, case: Case<'_>) -> Result<(), C
     let response = session.read(call!(Referrals::get_referral, request)).await?;
     let referral = response.referral.ok_or(ClientError::IncompleteResponse { what: "referral" })?;
     if referral.stage() == Stage::Searching {
-        let name = referral.name;
-        let reason = v1::CloseReason::TakenElsewhere.into();
-        send!(
-            session,
-            case.author,
-            Referrals::close_referral,
-            CloseReferralRequest { name, reason }
-        )?;
-        return Ok(());
+        return close(session, referral.name, case.author).await;
     }
 
     let open = referral.offers.iter().filter(|offer| offer.answer() == v1::OfferAnswer::Open);
@@ -218,7 +210,9 @@ async fn follow(session: &Session, name: String, case: Case<'_>) -> Result<(), C
             request_id: request_id(),
             ..Default::default()
         };
-        session.send(call!(Referrals::answer_offer, request)).await?;
+        if session.send(call!(Referrals::answer_offer, request)).await.is_err() {
+            return close(session, referral.name, case.author).await;
+        }
     }
     if let Some(awaited) = referral.acknowledgement {
         let request = v1::AcknowledgeReferralRequest {
@@ -252,4 +246,11 @@ async fn follow(session: &Session, name: String, case: Case<'_>) -> Result<(), C
 
     let name = departed.commitment;
     send!(session, OPERATOR, Bookings::record_discharge, RecordDischargeRequest { name }).map(drop)
+}
+
+/// Ends a referral that found no bed.
+async fn close(session: &Session, name: String, author: v1::Author) -> Result<(), ClientError> {
+    let reason = v1::CloseReason::TakenElsewhere.into();
+    send!(session, author, Referrals::close_referral, CloseReferralRequest { name, reason })
+        .map(drop)
 }

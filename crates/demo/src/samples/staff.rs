@@ -23,7 +23,7 @@ const JOB_HOLDERS: [(Job, &str); 7] = [
 pub(super) const RECEPTIONIST: v1::Author = job_author(Job::Unspecified);
 
 /// The desk that refers patients from other hospitals.
-pub(super) const OTHER_HOSPITALS_DESK: v1::Author =
+pub(crate) const OTHER_HOSPITALS_DESK: v1::Author =
     v1::Author { principal: 101, role: v1::Role::Desk as i32 };
 
 pub(super) const fn job_author(job: Job) -> v1::Author {
