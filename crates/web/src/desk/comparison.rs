@@ -15,6 +15,8 @@ use wire::v1::{self, TreatmentTier};
 pub struct Hospital<'a> {
     pub facility: &'a v1::Facility,
     pub travel_seconds: u32,
+    /// Without a road, the travel time means nothing.
+    pub has_road: bool,
     pub wait_seconds: u32,
     pub treatment: Option<&'a v1::Treatment>,
     /// The capabilities that the search checked, besides those of the treatment.
@@ -89,7 +91,8 @@ impl Comparison<'_> {
     /// Returns the minutes by which a hospital misses the limit of the preferred treatment.
     pub fn minutes_late(&self, hospital: &Hospital<'_>) -> Option<u32> {
         let seconds = hospital.seconds_to_treatment().saturating_add(self.elapsed_seconds?);
-        Some(seconds.saturating_sub(hospital.limit_seconds()?).div_ceil(60))
+        let limit = hospital.limit_seconds().filter(|_| hospital.has_road)?;
+        Some(seconds.saturating_sub(limit).div_ceil(60))
     }
 
     /// Renders a tag for each reason against a hospital.

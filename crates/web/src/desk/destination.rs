@@ -115,6 +115,7 @@ fn alternative_card(
     let hospital = Hospital {
         facility: directory.get(&ward.service),
         travel_seconds: ward.way_seconds,
+        has_road: true,
         wait_seconds: ward.wait_seconds,
         treatment: ward.treatment.as_ref(),
         checked: need.map_or(&[], |need| &need.capabilities),

@@ -41,7 +41,7 @@ routes! {
     GET "case" => case::page;
     POST "case" => editor::submit;
     POST "onset" => onset::submit;
-    GET "hours" => results::hours_page;
+    GET "hours" => take::hours_page;
     POST "keep" => take::hold;
     GET "agreed" => agreed::page;
     POST "agreed" => take::hold;

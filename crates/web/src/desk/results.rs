@@ -8,7 +8,7 @@ use crate::components::{datetime, hours, near, nearby_map, places};
 use crate::limits::PLACES_SHOWN;
 use crate::request::calls::{FacilityDirectory, allow_stale};
 use crate::request::context::RequestContext;
-use crate::request::error::{PageError, PageResult, Required};
+use crate::request::error::{PageError, Required};
 use crate::request::fields::Fields;
 use crate::ui::{self, Button, Card, Icon, Item, NextStep, Notice, Tag};
 use i18n::t;
@@ -144,6 +144,9 @@ impl<'a> Results<'a> {
             (ui::optional(self.duplicate.as_ref()))
             (pathways::render_warnings(context, request))
             (pathways::render_plan(context, remedies.plan.as_ref()))
+            @if self.is_own_best {
+                (Notice::warning(t!(context, "pathway-transfer-gains-nothing")))
+            }
             div.split.results {
                 div.column {
                     @if self.must_refer() { (self.referral_step()) }
@@ -208,6 +211,10 @@ impl<'a> Results<'a> {
         }
 
         let count = rows.len();
+        let needs_bed = self.request.rule.is_some() && !pathways::has_preferred_bed(self.request);
+        let is_late = needs_bed && in_time == 0;
+        // A plan is already a warning, and a second one would push a phone's button out of view.
+        let has_plan = count > 0 && self.remedies.plan.is_some();
         let title = if count == 0 {
             for (place, without) in relaxed(&self.remedies) {
                 rows.push(self.row(comparison, place, Listing::Relaxed(without))?);
@@ -217,7 +224,7 @@ impl<'a> Results<'a> {
             t!(context, "web-desk-appointments-found", count)
         } else if in_time > 0 {
             t!(context, "pathway-options-in-time", count = in_time)
-        } else if self.request.rule.is_some() && !pathways::has_preferred_bed(self.request) {
+        } else if is_late && has_plan {
             t!(context, "pathway-none-in-time").to_owned()
         } else {
             t!(context, "web-desk-beds-found", count)
@@ -225,7 +232,10 @@ impl<'a> Results<'a> {
 
         let legend = ui::optional(self.request.is_bed().then(|| comparison.legend()));
         let card = Card::new(title).id("places").aside(legend);
-        Ok(html! { @if !rows.is_empty() { (card.list(rows)) } })
+        Ok(html! {
+            @if is_late && !has_plan { (Notice::warning(t!(context, "pathway-none-in-time"))) }
+            @if !rows.is_empty() { (card.list(rows)) }
+        })
     }
 
     fn call_first(&self, place: &v1::Candidate) -> Markup {
@@ -242,7 +252,6 @@ impl<'a> Results<'a> {
         let query = need::query(context);
         let notes = html! {
             (pathways::render_rule(context, self.request)?)
-            @if self.is_own_best { p { (t!(context, "pathway-transfer-gains-nothing")) } }
             @if !self.must_refer() {
                 small {
                     @if self.request.is_emergency { (t!(context, "web-desk-sending-explained")) }
@@ -250,7 +259,6 @@ impl<'a> Results<'a> {
                     " " span.scripted { (t!(context, "web-desk-use-choose-enter-take")) }
                 }
                 (self.refer_button().post("refer", query.clone()))
-                small { (t!(context, "web-desk-referral-explained")) }
             }
             @if self.request.is_bed() {
                 (Button::link(t!(context, "web-desk-agreed"), query.to_url("agreed")).quiet())
@@ -297,6 +305,7 @@ impl<'a> Results<'a> {
         Ok(Hospital {
             facility: self.directory.get(&place.facility),
             travel_seconds: cost.way_seconds,
+            has_road: !place.unreachable,
             wait_seconds: cost.wait_seconds,
             treatment: place.treatment.as_ref(),
             checked: if is_checked { required } else { &[] },
@@ -478,17 +487,4 @@ fn relaxation(fields: Fields, place: &v1::Candidate, listing: Listing) -> Fields
         }
         _ => fields,
     }
-}
-
-/// Renders the days and times of one service.
-pub async fn hours_page(context: &RequestContext<'_>) -> PageResult {
-    if context.fields.has("several") {
-        let link = |slot: Fields, hour: &str| Button::link(hour, slot.to_url("several")).render();
-        return hours::page(context, link).await;
-    }
-
-    let button = |slot: Fields, hour: &str| {
-        Button::submit(hour).post(if slot.has("move") { "move" } else { "keep" }, slot)
-    };
-    hours::page(context, button).await
 }

@@ -237,3 +237,16 @@ async fn finish(
     };
     layout::redirect(&query.to_url(page))
 }
+
+/// Renders the days and times of one service.
+pub async fn hours_page(context: &RequestContext<'_>) -> PageResult {
+    if context.fields.has("several") {
+        let link = |slot: Fields, hour: &str| Button::link(hour, slot.to_url("several")).render();
+        return hours::page(context, link).await;
+    }
+
+    let button = |slot: Fields, hour: &str| {
+        Button::submit(hour).post(if slot.has("move") { "move" } else { "keep" }, slot)
+    };
+    hours::page(context, button).await
+}
