@@ -2,8 +2,8 @@
 //! client.
 //!
 //! The entry point is [`WebUi`]. A request gets a context (`request`), is authenticated (`login`),
-//! and is routed (`routes`) to its portal: `citizen`, `desk`, `ward`, `operator` or `auditor`. Pages
-//! are composed of the design system in `ui`, and portals share `components` and the pages of
+//! and is routed (`routes`) to its portal: `citizen`, `desk`, `ward`, `operator` or `auditor`.
+//! Pages are composed of the design system in `ui`. Portals share `components`, and the pages of
 //! `care`. Texts are the `web-*` messages of the `i18n` crate, and `translation` loads additional
 //! languages. `help` serves the user `guides`.
 //!
