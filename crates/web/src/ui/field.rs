@@ -54,9 +54,10 @@ impl Field {
         Self::input("text", name, label)
     }
 
-    /// Creates a field for a file of the types in `accept`.
+    /// Creates a field for a file of the types in `accept`, or of any type if that is empty.
     pub fn file(name: &str, label: impl Render, accept: &'static str) -> Self {
-        Self { accept: Some(accept), autocomplete: None, ..Self::input("file", name, label) }
+        let accept = Some(accept).filter(|types| !types.is_empty());
+        Self { accept, autocomplete: None, ..Self::input("file", name, label) }
     }
 
     /// Creates a drop-down list from values and their labels.
