@@ -106,7 +106,7 @@ export async function startProviders(demo) {
         assert.ok(seconds < 120, "the token is renewed");
         await user.page.waitForTimeout(1000);
         await user.open("/web/desk/");
-        await user.expectText("Credencial o CURP");
+        await user.expectText("Atender a un paciente");
       }
       await user.activate("Cerrar sesión");
       await user.open("/web/desk/");
