@@ -89,7 +89,7 @@ impl LoadGenerator {
         }
     }
 
-    /// Keeps the desks' short-lived bookings away from these facilities and the visitor's worklists.
+    /// Keeps the desks' short-lived bookings off these facilities and the visitor's worklists.
     #[must_use]
     pub fn sparing(self, facilities: Vec<String>) -> Self {
         Self { spared_facilities: facilities.into(), author: OTHER_HOSPITALS_DESK, ..self }

@@ -67,7 +67,8 @@ fn hero(context: &RequestContext<'_>, country: Option<&v1::GetOccupancyResponse>
             @let share = map::percent_text(country.total.as_ref().and_then(|it| it.beds?.percent));
             (map::render(context, &country.states, |_| None))
             figcaption.stack.tight {
-                b { (t!(context, "web-front-intensive-at", percent = share)) } (map::legend(context))
+                b { (t!(context, "web-front-intensive-at", percent = share)) }
+                (map::legend(context))
             }
         } }
     } }
