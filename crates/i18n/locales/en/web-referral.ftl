@@ -12,6 +12,7 @@ web-referral-sending-facility = Sending facility
 web-referral-receiving-facility = Receiving facility
 web-referral-need = Needs
 web-referral-place = Service
+web-referral-no-place-yet = No place is confirmed yet
 web-referral-bed-lost = The bed is gone
 web-referral-due = Deadline
 web-referral-due-answer = Answer by

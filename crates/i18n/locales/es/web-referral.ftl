@@ -12,6 +12,7 @@ web-referral-sending-facility = Unidad que envía
 web-referral-receiving-facility = Unidad que recibe
 web-referral-need = Necesita
 web-referral-place = Servicio
+web-referral-no-place-yet = Aún no tiene un lugar confirmado
 web-referral-bed-lost = Se quedó sin cama
 web-referral-due = Límite
 web-referral-due-answer = Límite para responder

@@ -64,6 +64,7 @@ pub fn card(context: &RequestContext<'_>, view: &ReferralView, notes: &Markup) -
         }
         // An emergency's bed is booked unasked, so "accepted" would mislead.
         (Stage::Accepted, _) if view.is_for_bed() => t!(context, "web-booking-bed-booked"),
+        (Stage::Offered, _) => t!(context, "web-referral-no-place-yet"),
         _ => &stage_label(context, item),
     };
     let warning = if treatment_limit(view).is_some_and(|limit| limit <= context.now) {
