@@ -178,6 +178,7 @@ web-ward-person-aged =
     }
 web-ward-reason = Reason
 web-ward-diagnosis = Diagnosis
+web-ward-allergies-unchecked = To be checked
 web-ward-pressure = Pressure
 web-ward-pulse = Pulse
 web-ward-saturation = Saturation

@@ -171,6 +171,7 @@ web-ward-person-aged =
     }
 web-ward-reason = Motivo
 web-ward-diagnosis = Diagnóstico
+web-ward-allergies-unchecked = Por revisar
 web-ward-pressure = Presión
 web-ward-pulse = Pulso
 web-ward-saturation = Saturación

@@ -6,7 +6,7 @@ use super::notice;
 use super::patient::{self, Patient};
 use super::wards::Ward;
 use crate::components::tabs::Tab;
-use crate::components::{datetime, layout, places};
+use crate::components::{datetime, layout, pathway, places};
 use crate::request::calls::{facility_prefix, linearizable};
 use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult};
@@ -67,13 +67,15 @@ pub fn render_all(
         let due = deadlines.min_by_key(|time| datetime::moment(*time));
         let number = cases::case_link(context, &asked.referral, 0);
         let waited = asked.request_time.map(|time| context.render_age(time));
+        let reason = patient.summary.as_ref().map(|summary| &summary.reason);
         let phone = patient.origin.as_ref().map(|origin| ui::telephone(&origin.telephone));
 
         html! { li.card.pad.column {
             div.row {
                 div.grow.stack.tight {
                     div.chips {
-                        (patient.chips(context))
+                        (ui::triage(context, asked.urgency))
+                        (pathway::render(context, asked.need.as_ref(), None))
                         (Tag::plain(context.need_label(asked.need.as_ref())))
                     }
                     h3.big { (patient.headline(context)) }
@@ -83,7 +85,7 @@ pub fn render_all(
             @if offers.iter().any(|offer| patient.is_wrong_age(&cases.facility, &offer.service)) {
                 (Notice::warning(t!(context, "web-ward-age-mismatch")))
             }
-            (patient.condition(context))
+            (ui::Facts::default().with_some(t!(context, "web-ward-reason"), reason))
             div.grow {
                 (patient.sent_by(context))
                 (ui::meta(&[&number, &ui::optional(waited), &ui::optional(phone)]))

@@ -124,19 +124,20 @@ impl Patient {
         } }
     }
 
-    /// Returns the diagnosis and allergies or, without a note, the reason for care.
+    /// Returns the diagnosis, the reason for care and the allergies. Allergies that were not read
+    /// are marked, so that they are not taken to be absent.
     pub fn condition(&self, context: &RequestContext<'_>) -> Facts {
-        let Some(note) = &self.note else {
-            let reason = self.summary.as_ref().map(|it| &it.reason);
-            return Facts::default().with_some(t!(context, "web-ward-reason"), reason);
+        let diagnosis = self.note.as_ref().map(|it| &it.diagnosis);
+        let reason = self.summary.as_ref().map(|it| &it.reason).filter(|it| Some(*it) != diagnosis);
+        let allergies = match self.note.as_ref().map(|it| it.allergies.as_str()) {
+            None => t!(context, "web-ward-allergies-unchecked"),
+            Some("") => t!(context, "note-allergies-not-recorded"),
+            Some(recorded) => recorded,
         };
 
-        let allergies = match note.allergies.as_str() {
-            "" => t!(context, "note-allergies-not-recorded"),
-            recorded => recorded,
-        };
         Facts::default()
-            .with(t!(context, "web-ward-diagnosis"), &note.diagnosis)
+            .with_some(t!(context, "web-ward-diagnosis"), diagnosis)
+            .with_some(t!(context, "web-ward-reason"), reason)
             .with(t!(context, "note-field-allergies"), allergies)
     }
 
