@@ -39,7 +39,10 @@ export async function visitSamples({ demo, visit }) {
   await user.open("/");
   await user.activate("Sala de situación");
   await user.reloadUntil(/En traslado [1-9]\d* [1-9]\d* en espera/, "samples-wall");
-  await user.page.getByLabel(/Ocupación entre \d+ y \d+\s%/).first().waitFor();
+  await user.page
+    .getByLabel(/Ocupación entre \d+ y \d+\s%/)
+    .first()
+    .waitFor();
   await user.expectText(/Ver todos \([1-9]\d* cerca del límite\)/);
   await user.activate("Ver todos");
   await user.expectText(/Cerca de \d+\s%/);
@@ -51,7 +54,10 @@ export async function visitSamples({ demo, visit }) {
     await user.open("/");
     await user.activate(card);
     assert.equal(new URL(user.page.url()).pathname, `/web/${path}`);
-    await user.reloadUntil(new RegExp(`(${row}.*?){${count}}`, "u"), `samples-${card}`);
+    await user.reloadUntil(
+      new RegExp(`(${row}.*?){${count}}`, "u"),
+      `samples-${path.replace("/", "-")}`,
+    );
   }
   await user.open("/");
   await user.activate("Enfermería");

@@ -157,16 +157,14 @@ impl DemoRun<'_> {
         let mut others = establishments(country);
         others.retain(|other| other.record.services.iter().any(|service| service.beds.is_some()));
         let has_samples = !self.demo.check && !self.demo.no_sample_cases;
-        if has_samples {
-            super::past_figures::write(self.layout, &others, self.demo.seed, now)?;
-        }
         let own =
             others.extract_if(.., |own| samples::facility_name(own) == manual_facility).next();
         if let Some(own) = &own {
-            samples::open_clinic(&desk_session, own, has_samples).await?;
             samples::set_login_names(&desk_session, &manual_facility).await?;
             if has_samples {
                 samples::issue_job_tokens(self.logins, own.record.clues)?;
+            } else {
+                samples::open_clinic(&desk_session, own, false).await?;
             }
         }
         screen.print(t!("message-phone-address", address = self.phone));
@@ -202,6 +200,7 @@ impl DemoRun<'_> {
         if let Some(own) = own
             && has_samples
         {
+            super::past_figures::write(self.layout, [&own].into_iter().chain(&others), seed, now)?;
             let mut spared = vec![manual_facility];
             spared.extend(samples::heart_centres(&own).iter().map(samples::facility_name));
             desks = desks.sparing(spared);

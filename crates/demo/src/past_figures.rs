@@ -25,9 +25,9 @@ const WAITS: [(Wait, Specialty, u32, u32); 8] = [
 ];
 
 /// Writes the history of these hospitals for every node that does not have one yet.
-pub fn write(
+pub fn write<'a>(
     layout: &Layout,
-    hospitals: &[Establishment],
+    hospitals: impl Iterator<Item = &'a Establishment>,
     seed: u64,
     now: Moment,
 ) -> io::Result<()> {

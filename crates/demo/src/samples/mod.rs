@@ -74,6 +74,7 @@ pub(crate) async fn run_sample_cases(
         report("staff name", staff::set_names(session).await);
         report("affiliation feed", patients::affiliate_family(session, &hospital).await);
         let agenda = async {
+            report("schedule publish", open_clinic(session, &hospital, true).await);
             report("booking create", clinic::book_family(session, &hospital).await);
             report("booking create", reception.start().await);
             for _ in 0..2 {
