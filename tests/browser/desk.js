@@ -232,7 +232,7 @@ export const deskTasks = {
     await desk.activate("Sí, enviar", last);
     const id = desk.id();
     assert.equal((await getReferral(demo, id)).offers[0].service, ward);
-    await desk.activate("buscar otro lugar");
+    await desk.activate("Cambiar de hospital");
     await desk.activate("Cambiar");
     await desk.page.fill("#need", "cama naranja");
     await desk.submit();
@@ -252,7 +252,7 @@ export const deskTasks = {
     await colleague.expectText(/Llegada Prevista: .*En camino/, "desk-transfer");
     assert.ok((await getReferral(demo, id)).announcedTime);
     await desk.expectUpdate(new RegExp(`Referencia ${id}.*Llegada prevista`), "desk-transfers");
-    await colleague.activate("buscar otro lugar");
+    await colleague.activate("Cambiar de hospital");
     await colleague.activate("Cambiar");
     await colleague.activate("Rojo");
     await sendPatient(colleague);
