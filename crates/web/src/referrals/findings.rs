@@ -163,6 +163,9 @@ pub fn inputs(
     let signs = html! { div.tiles { @for (_, name, text) in signs() { (checkbox(&name, text)) } } };
 
     Card::new(t!(context, "web-referral-vitals")).body(html! {
+        @if !context.is_post() && MEASURES.iter().any(|(name, _)| form.has(name)) {
+            (ui::Notice::warning(t!(context, "web-referral-vitals-copied")))
+        }
         (ui::field_grid(measures))
         (checkbox("hypercapnia", t!("web-referral-hypercapnia")))
         (ui::disclosure("signs", t!(context, "web-referral-signs"), has_signs, signs))
@@ -197,6 +200,7 @@ pub fn render_suggestion(context: &RequestContext<'_>, suggestion: &v1::Suggesti
         @for rule in &suggestion.reasons { small {
             @if context.language == Language::Es { (rule.spanish) } @else { (rule.english) }
         } }
+        small { (t!(context, "web-referral-suggestion-limits")) }
     }
 }
 
