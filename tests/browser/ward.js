@@ -321,7 +321,7 @@ export const wardTasks = {
 
     await ward.activate("Traslado a otro hospital");
     await ward.expectText(NAME, "ward-transfer");
-    for (const label of ["Cuidados intensivos", "Adultos", "Rojo"])
+    for (const label of ["Cuidados intensivos", "Rojo"])
       await ward.page.getByLabel(label, { exact: true }).check();
     await ward.page.fill("[name=reason]", "Choque séptico");
     await ward.submit();
@@ -331,7 +331,11 @@ export const wardTasks = {
     await desk.open("/web/desk/");
     await desk.expectUpdate(`Referencia ${ward.id()}`);
 
+    const pending = new RegExp(`Traslados ya pedidos.*Referencia ${ward.id()}`);
+    await ward.activate("Pacientes", "header");
+    await ward.expectText(pending);
     await ward.open(choices);
+    await ward.expectText(pending);
     await ward.activate("Defunción");
     await ward.expectText(NAME, "ward-death");
     const form = await formOf(ward, "main", "Registrar la defunción");

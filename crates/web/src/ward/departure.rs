@@ -18,6 +18,7 @@ use i18n::{Message, t};
 use maud::{Markup, html};
 use output::tables::labels;
 use serde::Deserialize;
+use wire::convert::need::required_age_group;
 use wire::v1::{self, CommitmentStatus};
 
 /// The booking in the `id` field, and its patient.
@@ -25,6 +26,7 @@ struct Stay {
     bed: v1::Commitment,
     facility: v1::Facility,
     patient: Patient,
+    transfers: Option<patients::Transfers>,
 }
 
 impl Stay {
@@ -34,13 +36,19 @@ impl Stay {
         let referrals = cases::fetch_referrals(context, None).await?;
         let records = vec![(referrals.iter().find(|it| it.name == bed.referral), Some(&bed))];
         let patient = patient::fetch_all(context, records).await?.pop().required("patient")?;
-        Ok(Self { bed, facility, patient })
+        Ok(Self { bed, facility, patient, transfers: None })
     }
 
     async fn fetch_admitted(context: &RequestContext<'_>) -> Result<Self, PageError> {
-        let stay = Box::pin(Self::fetch(context)).await?;
-        let is_admitted = stay.bed.status() == CommitmentStatus::Arrived;
-        is_admitted.then_some(stay).ok_or_else(|| context.input_error(t!("web-ward-not-admitted")))
+        let mut stay = Box::pin(Self::fetch(context)).await?;
+        if stay.bed.status() != CommitmentStatus::Arrived {
+            return Err(context.input_error(t!("web-ward-not-admitted")));
+        }
+
+        if !stay.bed.person.is_empty() {
+            stay.transfers = Some(patients::Transfers::fetch(context, &stay.bed.person).await?);
+        }
+        Ok(stay)
     }
 
     fn id(&self) -> Fields {
@@ -53,7 +61,8 @@ impl Stay {
 
     fn page(&self, context: &RequestContext<'_>, title: Message, body: &Markup) -> PageResult {
         let page = Page::new(context.translate(title)).back("patients");
-        page.render(context, html! { (self.card(context)) (body) })
+        let transfers = ui::optional(self.transfers.as_ref().map(|it| it.render(context)));
+        page.render(context, html! { (self.card(context)) (transfers) (body) })
     }
 }
 
@@ -105,7 +114,9 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
             (closing::render_undone(context))
             (discharge)
             // An anonymous booking has no person to refer, or whose death to record.
-            @if !stay.bed.person.is_empty() { (Card::default().list(others)) }
+            @if !stay.bed.person.is_empty() {
+                (Card::new(t!(context, "web-ward-before-discharge")).list(others))
+            }
         }
     };
     stay.page(context, t!("web-ward-record-discharge"), &body)
@@ -175,7 +186,7 @@ struct TransferForm {
 
 /// Asks which bed the patient needs elsewhere, and refers them when the form is submitted.
 pub async fn transfer(context: &RequestContext<'_>) -> PageResult {
-    let stay = Stay::fetch_admitted(context).await?;
+    let mut stay = Stay::fetch_admitted(context).await?;
     let mut error = None;
     if context.is_post() {
         match refer(context, &stay).await {
@@ -186,7 +197,15 @@ pub async fn transfer(context: &RequestContext<'_>) -> PageResult {
         }
     }
 
-    let typed = &context.fields;
+    patient::add_previews(context, std::slice::from_mut(&mut stay.patient)).await;
+    let mut typed = context.fields.clone();
+    let age_years = stay.patient.summary.as_ref().and_then(|it| it.age_years);
+    if !context.is_post()
+        && let Some(group) = age_years.and_then(required_age_group)
+    {
+        typed = typed.with("age_group", group as i32);
+    }
+
     let choices = |name: &str, legend: Message, options: Vec<(i32, String)>| {
         Choices::new(name, context.translate(legend), options).value(typed.text(name)).required()
     };
@@ -201,6 +220,8 @@ pub async fn transfer(context: &RequestContext<'_>) -> PageResult {
 
     let inputs = html! {
         (ui::optional(error))
+        (stay.patient.condition(context))
+        (Notice::warning(t!(context, "web-ward-transfer-needs-note")))
         p { (t!(context, "web-ward-transfer-by-desk")) }
         (choices("area", t!("web-ward-bed-needed"), areas))
         (choices("age_group", t!("web-ward-age-group"), ages.into()))

@@ -4,19 +4,71 @@ use super::cases::{self, Cases};
 use super::patient::{self, Patient};
 use super::{Bookings, board, record};
 use crate::components::page::Page;
+use crate::components::patients::PatientsByCase;
 use crate::referrals;
 use crate::request::context::RequestContext;
-use crate::request::error::PageResult;
+use crate::request::error::{PageError, PageResult};
 use crate::request::fields::with;
-use crate::ui::{self, Button, Card, Icon, Item, Notice};
+use crate::ui::{self, Button, Card, Icon, Item, Notice, Tag};
 use i18n::t;
-use maud::{Render, html};
+use maud::{Markup, Render, html};
+use output::tables::labels;
+use prost::bytes::Bytes;
+use wire::convert::acknowledgement::awaited;
 use wire::v1::{self, CommitmentStatus as Status};
+
+/// The beds that this facility has requested for patients who have yet to reach them.
+pub struct Transfers {
+    referrals: Vec<v1::Referral>,
+    names: PatientsByCase,
+}
+
+impl Transfers {
+    /// Fetches one person's transfers, or all of them if `person` is empty.
+    pub async fn fetch(context: &RequestContext<'_>, person: &Bytes) -> Result<Self, PageError> {
+        let mut referrals: Vec<v1::Referral> = rpc_list!(
+            context,
+            Referrals
+                .list_referrals(ListReferralsRequest {
+                    origin: context.caller.facility.clone(),
+                    person: person.clone(),
+                    without_people: true,
+                })
+                .referrals
+        );
+        referrals.retain(|it| {
+            let kind = it.need.as_ref().and_then(|need| need.kind);
+            it.stage() < v1::ReferralStage::Arrived && matches!(kind, Some(v1::need::Kind::Bed(_)))
+        });
+
+        let names = context.fetch_patients(referrals.iter().map(|it| &it.name).collect()).await;
+        Ok(Self { referrals, names })
+    }
+
+    pub fn render(&self, context: &RequestContext<'_>) -> Markup {
+        let rows = self.referrals.iter().map(|it| {
+            let status = match awaited(it) {
+                _ if it.alert != 0 => Tag::warning(context.cell_title(labels::bed_alert(it.alert))),
+                Some(owed) => {
+                    Tag::warning(context.cell_title(labels::acknowledgement(owed.status)))
+                }
+                None => Tag::plain(context.cell_title(labels::referral_stage(it.stage))),
+            };
+            Item::link(context.patient_name(&self.names, &it.name), referrals::url(it.id))
+                .meta(&[&cases::case_number(context, &it.name, 0), &status])
+        });
+
+        html! { div id="transfers" data-live { @if !self.referrals.is_empty() {
+            (Card::new(t!(context, "web-ward-pending-transfers")).counted_list(rows))
+        } } }
+    }
+}
 
 /// Lists the admitted patients who have a booking, sorted by name.
 pub async fn admitted_page(context: &RequestContext<'_>) -> PageResult {
     let cases = Box::pin(Cases::fetch(context)).await?;
     let follow_ups = referrals::worklist::render_links(context).await;
+    let transfers = Box::pin(Transfers::fetch(context, &Bytes::new())).await?;
     let beds: Vec<_> = cases.beds().filter(|bed| bed.status() == Status::Arrived).collect();
     let records = beds.iter().map(|bed| (cases.referral(&bed.referral), Some(*bed))).collect();
     let patients = patient::fetch_all(context, records).await?;
@@ -49,6 +101,7 @@ pub async fn admitted_page(context: &RequestContext<'_>) -> PageResult {
         (board::render_call(context, &cases))
         (record::render_notice(context))
         (follow_ups)
+        (transfers.render(context))
         (board::render_called_off(context, &cases))
         (list.counted_list(rows).part(ui::optional(all.is_empty().then_some(empty))))
         div id="endings" data-live { (endings) }

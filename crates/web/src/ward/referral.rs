@@ -10,7 +10,7 @@ use crate::request::calls::facility_prefix;
 use crate::request::context::RequestContext;
 use crate::request::error::PageResult;
 use crate::request::fields::with;
-use crate::ui::{Button, Notice};
+use crate::ui::{self, Button, Notice};
 use i18n::t;
 use maud::html;
 use output::tables::labels;
@@ -56,6 +56,13 @@ fn next_task(context: &RequestContext<'_>, view: &ReferralView, back: &str) -> O
         let answers =
             offers::render_answers(context, &item.name, &open, view.directory.get(here), &[]);
         return Some(Task::new(t!("web-referral-task-answer"), answers));
+    }
+
+    if let Some(owed) = awaited(item).filter(|_| view.receiver() != here)
+        && owed.status() == wire::v1::AcknowledgementStatus::Overdue
+    {
+        let call = Button::call(&view.directory.get(&owed.ward).telephone).map(Button::main);
+        return Some(Task::new(t!("web-desk-telephone-now"), ui::optional(call)));
     }
 
     let record =
