@@ -77,11 +77,7 @@ impl RequestContext<'_> {
     }
 
     /// Formats a timestamp, omitting the date if it is today.
-    pub fn format_short_time(
-        &self,
-        time: Timestamp,
-        name: &str,
-    ) -> String {
+    pub fn format_short_time(&self, time: Timestamp, name: &str) -> String {
         let is_today = to_local_time(time, name).date == zone(name).to_local(self.now).date;
         if is_today { format_hour(time, name) } else { self.date_time(time, name) }
     }
@@ -102,11 +98,7 @@ impl RequestContext<'_> {
     /// Renders a text that includes the time elapsed since `time`. The closure `text` builds the
     /// text around the placeholder that it is given. The page's script keeps the elapsed time up to
     /// date.
-    pub fn render_elapsed(
-        &self,
-        text: impl FnOnce(&str) -> String,
-        time: Timestamp,
-    ) -> Markup {
+    pub fn render_elapsed(&self, text: impl FnOnce(&str) -> String, time: Timestamp) -> Markup {
         let text = text("{}");
         let (before, after) = text.split_once("{}").unwrap_or((&text, ""));
         let then = moment(time).seconds();

@@ -172,7 +172,6 @@ impl RequestContext<'_> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::ui::{self, Field, Tag};
     use i18n::Language;
 
     #[test]

@@ -125,15 +125,29 @@ fn entries(context: &RequestContext<'_>, is_demo: bool) -> Markup {
 
 #[cfg(test)]
 mod tests {
-    use crate::{Settings, WebUi};
+    use crate::{Changes, Settings, WebUi};
+    use futures::stream::BoxStream;
     use http_body_util::BodyExt;
     use ledger::model::Moment;
+    use std::time::Duration;
     use tonic::body::Body;
     use tonic::service::Routes;
 
+    struct CutOff;
+
+    impl Changes for CutOff {
+        fn subscribe(&self, _: String) -> Option<BoxStream<'static, ()>> {
+            None
+        }
+
+        fn staleness(&self) -> Option<Duration> {
+            None
+        }
+    }
+
     #[tokio::test]
     async fn public_pages_are_useful_when_every_service_fails() {
-        let site = WebUi::new(Settings::default(), || Moment::ZERO, |_| None);
+        let site = WebUi::new(Settings::default(), || Moment::ZERO, CutOff);
         for (path, link) in
             [("/web/", "/web/desk/"), ("/web/emergency?near=17.06,-96.72", "tel:911")]
         {
