@@ -74,16 +74,13 @@ diversion-next-hours =
         [one] Next hour
        *[other] Next { $hours } hours
     }
-diversion-hospital = Hospital
 diversion-suspend-now = Suspend now
 diversion-resume = Resume
 diversion-change = Change
 diversion-why = Why?
 diversion-how-long = For how long?
 diversion-ends-at = until { $time }
-diversion-hours-until = { $hours } h, until { $time }
 diversion-effect = It ends by itself. Meanwhile new patients go elsewhere. Those on their way keep their beds, and their senders are alerted. With saturation, patients still come if there is no alternative nearby.
-diversion-back = Back without changes
 diversion-count = { $count ->
     [one] { $count } suspension
    *[other] { $count } suspensions

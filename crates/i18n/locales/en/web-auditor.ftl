@@ -13,10 +13,6 @@ web-auditor-consent-recorded = Consent { $id }. Recorded by:
 web-auditor-witness = witness { $witness }
 web-auditor-countersigned = Countersigned by:
 web-auditor-mark-reviewed = Mark as reviewed
-# The deadline for justifying an emergency booking.
-web-auditor-due-when = due on { $when }
-# Tag on an emergency booking that was not justified by its deadline.
-web-auditor-overdue = overdue
 web-auditor-withdrawn-consents = Withdrawn consents
 # Above a person's log; $mark is a short identifier shown instead of their name.
 web-auditor-person-mark = For privacy, the journal does not show their name. Their ID ends in { $mark }.
@@ -74,7 +70,6 @@ web-auditor-export-limit = The file contains up to the { $count } newest accesse
 # Appended to the name of a downloaded CSV file that omits some accesses.
 web-auditor-file-incomplete = -incomplete
 web-auditor-findings = Unusual access
-web-auditor-open-worklist = Open the worklist
 web-auditor-nothing-open = Nothing awaits review in this period.
 web-auditor-open = To review
 web-auditor-reviewed = Reviewed

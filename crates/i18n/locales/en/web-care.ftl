@@ -36,9 +36,6 @@ web-care-last-date = Last valid day
 web-care-enter-hint = Without a date, the prescription is valid for 30 days. From now on, hand this medicine over only through cupo.
 web-care-enter-button = Enter and find stock
 web-care-no-lines = There are no pending medicines.
-web-care-line-number = Medicine no. { $number }
-web-care-line-facts = Clave { $clave } · Folio { $folio }
-web-care-reserved = Packs set aside: { $packs }, until { $until }.
 web-care-packs-to-collect = { $count ->
     [one] { $count } pack to collect
    *[other] { $count } packs to collect
@@ -76,7 +73,6 @@ web-care-pack-count = { $count ->
 }
 web-care-no-pharmacies = There are no more pharmacies nearby that have it.
 web-care-counted-ago = Reported { $age } ago
-web-care-pharmacy-facts = { $distance } · Packs: { $packs } · Reported on { $time }
 web-care-reserve = Reserve here
 web-care-not-yet = Another institution: not allowed yet
 web-care-needs-consent = Another institution: needs consent
@@ -112,7 +108,6 @@ web-care-correct = Send a correction
 web-care-move-anyway = Move it anyway: { $when }
 web-care-cancel-study = Cancel the study
 web-care-ask-cancel-study = Cancel the study and keep the consultation?
-web-care-cancel-study-only = Cancel only the study
 web-care-cancel-both = Cancel the study and the consultation
 web-care-ask-cancel-both = Cancel both the study and the consultation?
 web-care-book-study = Book a study
@@ -141,7 +136,6 @@ web-care-publish = Add a document to the index
 web-care-publish-hint = cupo keeps only the kind, the date and the file's hash. Keep the file: you will send it when a facility requests it.
 web-care-publish-button = Add
 web-care-request-number = { $kind }, request { $number }
-web-care-result-of = Result of study no. { $number }
 web-care-result-outdated = Your copy may be wrong: this result was sent again or taken back on { $time }. Before you use it, call the facility that performed the study.
 web-care-request-needs-consent = It cannot be sent or fetched without the patient's consent.
 web-care-reader-has-no-key = The receiving facility must publish its envelope key first.

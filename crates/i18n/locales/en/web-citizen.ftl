@@ -3,7 +3,6 @@
 web-citizen-bring-credential-curp = Bring your credential or CURP. If you cannot come, cancel so that another patient can use the slot.
 web-citizen-add-my-calendar = Add to my calendar
 web-citizen-directions-map = Directions
-web-citizen-reschedule-appointment = Reschedule the appointment
 web-citizen-download-signed-receipt = Download the signed receipt
 web-citizen-consent-coverage-booking = The consent or coverage that this booking depended on has ended. Let us know by { $due } whether you want to keep it, or you may lose it.
 # Button for a booking whose consent or coverage has ended.
@@ -11,7 +10,6 @@ web-citizen-keep = Keep this booking
 web-citizen-want-place = Do you want this place?
 # Button for a booking whose consent or coverage has ended.
 web-citizen-release = Give up this booking
-web-citizen-back-my-appointments = Back to my appointments
 web-citizen-replaces-number = This appointment replaces booking { $number }. Add it to your calendar again.
 web-citizen-time-void = Do not come at this time
 web-citizen-look-earlier-date = Look for an earlier date
@@ -143,13 +141,10 @@ web-citizen-needs-answer = Needs your answer
 web-citizen-must-rescheduled = Must be rescheduled
 web-citizen-check-studies = Check your studies
 web-citizen-we-looking-place = We are looking for a place for you
-web-citizen-more = More
 web-citizen-tab-home = Home
 web-citizen-tab-credential = Credential
 web-citizen-tab-own = My page
-web-citizen-menu-care = Care
 web-citizen-menu-account = Account
-web-citizen-menu-privacy = Privacy
 web-citizen-pending = Needs attention
 web-citizen-pending-correction = A result was corrected or withdrawn
 web-citizen-pending-result = A recent result is available
@@ -178,7 +173,6 @@ web-citizen-court-order-issued = Court order { $case_number }, issued by { $issu
 web-citizen-accessed-data = Who accessed the data
 web-citizen-newest-first-excluding-own = Newest first, excluding your own activity.
 web-citizen-no-access-others-part = Only you appear here.
-web-citizen-legal-basis = Legal basis: { $right }
 web-citizen-see-older-entries = See older entries
 
 web-citizen-waiting-list-want-join = Which waiting list do you want to join?
@@ -212,7 +206,6 @@ web-citizen-in-days =
 # Button to reschedule an appointment.
 web-citizen-change = Change
 web-citizen-book = Book
-web-citizen-more-visits = See all their appointments ({ $hidden } more)
 
 web-citizen-at-usual-clinic = Usual clinic:
 web-citizen-something-else = Need something else?
@@ -220,7 +213,6 @@ web-citizen-search-other-facilities = Another specialty or facility
 web-citizen-near-usual-clinic = Near the usual clinic
 web-citizen-near-postcode = Near postcode { $postcode }
 web-citizen-choose-day-time = Choose a day and time
-web-citizen-one-slot = 1 slot
 web-citizen-slots =
     { $count ->
         [one] { $count } slot
@@ -247,7 +239,6 @@ web-citizen-clinic-saved = We saved this facility as the usual clinic.
 web-citizen-add-contact = Add a mobile number or e-mail address to get messages
 
 web-citizen-other-ways = Other options
-web-citizen-meanwhile = In the meantime
 web-citizen-see-free-days = See the free days at this facility
 web-citizen-how-offer-arrives = How we let you know
 web-citizen-offer-by-phone = Messages go to the mobile number ending in { $digits }.
@@ -291,7 +282,6 @@ web-citizen-service-count =
        *[other] { $count } kinds of visit
     }
 web-citizen-choose-this-clinic = Choose this clinic
-web-citizen-more-clinics = See more facilities
 web-citizen-see-more = See more
 
 web-citizen-verify-phone = Verify the mobile number
@@ -311,7 +301,6 @@ web-citizen-account-limited = This page shows only the appointments that you boo
 
 # Summarises a group of entries in the log of who accessed the patient's data.
 web-citizen-only-refused = These attempts were refused, and revealed none of your data.
-web-citizen-one-access = 1 entry, on { $day }
 # Summarises a group of entries in the log of who accessed the patient's data.
 web-citizen-accesses =
     { $count ->
@@ -323,5 +312,4 @@ web-citizen-times-that-day =
         [one] { $count } time that day
        *[other] { $count } times that day
     }
-web-citizen-undid-cancellation = Undid the cancellation of booking { $id }
 web-citizen-unknown-viewer = Someone you do not recognise? Review your consents

@@ -1,26 +1,20 @@
 ### Web UI: clinic pages.
 
 web-clinic-week = Week
-web-clinic-week-range = { $first } to { $last }
 web-clinic-week-of = Week of { $monday }
 web-clinic-previous-week = Previous week
 web-clinic-next-week = Next week
 web-clinic-close-or-open = Change hours
-# Follows a number.
-web-clinic-free-this-week = free places in the week
 web-clinic-free-places =
     { $free ->
         [one] free place
        *[other] free places
     } this week
-# Follows a number.
-web-clinic-free-one-this-week = free place in the week
 # Follows a percentage.
 web-clinic-booked = booked
 web-clinic-practitioner-or-service = Practitioner or service
 web-clinic-today-short = today
 web-clinic-free = { $free } free
-web-clinic-free-one = 1 free
 web-clinic-full = Full
 web-clinic-booked-of = { $booked } of { $places } booked
 web-clinic-booked-count = { $booked } booked
@@ -123,8 +117,6 @@ web-clinic-calls-offer = Offer them the slot that became free.
 web-clinic-calls-change = Tell them that their appointment changed.
 web-clinic-calls-cancellation = Tell them that their appointment was cancelled.
 web-clinic-calls-results-pending = Results and medicines to announce
-web-clinic-calls-results-made = Results and medicines announced by phone
-web-clinic-calls-result = Result { $number }
 web-clinic-calls-result-released = Tell them that their result is ready.
 web-clinic-calls-result-corrected = Tell them that their result was corrected, and not to use the earlier one.
 web-clinic-calls-result-withdrawn = Tell them that their result is no longer valid.
@@ -168,7 +160,6 @@ web-clinic-room = Room
 web-clinic-absences = Absences from a calendar
 web-clinic-absences-upload = Upload a calendar
 web-clinic-absences-hint = Upload a practitioner's calendar to close their slots while they are away. It replaces the calendar that was imported before. Only dates and times are stored, never an event's title.
-web-clinic-absences-practitioner = Practitioner
 web-clinic-absences-choose = Choose one
 web-clinic-absences-file = Calendar file (.ics)
 web-clinic-absences-until = Last day to import (optional)
@@ -184,7 +175,6 @@ web-clinic-absences-slots =
         [one] { $opened } reopens
        *[other] { $opened } reopen
     }.
-web-clinic-absences-not-cancelled = These appointments are not cancelled. You can reschedule them after the change.
 web-clinic-absences-saved = The absences were updated: { $name }.
 web-clinic-absences-undo = Undo the last import
 web-clinic-absences-clear = Remove all

@@ -16,14 +16,11 @@ web-desk-example-icu-adult = For example: ICU woman 70 years stroke red · cardi
 web-desk-adult-assumed = No age: adult bed
 web-desk-search = Search
 web-desk-use-choose-enter-take = Use ↑ ↓ to choose and Enter to take the place.
-web-desk-free = free: { $free }
 # Link under an appointment slot in the search results.
 web-desk-another-day-time = Another day or time
 web-desk-series-visits = Series of visits
 web-desk-consulting-room-series = Room or series
-web-desk-no-consent-needed = no consent needed
 web-desk-needs-consent = Needs their consent
-web-desk-legal-basis = legal basis: { $basis_kind }
 # Button that reserves a place temporarily, until it is confirmed.
 web-desk-hold = Hold
 web-desk-hold-ask-consent = Hold and ask for consent
@@ -60,9 +57,6 @@ web-desk-no-place-type-available = No place of this type is available right now.
 web-desk-no-facility-country-offers = No facility in the country offers this.
 web-desk-without-isolation = Without isolation
 web-desk-without-ventilator = Without a ventilator
-web-desk-without-isolation-ventilator = Without isolation or ventilator
-# Heading of the alternatives offered when a search finds no place.
-web-desk-later = At a later date
 web-desk-excluded-places = Excluded places
 web-desk-refer-system-searches = Refer the patient
 web-desk-credential = Patient with a credential
@@ -102,15 +96,11 @@ web-desk-see-bookings-need-consent = To see their bookings you need their consen
 web-desk-find-another-place-patient = Find another place for this patient
 web-desk-back-referral = Back to the referral
 
-web-desk-credential-curp = Credential or CURP
-# Follows "Credential or CURP:".
-web-desk-scan-type-press-enter = scan or type it in the search box, and press Enter. It also finds a referral, a booking, or the name of one of this facility's patients.
 web-desk-open-2 = Open
 web-desk-unidentified-patient = Unidentified patient
 web-desk-new-patient = Attend to a patient
 web-desk-identify-hint = Scan their credential or type their CURP in the search box above.
 web-desk-served-computer = Served at this computer
-web-desk-no-need-entered-yet = no bed type or specialty entered yet
 web-desk-emergencies-justify = Emergencies to justify
 web-desk-overdue-2 = Overdue
 web-desk-waiting-triage = Waiting for triage
@@ -119,15 +109,10 @@ web-desk-awaiting-transfer-transit = Awaiting transfer or in transit
 web-desk-arrived = Arrived
 
 web-desk-referral-id = Referral { $id }
-# How long ago a referral was requested; $age is a duration.
-web-desk-age = for { $age }
-# Follows a referral's stage: who must act next, such as "receiving facility".
-web-desk-next-step = responsible: { $referral_owner }
 # Tag on a referral that has missed a deadline.
 web-desk-overdue-3 = overdue
 web-desk-ask-patient-consent = Ask for the patient's consent
 web-desk-facilities-contacted = Facilities contacted
-web-desk-deadline-time = deadline: { $time }
 web-desk-transport-arranged = Transport arranged
 web-desk-patient-left = The patient has left
 web-desk-arrives-duration = Arrives in { $duration }
@@ -142,7 +127,6 @@ web-desk-referrals-ahead-nationwide = { $before ->
     [one] { $before } referral is ahead of this one nationwide.
    *[other] { $before } referrals are ahead of this one nationwide.
 }
-web-desk-hand-over-colleague-give = Any colleague at this facility can see this referral in their worklists and continue it.
 web-desk-search-paused = The search is paused: this patient's referral { $other } already has a place of this type.
 
 web-desk-representatives = Their representatives
@@ -168,7 +152,6 @@ web-desk-book-several-places = Book several places
 web-desk-facility-hour-clocks = Teleconsultation from this facility, at { $hour }, { $clocks }
 web-desk-consulting-room = Consulting room
 web-desk-telemedicine-station = Telemedicine station
-web-desk-telephone-at = If the hospital does not answer, telephone it. Time limit: { $time }.
 web-desk-telephone-ward = Telephone the hospital
 web-desk-telephone-now = No answer: call the hospital.
 web-desk-telephone-number = If they do not confirm, call
@@ -223,19 +206,14 @@ web-desk-ventilator = Ventilator
 web-desk-isolation = Isolation
 web-desk-paediatric = Paediatric
 web-desk-triage = Triage
-# Followed by the search terms recognised in what the user typed.
-web-desk-understood = Interpreted as:
 web-desk-reason-is = Reason: { $reason }
 web-desk-need-contradicts-details = The age or sex that you typed does not match this patient's record ({ $stored }). Check that this is the right patient. If so, correct it, or choose a place to continue with what you typed.
 web-desk-specialty-booked = The patient already has an appointment for this specialty: { $when }, at { $facility }. Book another only if both are needed.
 web-desk-specialty-referred = The patient is already referred to this specialty, with an appointment yet to be confirmed: { $when }, at { $facility }.
 web-desk-open-existing = Open that appointment, number { $id }
 web-desk-read-as = “{ $word }” was read as “{ $meant }”
-web-desk-ordered-by-travel = Ordered by travel time
-web-desk-ordered-by-treatment = Ordered by time to treatment
 web-desk-wait-on-arrival = + { $duration } wait on arrival
 web-desk-ordered-by-cost = Ordered by travel, wait and occupancy
-web-desk-occupied = { $percent } % occupied
 web-desk-map = Map of the listed places, with their distance from this facility
 
 web-desk-chosen-bed-taken = The hospital that you chose no longer had a bed. Check the destination before moving the patient.
@@ -248,7 +226,6 @@ web-desk-from-start = from the starting point
 web-desk-current-destination = Current destination
 web-desk-destination-unchanged = The patient is not going to the hospital that you chose.
 web-desk-decide-destination = Talk to the hospital and the ambulance. The destination changes only if you change it.
-web-desk-alternative-travel = Best alternative, { $duration } from the point of departure:
 web-desk-no-alternative = No other hospital has a suitable bed now.
 web-desk-tell-ambulance = Tell the ambulance. When the new destination appears below, record the departure again.
 web-desk-confirm-whereabouts = Confirm where the patient is, and close this referral if they no longer need it.
@@ -257,7 +234,6 @@ web-desk-use-own-ward = Use that bed instead
 web-desk-own-facility = Your facility
 web-desk-step-requested = Requested
 web-desk-start-elsewhere = Start from another location
-web-desk-start-at-facility = Start from this facility
 web-desk-start-here = Use this location
 web-desk-start-empty = Leave it empty if the patient is at your facility.
 web-desk-starts-at = From { $name }
@@ -265,12 +241,9 @@ web-desk-step-booked = Place booked
 web-desk-step-departed = Departure
 web-desk-step-arrived = Arrival
 web-desk-announced-arrival = Announced arrival
-# Followed by a countdown.
-web-desk-time-left = time left:
 web-desk-leaves-now = Leaving now: arrives in { $duration }
 web-desk-correct-arrival = Correct the arrival time
 web-desk-see-booking = See the booking
-web-desk-requested-by = Requested by { $name }.
 web-desk-cancelling-searches-again = If you cancel the booking, the referral searches for another place. If the patient no longer needs one, close the referral.
 
 web-desk-correct-summary = Correct the age, sex or reason

@@ -2,14 +2,12 @@
 
 # The home page's slogan. The Spanish plays on the product's name: "there is room".
 web-front-slogan = Room for you.
-web-front-demo = Demo with made-up data
 web-front-demo-phone = Open the demo phone
 web-front-emergency = Emergency rooms near me
 web-front-book = Book an appointment
 # Followed by the emergency telephone number.
 web-front-no-sign-in = Find an emergency room without signing in. If a life is at risk, call
 web-front-now = Across the country now
-web-front-age = as of { $age } ago
 # Follows a number on the home page.
 web-front-free-beds = free beds
 # Follows a number on the home page.
@@ -21,11 +19,8 @@ web-front-map = Occupancy by state
 web-front-no-data = No data
 
 web-front-what = What do you need to do?
-web-front-citizen-for = For you and your family
 web-front-citizen = Book, change or cancel your family’s appointments.
-web-front-desk-for = For referring staff
 web-front-desk = Find the nearest suitable bed and reserve it.
-web-front-ward-for = For hospitals and clinics
 web-front-ward = Accept transfers, report your beds and run the day's appointments.
 web-front-nurse = Receive patients and report free beds.
 web-front-ward-doctor = Read each case and accept transfers.
@@ -35,9 +30,7 @@ web-front-pharmacist = Reserve and hand over medicines.
 web-front-laboratory = Carry out studies and send the results.
 web-front-administrator = Set up services and their hours.
 web-front-director = See how long patients wait, week by week.
-web-front-operator-for = For coordinators
 web-front-operator = See which states are short of beds.
-web-front-auditor-for = For oversight
 web-front-auditor = Check who read each record, and why.
 
 web-front-life-at-risk = If a life is at risk, do not wait.
@@ -56,6 +49,4 @@ web-front-out-of-service = Out of service: go to another hospital
 web-front-unreported = No recent report
 web-front-see-map = See on the map
 web-front-elsewhere = Search somewhere else
-web-front-locate = Use my location
-web-front-not-located = We could not get your location. Type your postcode or municipality.
 web-front-search = Find emergency rooms

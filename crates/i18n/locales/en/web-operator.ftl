@@ -30,7 +30,6 @@ web-operator-server-task-failed = { $count ->
    *[other] On server { $node_id }, task { $task } failed { $count } times. Tell IT.
     }
 web-operator-server-task-stalled = On server { $node_id }, task { $task } is stalled. Notify the system administrators.
-web-operator-see-all = See all
 web-operator-server-cannot-take = Server { $node_id } cannot take bookings: its last known data is shown. Notify the system administrators.
 
 web-operator-add-service = Add a service
@@ -38,7 +37,6 @@ web-operator-facility-clues = The facility's CLUES
 web-operator-five-letters-six-digits = Five letters and six digits, such as OCIMB000123.
 web-operator-open = Open
 web-operator-services = Services
-web-operator-closed = closed
 web-operator-service-added = Service { $code } was added.
 web-operator-new-ward = New ward
 web-operator-beds-offered-once-ward = The ward's beds are offered once it reports how many are free.
@@ -55,12 +53,9 @@ web-operator-ventilator = With a ventilator
 web-operator-specialty = Specialty
 # Yes/no field: whether the service's consultations are remote.
 web-operator-remote = Remote
-web-operator-yes = Yes
-web-operator-no = No
 web-operator-add-ward = Add the ward
 web-operator-add-service-2 = Add the service
 
-web-operator-more-areas = More
 web-operator-national = National occupancy
 web-operator-occupancy = Occupancy
 # A change in occupancy, in percentage points.
@@ -104,7 +99,6 @@ web-operator-track-record = Warnings in the last eight weeks that a state was ne
 web-operator-by-area = By area
 web-operator-export = Download figures (CSV)
 web-operator-export-history = Download history (CSV)
-web-operator-none-overdue = Every referral is on time.
 web-operator-unacknowledged = Unacknowledged emergency patients
 web-operator-arrives-in = Arrives in
 web-operator-closed-hospitals = Closed hospitals
@@ -132,7 +126,6 @@ web-operator-referral = Referral { $id }
 web-operator-next-step = Responsible for the next step: { $owner }
 web-operator-close-service = Close { $code }
 web-operator-close-service-hint = The service is no longer offered, and its schedule is deleted. It must have no bookings or waiting patients.
-web-operator-close-service-confirm = Yes, close the service
 web-operator-reopen-service = Reopen { $code }
 web-operator-service-closed = Service { $code } was closed.
 web-operator-service-reopened = Service { $code } was reopened. The facility must report its beds or publish its schedule.

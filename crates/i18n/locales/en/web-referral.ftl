@@ -121,7 +121,6 @@ web-referral-followed-here = This facility continues the care
 web-referral-declined = The patient declined
 web-referral-origin-unable = The referring facility cannot provide the care
 web-referral-other-reason = Another reason
-web-referral-appointment-at = Appointment at
 web-referral-change-return = To change or cancel the return, call the referring facility.
 web-referral-hint-waive = Check the counter-referral first: after closing, it cannot be written or corrected.
 web-referral-patient = Referred patient

@@ -89,8 +89,6 @@ web-ward-service = Ward
 web-ward-sender-waits = The sender has waited for { $age }
 web-ward-occupancy = Occupancy
 web-ward-last-report = Last report
-# Follows the number of free beds.
-web-ward-free-of-total = free of { $total }
 web-ward-free-among =
     { $free ->
         [one] bed free of { $total }
@@ -117,11 +115,7 @@ web-ward-unusable = Unusable
 
 web-ward-requests-place = Requests for a place
 web-ward-way = On their way
-web-ward-waiting-age = waiting for { $age }
-web-ward-answer-hour = answer by { $hour }
 web-ward-referral-id = Referral { $id }
-# On the Accept button: the ward that would receive the patient.
-web-ward-ward = For: { $ward }
 web-ward-see-requests-place =
     { $offers_count ->
         [one] See { $offers_count } request for a place
@@ -150,8 +144,6 @@ web-ward-decline = Decline
 web-ward-referral-reason-declining = Referral { $id }: reason for declining
 web-ward-no-requests = There are no requests to answer.
 web-ward-age-mismatch = The type of bed does not fit the patient's age. Confirm the age with the sending facility, and agree on a suitable bed.
-# Followed by a countdown.
-web-ward-time-left = time left
 web-ward-place-held = held
 web-ward-decline-is-final = Declining cannot be undone: the search moves on to another facility at once.
 web-ward-offer-over = { $case }: that request was already answered, has expired, or was accepted elsewhere. Nothing changed; if you can still take the patient, call the sender.
@@ -167,7 +159,6 @@ web-ward-called-off = No longer coming
 web-ward-called-off-redirected = Sent to another hospital ({ $ended }). Booked: { $booked }.
 web-ward-called-off-cancelled = The booking was cancelled ({ $ended }). Booked: { $booked }.
 web-ward-no-admitted = No patients with a booking are admitted.
-web-ward-arrives-at = arrives: { $time }
 web-ward-arrives-in = Arrives in
 web-ward-late-by = Late by
 web-ward-patient = Patient
@@ -182,7 +173,6 @@ web-ward-allergies-unchecked = To be checked
 web-ward-pressure = Pressure
 web-ward-pulse = Pulse
 web-ward-saturation = Saturation
-web-ward-was-due = was due: { $time }
 web-ward-arrival-not-announced = No arrival time
 web-ward-cannot-receive = Cancel their place
 web-ward-withdraw-question = Cancel this patient's place?
@@ -232,7 +222,6 @@ web-ward-undo-again = Undo { $what } again
 
 web-ward-patients-booking-2 = Patients with a booking
 web-ward-today-appointments = Today's visits
-web-ward-booked-ago = booked { $age } ago
 web-ward-expected-time = expected by { $time }
 web-ward-overdue = Arrival overdue
 web-ward-emergency = Emergency
@@ -243,7 +232,6 @@ web-ward-record-with-time = Record with this time
 web-ward-no-show = No-show
 # Says that the patient had their consultation.
 web-ward-seen = Seen
-web-ward-discharge-correction = Discharge or correction
 web-ward-discharged-bed-needs = Discharged: their bed needs cleaning
 web-ward-record-discharge = Record discharge
 web-ward-bed-vacated = The patient has left the bed
@@ -269,8 +257,6 @@ web-ward-not-confirmed-yet = Not confirmed yet
 web-ward-attendance-confirmed = attendance confirmed
 
 web-ward-day = Day
-web-ward-appointments-date = Appointments on { $date }
-
 web-ward-consultation-schedule = Consultation schedule
 web-ward-shifts = Shifts
 web-ward-holidays = Holidays
@@ -285,13 +271,11 @@ web-ward-seen-no-shows =
        *[other] { $no_shows } no-shows
     }. Newly opened days get { $overbooking_percent } % more places.
 web-ward-maximum-overbooking-0-20 = Maximum overbooking, 0 to 20 %
-web-ward-teleconsultation = Teleconsultation
 web-ward-link-https-video-example = Link (https://video.example/{ "{" }room{ "}" })
 web-ward-number-patients-call = The number that patients call
 web-ward-already-set-shown-only = A value is already saved; it is shown only at the time of each appointment. To remove it, save this field empty.
 web-ward-save = Save
 web-ward-queue = Emergency queue
-web-ward-queue-counts = Emergencies on their way: { $incoming }. Arrivals in the last hour: { $arrived }.
 web-ward-arrived-last-hour = Arrivals in the last hour
 web-ward-queue-wait = Estimated wait for a patient who arrives now: { $duration }, at { $rate } per hour.
 web-ward-queue-no-rate = Enter your rate to get an estimate of the wait.
@@ -308,7 +292,6 @@ web-ward-appointments-lose-slot = Some appointments would lose their slot
 web-ward-not-cancelled = These appointments are not cancelled: you can reschedule them after the change.
 web-ward-change-also-applies-new = Saving any change also applies newly added holidays to the schedule.
 web-ward-yes-make-change = Yes, make the change
-web-ward-change-nothing-2 = Change nothing
 web-ward-time-zone-rules-system = The time zone, its rules or the software have changed since the slots were computed: recompute the schedule.
 web-ward-first-shift-replaces-all = This service has no shifts yet. Adding one replaces all its existing slots.
 
@@ -326,9 +309,7 @@ web-ward-interval-weeks-first-day = Interval in weeks, from the first day (defau
 web-ward-only-weeks-month-1 = Only these weeks of the month (such as 1, 3, last)
 web-ward-first-day = First day
 web-ward-last-day-optional = Last day (optional)
-web-ward-holidays-2 = On holidays
 web-ward-closed = Closed
-web-ward-open = Open
 web-ward-quotas-slots-reserved = Quotas: slots reserved in the shift
 # Label of the quota of slots kept for patients who come without an appointment.
 web-ward-walk = Walk-in
@@ -337,14 +318,10 @@ web-ward-referral-desk = Referral desk
 web-ward-online = Online
 web-ward-first-visits = First visits
 web-ward-follow-ups = Follow-ups
-web-ward-add-shift = Add the shift
 web-ward-change-shift = Change this shift
-web-ward-save-shift = Save the shift
 web-ward-close-only-practitioner = Close only for this practitioner (optional)
 web-ward-close-only-hours = Close only some hours
-web-ward-close-days = Close those days
 web-ward-open-extra-session = Open an extra session
-web-ward-add-session = Add the session
 web-ward-field-required = { $label }: this field is required.
 
 web-ward-appointments-reschedule = Appointments to reschedule: notify each patient
@@ -356,8 +333,6 @@ web-ward-remaining-total =
 web-ward-move-time = Move to { $time }
 web-ward-reschedule-slot-facility = Reschedule the { $count } that have a slot at this facility
 web-ward-appointments-rescheduled = Appointments rescheduled: notify each patient
-# Follows an appointment in the list of rescheduled appointments.
-web-ward-now-number = is now booking { $id }, { $when }
 web-ward-keeps-slot-reopened = keeps its slot, which has reopened
 web-ward-list-changed-nothing = The list has changed and nothing was applied: check it again.
 web-ward-back-schedule = Back to the schedule

@@ -186,7 +186,6 @@ web-skip-content = Skip to content
 # The name of this file's language, in that language, for language selectors.
 web-english = English
 web-sign-out = Sign out
-web-screen-not-updating = This screen is not updating: the information may be out of date.
 web-refresh = Refresh
 # In the page footer, followed by the emergency telephone number.
 web-emergency-call = In an emergency call
@@ -198,9 +197,6 @@ web-afternoon-14-00 = In the afternoon, from 14:00
 web-weekend = At the weekend
 web-day = Which day?
 web-time = At what time?
-# A choice of day or time, with its number of free slots.
-web-1-free = { $name } · 1 free
-web-name-free = { $name } · { $free } free
 web-later = Later times
 web-choose-another-day = Choose another day
 web-no-slots-left = No slots are left here.
@@ -222,8 +218,6 @@ web-appointment-must = Appointment { $id } must be rescheduled
 
 web-time-away-distance = { $time } away ({ $distance })
 web-time-approximate = { $time } (est.)
-web-time-estimated = estimated time
-web-time-measured = road time
 web-title-remote = { $title }, remote
 web-bed-adult = { $area } for adults
 web-bed-paediatric = { $area } for children
@@ -345,7 +339,6 @@ web-downtime-no-hospitals = No hospital of that state takes part in cupo. Choose
 
 web-close = Close
 web-open = Open
-web-undo = Undo
 web-more = More
 web-all-sections = All sections
 web-back = Back

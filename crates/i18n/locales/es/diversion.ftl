@@ -74,16 +74,13 @@ diversion-next-hours =
         [one] Próxima hora
        *[other] Próximas { $hours } horas
     }
-diversion-hospital = Hospital
 diversion-suspend-now = Suspender ahora
 diversion-resume = Reanudar
 diversion-change = Cambiar
 diversion-why = ¿Por qué?
 diversion-how-long = ¿Por cuánto tiempo?
 diversion-ends-at = hasta { $time }
-diversion-hours-until = { $hours } h, hasta { $time }
 diversion-effect = Se reanuda sola. Mientras tanto, los pacientes nuevos irán a otro hospital. Los que vienen en camino conservan su lugar, y se avisa a quien los envía. Si es por saturación, seguirán llegando cuando no haya otra opción cercana.
-diversion-back = Volver sin cambios
 diversion-count = { $count ->
     [one] { $count } suspensión
    *[other] { $count } suspensiones

@@ -36,9 +36,6 @@ web-care-last-date = Último día de vigencia
 web-care-enter-hint = Si no pones fecha, la receta vale 30 días. Desde ahora, entrega este medicamento solo por medio de cupo.
 web-care-enter-button = Registrar y buscar existencias
 web-care-no-lines = No hay medicamentos pendientes.
-web-care-line-number = Medicamento n.º { $number }
-web-care-line-facts = Clave { $clave } · Folio { $folio }
-web-care-reserved = Envases apartados: { $packs }, hasta el { $until }.
 web-care-packs-to-collect = { $count ->
     [one] { $count } envase por recoger
    *[other] { $count } envases por recoger
@@ -76,7 +73,6 @@ web-care-pack-count = { $count ->
 }
 web-care-no-pharmacies = No hay más farmacias cercanas que lo tengan.
 web-care-counted-ago = Reportó hace { $age }
-web-care-pharmacy-facts = { $distance } · Envases: { $packs } · Reporte del { $time }
 web-care-reserve = Apartar aquí
 web-care-not-yet = Otra institución: aún no se permite
 web-care-needs-consent = Otra institución: requiere consentimiento
@@ -112,7 +108,6 @@ web-care-correct = Enviar una corrección
 web-care-move-anyway = Reprogramar de todos modos: { $when }
 web-care-cancel-study = Cancelar el estudio
 web-care-ask-cancel-study = ¿Cancelar el estudio y conservar la consulta?
-web-care-cancel-study-only = Cancelar solo el estudio
 web-care-cancel-both = Cancelar el estudio y la consulta
 web-care-ask-cancel-both = ¿Cancelar el estudio y también la consulta?
 web-care-book-study = Agendar un estudio
@@ -141,7 +136,6 @@ web-care-publish = Agregar un documento al índice
 web-care-publish-hint = cupo solo guarda el tipo, la fecha y la huella del archivo. Conserva el archivo: lo enviarás cuando una unidad lo solicite.
 web-care-publish-button = Agregar
 web-care-request-number = { $kind }, solicitud { $number }
-web-care-result-of = Resultado del estudio n.º { $number }
 web-care-result-outdated = Tu copia puede ser incorrecta: este resultado se reenvió o se retiró el { $time }. Antes de usarla, llama a la unidad que realizó el estudio.
 web-care-request-needs-consent = No se puede enviar ni descargar sin el consentimiento del paciente.
 web-care-reader-has-no-key = La unidad que lo recibe debe publicar primero su llave de sobres.

@@ -3,13 +3,11 @@
 web-citizen-bring-credential-curp = Lleva tu credencial o tu CURP. Si no puedes ir, cancela para que otra persona use tu lugar.
 web-citizen-add-my-calendar = Agregar a mi calendario
 web-citizen-directions-map = Cómo llegar
-web-citizen-reschedule-appointment = Reprogramar la cita
 web-citizen-download-signed-receipt = Descargar el comprobante firmado
 web-citizen-consent-coverage-booking = Terminó el consentimiento o la derechohabiencia con que se hizo esta reserva. Dinos antes del { $due } si deseas conservarla; de lo contrario, podrías perderla.
 web-citizen-keep = Conservar esta reserva
 web-citizen-want-place = ¿Quieres este lugar?
 web-citizen-release = Renunciar a esta reserva
-web-citizen-back-my-appointments = Volver a mis citas
 web-citizen-replaces-number = Esta cita sustituye al folio { $number }. Agrégala otra vez a tu calendario.
 web-citizen-time-void = No acudas en este horario
 web-citizen-look-earlier-date = Buscar una fecha más próxima
@@ -140,13 +138,10 @@ web-citizen-needs-answer = Requiere tu respuesta
 web-citizen-must-rescheduled = Debe reprogramarse
 web-citizen-check-studies = Revisa tus estudios
 web-citizen-we-looking-place = Estamos buscando un lugar para ti
-web-citizen-more = Más opciones
 web-citizen-tab-home = Inicio
 web-citizen-tab-credential = Credencial
 web-citizen-tab-own = Lo mío
-web-citizen-menu-care = Atención médica
 web-citizen-menu-account = Cuenta
-web-citizen-menu-privacy = Privacidad
 web-citizen-pending = Pendientes
 web-citizen-pending-correction = Se corrigió o se retiró un resultado
 web-citizen-pending-result = Hay un resultado reciente para consultar
@@ -174,7 +169,6 @@ web-citizen-court-order-issued = Orden judicial { $case_number }, emitida por { 
 web-citizen-accessed-data = Quién consultó los datos
 web-citizen-newest-first-excluding-own = Lo más reciente primero, sin incluir tu propia actividad.
 web-citizen-no-access-others-part = Aquí no aparece nadie más que tú.
-web-citizen-legal-basis = Fundamento: { $right }
 web-citizen-see-older-entries = Ver anteriores
 
 web-citizen-waiting-list-want-join = ¿En qué lista de espera quieres anotarte?
@@ -207,7 +201,6 @@ web-citizen-in-days =
     }
 web-citizen-change = Cambiar
 web-citizen-book = Agendar
-web-citizen-more-visits = Ver todas sus citas ({ $hidden } más)
 
 web-citizen-at-usual-clinic = Clínica habitual:
 web-citizen-something-else = ¿Necesitas otra cosa?
@@ -215,7 +208,6 @@ web-citizen-search-other-facilities = Otra especialidad u otra unidad
 web-citizen-near-usual-clinic = Cerca de la clínica habitual
 web-citizen-near-postcode = Cerca del código postal { $postcode }
 web-citizen-choose-day-time = Elige día y hora
-web-citizen-one-slot = 1 lugar
 web-citizen-slots =
     { $count ->
         [one] { $count } lugar
@@ -242,7 +234,6 @@ web-citizen-clinic-saved = Guardamos esta unidad como clínica habitual.
 web-citizen-add-contact = Agrega un celular o un correo para recibir avisos
 
 web-citizen-other-ways = Otras opciones
-web-citizen-meanwhile = Mientras tanto
 web-citizen-see-free-days = Ver los días libres en esta unidad
 web-citizen-how-offer-arrives = Cómo te avisamos
 web-citizen-offer-by-phone = Los avisos van al celular que termina en { $digits }.
@@ -286,7 +277,6 @@ web-citizen-service-count =
        *[other] { $count } tipos de consulta
     }
 web-citizen-choose-this-clinic = Elegir esta clínica
-web-citizen-more-clinics = Ver más unidades
 web-citizen-see-more = Ver más
 
 web-citizen-verify-phone = Verifica el celular
@@ -304,7 +294,6 @@ web-citizen-phone-limited = Para ver todo y dar tu consentimiento al entrar con 
 web-citizen-account-limited = Aquí solo ves las citas que agendaste con esta cuenta. Las demás siguen en pie.
 
 web-citizen-only-refused = Estos intentos se rechazaron y no revelaron tus datos.
-web-citizen-one-access = 1 registro, el { $day }
 web-citizen-accesses =
     { $count ->
         [one] { $count } registro, el { $day }
@@ -315,5 +304,4 @@ web-citizen-times-that-day =
         [one] { $count } vez ese día
        *[other] { $count } veces ese día
     }
-web-citizen-undid-cancellation = Deshizo la cancelación del folio { $id }
 web-citizen-unknown-viewer = ¿No reconoces a alguien? Revisa tus consentimientos

@@ -1,18 +1,15 @@
 ### Web UI: clinic pages.
 
 web-clinic-week = Agenda de la semana
-web-clinic-week-range = Del { $first } al { $last }
 web-clinic-week-of = Semana del { $monday }
 web-clinic-previous-week = Semana anterior
 web-clinic-next-week = Semana siguiente
 web-clinic-close-or-open = Cambiar horarios
-web-clinic-free-this-week = lugares libres en la semana
 web-clinic-free-places =
     { $free ->
         [one] lugar libre
        *[other] lugares libres
     } en la semana
-web-clinic-free-one-this-week = lugar libre en la semana
 web-clinic-booked = agendado
 web-clinic-practitioner-or-service = Profesional o servicio
 web-clinic-today-short = hoy
@@ -21,7 +18,6 @@ web-clinic-free =
         [one] { $free } libre
        *[other] { $free } libres
     }
-web-clinic-free-one = 1 libre
 web-clinic-full = Lleno
 web-clinic-booked-of =
     { $booked } de { $places ->
@@ -132,8 +128,6 @@ web-clinic-calls-offer = Ofrécele el lugar que se liberó.
 web-clinic-calls-change = Avísale que su cita cambió.
 web-clinic-calls-cancellation = Avísale que su cita se canceló.
 web-clinic-calls-results-pending = Resultados y medicamentos por avisar
-web-clinic-calls-results-made = Resultados y medicamentos ya avisados por teléfono
-web-clinic-calls-result = Resultado { $number }
 web-clinic-calls-result-released = Avísale que su resultado ya está listo.
 web-clinic-calls-result-corrected = Avísale que su resultado se corrigió y que no use el anterior.
 web-clinic-calls-result-withdrawn = Avísale que su resultado ya no es válido.
@@ -177,7 +171,6 @@ web-clinic-room = Consultorio
 web-clinic-absences = Ausencias desde un calendario
 web-clinic-absences-upload = Subir un calendario
 web-clinic-absences-hint = Sube el calendario de un profesional para cerrar sus horarios mientras esté ausente. Sustituye al calendario que se importó antes. Solo se guardan fechas y horas, nunca el título de un evento.
-web-clinic-absences-practitioner = Profesional
 web-clinic-absences-choose = Elige uno
 web-clinic-absences-file = Archivo de calendario (.ics)
 web-clinic-absences-until = Último día por importar (opcional)
@@ -193,7 +186,6 @@ web-clinic-absences-slots =
         [one] se reabre { $opened }
        *[other] se reabren { $opened }
     }.
-web-clinic-absences-not-cancelled = Estas citas no se cancelan. Podrás reprogramarlas después del cambio.
 web-clinic-absences-saved = Se actualizaron las ausencias: { $name }.
 web-clinic-absences-undo = Deshacer la última importación
 web-clinic-absences-clear = Quitar todas

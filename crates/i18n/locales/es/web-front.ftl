@@ -1,13 +1,11 @@
 ### Web UI: the first page, the map and the nearest emergency rooms.
 
 web-front-slogan = Hay cupo.
-web-front-demo = Demostración con datos ficticios
 web-front-demo-phone = Abrir el teléfono de la demostración
 web-front-emergency = Urgencias cerca de mí
 web-front-book = Agendar una cita
 web-front-no-sign-in = Busca urgencias sin iniciar sesión. Si una vida peligra, llama al
 web-front-now = Ahora en el país
-web-front-age = datos de hace { $age }
 web-front-free-beds = camas libres
 web-front-free-intensive = libres en cuidados intensivos
 web-front-clinics = unidades con agenda abierta
@@ -16,11 +14,8 @@ web-front-map = Ocupación por estado
 web-front-no-data = Sin datos
 
 web-front-what = ¿Qué necesitas hacer?
-web-front-citizen-for = Para ti y tu familia
 web-front-citizen = Agenda, cambia o cancela las citas de tu familia.
-web-front-desk-for = Para quien refiere
 web-front-desk = Encuentra la cama adecuada más cercana y resérvala.
-web-front-ward-for = Para hospitales y clínicas
 web-front-ward = Acepta traslados, reporta tus camas y atiende las citas del día.
 web-front-nurse = Recibe pacientes y reporta las camas libres.
 web-front-ward-doctor = Lee cada caso y acepta los traslados.
@@ -30,9 +25,7 @@ web-front-pharmacist = Aparta y entrega medicamentos.
 web-front-laboratory = Atiende los estudios y envía los resultados.
 web-front-administrator = Organiza los servicios y sus horarios.
 web-front-director = Mira cuánto se espera, semana a semana.
-web-front-operator-for = Para quien coordina
 web-front-operator = Mira en qué estados faltan camas.
-web-front-auditor-for = Para quien supervisa
 web-front-auditor = Revisa quién consultó cada dato y por qué.
 
 web-front-life-at-risk = Si una vida peligra, no esperes.
@@ -51,6 +44,4 @@ web-front-out-of-service = Fuera de servicio: ve a otro hospital
 web-front-unreported = Sin reporte reciente
 web-front-see-map = Ver en el mapa
 web-front-elsewhere = Buscar en otro lugar
-web-front-locate = Usar mi ubicación
-web-front-not-located = No pudimos obtener tu ubicación. Escribe tu código postal o municipio.
 web-front-search = Buscar urgencias

@@ -30,7 +30,6 @@ web-operator-server-task-failed = { $count ->
    *[other] En el servidor { $node_id } falló { $count } veces la tarea { $task }. Avisa a sistemas.
     }
 web-operator-server-task-stalled = En el servidor { $node_id }, la tarea { $task } está detenida. Avisa a sistemas.
-web-operator-see-all = Ver todas
 web-operator-server-cannot-take = El servidor { $node_id } no puede reservar: se muestran sus últimos datos. Avisa a sistemas.
 
 web-operator-add-service = Agregar un servicio
@@ -38,7 +37,6 @@ web-operator-facility-clues = CLUES de la unidad médica
 web-operator-five-letters-six-digits = Cinco letras y seis dígitos, como OCIMB000123.
 web-operator-open = Abrir
 web-operator-services = Servicios
-web-operator-closed = cerrado
 web-operator-service-added = Se agregó el servicio { $code }.
 web-operator-new-ward = Nueva sala con camas
 web-operator-beds-offered-once-ward = Las camas de la sala se ofrecen en cuanto reporte cuántas están libres.
@@ -54,12 +52,9 @@ web-operator-isolation = Con aislamiento
 web-operator-ventilator = Con ventilador
 web-operator-specialty = Especialidad
 web-operator-remote = A distancia
-web-operator-yes = Sí
-web-operator-no = No
 web-operator-add-ward = Agregar la sala
 web-operator-add-service-2 = Agregar el servicio
 
-web-operator-more-areas = Más
 web-operator-national = Ocupación nacional
 web-operator-occupancy = Ocupación
 web-operator-points = { $change } pp
@@ -99,7 +94,6 @@ web-operator-track-record = Avisos de las últimas ocho semanas de que un estado
 web-operator-by-area = Por área
 web-operator-export = Descargar cifras (CSV)
 web-operator-export-history = Descargar historial (CSV)
-web-operator-none-overdue = Todas las referencias van a tiempo.
 web-operator-unacknowledged = Pacientes graves sin «Enterado»
 web-operator-arrives-in = Llega en
 web-operator-closed-hospitals = Hospitales cerrados
@@ -139,7 +133,6 @@ web-operator-referral = Referencia { $id }
 web-operator-next-step = Responsable del siguiente paso: { $owner }
 web-operator-close-service = Cerrar { $code }
 web-operator-close-service-hint = El servicio deja de ofrecerse y se borra su horario. No debe tener reservas ni pacientes en espera.
-web-operator-close-service-confirm = Sí, cerrar el servicio
 web-operator-reopen-service = Reabrir { $code }
 web-operator-service-closed = Se cerró el servicio { $code }.
 web-operator-service-reopened = Se reabrió el servicio { $code }. La unidad debe reportar sus camas o publicar su horario.

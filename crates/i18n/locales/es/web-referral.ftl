@@ -121,7 +121,6 @@ web-referral-followed-here = El seguimiento será en esta unidad
 web-referral-declined = El paciente no lo desea
 web-referral-origin-unable = La unidad de origen no puede atenderlo
 web-referral-other-reason = Otro motivo
-web-referral-appointment-at = Cita en
 web-referral-change-return = Para cambiar o cancelar el regreso, llama a la unidad de origen.
 web-referral-hint-waive = Revisa antes la contrarreferencia: al cerrar, ya no se puede escribir ni corregir.
 web-referral-patient = Paciente referido

@@ -88,7 +88,6 @@ web-ward-service = Servicio
 web-ward-sender-waits = Esperan respuesta desde hace { $age }
 web-ward-occupancy = Ocupación
 web-ward-last-report = Último reporte
-web-ward-free-of-total = libres de { $total }
 web-ward-free-among =
     { $free ->
         [one] libre de { $total }
@@ -112,10 +111,7 @@ web-ward-unusable = No usables
 
 web-ward-requests-place = Solicitudes de lugar
 web-ward-way = En camino
-web-ward-waiting-age = en espera desde hace { $age }
-web-ward-answer-hour = responder antes de las { $hour }
 web-ward-referral-id = Referencia { $id }
-web-ward-ward = Para: { $ward }
 web-ward-see-requests-place =
     { $offers_count ->
         [one] Ver { $offers_count } solicitud de lugar
@@ -144,7 +140,6 @@ web-ward-decline = Rechazar
 web-ward-referral-reason-declining = Referencia { $id }: motivo del rechazo
 web-ward-no-requests = No hay solicitudes por responder.
 web-ward-age-mismatch = El tipo de cama no corresponde a la edad del paciente. Confirma la edad con la unidad que lo envía y acuerden una cama adecuada.
-web-ward-time-left = quedan
 web-ward-place-held = apartado
 web-ward-decline-is-final = El rechazo no se puede deshacer: se busca lugar en otra unidad de inmediato.
 web-ward-offer-over = { $case }: esa solicitud ya se respondió, venció o la aceptó otra unidad. No se cambió nada; si aún puedes recibir al paciente, llama a quien lo refiere.
@@ -160,7 +155,6 @@ web-ward-called-off = Ya no vienen
 web-ward-called-off-redirected = Se envió a otro hospital ({ $ended }). Hora de la reserva: { $booked }.
 web-ward-called-off-cancelled = Se canceló la reserva ({ $ended }). Hora de la reserva: { $booked }.
 web-ward-no-admitted = No hay pacientes ingresados con reserva.
-web-ward-arrives-at = llega: { $time }
 web-ward-arrives-in = Llega en
 web-ward-late-by = Retraso de
 web-ward-patient = Paciente
@@ -175,7 +169,6 @@ web-ward-allergies-unchecked = Por revisar
 web-ward-pressure = Presión
 web-ward-pulse = Pulso
 web-ward-saturation = Saturación
-web-ward-was-due = debía llegar: { $time }
 web-ward-arrival-not-announced = Sin hora de llegada
 web-ward-cannot-receive = Cancelar su lugar
 web-ward-withdraw-question = ¿Cancelar el lugar de este paciente?
@@ -223,7 +216,6 @@ web-ward-undo-again = Deshacer { $what } otra vez
 
 web-ward-patients-booking-2 = Pacientes con reserva
 web-ward-today-appointments = Citas de hoy
-web-ward-booked-ago = reservada hace { $age }
 web-ward-expected-time = llegada a más tardar: { $time }
 web-ward-overdue = Llegada atrasada
 web-ward-emergency = Urgencia
@@ -233,7 +225,6 @@ web-ward-arrival-time = Hora de llegada
 web-ward-record-with-time = Registrar con esta hora
 web-ward-no-show = No llegó
 web-ward-seen = Atendido
-web-ward-discharge-correction = Egreso o corrección
 web-ward-discharged-bed-needs = Egresó: su cama queda por limpiar
 web-ward-record-discharge = Registrar egreso
 web-ward-bed-vacated = Ya dejó la cama
@@ -259,8 +250,6 @@ web-ward-not-confirmed-yet = Aún sin confirmar
 web-ward-attendance-confirmed = confirmó su asistencia
 
 web-ward-day = Día
-web-ward-appointments-date = Citas del { $date }
-
 web-ward-consultation-schedule = Horarios de consulta
 web-ward-shifts = Turnos
 web-ward-holidays = Días festivos
@@ -278,13 +267,11 @@ web-ward-seen-no-shows =
        *[other] { $no_shows } faltas
     }. Los días que se abran tendrán { $overbooking_percent } % más lugares.
 web-ward-maximum-overbooking-0-20 = Sobrecupo máximo, de 0 a 20 %
-web-ward-teleconsultation = Teleconsulta
 web-ward-link-https-video-example = Enlace (https://video.example/{ "{" }room{ "}" })
 web-ward-number-patients-call = Teléfono al que llama el paciente
 web-ward-already-set-shown-only = Ya hay uno guardado, que solo se muestra a la hora de cada cita. Déjalo vacío para quitarlo.
 web-ward-save = Guardar
 web-ward-queue = Fila de urgencias
-web-ward-queue-counts = Urgencias en camino: { $incoming }. Llegadas en la última hora: { $arrived }.
 web-ward-arrived-last-hour = Llegadas en la última hora
 web-ward-queue-wait = Espera estimada para quien llegue ahora: { $duration }, a razón de { $rate } por hora.
 web-ward-queue-no-rate = Indica cuántas urgencias atienden por hora para estimar la espera.
@@ -301,7 +288,6 @@ web-ward-appointments-lose-slot = Algunas citas perderían su horario
 web-ward-not-cancelled = Estas citas no se cancelan: podrás reprogramarlas después del cambio.
 web-ward-change-also-applies-new = Al guardar cualquier cambio también se aplican al horario los días festivos recién agregados.
 web-ward-yes-make-change = Sí, hacer el cambio
-web-ward-change-nothing-2 = No cambiar nada
 web-ward-time-zone-rules-system = Cambió la zona horaria, sus reglas o el sistema: hay que recalcular los horarios.
 web-ward-first-shift-replaces-all = Este servicio aún no tiene turnos. Al agregar uno se sustituyen todos sus horarios actuales.
 
@@ -317,23 +303,17 @@ web-ward-interval-weeks-first-day = Cada cuántas semanas, desde el primer día 
 web-ward-only-weeks-month-1 = Solo estas semanas del mes (como 1, 3, última)
 web-ward-first-day = Primer día
 web-ward-last-day-optional = Último día (opcional)
-web-ward-holidays-2 = En días festivos
 web-ward-closed = Cerrado
-web-ward-open = Abierto
 web-ward-quotas-slots-reserved = Cuotas: citas del turno que se apartan
 web-ward-walk = Fichas
 web-ward-referral-desk = Mesa de referencia
 web-ward-online = Por internet
 web-ward-first-visits = Primera vez
 web-ward-follow-ups = Subsecuentes
-web-ward-add-shift = Agregar el turno
 web-ward-change-shift = Cambiar este turno
-web-ward-save-shift = Guardar el turno
 web-ward-close-only-practitioner = Cerrar solo para esta matrícula (opcional)
 web-ward-close-only-hours = Cerrar solo unas horas
-web-ward-close-days = Cerrar esos días
 web-ward-open-extra-session = Abrir una sesión extra
-web-ward-add-session = Agregar la sesión
 web-ward-field-required = { $label }: este dato es obligatorio.
 
 web-ward-appointments-reschedule = Citas por reprogramar: avisa a cada paciente
@@ -345,7 +325,6 @@ web-ward-remaining-total =
 web-ward-move-time = Reprogramar para el { $time }
 web-ward-reschedule-slot-facility = Reprogramar las { $count } que tienen lugar en esta unidad
 web-ward-appointments-rescheduled = Citas reprogramadas: avisa a cada paciente
-web-ward-now-number = ahora es el folio { $id }, { $when }
 web-ward-keeps-slot-reopened = conserva su horario, que volvió a abrirse
 web-ward-list-changed-nothing = La lista cambió y no se aplicó nada: revísala de nuevo.
 web-ward-back-schedule = Volver al horario

@@ -192,7 +192,7 @@ fn neighbours_card(context: &RequestContext<'_>, hospitals: &[v1::RegionOccupanc
 
     let title = t!(context, "diversion-neighbours");
     let period = t!(context, "diversion-next-hours", hours = CHART_HOURS);
-    Card::new(title).part(Table::new(title, &[t!(context, "diversion-hospital"), &period], rows))
+    Card::new(title).part(Table::new(title, &[t!(context, "incident-hospital"), &period], rows))
 }
 
 /// Asks for a suspension's reason and duration.

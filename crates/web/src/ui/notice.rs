@@ -55,7 +55,7 @@ pub fn connection_banner(title: impl Render, advice: impl Render) -> Markup {
 
 /// Reports a reversible step, with the form that undoes it.
 pub fn undo(language: &impl Localize, text: impl Render, action: &str, fields: Fields) -> Markup {
-    let button = Button::submit(t!(language, "web-undo")).icon(Icon::Undo).quiet();
+    let button = Button::submit(t!(language, "web-clinic-undo")).icon(Icon::Undo).quiet();
 
     html! { div.undo.dark {
         (Icon::Ok) p.grow role="status" { (text) } (button.post(action, fields))

@@ -112,7 +112,7 @@ fn row(contacts: &Contacts<'_>, Call { delivery, booking }: &Call) -> Item {
     let topic = call_topic(delivery.kind()).map(|topic| context.translate(topic));
     let item = item.detail(ui::optional(topic));
     if delivery.status() == DeliveryStatus::Called {
-        let undo = Button::submit(t!(context, "web-undo")).icon(Icon::Undo).quiet();
+        let undo = Button::submit(t!(context, "web-clinic-undo")).icon(Icon::Undo).quiet();
         return item.end(undo.post("calls", fields));
     }
 
