@@ -129,7 +129,7 @@ export const pathwayTasks = {
     assert.equal(referral.treatment.tier, "TREATMENT_TIER_PRIMARY");
 
     await desk.activate("Abrir su registro");
-    await desk.expectText("ya tiene cama para el tratamiento de elección");
+    await desk.expectText(/Destino actual: \S.*ya tiene cama para el tratamiento de elección/);
     await desk.activate("Hora del diagnóstico");
     await desk.page.fill("#onset", new Date(Date.now() - 180 * 60_000).toISOString());
     await desk.activate("Contar desde esta hora");

@@ -68,6 +68,11 @@ impl CaseWithNeed {
         matches!(self.need.kind, Some(v1::need::Kind::Bed(_)))
     }
 
+    /// Returns the ward where the case's referral has a bed.
+    pub fn booked_ward(&self) -> Option<&String> {
+        Some(&referral::accepted_offer(self.referral.as_ref()?)?.service)
+    }
+
     /// Whether Enter must not take a place: the patient has one, or may be the wrong patient.
     pub fn needs_review(&self) -> bool {
         self.case.0.has("made") || self.contradicted.is_some()

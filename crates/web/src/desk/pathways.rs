@@ -4,9 +4,10 @@ use super::need::CaseWithNeed;
 use super::{onset, referral};
 use crate::components::datetime;
 use crate::components::pathway::capability_names;
+use crate::request::calls::FacilityDirectory;
 use crate::request::context::RequestContext;
 use crate::request::error::PageError;
-use crate::ui::{Button, Notice};
+use crate::ui::{self, Button, Notice};
 use i18n::t;
 use input::values::need::ParsedNeed;
 use ledger::model::Pathway;
@@ -88,15 +89,24 @@ pub fn has_preferred_bed(request: &CaseWithNeed) -> bool {
     })
 }
 
-/// Renders what the clerk must know before choosing a hospital for a pathway.
-pub fn render_warnings(context: &RequestContext<'_>, request: &CaseWithNeed) -> Markup {
+/// Renders what the clerk must know before choosing a hospital.
+pub fn render_warnings(
+    context: &RequestContext<'_>,
+    request: &CaseWithNeed,
+    directory: &FacilityDirectory,
+) -> Markup {
     let need = &request.need;
     let elapsed = onset::elapsed_seconds(context, need.onset_time).into();
     let pathway = Pathway::ALL.into_iter().find(|it| *it as i32 == need.pathway);
     let referred = request.referral.as_ref().and_then(|item| item.need.as_ref());
 
     html! {
-        @if has_preferred_bed(request) { (Notice::warning(t!(context, "pathway-already-booked"))) }
+        @if let Some(ward) = request.booked_ward() {
+            @let name = &directory.get(ward).display_name;
+            @let advice = has_preferred_bed(request).then(|| t!(context, "pathway-already-booked"));
+            (Notice::warning(html! { (t!(context, "web-desk-current-destination")) ": " (name) })
+                .advice(ui::optional(advice)))
+        }
         @if pathway.is_some_and(|it| it.is_too_late_for_fallback(elapsed)) {
             (Notice::warning(t!(context, "pathway-too-late-for-thrombolysis")))
         }

@@ -88,8 +88,8 @@ impl<'a> Results<'a> {
 
         let others = relaxed(&remedies).map(|(place, _)| place).chain(&remedies.stabilising);
         let all: Vec<_> = others.chain(&found.candidates).chain(&remedies.overrides).collect();
-        let directory =
-            context.fetch_directory(all.iter().map(|it| &it.facility).collect()).await?;
+        let names = all.iter().map(|it| &it.facility).chain(request.booked_ward());
+        let directory = context.fetch_directory(names.collect()).await?;
         let mut open_beds = BTreeMap::new();
         for place in all {
             let open = fetch_open_beds(context, place).await;
@@ -142,7 +142,7 @@ impl<'a> Results<'a> {
 
         Ok(html! {
             (ui::optional(self.duplicate.as_ref()))
-            (pathways::render_warnings(context, request))
+            (pathways::render_warnings(context, request, &self.directory))
             (pathways::render_plan(context, remedies.plan.as_ref()))
             @if self.is_own_best {
                 (Notice::warning(t!(context, "pathway-transfer-gains-nothing")))
@@ -377,6 +377,9 @@ impl<'a> Results<'a> {
                         (Tag::plain(context.kind_label(place.kind)))
                     }
                 }
+            }
+            @if self.request.booked_ward() == Some(&place.service) {
+                (Tag::good(t!(context, "web-desk-current-destination")).icon(Icon::Bed))
             }
             @if place.facility == self.origin.name {
                 (Tag::plain(t!(context, "web-desk-own-facility")).icon(Icon::Home))

@@ -162,8 +162,9 @@ pub async fn render_home(context: &RequestContext<'_>, found: Markup) -> PageRes
     let follow_ups = referrals::worklist::render_links(context).await;
     let demo_person = card::demo_person(context).await;
     let cases = Case::all(context);
-    let owners = lists.visible_referrals().map(|entry| &entry.owner_facility).collect();
-    let directory = context.fetch_directory(owners).await?;
+    let owners = lists.visible_referrals().map(|entry| &entry.owner_facility);
+    let wards = lists.visible_referrals().filter_map(|it| Some(&it.acknowledgement.as_ref()?.ward));
+    let directory = context.fetch_directory(owners.chain(wards).collect()).await?;
     let made: Vec<_> = cases.iter().filter_map(created_item_name).collect();
     let items = lists.visible_referrals().map(|entry| &entry.name).chain(&made);
     let patients = context.fetch_patients(items.collect()).await;
@@ -243,7 +244,10 @@ impl Home {
         let url = referral::url(item.id);
         let case = self.cases.iter().find(|case| case.0.text("made") == url);
         let name = self.patients.name(&item.name).or(case.map(|case| case.0.text("mark")));
-        let name = name.unwrap_or(t!(context, "web-desk-name-unavailable"));
+        let name = name.map(|name| format!("{name}, "));
+        let ward = item.acknowledgement.as_ref().map(|it| self.directory.get(&it.ward));
+        // The status names the facility that must act next.
+        let ward = ward.filter(|it| it.name != item.owner_facility);
         let summary = self.patients.summary(&item.name);
         let age = ui::optional(summary.map(|it| context.age_and_sex(it)));
         let reason = ui::optional(summary.map(|it| &it.reason));
@@ -256,11 +260,14 @@ impl Home {
                 @let time = context.format_short_time(time, &item.time_zone);
                 (Tag::plain(t!(context, "web-desk-expected-arrival", time)))
             }
+            @if let Some(ward) = ward {
+                (ui::meta(&[&ward.display_name, &ui::telephone(&ward.telephone)]))
+            }
             @if has_age_mismatch(item, &self.patients, &self.directory) {
                 (Tag::warning(t!(context, "web-desk-age-mismatch-request")))
             }
         } };
-        Item::new(html! { a href=(url) { (name) ", " (referral::number(context, item)) } })
+        Item::new(html! { a href=(url) { (ui::optional(name)) (referral::number(context, item)) } })
             .meta(&[&context.need_label(item.need.as_ref()), &age, &reason])
             .detail(status)
             .end(html! { small { (waited) } })
