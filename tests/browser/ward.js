@@ -334,6 +334,8 @@ export const wardTasks = {
     const pending = new RegExp(`Traslados ya pedidos.*Referencia ${ward.id()}`);
     await ward.activate("Pacientes", "header");
     await ward.expectText(pending);
+    await ward.open(choices.replace("discharge", "transfer"));
+    await ward.expectText("ya tiene un traslado");
     await ward.open(choices);
     await ward.expectText(pending);
     await ward.activate("Defunción");
@@ -350,6 +352,8 @@ export const wardTasks = {
     };
     await recordDeath();
     assert.equal((await onward()).closeReason, "CLOSE_REASON_DIED");
+    await ward.open(choices);
+    await ward.expectText("Se registró la defunción");
     await ward.expand("El paciente está vivo");
     await ward.page.fill("[name=mistake]", "Era otro paciente");
     await ward.submit();

@@ -51,6 +51,15 @@ impl Stay {
         Ok(stay)
     }
 
+    /// Returns whether a death is recorded, as far as the user may read the person's record.
+    async fn has_died(&self, context: &RequestContext<'_>) -> bool {
+        // A death unlinks the referral, so a patient who has one needs no audited read.
+        if self.bed.person.is_empty() || !self.bed.referral.is_empty() {
+            return false;
+        }
+        context.fetch_person(reference_by_id(&self.bed.person)).await.is_ok_and(|it| it.deceased)
+    }
+
     fn id(&self) -> Fields {
         with("id", self.bed.id)
     }
@@ -89,6 +98,8 @@ pub async fn confirm_withdrawal(context: &RequestContext<'_>) -> PageResult {
 /// Offers the discharge, a transfer and a death.
 pub async fn page(context: &RequestContext<'_>) -> PageResult {
     let stay = Stay::fetch_admitted(context).await?;
+    let has_died = context.fields.has("died") || stay.has_died(context).await;
+
     let back = if context.fields.has("page") { context.fields.text("page") } else { "patients" };
     let button = Button::submit(t!(context, "web-ward-discharged-bed-needs")).main().large();
     let discharge = NextStep {
@@ -106,7 +117,7 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
     });
 
     let body = html! {
-        @if context.fields.has("died") {
+        @if has_died {
             (Notice::success(t!(context, "web-ward-death-recorded")))
             (discharge)
             (undo_death_form(context, &stay))
@@ -187,6 +198,12 @@ struct TransferForm {
 /// Asks which bed the patient needs elsewhere, and refers them when the form is submitted.
 pub async fn transfer(context: &RequestContext<'_>) -> PageResult {
     let mut stay = Stay::fetch_admitted(context).await?;
+    // A request for another kind of bed would not replace the first one.
+    if stay.transfers.as_ref().is_some_and(|it| !it.referrals.is_empty()) {
+        let notice = Notice::warning(t!(context, "web-ward-transfer-exists"));
+        return stay.page(context, t!("web-ward-transfer"), &html! { (notice) });
+    }
+
     let mut error = None;
     if context.is_post() {
         match refer(context, &stay).await {

@@ -19,7 +19,7 @@ use wire::v1::{self, CommitmentStatus as Status};
 
 /// The beds that this facility has requested for patients who have yet to reach them.
 pub struct Transfers {
-    referrals: Vec<v1::Referral>,
+    pub referrals: Vec<v1::Referral>,
     names: PatientsByCase,
 }
 
@@ -51,6 +51,9 @@ impl Transfers {
                 _ if it.alert != 0 => Tag::warning(context.cell_title(labels::bed_alert(it.alert))),
                 Some(owed) => {
                     Tag::warning(context.cell_title(labels::acknowledgement(owed.status)))
+                }
+                None if it.escalate_time.is_some() => {
+                    Tag::warning(t!(context, "web-ward-transfer-overdue"))
                 }
                 None => Tag::plain(context.cell_title(labels::referral_stage(it.stage))),
             };
