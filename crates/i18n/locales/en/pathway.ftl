@@ -54,6 +54,7 @@ pathway-onset-diagnosis = Time of diagnosis
 pathway-onset-unknown = Without this time, the limit runs from the request. Example: 14:30
 pathway-onset-apply = Count from this time
 pathway-onset-unsaved = This time applies only to this search: the referral does not have it. Tell the receiving hospital.
+pathway-onset-changes-referral = This time is saved in the referral and changes its limit. The rest only changes the search.
 pathway-onset-needs-date = that time is still to come, or was over { $hours } hours ago; correct it, or add its date, as in 2027-01-05 14:30
 pathway-too-late-for-thrombolysis = Too much time has passed to suggest thrombolysis. Check the time with the physician.
 pathway-stabilising-title = Nearest hospital to stabilise the patient

@@ -54,6 +54,7 @@ pathway-onset-diagnosis = Hora del diagnóstico
 pathway-onset-unknown = Sin esta hora, el límite corre desde la solicitud. Ejemplo: 14:30
 pathway-onset-apply = Contar desde esta hora
 pathway-onset-unsaved = Esta hora solo se usa en esta búsqueda: la referencia no la tiene. Avisa al hospital que recibe.
+pathway-onset-changes-referral = Esta hora se guarda en su referencia y cambia su límite. Lo demás solo cambia la búsqueda.
 pathway-onset-needs-date = esa hora aún no llega o fue hace más de { $hours } horas; corrígela o agrega la fecha, como en 2027-01-05 14:30
 pathway-too-late-for-thrombolysis = Ya pasó demasiado tiempo para sugerir trombólisis. Confirma la hora con el médico.
 pathway-stabilising-title = Hospital más cercano para estabilizar

@@ -7,7 +7,7 @@ use crate::components::{layout, near};
 use crate::request::cases::Case;
 use crate::request::context::RequestContext;
 use crate::request::error::PageResult;
-use crate::ui::{self, Button, Field, Icon, Tag};
+use crate::ui::{self, Button, Field, Icon, Notice, Tag};
 use i18n::t;
 use input::values::need::ParsedNeed;
 use ledger::model::Capability;
@@ -153,6 +153,9 @@ impl Editor<'_> {
                 p.chips role="status" { (summary(context, typed)) }
                 (button_group(t!(context, "pathway-choose"), codes))
                 (ui::optional(self.onset.as_ref()))
+                @if self.onset.is_some() && self.known.pathway() == Some(typed.pathway) {
+                    (Notice::warning(t!(context, "pathway-onset-changes-referral")))
+                }
                 (bed_buttons(context, typed))
                 (button_group(t!(context, "web-desk-triage"), levels))
             }))

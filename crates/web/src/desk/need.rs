@@ -122,7 +122,7 @@ impl PatientFacts {
     }
 
     /// Returns the referral's pathway, until the patient arrives.
-    fn pathway(&self) -> Option<i32> {
+    pub fn pathway(&self) -> Option<i32> {
         let pending = self.referral.as_ref().filter(|it| it.stage() < v1::ReferralStage::Arrived);
         Some(pending?.need.as_ref()?.pathway)
     }

@@ -89,6 +89,28 @@ pub fn has_preferred_bed(request: &CaseWithNeed) -> bool {
     })
 }
 
+/// Says where the patient has a bed and when they arrive, because a search may not list that ward.
+fn current_destination(
+    context: &RequestContext<'_>,
+    request: &CaseWithNeed,
+    directory: &FacilityDirectory,
+) -> Option<Notice> {
+    let item = request.referral.as_ref()?;
+    let name = &directory.get(request.booked_ward()?).display_name;
+    let title = html! { (t!(context, "web-desk-current-destination")) ": " (name) };
+
+    Some(Notice::warning(title).advice(html! {
+        @if let Some(time) = item.announced_time {
+            @let time = context.format_short_time(time, &item.time_zone);
+            (t!(context, "web-desk-expected-arrival", time)) ". "
+        }
+        @if item.stage() == v1::ReferralStage::Departed {
+            (t!(context, "web-desk-already-departed")) " "
+        }
+        @if has_preferred_bed(request) { (t!(context, "pathway-already-booked")) }
+    }))
+}
+
 /// Renders what the clerk must know before choosing a hospital.
 pub fn render_warnings(
     context: &RequestContext<'_>,
@@ -101,12 +123,7 @@ pub fn render_warnings(
     let referred = request.referral.as_ref().and_then(|item| item.need.as_ref());
 
     html! {
-        @if let Some(ward) = request.booked_ward() {
-            @let name = &directory.get(ward).display_name;
-            @let advice = has_preferred_bed(request).then(|| t!(context, "pathway-already-booked"));
-            (Notice::warning(html! { (t!(context, "web-desk-current-destination")) ": " (name) })
-                .advice(ui::optional(advice)))
-        }
+        (ui::optional(current_destination(context, request, directory)))
         @if pathway.is_some_and(|it| it.is_too_late_for_fallback(elapsed)) {
             (Notice::warning(t!(context, "pathway-too-late-for-thrombolysis")))
         }

@@ -298,6 +298,9 @@ impl<'a> Results<'a> {
             ];
             caveats.extend(lacks.iter().filter(|it| it.0).map(|it| it.1.to_owned()));
         }
+        if self.request.booked_ward().is_some_and(|ward| *ward != place.service) {
+            caveats.push(t!(context, "web-desk-loses-bed").to_owned());
+        }
         if place.saturated || (place.capability_unknown && !is_checked) {
             caveats.push(context.cell_title(diversion::caveat(place)));
         }
