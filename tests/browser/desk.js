@@ -302,7 +302,7 @@ export const deskTasks = {
     await desk.open("/web/desk/");
     await desk.activate(`Referencia ${id}`, "#list-alerts");
     await sendPatient(desk, "#destinations");
-    await desk.expectText(/En camino.*Recibe/);
+    await desk.expectText(/Avisa a la ambulancia.*En camino.*Recibe/);
     const turned = await getReferral(demo, id);
     assert.equal(turned.stage, "REFERRAL_STAGE_DEPARTED");
     assert.notEqual(turned.offers.at(-1).service, name);

@@ -193,9 +193,11 @@ fn next_task(context: &RequestContext<'_>, view: &ReferralView) -> Option<Task> 
             Some(Task::new(t!("web-referral-task-consent"), link.main()))
         }
         _ if is_in_doubt(item) => None,
-        Stage::Departed if item.alert != 0 => {
+        // A change of destination clears the announced arrival.
+        Stage::Departed if item.alert != 0 || item.announced_time.is_none() => {
             let link = form_link(context, item, "departure")?;
-            Some(Task::new(t!("web-referral-task-new-arrival"), link.main()))
+            let task = Task::new(t!("web-referral-task-new-arrival"), link.main());
+            Some(Task { is_urgent: true, ..task })
         }
         _ => Some(Task::new(t!("web-referral-task-departure"), departure(context, view, true)?)),
     }

@@ -128,7 +128,8 @@ pub fn other_hospitals(context: &RequestContext<'_>, view: &ReferralView) -> Mar
     offers.retain(|offer| is_other(&offer.service) && item.replying_facility.is_empty());
     let asked = offers.iter().map(|offer| {
         row(&offer.service).detail(Tag::plain(html! {
-            (context.cell_title(labels::offer_answer(offer.answer)))
+            @if offer.answer() == OfferAnswer::Ended { (t!(context, "web-referral-offer-ended")) }
+            @else { (context.cell_title(labels::offer_answer(offer.answer))) }
             @if offer.refusal > 0 { ": " (context.cell_text(labels::offer_refusal(offer.refusal))) }
         }))
     });
