@@ -62,7 +62,7 @@ export const jobTasks = {
     await staff.activate("Cubrir a un colega");
     await staff.expectText("Agendar una cita");
 
-    await manager.activate("Volver a las cuentas");
+    await manager.open("/web/ward/day");
     await manager.activate("Permisos temporales");
     await manager.expectText("Citas Cubrir a un colega", "taken-permissions");
     await manager.activate("Retirar el permiso");
