@@ -121,6 +121,7 @@ async function writeTransferNote({ desk }) {
   await desk.page.check("[name=sign_shock]");
   await desk.activate("Ver el triage sugerido");
   await desk.expectText(/Triage sugerido: rojo.*datos de choque/i, "referral-note");
+  await desk.expectText("Solo cuenta los signos anotados");
   assert.equal(await desk.page.locator("#allergies:invalid").count(), 1);
   await fill(desk, { ...DOCTOR, allergies: "Penicilina", licence: "12a" });
   await desk.activate("Enviar la nota");
@@ -140,6 +141,7 @@ async function writeTransferNote({ desk }) {
 async function takeOverNote({ originWard }, id) {
   await originWard.open(`/web/ward/referral?id=${id}`);
   await originWard.activate("Actualizar la nota");
+  await originWard.expectText("Estos signos son de la nota anterior");
   assert.equal(await originWard.page.inputValue("#diagnosis"), DIAGNOSIS);
   assert.equal(await originWard.page.inputValue("#licence"), "");
 }
