@@ -247,12 +247,14 @@ export const deskTasks = {
 
     const colleague = await signInColleague(fixture);
     await colleague.open("/web/desk/");
+    assert.ok(await colleague.page.locator('#lists [href^="tel:"]').count(), "no number to call");
     await colleague.activate(`Referencia ${id}`, "#list-transfers");
     await colleague.activate("Sale ahora");
     await colleague.expectText(/Llegada Prevista: .*En camino/, "desk-transfer");
     assert.ok((await getReferral(demo, id)).announcedTime);
     await desk.expectUpdate(new RegExp(`Referencia ${id}.*Llegada prevista`), "desk-transfers");
     await colleague.activate("Cambiar de hospital");
+    await colleague.expectText(/Destino actual: .*Llegada prevista.*Ya va en camino.*Pierde su/);
     await colleague.activate("Cambiar");
     await colleague.activate("Rojo");
     await sendPatient(colleague);
