@@ -6,7 +6,7 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { binary } from "./demo.js";
 import { readMessage } from "./messages.js";
-import { avoidEndOfHour, CURP, HOUR, LAST_DAY } from "./steps.js";
+import { avoidEndOfHour, CURP, HOUR, LAST_DAY, waitForLastSample } from "./steps.js";
 
 /**
  * @typedef {import("./steps.js").Visitor} Visitor @typedef {import("./demo.js").Demo} Demo
@@ -23,8 +23,7 @@ const upload = (user, text) =>
 
 /** Waits for the documents, which are the last samples that the demo creates. @param {Visitor} citizen */
 async function waitForSamples(citizen) {
-  await citizen.open("/web/citizen/documents");
-  await citizen.reloadUntil(/Índice de documentos 2/);
+  await waitForLastSample(citizen);
 }
 
 /** Opens one of the sample citizen's lists. @param {Visitor} staff @param {string} path */

@@ -1,6 +1,7 @@
 // What a visitor sees in a new demo with its sample cases.
 
 import assert from "node:assert/strict";
+import { waitForLastSample } from "./steps.js";
 
 const SAMPLE_NAME = /\p{Lu}\p{Ll}+ (Ejemplo|Muestra|Prueba)/u.source;
 
@@ -34,7 +35,8 @@ async function findCatheterisation(demo) {
 }
 
 /** Opens every card of the front page. @param {import("./steps.js").Fixture} fixture */
-export async function visitSamples({ demo, visit }) {
+export async function visitSamples({ citizen, demo, visit }) {
+  await waitForLastSample(citizen);
   const user = await visit();
   await user.open("/");
   await user.activate("Sala de situación");

@@ -36,6 +36,15 @@ export async function sendPatient(desk, within = "#places") {
   await desk.submit();
 }
 
+/**
+ * Waits for the citizen's documents, which are the last samples that a demo creates.
+ * @param {Visitor} citizen
+ */
+export async function waitForLastSample(citizen) {
+  await citizen.open("/web/citizen/documents");
+  await citizen.reloadUntil(/Índice de documentos 2/, "", 180_000);
+}
+
 /** @param {Visitor} user */
 export async function cancelBooking(user) {
   await user.activate("Cancelar la reserva");

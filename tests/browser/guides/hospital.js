@@ -2,7 +2,7 @@
 
 import { register } from "../accounts.js";
 import { startDemo } from "../demo.js";
-import { CURP } from "../steps.js";
+import { CURP, waitForLastSample } from "../steps.js";
 import { createVisitor } from "../visitor.js";
 
 /** @typedef {import("../steps.js").Visitor} Visitor @typedef {import("../demo.js").Demo} Demo */
@@ -15,10 +15,8 @@ import { createVisitor } from "../visitor.js";
 export async function withHospital(browser, tasks) {
   const demo = await startDemo({ facilities: 100, sampleCases: true });
   try {
-    // The documents are the last samples that the demo creates.
     const citizen = await createVisitor(browser, demo.address, { token: demo.token("citizen") });
-    await citizen.open("/web/citizen/documents");
-    await citizen.reloadUntil(/Índice de documentos 2/);
+    await waitForLastSample(citizen);
     await citizen.close();
     demo.pause();
     const viewport = { width: 940, height: 720 };
