@@ -21,11 +21,6 @@ const upload = (user, text) =>
     buffer: Buffer.from(text),
   });
 
-/** Waits for the documents, which are the last samples that the demo creates. @param {Visitor} citizen */
-async function waitForSamples(citizen) {
-  await waitForLastSample(citizen);
-}
-
 /** Opens one of the sample citizen's lists. @param {Visitor} staff @param {string} path */
 async function openPatient(staff, path) {
   await staff.open(path);
@@ -65,7 +60,7 @@ const RESULT = `%PDF-1.7\n${"Resultado de muestra\n".repeat(60_000)}`;
 
 /** @param {Fixture} fixture */
 async function collectMedicine({ citizen, ward, operator, demo }) {
-  await waitForSamples(citizen);
+  await waitForLastSample(citizen);
   await operator.open("/web/operator/");
   await operator.expectText(/Desabasto Insulina de muestra.* 6 recetas/);
   await operator.activate("Desabasto");
@@ -138,7 +133,7 @@ async function collectMedicine({ citizen, ward, operator, demo }) {
 
 /** @param {Fixture} fixture */
 async function bookStudy({ citizen, desk, ward, demo }) {
-  await waitForSamples(citizen);
+  await waitForLastSample(citizen);
   await avoidEndOfHour();
   // Open the laboratory around the clock, so that the patient can arrive for its first slots.
   const service = `${(await demo.call("ward", "caller")).facility}/services/laboratory`;
@@ -286,7 +281,7 @@ async function correctResult({ citizen, desk, ward }) {
 
 /** @param {Fixture} fixture */
 async function shareDocument({ citizen, desk, demo }) {
-  await waitForSamples(citizen);
+  await waitForLastSample(citizen);
   await openPatient(desk, "/web/desk/documents");
   await desk.expectText(/nota de egreso.*solo.*consentimiento/i, "desk-documents");
   await desk.activate("Solicitar", '.list > li:has-text("nota de egreso")');
