@@ -338,6 +338,7 @@ export const wardTasks = {
     await ward.expectText("ya tiene un traslado");
     await ward.open(choices);
     await ward.expectText(pending);
+    await ward.expectText("El egreso no cierra su traslado");
     await ward.activate("Defunción");
     await ward.expectText(NAME, "ward-death");
     const form = await formOf(ward, "main", "Registrar la defunción");

@@ -239,6 +239,7 @@ web-ward-not-admitted = This patient does not occupy a bed now. Check the list u
 web-ward-death = Death
 web-ward-death-recorded = The death was recorded. Record the discharge once the bed is vacated.
 web-ward-transfer = Transfer to another hospital
+web-ward-transfer-stays-open = The discharge does not close the transfer. Tell your referral desk whether the patient left for the other hospital or no longer needs that bed.
 web-ward-transfer-overdue = Overdue: tell your referral desk
 web-ward-transfer-exists = This patient already has a transfer, so no other is requested. To change or cancel it, go to your referral desk.
 web-ward-transfer-needs-note = The diagnosis and allergies are not copied. After requesting the bed, write them in the transfer note.

@@ -232,6 +232,7 @@ web-ward-not-admitted = Este paciente no ocupa una cama ahora. Revisa la lista e
 web-ward-death = Defunción
 web-ward-death-recorded = Se registró la defunción. Registra el egreso cuando se desocupe la cama.
 web-ward-transfer = Traslado a otro hospital
+web-ward-transfer-stays-open = El egreso no cierra su traslado. Dile a tu mesa de referencia si salió al otro hospital o si ya no necesita esa cama.
 web-ward-transfer-overdue = Atrasado: avisa a tu mesa de referencia
 web-ward-transfer-exists = Este paciente ya tiene un traslado, así que no se pide otro. Para cambiarlo o cancelarlo, acude a tu mesa de referencia.
 web-ward-transfer-needs-note = El diagnóstico y las alergias no se copian. Después de pedir la cama, escríbelos en la nota de traslado.

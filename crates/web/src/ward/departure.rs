@@ -60,6 +60,10 @@ impl Stay {
         context.fetch_person(reference_by_id(&self.bed.person)).await.is_ok_and(|it| it.deceased)
     }
 
+    fn has_transfer(&self) -> bool {
+        self.transfers.as_ref().is_some_and(|it| !it.referrals.is_empty())
+    }
+
     fn id(&self) -> Fields {
         with("id", self.bed.id)
     }
@@ -105,7 +109,7 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
     let discharge = NextStep {
         turn: "",
         title: t!(context, "web-ward-bed-vacated"),
-        detail: html! {},
+        detail: html! { @if stay.has_transfer() { (t!(context, "web-ward-transfer-stays-open")) } },
         action: button.post("record", BookingAction::Discharge.fields(stay.bed.id, back)),
     };
     let others = [
@@ -199,7 +203,7 @@ struct TransferForm {
 pub async fn transfer(context: &RequestContext<'_>) -> PageResult {
     let mut stay = Stay::fetch_admitted(context).await?;
     // A request for another kind of bed would not replace the first one.
-    if stay.transfers.as_ref().is_some_and(|it| !it.referrals.is_empty()) {
+    if stay.has_transfer() {
         let notice = Notice::warning(t!(context, "web-ward-transfer-exists"));
         return stay.page(context, t!("web-ward-transfer"), &html! { (notice) });
     }
