@@ -34,6 +34,9 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
         div id="emergencies" data-live {
             (alerts::render(context, facility, &incidents, &incoming))
         }
+        div.chips id="suspensions" data-live {
+            (suspensions::render_all(context, &facility.suspensions))
+        }
         (render_call(context, &cases))
         (render_just_called_off(context, &cases))
         (disputes::render_alert(context, &cases.bookings))
@@ -44,7 +47,6 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
             (incoming::render(context, facility, &incoming))
         }
         div.column id="beds" data-live {
-            (suspensions::render_all(context, &facility.suspensions))
             @if !wards.is_empty() { (wards::render_all(context, &wards)) }
         }
         (render_called_off(context, &cases))

@@ -112,6 +112,12 @@ impl Ward {
         if self.is_reporting() { self.capacity.available } else { 0 }
     }
 
+    /// Like [`Self::free`], but includes the empty beds that a suspension withholds.
+    fn vacant(&self) -> u32 {
+        let empty = self.count.by_state[BedState::Free as usize];
+        empty.saturating_sub(self.reserved()).max(self.free())
+    }
+
     /// Returns the beds that are occupied, reserved, awaiting cleaning, unusable and free.
     fn figures(&self) -> [u32; 5] {
         let [_, occupied, dirty, cleaning, ..] = self.count.by_state;
@@ -129,10 +135,12 @@ fn percent_taken(free: u32, total: u32) -> Option<u32> {
 /// Renders the free beds and the occupancy of the wards that are reporting.
 pub fn render_totals(context: &RequestContext<'_>, wards: &[Ward]) -> Markup {
     let reporting = wards.iter().filter(|ward| ward.is_reporting());
+    let vacant = reporting.clone().map(Ward::vacant).sum();
     let (free, total) = reporting
         .fold((0, 0), |(free, total), ward| (free + ward.free(), total + ward.count.total()));
+    let percent = percent_taken(vacant, total);
 
-    html! { div.row id="occupancy" data-live { @if let Some(percent) = percent_taken(free, total) {
+    html! { div.row id="occupancy" data-live { @if let Some(percent) = percent {
         p { span.big.own { (free) } " " (t!(context, "web-ward-free-among", free, total)) }
         p.stat { span.big { (percent) " %" } " " (t!(context, "web-ward-of-occupancy")) }
     } } }
@@ -167,7 +175,7 @@ pub fn render_all(context: &RequestContext<'_>, wards: &[Ward]) -> Card {
 fn render_row(context: &RequestContext<'_>, ward: &Ward) -> Markup {
     let columns = || FIGURE_COLUMNS.into_iter().zip(ward.figures());
     let parts: Vec<_> = columns().map(|((class, _), beds)| (class, beds)).collect();
-    let percent = percent_taken(ward.free(), ward.count.total()).filter(|_| ward.is_reporting());
+    let percent = percent_taken(ward.vacant(), ward.count.total()).filter(|_| ward.is_reporting());
     let code = last_segment(&ward.capacity.name);
     let is_open = context.fields.text("open") == code;
 
