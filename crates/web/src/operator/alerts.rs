@@ -12,6 +12,7 @@ use i18n::t;
 use maud::{Markup, Render, html};
 use output::tables::labels;
 use prost_types::Timestamp;
+use std::collections::BTreeSet;
 use wire::v1::{self, Referral, Suspension};
 
 /// The alerts of a state or of the country, each list with its most urgent entry first.
@@ -27,7 +28,8 @@ pub struct Alerts {
 /// A hospital that has yet to acknowledge emergency patients.
 struct Call {
     hospital: String,
-    patients: usize,
+    /// What each patient needs.
+    needs: Vec<String>,
     most_urgent: Referral,
     since: Timestamp,
 }
@@ -113,13 +115,14 @@ impl Alerts {
     }
 
     fn unacknowledged(&self) -> usize {
-        self.calls.iter().map(|call| call.patients).sum()
+        self.calls.iter().map(|call| call.needs.len()).sum()
     }
 
     fn call_row(&self, context: &RequestContext<'_>, call: &Call, is_first: bool) -> Item {
         let hospital = self.directory.get(&call.hospital);
         let patient = &call.most_urgent;
-        let count = t!(context, "incident-patient-count", count = call.patients);
+        let count = t!(context, "incident-patient-count", count = call.needs.len());
+        let needs: BTreeSet<_> = call.needs.iter().map(String::as_str).collect();
         let arrival = patient.announced_time.map(|time| context.render_countdown(time));
         let waited = context.render_elapsed(str::to_owned, call.since);
         let times = Facts::default()
@@ -128,7 +131,7 @@ impl Alerts {
 
         Item::new(&hospital.display_name)
             .lead(ui::triage(context, patient.urgency))
-            .meta(&[&count, &context.need_label(patient.need.as_ref())])
+            .meta(&[&count, &Vec::from_iter(needs).join("; ")])
             .end(times)
             .end(ui::optional(Button::call(&hospital.telephone).map(|it| it.main_if(is_first))))
     }
@@ -223,9 +226,10 @@ async fn fetch_calls(context: &RequestContext<'_>, state: &str) -> Result<Vec<Ca
         let awaited = referral.acknowledgement.as_ref().required("acknowledgement")?;
         let hospital = facility_prefix(&awaited.ward).to_owned();
         let since = awaited.request_time.required("request_time")?;
+        let need = context.need_label(referral.need.as_ref());
         match calls.iter_mut().find(|call| call.hospital == hospital) {
-            Some(call) => call.patients += 1,
-            None => calls.push(Call { hospital, patients: 1, most_urgent: referral, since }),
+            Some(call) => call.needs.push(need),
+            None => calls.push(Call { hospital, needs: vec![need], most_urgent: referral, since }),
         }
     }
     Ok(calls)
