@@ -14,6 +14,10 @@ incident-column-need = bed
 incident-column-minutes = minutes to treatment
 incident-column-identified = identified
 incident-preview-only = This is a preview: nothing is booked.
+incident-still-searching = { $count ->
+    [one] { $count } patient still needs a bed
+   *[other] { $count } patients still need a bed
+    }
 incident-unplaced = { $count ->
     [one] { $count } patient has no bed. Once they are added, the search continues.
    *[other] { $count } patients have no bed. Once they are added, the search continues.

@@ -14,6 +14,10 @@ incident-column-need = cama
 incident-column-minutes = minutos hasta la atención
 incident-column-identified = identificado
 incident-preview-only = Es una vista previa: no se ha reservado nada.
+incident-still-searching = { $count ->
+    [one] Se sigue buscando cama para { $count } paciente
+   *[other] Se sigue buscando cama para { $count } pacientes
+    }
 incident-unplaced = { $count ->
     [one] { $count } paciente sin cama. Una vez agregado, se le sigue buscando.
    *[other] { $count } pacientes sin cama. Una vez agregados, se les sigue buscando.

@@ -237,7 +237,7 @@ impl View<'_> {
 
         html! {
             @if self.evacuated.is_none() {
-                (self.text_field("title", t!("incident-title")).required()
+                (self.text_field("title", t!("incident-title")).id("incident-title").required()
                     .max_length(INCIDENT_TITLE_BYTES_MAX))
                 (self.text_field("near", t!("incident-site")).required())
             }

@@ -210,6 +210,10 @@ fn row(
         return row.end(patient::render_stage(context, patient, &incident.time_zone));
     }
 
+    if patient.alert != 0 {
+        return row.end(Button::link(t!(context, "web-desk-check-destination"), url));
+    }
+
     let label = html! { (t!(context, "incident-depart")) span.sr { " " (patient.wristband) } };
     // Without an estimate, the patient's page asks for the travel time.
     let Some(minutes) = patient::travel_minutes(patient) else {

@@ -1,11 +1,11 @@
 //! The distribution of an incident's patients, as a list of hospitals and a map.
 
-use super::patient;
+use super::{patient, patient_url};
 use crate::components::{datetime, nearby_map, places};
 use crate::request::calls::FacilityDirectory;
 use crate::request::context::RequestContext;
 use crate::request::error::{PageError, Required};
-use crate::ui::{self, Card, Icon, Item, Notice, Tag};
+use crate::ui::{self, Button, Card, Icon, Item, Notice, Tag};
 use i18n::t;
 use maud::{Markup, html};
 use output::tables::{incidents, labels};
@@ -51,9 +51,17 @@ impl Distribution {
 
     pub fn hospitals(&self, context: &RequestContext<'_>) -> Card {
         let mut card = Card::new(t!(context, "incident-hospitals")).live("distribution");
-        let count = self.open_patients().filter(|it| it.facility.is_empty()).count();
-        if count > 0 {
+        let unplaced: Vec<_> = self.open_patients().filter(|it| it.facility.is_empty()).collect();
+        let count = unplaced.len();
+        if unplaced.iter().any(|it| it.referral.is_empty()) {
+            // The patients of a preview have no page yet.
             card = card.body(Notice::warning(t!(context, "incident-unplaced", count)));
+        } else if count > 0 {
+            let links = html! { span.chips { @for it in unplaced {
+                (Button::link(&it.wristband, patient_url(&self.incident.name, &it.referral)))
+            } } };
+            let notice = Notice::warning(t!(context, "incident-still-searching", count));
+            card = card.body(notice.advice(links));
         }
 
         // Only a few rows fit on the board, so those with a warning come first.
