@@ -155,8 +155,6 @@ export async function createVisitor(browser, address, options = {}) {
         await found.waitFor().catch(() => failWithContent(text));
       if (!name || !script || audited.has(name)) return;
       audited.set(name, (await navigation?.text()) ?? "");
-      if (process.env.PICTURES)
-        writeFileSync(join(process.env.PICTURES, `${name}.html`), await page.content());
       assert.match(navigation?.headers()["content-security-policy"] ?? "", /^default-src 'none'/);
       problems.push(
         ...(await auditPage(page, devtools, name)).map((problem) => `${name}: ${problem}`),
