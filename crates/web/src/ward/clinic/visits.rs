@@ -163,7 +163,8 @@ impl<'a> VisitList<'a> {
         html! {
             @if style != RowStyle::Brief {
                 @if let Some(step) = undo_step(context, booking) {
-                    (post(Button::submit(label(t!("web-clinic-undo"))).icon(Icon::Undo).quiet(), step))
+                    @let undo = Button::submit(label(t!("web-clinic-undo")));
+                    (post(undo.icon(Icon::Undo).quiet(), step))
                 } @else if is_expected && start <= context.now {
                     (post(Button::submit(label(t!("web-ward-no-show"))).quiet(), "absent"))
                 }
