@@ -52,7 +52,7 @@ export async function openPatient(user, tab) {
 /** @param {Visitor} user @param {string} name @param {string[]} lines */
 export function chooseFile(user, name, ...lines) {
   const file = { name, mimeType: "text/plain", buffer: Buffer.from(lines.join("\n")) };
-  return user.page.setInputFiles("[name=file]:visible", file);
+  return user.page.locator("[name=file]:visible").last().setInputFiles(file);
 }
 
 /**
