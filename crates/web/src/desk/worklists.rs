@@ -246,8 +246,9 @@ impl Home {
         let name = self.patients.name(&item.name).or(case.map(|case| case.0.text("mark")));
         let name = name.map(|name| format!("{name}, "));
         let ward = item.acknowledgement.as_ref().map(|it| self.directory.get(&it.ward));
-        // The status names the facility that must act next.
-        let ward = ward.filter(|it| it.name != item.owner_facility);
+        // The status names the facility that must act next, unless it is the desk's own.
+        let is_own_turn = item.owner_facility == context.caller.facility;
+        let ward = ward.filter(|it| is_own_turn || it.name != item.owner_facility);
         let summary = self.patients.summary(&item.name);
         let age = ui::optional(summary.map(|it| context.age_and_sex(it)));
         let reason = ui::optional(summary.map(|it| &it.reason));
