@@ -96,8 +96,8 @@ async function registerPatient(demo) {
 }
 
 /** Refers a patient for a bed, with a summary, and returns the referral's ID. @param {Fixture["demo"]} demo */
-async function refer(demo) {
-  const person = await registerPatient(demo);
+async function refer(demo, isMember = false) {
+  const person = isMember ? (await registerMember(demo)).number : await registerPatient(demo);
   const { name, id = "0" } = await demo.call("desk", "referrals", {
     ...(await bedRequest(demo)),
     person,
@@ -310,7 +310,8 @@ export const wardTasks = {
 
   async "a ward requests a transfer, and records a death"({ ward, desk, demo }) {
     await reportBeds(demo, 12);
-    const id = await refer(demo);
+    // A consent to bookings alone does not let the ward read whether a person has died.
+    const id = await refer(demo, true);
     await ward.open("/web/ward/");
     await ward.expectUpdate(`Referencia ${id}`);
     await ward.activate("Aceptar", caseRow(id));
