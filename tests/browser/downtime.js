@@ -110,6 +110,16 @@ export const downtimeTasks = {
     }
   },
 
+  async "an agreed transfer keeps its time when the state changes"({ desk, demo }) {
+    await openAgreedTransfer(desk, demo, newCurp(), "cama adulto rojo");
+    await desk.page.fill("#agreed", "2026-12-31T03:15");
+    await desk.page.selectOption("[name=state]", { label: "Puebla" });
+    await desk.page.focus("[name=show]");
+    await desk.submit();
+    assert.match(desk.page.url(), /state=PL/);
+    assert.equal(await desk.page.inputValue("#agreed"), "2026-12-31T03:15");
+  },
+
   async "a desk learns the outcome of a request that got no response"({ desk, demo }) {
     await reportBeds(demo, 5);
     await openAgreedTransfer(desk, demo, (await registerMember(demo)).curp, "cama adulto verde");

@@ -5,7 +5,7 @@
 use super::need::{self, CaseWithNeed};
 use super::{patient, take};
 use crate::components::page::Page;
-use crate::components::{datetime, places, suspensions};
+use crate::components::{datetime, layout, places, suspensions};
 use crate::downtime::fetch_hospitals;
 use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult};
@@ -31,11 +31,19 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
     let title = t!(context, "web-desk-agreed");
     let now = zone.to_local(context.now);
     let hour = datetime::format_time_of_day(now.time.second_of_day() / 60);
+    let agreed = match context.fields.text("agreed") {
+        "" => format!("{}T{hour}", now.date),
+        typed => typed.to_owned(),
+    };
     let time = Field::input("datetime-local", "agreed", t!(context, "web-desk-agreed-time"));
     let wards = html! {
         // Without a disabled default button, Enter in the time field would book the first ward.
         button disabled hidden { (title) }
-        (time.value(format!("{}T{hour}", now.date)).required())
+        (time.value(agreed).required())
+        div.filters {
+            (places::state_select(context, state))
+            (Button::submit(t!(context, "web-desk-agreed-show")).value("show", 1))
+        }
         h2 { (t!(context, "web-desk-agreed-wards")) }
         @for hospital in &hospitals { (render_hospital(context, hospital)) }
         @if hospitals.is_empty() {
@@ -46,14 +54,20 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
         h2 { (title) }
         p { (ui::triage(context, case_need.triage)) (context.need_label(Some(&case_need.need))) }
         p.soft { (t!(context, "web-desk-agreed-hint")) }
-        (ui::filter_form("agreed", &need::query(context), html! {
-            (places::state_select(context, state))
-            (Button::submit(t!(context, "web-desk-agreed-show")))
-        }))
     });
 
     let body = html! { (patient) (introduction) (ui::form("agreed", need::query(context), wards)) };
     Page::new(title).own_heading().render(context, body)
+}
+
+/// Holds a bed in the chosen ward, or lists another state and keeps the typed time.
+pub async fn submit(context: &RequestContext<'_>) -> PageResult {
+    if !context.fields.has("show") {
+        return take::hold(context).await;
+    }
+
+    let query = need::query(context).with("state", context.chosen_state());
+    layout::redirect(&query.with("agreed", context.fields.text("agreed")).to_url("agreed"))
 }
 
 /// Returns the time at which the transfer was agreed, or `None` for any other form.

@@ -44,7 +44,7 @@ routes! {
     GET "hours" => take::hours_page;
     POST "keep" => take::hold;
     GET "agreed" => agreed::page;
-    POST "agreed" => take::hold;
+    POST "agreed" => agreed::submit;
     GET "downtime" => crate::downtime::page;
     POST "move" => crate::reschedule::move_to;
     GET "several" => multi_booking::page;
