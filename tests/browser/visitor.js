@@ -243,8 +243,10 @@ async function auditPage(page, devtools, name) {
     const hidden = size !== ZOOMED && (await page.evaluate(findHiddenMainAction));
     if (hidden) found.push(`main action "${hidden}" needs scrolling on ${size.width}`);
     const folder = size !== ZOOMED && process.env.PICTURES;
-    if (folder)
-      await page.screenshot({ path: join(folder, `${name}-${size.width}.png`), fullPage: true });
+    if (!folder) continue;
+    const path = join(folder, `${name}-${size.width}.png`);
+    // Hiding the caret would leave style attributes, which the content security policy forbids.
+    await page.screenshot({ path, fullPage: true, caret: "initial" });
   }
   // Show the whole page, or axe takes a control that scrolls under a sticky bar for a small one.
   const height = await page.evaluate(() => document.documentElement.scrollHeight);
