@@ -1,4 +1,4 @@
-//! The choice of an emergency pathway, and what a desk is told about it.
+//! The choice of an emergency pathway, and the advice that the desk sees.
 
 use super::need::CaseWithNeed;
 use super::{onset, referral};

@@ -27,7 +27,7 @@ struct Form {
     ward: Option<String>,
     triage: Option<i32>,
     close: Option<i32>,
-    /// The ward that was telephoned, and the triage level that it was told.
+    /// The ward that was telephoned, and the triage level stated in the call.
     called: Option<String>,
     urgency: Option<i32>,
     /// The travel time of a patient who has departed.
