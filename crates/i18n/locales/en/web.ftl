@@ -174,6 +174,7 @@ web-form-came-another-site = This form came from another site. Nothing was chang
 web-list-too-long-page = The list is too long for a page. Use the command line.
 web-try-again-few-seconds = Try again in a few seconds.
 web-succeeded-already = The operation may have succeeded already. It is safe to retry: it will not be done twice.
+web-consent-missing = This institution does not cover the person, and has no legal basis for this. It needs their consent or a judicial order; in an emergency, set the triage level. Without their credential or a countersignature, a consent covers one booking only.
 web-place-taken-moment-ago = That place was taken a moment ago. Choose another.
 web-another-booking-conflicts = Another booking conflicts with this one. Choose another time, or cancel that one first.
 web-place-type-already-held = A place of this type is already held for this patient. Confirm or release that one first.

@@ -172,6 +172,7 @@ web-form-came-another-site = Este formulario proviene de otro sitio. No se hizo 
 web-list-too-long-page = La lista es demasiado larga para una página. Usa la línea de comandos.
 web-try-again-few-seconds = Inténtalo de nuevo en unos segundos.
 web-succeeded-already = Es posible que la operación sí se haya realizado. Puedes reintentar: no se duplicará.
+web-consent-missing = Esta institución no es la de la persona y no tiene fundamento legal para esto. Hace falta su consentimiento o una orden judicial; en una urgencia, indica el triage. Sin su credencial ni segunda firma, un consentimiento cubre solo una reserva.
 web-place-taken-moment-ago = Otra persona tomó ese lugar hace un momento. Elige otro.
 web-another-booking-conflicts = Ya hay una reserva que se empalma con esta. Elige otra hora o cancela primero la otra.
 web-place-type-already-held = El paciente ya tiene apartado un lugar de este tipo. Confírmalo o libéralo primero.

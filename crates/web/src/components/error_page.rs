@@ -43,6 +43,7 @@ impl PageError {
             (Self::TooLong, _) => t!("web-list-too-long-page"),
             (_, Some(ErrorReason::DocumentStoreUnavailable)) => t!("web-care-store-down"),
             _ if self.is_retryable() => t!("web-try-again-few-seconds"),
+            (_, Some(ErrorReason::NeedsPermission)) => t!("web-consent-missing"),
             (_, Some(ErrorReason::Taken)) => t!("web-place-taken-moment-ago"),
             (_, Some(ErrorReason::HasAnother | ErrorReason::SlotTwice)) => {
                 t!("web-another-booking-conflicts")
