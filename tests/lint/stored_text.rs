@@ -15,6 +15,7 @@ const ENCRYPTED: &str = "
 const IMPERSONAL: &str = "
     Bed.label Contact.link Contact.telephone FacilityProfile.name FacilityProfile.telephone
     FacilityProfile.address Holiday.name Holiday.source Institution.name Medicine.name
+    FacilityEdit.telephone FacilityEdit.address
     Timetable.zone_data CodesDisagree.one CodesDisagree.other HandOut.to HandedOut.to
     Policy.source Policy.unaffiliated Overcapacity.reason MakeOffers.overcapacity
     Offering.overcapacity DisplayName.text DisplayName.room IncidentProfile.title";

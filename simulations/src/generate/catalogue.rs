@@ -3,12 +3,12 @@
 use super::draft::CommandDraft;
 use ledger::limits::{ALIASES_PER_FACILITY_MAX, BEDS_PER_SERVICE_MAX, SERVICES_PER_FACILITY_MAX};
 use ledger::model::{
-    AddedField, Alias, BedArea, BedType, Clues, ExpectedRevision, FacilityProfile, Feature,
-    Institution, InstitutionCode, Revision, ServiceKind, Specialty, Text,
+    AddedField, Alias, BedArea, BedType, Clues, ExpectedRevision, FacilityEdit, FacilityProfile,
+    Feature, Institution, InstitutionCode, Revision, ServiceKind, Specialty, Text,
 };
 use ledger::operations::{
-    CloseFacility, CloseService, ConfirmCapacity, MergeFacility, PublishAgenda, PutFacility,
-    PutInstitution, PutService, ReopenFacility, ReopenService, Report,
+    CloseFacility, CloseService, ConfirmCapacity, EditFacility, MergeFacility, PublishAgenda,
+    PutFacility, PutInstitution, PutService, ReopenFacility, ReopenService, Report, SetBeds,
 };
 use ledger::{Command, Operation};
 
@@ -99,6 +99,7 @@ impl CommandDraft<'_> {
             }
             5 | 6 => operation.profile.institution = institution_code("ZZZ"),
             7 => operation.profile.municipality = self.rng.one_of([1_001, 32_999]),
+            8..16 => operation.profile.telephone.0 = Text::new("951 000 0000").ok(),
             _ => {}
         }
         Operation::PutFacility(operation)
@@ -144,6 +145,29 @@ impl CommandDraft<'_> {
         let number = self.rng.below(40_000);
         let clues = if self.rng.once_in(12) { self.clues() } else { clues(1_000 + number) };
         Alias { clues, since: self.now }
+    }
+
+    /// Generates an edit, sometimes with the capabilities of another facility.
+    pub fn edit_facility(&mut self) -> Operation {
+        let other = self.pick_facility();
+        let other = self.model.facilities.get(&other);
+        let capabilities = other.and_then(|other| other.profile.capabilities.0.clone());
+        let edit = FacilityEdit {
+            telephone: self.rng.once_in(2).then(|| self.reason()),
+            address: self.rng.once_in(2).then(|| self.reason()),
+            capabilities: capabilities.filter(|_| self.rng.once_in(3)),
+            follow_catalogue: self.rng.once_in(3),
+        };
+
+        let facility = self.pick_facility();
+        Operation::EditFacility(EditFacility { facility, edit, expected: self.expected_revision() })
+    }
+
+    pub fn set_beds(&mut self) -> Operation {
+        let service = self.pick_service(|service| service.profile.kind.is_bed());
+        let beds = self.rng.one_of([0, 2, 4, 5, 6, 8, 10, 27, 30, 31, BEDS_PER_SERVICE_MAX + 1]);
+        let expected = self.rng.once_in(3).then(|| self.rng.between(1, 6));
+        Operation::SetBeds(SetBeds { service, beds, expected })
     }
 
     pub fn close_facility(&mut self) -> Operation {

@@ -238,6 +238,8 @@ const fn authorised_role(operation: &Operation) -> Option<Role> {
         | Operation::Suspend(_)
         | Operation::Resume(_)
         | Operation::SetEmergencyRate(_)
+        | Operation::EditFacility(_)
+        | Operation::SetBeds(_)
         | Operation::PublishEnvelopeKey(_)
         | Operation::AcknowledgeReferral(_)
         | Operation::AddReferralNote(_)

@@ -101,6 +101,8 @@ const WEIGHTED_GENERATORS: &[(u32, GenerateFn)] = &[
     (8, |draft| draft.review_finding()),
     (80, |draft| draft.account_operation()),
     (14, |draft| draft.confirm_capacity()),
+    (8, |draft| draft.edit_facility()),
+    (12, |draft| draft.set_beds()),
     (90, |draft| draft.report()),
     (30, |draft| draft.heartbeat()),
     (30, |draft| draft.acknowledge_freed_bed()),

@@ -2,9 +2,10 @@
 
 use ledger::model::{
     AgendaShape, Alias, Attendance, Author, BedCount, Clues, CommitmentExtras, CommitmentId,
-    EnvelopeKey, ExcessClaim, FacilityId, FacilityProfile, FacilityStatus, GroupPosition, Intake,
-    Moment, PersonId, Place, Registered, Revision, ServiceCode, ServiceId, ServiceProfile,
-    Sessions, Status, Suspension, Timetable, Unreliability, WaitingEntry,
+    EditedFields, EnvelopeKey, ExcessClaim, FacilityId, FacilityProfile, FacilityStatus,
+    GroupPosition, Intake, Moment, PersonId, Place, Registered, Revision, ServiceCode, ServiceId,
+    ServiceProfile, Sessions, StatedBeds, Status, Suspension, Timetable, Unreliability,
+    WaitingEntry,
 };
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -28,6 +29,8 @@ pub struct Facility {
     pub suspensions: Vec<Suspension>,
     /// The emergencies that it can start per hour, if stated.
     pub emergency_rate: Option<u8>,
+    /// The fields that imports keep.
+    pub edited: EditedFields,
 }
 
 /// A service.
@@ -62,6 +65,8 @@ pub struct Service {
 pub struct Ward {
     /// The ward's registered number of beds, and whether an operator has confirmed it.
     pub registered: Registered,
+    /// The number of beds that staff have set since the last confirmation.
+    pub stated: Option<StatedBeds>,
     /// The last report.
     pub last_report: Option<WardReport>,
     /// The beds one by one, if the ward reports them.

@@ -53,6 +53,10 @@ impl Model {
         let may_confirm = matches!(self.author.map(|by| by.role), None | Some(Role::Operator));
         let confirmed = put.confirmed && may_confirm;
         self.put_service(add.facility, &PutService { confirmed, ..put.clone() });
+        if let Some(beds) = put.beds.filter(|_| put.confirmed && !may_confirm && self.level.0 >= 11)
+        {
+            self.state_beds(self.facilities[&add.facility].services[&put.code], beds);
+        }
         self.catalogue_revision = self.revision;
         Ok(Done::Empty)
     }

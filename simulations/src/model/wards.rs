@@ -14,6 +14,7 @@ impl Ward {
 
     /// Sets the number of beds that an operator has confirmed.
     pub(super) fn confirm(&mut self, beds: u32) {
+        self.stated = None;
         self.registered = Registered::Confirmed(beds);
         if self.excess_claim.is_some_and(|claim| claim.beds <= beds) {
             self.excess_claim = None;

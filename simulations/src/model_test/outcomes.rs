@@ -113,6 +113,8 @@ const OUTCOMES_BY_OPERATION: &[(&str, &[&str])] = &[
     ("CloseService", &["Empty HasCommitments", SERVICE_ERRORS]),
     ("ReopenFacility", &["Empty UnknownFacility FacilityClosed"]),
     ("ReopenService", &["Empty UnknownService FacilityClosed"]),
+    ("EditFacility", &["Empty UpgradeUnfinished RoleMissing UnknownFacility EditConflict"]),
+    ("SetBeds", &["Empty UpgradeUnfinished RoleMissing OutOfBounds:Beds EditConflict"]),
     ("ConfirmCapacity", &["Empty WrongKind OutOfBounds:Beds", SERVICE_ERRORS]),
     (
         "Report",
@@ -435,6 +437,8 @@ pub const UNREACHABLE_OUTCOMES: &[(&str, &str, &str)] = &[
 /// visits fulfilled days early.
 const RARE_OUTCOMES: &[(&str, &str)] = &[
     ("AddService", "CatalogueFull:Services"),
+    ("EditFacility", "FacilityClosed"),
+    ("SetBeds", "WrongKind UnknownService FacilityClosed ServiceClosed"),
     ("SetAccountJob", "NotAccountManager"),
     ("SetAccountPermissions", "RoleMissing NotAccountManager"),
     ("TakePermission", "Empty RoleMissing TakenPermissionEnded"),

@@ -196,8 +196,10 @@ pub(super) const ACCESS_TABLE: &[(&str, &[Row])] = &[
     ("CatalogueService", &[
         (PUBLIC, &["ListFacilities", "GetFacility", "ListInstitutions", "SearchLocations"]),
         (OPERATORS, &["ImportFacilities", "CloseFacility", "MergeFacility", "ReopenFacility"]),
-        (OPERATORS, &["CloseFacilityService", "ReopenFacilityService", "ConfirmCapacity"]),
-        (OPERATORS, &["PutInstitution"]),
+        (OPERATORS, &["ConfirmCapacity", "PutInstitution"]),
+        (FACILITY_REPORTS.needing(ADMINISTRATION), &[
+            "EditFacility", "SetBeds", "CloseFacilityService", "ReopenFacilityService",
+        ]),
         (FACILITY_REPORTS.needing(ADMINISTRATION), &["PublishEnvelopeKey", "AddFacilityService"]),
         (FACILITY_REPORTS.needing(INTAKE), &["SuspendIntake", "ResumeIntake"]),
     ]),

@@ -33,8 +33,8 @@ macro_rules! unowned_operation {
         Operation::AcceptInvitation(_) | Operation::SignIn(_) | Operation::RecordSignInFailure(_)
         | Operation::IssueSignInCode(_) | Operation::EnterSignInCode(_)
         | Operation::PutInstitution(_) | Operation::PutFacility(_) | Operation::CloseFacility(_)
-        | Operation::MergeFacility(_) | Operation::CloseService(_) | Operation::ReopenFacility(_)
-        | Operation::ReopenService(_) | Operation::ReviewBooking(_) | Operation::MakeOffers(_)
+        | Operation::MergeFacility(_) | Operation::ReopenFacility(_)
+        | Operation::ReviewBooking(_) | Operation::MakeOffers(_)
         | Operation::PutPolicy(_) | Operation::RaiseLevel(_) | Operation::RecordExport(_)
         | Operation::RecordRead(_) | Operation::OfferPlace(_) | Operation::CloseConsentDispute(_)
         | Operation::RewrapDetail(_) | Operation::ReviewFinding(_) | Operation::PutMedicines(_)
@@ -65,7 +65,7 @@ pub(crate) fn accessed_resources(view: &View, op: &Operation) -> Result<Vec<Reso
     let read = ResourceResolver(view);
     Ok(match_operation!(read, op, {
         service service: SetIntake ConfirmCapacity Report CountBeds Acknowledge PublishAgenda;
-        service service: PutSchedule RollSchedule;
+        service service: PutSchedule RollSchedule SetBeds CloseService ReopenService;
         agenda agenda: BlockSlots WithdrawAgenda;
         booking commitment: Confirm Release Extend Cancel CancelVisit Correct;
         booking commitment: AttachEnvelope ShredEnvelope Attend SetModality;
@@ -78,7 +78,7 @@ pub(crate) fn accessed_resources(view: &View, op: &Operation) -> Result<Vec<Reso
         pending_justification justification: Justify;
         facility facility: Heartbeat PublishEnvelopeKey ReadList AddService Suspend Resume;
         case case: PutSummary;
-        facility facility: SetEmergencyRate AddReferralNote;
+        facility facility: SetEmergencyRate EditFacility AddReferralNote;
         consenting_person consent: DisputeConsent;
         calendar owner: PutCalendar;
         booking commitment: RecordCall AnswerLink;

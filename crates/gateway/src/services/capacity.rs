@@ -131,6 +131,7 @@ async fn list_capacities(
         parent: input.parent.clone(),
         institution_code: input.institution_code.clone(),
         state: input.state.clone(),
+        only_requested: input.only_requested,
         ..Default::default()
     });
     let page = gateway.page_view_and_start::<u64>(call, &input.page_token, filter, consistency);
@@ -152,6 +153,7 @@ async fn list_capacities(
         }
         let facility = view.facility(service.facility);
         let is_match = only.is_none_or(|id| id == service.facility)
+            && (!input.only_requested || service.awaits_bed_confirmation())
             && institution
                 .is_none_or(|code| facility.is_some_and(|f| f.profile.institution == code))
             && (state.is_empty()

@@ -13,7 +13,7 @@ use ledger::model::{
 };
 use ledger::operations::{
     AddService, CloseFacility, CloseService, ConfirmCapacity, MergeFacility, PutFacility,
-    ReopenFacility, ReopenService,
+    ReopenFacility, ReopenService, SetBeds,
 };
 use ledger::{Command, Operation, View};
 use replica::Consistency;
@@ -21,7 +21,7 @@ use std::sync::Arc;
 use tonic::{Request, Response, Status};
 use v1::catalogue_service_server::CatalogueService;
 use wire::convert::{catalogue, place, request};
-use wire::{FieldError, MutatingRequest, Problem, names, outcome, v1};
+use wire::{FieldError, InputError, MutatingRequest, Problem, names, outcome, v1};
 
 /// The catalogue service.
 pub(crate) struct CatalogueHandler(pub Arc<GatewayState>);
@@ -43,6 +43,13 @@ impl CatalogueService for CatalogueHandler {
     ) -> Result<Response<v1::SearchLocationsResponse>, Status> {
         let (call, input) = self.0.begin(request)?;
         call.respond(locations::search(&input.query))
+    }
+
+    async fn edit_facility(
+        &self,
+        request: Request<v1::EditFacilityRequest>,
+    ) -> Result<Response<v1::ChangeResponse>, Status> {
+        self.0.handle_change(request, edit_operation).await
     }
 
     async fn close_facility(
@@ -97,6 +104,18 @@ impl CatalogueService for CatalogueHandler {
         let operation = |view: &View, input: &v1::ReopenFacilityServiceRequest| {
             let service = names::service(view, "name", &input.name)?;
             Ok(Operation::ReopenService(ReopenService { service }))
+        };
+        self.0.handle_change(request, operation).await
+    }
+
+    async fn set_beds(
+        &self,
+        request: Request<v1::SetBedsRequest>,
+    ) -> Result<Response<v1::ChangeResponse>, Status> {
+        let operation = |view: &View, input: &v1::SetBedsRequest| {
+            let service = names::service(view, "name", &input.name)?;
+            let expected = input.expected_beds;
+            Ok(Operation::SetBeds(SetBeds { service, beds: input.beds, expected }))
         };
         self.0.handle_change(request, operation).await
     }
@@ -206,10 +225,24 @@ async fn add_service(
     gateway.change_without_result(call, input, operation).await
 }
 
+fn edit_operation(view: &View, input: &v1::EditFacilityRequest) -> Result<Operation, InputError> {
+    let mut operation = catalogue::parse_edit(view, input)?;
+    if let Some(capabilities) = &mut operation.edit.capabilities
+        && let Some(facility) = view.facility(operation.facility)
+    {
+        let zone = parse_zone(&facility.profile.zone)?;
+        diversion::prepare_capabilities(view, Arc::make_mut(capabilities), zone)?;
+    }
+    Ok(Operation::EditFacility(operation))
+}
+
+fn parse_zone(name: &str) -> Result<Zone, FieldError> {
+    Zone::parse(name).map_err(|_| FieldError::new("time_zone", Problem::InvalidTimeZone))
+}
+
 fn read_row(view: &View, row: &v1::FacilityRecord) -> Result<PutFacility, FieldError> {
     let mut put = catalogue::parse_facility_record(row)?;
-    let zone = Zone::parse(&put.profile.zone)
-        .map_err(|_| FieldError::new("time_zone", Problem::InvalidTimeZone))?;
+    let zone = parse_zone(&put.profile.zone)?;
     if let Some(capabilities) = &mut put.profile.capabilities.0 {
         diversion::prepare_capabilities(view, Arc::make_mut(capabilities), zone)?;
     }

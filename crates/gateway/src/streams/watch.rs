@@ -137,6 +137,7 @@ fn capacity_event_message(
         event_record.kind,
         EventKind::CapacityProposed { .. }
             | EventKind::CapacityConfirmed { .. }
+            | EventKind::Staff(ledger::StaffEvent::BedsStated { .. })
             | EventKind::ClaimHeld { .. }
             | EventKind::BedsChanged { .. }
             | EventKind::Returned { .. }

@@ -125,3 +125,4 @@ import-row-service-closed = the service { $code } is closed; remove the row, or 
 import-rows-without-hours = rows that are skipped because they have no hours: { $count }
 import-overwritten = the name, level or position changes; it was { $name }, level { $level }, at { $position }
 import-still-open = it is still open in cupo and can receive patients: close it with cupo facility close
+import-edit-kept = the facility has edited the field `{ $field }`, so its value is kept; to replace it, first run `cupo facility edit --follow-catalogue`

@@ -94,3 +94,4 @@ staff-help-role = Only staff with this role
 staff-help-basis = Only accesses with this legal basis, such as consent, emergency or duties
 staff-help-kind = Only this kind of access, such as read, rejected or staff-statement
 staff-help-token-name = The staff member's name, which becomes their display name if they have none
+staff-telephone-incomplete = has { $digits } of 10 digits; include the area code, as in 951 000 0103 ext. 12

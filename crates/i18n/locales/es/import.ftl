@@ -116,3 +116,4 @@ import-row-service-closed = el servicio { $code } está cerrado; quita la fila o
 import-rows-without-hours = filas que se omiten por no tener horario: { $count }
 import-overwritten = cambia el nombre, el nivel o la ubicación; era { $name }, nivel { $level }, en { $position }
 import-still-open = sigue abierta en cupo y puede recibir pacientes: ciérrala con cupo facility close
+import-edit-kept = la unidad editó el campo `{ $field }`, así que se conserva su valor; para sustituirlo, usa antes `cupo facility edit --follow-catalogue`

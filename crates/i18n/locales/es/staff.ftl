@@ -81,3 +81,4 @@ staff-help-role = Solo el personal con este rol
 staff-help-basis = Solo accesos con este fundamento, como consent, emergency o duties
 staff-help-kind = Solo este tipo de acceso, como read, rejected o staff-statement
 staff-help-token-name = El nombre del integrante del personal, que será su nombre visible si no tiene uno
+staff-telephone-incomplete = tiene { $digits } de los 10 dígitos; escríbelo con lada, como 951 000 0103 ext. 12

@@ -65,6 +65,11 @@ pub enum Warning {
         /// The cell's text.
         text: String,
     },
+    /// The facility has edited a field, so the row's different value is ignored.
+    EditKept {
+        /// The field's name in the API.
+        field: String,
+    },
     /// A service is closed in the cluster and stays closed.
     ServiceClosed {
         /// The service's resource name.
@@ -207,6 +212,7 @@ impl Warning {
             Self::BedsUnreadable { .. } => "beds-unreadable",
             Self::AddressUnreadable => "address-unreadable",
             Self::TelephoneUnreadable { .. } => "telephone-unreadable",
+            Self::EditKept { .. } => "edit-kept",
             Self::ServiceClosed { .. } => "service-closed",
             Self::BedsChanged { .. } => "beds-changed",
             Self::Renamed { .. } => "renamed",
@@ -239,6 +245,7 @@ impl Warning {
                 t!("import-address-ignored", address_bytes_max = ADDRESS_BYTES_MAX)
             }
             Self::TelephoneUnreadable { text } => t!("import-telephone-number-not-ten", text),
+            Self::EditKept { field } => t!("import-edit-kept", field),
             Self::ServiceClosed { name } => t!("import-closed-stays", name),
             Self::BedsChanged { from, to } => t!("setup-sheet-beds-changed", from, to),
             Self::Renamed { from } => t!("setup-sheet-renamed", from),

@@ -5,7 +5,7 @@
 use super::catalogue::{Catalogue, Diagnostic, DiagnosticKind};
 use super::diagnostic::{Problem, RowRejection, SkipReason, Warning};
 use i18n::t;
-use ledger::model::Alias;
+use ledger::model::{AddedField, Alias, FacilityProfile};
 use ledger::operations::PutFacility;
 use std::collections::{BTreeMap, BTreeSet};
 use wire::convert::catalogue::{facility_profile, service_profile};
@@ -50,8 +50,9 @@ impl Catalogue {
     pub fn compare_with(&mut self, existing: &ExistingFacilities) -> BTreeSet<u64> {
         let mut unchanged = BTreeSet::new();
         let mut diagnostics = Vec::new();
-        self.facilities.retain(|(line, row)| {
+        self.facilities.retain_mut(|(line, row)| {
             let Some(facility) = existing.find(row) else { return true };
+            let kept = omit_edited_fields(&mut row.profile, facility);
             let mut add_diagnostic = |kind| {
                 diagnostics.push(Diagnostic { line: *line, clues: row.clues.to_string(), kind });
             };
@@ -71,6 +72,9 @@ impl Catalogue {
                     let name = service.name.clone();
                     add_diagnostic(DiagnosticKind::Warned(Warning::ServiceClosed { name }));
                 }
+            }
+            for field in kept {
+                add_diagnostic(DiagnosticKind::Warned(Warning::EditKept { field }));
             }
             if is_unchanged(row, facility) {
                 unchanged.insert(*line);
@@ -105,6 +109,24 @@ impl Catalogue {
         self.diagnostics.extend(warnings);
         self.diagnostics.sort_by_key(|diagnostic| diagnostic.line);
     }
+}
+
+/// Removes from a row the fields that the facility has edited, which the cluster would ignore.
+/// Returns the names of those that had another value.
+fn omit_edited_fields(row: &mut FacilityProfile, existing: &Facility) -> Vec<String> {
+    fn omit<T: PartialEq>(value: &mut AddedField<T>, stored: &AddedField<T>) -> bool {
+        value.0.take().is_some_and(|value| stored.0 != Some(value))
+    }
+
+    let Ok(stored) = facility_profile(existing) else { return Vec::new() };
+    let mut fields = existing.edited_fields.clone();
+    fields.retain(|field| match field.as_str() {
+        "telephone" => omit(&mut row.telephone, &stored.telephone),
+        "address" => omit(&mut row.address, &stored.address),
+        "capabilities" => omit(&mut row.capabilities, &stored.capabilities),
+        _ => false,
+    });
+    fields
 }
 
 /// Returns a warning with the old values, if the row changes the name, level or position.
@@ -220,6 +242,21 @@ mod tests {
             }
             assert!(facility_profile(&Facility { position: None, ..existing }).is_err());
         }
+    }
+
+    #[test]
+    fn edited_field_is_reported_and_is_no_change() {
+        let mut row = PutFacility::example("OCIMB000123", Vec::new());
+        row.profile.address.0 = ledger::model::Text::new("Juárez 1").ok();
+        let field = "address".to_owned();
+        let existing = Facility {
+            address: "Hidalgo 2".to_owned(),
+            edited_fields: vec![field.clone()],
+            ..facility_message(&row)
+        };
+
+        let warned = DiagnosticKind::Warned(Warning::EditKept { field });
+        assert_eq!(compare(&row, &[existing]), (vec![warned], 1, 1));
     }
 
     #[test]

@@ -1,14 +1,14 @@
-//! Events about staff: display names, accounts, services that staff add to a facility, and
+//! Events about staff: display names, accounts, their changes to their facility, and
 //! auditors' reviews of unusual access by staff.
 
 use crate::limits::REASON_BYTES_MAX;
 use crate::model::{
-    AccountChange, AccountId, AccountProfile, Author, DisplayName, FacilityId, FindingId,
-    Permission, PermissionReason, Permissions, ServiceCode, ServiceId, ServiceProfile, StaffMember,
-    Text,
+    AccountChange, AccountId, AccountProfile, Author, DisplayName, FacilityEdit, FacilityId,
+    FindingId, Permission, PermissionReason, Permissions, ServiceCode, ServiceId, ServiceProfile,
+    StaffMember, Text,
 };
 
-/// A change to a display name or an account, an added service, or an auditor's review.
+/// A change to a display name, an account or the staff's facility, or an auditor's review.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
 pub enum StaffEvent {
     /// A display name was set or removed.
@@ -69,5 +69,21 @@ pub enum StaffEvent {
         login: Author,
         /// The permission.
         permission: Permission,
+    },
+    /// A facility's telephone, address or capabilities were edited.
+    FacilityEdited {
+        /// The facility.
+        facility: FacilityId,
+        /// The new values.
+        edit: FacilityEdit,
+    },
+    /// A facility's staff set a ward's number of beds.
+    BedsStated {
+        /// The ward.
+        service: ServiceId,
+        /// The number of beds.
+        beds: u32,
+        /// Whether it took effect. Otherwise it awaits an operator's confirmation.
+        is_plausible: bool,
     },
 }

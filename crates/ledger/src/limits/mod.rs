@@ -1,5 +1,6 @@
 //! All limits of the ledger, with their rationale. Reaching one causes a rejection, never a crash.
 
+mod beds;
 mod care;
 mod diversion;
 mod exchange;
@@ -9,6 +10,7 @@ mod notes;
 mod sign_in;
 mod staff;
 
+pub use beds::*;
 pub use notes::*;
 pub use {care::*, diversion::*, exchange::*, incidents::*, national::*, sign_in::*, staff::*};
 

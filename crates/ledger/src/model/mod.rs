@@ -29,7 +29,7 @@ pub use added_field::AddedField;
 pub use beds::availability::AvailabilitySummary;
 pub use beds::board::{Bed, BedState, Board};
 pub use beds::need::{Need, NeedKind};
-pub use beds::ward::{BedCount, ExcessClaim, Registered, Ward, WardReport};
+pub use beds::ward::{BedCount, ExcessClaim, Registered, StatedBeds, Ward, WardReport};
 pub use care::CareRecord;
 pub use care::attachment::{Attachment, AttachmentParent, FileFormat, ResultNotice, StoredFile};
 pub use care::document::{
@@ -47,6 +47,7 @@ pub use catalogue::capability::{
     FacilityCapabilities, ZoneOffset,
 };
 pub use catalogue::clues::{Clues, CluesError};
+pub use catalogue::edit::{EditedFields, FacilityEdit};
 pub use catalogue::facility::{Alias, Facility, FacilityProfile, FacilityStatus, Level, Position};
 pub use catalogue::institution::{Holiday, Holidays, Institution, InstitutionCode};
 pub use catalogue::service::{

@@ -24,6 +24,10 @@ macro_rules! each_operation {
     14 CloseService: ANY, Base;
     /// Confirm how many beds a service has.
     15 ConfirmCapacity: ANY, Base;
+    /// Edit a facility's telephone, address or capabilities.
+    470 EditFacility: FACILITIES_AND_OPERATORS, FacilityEdits;
+    /// Set a ward's number of beds, or request it from an operator.
+    471 SetBeds: FACILITIES_AND_OPERATORS, FacilityEdits;
     /// Set a service's admission rules.
     16 SetIntake: FACILITIES_AND_OPERATORS, Base;
     /// Suspend a facility's intake, a ward or a capability.

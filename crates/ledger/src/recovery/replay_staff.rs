@@ -1,8 +1,8 @@
 //! Replays the events about staff.
 
 use crate::events::staff::StaffEvent;
-use crate::model::StaffMember;
-use crate::operations::{AddService, PutDisplayName, PutService};
+use crate::model::{AddedField, StaffMember};
+use crate::operations::{AddService, EditFacility, PutDisplayName, PutService};
 use crate::state::ApplyContext;
 
 impl ApplyContext<'_> {
@@ -27,6 +27,12 @@ impl ApplyContext<'_> {
                 let is_next = self.state.services.len() == u64::from(service.0);
                 let service = PutService { code, profile, beds: None, confirmed: false };
                 is_next && AddService { facility, service }.apply(self).is_ok()
+            }
+            StaffEvent::FacilityEdited { facility, edit } => {
+                EditFacility { facility, edit, expected: AddedField(None) }.apply(self).is_ok()
+            }
+            StaffEvent::BedsStated { service, beds, is_plausible } => {
+                self.record_stated_beds(service, beds, is_plausible)
             }
             StaffEvent::AccountChanged { account, profile, change } => {
                 self.replay_account_change(account, profile, change)

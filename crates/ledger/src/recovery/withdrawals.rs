@@ -152,6 +152,8 @@ impl Withdrawal {
             StaffEvent::NamePut { name: None, .. } => Some(Self::PersonalData),
             StaffEvent::NamePut { name: Some(_), .. }
             | StaffEvent::ServiceAdded { .. }
+            | StaffEvent::FacilityEdited { .. }
+            | StaffEvent::BedsStated { .. }
             | StaffEvent::PermissionTaken { .. }
             | StaffEvent::FindingReviewed { .. } => None,
         }

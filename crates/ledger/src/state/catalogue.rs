@@ -121,6 +121,7 @@ impl ApplyContext<'_> {
                 ward.invalidate_report();
             }
         });
+        self.state.review_stated_beds(id);
         self.state.refresh_availability(id);
     }
 }

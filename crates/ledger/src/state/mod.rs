@@ -20,6 +20,7 @@ mod replies;
 mod requests;
 mod restore;
 pub(crate) mod schedules;
+mod stated_beds;
 mod suspensions;
 
 pub use availability::AgendaOpening;

@@ -8,6 +8,7 @@ mod care;
 mod catalogue;
 pub(crate) mod consent;
 mod dependents;
+mod facility_edits;
 mod levels;
 mod national_limits;
 pub(crate) mod people;

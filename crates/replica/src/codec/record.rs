@@ -197,7 +197,7 @@ messages! {
     StreamReceipt { 1 one sequence, 2 one receipt }
     Facility {
         1 one clues, 2 one profile, 3 one status, 4 many aliases, 5 many services,
-        6 added envelope_keys, 10 added suspensions, 30 added emergency_rate
+        6 added envelope_keys, 10 added suspensions, 30 added emergency_rate, 31 added edited
     }
     FacilityService { 1 one code, 2 one service }
     EnvelopeKeys { 1 many keys }
@@ -212,7 +212,7 @@ messages! {
     Ward {
         1 one registered, 2 maybe report, 3 maybe claim, 4 one last_heard, 5 one returned,
         6 many awaiting_return, 7 one last_number, 10 added placed_through,
-        11 added contradicted, 12 added counted, 13 added board; live, unaccounted
+        11 added contradicted, 12 added counted, 13 added board, 14 added stated; live, unaccounted
     }
     WardReport {
         1 one sequence, 2 one beds, 3 one available, 4 one accounted_through, 5 many exceptions,

@@ -1,16 +1,17 @@
-//! The field numbers of display names, accounts, added services and reviews of findings.
+//! The field numbers of display names, accounts, facilities' edits and reviews of findings.
 
 use super::message::{choice_messages, choices, messages};
 use super::value::enum_values;
 use ledger::StaffEvent;
 use ledger::model::{
-    Account, AccountChange, AccountProfile, DisplayName, FindingId, FindingRule, Job, Permission,
-    PermissionReason, StaffMember, TakenPermission, TakenPermissions,
+    Account, AccountChange, AccountProfile, DisplayName, EditedFields, FacilityEdit, FindingId,
+    FindingRule, Job, Permission, PermissionReason, StaffMember, StatedBeds, TakenPermission,
+    TakenPermissions,
 };
 use ledger::operations::{
-    AcceptInvitation, AddService, EndTakenPermission, InviteAccount, PutDisplayName,
+    AcceptInvitation, AddService, EditFacility, EndTakenPermission, InviteAccount, PutDisplayName,
     RecordSignInFailure, ReinviteAccount, ReviewFinding, RevokeAccount, SetAccountJob,
-    SetAccountPermissions, SignIn, TakePermission,
+    SetAccountPermissions, SetBeds, SignIn, TakePermission,
 };
 
 messages! {
@@ -18,6 +19,13 @@ messages! {
     FindingId { 1 one day, 2 one login, 3 one rule }
     PutDisplayName { 1 one member, 2 maybe name, 3 one keep_existing }
     AddService { 1 one facility, 2 one service }
+    EditFacility { 1 one facility, 2 one edit, 3 added expected }
+    FacilityEdit {
+        1 maybe telephone, 2 maybe address, 3 maybe capabilities, 4 one follow_catalogue
+    }
+    EditedFields { 1 maybe telephone, 2 maybe address, 3 maybe capabilities }
+    SetBeds { 1 one service, 2 one beds, 3 maybe expected }
+    StatedBeds { 1 one beds, 2 one approved }
     ReviewFinding { 1 one finding, 2 one note, 3 one reopen }
     AccountProfile { 1 one username, 2 one role, 3 one facility, 4 one manager, 10 added job }
     Account {
@@ -52,6 +60,8 @@ choices! {
         5 PermissionsSet { 1 one login, 2 maybe permissions },
         6 PermissionTaken { 1 one login, 2 one permission, 3 one reason },
         7 PermissionEnded { 1 one login, 2 one permission },
+        8 FacilityEdited { 1 one facility, 2 one edit },
+        9 BedsStated { 1 one service, 2 one beds, 3 one is_plausible },
     }
 }
 

@@ -254,6 +254,7 @@ pub fn message(view: &View, id: ServiceId, service: &Service, now: Moment) -> Op
         last_number: ward.last_number,
         committed: u32::try_from(ward.live.len()).unwrap_or(u32::MAX),
         awaiting_return: ward.awaiting_return.iter().copied().collect(),
+        requested_beds: ward.requested_beds(),
         claimed_beds: ward.claim.map(|claim| claim.beds),
         reported_available: report.map(|report| report.available),
         counted_time: ward.counted.0.and_then(time::timestamp),

@@ -1,17 +1,20 @@
 //! Conversions for institutions, facilities and services.
 
-use crate::convert::{diversion, place, schedule, service};
-use crate::input::{FieldError, Problem};
+use crate::convert::{diversion, place, request, schedule, service};
+use crate::input::{FieldError, InputError, Problem};
 use crate::validate::{check_max_count, parse_enum};
 use crate::{names, time, v1};
+use i18n::t;
 use ledger::View;
-use ledger::limits::{ALIASES_PER_FACILITY_MAX, NAME_BYTES_MAX, SERVICES_PER_FACILITY_MAX};
-use ledger::model::{
-    AddedField, Alias, Clues, EnvelopeKey, Facility, FacilityId, FacilityProfile, FacilityStatus,
-    Institution, InstitutionCode, Level, Moment, Position, Service, ServiceCode, ServiceId,
-    ServiceProfile, ServiceStatus, Text,
+use ledger::limits::{
+    ALIASES_PER_FACILITY_MAX, NAME_BYTES_MAX, SERVICES_PER_FACILITY_MAX, TELEPHONE_BYTES_MAX,
 };
-use ledger::operations::{PutFacility, PutInstitution, PutService};
+use ledger::model::{
+    AddedField, Alias, Clues, EnvelopeKey, Facility, FacilityCapabilities, FacilityEdit,
+    FacilityId, FacilityProfile, FacilityStatus, Institution, InstitutionCode, Level, Moment,
+    Position, Service, ServiceCode, ServiceId, ServiceProfile, ServiceStatus, Text,
+};
+use ledger::operations::{EditFacility, PutFacility, PutInstitution, PutService};
 use std::sync::Arc;
 
 /// Parses a row of a catalogue import. The caller must check that the time zone exists.
@@ -48,6 +51,42 @@ pub fn parse_facility_record(input: &v1::FacilityRecord) -> Result<PutFacility, 
             })
             .collect::<Result<_, _>>()?,
     })
+}
+
+/// Parses an edit of a facility. The caller must add the time zone's offsets to its capabilities.
+///
+/// # Errors
+/// Fails if a field is invalid or the facility is unknown.
+pub fn parse_edit(
+    view: &View,
+    input: &v1::EditFacilityRequest,
+) -> Result<EditFacility, InputError> {
+    let mut edit = FacilityEdit {
+        telephone: input.telephone.as_deref().map(parse_telephone).transpose()?,
+        address: input.address.as_deref().map(|it| text("address", it.trim())).transpose()?,
+        capabilities: None,
+        follow_catalogue: input.follow_catalogue,
+    };
+    if let Some(list) = &input.capabilities {
+        let declared = diversion::parse_declared(&list.declared)?;
+        edit.capabilities = declared.0.or_else(|| Some(Arc::new(FacilityCapabilities::default())));
+    }
+
+    let facility = names::facility(view, "name", &input.name)?;
+    let expected = request::expected_revision(view, input.expected_revision);
+    Ok(EditFacility { facility, edit, expected })
+}
+
+/// Parses a number with its area code, which an extension may follow, or an empty text.
+fn parse_telephone(input: &str) -> Result<Text<TELEPHONE_BYTES_MAX>, FieldError> {
+    let input = input.trim();
+    let number = input.chars().take_while(|character| !character.is_alphabetic());
+    let digits = number.filter(char::is_ascii_digit).count();
+    if !input.is_empty() && digits < 10 {
+        let problem = Problem::MalformedValue(t!("staff-telephone-incomplete", digits));
+        return Err(FieldError::new("telephone", problem));
+    }
+    text("telephone", input)
 }
 
 /// Converts a catalogue row to a message; the inverse of [`parse_facility_record`].
@@ -230,6 +269,7 @@ pub fn facility_message(view: &View, id: FacilityId, facility: &Facility) -> v1:
             .iter()
             .map(|it| diversion::suspension_message(view, id, it))
             .collect(),
+        edited_fields: edited_field_names(facility),
         status: facility_status(facility.status).into(),
         aliases: facility.aliases.iter().map(alias_message).collect(),
         envelope_keys: facility.envelope_keys().iter().rev().map(envelope_key_message).collect(),
@@ -237,6 +277,16 @@ pub fn facility_message(view: &View, id: FacilityId, facility: &Facility) -> v1:
             .filter_map(|(_, id)| view.service(*id).map(|entry| service_message(view, *id, entry)))
             .collect(),
     }
+}
+
+fn edited_field_names(facility: &Facility) -> Vec<String> {
+    let edited = facility.edited_fields();
+    let all = [
+        ("telephone", edited.telephone),
+        ("address", edited.address),
+        ("capabilities", edited.capabilities),
+    ];
+    all.iter().filter(|(_, edit)| edit.is_some()).map(|(name, _)| (*name).to_owned()).collect()
 }
 
 fn alias_message(alias: &Alias) -> v1::Alias {

@@ -38,7 +38,7 @@ pub fn message(decryptor: &dyn Decryptor, view: &View, event: &Event) -> v1::Eve
 #[deny(clippy::wildcard_enum_match_arm)]
 fn payload(decryptor: &dyn Decryptor, view: &View, event: &EventKind) -> Option<EventPayload> {
     match event {
-        EventKind::Staff(StaffEvent::ServiceAdded { .. })
+        EventKind::Staff(StaffEvent::ServiceAdded { .. } | StaffEvent::FacilityEdited { .. })
         | EventKind::InstitutionPut { .. }
         | EventKind::FacilityPut { .. }
         | EventKind::FacilityClosed { .. }
@@ -53,6 +53,12 @@ fn payload(decryptor: &dyn Decryptor, view: &View, event: &EventKind) -> Option<
         | EventKind::EnvelopeKeyPublished { .. } => {
             to_catalogue_change(view, event).map(EventPayload::Catalogue)
         }
+        EventKind::CapacityProposed { .. }
+        | EventKind::CapacityConfirmed { .. }
+        | EventKind::Staff(StaffEvent::BedsStated { .. })
+        | EventKind::ClaimHeld { .. }
+        | EventKind::BedsChanged { .. }
+        | EventKind::Returned { .. } => to_capacity_change(view, event).map(EventPayload::Capacity),
         EventKind::Read(
             ReadEvent::ListRead { .. }
             | ReadEvent::CalendarPut { owner: CalendarOwner::AtService { .. }, .. },
@@ -63,11 +69,6 @@ fn payload(decryptor: &dyn Decryptor, view: &View, event: &EventKind) -> Option<
         | EventKind::Exported { .. } => {
             to_cluster_change(decryptor, view, event).map(EventPayload::Cluster)
         }
-        EventKind::CapacityProposed { .. }
-        | EventKind::CapacityConfirmed { .. }
-        | EventKind::ClaimHeld { .. }
-        | EventKind::BedsChanged { .. }
-        | EventKind::Returned { .. } => to_capacity_change(view, event).map(EventPayload::Capacity),
         EventKind::AgendaPublished { .. }
         | EventKind::SlotsBlocked { .. }
         | EventKind::AgendaWithdrawn { .. } => {
@@ -218,6 +219,9 @@ fn to_catalogue_change(view: &View, event: &EventKind) -> Option<v1::CatalogueCh
             (Kind::InstitutionPut, names::institution_name(*code))
         }
         EventKind::FacilityPut { clues } => (Kind::FacilityPut, format!("facilities/{clues}")),
+        EventKind::Staff(StaffEvent::FacilityEdited { facility, .. }) => {
+            (Kind::FacilityPut, names::facility_name(view, *facility))
+        }
         EventKind::FacilityClosed { clues } => {
             (Kind::FacilityClosed, format!("facilities/{clues}"))
         }
@@ -279,10 +283,12 @@ fn to_capacity_change(view: &View, event: &EventKind) -> Option<v1::CapacityChan
         ..Default::default()
     };
     Some(match *event {
-        EventKind::CapacityProposed { service, beds } => {
+        EventKind::CapacityProposed { service, beds }
+        | EventKind::Staff(StaffEvent::BedsStated { service, beds, is_plausible: false }) => {
             v1::CapacityChange { beds, ..change(Kind::Proposed, service) }
         }
-        EventKind::CapacityConfirmed { service, beds } => {
+        EventKind::CapacityConfirmed { service, beds }
+        | EventKind::Staff(StaffEvent::BedsStated { service, beds, is_plausible: true }) => {
             v1::CapacityChange { beds, ..change(Kind::Confirmed, service) }
         }
         EventKind::ClaimHeld { service, beds, registered } => {

@@ -177,7 +177,9 @@ pub(super) fn cluster_change(
             let text = permission_name(*permission).to_owned();
             (Kind::AccountPermissionEnded, login_name(*login), text)
         }
-        StaffEvent::ServiceAdded { .. } => return None,
+        StaffEvent::ServiceAdded { .. }
+        | StaffEvent::FacilityEdited { .. }
+        | StaffEvent::BedsStated { .. } => return None,
     };
     Some(v1::ClusterChange { kind: kind.into(), name, text, ..Default::default() })
 }

@@ -162,6 +162,7 @@ fn convert_random_requests(view: &View, seed: u64) -> usize {
         check_conversion(referral::parse_close(&random_message(seed))),
         check_conversion(referral::parse_counter_referral(view, &random_message(seed))),
         check_conversion(referral::parse_set_intake(view, &random_message(seed))),
+        check_conversion(catalogue::parse_edit(view, &random_message(seed))),
         check_conversion(referral::parse_set_emergency_rate(view, &random_message(seed))),
     ];
     accepted.into_iter().filter(|accepted| *accepted).count()

@@ -5,8 +5,8 @@ use ledger::limits::{
     ALIASES_PER_FACILITY_MAX, BEDS_PER_SERVICE_MAX, FACILITIES_MAX, SERVICES_PER_FACILITY_MAX,
 };
 use ledger::model::{
-    AddedField, Alias, Clues, FacilityId, FacilityProfile, FacilityStatus, Intake, Moment,
-    Registered, ServiceId, ServiceKind, Unreliability,
+    AddedField, Alias, Clues, EditedFields, FacilityId, FacilityProfile, FacilityStatus, Intake,
+    Moment, Registered, ServiceId, ServiceKind, Unreliability,
 };
 use ledger::operations::{PutFacility, PutService};
 use ledger::{Done, Limit, Rejection};
@@ -41,6 +41,7 @@ impl Model {
                 envelope_keys: Vec::new(),
                 suspensions: Vec::new(),
                 emergency_rate: None,
+                edited: EditedFields::NONE,
             },
         };
         self.check_services(operation, &record)?;
@@ -112,6 +113,7 @@ impl Model {
     /// Updates the record's profile, CLUES and aliases. A replaced CLUES becomes an alias.
     fn update_record(&self, record: &mut Facility, operation: &PutFacility) {
         let before = record.clues;
+        let stored = record.profile.clone();
         let telephone = operation.profile.telephone.0.clone().or(record.profile.telephone.0.take());
         let address =
             AddedField(operation.profile.address.0.clone().or(record.profile.address.0.take()));
@@ -121,6 +123,16 @@ impl Model {
             capabilities: operation.profile.capabilities.clone().or(&record.profile.capabilities),
             ..operation.profile.clone()
         };
+        if record.edited.telephone.is_some() {
+            record.profile.telephone = stored.telephone;
+        }
+        if record.edited.address.is_some() {
+            record.profile.address = stored.address;
+        }
+        if record.edited.capabilities.is_some() {
+            record.profile.capabilities = stored.capabilities;
+        }
+
         record.clues = operation.clues;
         if before != operation.clues {
             record.aliases.retain(|alias| alias.clues != operation.clues);

@@ -1,6 +1,7 @@
 //! Catalogue operations other than registering facilities: institutions, closing, reopening and
 //! merging.
 
+mod edits;
 pub(crate) mod facilities;
 pub(crate) mod intakes;
 mod suspensions;
@@ -162,8 +163,9 @@ impl Model {
             return Err(Rejection::FacilityClosed);
         }
         if facility.status == FacilityStatus::Closed {
-            for service in facility.services.values() {
-                self.services.get_mut(service).expect("a facility's services exist").open = true;
+            for service in facility.services.clone().into_values() {
+                self.services.get_mut(&service).expect("a facility's services exist").open = true;
+                self.review_stated_beds(service);
             }
             self.change_facility(operation.facility, |facility| {
                 facility.status = FacilityStatus::Open
@@ -178,6 +180,7 @@ impl Model {
         if let Some(service) = self.services.get_mut(&operation.service).filter(|found| !found.open)
         {
             service.open = true;
+            self.review_stated_beds(operation.service);
             self.catalogue_revision = self.revision;
         }
         Ok(Done::Empty)

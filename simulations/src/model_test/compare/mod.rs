@@ -114,6 +114,7 @@ fn compare_facilities(ledger: &Ledger, model: &Model) -> Result<(), Difference> 
         expect_equal(&subject, &facility.status, &expected.status)?;
         expect_equal(&subject, &facility.aliases, &expected.aliases)?;
         expect_equal(&subject, &facility.emergency_rate.0, &expected.emergency_rate)?;
+        expect_equal(&subject, &facility.edited_fields(), &expected.edited)?;
         expect_equal(&subject, &facility.envelope_keys(), &&expected.envelope_keys[..])?;
         expect_equal(&subject, &facility.suspensions(), &&expected.suspensions[..])?;
         let services = expected.services.iter().map(|(code, id)| (code.clone(), *id)).collect();
@@ -158,6 +159,7 @@ fn compare_services(ledger: &Ledger, model: &Model) -> Result<(), Difference> {
 
 fn compare_ward(subject: &str, ward: &LedgerWard, expected: &Ward) -> Result<(), Difference> {
     expect_equal(subject, &ward.registered, &expected.registered)?;
+    expect_equal(subject, &ward.stated.0, &expected.stated)?;
     expect_equal(subject, &ward.claim, &expected.excess_claim)?;
     expect_equal(subject, &ward.last_heard, &expected.reported_at)?;
     expect_equal(subject, &ward.counted.0, &expected.counted_at)?;

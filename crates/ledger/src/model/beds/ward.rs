@@ -25,9 +25,18 @@ pub enum Registered {
     /// The number of beds comes from an import or the ward's first report. No beds can be booked
     /// until an operator confirms it.
     Proposed(u32),
-    /// Confirmed by an operator. If the ward reports more beds than this, the extra beds cannot be
-    /// booked.
+    /// Confirmed by an operator, or set by the facility and plausible. If the ward reports more
+    /// beds than this, the extra beds cannot be booked.
     Confirmed(u32),
+}
+
+/// The number of beds that a facility's staff have set since an operator last confirmed one.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Digestible)]
+pub struct StatedBeds {
+    /// The staff's number.
+    pub beds: u32,
+    /// The operator's number, or 0. Increases are measured from it, so that small steps add up.
+    pub approved: u32,
 }
 
 /// Bed counts in two groups: by physical state and by usability. Each group sums to the total
@@ -159,6 +168,8 @@ pub struct Ward {
     pub contradicted: AddedField<u32>,
     /// The beds one by one, if the ward reports them.
     pub board: AddedField<Prehashed<Board>>,
+    /// The number of beds that the facility's staff have set.
+    pub stated: AddedField<StatedBeds>,
     /// The live commitments, keyed by their number in this ward.
     pub live: Derived<Arc<BTreeMap<u64, CommitmentId>>>,
     /// The number of live commitments that the report does not include.
@@ -244,8 +255,39 @@ impl Ward {
         self.unaccounted.saturating_sub(self.gross_free_beds())
     }
 
+    /// Returns the number of beds that staff have set, if it awaits an operator's confirmation.
+    #[must_use]
+    pub fn requested_beds(&self) -> Option<u32> {
+        self.stated.0.map(|stated| stated.beds).filter(|beds| *beds != self.confirmed_beds())
+    }
+
+    /// Returns the confirmed number of beds, or 0.
+    pub(crate) const fn confirmed_beds(&self) -> u32 {
+        match self.registered {
+            Registered::Confirmed(beds) => beds,
+            Registered::Unknown | Registered::Proposed(_) => 0,
+        }
+    }
+
+    /// Returns the number of beds that an operator last confirmed, or 0.
+    pub(crate) fn approved_beds(&self) -> u32 {
+        self.stated.0.map_or(self.confirmed_beds(), |stated| stated.approved)
+    }
+
+    /// Records the staff's number of beds, which takes effect only if it is plausible.
+    pub(crate) fn state_beds(&mut self, beds: u32, is_plausible: bool) {
+        let approved = self.approved_beds();
+        if is_plausible {
+            self.confirm_capacity(beds);
+        } else if self.confirmed_beds() == 0 {
+            self.registered = Registered::Proposed(beds);
+        }
+        self.stated = AddedField(Some(StatedBeds { beds, approved }));
+    }
+
     /// Sets the number of beds confirmed by an operator.
     pub(crate) fn confirm_capacity(&mut self, beds: u32) {
+        self.stated = AddedField(None);
         self.registered = Registered::Confirmed(beds);
         self.claim = self.claim.filter(|claim| claim.beds > beds);
     }

@@ -2,6 +2,7 @@
 
 use super::capability::{Capability, CapabilitySet, FacilityCapabilities};
 use super::clues::Clues;
+use super::edit::EditedFields;
 use super::institution::InstitutionCode;
 use super::service::ServiceCode;
 use super::suspension::{Suspension, Suspensions};
@@ -162,9 +163,26 @@ pub struct Facility {
     pub suspensions: AddedField<Arc<Suspensions>>,
     /// The number of emergencies that it can start treating per hour, if it has stated one.
     pub emergency_rate: AddedField<u8>,
+    /// The fields of its profile that were edited; unset if there are none.
+    pub edited: AddedField<Arc<EditedFields>>,
 }
 
 impl Facility {
+    /// Returns the fields of its profile that were edited.
+    #[must_use]
+    pub fn edited_fields(&self) -> EditedFields {
+        self.edited.0.as_deref().copied().unwrap_or(EditedFields::NONE)
+    }
+
+    /// Returns its profile after an import, in which edited fields keep their values.
+    pub(crate) fn imported_profile(&self, mut update: FacilityProfile) -> FacilityProfile {
+        let edited = self.edited_fields();
+        update.telephone.0.take_if(|_| edited.telephone.is_some());
+        update.address.0.take_if(|_| edited.address.is_some());
+        update.capabilities.0.take_if(|_| edited.capabilities.is_some());
+        self.profile.with_update(&update)
+    }
+
     /// Returns the suspensions whose timers have not fired, oldest first.
     #[inline]
     #[must_use]

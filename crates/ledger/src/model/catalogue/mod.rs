@@ -2,6 +2,7 @@
 
 pub(crate) mod capability;
 pub(crate) mod clues;
+pub(crate) mod edit;
 pub(crate) mod facility;
 pub(crate) mod institution;
 pub(crate) mod service;

@@ -323,6 +323,13 @@ pub struct Service {
 }
 
 impl Service {
+    /// Whether it is an open ward whose staff have set a number of beds that needs an operator.
+    #[must_use]
+    pub fn awaits_bed_confirmation(&self) -> bool {
+        self.status == ServiceStatus::Open
+            && self.ward.as_ref().is_some_and(|ward| ward.requested_beds().is_some())
+    }
+
     /// Returns the waiting-list entries, oldest first.
     #[must_use]
     pub fn waiting_entries(&self) -> &[WaitingEntry] {

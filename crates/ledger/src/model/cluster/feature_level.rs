@@ -217,6 +217,9 @@ features! {
     /// Institutions and admission rules record when they last changed, so that an edit of an
     /// outdated copy can be rejected.
     ExpectedRevisions = 11,
+    /// A facility's staff edit its contact details and capabilities, and set plausible numbers of
+    /// beds.
+    FacilityEdits = 11,
     /// A visit of several slots cannot be moved in part after the patient has arrived, and
     /// changes its modality as a whole.
     WholeVisits = 11,

@@ -5,3 +5,4 @@ pub(crate) mod confirm_capacity;
 pub(crate) mod count_beds;
 pub(crate) mod heartbeat;
 pub(crate) mod report;
+pub(crate) mod set_beds;

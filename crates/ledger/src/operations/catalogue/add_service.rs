@@ -2,13 +2,13 @@
 
 use super::put_facility::PutService;
 use crate::limits::SERVICES_PER_FACILITY_MAX;
-use crate::model::{FacilityId, Role};
+use crate::model::{FacilityId, Feature, Role};
 use crate::state::ApplyContext;
 use crate::{Done, EventKind, Limit, Rejection, StaffEvent};
 
 /// Adds a service to a facility. It is then treated like an imported service, so a later import
-/// that omits it does not close it. Its number of beds is only a proposal unless an operator
-/// confirms it.
+/// that omits it does not close it. A number of beds that staff send as confirmed is treated as
+/// in `SetBeds`.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible, RequiredLevel)]
 pub struct AddService {
     /// The facility.
@@ -35,6 +35,11 @@ impl AddService {
         let facility = self.facility;
         let mut put = self.service.clone();
         put.confirmed &= context.author.is_none_or(|author| author.role == Role::Operator);
+        let is_stated = self.service.confirmed
+            && !put.confirmed
+            && context.state.level.supports(Feature::FacilityEdits);
+        let stated = put.beds.take_if(|_| is_stated);
+
         let service = put.insert(context.state, facility);
         context.state.catalogue_revision = context.revision;
         let code = put.code.clone();
@@ -42,6 +47,9 @@ impl AddService {
         let added = StaffEvent::ServiceAdded { facility, service, code, profile };
         context.emit(Some(facility), EventKind::Staff(added));
         put.write(context, facility);
+        if let Some(beds) = stated {
+            context.state_beds(service, beds);
+        }
         Ok(Done::Empty)
     }
 }

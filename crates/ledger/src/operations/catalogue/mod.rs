@@ -3,6 +3,7 @@
 pub(crate) mod add_service;
 pub(crate) mod close_facility;
 pub(crate) mod close_service;
+pub(crate) mod edit_facility;
 mod edits;
 pub(crate) mod merge_facility;
 pub(crate) mod put_facility;

@@ -20,7 +20,7 @@ use alloc::vec::Vec;
 /// Registers a facility or, if `clues` or one of the `aliases` is already known, updates that
 /// facility. If its current code is given as an alias, the facility takes the new code and keeps
 /// the old one as an alias. Services that are not listed are unchanged, and closed ones stay
-/// closed.
+/// closed. Fields that were changed with `EditFacility` keep their values.
 ///
 /// Imported catalogues keep listing a facility's former codes with outdated data. So if `clues` is
 /// a former code, the command changes nothing, unless it reinstates that code by listing the
@@ -161,6 +161,7 @@ impl PutFacility {
             envelope_keys: AddedField(None),
             suspensions: AddedField(None),
             emergency_rate: AddedField(None),
+            edited: AddedField(None),
         }
     }
 
@@ -186,7 +187,7 @@ impl PutFacility {
     /// Returns the updated record. If the code changes, the old one becomes an alias.
     fn updated_record(&self, facility: &Facility, now: Moment) -> Facility {
         let mut renamed = facility.clone();
-        renamed.profile = facility.profile.with_update(&self.profile);
+        renamed.profile = facility.imported_profile(self.profile.clone());
         if renamed.clues != self.clues {
             renamed.aliases.retain(|alias| alias.clues != self.clues);
             renamed.aliases.push(Alias { clues: facility.clues, since: now });
