@@ -119,6 +119,8 @@ pub async fn live_commitments(
                 recently_ended: false,
                 outgoing_alerts: false,
                 called_off: false,
+                earliest_time: None,
+                latest_time: None,
                 consistency: Some(Consistency { want: Some(Want::Linearizable(true)) }),
             };
             let list = |channel, request| async move {

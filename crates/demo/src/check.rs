@@ -156,6 +156,8 @@ async fn list_commitments(
             consistency: Some(consistency),
             recently_ended: false,
             called_off: false,
+            earliest_time: None,
+            latest_time: None,
         });
         request.set_timeout(LIST_REQUEST_TIMEOUT);
         let page = client.list_bookings(request).await?.into_inner();

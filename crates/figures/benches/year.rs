@@ -67,6 +67,7 @@ fn booking(day: Day, number: u64) -> Event {
             reason: None,
             sender: AddedField(None),
             agreed: AddedField(None),
+            visit: AddedField(None),
             length_seconds: AddedField(None),
         },
     }

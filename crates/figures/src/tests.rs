@@ -349,6 +349,7 @@ fn book(minute: u64, slots: &[(u32, u64)]) -> Vec<(u64, EventKind)> {
         reason: None,
         sender: AddedField(None),
         agreed: AddedField(None),
+        visit: AddedField(None),
         length_seconds: AddedField(Some(1_800)),
     };
     (0..).zip(slots).map(|slot| (minute, grant(slot))).collect()

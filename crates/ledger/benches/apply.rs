@@ -120,6 +120,7 @@ impl SyntheticCountry {
             allow_conflict: AddedField(None),
             overcapacity: None,
             agreed: AddedField(None),
+            visit: AddedField(None),
             summary: AddedField(None),
         })
     }

@@ -199,6 +199,7 @@ impl PeopleBench {
                 allow_conflict: AddedField(None),
                 overcapacity: None,
                 agreed: AddedField(None),
+                visit: AddedField(None),
                 summary: AddedField(None),
             }))
         };

@@ -301,6 +301,12 @@ impl Ledger {
         self.state.slot_start_of(place)
     }
 
+    /// Returns the time that a patient was given: the promised one, or else the slot's start.
+    #[must_use]
+    pub fn visit_start(&self, booking: &Commitment) -> Moment {
+        self.state.visit_start(booking)
+    }
+
     /// The service a place belongs to.
     #[must_use]
     pub fn service_of(&self, place: Place) -> Option<(ServiceId, &Service)> {

@@ -69,6 +69,7 @@ impl FetchedBooking {
     fn state(&self, stored: &Appointment, now: Moment) -> Option<VisitStatus> {
         let has_started = stored.start <= now.seconds();
         Some(match self.booking.status() {
+            _ if self.booking.silent => return None,
             // The booking was moved to a time that has already passed. It needs a message only if
             // the patient still expects a future time.
             Status::Booked | Status::NoShow if has_started => {

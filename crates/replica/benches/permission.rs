@@ -181,6 +181,7 @@ fn booking(provider: Provider) -> Operation {
         allow_conflict: AddedField(None),
         overcapacity: None,
         agreed: AddedField(None),
+        visit: AddedField(None),
         summary: AddedField(None),
     })
 }

@@ -117,6 +117,7 @@ impl SyntheticCountry {
                 allow_conflict: AddedField(None),
                 overcapacity: None,
                 agreed: AddedField(None),
+                visit: AddedField(None),
                 summary: AddedField(None),
             }))
         }

@@ -168,6 +168,7 @@ fn book(ledger: &mut Ledger, people: u32, rng: &mut SeededRng) -> Duration {
             allow_conflict: AddedField(Some(true)),
             overcapacity: None,
             agreed: AddedField(None),
+            visit: AddedField(None),
             summary: AddedField(None),
         })
     });

@@ -169,6 +169,7 @@ async fn run_desk(number: u32, mesh: Arc<Mesh>, tracker: DowntimeTracker, mut rn
                 allow_conflict: ledger::model::AddedField(None),
                 overcapacity: None,
                 agreed: ledger::model::AddedField(None),
+                visit: ledger::model::AddedField(None),
                 summary: ledger::model::AddedField(None),
             }),
         };

@@ -46,6 +46,7 @@ impl CommandDraft<'_> {
                     .then_some(self.model.moment),
             ),
             summary: self.initial_summary(),
+            visit: AddedField(None),
         })
     }
 
@@ -163,7 +164,13 @@ impl CommandDraft<'_> {
         });
         let is_supported = self.model.level.supports(Feature::TransferTravel);
         let routes = AddedField(is_supported.then(|| Routes { rows: rows.collect() }));
-        Operation::Transfer(Transfer { commitment, candidates, arrival_seconds, routes })
+        Operation::Transfer(Transfer {
+            commitment,
+            candidates,
+            arrival_seconds,
+            routes,
+            options: AddedField(None),
+        })
     }
 
     /// Generates a `Correct` operation, which undoes an arrival or ending that was recorded by

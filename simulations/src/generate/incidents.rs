@@ -67,6 +67,7 @@ impl CommandDraft<'_> {
                 candidates: vec![self.pick_place()],
                 arrival_seconds: 0,
                 routes: AddedField(None),
+                options: AddedField(None),
             }),
             14 => self.grant_consent(),
             15 => self.put_details(),

@@ -4,13 +4,13 @@
 use super::Entry;
 use super::draft::CommandDraft;
 use ledger::model::{
-    AddedField, AgendaShape, Author, CommitmentId, Ending, Feature, Horizon, Moment, Offset,
-    PersonId, Place, Practitioners, Revision, Role, ServiceId, Session, Sessions, SlotId, Status,
-    Timetable,
+    AddedField, AgendaShape, Author, CommitmentId, Ending, Feature, Horizon, Moment, MoveOptions,
+    Offset, PersonId, Place, Practitioners, Revision, Role, ServiceId, Session, Sessions, SlotId,
+    Status, Timetable, VisitFlags, VisitOptions,
 };
 use ledger::operations::{
-    BookSeries, Cancel, CancelSeries, Confirm, Correct, Hold, HoldItem, HoldOrBook, JoinWaiting,
-    PutSchedule, Transfer, TransferSeries,
+    BookSeries, Cancel, CancelImported, CancelSeries, Confirm, Correct, Hold, HoldItem, HoldOrBook,
+    JoinWaiting, PutSchedule, Transfer, TransferSeries,
 };
 use ledger::{Command, Operation};
 use std::collections::BTreeSet;
@@ -25,6 +25,13 @@ impl CommandDraft<'_> {
             Some(service) if !self.rng.once_in(4) => service,
             _ => self.pick_clinic_service(),
         };
+        if !staffed.is_empty()
+            && self.model.level.supports(Feature::Reception)
+            && self.rng.once_in(4)
+        {
+            return Entry { moment: self.now, commands: vec![self.reception_command(service)] };
+        }
+
         let operation = match self.rng.below(24) {
             _ if staffed.len() < 2 && self.rng.once_in(3) => self.staffed_schedule(),
             0 | 1 => self.staffed_schedule(),
@@ -43,6 +50,7 @@ impl CommandDraft<'_> {
                     candidates,
                     arrival_seconds: 0,
                     routes: AddedField(None),
+                    options: AddedField(None),
                 })
             }
             12 => Operation::Cancel(Cancel { commitment: self.pick_appointment(Status::Booked) }),
@@ -71,6 +79,47 @@ impl CommandDraft<'_> {
             moment: self.now,
             commands: vec![Command { author, ..Command::without_request_id(operation) }],
         }
+    }
+
+    /// Generates a command with reception's options, at the counter of the service's facility.
+    fn reception_command(&mut self, service: ServiceId) -> Command {
+        let slots = self.model.slots_of(service);
+        let recent = slots.iter().filter(|(_, slot)| slot.end.plus_seconds(10_000) > self.now);
+        let candidates = recent.take(2).map(|(slot, _)| Place::Slot(*slot)).collect();
+        let commitment =
+            self.pick_commitment(|it| it.status.is_live() && it.extras.visit.0.is_some());
+        let overbook = !self.rng.once_in(3);
+
+        let operation = match self.rng.below(6) {
+            0 => Operation::CancelImported(CancelImported { commitment }),
+            1 | 2 => Operation::Transfer(Transfer {
+                commitment,
+                candidates,
+                arrival_seconds: 0,
+                routes: AddedField(None),
+                options: AddedField(Some(MoveOptions { overbook, keep_arrival: true })),
+            }),
+            _ => {
+                let flags = VisitFlags {
+                    silent: self.rng.once_in(2),
+                    walk_in: self.rng.once_in(2),
+                    promised: self.rng.once_in(4).then_some(self.now.plus_seconds(3_600)),
+                    import: self.rng.once_in(2).then_some(1),
+                };
+                let options =
+                    VisitOptions { flags, overbook, reject_second_visit: self.rng.once_in(2) };
+                let person = Some(self.pick_returning_patient(service));
+                Operation::Hold(Hold {
+                    visit: AddedField(Some(Arc::new(options))),
+                    ..Hold::with_defaults(candidates, HoldOrBook::Book, person)
+                })
+            }
+        };
+
+        let mut command = Command::without_request_id(operation);
+        command.author = Some(Author { principal: 0, role: Role::Facility });
+        command.caller.facility.0 = self.model.services.get(&service).map(|it| it.facility);
+        command
     }
 
     pub fn cancel_series(&mut self) -> Operation {

@@ -138,6 +138,7 @@ impl CommandDraft<'_> {
             allow_conflict: AddedField(None),
             overcapacity: None,
             agreed: AddedField(None),
+            visit: AddedField(None),
             summary: AddedField(None),
         };
         scene.push_as(Some(Role::Desk), Operation::Hold(hold));
@@ -228,6 +229,7 @@ impl CommandDraft<'_> {
                     candidates,
                     arrival_seconds: 0,
                     routes: AddedField(None),
+                    options: AddedField(None),
                 };
                 scene.push_as(Some(Role::Desk), Operation::Transfer(transfer));
             }

@@ -186,6 +186,7 @@ impl CommandDraft<'_> {
             candidates,
             arrival_seconds: 0,
             routes: AddedField(None),
+            options: AddedField(None),
         })
     }
 

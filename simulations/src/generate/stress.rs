@@ -288,6 +288,7 @@ pub(super) fn build_hold(places: &[Place], terms: HoldOrBook) -> Hold {
         allow_conflict: AddedField(None),
         overcapacity: None,
         agreed: AddedField(None),
+        visit: AddedField(None),
         summary: AddedField(None),
     }
 }

@@ -296,6 +296,7 @@ fn request_bed(person: PersonId, bed: ServiceId, terms: HoldOrBook) -> Command {
         allow_conflict: AddedField(None),
         overcapacity: None,
         agreed: AddedField(None),
+        visit: AddedField(None),
         summary: AddedField(None),
     };
     command_as(Role::Desk, Operation::Hold(hold))

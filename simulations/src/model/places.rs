@@ -259,6 +259,9 @@ impl Model {
             });
         }
         let old = commitment.extras.transferred_from;
+        if let Some(moved) = old.and_then(|old| self.commitments.get(&old)) {
+            commitment.extras.visit = self.flags_after_move(moved, commitment.place).to_field();
+        }
         let summary =
             old.and_then(|commitment| self.summaries.get(&Case::OfCommitment { commitment }));
         let inherited =

@@ -55,6 +55,7 @@ fn operations() -> Vec<Operation> {
             request_consent: false,
             allow_conflict: AddedField(None),
             agreed: AddedField(None),
+            visit: AddedField(None),
             summary: AddedField(None),
         }),
     ]

@@ -10,7 +10,7 @@ use ledger::model::{
 };
 use ledger::operations::{
     ChangeCredential, CloseReferral, DecideBooking, Disclose, EarlyCloseReason, ErasePerson, Hold,
-    IdentifyPatient, IncidentTarget, LinkPerson, PatientIdentity, UnlinkPerson,
+    IdentifyPatient, IncidentTarget, LinkPerson, PatientIdentity, Transfer, UnlinkPerson,
 };
 use ledger::{Operation, Rejection, View};
 
@@ -70,7 +70,7 @@ pub(crate) fn accessed_resources(view: &View, op: &Operation) -> Result<Vec<Reso
         booking commitment: Confirm Release Extend Cancel CancelVisit Correct;
         booking commitment: AttachEnvelope ShredEnvelope Attend SetModality;
         // Only the facility that hosts a visit may record its progress, even if it did not book it.
-        visit commitment: Arrive Discharge Fulfil NoShow Dispute ReleaseEnvelope;
+        visit commitment: Arrive Discharge Fulfil NoShow Dispute ReleaseEnvelope CancelImported;
         referral referral: TriageReferral AdvanceReferral RedirectReferral ReturnReferral;
         referral referral: SetPathway;
         consent consent: RevokeConsent CountersignConsent;
@@ -93,7 +93,7 @@ pub(crate) fn accessed_resources(view: &View, op: &Operation) -> Result<Vec<Reso
         Operation::AcknowledgeReferral(op) => {
             vec![read.service(op.ward)?, read.referral(op.referral)?]
         }
-        Operation::Transfer(op) => vec![read.transfer(op.commitment, &op.candidates)?],
+        Operation::Transfer(op) => read.transfer_with_options(op)?,
         Operation::Exchange(op) => read.exchange(op.one, op.other)?,
         Operation::CancelSeries(op) => read.series(op.commitment)?,
         Operation::TransferSeries(op) => read.series(op.commitment)?,
@@ -275,9 +275,10 @@ impl ResourceResolver<'_> {
         touched.extend(op.overcapacity.as_ref().map(|_| Resource::Overcapacity));
         touched.extend(op.triage.map(|_| Resource::Triage));
         // Another facility's staff may book a bed over capacity, because a full ward must take an
-        // emergency. Only the clinic itself may overbook its appointment slots.
+        // emergency. Only the clinic itself may overbook its slots, or set a visit's options.
+        let is_for_clinic = op.overcapacity.is_some() || op.visit.0.is_some();
         for place in op.items.iter().flat_map(|item| &item.candidates) {
-            if op.overcapacity.is_some() && matches!(place, Place::Slot(_)) {
+            if is_for_clinic && matches!(place, Place::Slot(_)) {
                 touched.push(Resource::Facility(self.place_facility(*place)?));
             }
         }
@@ -316,6 +317,17 @@ impl ResourceResolver<'_> {
             Some(referral) => Resource::Diversion(CareParties::for_referral(view, referral)),
             None => Resource::CareParties(CareParties::for_booking(view, record)),
         })
+    }
+
+    /// Only the clinic itself may overbook its slots, or record an arrival.
+    fn transfer_with_options(&self, op: &Transfer) -> Result<Vec<Resource>, Rejection> {
+        let mut resources = vec![self.transfer(op.commitment, &op.candidates)?];
+        if op.options.0.is_some() {
+            for place in &op.candidates {
+                resources.push(Resource::Facility(self.place_facility(*place)?));
+            }
+        }
+        Ok(resources)
     }
 
     fn exchange(&self, one: CommitmentId, other: CommitmentId) -> Result<Vec<Resource>, Rejection> {

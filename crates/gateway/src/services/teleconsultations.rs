@@ -79,10 +79,10 @@ pub(super) fn open_period(view: &View, id: CommitmentId) -> Option<Range<Moment>
     let Place::Slot(slot) = last.place else { return None };
     let shape = view.agenda(slot.agenda)?.shape;
 
-    let start = view.slot_start_of(first.place).seconds();
+    let start = view.visit_start(first).seconds();
     let opens = Moment::from_seconds(start.saturating_sub(VIDEO_LINK_LEAD_SECONDS));
     // Counter staff can book a slot that has already ended.
-    let ends = shape.slot_end(slot.index).max(last.granted);
+    let ends = view.visit_start(last).plus_seconds(shape.length_seconds.into()).max(last.granted);
     Some(opens..ends.plus_seconds(VIDEO_LINK_GRACE_SECONDS))
 }
 

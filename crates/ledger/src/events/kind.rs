@@ -3,6 +3,7 @@
 use crate::limits::REASON_BYTES_MAX;
 use crate::model::*;
 use crate::{Crossing, Denial, DetailsEvent, ReadEvent, ReferralEvent, ScheduleEvent, StaffEvent};
+use alloc::sync::Arc;
 
 /// The kind and data of an event. The discriminants are part of the journal format and are never
 /// reused.
@@ -170,6 +171,8 @@ pub enum EventKind {
         agreed: AddedField<Moment>,
         /// The length of a slot that was granted with others, which tells their visits apart.
         length_seconds: AddedField<u32>,
+        /// What the facility recorded about the visit.
+        visit: AddedField<Arc<VisitFlags>>,
     } = 30,
     /// A hold became a booking.
     Booked {

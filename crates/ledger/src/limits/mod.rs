@@ -101,6 +101,12 @@ pub const SESSION_GAP_SECONDS: u32 = 3_600;
 /// sessions never end.
 pub const COUNTER_LATE_SECONDS_MAX: u64 = 12 * 3_600;
 
+/// For how many seconds after a session a walk-in can still be added to it. Doctors run late.
+pub const WALK_IN_LATE_SECONDS: u64 = 2 * 3_600;
+
+/// A promised time is less than this many seconds from its slot, so any slot of its day will do.
+pub const PROMISE_OFFSET_SECONDS_MAX: u64 = 86_400;
+
 /// Maximum overbooking percentage. It is low enough that `SLOT_CAPACITY_MAX` plus the overbooking
 /// still fits in a byte.
 pub const OVERBOOKING_PERCENT_MAX: u8 = 20;

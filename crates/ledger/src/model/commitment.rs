@@ -10,6 +10,7 @@ use super::messages::{CancelledVisit, Delivery};
 use super::moment::{Moment, Revision};
 use super::numbered::numbered;
 use super::people::person::PersonId;
+use super::schedules::visit::VisitFlags;
 use super::text::Text;
 use crate::limits::REASON_BYTES_MAX;
 use alloc::sync::Arc;
@@ -133,8 +134,8 @@ pub struct CommitmentExtras {
     pub decision_deadline: Option<Moment>,
     /// The referral that this commitment was made for.
     pub referral: Option<ReferralId>,
-    /// The time at which the patient arrived at the bed. A bed count made before this time does not
-    /// include the patient.
+    /// The time at which the patient arrived. A bed count made before this time does not include
+    /// the patient.
     pub arrived: AddedField<Moment>,
     /// The time at which recording the patient's arrival closed their referrals. It is stored so
     /// that those referrals can be reopened if the arrival is undone.
@@ -163,6 +164,8 @@ pub struct CommitmentExtras {
     pub corrected_age: AddedField<AgeGroup>,
     /// The time at which the appointment's cancellation was last undone.
     pub restored: AddedField<Moment>,
+    /// What the facility recorded when it booked the visit.
+    pub visit: AddedField<Arc<VisitFlags>>,
 }
 
 impl Commitment {
@@ -193,6 +196,15 @@ impl Commitment {
     #[must_use]
     pub fn corrected_age(&self) -> Option<AgeGroup> {
         self.extras.as_deref()?.corrected_age.0
+    }
+
+    /// Returns what the facility recorded when it booked the visit.
+    #[must_use]
+    pub fn visit_flags(&self) -> VisitFlags {
+        match self.extras.as_deref().and_then(|extras| extras.visit.0.as_deref()) {
+            Some(flags) => *flags,
+            None => VisitFlags::default(),
+        }
     }
 
     /// Returns its legal basis, if any.
@@ -236,7 +248,7 @@ impl Commitment {
         self.extras.as_deref().is_some_and(|extras| extras.overcapacity.is_some())
     }
 
-    /// Returns when the patient arrived at a bed.
+    /// Returns when the patient arrived.
     #[must_use]
     pub fn arrived(&self) -> Option<Moment> {
         self.extras.as_deref()?.arrived.0

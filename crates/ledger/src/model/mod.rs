@@ -132,7 +132,7 @@ pub use schedules::schedule::{
     AbsenceImport, AbsenceImports, Closure, Horizon, Offset, Schedule, Shift, Timetable,
 };
 pub use schedules::staffing::{Assignment, Practitioners, Staffing};
-pub use schedules::visit::BookedSlot;
+pub use schedules::visit::{BookedSlot, MoveOptions, VisitFlags, VisitOptions};
 pub use schedules::waiting::{WaitingEntry, WaitingList};
 pub use sign_in_code::SignInCode;
 pub use staff::{DisplayName, FindingId, FindingRule, StaffMember};

@@ -27,7 +27,7 @@ pub use beds::set_beds::SetBeds;
 pub use bookings::arrive::Arrive;
 pub use bookings::attend::Attend;
 pub use bookings::book_series::BookSeries;
-pub use bookings::cancel::{Cancel, CancelVisit};
+pub use bookings::cancel::{Cancel, CancelImported, CancelVisit};
 pub use bookings::cancel_series::CancelSeries;
 pub use bookings::confirm::Confirm;
 pub use bookings::correct::Correct;

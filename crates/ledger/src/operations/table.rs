@@ -68,6 +68,8 @@ macro_rules! each_operation {
     44 Cancel: ANY, Base;
     /// Cancel one visit of a group.
     563 CancelVisit: ANY, SingleVisitAnswers;
+    /// Cancel an appointment that was imported by mistake.
+    565 CancelImported: ANY, Reception;
     /// Record a patient's arrival.
     45 Arrive: ANY, Base;
     /// Discharge a patient.

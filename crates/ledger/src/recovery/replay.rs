@@ -309,6 +309,7 @@ impl ApplyContext<'_> {
             reason,
             sender,
             agreed,
+            visit,
             ..
         } = &event.kind
         else {
@@ -328,6 +329,7 @@ impl ApplyContext<'_> {
             transferred_from: *transferred_from,
             sender: *sender,
             agreed: *agreed,
+            visit: visit.clone(),
             ..CommitmentExtras::default()
         };
         let former = transferred_from.and_then(|id| self.state.commitments.get(id.0));

@@ -174,6 +174,11 @@ pub enum Rejection {
         /// The patient's existing visits to the service on that day.
         1 many booking: CommitmentId,
     },
+    /// The patient already has a pending visit to this service.
+    490 SecondVisit {
+        /// Those visits.
+        1 many booking: CommitmentId,
+    },
     /// The service requires a doctor's order, so only staff can book it.
     109 OrderRequired,
     /// The booking is not part of a series.

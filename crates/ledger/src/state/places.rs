@@ -53,6 +53,11 @@ impl State {
         }
     }
 
+    /// Returns the time that a patient was given: the promised one, or else the slot's start.
+    pub fn visit_start(&self, booking: &Commitment) -> Moment {
+        booking.visit_flags().promised.unwrap_or_else(|| self.slot_start_of(booking.place))
+    }
+
     /// Checks that one more commitment can be granted at `place`, in addition to the `taken` ones
     /// that the same command already takes there. `overcapacity` skips only the check for free
     /// capacity.
@@ -267,6 +272,7 @@ impl ApplyContext<'_> {
                 reason,
                 sender: AddedField(commitment.sender()),
                 agreed: AddedField(commitment.agreed()),
+                visit: commitment.visit_flags().to_field(),
                 length_seconds: AddedField(self.state.journalled_length(&commitment)),
             },
         );

@@ -339,7 +339,7 @@ impl Outbox {
 /// Builds the appointment as the patient knows it right after booking. Returns `None` for a bed or
 /// an anonymous booking.
 fn new_appointment(&Change { details, event, .. }: &Change<'_>) -> Option<Appointment> {
-    if details.person.is_empty() {
+    if details.person.is_empty() || details.silent {
         return None;
     }
     let start = u64::try_from(details.slot_start_time?.seconds).ok()?;

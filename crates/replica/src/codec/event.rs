@@ -192,7 +192,7 @@ choices! {
             1 one commitment, 2 one place, 3 one service, 4 one number, 5 one start, 6 one group,
             7 one booked, 8 one deadline, 9 maybe person, 10 maybe basis,
             11 maybe transferred_from, 12 one overcapacity, 13 maybe reason, 20 added sender,
-            21 added agreed, 30 added length_seconds
+            21 added agreed, 30 added length_seconds, 22 added visit
         },
         31 Booked { 1 one commitment, 2 one deadline, 3 maybe crossing },
         32 Extended { 1 one commitment, 2 one deadline },

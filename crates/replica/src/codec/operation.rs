@@ -5,16 +5,18 @@ use super::message::{choice_messages, choices, messages};
 use super::value::Value;
 use super::wire::{Input, write_varint};
 use ledger::Operation;
+use ledger::model::{MoveOptions, VisitFlags, VisitOptions};
 use ledger::operations::{
     Acknowledge, AffiliationLine, AnswerConsentRequest, Arrive, AttachEnvelope, BlockSlots, Cancel,
-    CancelVisit, ChangeCredential, CloseFacility, CloseService, Confirm, ConfirmCapacity,
-    ConsentAnswer, Correct, CountBeds, CountersignOrder, CredentialChange, DecideBooking,
-    Discharge, Disclose, Dispute, EndLogins, EndOrder, EnterOrder, ErasePerson, Exchange, Extend,
-    FeedAffiliations, Fulfil, GrantConsent, Heartbeat, Hold, HoldItem, HoldOrBook, Justify,
-    LinkPerson, MergeFacility, MergePersons, NoShow, PublishAgenda, PublishEnvelopeKey,
-    PutFacility, PutInstitution, PutPolicy, PutService, RaiseLevel, RecordDeath, RecordExport,
-    RecordRead, RegisterPerson, Release, ReleaseEnvelope, ReopenFacility, ReopenService, Report,
-    ReviewBooking, RevokeConsent, Routes, ShredEnvelope, Transfer, UnlinkPerson, WithdrawAgenda,
+    CancelImported, CancelVisit, ChangeCredential, CloseFacility, CloseService, Confirm,
+    ConfirmCapacity, ConsentAnswer, Correct, CountBeds, CountersignOrder, CredentialChange,
+    DecideBooking, Discharge, Disclose, Dispute, EndLogins, EndOrder, EnterOrder, ErasePerson,
+    Exchange, Extend, FeedAffiliations, Fulfil, GrantConsent, Heartbeat, Hold, HoldItem,
+    HoldOrBook, Justify, LinkPerson, MergeFacility, MergePersons, NoShow, PublishAgenda,
+    PublishEnvelopeKey, PutFacility, PutInstitution, PutPolicy, PutService, RaiseLevel,
+    RecordDeath, RecordExport, RecordRead, RegisterPerson, Release, ReleaseEnvelope,
+    ReopenFacility, ReopenService, Report, ReviewBooking, RevokeConsent, Routes, ShredEnvelope,
+    Transfer, UnlinkPerson, WithdrawAgenda,
 };
 use prost::encoding::WireType;
 
@@ -52,12 +54,19 @@ messages! {
     Release { 1 one commitment, 2 one fencing }
     Extend { 1 one commitment, 2 one fencing, 3 one seconds }
     Cancel { 1 one commitment }
+    CancelImported { 1 one commitment }
     CancelVisit { 1 one commitment }
     Arrive { 1 one commitment, 10 added time }
     Discharge { 1 one commitment }
     Fulfil { 1 one commitment }
     NoShow { 1 one commitment }
-    Transfer { 1 one commitment, 2 many candidates, 3 one arrival_seconds, 10 added routes }
+    Transfer {
+        1 one commitment, 2 many candidates, 3 one arrival_seconds, 10 added routes,
+        11 added options
+    }
+    MoveOptions { 1 one overbook, 2 one keep_arrival }
+    VisitOptions { 1 one flags, 2 one overbook, 3 one reject_second_visit }
+    VisitFlags { 1 one silent, 2 one walk_in, 3 maybe promised, 4 maybe import }
     Routes { 1 many rows }
     Dispute { 1 one commitment, 2 one reason }
     Correct { 1 one commitment, 2 maybe ended, 3 one reason }
@@ -95,7 +104,7 @@ messages! {
     Hold {
         1 many items, 2 one terms, 3 one arrival_seconds, 4 maybe person, 6 maybe overcapacity,
         7 maybe triage, 8 one request_consent, 9 added allow_conflict, 10 added agreed,
-        11 added summary
+        11 added summary, 12 added visit
     }
 }
 

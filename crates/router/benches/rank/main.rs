@@ -340,6 +340,7 @@ fn book(place: Place) -> Hold {
         allow_conflict: AddedField(None),
         overcapacity: None,
         agreed: AddedField(None),
+        visit: AddedField(None),
         summary: AddedField(None),
     }
 }

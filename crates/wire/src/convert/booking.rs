@@ -5,9 +5,13 @@ use crate::input::{FieldError, InputError, Problem};
 use crate::validate::check_count;
 use crate::{free_text, names, time, v1};
 use ledger::limits::{CANDIDATES_MAX, HOLD_ITEMS_MAX, REASON_BYTES_MAX};
-use ledger::model::{AddedField, CommitmentId, Feature, Moment, Place, Status, Text};
+use ledger::model::{
+    AddedField, CommitmentId, Feature, Moment, MoveOptions, Place, Status, Text, VisitFlags,
+    VisitOptions,
+};
 use ledger::operations::{Hold, HoldItem, HoldOrBook, Transfer};
 use ledger::{Granted, View};
+use std::sync::Arc;
 
 /// Parses a request to hold places temporarily.
 ///
@@ -25,6 +29,7 @@ pub fn parse_hold(view: &View, input: &v1::CreateHoldRequest) -> Result<Hold, In
         allow_conflict: allow_conflict_flag(view, input.another),
         agreed: parse_agreed_time(input.agreed_time.as_ref())?,
         summary: AddedField(None),
+        visit: AddedField(input.visit.and_then(|visit| visit_options(view, visit))),
     })
 }
 
@@ -44,7 +49,18 @@ pub fn parse_book_request(view: &View, input: &v1::BookRequest) -> Result<Hold, 
         allow_conflict: allow_conflict_flag(view, input.another),
         agreed: parse_agreed_time(input.agreed_time.as_ref())?,
         summary: AddedField(None),
+        visit: AddedField(input.visit.and_then(|visit| visit_options(view, visit))),
     })
+}
+
+/// Returns `None` if no option is set. A cluster that cannot warn of a second visit still books it.
+fn visit_options(view: &View, input: v1::VisitOptions) -> Option<Arc<VisitOptions>> {
+    let options = VisitOptions {
+        flags: VisitFlags { silent: input.silent, walk_in: input.walk_in, ..VisitFlags::default() },
+        overbook: input.walk_in,
+        reject_second_visit: input.reject_second_visit && view.level().supports(Feature::Reception),
+    };
+    (options != VisitOptions::default()).then(|| Arc::new(options))
 }
 
 fn parse_agreed_time(
@@ -68,11 +84,16 @@ pub fn parse_transfer(
     view: &View,
     input: &v1::TransferBookingRequest,
 ) -> Result<Transfer, InputError> {
+    let options = MoveOptions {
+        overbook: input.overbook,
+        keep_arrival: input.keep_arrival && view.level().supports(Feature::Reception),
+    };
     Ok(Transfer {
         commitment: names::commitment("name", &input.name)?,
         candidates: parse_candidates(view, &input.candidates)?,
         arrival_seconds: input.arrival_seconds,
         routes: AddedField(None),
+        options: AddedField((options != MoveOptions::default()).then_some(options)),
     })
 }
 

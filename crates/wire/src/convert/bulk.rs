@@ -52,6 +52,7 @@ pub fn operation(operation: &v1::Operation) -> Result<Operation, FieldError> {
             candidates: parse_places("transfer", &transfer.candidates)?,
             arrival_seconds: transfer.arrival_seconds,
             routes: AddedField(None),
+            options: AddedField(None),
         }),
     })
 }
@@ -85,6 +86,7 @@ fn parse_hold(outer: &str, input: &v1::BulkTake, terms: HoldOrBook) -> Result<Ho
         request_consent: input.ask_person,
         allow_conflict: AddedField(input.another.then_some(true)),
         agreed: AddedField(None),
+        visit: AddedField(None),
         summary: AddedField(None),
     })
 }

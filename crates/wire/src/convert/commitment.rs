@@ -60,8 +60,13 @@ pub fn message(
 ) -> v1::Commitment {
     let extras = commitment.extras.as_deref();
     let service = view.service_of_commitment(commitment);
-    let slot = slot_times(view, commitment.place);
-    let cancelled_start = commitment.cancelled_visit().map(|visit| visit.start);
+    let flags = commitment.visit_flags();
+    let slot = slot_times(view, commitment.place).map(|(start, end)| match flags.promised {
+        Some(promised) => (promised, promised.plus_seconds(end.seconds_since(start))),
+        None => (start, end),
+    });
+    let cancelled_start =
+        commitment.cancelled_visit().map(|visit| flags.promised.unwrap_or(visit.start));
     let live = commitment.status.is_live();
     // An undone arrival leaves its time in the record.
     let has_come = matches!(commitment.status, Status::Arrived | Status::Ended(Ending::Fulfilled));
@@ -84,6 +89,10 @@ pub fn message(
         joint_count: commitment.group.count.into(),
         joint_slots: joint_slots(view, id, commitment),
         overdue: commitment.overdue,
+        silent: flags.silent,
+        walk_in: flags.walk_in,
+        off_grid: flags.promised.is_some(),
+        import_number: flags.import.unwrap_or(0),
         referral: commitment.referral().map(names::referral_name).unwrap_or_default(),
         fencing: commitment.fencing.0,
         // An ended commitment stores its end time in `deadline`.

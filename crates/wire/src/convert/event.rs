@@ -491,6 +491,7 @@ fn grant_change(decryptor: &dyn Decryptor, view: &View, event: &EventKind) -> v1
         overcapacity,
         reason,
         agreed,
+        visit,
         ..
     } = event
     else {
@@ -499,14 +500,16 @@ fn grant_change(decryptor: &dyn Decryptor, view: &View, event: &EventKind) -> v1
     };
     let status = if *booked { Status::Booked } else { Status::Held };
     let from = transferred_from.map(names::booking_name);
+    let promised = visit.0.as_ref().and_then(|flags| flags.promised);
     v1::CommitmentChange {
         number: *number,
-        slot_start_time: time::timestamp(*start),
+        slot_start_time: time::timestamp(promised.unwrap_or(*start)),
         deadline_time: time::timestamp(*deadline),
         person: request::person_bytes(*person),
         basis: basis.as_ref().map(request::basis_message),
         transferred_from: from.unwrap_or_default(),
         overcapacity: *overcapacity,
+        silent: visit.0.as_ref().is_some_and(|flags| flags.silent),
         agreed_time: agreed.0.and_then(time::timestamp),
         reason: reason.as_ref().map_or_else(String::new, |it| reveal(decryptor, view, *person, it)),
         joint_index: group.index.into(),

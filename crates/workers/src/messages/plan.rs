@@ -32,7 +32,9 @@ pub fn due_message(
     let timing = Timing { quiet: timing.quiet.spread_by(visit.id.0), ..timing };
     let reminder = timing.due_reminder(zone, visit.start, (covered != 0).then_some(covered), now);
     let revoked = visit.links_revoked(view, now);
-    let media = || if series::carrier(view, visit, now).is_some() { 0 } else { media() };
+    let is_silent = visit.booking.visit_flags().silent;
+    let media =
+        || if is_silent || series::carrier(view, visit, now).is_some() { 0 } else { media() };
     let news = compare(view, visit, now).and_then(|comparison| {
         if comparison.needs_notice() {
             comparison.notice()
@@ -53,6 +55,10 @@ pub fn due_message(
                 || is_repair_wait_over(visit, now));
         is_due.then_some(message.topic)
     })?;
+    // A change to a silent visit is recorded without media, which puts it on the call list.
+    if is_silent && matches!(topic, Topic::Booked | Topic::Reminder) {
+        return None;
+    }
     // The patient waits neither for a closure nor for a repeated message, and representations
     // expire at midnight.
     let can_wait = (topic == Topic::Closed || (news.is_none() && topic != Topic::Offer))

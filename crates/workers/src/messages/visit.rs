@@ -49,8 +49,8 @@ impl<'a> Visit<'a> {
         let facility = view.service_of_commitment(attended)?.1.facility;
         let profile = &view.facility(facility)?.profile;
         let start = match specialist.cancelled_visit() {
-            Some(cancelled) => cancelled.start,
-            None => view.slot_start_of(specialist.place),
+            Some(cancelled) => specialist.visit_flags().promised.unwrap_or(cancelled.start),
+            None => view.visit_start(specialist),
         };
         Some(Self { id, booking, person, start, facility, profile, mode })
     }

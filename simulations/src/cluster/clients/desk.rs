@@ -276,6 +276,7 @@ impl Desk {
             allow_conflict: AddedField(None),
             overcapacity: None,
             agreed: AddedField(None),
+            visit: AddedField(None),
             summary: AddedField(None),
         };
         let Some(applied) = self.send(principal, Operation::Hold(hold)).await else {

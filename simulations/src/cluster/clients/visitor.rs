@@ -94,6 +94,7 @@ fn random_hold(rng: &mut ChaCha8Rng) -> Hold {
         allow_conflict: ledger::model::AddedField(None),
         overcapacity: None,
         agreed: ledger::model::AddedField(None),
+        visit: ledger::model::AddedField(None),
         summary: ledger::model::AddedField(None),
     }
 }

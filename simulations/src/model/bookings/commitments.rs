@@ -132,12 +132,13 @@ impl Model {
         let basis = self.basis_for_arrival(operation.commitment)?;
 
         self.set_basis(operation.commitment, basis);
-        let records_arrival = self.level.0 >= 3;
+        let records_arrival =
+            self.level.0 >= if matches!(booking.place, Place::Bed(_)) { 3 } else { 11 };
         self.change_commitment(operation.commitment, |booking| {
             booking.status = Status::Arrived;
             booking.overdue = false;
             booking.deadline = Moment::MAX;
-            if records_arrival && matches!(booking.place, Place::Bed(_)) {
+            if records_arrival {
                 booking.extras.arrived = AddedField(Some(arrived));
             }
         });

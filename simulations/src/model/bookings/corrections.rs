@@ -279,7 +279,15 @@ impl Model {
             self.check_not_in_slot(booking.person, booking.place, &[])?;
             let taken = self.live_count_at(booking.place);
             let is_busy = self.is_practitioner_busy(booking.place, &booking.group(own));
-            let full = (taken >= agenda.slot_capacity(slot.index) || is_busy) && !overcapacity;
+            let competing = self.commitments.values().filter(|other| {
+                other.place == booking.place
+                    && other.status.is_live()
+                    && (other.extras.overcapacity.is_none() || other.granted_at >= booking.deadline)
+            });
+            let is_vacant =
+                self.level.0 >= 11 && competing.count() < usize::from(agenda.shape.capacity);
+            let has_room = is_vacant || taken < agenda.slot_capacity(slot.index);
+            let full = (!has_room || is_busy) && !overcapacity;
             let uncountable = taken >= usize::from(u8::MAX);
             return if full || uncountable { Err(Rejection::GivenAway) } else { Ok(0) };
         };

@@ -7,6 +7,7 @@ pub(crate) mod exchanges;
 pub(crate) mod groups;
 pub(crate) mod needs;
 pub(crate) mod patient_limits;
+mod reception;
 mod second_beds;
 pub(crate) mod series;
 
@@ -18,7 +19,7 @@ use ledger::limits::{
 };
 use ledger::model::{
     Action, Author, Basis, BasisKind, Booker, Case, CommitmentExtras, CommitmentId, Ending,
-    GroupPosition, Moment, PersonId, Place, ReferralId, Role, Status, Triage,
+    GroupPosition, Moment, PersonId, Place, ReferralId, Role, Status, Text, Triage,
 };
 use ledger::operations::{Confirm, Extend, Hold, HoldOrBook, Release, Transfer};
 use ledger::{Done, Granted, Limit, Rejection};
@@ -28,7 +29,10 @@ impl Model {
         for item in &operation.items {
             self.check_doctors_order(&item.candidates, None)?;
         }
-        let granted = self.grant_places(operation, None)?;
+        let granted = match operation.visit.0.as_deref() {
+            Some(options) => self.grant_visit(operation, options)?,
+            None => self.grant_places(operation, None)?,
+        };
         if operation.terms == HoldOrBook::Book {
             for item in 0..operation.items.len() as u64 {
                 self.on_direct_booking(CommitmentId(granted.first.0 + item));
@@ -133,6 +137,7 @@ impl Model {
         }
         if referral.is_none() {
             places.iter().try_for_each(|place| self.check_second_bed(operation, *place))?;
+            places.iter().try_for_each(|place| self.check_second_visit(operation, *place))?;
         }
         // An emergency must be justified by the author who declared it: the author of the
         // referral's triage, or else of this command.
@@ -270,7 +275,11 @@ impl Model {
             arrival_seconds: operation.arrival_seconds,
             person: operation.person,
             author: self.author,
-            extras: CommitmentExtras { overcapacity, ..CommitmentExtras::default() },
+            extras: CommitmentExtras {
+                overcapacity,
+                visit: self.initial_flags(operation, place).to_field(),
+                ..CommitmentExtras::default()
+            },
         }
     }
 
@@ -389,7 +398,10 @@ impl Model {
             }
             moving => moving?,
         };
-        let granted = self.move_single_booking(operation, &booking, self.booker())?;
+        let granted = match operation.options.0 {
+            Some(options) => self.move_own_visit(operation, &booking, options)?,
+            None => self.move_single_booking(operation, &booking, self.booker(), false)?,
+        };
         if booking.extras.series.0.is_none() {
             self.on_direct_booking(granted.first);
         }
@@ -402,6 +414,7 @@ impl Model {
         operation: &Transfer,
         booking: &Commitment,
         booker: Booker,
+        overbook: bool,
     ) -> Result<Granted, Rejection> {
         self.check_doctors_order(&operation.candidates, Some(booking.place))?;
         let patient = self.patient_to_check(booking.person)?;
@@ -426,12 +439,18 @@ impl Model {
             })?
         } else {
             self.first_available_place(&operation.candidates, |place| {
-                self.check_capacity_for_move(booker, place, operation.commitment)?;
+                if overbook {
+                    self.check_capacity_for(booker, place, &[], true)?;
+                } else {
+                    self.check_capacity_for_move(booker, place, operation.commitment)?;
+                }
                 self.check_not_suspended(place, booking.extras.referral, booker.counter)?;
                 let emergency = current_basis.filter(|basis| basis.kind == BasisKind::Emergency);
                 let triage = emergency.map(|_| Triage::Red);
                 let requester = (None, booking.person);
-                self.check_invitations(place, &[], requester, (triage, booking.granted_at))?;
+                if !overbook {
+                    self.check_invitations(place, &[], requester, (triage, booking.granted_at))?;
+                }
                 let basis = lawful(place)?;
                 self.check_not_in_slot(booking.person, place, &[])?;
                 Ok(basis)
@@ -444,7 +463,10 @@ impl Model {
         self.check_basis_change(booking.extras.basis, basis)?;
 
         let place = operation.candidates[usize::from(choice)];
-        let moved = self.build_moved_booking(operation, booking, place, patient, basis);
+        let mut moved = self.build_moved_booking(operation, booking, place, patient, basis);
+        if overbook {
+            moved.extras.overcapacity = Text::new(reception::OVERBOOKED).ok();
+        }
         let first = self.insert_commitment(moved);
         if let (Some(id), Some(routes)) = (booking.extras.referral, &operation.routes.0) {
             self.record_route(id, routes, place);

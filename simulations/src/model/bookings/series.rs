@@ -80,10 +80,15 @@ impl Model {
             };
             let booker = Booker { is_follow_up: index > 0, ..self.booker() };
             let booking = self.commitments[&commitment].clone();
-            let transfer =
-                Transfer { commitment, candidates, arrival_seconds: 0, routes: AddedField(None) };
-            after.move_single_booking(&transfer, &booking, booker).map_err(
-                |reason| match reason {
+            let transfer = Transfer {
+                commitment,
+                candidates,
+                arrival_seconds: 0,
+                routes: AddedField(None),
+                options: AddedField(None),
+            };
+            after.move_single_booking(&transfer, &booking, booker, false).map_err(|reason| {
+                match reason {
                     Rejection::Taken
                     | Rejection::Blocked
                     | Rejection::SlotBegun
@@ -91,8 +96,8 @@ impl Model {
                     | Rejection::PractitionerBusy
                     | Rejection::SlotTwice { .. } => Rejection::SeriesBroken { starts },
                     reason => reason,
-                },
-            )?;
+                }
+            })?;
         }
         visits.iter().for_each(|(_, place)| after.offer_freed_slot(*place));
         let first = CommitmentId(self.next_commitment);

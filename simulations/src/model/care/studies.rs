@@ -256,6 +256,7 @@ impl Model {
                 candidates: vec![place],
                 arrival_seconds: 0,
                 routes: AddedField(None),
+                options: AddedField(None),
             })?,
             (None, None) => {
                 self.hold(&Hold::with_defaults(vec![place], HoldOrBook::Book, Some(person)))?

@@ -322,6 +322,7 @@ impl Model {
             allow_conflict: AddedField(None),
             overcapacity,
             agreed: AddedField(None),
+            visit: AddedField(None),
             summary: AddedField(None),
         }
     }

@@ -77,6 +77,7 @@ impl Model {
         let row = slot_span(shape, (u64::from(index) / columns + 1) * columns - 1).1;
         let alone = shape.step_seconds - shape.length_seconds >= 3_600;
         let end = agenda.session(index).map_or(if alone { own } else { row }, |item| item.until);
+        let end = if booker.is_extra_walk_in { end.plus_seconds(7_200) } else { end };
         self.is_at_counter(agenda, booker) && self.moment < end.min(own.plus_seconds(43_200))
     }
 

@@ -147,6 +147,10 @@ rows! {
         t!("reason-too-many-visits"),
         t!("reason-too-many-visits-hint"),
         "cupo booking transfer BOOKING, cupo booking create --another";
+    490 SECOND_VISIT: FailedPrecondition, Conflict,
+        t!("reason-second-visit"),
+        t!("reason-second-visit-hint"),
+        "cupo booking transfer BOOKING";
     77 NOT_IN_SERIES: FailedPrecondition, Conflict,
         t!("reason-not-in-series"),
         t!("reason-not-in-series-hint"),

@@ -119,6 +119,7 @@ fn sample_view() -> View {
             overcapacity,
             allow_conflict: AddedField(None),
             agreed: AddedField(None),
+            visit: AddedField(None),
             summary: AddedField(None),
         })
     };

@@ -116,6 +116,7 @@ mod tests {
             reason: None,
             sender: AddedField(None),
             agreed: AddedField(None),
+            visit: AddedField(None),
             length_seconds: AddedField(None),
         };
         let ended = EventKind::Ended {

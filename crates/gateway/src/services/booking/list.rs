@@ -12,7 +12,8 @@ use crate::state::GatewayState;
 use calendar::schedule::moment_at_minute;
 use calendar::{DAY_MINUTES, Zone};
 use ledger::View;
-use ledger::model::{CommitmentId, FacilityId};
+use ledger::model::{CommitmentId, FacilityId, Moment, Place};
+use std::ops::Range;
 use wire::convert::commitment;
 use wire::{FieldError, InputError, Problem, names, time, v1};
 
@@ -61,12 +62,15 @@ pub(crate) async fn list_at_facility(
         let other = if input.recently_ended { "recently_ended" } else { "outgoing_alerts" };
         return Err(FieldError::new("called_off", Problem::MutuallyExclusive { other }).into());
     }
+    let period = parse_period(&input)?;
     let consistency = input.consistency;
     let filter_request = v1::ListBookingsRequest {
         parent: input.parent.clone(),
         recently_ended: input.recently_ended,
         outgoing_alerts: input.outgoing_alerts,
         called_off: input.called_off,
+        earliest_time: input.earliest_time,
+        latest_time: input.latest_time,
         ..Default::default()
     };
     let filter = pagination::filter_fingerprint(&filter_request);
@@ -84,7 +88,13 @@ pub(crate) async fn list_at_facility(
     let mut keys: Vec<_> = ids
         .into_iter()
         .filter_map(|id| {
-            let (service, _) = view.service_of(view.commitment(id)?.place)?;
+            let place = view.commitment(id)?.place;
+            if let Some(period) = &period
+                && (matches!(place, Place::Bed(_)) || !period.contains(&view.slot_start_of(place)))
+            {
+                return None;
+            }
+            let (service, _) = view.service_of(place)?;
             Some([service.0.into(), id.0]).filter(|key| *key >= from)
         })
         .collect();
@@ -111,6 +121,15 @@ pub(crate) async fn list_at_facility(
     }
     let next_page_token = encode_page_token(&view, next, filter);
     Ok(v1::ListBookingsResponse { commitments, next_page_token, revision: view.revision().0 })
+}
+
+/// Returns the period in which the listed slots must start, if the request limits it.
+fn parse_period(input: &v1::ListBookingsRequest) -> Result<Option<Range<Moment>>, FieldError> {
+    let earliest = input.earliest_time.map(|it| time::moment("earliest_time", &it)).transpose()?;
+    let latest = input.latest_time.map(|it| time::moment("latest_time", &it)).transpose()?;
+
+    let period = earliest.unwrap_or(Moment::ZERO)..latest.unwrap_or(Moment::MAX);
+    Ok((earliest.is_some() || latest.is_some()).then_some(period))
 }
 
 /// Returns the beds with an alert that the caller or a colleague reserved without a referral.

@@ -106,6 +106,7 @@ fn consent_hold(input: v1::BookRequest) -> Result<v1::CreateHoldRequest, FieldEr
         another: input.another,
         agreed_time: input.agreed_time,
         summary: input.summary,
+        visit: input.visit,
         policy_version: input.policy_version,
         author: input.author,
         request_id: Uuid::from_u128(id).to_string(),

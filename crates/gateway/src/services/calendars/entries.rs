@@ -69,8 +69,8 @@ fn candidate_bookings(
         }
     };
     let live = live.into_iter().filter_map(|id| {
-        let place = view.commitment(id)?.place;
-        matches!(place, Place::Slot(_)).then(|| (view.slot_start_of(place), id))
+        let booking = view.commitment(id)?;
+        matches!(booking.place, Place::Slot(_)).then(|| (view.visit_start(booking), id))
     });
     let history = index.query(by)?;
     let recent = history.iter().filter_map(|entry| Booking::replay(&entry.events));

@@ -87,6 +87,7 @@ impl Booking {
             booked,
             person,
             transferred_from,
+            ref visit,
             ..
         } = event.kind
         else {
@@ -96,7 +97,7 @@ impl Booking {
             id: commitment,
             slot,
             service,
-            start,
+            start: visit.0.as_ref().and_then(|flags| flags.promised).unwrap_or(start),
             granted: event.moment,
             status: if booked { Status::Booked } else { Status::Held },
             modality: None,
@@ -118,7 +119,7 @@ impl Booking {
             id,
             slot,
             service: view.service_of(record.place)?.0,
-            start: view.slot_start_of(record.place),
+            start: view.visit_start(record),
             granted: record.granted,
             status: record.status,
             modality: record.modality(),

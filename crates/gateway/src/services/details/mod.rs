@@ -4,6 +4,7 @@ mod age;
 mod contact_source;
 mod encryption;
 mod notes;
+mod past_visits;
 mod phone_attestation;
 mod read;
 mod repeated;

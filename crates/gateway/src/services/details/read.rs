@@ -1,6 +1,7 @@
 //! Audited reads of details and summaries.
 
 use super::encryption::{age_years, decrypt_summary, details_for_viewer, stored_details};
+use super::past_visits::{self, PastVisit};
 use crate::access::{Grant, Journal, Resource, Scope, Viewer};
 use crate::admission::CallContext;
 use crate::errors::ApiError;
@@ -8,8 +9,8 @@ use crate::services::patient_zone::home_zone;
 use crate::state::GatewayState;
 use ledger::limits::DISCLOSURES_MAX;
 use ledger::model::{
-    self, AddedField, AttachmentId, Case, DocumentRequestId, Feature, LineId, PersonId, Purpose,
-    StudyId,
+    self, AddedField, AttachmentId, Case, CommitmentId, DocumentRequestId, Feature, LineId,
+    PersonId, Purpose, StudyId,
 };
 use ledger::operations::{Disclose, Disclosure, RecordDisclosures};
 use ledger::{Operation, Row, View};
@@ -152,8 +153,17 @@ pub(super) async fn get_patients(
     let cases = input.names.iter().enumerate().map(|(index, name)| {
         Record::parse(&format!("names[{index}]"), name).map(|case| (name, case))
     });
-    let cases: Vec<(&String, Record)> = cases.collect::<Result<_, _>>()?;
+    let mut cases: Vec<(&String, Record)> = cases.collect::<Result<_, _>>()?;
     let mut view = gateway.view_for_access_check(call, input.consistency.as_ref()).await?;
+
+    let evicted = cases.iter().filter_map(|(_, case)| case.evicted_booking(&view)).collect();
+    let past = past_visits::find(gateway, evicted).await?;
+    for (_, case) in &mut cases {
+        if let Some(visit) = case.evicted_booking(&view).and_then(|id| past.get(&id)) {
+            *case = Record::PastVisit(*visit);
+        }
+    }
+
     loop {
         let viewer = Viewer::new(&call.caller, input.author.as_ref(), &view, gateway.now(&view))?;
         let visible = cases.iter().filter_map(|(name, case)| {
@@ -180,6 +190,7 @@ pub(super) async fn get_patients(
 #[derive(Clone, Copy)]
 enum Record {
     Case(Case),
+    PastVisit(PastVisit),
     Study(StudyId),
     Line(LineId),
     Request(DocumentRequestId),
@@ -195,6 +206,11 @@ impl Record {
                 .or_else(|_| names::numbered(field, name).map(Self::Attachment))
                 .map_err(|_| error)
         })
+    }
+
+    fn evicted_booking(self, view: &View) -> Option<CommitmentId> {
+        let Self::Case(Case::OfCommitment { commitment }) = self else { return None };
+        view.commitment(commitment).is_none().then_some(commitment)
     }
 
     /// Whether the caller may not see the details of their own patient. It is false for anyone
@@ -215,6 +231,11 @@ impl Record {
                 return Some((access, patient_message(gateway, viewer, case, access)?));
             }
             Self::Study(id) => worklist_access(viewer, view.studies().get(id)?)?,
+            Self::PastVisit(visit) => {
+                viewer.decide(&Resource::Facility(visit.facility)).ok()?;
+                let (person, _) = view.person(visit.person).ok()?;
+                viewer.decide(&Resource::Details(person)).ok()?
+            }
             Self::Line(id) => worklist_access(viewer, view.lines().get(id)?)?,
             Self::Request(id) => worklist_access(viewer, view.document_requests().get(id)?)?,
             Self::Attachment(id) => worklist_access(viewer, view.attachments().get(id)?)?,

@@ -92,6 +92,7 @@ fn delivery_status(
         return None;
     }
     let is_cancelled = booking.cancelled_visit().is_some();
+    let is_silent = booking.visit_flags().silent;
     let carrier = series::carrier(view, &visit, now);
     let carrier = carrier.as_ref().unwrap_or(&visit);
     let revoked = carrier.links_revoked(view, now);
@@ -124,11 +125,14 @@ fn delivery_status(
             };
             (status, Some(delivery.message.topic), delivery.updated)
         }
-        None if Recipient::for_patient(gateway, view, visit.person, now).is_none() => (
-            DeliveryStatus::NoContact,
-            is_cancelled.then_some(Topic::Cancelled),
-            booking.granted.max(changed),
-        ),
+        None if is_silent && !is_cancelled && !is_stranded(view, id) => return None,
+        None if is_silent || Recipient::for_patient(gateway, view, visit.person, now).is_none() => {
+            (
+                DeliveryStatus::NoContact,
+                is_cancelled.then_some(Topic::Cancelled),
+                booking.granted.max(changed),
+            )
+        }
         None => {
             let messenger = gateway.settings.messenger.borrow().clone()?;
             let media = || Recipient::media_for(gateway, view, visit.person, now);

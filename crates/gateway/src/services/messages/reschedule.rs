@@ -114,6 +114,7 @@ impl<'a> Alternatives<'a> {
             candidates,
             arrival_seconds: 0,
             routes: AddedField(None),
+            options: AddedField(None),
         })
     }
 }

@@ -143,6 +143,7 @@ impl Patient {
             candidates,
             arrival_seconds: 0,
             routes: AddedField(None),
+            options: AddedField(None),
         };
         self.commitment = clinic.grant(Operation::Transfer(transfer)).await;
     }

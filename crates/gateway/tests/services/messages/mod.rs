@@ -118,6 +118,7 @@ async fn notice_of_a_move_names_the_old_time() {
         candidates: vec![slot(3)],
         arrival_seconds: 0,
         routes: AddedField(None),
+        options: AddedField(None),
     };
     clinic.apply(Operation::Transfer(transfer)).await;
     clinic.take_sms(PHONE, "It is no longer on 2027-02-12 at 09:00").await;
@@ -133,6 +134,7 @@ async fn notice_of_a_move_does_not_count_for_a_later_closure() {
         candidates: vec![slot(5)],
         arrival_seconds: 0,
         routes: AddedField(None),
+        options: AddedField(None),
     };
     clinic.apply(Operation::Transfer(transfer)).await;
     let is_change_delivered = async || {

@@ -245,6 +245,9 @@ features! {
     AgeCorrections = 11,
     /// An arrival at a bed can be recorded afterwards, with its time.
     ArrivalTimes = 11,
+    /// Walk-ins, visits without messages, promised times and overbooked moves. A visit records its
+    /// arrival time, and an earlier overbooking of its slot does not prevent a correction.
+    Reception = 11,
     /// An identification can be undone, and so can a death through the referral that it closed. An
     /// identified casualty's bed does not replace another sender's.
     IdentificationUndo = 11,

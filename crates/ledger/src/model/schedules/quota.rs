@@ -1,7 +1,8 @@
 //! Slot quotas: which slots of a session are reserved for which kind of booking.
 
 use crate::limits::{
-    COUNTER_LATE_SECONDS_MAX, COUNTER_LEAD_SECONDS, SESSION_GAP_SECONDS, WEEK_SECONDS,
+    COUNTER_LATE_SECONDS_MAX, COUNTER_LEAD_SECONDS, SESSION_GAP_SECONDS, WALK_IN_LATE_SECONDS,
+    WEEK_SECONDS,
 };
 use crate::model::{AddedField, Agenda, FacilityId, Moment};
 use alloc::vec::Vec;
@@ -155,6 +156,8 @@ pub struct Booker {
     pub is_follow_up: bool,
     /// Whether the request moves an appointment of the same kind that needed a doctor's order.
     pub has_order: bool,
+    /// Whether the counter overbooks a walk-in, which it may do after the session.
+    pub is_extra_walk_in: bool,
 }
 
 impl Agenda {
@@ -263,7 +266,8 @@ impl Agenda {
             None if pause >= SESSION_GAP_SECONDS => shape.slot_end(index),
             None => shape.slot_end(index - index % shape.columns + shape.columns - 1),
         };
-        end.min(shape.slot_end(index).plus_seconds(COUNTER_LATE_SECONDS_MAX))
+        let grace = if booker.is_extra_walk_in { WALK_IN_LATE_SECONDS } else { 0 };
+        end.plus_seconds(grace).min(shape.slot_end(index).plus_seconds(COUNTER_LATE_SECONDS_MAX))
     }
 
     /// Returns the places left in a slot at `now`. Once the slot has started, completed visits

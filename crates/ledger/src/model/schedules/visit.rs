@@ -1,7 +1,49 @@
 //! The definition of a visit: the slots, booked together, that a patient attends in one sitting.
 
-use crate::model::{CommitmentId, Moment, ServiceId};
+use crate::model::{AddedField, CommitmentId, Moment, ServiceId};
+use alloc::sync::Arc;
 use alloc::vec::Vec;
+
+/// What a facility records about a visit that it books itself.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Digestible, RequiredLevel)]
+pub struct VisitFlags {
+    /// Whether the patient gets no messages about it.
+    pub silent: bool,
+    /// Whether the patient came without an appointment.
+    pub walk_in: bool,
+    /// The time that the patient was given, if it is not the slot's start.
+    pub promised: Option<Moment>,
+    /// The number of the import that created it.
+    pub import: Option<u32>,
+}
+
+impl VisitFlags {
+    /// Returns the stored form, which is unset for an ordinary visit.
+    #[must_use]
+    pub fn to_field(self) -> AddedField<Arc<Self>> {
+        AddedField((self != Self::default()).then(|| Arc::new(self)))
+    }
+}
+
+/// The options of a facility that takes its own slots.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Digestible, RequiredLevel)]
+pub struct VisitOptions {
+    /// What the booking records.
+    pub flags: VisitFlags,
+    /// Whether to overbook the first open candidate if none has room.
+    pub overbook: bool,
+    /// Whether to reject a patient who has a pending visit to the service.
+    pub reject_second_visit: bool,
+}
+
+/// The options of a facility that moves a visit to one of its own slots.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Digestible, RequiredLevel)]
+pub struct MoveOptions {
+    /// Whether to overbook the first open candidate if none has room.
+    pub overbook: bool,
+    /// Whether a patient who has arrived at this facility stays arrived.
+    pub keep_arrival: bool,
+}
 
 /// The slot of one booking of a group.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

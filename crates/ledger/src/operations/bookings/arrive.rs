@@ -43,12 +43,15 @@ impl Arrive {
             // The length of stay is unknown, so an occupied bed has no deadline.
             context.state.set_deadline(self.commitment, Moment::MAX);
         }
-        let records_arrival_time = context.state.level.supports(Feature::BedCounts);
+        let records_arrival_time = context.state.level.supports(match booking.place {
+            Place::Bed(_) => Feature::BedCounts,
+            Place::Slot(_) => Feature::Reception,
+        });
         let moment = time.unwrap_or(context.moment);
         context.state.commitments.update(self.commitment.0, |booking| {
             booking.status = Status::Arrived;
             booking.overdue = false;
-            if records_arrival_time && matches!(booking.place, Place::Bed(_)) {
+            if records_arrival_time {
                 booking.extras_mut().arrived = AddedField(Some(moment));
             }
         });

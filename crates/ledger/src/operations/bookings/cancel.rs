@@ -1,6 +1,7 @@
 //! Cancel a booking with its group, or with its visit.
 
-use crate::model::{Commitment, CommitmentId, Ending, Feature, Place, Status};
+use crate::model::{Commitment, CommitmentId, Ending, Feature, Place, Status, Text};
+use crate::operations::Dispute;
 use crate::outcome::Done;
 use crate::rejection::Rejection;
 use crate::state::ApplyContext;
@@ -69,5 +70,35 @@ impl CancelVisit {
 
         let visit = context.state.visit_bookings(self.commitment);
         cancel.apply_to_members(context, |member| visit.contains(member))
+    }
+}
+
+/// Cancels an appointment that was imported by mistake. A patient who gets no messages never
+/// learned of the import, so they do not go on the call list.
+#[derive(Clone, Debug, PartialEq, Eq, Digestible, RequiredLevel)]
+pub struct CancelImported {
+    /// The booking.
+    pub commitment: CommitmentId,
+}
+
+impl CancelImported {
+    /// Rejections: those of [`Cancel`], and [`Rejection::WrongKind`] if it was not imported.
+    pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
+        let commitment = self.commitment;
+        let flags = context.active_booking(commitment)?.visit_flags();
+        if flags.import.is_none() {
+            return Err(Rejection::WrongKind);
+        }
+
+        // The dispute tells this apart from an ordinary cancellation in the booking's history.
+        let reason = Text::new("importada por error").map_err(|_| Rejection::Internal)?;
+        context.atomically(|context| {
+            Dispute { commitment, reason }.apply(context)?;
+            Cancel { commitment }.apply(context)
+        })?;
+        if flags.silent {
+            context.state.set_cancelled_visit(self.commitment, None);
+        }
+        Ok(Done::Empty)
     }
 }

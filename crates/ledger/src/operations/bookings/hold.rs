@@ -9,7 +9,7 @@ use crate::limits::{
 use crate::model::{
     Action, AddedField, Author, Basis, BasisKind, Booker, Case, Commitment, CommitmentExtras,
     CommitmentId, Feature, GroupPosition, InitialSummary, Moment, PersonId, Place, QueuePriority,
-    Referral, ReferralId, Role, Status, Text, Triage,
+    Referral, ReferralId, Role, Status, Text, Triage, VisitOptions,
 };
 use crate::outcome::{Done, Granted};
 use crate::rejection::Rejection;
@@ -56,6 +56,9 @@ pub struct Hold {
     /// The summary for the receiving facility.
     #[level(InitialSummaries)]
     pub summary: AddedField<Arc<InitialSummary>>,
+    /// The options of a facility that takes its own slots.
+    #[level(Reception)]
+    pub visit: AddedField<Arc<VisitOptions>>,
 }
 
 /// One requested place, given as a list of alternatives.
@@ -114,6 +117,7 @@ impl Hold {
             allow_conflict: AddedField(None),
             overcapacity: None,
             agreed: AddedField(None),
+            visit: AddedField(None),
             summary: AddedField(None),
         }
     }
@@ -131,7 +135,7 @@ impl Hold {
     /// or the first candidate's rejection.
     ///
     /// [`Rejection::ReferralPending`] comes before the candidates' for an agreed transfer, and
-    /// otherwise after them.
+    /// otherwise after them, as does [`Rejection::SecondVisit`].
     ///
     /// Last come [`Rejection::RoleMissing`] for an anonymous cross-institution request, and
     /// [`Rejection::OutOfBounds`] if too many commitments depend on one legal basis.
@@ -139,7 +143,10 @@ impl Hold {
         for item in &self.items {
             context.check_doctors_order(&item.candidates, None)?;
         }
-        let granted = self.grant(context, None)?;
+        let granted = match self.visit.0.as_deref() {
+            Some(options) => self.grant_visit(context, options)?,
+            None => self.grant(context, None)?,
+        };
         if self.terms == HoldOrBook::Book {
             let items = granted.first.0..granted.first.0 + u64::from(granted.items);
             items.for_each(|id| context.on_direct_booking(CommitmentId(id)));
@@ -183,7 +190,13 @@ impl Hold {
             self.choose_places(booker, context, referral)?;
         if referral.is_none() {
             for (item, choice) in self.items.iter().zip(choices) {
-                self.check_no_second_bed(context, item.candidates[usize::from(choice)])?;
+                let place = item.candidates[usize::from(choice)];
+                self.check_no_second_bed(context, place)?;
+                if let Some(person) = person
+                    && self.visit.0.as_ref().is_some_and(|options| options.reject_second_visit)
+                {
+                    context.state.check_no_second_visit(place, person, context.moment)?;
+                }
             }
         }
 
@@ -444,6 +457,11 @@ impl Hold {
         if referral.is_none() && matches!(place, Place::Bed(_)) {
             extras.sender = AddedField(context.sending_facility());
             extras.agreed = self.agreed;
+        }
+        if let Some(options) = &self.visit.0 {
+            let mut flags = options.flags;
+            flags.promised.take_if(|time| *time == context.state.slot_start_of(place));
+            extras.visit = flags.to_field();
         }
         Commitment {
             place,

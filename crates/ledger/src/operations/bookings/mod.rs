@@ -16,6 +16,7 @@ pub(crate) mod move_group;
 pub(crate) mod no_show;
 mod place_search;
 pub(crate) mod read_list;
+mod reception;
 pub(crate) mod record_read;
 pub(crate) mod release;
 mod second_bed;

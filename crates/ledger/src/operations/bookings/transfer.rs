@@ -3,10 +3,11 @@
 use super::place_search::PlaceSearch;
 use crate::digest::{Digester, Digestible};
 use crate::limit_kind::Limit;
-use crate::limits::{ARRIVAL_SECONDS_MAX, CANDIDATES_MAX, HOLD_ITEMS_MAX};
+use crate::limits::{ARRIVAL_SECONDS_MAX, CANDIDATES_MAX, HOLD_ITEMS_MAX, REASON_BYTES_MAX};
 use crate::model::{
     Action, AddedField, Basis, BasisKind, Booker, Commitment, CommitmentExtras, CommitmentId,
-    Ending, Feature, GroupPosition, Place, QueuePriority, RankedCandidate, Status, Triage,
+    Ending, Feature, GroupPosition, MoveOptions, Place, QueuePriority, RankedCandidate, Status,
+    Text, Triage,
 };
 use crate::outcome::{Done, Granted};
 use crate::rejection::Rejection;
@@ -27,6 +28,9 @@ pub struct Transfer {
     /// For a referral's bed: the trips to the candidate wards.
     #[level(TransferTravel)]
     pub routes: AddedField<Routes>,
+    /// The options of a facility that moves a visit. Slots that move together ignore them.
+    #[level(Reception)]
+    pub options: AddedField<MoveOptions>,
 }
 
 /// The router's evaluation of a transfer's wards. It is excluded from the request's hash, because
@@ -75,7 +79,10 @@ impl Transfer {
         }
         let vacated = booking.place;
         let is_single = booking.series().is_none();
-        let granted = self.move_single_booking(context, booking, context.booker())?;
+        let granted = match self.options.0 {
+            Some(options) => self.move_visit(context, &booking, options)?,
+            None => self.move_single_booking(context, booking, context.booker(), None)?,
+        };
         if is_single {
             context.on_direct_booking(granted.first);
         }
@@ -116,7 +123,9 @@ impl Transfer {
         context: &mut ApplyContext<'_>,
         booking: Commitment,
         booker: Booker,
+        overcapacity: Option<Text<REASON_BYTES_MAX>>,
     ) -> Result<Granted, Rejection> {
+        let is_overcapacity = overcapacity.is_some();
         context.check_doctors_order(&self.candidates, Some(booking.place))?;
         let current = context.state.basis_for_move(&booking);
         let patient = context.state.patient(booking.person, context.moment)?;
@@ -130,7 +139,7 @@ impl Transfer {
             state: context.state,
             now: context.moment,
             booker,
-            overcapacity: false,
+            overcapacity: is_overcapacity,
             person,
             patient,
             requester,
@@ -166,7 +175,7 @@ impl Transfer {
         let booking = Commitment { person, ..booking };
         let extras = CommitmentExtras {
             basis,
-            overcapacity: context.state.overbooking_reason(place),
+            overcapacity: overcapacity.or_else(|| context.state.overbooking_reason(place)),
             sender: AddedField(booking.sender()),
             agreed: AddedField(booking.agreed()),
             corrected_age: AddedField(booking.corrected_age()),
@@ -176,7 +185,7 @@ impl Transfer {
         // is rejected.
         let old = (self.commitment, &booking);
         let new = context.build_replacement(old, place, self.arrival_seconds, extras);
-        let first = context.grant(new, false);
+        let first = context.grant(new, is_overcapacity);
         self.record_route(context, &booking, place);
         context.on_booking_moved(self.commitment, first);
         context.end_commitment(self.commitment, Ending::Transferred);
@@ -211,7 +220,11 @@ impl ApplyContext<'_> {
             arrival_seconds,
             person: booking.person,
             author: self.replacement_author(booking),
-            extras: Some(Arc::new(CommitmentExtras { transferred_from: Some(id), ..extras })),
+            extras: Some(Arc::new(CommitmentExtras {
+                transferred_from: Some(id),
+                visit: self.flags_after_move(booking, place).to_field(),
+                ..extras
+            })),
         }
     }
 }

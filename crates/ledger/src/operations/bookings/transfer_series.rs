@@ -56,16 +56,17 @@ impl TransferSeries {
                     candidates,
                     arrival_seconds: 0,
                     routes: AddedField(None),
+                    options: AddedField(None),
                 };
                 let booking = context.state.find_commitment(visits[index])?.clone();
-                transfer.move_single_booking(context, booking, booker).map_err(|rejection| {
-                    match rejection {
+                transfer.move_single_booking(context, booking, booker, None).map_err(
+                    |rejection| match rejection {
                         rejection if is_unavailable(&rejection) => {
                             Rejection::SeriesBroken { starts }
                         }
                         rejection => rejection,
-                    }
-                })?;
+                    },
+                )?;
             }
             Ok(())
         })?;

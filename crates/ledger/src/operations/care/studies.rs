@@ -222,6 +222,7 @@ impl ApplyContext<'_> {
                 candidates: vec![place],
                 arrival_seconds: 0,
                 routes: AddedField(None),
+                options: AddedField(None),
             }
             .apply(self)?,
             None => Hold::with_defaults(vec![place], HoldOrBook::Book, Some(person)).apply(self)?,

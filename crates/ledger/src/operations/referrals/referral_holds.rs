@@ -29,6 +29,7 @@ pub(crate) fn build_hold_request(
         allow_conflict: AddedField(None),
         overcapacity: None,
         agreed: AddedField(None),
+        visit: AddedField(None),
         summary: AddedField(None),
     }
 }

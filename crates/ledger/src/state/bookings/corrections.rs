@@ -3,8 +3,8 @@
 use crate::events::referral::ReferralEvent;
 use crate::limits::{CLOSED_REFERRAL_RETENTION_SECONDS, REPLY_RETENTION_SECONDS};
 use crate::model::{
-    AddedField, AgendaId, CloseReason, Commitment, CommitmentId, EndedReferral, Ending, Feature,
-    Moment, Offer, OfferAnswer, Place, Referral, ReferralId, SlotId, Stage, Status,
+    AddedField, Agenda, AgendaId, CloseReason, Commitment, CommitmentId, EndedReferral, Ending,
+    Feature, Moment, Offer, OfferAnswer, Place, Referral, ReferralId, SlotId, Stage, Status,
 };
 use crate::rejection::Rejection;
 use crate::state::{ApplyContext, State, Timer, rejection_for_ending};
@@ -94,10 +94,22 @@ impl ApplyContext<'_> {
                 let group: Vec<_> = booking.group_ids(id).collect();
                 let is_busy =
                     !overcapacity && self.state.is_practitioner_busy_ignoring(slot, &group);
-                let free = agenda.taken.count_at(slot.index) < capacity && !is_busy;
-                if free { Ok(0) } else { Err(Rejection::GivenAway) }
+                let has_room = agenda.taken.count_at(slot.index) < capacity
+                    || self.is_place_still_vacant(booking, agenda, slot.index);
+                if has_room && !is_busy { Ok(0) } else { Err(Rejection::GivenAway) }
             }
         }
+    }
+
+    /// Whether an ended booking's slot is full only because it was overbooked before that ending.
+    fn is_place_still_vacant(&self, ended: &Commitment, agenda: &Agenda, index: u16) -> bool {
+        let in_slot = agenda.taken.live().iter().filter(|(_, slot)| *slot == index);
+        let others = in_slot.filter_map(|(id, _)| self.state.commitments.get(id.0));
+        let competing = others.filter(|it| !it.is_overcapacity() || it.granted >= ended.deadline);
+
+        self.state.level.supports(Feature::Reception)
+            && agenda.taken.count_at(index) < u8::MAX
+            && competing.count() < usize::from(agenda.shape.capacity)
     }
 
     /// Returns the deadline that a booking gets when a correction returns it to `previous_status`.

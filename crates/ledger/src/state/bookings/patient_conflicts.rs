@@ -93,6 +93,29 @@ impl State {
         Err(Rejection::TooManyVisits { booking })
     }
 
+    /// Rejects a slot if the person has a visit to its service that is upcoming or began today.
+    pub fn check_no_second_visit(
+        &self,
+        place: Place,
+        person: PersonId,
+        now: Moment,
+    ) -> Result<(), Rejection> {
+        let service = self.service_id_of(place);
+        let pending = self.booked_places_of(person).into_iter().filter(|(other, _)| {
+            self.service_id_of(*other) == service
+                && now < self.slot_start_of(*other).plus_seconds(SAME_DAY_SECONDS)
+        });
+        let mut booking: Vec<_> = pending.filter_map(|(_, id)| id).collect();
+        if booking.is_empty() {
+            return Ok(());
+        }
+
+        booking.sort_unstable();
+        booking.dedup_by_key(|id| self.commitments.get(id.0)?.group_ids(*id).next());
+        booking.truncate(LISTED_CONFLICTS_MAX);
+        Err(Rejection::SecondVisit { booking })
+    }
+
     /// Whether the same patient cannot have both places, because they are two beds or two
     /// overlapping visits.
     pub(crate) fn places_conflict(&self, item: Place, other: Place) -> bool {

@@ -191,6 +191,7 @@ impl Scenario {
             allow_conflict: AddedField(None),
             overcapacity: None,
             agreed: AddedField(None),
+            visit: AddedField(None),
             summary: AddedField(None),
         }));
         if outcome.granted().is_some() {

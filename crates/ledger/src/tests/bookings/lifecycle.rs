@@ -354,6 +354,7 @@ fn mass_expiry_is_spread_over_several_entries() {
             allow_conflict: crate::model::AddedField(None),
             overcapacity: None,
             agreed: crate::model::AddedField(None),
+            visit: crate::model::AddedField(None),
             summary: crate::model::AddedField(None),
         }))
     };

@@ -32,6 +32,7 @@ pub fn check_replay(copy: &Ledger, events: &[Event], original: &Ledger) {
                 commitment.author,
                 commitment.sender(),
                 commitment.agreed(),
+                commitment.visit_flags(),
             )
         });
         same.collect()

@@ -6,6 +6,7 @@ pub(crate) mod messages;
 pub(crate) mod practitioners;
 pub(crate) mod publishing;
 pub(crate) mod quotas;
+mod reception;
 pub(crate) mod slots;
 pub(crate) mod waiting_lists;
 pub(crate) mod weeks;

@@ -25,6 +25,7 @@ use crate::tests::recovery::withdrawals::check_rollback;
 use crate::{Command, Event, EventKind, Ledger, Operation, Outcome};
 use alloc::collections::BTreeMap;
 use alloc::string::{String, ToString};
+use alloc::sync::Arc;
 use alloc::vec::Vec;
 
 /// The cluster's incarnation in every table.
@@ -272,6 +273,7 @@ impl Script {
                 allow_conflict: AddedField(options.contains_key("another").then_some(true)),
                 overcapacity: options.get("over").map(|reason| Text::new(reason).unwrap()),
                 agreed: AddedField(time("agreed")),
+                visit: visit_options(options, time("promised")),
                 summary: AddedField(None),
             }),
             "confirm" => {
@@ -287,6 +289,9 @@ impl Script {
             }),
             "cancel" => Operation::Cancel(Cancel { commitment: commitment() }),
             "cancel-visit" => Operation::CancelVisit(CancelVisit { commitment: commitment() }),
+            "cancel-imported" => {
+                Operation::CancelImported(CancelImported { commitment: commitment() })
+            }
             "arrive" => {
                 Operation::Arrive(Arrive { commitment: commitment(), time: AddedField(time("at")) })
             }
@@ -298,6 +303,7 @@ impl Script {
                 candidates: self.item(&words[2..].join(" ")).candidates.into_vec(),
                 arrival_seconds: small("arrival", 0),
                 routes: AddedField(None),
+                options: move_options(options),
             }),
             "exchange" => Operation::Exchange(Exchange {
                 one: commitment(),
@@ -472,4 +478,30 @@ fn board(count: u64) -> Prehashed<Board> {
     let label = |index: u64| Text::new(&index.to_string()).unwrap();
     let bed = |index| Bed { label: label(index), state: BedState::Free, number: 0 };
     Prehashed::new(Board { beds: (0..count).map(bed).collect() })
+}
+
+fn visit_options(
+    options: &BTreeMap<&str, &str>,
+    promised: Option<Moment>,
+) -> AddedField<Arc<VisitOptions>> {
+    let flags = VisitFlags {
+        silent: options.contains_key("silent"),
+        walk_in: options.contains_key("walk-in"),
+        promised,
+        import: options.get("import").map(|text| text.parse().unwrap()),
+    };
+    let visit = VisitOptions {
+        flags,
+        overbook: flags.walk_in || options.contains_key("overbook"),
+        reject_second_visit: options.contains_key("only-visit"),
+    };
+    AddedField((visit != VisitOptions::default()).then(|| Arc::new(visit)))
+}
+
+fn move_options(options: &BTreeMap<&str, &str>) -> AddedField<MoveOptions> {
+    let parsed = MoveOptions {
+        overbook: options.contains_key("overbook"),
+        keep_arrival: options.contains_key("keep-arrival"),
+    };
+    AddedField((parsed != MoveOptions::default()).then_some(parsed))
 }

@@ -55,6 +55,7 @@ fn country() -> SyntheticCountry {
             allow_conflict: AddedField(None),
             overcapacity: None,
             agreed: AddedField(None),
+            visit: AddedField(None),
             summary: AddedField(None),
         })
     };

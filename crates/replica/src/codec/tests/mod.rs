@@ -143,6 +143,7 @@ fn booking() -> Command {
             request_consent: false,
             allow_conflict: AddedField(None),
             agreed: AddedField(None),
+            visit: AddedField(None),
             summary: AddedField(None),
         }),
     }

@@ -132,6 +132,7 @@ impl World {
             allow_conflict: AddedField(None),
             overcapacity: None,
             agreed: AddedField(None),
+            visit: AddedField(None),
             summary: AddedField(None),
         }));
     }

@@ -1,0 +1,52 @@
+//! Finds the patients of visits that the ledger has evicted, so that an agenda keeps its names.
+
+use crate::errors::ApiError;
+use crate::state::GatewayState;
+use ledger::model::{CommitmentId, Ending, FacilityId, PersonId, Place};
+use ledger::{Event, EventKind};
+use replica::Replica;
+use replica::history::{HistoryQuery, HistorySubject, PAGE_ENTRIES_MAX};
+use std::collections::BTreeMap;
+use wire::v1::ErrorReason;
+
+/// An appointment that was still booked at its time.
+#[derive(Clone, Copy)]
+pub(super) struct PastVisit {
+    pub facility: FacilityId,
+    pub person: PersonId,
+}
+
+/// Returns the past visits among these bookings, as far as this node's history has them.
+pub(super) async fn find(
+    gateway: &GatewayState,
+    ids: Vec<CommitmentId>,
+) -> Result<BTreeMap<CommitmentId, PastVisit>, ApiError> {
+    if ids.is_empty() {
+        return Ok(BTreeMap::new());
+    }
+
+    let replica = gateway.replica.clone();
+    let visits = tokio::task::spawn_blocking(move || {
+        ids.into_iter().filter_map(|id| Some((id, read(&replica, id)?))).collect::<BTreeMap<_, _>>()
+    });
+    Ok(visits.await.map_err(|_| ErrorReason::Stopping)?)
+}
+
+fn read(replica: &Replica, id: CommitmentId) -> Option<PastVisit> {
+    let query = HistoryQuery {
+        subject: HistorySubject::Commitment(id),
+        merged_person_ids: Vec::new(),
+        after: None,
+        limit: PAGE_ENTRIES_MAX,
+    };
+    let page = replica.history(&query).ok()?;
+    page.entries.iter().flat_map(|entry| &entry.events).find_map(from_event)
+}
+
+fn from_event(event: &Event) -> Option<PastVisit> {
+    let EventKind::Ended { place: Place::Slot(_), ending, person, .. } = event.kind else {
+        return None;
+    };
+    let visit = PastVisit { facility: event.facility?, person: person? };
+    matches!(ending, Ending::Fulfilled | Ending::NoShow | Ending::Unreported).then_some(visit)
+}
