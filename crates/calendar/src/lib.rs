@@ -22,6 +22,7 @@ mod quiet_hours;
 pub mod recurrence;
 pub mod rfc3339;
 pub mod schedule;
+mod working_days;
 mod zone;
 
 #[cfg(test)]

@@ -55,6 +55,10 @@ pub(crate) const PAGE_SIZE_DEFAULT: usize = 100;
 /// nothing does not scan the whole country's records.
 pub(crate) const SCANNED_PER_PAGE_MAX: usize = 20_000;
 
+/// How long after its deadline an answered offer is listed, in seconds: long enough to notice a
+/// mistake, and short enough for a specialist to read the list.
+pub(crate) const ANSWER_LISTED_SECONDS: u64 = 7 * 86_400;
+
 /// The maximum bytes per page. gRPC clients accept 4 MiB by default.
 pub(crate) const PAGE_BYTES_MAX: usize = 3 << 20;
 

@@ -17,6 +17,7 @@ pub mod messages;
 mod node;
 mod quarantine;
 mod referrals;
+mod routine;
 mod scanner;
 mod schedules;
 mod search_index;
@@ -24,6 +25,7 @@ mod supervisor;
 
 pub use executor::Executor;
 pub use node::{Node, Observer};
+pub use routine::schedule_routine_offer;
 pub use search_index::ServiceIndexCache;
 pub use supervisor::{report_proposal, restart_on_panic};
 

@@ -2,6 +2,10 @@
 
 use std::time::Duration;
 
+/// The time between a routine referral's answer deadline and its slot, in seconds, so that the
+/// patient hears of the appointment and can travel.
+pub const ROUTINE_NOTICE_SECONDS: u64 = 86_400;
+
 /// How long an outdated service index stays in use after it was built, so that a catalogue import
 /// does not cause a rebuild on every search.
 pub(crate) const SERVICE_INDEX_AGE_MAX: Duration = Duration::from_secs(1);

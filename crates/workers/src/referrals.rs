@@ -9,6 +9,7 @@
 use crate::limits::{DISPATCH_IDLE_FACTOR, DISPATCH_INTERVAL};
 use crate::node::Node;
 use crate::quarantine::Quarantine;
+use crate::routine::schedule_routine_offer;
 use ledger::model::{ReferralId, Stage};
 use ledger::operations::MakeOffers;
 use ledger::{Command, Operation, Outcome};
@@ -92,7 +93,11 @@ async fn plan(
             let mut preview = Preview::new(&index, &view, now);
             let mut plan_one = |id: ReferralId| {
                 let name = || format!("referrals/{}", id.0);
-                quarantine.run(id.0, name, || preview.plan(id))
+                quarantine.run(id.0, name, || {
+                    let mut offers = preview.plan(id)?;
+                    schedule_routine_offer(&view, view.referral(id)?, &mut offers.offering, now);
+                    Some(offers)
+                })
             };
             let planned = queue.plan_with(&index, &view, now, started.elapsed(), &mut plan_one);
             let busy = planned.has_more || !planned.proposals.is_empty();

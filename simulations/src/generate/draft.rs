@@ -53,7 +53,7 @@ impl CommandDraft<'_> {
         Place::Slot(self.pick_slot())
     }
 
-    fn pick_slot(&mut self) -> SlotId {
+    pub fn pick_slot(&mut self) -> SlotId {
         // Often pick a slot that starts exactly now, if there is one, to test that boundary.
         let starting = self.model.agendas.iter().find(|(_, agenda)| agenda.shape.start == self.now);
         if let Some((&agenda, _)) = starting

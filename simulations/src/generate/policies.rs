@@ -155,6 +155,9 @@ impl CommandDraft<'_> {
             within: ByTriage([0, 60, 120, 400, 900]),
             institutions: if self.rng.once_in(2) { vec![own] } else { Vec::new() },
             answer: ByTriage([20, 40, 60, 80, 100]),
+            routine_working_days: AddedField(
+                self.model.level.supports(Feature::RoutineReferrals).then_some(3),
+            ),
             triage_seconds: self.rng.one_of([60, 300]),
             return_seconds: self.rng.one_of([60, 900]),
             expire_seconds: self.rng.one_of([60, 120, 600]),

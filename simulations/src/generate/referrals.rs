@@ -10,15 +10,15 @@ use ledger::limits::{
 };
 use ledger::model::{
     Acceptance, AddedField, AgeGroup, Author, BedCount, Decision, DeclineReason, FacilityId,
-    Feature, Intake, Level, Moment, Need, NeedKind, Pathway, Place, Position, RankedCandidate,
-    Referral, ReferralId, ReturnReason, Revision, Role, ServiceId, ServiceKind, Sex, Stage,
-    Suggestion, Triage,
+    Feature, Intake, Level, Moment, Need, NeedKind, OfferAnswer, Pathway, Place, Position,
+    RankedCandidate, Referral, ReferralId, ReturnReason, Revision, Role, ServiceId, ServiceKind,
+    Sex, SlotId, Stage, Suggestion, Triage,
 };
 use ledger::operations::{
-    AcknowledgeReferral, AdvanceReferral, AnswerOffer, Arrive, CloseReferral, CountBeds, Discharge,
-    EarlyCloseReason, Fulfil, Heartbeat, InitialOffering, MakeOffers, OfferMode, OfferReply,
-    Offering, Progress, RedirectReferral, RequestReferral, Return, ReturnReferral, SetIntake,
-    SetPathway, TriageReferral,
+    AcknowledgeReferral, AdvanceReferral, AnswerDeadlines, AnswerOffer, Arrive, CloseReferral,
+    CountBeds, Discharge, EarlyCloseReason, Fulfil, Heartbeat, InitialOffering, MakeOffers,
+    OfferMode, OfferReply, Offering, Progress, RedirectReferral, RequestReferral, Return,
+    ReturnReferral, SetIntake, SetPathway, TriageReferral,
 };
 use ledger::{Command, Operation};
 use std::sync::Arc;
@@ -168,7 +168,20 @@ impl CommandDraft<'_> {
         let round = if self.rng.once_in(12) { round.wrapping_sub(1) } else { round };
         let declined = existing.map_or_else(Vec::new, |referral| referral.skipped_services.clone());
         let urgent = existing.and_then(|r| r.triage).is_some_and(|triage| triage <= Triage::Orange);
-        let offering = self.offering(urgent, &declined);
+        let is_routine = existing.is_some_and(Referral::is_routine);
+        let mut offering = self.offering(urgent, &declined);
+        if is_routine && self.model.level.supports(Feature::RoutineReferrals) {
+            if let Some(reopening) = self.maybe_reopen(id) {
+                return reopening;
+            }
+
+            let mut by_candidate = Vec::new();
+            for place in &mut offering.candidates {
+                *place = Place::Slot(self.pick_slot());
+                by_candidate.push(self.now.plus_seconds(self.rng.one_of([0, 90, 1_000, 400_000])));
+            }
+            offering.deadlines = AddedField(Some(Arc::new(AnswerDeadlines { by_candidate })));
+        }
         Operation::MakeOffers(MakeOffers { referral: id, round, offering })
     }
 
@@ -203,6 +216,7 @@ impl CommandDraft<'_> {
             overcapacity: self.rng.once_in(3).then(|| self.reason()),
             decision: Arc::new(routing_decision(rows.min(DECISION_CANDIDATES_MAX + 1))),
             rerank_within: AddedField(None),
+            deadlines: AddedField(None),
         };
         let offering = self.maybe_add_treatment(offering);
         self.maybe_rerank(offering)
@@ -213,7 +227,36 @@ impl CommandDraft<'_> {
         self.generate_answer(referral)
     }
 
+    /// Sometimes takes back a refusal of a slot.
+    fn maybe_reopen(&mut self, id: ReferralId) -> Option<Operation> {
+        let mut offers = self.model.referrals.get(&id)?.offers.iter();
+        let offer = offers.rfind(|it| matches!(it.answer, OfferAnswer::Refused(_)))?.number;
+        let other = self.maybe_other_slot(id, offer)?;
+        let answer = OfferReply::Reopen { place: self.rng.once_in(3).then_some(other) };
+        Some(Operation::AnswerOffer(AnswerOffer { referral: id, offer, answer }))
+    }
+
+    /// Sometimes picks a slot instead of an offered one, usually its neighbour.
+    fn maybe_other_slot(&mut self, id: ReferralId, offer: u32) -> Option<Place> {
+        let Place::Slot(slot) = self.model.referrals.get(&id)?.offer(offer)?.place else {
+            return None;
+        };
+        if !self.model.level.supports(Feature::RoutineReferrals) {
+            return None;
+        }
+
+        match self.rng.below(6) {
+            0 => Some(self.pick_place()),
+            1..=3 => Some(Place::Slot(SlotId { index: slot.index ^ 1, ..slot })),
+            _ => None,
+        }
+    }
+
     fn generate_answer(&mut self, id: ReferralId) -> Operation {
+        if let Some(reopening) = self.maybe_reopen(id) {
+            return reopening;
+        }
+
         let existing = self.model.referrals.get(&id);
         let last = existing.map_or(0, |referral| referral.last_offer);
         let open =
@@ -229,7 +272,9 @@ impl CommandDraft<'_> {
         let answer = match self.rng.below(5) {
             0 | 1 => OfferReply::Decline(self.rng.one_of(reasons)),
             2 => OfferReply::Overcapacity(self.reason()),
-            _ => OfferReply::Accept,
+            _ => self
+                .maybe_other_slot(id, offer)
+                .map_or(OfferReply::Accept, |place| OfferReply::AcceptAt { place }),
         };
         Operation::AnswerOffer(AnswerOffer { referral: id, offer, answer })
     }

@@ -125,6 +125,7 @@ fn offer(referral: ReferralId, mode: OfferMode, place: Place) -> Command {
             overcapacity: None,
             decision: Arc::new(routing_decision(1)),
             rerank_within: AddedField(None),
+            deadlines: AddedField(None),
         },
     };
     command_as(Role::Operator, Operation::MakeOffers(offers))

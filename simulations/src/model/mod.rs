@@ -393,6 +393,7 @@ fn required_level(operation: &Operation) -> u16 {
         Operation::Hold(it) if it.agreed.0.is_some() || it.visit.0.is_some() => 11,
         Operation::RequestReferral(it) if it.need.onset.0.is_some() => 11,
         Operation::SetPathway(_) => 11,
+        _ if referrals::routine::uses_routine_rules(operation) => 11,
         Operation::AddAttachment(it) if it.file.format == FileFormat::Latin1Text => 11,
         Operation::Transfer(it) if it.routes.0.is_some() || it.options.0.is_some() => 11,
         Operation::RecordLineCall(_) => 11,

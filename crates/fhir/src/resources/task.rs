@@ -211,6 +211,7 @@ fn find_offer(referral: &v1::Referral, number: u32, language: Language) -> Optio
         urgency: referral.urgency,
         request_time: referral.request_time,
         offer: Some(referral.offers.iter().find(|offer| offer.number == number)?.clone()),
+        ..Default::default()
     };
     let mut task = resource(&offer, language);
     if acknowledgement::awaited(referral).is_some()

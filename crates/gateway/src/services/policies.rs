@@ -93,6 +93,9 @@ async fn put_policy(
         if !view.level().supports(Feature::JobPermissions) {
             policy.enforce_jobs.0 = None;
         }
+        if !view.level().supports(Feature::RoutineReferrals) {
+            Arc::make_mut(&mut policy.referral).routine_working_days.0 = None;
+        }
         let replaces = input.policy_version.map(PolicyVersion);
         Ok(Operation::PutPolicy(PutPolicy { replaces, policy }))
     };

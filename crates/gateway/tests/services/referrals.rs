@@ -181,6 +181,7 @@ async fn propose_offer(
             overcapacity: None,
             decision: Arc::new(decision),
             rerank_within: AddedField(None),
+            deadlines: AddedField(None),
         },
     });
     let request = RequestId::Unique(uuid::Uuid::now_v7().as_u128());

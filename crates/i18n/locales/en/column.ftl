@@ -438,6 +438,7 @@ column-made-offer-kind = type
 column-made-offer-answer = answer
 column-made-offer-refusal = decline reason
 column-made-offer-deadline-time = deadline
+column-offer-start-time = appointment
 column-made-offer-basis = legal basis
 column-asked-offer-referral = referral
 column-asked-offer-offer = offer

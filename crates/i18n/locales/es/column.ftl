@@ -367,6 +367,7 @@ column-made-offer-kind = tipo
 column-made-offer-answer = respuesta
 column-made-offer-refusal = motivo de rechazo
 column-made-offer-deadline-time = plazo
+column-offer-start-time = cita
 column-made-offer-basis = fundamento
 column-asked-offer-referral = referencia
 column-asked-offer-offer = oferta

@@ -13,6 +13,8 @@ use wire::v1;
 pub(super) struct Referral {
     within: [String; 5],
     answer: [String; 5],
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    routine_working_days: Option<u32>,
     invitations: u32,
     triage: String,
     #[serde(rename = "return")]
@@ -79,6 +81,7 @@ pub(super) fn read(file: &Referral) -> Result<v1::ReferralTimes, PolicyFileError
         within: Some(parse_by_triage("within", &file.within)?),
         institutions: institutions.collect::<Result<_, PolicyFileError>>()?,
         answer: Some(parse_by_triage("answer", &file.answer)?),
+        routine_working_days: file.routine_working_days,
         invitations: file.invitations,
         triage_seconds: parse_seconds("triage", &file.triage)?,
         return_seconds: parse_seconds("return", &file.returned)?,
@@ -108,6 +111,7 @@ pub(super) fn to_file(times: &v1::ReferralTimes) -> Referral {
     Referral {
         within: format_by_triage(times.within.as_ref()),
         answer: format_by_triage(times.answer.as_ref()),
+        routine_working_days: times.routine_working_days,
         invitations: times.invitations,
         triage: format_seconds(times.triage_seconds),
         returned: format_seconds(times.return_seconds),

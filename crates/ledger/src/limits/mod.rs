@@ -443,6 +443,16 @@ pub const URGENT_REFERRALS_PER_PERSON_MAX: usize = 64;
 /// Maximum offers retained per referral. Finished ones are evicted, oldest first.
 pub const OFFERS_MAX: usize = 32;
 
+/// Maximum working days to answer a routine referral. Its slot is held meanwhile.
+pub const ROUTINE_WORKING_DAYS_MAX: u8 = 15;
+
+/// Maximum duration of a routine referral's offer, in seconds: three weeks and their holidays.
+pub const ROUTINE_OFFER_SECONDS_MAX: u64 = 30 * 86_400;
+
+/// Minimum time for a patient to consent to a date that a specialist chose, in seconds. The patient
+/// is at home by then, and a weekend may follow.
+pub const ROUTINE_CONSENT_SECONDS_MIN: u64 = 3 * 86_400;
+
 /// Maximum number of facilities that may be invited at once to accept a referred patient,
 /// regardless of the policy.
 pub const INVITATIONS_MAX: usize = 8;

@@ -117,7 +117,7 @@ pub use referrals::answer_offer::{AnswerOffer, OfferReply};
 pub use referrals::close_referral::{CloseReferral, EarlyCloseReason};
 pub use referrals::identify_patient::{IdentifyPatient, PatientIdentity};
 pub use referrals::make_offers::MakeOffers;
-pub use referrals::offering::{InitialOffering, OfferMode, Offering};
+pub use referrals::offering::{AnswerDeadlines, InitialOffering, OfferMode, Offering};
 pub use referrals::redirect_referral::RedirectReferral;
 pub use referrals::request_referral::RequestReferral;
 pub use referrals::return_referral::{Return, ReturnReferral};

@@ -201,6 +201,23 @@ impl Ledger {
         matching.filter_map(|(_, id)| Some((*id, self.referral(*id)?)))
     }
 
+    /// Returns the referrals that have one of their [`Referral::routine_answers`] from a service.
+    pub fn referrals_answered_by(
+        &self,
+        service: ServiceId,
+    ) -> impl Iterator<Item = (ReferralId, &Referral)> {
+        let from = self.state().referrals.by_answering_service.range((service, ReferralId(0))..);
+        let matching = from.take_while(move |(other, _)| *other == service);
+        matching.filter_map(|(_, id)| Some((*id, self.referral(*id)?)))
+    }
+
+    /// Returns the working days for answering a referral; `None` if its triage level's answer time
+    /// applies.
+    #[must_use]
+    pub fn answer_working_days(&self, referral: &Referral) -> Option<u8> {
+        self.state().answer_working_days(referral)
+    }
+
     /// Returns the service classes in which at least one referral is searching for a place.
     pub fn queued_classes(&self) -> impl Iterator<Item = ServiceClass> + '_ {
         let queue = &self.state().referrals.queue;

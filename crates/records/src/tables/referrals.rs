@@ -204,6 +204,8 @@ sheet! {
             times::moment(offer.deadline_time.as_ref(), &offer.time_zone);
         "basis" t!("column-made-offer-basis") =>
             optional_label(offer.basis.as_ref().map_or(0, |basis| basis.kind), labels::basis_kind);
+        "start_time" t!("column-offer-start-time") =>
+            times::moment(offer.start_time.as_ref(), &offer.time_zone);
     }
 }
 
@@ -221,6 +223,9 @@ sheet! {
         "kind" t!("column-asked-offer-kind") => labels::offer_kind(offer.kind);
         "deadline_time" t!("column-asked-offer-deadline-time") =>
             times::moment(offer.deadline_time.as_ref(), &offer.time_zone);
+        "start_time" t!("column-offer-start-time") =>
+            times::moment(offer.start_time.as_ref(), &offer.time_zone);
+        "answer" t!("column-made-offer-answer") => labels::offer_answer(offer.answer);
     }
 }
 

@@ -12,10 +12,10 @@ use ledger::model::{
     ReferralTimes, ReturnReason, SearchRadius, Stage, Suggestion, WardReceipt,
 };
 use ledger::operations::{
-    AcknowledgeReferral, AddReferralNote, AdvanceReferral, AnswerOffer, CloseReferral,
-    EarlyCloseReason, InitialOffering, MakeOffers, OfferMode, OfferReply, Offering, Progress,
-    RedirectReferral, RequestReferral, Return, ReturnReferral, SetEmergencyRate, SetIntake,
-    SetPathway, TriageReferral,
+    AcknowledgeReferral, AddReferralNote, AdvanceReferral, AnswerDeadlines, AnswerOffer,
+    CloseReferral, EarlyCloseReason, InitialOffering, MakeOffers, OfferMode, OfferReply, Offering,
+    Progress, RedirectReferral, RequestReferral, Return, ReturnReferral, SetEmergencyRate,
+    SetIntake, SetPathway, TriageReferral,
 };
 use prost::encoding::WireType;
 
@@ -30,8 +30,9 @@ messages! {
     TriageReferral { 1 one referral, 2 maybe triage, 3 maybe suggested, 4 one initial_offering }
     Offering {
         3 one mode, 4 many candidates, 5 one seconds, 6 one arrival_seconds, 7 one widened,
-        8 maybe overcapacity, 9 one decision, 30 added rerank_within
+        8 maybe overcapacity, 9 one decision, 30 added rerank_within, 31 added deadlines
     }
+    AnswerDeadlines { 1 many by_candidate }
     MakeOffers { 1 one referral, 2 one round, 3 inline offering }
     AnswerOffer { 1 one referral, 2 one offer, 3 one answer }
     AdvanceReferral { 1 one referral, 2 one progress }
@@ -79,7 +80,8 @@ messages! {
     DestinationWatch { 1 one declared, 2 one was_suitable, 3 one was_in_time, 4 maybe next_review }
     ReferralTimes {
         1 one within, 2 many institutions, 3 one answer, 4 one invitations, 5 one triage_seconds,
-        6 one return_seconds, 7 one expire_seconds, 8 added search_radius, 9 added overcapacity
+        6 one return_seconds, 7 one expire_seconds, 8 added search_radius, 9 added overcapacity,
+        10 added routine_working_days
     }
     Overcapacity { 1 one extra_travel_seconds, 2 one reason, 3 one beds }
     Levels { 1 one red, 2 one orange, 3 one yellow, 4 one green, 5 one blue }
@@ -93,7 +95,13 @@ choices! {
         2 Slot { 1 one specialty, 2 one remote, 3 one earliest, 4 one latest },
     }
     OfferKind { 1 Held(hold), 2 Invited {}, 3 Notified(booking) }
-    OfferReply { 1 Accept {}, 2 Decline(reason), 3 Overcapacity(reason) }
+    OfferReply {
+        1 Accept {},
+        2 Decline(reason),
+        3 Overcapacity(reason),
+        4 AcceptAt { 1 one place },
+        5 Reopen { 1 maybe place },
+    }
     Progress {
         1 TransportArranged { 1 one expected },
         2 Departed { 1 one expected },

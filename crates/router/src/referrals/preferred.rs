@@ -238,6 +238,7 @@ fn chosen_offering(
         overcapacity: None,
         decision: Arc::new(decision),
         rerank_within: AddedField(None),
+        deadlines: AddedField(None),
     }
 }
 

@@ -17,7 +17,7 @@ use crate::referrals::yielding::limit_query;
 use ledger::limits::{ARRIVAL_SECONDS_DEFAULT, DECISION_CANDIDATES_MAX};
 use ledger::model::{
     AddedField, Decision, Excluded, ExcludedWards, FacilityId, Feature, Moment, NeedKind, Offer,
-    OfferAnswer, Place, RankedCandidate, Referral, ReferralTimes, Stage, Status, Triage,
+    OfferAnswer, Place, RankedCandidate, Referral, ReferralTimes, ServiceId, Stage, Status, Triage,
 };
 use ledger::operations::{OfferMode, Offering};
 use ledger::{Requester, View};
@@ -94,7 +94,7 @@ pub(super) fn search_with(
         && may_offer_again(referral, &ranking, answer_seconds, now)
     {
         // As a last resort, include the services that declined earlier.
-        query.skipped_services.clear();
+        query.skipped_services = final_refusals(view, referral);
         ranking = rank(index, view, &query, now);
         overcapacity = apply_overcapacity(&query, &mut ranking);
         widened = !ranking.candidates.is_empty();
@@ -130,6 +130,7 @@ pub(super) fn search_with(
         overcapacity,
         decision: Arc::new(build_decision(index, view, &query, &ranking, now)),
         rerank_within: AddedField(reranks.then_some(u32::MAX)),
+        deadlines: AddedField(None),
     })
 }
 
@@ -181,7 +182,9 @@ fn build_query(
     now: Moment,
 ) -> Query {
     let mut skipped_services = referral.skipped_services.clone();
+    skipped_services.extend(final_refusals(view, referral));
     skipped_services.sort_unstable();
+    skipped_services.dedup();
     let declined = referral.offers.iter().filter(|offer| offer.answer == OfferAnswer::Declined);
     let institution = |offer: &Offer| {
         let facility = view.facility(view.service(offer.service)?.facility)?;
@@ -214,6 +217,19 @@ fn build_query(
         yields_to_emergencies: view.yields_to_emergencies(referral),
         ..Query::new(referral.need, considered)
     }
+}
+
+/// Returns the services that declined a routine referral, sorted. A ward's beds change by the hour,
+/// but a specialist would only give the same answer again.
+fn final_refusals(view: &View, referral: &Referral) -> Vec<ServiceId> {
+    if view.answer_working_days(referral).is_none() {
+        return Vec::new();
+    }
+
+    let refused = referral.offers.iter().filter(|it| matches!(it.answer, OfferAnswer::Refused(_)));
+    let mut services: Vec<_> = refused.map(|offer| offer.service).collect();
+    services.sort_unstable();
+    services
 }
 
 /// Returns the facility that the patient is to leave: the referring one or, if the request names

@@ -7,8 +7,8 @@ use crate::{names, time, v1};
 use ledger::View;
 use ledger::limits::OFFER_CANDIDATES_MAX;
 use ledger::model::{
-    Acceptance, AddedField, DeclineReason, FacilityId, Feature, Intake, Moment, Need, Position,
-    ReturnReason, Stage, Suggestion, Triage,
+    Acceptance, AddedField, DeclineReason, FacilityId, Feature, Intake, Moment, Need, Place,
+    Position, ReturnReason, Stage, Suggestion, Triage,
 };
 use ledger::operations::{
     AdvanceReferral, AnswerOffer, CloseReferral, EarlyCloseReason, InitialOffering, OfferReply,
@@ -158,11 +158,44 @@ pub fn parse_triage_request(
 ///
 /// # Errors
 /// Fails if a field is invalid. Declining requires a reason, and accepting must not have one.
-pub fn parse_answer(input: &v1::AnswerOfferRequest) -> Result<AnswerOffer, FieldError> {
+pub fn parse_answer(
+    view: &View,
+    input: &v1::AnswerOfferRequest,
+) -> Result<AnswerOffer, InputError> {
     let referral = names::referral("name", &input.name)?;
     if input.offer == 0 {
-        return Err(FieldError::new("offer", Problem::Missing));
+        return Err(FieldError::new("offer", Problem::Missing).into());
     }
+
+    let place = (!input.slot.is_empty()).then(|| names::place(view, "slot", &input.slot));
+    Ok(AnswerOffer {
+        referral,
+        offer: input.offer,
+        answer: parse_reply(input, place.transpose()?)?,
+    })
+}
+
+fn parse_reply(
+    input: &v1::AnswerOfferRequest,
+    place: Option<Place>,
+) -> Result<OfferReply, FieldError> {
+    if input.reopen || place.is_some() {
+        let field = if input.reopen { "reopen" } else { "slot" };
+        let conflicts = [
+            ("accepted", input.reopen && input.accepted),
+            ("refusal", input.refusal != 0),
+            ("overcapacity_reason", !input.overcapacity_reason.is_empty()),
+        ];
+        if let Some((other, _)) = conflicts.into_iter().find(|(_, is_set)| *is_set) {
+            return Err(FieldError::new(field, Problem::MutuallyExclusive { other }));
+        }
+        return match place {
+            _ if input.reopen => Ok(OfferReply::Reopen { place }),
+            Some(place) if input.accepted => Ok(OfferReply::AcceptAt { place }),
+            _ => Err(FieldError::new("accepted", Problem::Missing)),
+        };
+    }
+
     let overcapacity_reason = booking::overcapacity(&input.overcapacity_reason)?;
     if overcapacity_reason.is_some() && !input.accepted {
         return Err(FieldError::new(
@@ -180,7 +213,7 @@ pub fn parse_answer(input: &v1::AnswerOfferRequest) -> Result<AnswerOffer, Field
             OfferReply::Decline(parse_enum("refusal", actual, DeclineReason::from_number)?)
         }
     };
-    Ok(AnswerOffer { referral, offer: input.offer, answer })
+    Ok(answer)
 }
 
 /// Parses an update of a patient's progress.

@@ -4,8 +4,9 @@ use crate::convert::{acknowledgement, commitment, findings, need, pathway, place
 use crate::{names, time, v1};
 use ledger::View;
 use ledger::model::{
-    CloseReason, CommitmentId, Decision, FacilityId, Moment, Offer, OfferAnswer, OfferKind, Place,
-    RankedCandidate, Referral, ReferralId, ServiceClass, ServiceId, Stage, Status, Triage,
+    CloseReason, CommitmentId, Decision, FacilityId, Feature, Moment, Offer, OfferAnswer,
+    OfferKind, Place, RankedCandidate, Referral, ReferralId, ServiceClass, ServiceId, Stage,
+    Status, Triage,
 };
 
 /// Converts a referral with the details that depend neither on the caller nor on a search.
@@ -103,6 +104,7 @@ pub fn summary_message(view: &View, id: ReferralId, referral: &Referral) -> v1::
         treatment: referral.treatment().map(pathway::treatment_message),
         incident: member.map(|it| names::numbered_name(it.incident.id)).unwrap_or_default(),
         wristband: member.map(|it| names::wristband(it.incident.id, it.number)).unwrap_or_default(),
+        routine: referral.is_routine(),
         question_open: view.has_open_question(referral),
         replying_facility: facility(view.replying_facility(referral)),
         expected_time: to_timestamp(referral.expected_arrival),
@@ -122,14 +124,16 @@ pub fn summary_message(view: &View, id: ReferralId, referral: &Referral) -> v1::
     }
 }
 
-/// Converts an open offer for the facility that must answer it. The result does not identify the
+/// Converts an offer for the facility that must answer it. The result does not identify the
 /// patient.
 #[must_use]
 pub fn pending_offer_message(
     view: &View,
     id: ReferralId,
     referral: &Referral,
-    open_offer: &Offer,
+    asked: &Offer,
+    working_days_left: u32,
+    now: Moment,
 ) -> v1::AskedOffer {
     let origin = referral.origin.map_or_else(String::new, |id| names::facility_name(view, id));
     v1::AskedOffer {
@@ -138,7 +142,12 @@ pub fn pending_offer_message(
         need: Some(need::message(&referral.need)),
         urgency: triage_number(referral.urgency()),
         request_time: time::timestamp(referral.requested),
-        offer: Some(offer(view, open_offer)),
+        offer: Some(offer(view, asked)),
+        routine: referral.is_routine(),
+        working_days_left,
+        question_open: asked.answer == OfferAnswer::Open && view.has_open_question(referral),
+        reopenable: view.level().supports(Feature::RoutineReferrals)
+            && referral.can_reopen(asked, now),
     }
 }
 
@@ -251,6 +260,7 @@ pub(crate) fn triage_number(level: Option<Triage>) -> i32 {
 pub fn offer(view: &View, offer: &Offer) -> v1::Offer {
     v1::Offer {
         number: offer.number,
+        start_time: time::timestamp(view.slot_start_of(offer.place)),
         arrival_seconds: offer.arrival_seconds,
         basis: offer.basis.0.as_ref().map(request::basis_message),
         ..offer_message(view, offer.service, offer.place, offer.kind, offer.deadline, offer.answer)

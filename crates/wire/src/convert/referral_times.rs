@@ -4,7 +4,7 @@ use crate::convert::{booking, person};
 use crate::input::{FieldError, Problem};
 use crate::v1;
 use crate::validate::{check_max_count, narrow};
-use ledger::limits::REFERRAL_INSTITUTIONS_MAX;
+use ledger::limits::{REFERRAL_INSTITUTIONS_MAX, ROUTINE_WORKING_DAYS_MAX};
 use ledger::model::{
     AddedField, ByTriage, InstitutionTimes, Overcapacity, ReferralTimes, SearchRadius,
 };
@@ -40,7 +40,17 @@ fn parse_times(input: &v1::ReferralTimes) -> Result<ReferralTimes, FieldError> {
         expire_seconds: input.expire_seconds,
         search_radius: AddedField(reach.map_err(|error| error.within("reach"))?),
         overcapacity: AddedField(overcapacity_rule.map_err(|error| error.within("overcapacity"))?),
+        routine_working_days: AddedField(
+            input.routine_working_days.map(parse_working_days).transpose()?,
+        ),
     })
+}
+
+fn parse_working_days(days: u32) -> Result<u8, FieldError> {
+    let max = ROUTINE_WORKING_DAYS_MAX;
+    let problem = Problem::OutOfRange { actual: days.into(), min: 1, max: max.into() };
+    let valid = u8::try_from(days).ok().filter(|days| (1..=max).contains(days));
+    valid.ok_or_else(|| FieldError::new("routine_working_days", problem))
 }
 
 fn parse_search_radius(input: &v1::Reach) -> Result<SearchRadius, FieldError> {
@@ -93,6 +103,7 @@ pub(crate) fn message(times: &ReferralTimes) -> v1::ReferralTimes {
         triage_seconds: times.triage_seconds,
         return_seconds: times.return_seconds,
         expire_seconds: times.expire_seconds,
+        routine_working_days: times.routine_working_days.0.map(u32::from),
         reach: times.search_radius.0.map(|reach| v1::Reach {
             way: Some(triage_seconds_message(reach.radius)),
             stay: Some(triage_seconds_message(reach.widen_after)),

@@ -157,7 +157,7 @@ fn convert_random_requests(view: &View, seed: u64) -> usize {
             Moment::from_seconds(1_000),
         )),
         check_conversion(referral::parse_triage_request(&random_message(seed))),
-        check_conversion(referral::parse_answer(&random_message(seed))),
+        check_conversion(referral::parse_answer(view, &random_message(seed))),
         check_conversion(referral::parse_advance(&random_message(seed))),
         check_conversion(referral::parse_close(&random_message(seed))),
         check_conversion(referral::parse_counter_referral(view, &random_message(seed))),

@@ -82,6 +82,17 @@ impl Model {
         operation: &Hold,
         referral: Option<ReferralId>,
     ) -> Result<Granted, Rejection> {
+        self.grant_with_consent(booker, operation, referral, None)
+    }
+
+    /// Grants places that may take over the `consent` of a hold that they replace.
+    pub(super) fn grant_with_consent(
+        &mut self,
+        booker: Booker,
+        operation: &Hold,
+        referral: Option<ReferralId>,
+        consent: Option<Basis>,
+    ) -> Result<Granted, Rejection> {
         self.check_hold_request(operation)?;
         if operation.agreed.0.is_some() {
             self.check_own_referrals(operation, |_| true)?;
@@ -101,7 +112,10 @@ impl Model {
             let lawful = |place| match patient {
                 Some(person) => self.basis_for_place(
                     person,
-                    &self.hold_access_request(operation, place),
+                    &AccessRequest {
+                        current_basis: consent,
+                        ..self.hold_access_request(operation, place)
+                    },
                     place,
                     &places,
                 ),

@@ -125,6 +125,7 @@ fn are_referral_times_invalid(times: &ReferralTimes) -> bool {
         || times.institutions.len() > REFERRAL_INSTITUTIONS_MAX
         || codes.into_iter().any(|pair| pair[0].institution >= pair[1].institution)
         || times.answer.0.iter().any(|s| *s < HOLD_SECONDS_MIN || *s > HOLD_SECONDS_MAX)
+        || times.routine_working_days.0.is_some_and(|days| days == 0 || days > 15)
         || times.invitations == 0
         || usize::from(times.invitations) > INVITATIONS_MAX
         || ends.iter().any(|s| *s < POLICY_TIMEOUT_SECONDS_MIN || *s > POLICY_TIMEOUT_SECONDS_MAX)

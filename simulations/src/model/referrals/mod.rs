@@ -11,6 +11,7 @@ mod notes;
 pub(crate) mod offers;
 pub(crate) mod referral_deadlines;
 pub(crate) mod referral_progress;
+pub(crate) mod routine;
 pub(crate) mod searches;
 pub(crate) mod urgency;
 mod watch;
@@ -244,10 +245,14 @@ impl Model {
                 last.map(|offer| offer.answer) != Some(OfferAnswer::Unanswered)
             });
         }
+        let was_routine = self.has_working_days(&self.referrals[&operation.referral]);
+        let is_routine = self.has_working_days(&referral);
         self.change_referral(operation.referral, |stored| *stored = referral);
-        let acts_now = stage == Stage::Offered && !self.has_mutant(ModelMutant::UrgentWaits);
+        let acts_now =
+            stage == Stage::Offered && !is_routine && !self.has_mutant(ModelMutant::UrgentWaits);
         let worse = if acts_now { worse } else { None };
         match worse {
+            Some(_) if was_routine => self.end_offers(operation.referral, None, OfferAnswer::Ended),
             Some(_) if is_emergency => {
                 self.place_emergency(operation.referral, &operation.initial_offering)
             }

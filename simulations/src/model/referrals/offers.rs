@@ -22,6 +22,10 @@ impl Model {
         let referral = self.require_open_referral(operation.referral)?;
         let offer = referral.offers.iter().find(|offer| offer.number == operation.offer);
         let offer = *offer.ok_or(Rejection::UnknownOffer)?;
+        if let OfferReply::Reopen { place } = operation.answer {
+            self.reopen_offer(operation.referral, offer, place)?;
+            return Ok(self.referral_result(operation.referral));
+        }
         if !offer.answer.is_open() {
             return Err(Rejection::OfferOver { answer: offer.answer });
         }
@@ -29,14 +33,24 @@ impl Model {
             return Err(Rejection::OfferOver { answer: OfferAnswer::Unanswered });
         }
         let accepted = match &operation.answer {
-            OfferReply::Accept => self.accept(operation.referral, operation.offer, None),
-            OfferReply::Overcapacity(cause) => {
-                self.accept(operation.referral, operation.offer, Some(cause.clone()))
-            }
             OfferReply::Decline(reason) => {
                 self.decline(operation.referral, &offer, *reason);
                 Ok(())
             }
+            OfferReply::AcceptAt { place } if *place != offer.place => {
+                self.move_offer(operation.referral, offer, *place)?;
+                self.accept(operation.referral, operation.offer, None)
+            }
+            _ if self.level.0 >= 11
+                && offer.kind != OfferKind::Invited
+                && self.is_blocked(offer.place) =>
+            {
+                return Err(Rejection::Blocked);
+            }
+            OfferReply::Overcapacity(cause) => {
+                self.accept(operation.referral, operation.offer, Some(cause.clone()))
+            }
+            _ => self.accept(operation.referral, operation.offer, None),
         };
         if accepted.as_ref().is_err_and(|cause| *cause != Rejection::ReasonMissing) {
             self.record_pending_acceptance(operation.referral, operation.offer);

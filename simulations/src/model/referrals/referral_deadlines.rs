@@ -42,6 +42,13 @@ impl Model {
 
     fn stage_deadline(&self, referral: &Referral) -> Moment {
         let times = self.referral_times();
+        if referral.stage == Stage::Offered
+            && times.routine_working_days.0.is_some()
+            && self.is_routine(referral)
+        {
+            return Moment::MAX;
+        }
+
         let since = referral.since;
         if let (Some(late), true) = (referral.escalated, referral.stage.is_open()) {
             let given_up = late.plus_seconds(u64::from(times.expire_seconds));

@@ -241,6 +241,13 @@ impl Model {
         ending: Ending,
     ) {
         let Some(named) = was.extras.referral else { return };
+        if self.level.0 >= 11
+            && ending == Ending::Released
+            && matches!(was.place, Place::Slot(_))
+            && let Some(request) = super::routine::awaited_request(was.extras.basis)
+        {
+            self.consent_requests.remove(&request);
+        }
         let Some(referral) = self.referrals.get(&named).cloned() else { return };
         if referral.commitment != Some(id) {
             return;

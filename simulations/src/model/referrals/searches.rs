@@ -233,6 +233,12 @@ impl Model {
         }
         let granted = granted?;
         let hold = granted.first;
+        if let Some(deadlines) = &offering.deadlines.0
+            && let Some(due) = deadlines.by_candidate.get(usize::from(granted.choices[0]))
+            && self.has_working_days(&self.referrals[&id])
+        {
+            self.hold_until(hold, *due);
+        }
         let deadline = self.commitments[&granted.first].deadline;
         let (kind, answer) = if notified {
             (OfferKind::Notified(hold), OfferAnswer::Accepted)
@@ -332,11 +338,19 @@ impl Model {
         id: ReferralId,
         hold: &Hold,
     ) -> Result<Granted, Rejection> {
+        self.act_as_referrer(id, |model| model.grant_places(hold, Some(id)))
+    }
+
+    pub(super) fn act_as_referrer(
+        &mut self,
+        id: ReferralId,
+        grant: impl FnOnce(&mut Self) -> Result<Granted, Rejection>,
+    ) -> Result<Granted, Rejection> {
         let caller = self.author;
         let referrer = self.referrals[&id].author;
         self.author = Some(referrer);
         let first_new = self.next_justification;
-        let granted = self.grant_places(hold, Some(id));
+        let granted = grant(self);
         if self.wristband_patient(&self.referrals[&id]).is_some() {
             self.justifications.retain(|owed, _| owed.0 < first_new);
         }

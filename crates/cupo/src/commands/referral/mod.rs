@@ -142,6 +142,10 @@ pub enum ReferralCommand {
         #[arg(value_parser = values::parse_clues, value_name = "CLUES",
             help = localize(t!("help-facility-current-former")))]
         clues: Clues,
+        #[arg(long, help = localize(t!("help-referral-offers-routine")))]
+        routine: bool,
+        #[arg(long, help = localize(t!("help-referral-offers-answered")))]
+        answered: bool,
         /// Pagination options.
         #[command(flatten)]
         page: PageArgs,
@@ -221,7 +225,7 @@ pub struct OfferReply {
     pub id: u64,
     #[arg(long, value_name = "N", help = localize(t!("help-referral-offer-reply-offer")))]
     pub offer: u32,
-    #[arg(long, required_unless_present = "refuse", conflicts_with = "refuse",
+    #[arg(long, required_unless_present_any = ["refuse", "reopen"], conflicts_with = "refuse",
         help = localize(t!("help-referral-offer-reply-accept")))]
     pub accept: bool,
     #[arg(long, value_parser = choices::decline_reason, value_name = "REASON",
@@ -230,6 +234,12 @@ pub struct OfferReply {
     #[arg(long, value_name = "REASON", conflicts_with = "refuse",
         help = localize(t!("help-declare-overcapacity-no")))]
     pub overcapacity: Option<String>,
+    #[arg(long, value_name = "PLACE", conflicts_with_all = ["refuse", "overcapacity"],
+        help = localize(t!("help-referral-offer-reply-place")))]
+    pub place: Option<String>,
+    #[arg(long, conflicts_with_all = ["accept", "refuse", "overcapacity"],
+        help = localize(t!("help-referral-offer-reply-reopen")))]
+    pub reopen: bool,
 }
 
 /// Runs `cupo referral`.
@@ -245,7 +255,9 @@ pub async fn run(context: &Context, command: &ReferralCommand) -> Result<Exit, C
         ReferralCommand::AddNote(args) => return notes::add(context, args, request_id).await,
         ReferralCommand::Notes { id } => return notes::list(context, *id).await,
         ReferralCommand::List(args) => return list(context, args).await,
-        ReferralCommand::Offers { clues, page } => return list_offers(context, *clues, page).await,
+        ReferralCommand::Offers { clues, routine, answered, page } => {
+            return list_offers(context, *clues, routine.then_some(true), *answered, page).await;
+        }
         ReferralCommand::Returns { by, origin, page } => {
             return list_returns(context, *by, *origin, page).await;
         }
@@ -443,6 +455,8 @@ fn answer_request(reply: &OfferReply) -> v1::AnswerOfferRequest {
         name: referral_name(reply.id),
         offer: reply.offer,
         accepted: reply.accept,
+        slot: reply.place.clone().unwrap_or_default(),
+        reopen: reply.reopen,
         refusal: reply.refuse.unwrap_or_default(),
         overcapacity_reason: reply.overcapacity.clone().unwrap_or_default(),
         ..Default::default()
@@ -532,6 +546,8 @@ fn print_referrals(
 async fn list_offers(
     context: &Context,
     clues: Clues,
+    routine: Option<bool>,
+    answered: bool,
     page: &PageArgs,
 ) -> Result<Exit, CommandError> {
     let request = v1::ListOffersRequest {
@@ -539,6 +555,8 @@ async fn list_offers(
         page_size: page.page_size,
         page_token: page.page_token.clone(),
         consistency: None,
+        routine,
+        answered,
     };
     let page = request!(context, read, ReferralServiceClient::list_offers, request)?;
     let rows = page.offers.iter().map(tables::pending_offer);

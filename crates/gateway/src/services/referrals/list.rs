@@ -3,11 +3,12 @@
 use crate::access::{CareParties, Resource};
 use crate::admission::CallContext;
 use crate::errors::ApiError;
-use crate::limits::{PAGE_SIZE_MAX, SCANNED_PER_PAGE_MAX};
+use crate::limits::{ANSWER_LISTED_SECONDS, PAGE_SIZE_MAX, SCANNED_PER_PAGE_MAX};
 use crate::live::live_commitments;
 use crate::pagination::{self, PageCapacity};
 use crate::services::catalogue::encode_page_token;
 use crate::state::GatewayState;
+use calendar::schedule::Calendar;
 use ledger::View;
 use ledger::model::{
     FacilityId, Moment, Offer, OfferAnswer, PersonId, Referral, ReferralId, Role, ServiceId, Stage,
@@ -147,7 +148,7 @@ pub(crate) async fn due_counter_referrals(
     Ok(v1::ListReturnsResponse { referrals, next_page_token, revision: view.revision().0 })
 }
 
-/// Returns a page of the offers that a facility must answer.
+/// Returns a page of the offers that a facility must answer, or has answered.
 pub(crate) async fn list_offers(
     gateway: &GatewayState,
     call: &CallContext,
@@ -155,7 +156,12 @@ pub(crate) async fn list_offers(
 ) -> Result<v1::ListOffersResponse, ApiError> {
     let size = pagination::page_size(input.page_size, PAGE_SIZE_MAX)?;
     let consistency = input.consistency;
-    let query = v1::ListOffersRequest { parent: input.parent.clone(), ..Default::default() };
+    let query = v1::ListOffersRequest {
+        parent: input.parent.clone(),
+        routine: input.routine,
+        answered: input.answered,
+        ..Default::default()
+    };
     let filter = pagination::filter_fingerprint(&query);
     let page =
         gateway.page_view_and_start::<[u64; 3]>(call, &input.page_token, filter, consistency);
@@ -164,20 +170,20 @@ pub(crate) async fn list_offers(
     gateway.check_access(call, &view, &Resource::Facility(facility))?;
     let services = view.facility(facility).into_iter().flat_map(|record| record.services.iter());
     let services: BTreeSet<_> = services.map(|(_, service)| *service).collect();
-    let open = services.into_iter().flat_map(|service| {
-        let offered = view.referrals_offered_to(service);
-        offered.flat_map(move |(id, record)| {
-            let here = unanswered_offers(record, service);
-            here.map(move |offer| {
-                ([service.0.into(), id.0, offer.number.into()], id, record, offer)
-            })
-        })
-    });
+    let now = gateway.now(&view);
+    let calendar = Calendar::of_facility(&view, facility);
+    let listed = services.into_iter().flat_map(|service| offers_to(&view, service, &query, now));
     let mut offers = Vec::new();
     let mut next = None;
     let mut capacity = PageCapacity::new(size);
-    for (key, id, record, offer) in open.skip_while(|(key, ..)| *key < from) {
-        let message = referral_message::pending_offer_message(&view, id, record, offer);
+    for (id, record, offer) in listed {
+        let key: SortKey = [offer.service.0.into(), id.0, offer.number.into()];
+        if key < from {
+            continue;
+        }
+
+        let days = calendar.as_ref().map_or(0, |it| it.count_working_days(now, offer.deadline));
+        let message = referral_message::pending_offer_message(&view, id, record, offer, days, now);
         if !capacity.try_add(&message) {
             next = Some(key);
             break;
@@ -186,6 +192,32 @@ pub(crate) async fn list_offers(
     }
     let next_page_token = encode_page_token(&view, next, filter);
     Ok(v1::ListOffersResponse { offers, next_page_token, revision: view.revision().0 })
+}
+
+/// Returns a service's offers that match a query, by referral and number.
+fn offers_to<'a>(
+    view: &'a View,
+    service: ServiceId,
+    query: &v1::ListOffersRequest,
+    now: Moment,
+) -> Vec<(ReferralId, &'a Referral, &'a Offer)> {
+    let mut offers = Vec::new();
+    if query.answered {
+        for (id, record) in view.referrals_answered_by(service) {
+            let recent = record.routine_answers().filter(|offer| {
+                offer.service == service
+                    && now.seconds_since(offer.deadline) < ANSWER_LISTED_SECONDS
+            });
+            offers.extend(recent.map(|offer| (id, record, offer)));
+        }
+    } else {
+        for (id, record) in view.referrals_offered_to(service) {
+            offers.extend(unanswered_offers(record, service).map(|offer| (id, record, offer)));
+        }
+    }
+
+    offers.retain(|(_, record, _)| query.routine.is_none_or(|it| it == record.is_routine()));
+    offers
 }
 
 /// Returns whether the caller may see a referral. Listings omit referrals for which this is false.

@@ -140,8 +140,9 @@ impl ReferralService for ReferralHandler {
         &self,
         request: Request<v1::AnswerOfferRequest>,
     ) -> Result<Response<v1::ReferralChangeResponse>, Status> {
-        let operation =
-            |_: &View, input: &_| Ok(Operation::AnswerOffer(referral::parse_answer(input)?));
+        let operation = |view: &View, input: &_| {
+            referral::parse_answer(view, input).map(Operation::AnswerOffer)
+        };
         self.change(request, operation).await
     }
 
@@ -238,12 +239,17 @@ impl ReferralHandler {
         let Ok((operation, preferred)) = built else { return InitialOffering::default() };
         let index = self.0.service_index.get(&view).await;
         let now = self.0.now(&view);
-        match preferred {
+        let mut planned = match preferred {
             Some((ward, tier)) => {
                 router::plan_preferred_ward(&index, &view, &operation, author, ward, tier, now)
             }
             None => router::plan_initial_offers(&index, &view, &operation, author, now),
+        };
+        if let Some(offering) = &mut planned.0 {
+            let referral = operation.build_referral(author, now);
+            workers::schedule_routine_offer(&view, &referral, offering, now);
         }
+        planned
     }
 
     /// When a patient's triage level becomes urgent, looks for a bed nearer to them than the one

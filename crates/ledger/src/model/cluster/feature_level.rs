@@ -267,6 +267,9 @@ features! {
     MedicineCalls = 11,
     /// The transfer of a referral's bed records the travel time to its new ward.
     TransferTravel = 11,
+    /// A routine referral's offer can last for days. Its facility can accept it for another slot,
+    /// and take back a refusal.
+    RoutineReferrals = 11,
     /// A text file may be in Windows-1252.
     Latin1Text = 11,
     /// A patient's reply acts once, and not after a later decision.

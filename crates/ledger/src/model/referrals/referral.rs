@@ -10,7 +10,7 @@
 //! | searching | worker; once escalated, | triage level's limit | escalated, search continues; |
 //! | | sending desk | | expired |
 //! | offered | offered facilities | the offer's deadline | unanswered; searching if the last |
-//! | | | and the triage level's limit | escalated |
+//! | | | and, unless routine, the triage level's limit | escalated |
 //! | accepted, transport arranged, | sending desk | arrival deadline | escalated; no-show |
 //! | departed | | | |
 //! | | | and an acknowledgement's limit | the sender must telephone |
@@ -146,6 +146,8 @@ pub(crate) struct StageTimeouts {
     pub triage_seconds: u64,
     pub return_seconds: u64,
     pub expire_seconds: u64,
+    /// Whether routine referrals are answered in working days.
+    pub has_working_days: bool,
 }
 
 impl Referral {
@@ -212,6 +214,34 @@ impl Referral {
     #[must_use]
     pub fn awaits_bed(&self) -> bool {
         matches!(self.need.kind, NeedKind::Bed { .. }) && self.stage < Stage::Arrived
+    }
+
+    /// Whether the patient needs an appointment, with green or blue urgency.
+    #[must_use]
+    pub fn is_routine(&self) -> bool {
+        matches!(self.need.kind, NeedKind::Slot { .. }) && self.urgency() >= Some(Triage::Green)
+    }
+
+    /// Whether the facility that declined `offer` can take that back at `now`.
+    #[must_use]
+    pub fn can_reopen(&self, offer: &Offer, now: Moment) -> bool {
+        self.is_routine()
+            && matches!(offer.answer, OfferAnswer::Refused(_))
+            && now < offer.deadline
+            && matches!(self.stage, Stage::Searching | Stage::Offered)
+            && self.open_offers().all(|other| other.answer == OfferAnswer::Open)
+    }
+
+    /// Returns a routine referral's accepted and declined offers, until the patient arrives.
+    pub fn routine_answers(&self) -> impl Iterator<Item = &Offer> {
+        let is_listed = self.is_routine() && self.stage < Stage::Arrived;
+        self.offers.iter().filter(move |offer| {
+            is_listed
+                && matches!(
+                    offer.answer,
+                    OfferAnswer::Agreed | OfferAnswer::Accepted | OfferAnswer::Refused(_)
+                )
+        })
     }
 
     /// Returns the booking at which the patient is expected.
@@ -303,6 +333,7 @@ impl Referral {
     pub(crate) fn next_deadline(&self, timeouts: &StageTimeouts) -> Moment {
         let offer_deadline = self.open_offers().map(|offer| offer.deadline).min();
         let stage_timer = match (self.stage, self.escalated) {
+            (Stage::Offered, _) if timeouts.has_working_days && self.is_routine() => Moment::MAX,
             (Stage::Closed(_), _) | (_, None) => self.stage_deadline(timeouts),
             // An escalated referral does not expire while offers are open: only their deadlines
             // apply.

@@ -4,7 +4,7 @@ use super::search_radius::SearchRadius;
 use crate::limits::{
     BEDS_PER_SERVICE_MAX, HOLD_SECONDS_MAX, HOLD_SECONDS_MIN, INVITATIONS_MAX,
     POLICY_TIMEOUT_SECONDS_MAX, POLICY_TIMEOUT_SECONDS_MIN, RADIUS_SECONDS_MAX, REASON_BYTES_MAX,
-    REFERRAL_INSTITUTIONS_MAX,
+    REFERRAL_INSTITUTIONS_MAX, ROUTINE_WORKING_DAYS_MAX,
 };
 use crate::model::added_field::AddedField;
 use crate::model::catalogue::institution::InstitutionCode;
@@ -60,6 +60,10 @@ pub struct ReferralTimes {
     /// to one automatically.
     #[level(Base)]
     pub overcapacity: AddedField<Overcapacity>,
+    /// The working days that a facility has to answer a routine referral. If unset, `answer`
+    /// applies.
+    #[level(RoutineReferrals)]
+    pub routine_working_days: AddedField<u8>,
 }
 
 /// The rule that keeps emergency patients from being turned away or driven past capable hospitals.
@@ -94,6 +98,7 @@ impl ReferralTimes {
             expire_seconds: 30 * 86_400,
             search_radius: AddedField(None),
             overcapacity: AddedField(None),
+            routine_working_days: AddedField(None),
         }
     }
 
@@ -124,6 +129,10 @@ impl ReferralTimes {
             && seconds
                 .iter()
                 .all(|s| (POLICY_TIMEOUT_SECONDS_MIN..=POLICY_TIMEOUT_SECONDS_MAX).contains(s))
+            && self
+                .routine_working_days
+                .0
+                .is_none_or(|days| (1..=ROUTINE_WORKING_DAYS_MAX).contains(&days))
             && self.search_radius.0.is_none_or(|search_radius| search_radius.is_valid())
             && self.overcapacity.0.as_ref().is_none_or(|overcapacity| {
                 overcapacity.extra_travel_seconds <= RADIUS_SECONDS_MAX

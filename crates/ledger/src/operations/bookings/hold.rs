@@ -4,7 +4,7 @@ use super::place_search::PlaceSearch;
 use crate::limit_kind::Limit;
 use crate::limits::{
     ARRIVAL_SECONDS_MAX, CANDIDATES_MAX, COMMITMENTS_MAX, HOLD_ITEMS_MAX, HOLD_SECONDS_DEFAULT,
-    HOLD_SECONDS_MAX, HOLD_SECONDS_MIN, REASON_BYTES_MAX,
+    HOLD_SECONDS_MAX, HOLD_SECONDS_MIN, REASON_BYTES_MAX, ROUTINE_OFFER_SECONDS_MAX,
 };
 use crate::model::{
     Action, AddedField, Author, Basis, BasisKind, Booker, Case, Commitment, CommitmentExtras,
@@ -86,6 +86,17 @@ pub enum HoldOrBook {
     },
     /// A direct booking.
     Book,
+}
+
+/// What the ledger itself decides about a grant.
+#[derive(Clone, Copy, Default)]
+pub(crate) struct GrantOptions<'a> {
+    /// Determines which slot quotas may be used.
+    pub booker: Booker,
+    /// For each candidate of a referral's offer, when its hold and consent request end.
+    pub deadlines: &'a [Moment],
+    /// The consent of the hold that this one replaces, which may permit only one place.
+    pub consent: Option<Basis>,
 }
 
 /// Returns the deadline of a hold granted now. It is never after `consent_deadline`, the deadline
@@ -173,6 +184,15 @@ impl Hold {
         context: &mut ApplyContext<'_>,
         referral: Option<ReferralId>,
     ) -> Result<Granted, Rejection> {
+        self.grant_with(&GrantOptions { booker, ..GrantOptions::default() }, context, referral)
+    }
+
+    pub(crate) fn grant_with(
+        &self,
+        options: &GrantOptions<'_>,
+        context: &mut ApplyContext<'_>,
+        referral: Option<ReferralId>,
+    ) -> Result<Granted, Rejection> {
         self.check_limits()?;
         if self
             .overcapacity
@@ -187,7 +207,7 @@ impl Hold {
         }
         self.check_agreed_transfer(context)?;
         let PlaceSelection { person, choices, mut bases } =
-            self.choose_places(booker, context, referral)?;
+            self.choose_places(options, context, referral)?;
         if referral.is_none() {
             for (item, choice) in self.items.iter().zip(choices) {
                 let place = item.candidates[usize::from(choice)];
@@ -202,12 +222,18 @@ impl Hold {
 
         let booked_as = context.state.booking_person(referral, person);
         let first = CommitmentId(context.state.next_commitment);
+        let offer_deadline = self.offer_deadline(options, context, choices[0].into());
         let consent_deadline = match person {
             Some(person) => {
                 let declared = referral.and_then(|id| context.state.referrals.find_open(id).ok());
                 let declarer = declared.map(Referral::triaged_by).or(context.author);
                 self.authorize_cross_institution(
-                    context, first, person, declarer, &choices, &mut bases,
+                    context,
+                    offer_deadline,
+                    person,
+                    declarer,
+                    &choices,
+                    &mut bases,
                 )?
             }
             None => None,
@@ -217,7 +243,8 @@ impl Hold {
             let mut commitment =
                 self.build_commitment(context, booked_as, place, index, bases[index], referral);
             if let HoldOrBook::Hold { seconds } = self.terms {
-                commitment.deadline = hold_deadline(context.moment, seconds, consent_deadline);
+                commitment.deadline = offer_deadline
+                    .unwrap_or_else(|| hold_deadline(context.moment, seconds, consent_deadline));
             }
             context.grant(commitment, self.overcapacity.is_some());
         }
@@ -229,6 +256,20 @@ impl Hold {
 
         let items = self.items.len() as u8;
         Ok(Granted { first, fencing: context.revision, items, choices })
+    }
+
+    /// Returns the deadline that `options` give the chosen slot, which is at most its start.
+    fn offer_deadline(
+        &self,
+        options: &GrantOptions<'_>,
+        context: &ApplyContext<'_>,
+        choice: usize,
+    ) -> Option<Moment> {
+        let requested = *options.deadlines.get(choice)?;
+        let start = context.state.slot_start_of(self.items[0].candidates[choice]);
+        let latest = start.min(context.moment.plus_seconds(ROUTINE_OFFER_SECONDS_MAX));
+        let deadline = requested.min(latest);
+        (deadline > context.moment).then_some(deadline)
     }
 
     fn check_limits(&self) -> Result<(), Rejection> {
@@ -255,10 +296,11 @@ impl Hold {
     /// once the places chosen for earlier items are counted.
     fn choose_places(
         &self,
-        booker: Booker,
+        options: &GrantOptions<'_>,
         context: &ApplyContext<'_>,
         referral: Option<ReferralId>,
     ) -> Result<PlaceSelection, Rejection> {
+        let booker = options.booker;
         let mut choices = [0; HOLD_ITEMS_MAX];
         let mut bases = [None; HOLD_ITEMS_MAX];
         let patient = self.patient(booker, context)?;
@@ -304,7 +346,12 @@ impl Hold {
                         context.moment,
                         self.arrival_seconds,
                     )?;
-                    Ok(AccessRequest { triage, request_consent: self.request_consent, ..access })
+                    Ok(AccessRequest {
+                        current: options.consent,
+                        triage,
+                        request_consent: self.request_consent,
+                        ..access
+                    })
                 },
                 taken: |place: &Place| {
                     let before = self.items.iter().zip(choices).take(index);
@@ -374,7 +421,7 @@ impl Hold {
     fn authorize_cross_institution(
         &self,
         context: &mut ApplyContext<'_>,
-        first: CommitmentId,
+        offer_deadline: Option<Moment>,
         person: PersonId,
         declarer: Option<Author>,
         choices: &[u8; HOLD_ITEMS_MAX],
@@ -393,7 +440,7 @@ impl Hold {
         };
         let pending = if has_kind(bases, BasisKind::ConsentRequest) {
             let access_requests = self.actions_needing_consent(context, choices, bases);
-            Some(context.request_consent(person, &access_requests)?)
+            Some(context.request_consent(person, &access_requests, offer_deadline)?)
         } else {
             None
         };
@@ -403,7 +450,7 @@ impl Hold {
         if has_kind(bases, BasisKind::Emergency) {
             let justification = context.require_justification(
                 person,
-                first,
+                CommitmentId(context.state.next_commitment),
                 declarer.ok_or(Rejection::RoleMissing)?,
             );
             set_basis_reference(bases, BasisKind::Emergency, justification.0);

@@ -3,7 +3,8 @@
 use super::referral_holds::build_hold_request;
 use crate::limits::{HOLD_SECONDS_MAX, HOLD_SECONDS_MIN, REASON_BYTES_MAX};
 use crate::model::{
-    Action, CommitmentId, DeclineReason, Offer, OfferAnswer, OfferKind, Referral, ReferralId, Text,
+    Action, CommitmentId, DeclineReason, Feature, Offer, OfferAnswer, OfferKind, Place, Referral,
+    ReferralId, Text,
 };
 use crate::operations::bookings::hold::{Hold, HoldOrBook};
 use crate::outcome::Done;
@@ -32,6 +33,18 @@ pub enum OfferReply {
     /// Accept the patient even without free capacity, for the given reason. The caller is recorded
     /// as responsible for exceeding the capacity.
     Overcapacity(Text<REASON_BYTES_MAX>),
+    /// Accept the patient for another slot of the same service.
+    #[level(RoutineReferrals)]
+    AcceptAt {
+        /// The slot.
+        place: Place,
+    },
+    /// Take back the refusal of a routine referral.
+    #[level(RoutineReferrals)]
+    Reopen {
+        /// The slot to hold; by default, the one that was offered.
+        place: Option<Place>,
+    },
 }
 
 impl AnswerOffer {
@@ -41,16 +54,32 @@ impl AnswerOffer {
     /// basis; accepting an invitation can fail with [`Rejection::AlreadyHeld`] and the rejections
     /// of a [`Hold`](super::Hold). An acceptance rejected in these ways is still recorded: the
     /// offer stays open, and its timeout does not count as unanswered.
+    ///
+    /// Nothing is recorded if the held slot is [`Rejection::Blocked`], or if a chosen slot is
+    /// unavailable or another service's ([`Rejection::WrongKind`]).
     pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
+        if let OfferReply::Reopen { place } = self.answer {
+            context.reopen_offer(self.referral, self.offer, place)?;
+            return context.referral_result(self.referral);
+        }
+
         let referral = context.state.referrals.find_open(self.referral)?;
         let offer = *find_open_offer(context, referral, self.offer)?;
-        let overcapacity_reason = match &self.answer {
-            OfferReply::Accept => None,
-            OfferReply::Overcapacity(cause) => Some(cause),
+        match self.answer {
             OfferReply::Decline(reason) => {
-                context.decline_offer(self.referral, &offer, *reason);
+                context.decline_offer(self.referral, &offer, reason);
                 return context.referral_result(self.referral);
             }
+            OfferReply::AcceptAt { place } if place != offer.place => {
+                context.move_offer(self.referral, &offer, place)?;
+            }
+            _ if holds_blocked_slot(context, &offer) => return Err(Rejection::Blocked),
+            _ => {}
+        }
+
+        let overcapacity_reason = match &self.answer {
+            OfferReply::Overcapacity(cause) => Some(cause),
+            _ => None,
         };
         if let Err(rejection) = context.accept_offer(self.referral, self.offer, overcapacity_reason)
         {
@@ -61,6 +90,14 @@ impl AnswerOffer {
         }
         context.referral_result(self.referral)
     }
+}
+
+/// Whether the clinic has closed the slot since it was held.
+fn holds_blocked_slot(context: &ApplyContext<'_>, offer: &Offer) -> bool {
+    let Place::Slot(slot) = offer.place else { return false };
+    context.state.level.supports(Feature::RoutineReferrals)
+        && offer.kind != OfferKind::Invited
+        && context.state.agenda_of(slot).is_ok_and(|agenda| agenda.is_blocked(slot.index))
 }
 
 fn find_open_offer<'a>(

@@ -11,6 +11,7 @@ pub(crate) mod make_offers;
 pub(crate) mod offering;
 pub(crate) mod redirect_referral;
 pub(crate) mod referral_holds;
+mod renew_offer;
 pub(crate) mod request_referral;
 mod rerank;
 pub(crate) mod return_referral;

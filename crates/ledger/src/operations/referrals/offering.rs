@@ -10,10 +10,10 @@ use crate::limits::{
 };
 use crate::model::numbered::numbered;
 use crate::model::{
-    Acceptance, Action, AddedField, Decision, Offer, OfferAnswer, OfferKind, Place, Referral,
-    ReferralId, ServiceId, Stage, Text, Triage,
+    Acceptance, Action, AddedField, Decision, Moment, Offer, OfferAnswer, OfferKind, Place,
+    Referral, ReferralId, ServiceId, Stage, Text, Triage,
 };
-use crate::operations::bookings::hold::{Hold, HoldOrBook};
+use crate::operations::bookings::hold::{GrantOptions, Hold, HoldOrBook};
 use crate::rejection::Rejection;
 use crate::state::ApplyContext;
 use alloc::sync::Arc;
@@ -42,6 +42,17 @@ pub struct Offering {
     /// commit. Those whose cost then exceeds this many seconds are dropped.
     #[level(EmergencyQueues)]
     pub rerank_within: AddedField<u32>,
+    /// For a routine referral's held slot, the deadlines that replace `seconds`.
+    #[level(RoutineReferrals)]
+    pub deadlines: AddedField<Arc<AnswerDeadlines>>,
+}
+
+/// When facilities must answer. The proposer counts their working days, because the ledger has no
+/// time zones.
+#[derive(Clone, Debug, PartialEq, Eq, Digestible, RequiredLevel)]
+pub struct AnswerDeadlines {
+    /// One deadline for each candidate. One that has passed is ignored.
+    pub by_candidate: Vec<Moment>,
 }
 
 /// A search result computed before the referral is committed, so that the response can include a
@@ -237,7 +248,14 @@ impl Offering {
             let candidates = choices.iter().map(|choice| self.candidates[*choice]).collect();
             build_hold_request(referral, candidates, terms, self.arrival_seconds)
         };
-        let granted = match context.grant_for_referral(id, referral, &hold(&choices)) {
+        let mut options = GrantOptions::default();
+        if let Some(deadlines) = &self.deadlines.0
+            && context.state.answer_working_days(referral).is_some()
+        {
+            options.deadlines = &deadlines.by_candidate;
+        }
+
+        let granted = match context.grant_for_offer(id, referral, &hold(&choices), &options) {
             Err(Rejection::Taken) if self.mode == OfferMode::Notified => {
                 // All candidates are full, but an emergency patient must be admitted somewhere, so
                 // retry over capacity with the given reason.

@@ -6,7 +6,7 @@ use crate::model::{
     Action, AddedField, Basis, CommitmentId, Moment, OfferAnswer, OfferKind, Place, Referral,
     ReferralId, Stage,
 };
-use crate::operations::bookings::hold::{Hold, HoldItem, HoldOrBook};
+use crate::operations::bookings::hold::{GrantOptions, Hold, HoldItem, HoldOrBook};
 use crate::outcome::Granted;
 use crate::rejection::Rejection;
 use crate::state::{AccessRequest, ApplyContext};
@@ -42,14 +42,25 @@ impl ApplyContext<'_> {
         referral: &Referral,
         hold: &Hold,
     ) -> Result<Granted, Rejection> {
+        self.grant_for_offer(id, referral, hold, &GrantOptions::default())
+    }
+
+    /// Like `grant_for_referral`, with an offer's options.
+    pub(crate) fn grant_for_offer(
+        &mut self,
+        id: ReferralId,
+        referral: &Referral,
+        hold: &Hold,
+        options: &GrantOptions<'_>,
+    ) -> Result<Granted, Rejection> {
         let author = self.author.replace(referral.author);
         let caller = core::mem::take(&mut self.caller);
         let granted = if referral.incident().is_some() {
             let triage = self.state.placement_urgency(referral);
-            let granted = Hold { triage, ..hold.clone() }.grant(self, Some(id));
+            let granted = Hold { triage, ..hold.clone() }.grant_with(options, self, Some(id));
             granted.inspect(|granted| self.justify_by_incident(referral, granted.first))
         } else {
-            hold.grant(self, Some(id))
+            hold.grant_with(options, self, Some(id))
         };
         self.author = author;
         self.caller = caller;

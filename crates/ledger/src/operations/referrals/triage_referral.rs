@@ -20,6 +20,7 @@ use alloc::vec::Vec;
 /// If the urgency rises, open offers get the shorter answer time of the new level. If the referral
 /// becomes an emergency, it stops waiting for facilities to answer: a held place is booked, unless
 /// a nearer one is found. An incident's patient who has not departed also moves to a nearer bed.
+/// A routine referral that becomes urgent searches again, because its slot is days away.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible, RequiredLevel)]
 pub struct TriageReferral {
     /// The referral.
@@ -53,6 +54,8 @@ impl TriageReferral {
             && !context.state.yields_to_emergencies(&changed)
             && current.pending_booking().is_some()
             && stage < Stage::Departed;
+        let was_routine = context.state.answer_working_days(current).is_some();
+        let is_routine = context.state.answer_working_days(&changed).is_some();
         let triage = changed.triage;
         let suggested = changed.suggested;
         // Notify the facility that expects the patient, so that it can prepare.
@@ -64,8 +67,11 @@ impl TriageReferral {
             at,
             ReferralEvent::Triaged { triage, suggested },
         );
-        let raised_to = if stage == Stage::Offered { raised_to } else { None };
+        let raised_to = if stage == Stage::Offered && !is_routine { raised_to } else { None };
         match raised_to {
+            Some(_) if was_routine => {
+                context.end_other_offers(self.referral, None, OfferAnswer::Ended);
+            }
             Some(triage) if context.state.is_emergency(triage) => {
                 context.place_emergency_patient(self.referral, &self.initial_offering);
             }

@@ -379,16 +379,18 @@ impl ApplyContext<'_> {
             .map_or(Disposition::Release, |(_, policy)| policy.default_disposition)
     }
 
-    /// Creates a consent request that covers these actions. Returns its ID and deadline.
+    /// Creates a consent request that covers these actions, and expires at `deadline` or else after
+    /// the policy's time. Returns its ID and deadline.
     pub fn request_consent(
         &mut self,
         person: PersonId,
         access_requests: &[AccessRequest],
+        deadline: Option<Moment>,
     ) -> Result<(ConsentRequestId, Moment), Rejection> {
         self.make_room_for_consent_request(person)?;
         let permissions = &self.state.legal_bases;
         let seconds = permissions.policy().map_or(0, |(_, policy)| policy.answer_seconds);
-        let deadline = self.moment.plus_seconds(u64::from(seconds));
+        let deadline = deadline.unwrap_or_else(|| self.moment.plus_seconds(u64::from(seconds)));
         let mut institutions: Vec<InstitutionCode> =
             access_requests.iter().map(|w| w.institution).collect();
         institutions.sort_unstable();

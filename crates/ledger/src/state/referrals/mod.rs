@@ -46,6 +46,8 @@ pub(crate) struct Referrals {
     pub worklist: OrdSet<(Triage, Moment, ReferralId)>,
     /// Pairs of (service, referral) where the referral has an open offer to the service.
     pub by_offered_service: OrdSet<(ServiceId, ReferralId)>,
+    /// The same for [`Referral::routine_answers`].
+    pub by_answering_service: OrdSet<(ServiceId, ReferralId)>,
     /// Open and closed referrals by incident.
     pub by_incident: OrdSet<(IncidentId, ReferralId)>,
     pub notes: notes::NoteIndex,
@@ -130,6 +132,9 @@ impl Referrals {
         for offer in referral.open_offers() {
             set_index_membership(&mut self.by_offered_service, (offer.service, id), indexed);
         }
+        for offer in referral.routine_answers() {
+            set_index_membership(&mut self.by_answering_service, (offer.service, id), indexed);
+        }
     }
 
     /// Whether the indexes match the records.
@@ -145,6 +150,7 @@ impl Referrals {
             && fresh.notes == self.notes
             && fresh.by_incident == self.by_incident
             && fresh.by_offered_service == self.by_offered_service
+            && fresh.by_answering_service == self.by_answering_service
     }
 }
 
@@ -175,7 +181,17 @@ impl State {
             triage_seconds: u64::from(times.triage_seconds),
             return_seconds: u64::from(times.return_seconds),
             expire_seconds: u64::from(times.expire_seconds),
+            has_working_days: times.routine_working_days.0.is_some(),
         }
+    }
+
+    /// Returns the working days for answering a referral; `None` if its triage level's answer time
+    /// applies.
+    pub fn answer_working_days(&self, referral: &Referral) -> Option<u8> {
+        if !referral.is_routine() || self.is_emergency_referral(referral) {
+            return None;
+        }
+        self.referral_times().routine_working_days.0
     }
 
     /// Inserts a new or restored referral and starts its timer.

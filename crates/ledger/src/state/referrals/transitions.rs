@@ -3,8 +3,9 @@
 use crate::events::referral::ReferralEvent;
 use crate::limits::ARRIVAL_MARGIN_SECONDS;
 use crate::model::{
-    Acknowledgement, AddedField, BasisKind, CloseReason, Commitment, CommitmentId, EndedReferral,
-    Ending, Feature, Moment, Offer, OfferAnswer, Place, Referral, ReferralId, Role, Stage, Status,
+    Acknowledgement, AddedField, BasisKind, CloseReason, Commitment, CommitmentId,
+    ConsentRequestId, EndedReferral, Ending, Feature, Moment, Offer, OfferAnswer, Place, Referral,
+    ReferralId, Role, Stage, Status,
 };
 use crate::state::ApplyContext;
 use alloc::vec::Vec;
@@ -82,6 +83,7 @@ impl ApplyContext<'_> {
     /// every commitment that has a referral. `previous` is the commitment before it ended.
     pub fn on_commitment_ended(&mut self, commitment: CommitmentId, previous: &Commitment) {
         let Some(id) = previous.referral() else { return };
+        self.withdraw_consent_request(commitment, previous);
         let Some(referral) = self.state.referrals.records.get(id.0) else { return };
         if referral.commitment != Some(commitment) {
             // The referral no longer points to this commitment, so there is nothing to update.
@@ -111,6 +113,19 @@ impl ApplyContext<'_> {
             _ if absent => self.close_referral(id, CloseReason::NoShow),
             (_, Ending::Unreported) => self.on_visit_unreported(id, commitment),
             _ => self.resume_referral_search(id, commitment, previous, ending),
+        }
+    }
+
+    /// Ends the consent request of a slot that a referral released. It could stay open for days,
+    /// and the patient could answer it instead of the next offer's.
+    fn withdraw_consent_request(&mut self, hold: CommitmentId, previous: &Commitment) {
+        let status = self.state.commitments.get(hold.0).map(|ended| ended.status);
+        if self.state.level.supports(Feature::RoutineReferrals)
+            && status == Some(Status::Ended(Ending::Released))
+            && matches!(previous.place, Place::Slot(_))
+            && let Some(basis) = previous.basis().filter(|it| it.kind == BasisKind::ConsentRequest)
+        {
+            self.expire_consent_request(ConsentRequestId(basis.reference));
         }
     }
 

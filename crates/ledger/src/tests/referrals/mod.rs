@@ -12,6 +12,7 @@ mod notes;
 pub(crate) mod offers;
 pub(crate) mod queue;
 pub(crate) mod referral_property;
+mod routine;
 mod suspensions;
 pub(crate) mod urgency;
 mod watch;

@@ -20,6 +20,7 @@ pub fn operation(script: &Script, words: &[&str], options: &Options<'_>) -> Opti
     let seconds =
         |name: &str| options.get(name).map_or(0, |text| u32::try_from(number(text)).unwrap());
     let expected = || moment(options["expected"]);
+    let chosen = || options.get("slot").map(|text| script.item(text).candidates[0]);
     let to_offering = |mode: &&str| offering(mode, script, &words[2..], options);
     let initial_offering = || InitialOffering(options.get("advice").map(to_offering));
     Some(match words[0] {
@@ -50,8 +51,13 @@ pub fn operation(script: &Script, words: &[&str], options: &Options<'_>) -> Opti
             offer: u32::try_from(number(words[2])).unwrap(),
             answer: match options.get("over") {
                 Some(reason) => OfferReply::Overcapacity(Text::new(reason).unwrap()),
-                None => OfferReply::Accept,
+                None => chosen().map_or(OfferReply::Accept, |place| OfferReply::AcceptAt { place }),
             },
+        }),
+        "reconsider" => Operation::AnswerOffer(AnswerOffer {
+            referral: id(),
+            offer: u32::try_from(number(words[2])).unwrap(),
+            answer: OfferReply::Reopen { place: chosen() },
         }),
         "refuse" => Operation::AnswerOffer(AnswerOffer {
             referral: id(),
@@ -192,6 +198,9 @@ fn offering(mode: &str, script: &Script, places: &[&str], options: &Options<'_>)
         overcapacity: options.get("over").map(|reason| Text::new(reason).unwrap()),
         decision: Arc::new(decision(usize::try_from(count("rows")).unwrap())),
         rerank_within: AddedField(None),
+        deadlines: AddedField(options.get("due").map(|text| {
+            Arc::new(AnswerDeadlines { by_candidate: text.split('/').map(moment).collect() })
+        })),
     }
 }
 
@@ -279,6 +288,7 @@ pub fn times(options: &Options<'_>) -> ReferralTimes {
         triage_seconds: small("triages", defaults.triage_seconds),
         return_seconds: small("returns", defaults.return_seconds),
         expire_seconds: small("expires", defaults.expire_seconds),
+        routine_working_days: AddedField(options.get("routine").map(|days| days.parse().unwrap())),
         search_radius: AddedField(options.get("reach").map(|text| {
             let growth = u8::try_from(small("growth", 2)).unwrap();
             let radius = levels("reach", defaults.within);

@@ -114,6 +114,7 @@ fn offer(country: &mut SyntheticCountry, number: u64, mode: OfferMode, services:
             overcapacity: None,
             decision,
             rerank_within: AddedField(None),
+            deadlines: AddedField(None),
         },
     };
     apply_ok(country, Operation::MakeOffers(make));
