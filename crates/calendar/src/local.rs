@@ -233,6 +233,12 @@ impl Weekdays {
     pub const fn is_empty(self) -> bool {
         self.0 == 0
     }
+
+    /// Returns the bit mask, with Monday as the lowest bit.
+    #[must_use]
+    pub const fn bits(self) -> u8 {
+        self.0
+    }
 }
 
 /// Parses the numbers of a text like `2026-03-08`. Each must have exactly the given number of

@@ -369,6 +369,7 @@ fn join_list(person: PersonId, has_visit: Option<bool>) -> EventKind {
         latest: Moment::MAX,
         offered: Vec::new(),
         hold: None,
+        hours: AddedField(None),
     };
     let has_visit = AddedField(has_visit);
     EventKind::Schedule(ScheduleEvent::Waiting { service: ServiceId(1), entry, has_visit })

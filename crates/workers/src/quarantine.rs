@@ -148,6 +148,7 @@ mod tests {
                 person,
                 earliest,
                 latest,
+                hours: Default::default(),
             }));
         }
         let mut view = View::new(1);

@@ -160,6 +160,7 @@ fn candidate_slots(
     };
     let first = free_slots.partition_point(|(start, _)| *start < entry.earliest_offer_start(now));
     let new = free_slots[first..].iter().filter(|(_, place)| !entry.offered.contains(place));
+    let new = new.filter(|(start, _)| entry.suits(*start));
     let new = new.filter(|(start, _)| !view.offer_precedes_result(service, entry, *start));
     let [apart, close] =
         [true, false].map(|apart| new.clone().filter(move |(start, _)| is_apart(start) == apart));
@@ -237,6 +238,7 @@ mod tests {
                 person,
                 earliest: time_at_hour(0),
                 latest: time_at_hour(99),
+                hours: Default::default(),
             }),
         ];
         let mut view = View::new(1);

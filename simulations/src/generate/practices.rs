@@ -64,7 +64,13 @@ impl CommandDraft<'_> {
                 let person = self.pick_returning_patient(service);
                 let earliest = self.now;
                 let latest = Moment::MAX;
-                Operation::JoinWaiting(JoinWaiting { service, person, earliest, latest })
+                Operation::JoinWaiting(JoinWaiting {
+                    service,
+                    person,
+                    earliest,
+                    latest,
+                    hours: Default::default(),
+                })
             }
             16..19 => self.offer_place(),
             _ => {

@@ -6,8 +6,8 @@ use ledger::limits::IMPORTED_ABSENCES_MAX;
 use ledger::limits::WEEK_SECONDS;
 use ledger::model::{
     AbsenceImport, AbsenceImports, AddedField, AgendaShape, Closure, Day, FacilityId, Feature,
-    FeatureLevel, Horizon, Modality, Moment, PersonId, Place, Prehashed, Quotas, Revision,
-    Schedule, ServiceId, ServiceKind, Session, Sessions, Status, Timetable,
+    FeatureLevel, Horizon, Modality, Moment, Offset, PersonId, Place, Prehashed, Quotas, Revision,
+    Schedule, ServiceId, ServiceKind, Session, Sessions, Status, Timetable, WaitingHours,
 };
 use ledger::operations::{
     Attend, BookSeries, Exchange, Hold, HoldItem, HoldOrBook, JoinWaiting, LeaveWaiting,
@@ -95,7 +95,18 @@ impl CommandDraft<'_> {
         };
         let latest =
             self.now.plus_seconds(self.rng.one_of([7_200, 7_300, 400_000, 1 << 26, 1 << 26]));
-        Operation::JoinWaiting(JoinWaiting { service, person, earliest: self.now, latest })
+        let has_hours = self.model.level.supports(Feature::WaitingHours) && self.rng.once_in(4);
+        let hours = AddedField(has_hours.then(|| Arc::new(self.waiting_hours())));
+        Operation::JoinWaiting(JoinWaiting { service, person, earliest: self.now, latest, hours })
+    }
+
+    fn waiting_hours(&mut self) -> WaitingHours {
+        WaitingHours {
+            weekdays: self.rng.one_of([0b111_1111, 0b101_0101, 0b010_1010]),
+            from_minute: self.rng.one_of([0, 480]),
+            until_minute: self.rng.one_of([720, 1_440]),
+            offsets: vec![Offset { from: self.now, seconds: -21_600 }],
+        }
     }
 
     pub fn leave_waiting_list(&mut self) -> Operation {

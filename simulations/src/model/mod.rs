@@ -389,6 +389,7 @@ fn required_level(operation: &Operation) -> u16 {
         Operation::Hold(it) if it.summary.0.is_some() => 11,
         Operation::SetIntake(it) if it.expected.0.is_some() => 11,
         Operation::EditFacility(_) | Operation::SetBeds(_) => 11,
+        Operation::JoinWaiting(it) if it.hours.0.is_some() => 11,
         Operation::PutInstitution(it) if it.expected.0.is_some() => 11,
         Operation::Hold(it) if it.agreed.0.is_some() || it.visit.0.is_some() => 11,
         Operation::RequestReferral(it) if it.need.onset.0.is_some() => 11,

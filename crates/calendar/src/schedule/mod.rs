@@ -233,7 +233,8 @@ fn shift_group_sessions(
 
 /// Returns the zone's UTC offset at `from`, followed by each change of offset up to `until`.
 /// Changes on days without slots are included, because those days may still have bookings.
-fn utc_offsets(zone: Zone, from: Moment, until: Moment) -> Vec<Offset> {
+#[must_use]
+pub fn utc_offsets(zone: Zone, from: Moment, until: Moment) -> Vec<Offset> {
     let at = |from| Offset { from, seconds: zone.offset_seconds(from) };
     let mut last = at(from);
     let mut changes = vec![at(from)];

@@ -4,15 +4,18 @@ use super::booking::created_commitments;
 use crate::access::{Resource, operations};
 use crate::admission::CallContext;
 use crate::errors::ApiError;
-use crate::search::slots::service_zone;
+use crate::search::slots::{parse_hours, service_zone};
 use crate::state::GatewayState;
-use calendar::{DAY_MINUTES, Zone};
-use ledger::limits::WAITING_OFFERS_MAX;
-use ledger::model::{CommitmentId, Feature, Moment, PersonId, ServiceId, WaitingEntry};
+use calendar::{DAY_MINUTES, Hours, Zone};
+use ledger::limits::{WAITING_OFFERS_MAX, WAITING_SECONDS_MAX, WEEK_SECONDS};
+use ledger::model::{
+    AddedField, CommitmentId, Feature, Moment, PersonId, ServiceId, WaitingEntry, WaitingHours,
+};
 use ledger::operations::{Attend, Cancel, CancelVisit, Exchange, JoinWaiting, LeaveWaiting};
 use ledger::{Operation, Rejection, View};
 use prost::bytes::Bytes;
-use wire::convert::{commitment, request};
+use std::sync::Arc;
+use wire::convert::{commitment, request, schedule};
 use wire::{FieldError, InputError, Problem, names, time, v1};
 
 /// Records a patient's answer about attendance: confirms that they will attend or, if `attending`
@@ -93,9 +96,27 @@ pub(super) async fn join_waiting_list(
         };
         let earliest = moment("first_date", &input.first_date, 0, Moment::ZERO)?;
         let latest = moment("last_date", &input.last_date, DAY_MINUTES, Moment::MAX)?;
-        Ok(Operation::JoinWaiting(JoinWaiting { service, person, earliest, latest }))
+        let hours = AddedField(waiting_hours(input, zone)?);
+        Ok(Operation::JoinWaiting(JoinWaiting { service, person, earliest, latest, hours }))
     };
     gateway.change_without_result(call, input, operation).await
+}
+
+/// Parses the days and hours that suit a patient. Returns `None` if all do.
+fn waiting_hours(
+    input: &v1::JoinWaitingListRequest,
+    zone: Zone,
+) -> Result<Option<Arc<WaitingHours>>, FieldError> {
+    let hours = parse_hours(input.hours.as_ref())?.filter(|hours| *hours != Hours::ALL);
+    let Some(Hours { days, from_minute, until_minute }) = hours else { return Ok(None) };
+
+    // The offsets start at the time in the request's UUIDv7, so that a retry is the same command.
+    let milliseconds = (request::parse_uuid("request_id", &input.request_id)? >> 80) as u64;
+    let from = Moment::from_seconds(milliseconds / 1_000);
+    let until = from.plus_seconds(WAITING_SECONDS_MAX + WEEK_SECONDS);
+    let offsets = calendar::schedule::utc_offsets(zone, from, until);
+
+    Ok(Some(Arc::new(WaitingHours { weekdays: days.bits(), from_minute, until_minute, offsets })))
 }
 
 /// Removes a patient from a waiting list.
@@ -144,6 +165,7 @@ pub(super) async fn waiting_list(
         offer: view.offered_hold(entry, now).and_then(offer),
         offers_left: WAITING_OFFERS_MAX.saturating_sub(entry.offered.len()) as u32,
         time_zone: zone.name().to_owned(),
+        hours: entry.hours.0.as_deref().map(schedule::hours_message),
     };
     let waiting = entries.into_iter().map(to_message).collect();
     Ok(v1::GetWaitingListResponse { waiters: waiting, revision: view.revision().0 })

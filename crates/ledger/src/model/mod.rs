@@ -133,7 +133,7 @@ pub use schedules::schedule::{
 };
 pub use schedules::staffing::{Assignment, Practitioners, Staffing};
 pub use schedules::visit::{BookedSlot, MoveOptions, VisitFlags, VisitOptions};
-pub use schedules::waiting::{WaitingEntry, WaitingList};
+pub use schedules::waiting::{WaitingEntry, WaitingHours, WaitingList};
 pub use sign_in_code::SignInCode;
 pub use staff::{DisplayName, FindingId, FindingRule, StaffMember};
 pub use text::{Text, TextError};

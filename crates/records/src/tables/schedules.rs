@@ -240,6 +240,7 @@ sheet! {
     /// A waiting-list entry and the place held for it.
     pub WAITING_ENTRY waiting_entry(entry: &v1::Waiter) {
         let offer = entry.offer.clone().unwrap_or_default();
+        let hours = entry.hours.as_ref();
         "position" t!("column-waiter-position") => Cell::Count(entry.position.into());
         "person" t!("column-waiter-person") => bookings::person(&entry.person);
         "offer" t!("column-waiter-offer") => Cell::text(&offer.name);
@@ -253,6 +254,13 @@ sheet! {
         "last_date" t!("column-waiter-last-date") => Cell::text(&entry.last_date);
         "offers_left" t!("column-waiter-offers-left") => Cell::Count(entry.offers_left.into());
         "replaces" t!("column-waiter-replaces") => Cell::text(&offer.replaces);
+        "days" t!("column-shift-days") => hours.map_or(Cell::Empty, |it| {
+            Cell::List(it.weekdays.iter().copied().map(slots::weekday).collect())
+        });
+        "from" t!("column-shift-from") =>
+            hours.map_or(Cell::Empty, |it| time_of_day_cell(it.from_minute));
+        "to" t!("column-shift-to") =>
+            hours.map_or(Cell::Empty, |it| end_time_cell(it.until_minute));
     }
 }
 

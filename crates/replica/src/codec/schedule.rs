@@ -6,7 +6,7 @@ use ledger::ScheduleEvent;
 use ledger::model::{
     AbsenceImport, AbsenceImports, Assignment, Attendance, Closure, Contact, DroppedSlots, Horizon,
     Modality, Offset, Practitioners, Quotas, Schedule, Session, Sessions, Shift, SlotList,
-    Staffing, Timetable, WaitingEntry, WaitingList, Weekly,
+    Staffing, Timetable, WaitingEntry, WaitingHours, WaitingList, Weekly,
 };
 use ledger::operations::{
     Attend, BookSeries, CancelSeries, JoinWaiting, LeaveWaiting, OfferPlace, PutSchedule,
@@ -43,11 +43,12 @@ messages! {
     }
     WaitingEntry {
         1 one person, 2 one author, 3 one since, 4 one earliest, 5 one latest, 6 many offered,
-        7 maybe hold
+        7 maybe hold, 10 added hours
     }
+    WaitingHours { 1 one weekdays, 2 one from_minute, 3 one until_minute, 4 many offsets }
     WaitingList { 1 many entries }
     Attend { 1 one commitment }
-    JoinWaiting { 1 one service, 2 one person, 3 one earliest, 4 one latest }
+    JoinWaiting { 1 one service, 2 one person, 3 one earliest, 4 one latest, 10 added hours }
     LeaveWaiting { 1 one service, 2 one person }
     OfferPlace { 1 one place, 2 one person }
     BookSeries {

@@ -11,6 +11,7 @@ use ledger::limits::{
 };
 use ledger::model::{
     AddedField, Closure, Contact, Day, Holiday, Holidays, Quotas, Schedule, Shift, Text,
+    WaitingHours,
 };
 
 /// Default booking horizon, in days.
@@ -301,6 +302,16 @@ pub fn numbers_to_bits(
     input
         .iter()
         .try_fold(0, |bits, number| Ok(bits | 1 << (check_range(field, *number, 1, max)? - 1)))
+}
+
+/// Converts a waiting patient's days and hours to a message.
+#[must_use]
+pub fn hours_message(hours: &WaitingHours) -> v1::Hours {
+    v1::Hours {
+        weekdays: bits_to_numbers(hours.weekdays),
+        from_minute: hours.from_minute.into(),
+        until_minute: hours.until_minute.into(),
+    }
 }
 
 fn bits_to_numbers<T: From<u8>>(bits: u8) -> Vec<T> {

@@ -75,7 +75,13 @@ fn generate(view: &View, rng: &mut ChaCha8Rng) -> Option<(Author, Operation)> {
             let person = random_person(rng);
             let earliest = Moment::ZERO;
             let latest = Moment::MAX;
-            Operation::JoinWaiting(JoinWaiting { service, person, earliest, latest })
+            Operation::JoinWaiting(JoinWaiting {
+                service,
+                person,
+                earliest,
+                latest,
+                hours: Default::default(),
+            })
         }
         7 | 8 => {
             let agenda = *record.agendas.iter().choose(rng)?;

@@ -83,7 +83,7 @@ impl Model {
     }
 
     pub(crate) fn join_waiting_list(&mut self, operation: &JoinWaiting) -> Result<Done, Rejection> {
-        let JoinWaiting { service, person, earliest, latest } = operation.clone();
+        let JoinWaiting { service, person, earliest, latest, hours } = operation.clone();
         let since = self.moment;
         let author =
             self.author.filter(|item| item.role != Role::Auditor).ok_or(Rejection::RoleMissing)?;
@@ -109,9 +109,11 @@ impl Model {
                 latest,
                 offered: Vec::new(),
                 hold: None,
+                hours: hours.clone(),
             }),
         }
         list[position].earliest = earliest;
+        list[position].hours = hours;
         list[position].latest = latest.min(since.plus_seconds(WAITING_SECONDS_MAX));
         if list[position].latest <= list[position].earliest_offer_start(since) {
             return Err(Rejection::OutOfBounds { bound: Limit::WaitingTime });
@@ -163,6 +165,7 @@ impl Model {
         if begins < entry.earliest_offer_start(self.moment)
             || begins >= self.offer_start_limit(service, entry)
             || self.offer_precedes_result(service, entry, operation.place)
+            || !entry.suits(begins)
             || entry.is_exhausted(self.moment)
             || entry.offered.contains(&operation.place)
             || self.offered_hold(entry).is_some()

@@ -77,7 +77,7 @@ impl Model {
         let Some(offer) = self.offered_hold(entry) else { return };
         let place = self.commitments[&offer].place;
         let start = self.start_time(place);
-        if self.level.0 >= 10 && (start < entry.earliest || start >= entry.latest) {
+        if self.level.0 >= 10 && !entry.suits(start) {
             self.end_commitment(offer, Ending::Released);
             self.offer_freed_slot(place);
         }
@@ -193,6 +193,7 @@ impl Model {
             for entry in self.waiting_list_mut(service).iter_mut().filter(|it| **it == older) {
                 entry.earliest = older.earliest.min(newer.earliest);
                 entry.latest = older.latest.max(newer.latest);
+                entry.hours = newer.hours.clone().or(&older.hours);
                 entry.hold = hold;
             }
         }

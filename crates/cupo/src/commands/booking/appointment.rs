@@ -3,6 +3,7 @@
 
 use super::get::BookingArg;
 use crate::commands::options::fields::{date_text, person_bytes};
+use crate::commands::place::slots::HoursFilter;
 use crate::commands::{CommandError, Context};
 use calendar::LocalDate;
 use clap::{Args, Subcommand, ValueEnum};
@@ -39,7 +40,10 @@ pub enum AppointmentCommand {
         #[arg(long, value_parser = values::parse_relative_day, value_name = "YYYY-MM-DD",
             help = localize(t!("help-booking-wait-last-date")))]
         last_date: Option<LocalDate>,
-        #[arg(long, conflicts_with_all = ["first_date", "last_date"],
+        /// The days and hours that suit the patient.
+        #[command(flatten)]
+        suiting: HoursFilter,
+        #[arg(long, conflicts_with_all = ["first_date", "last_date", "weekday", "hours"],
             help = localize(t!("help-booking-wait-leave")))]
         leave: bool,
     },
@@ -139,12 +143,13 @@ pub async fn run(context: &Context, command: AppointmentCommand) -> Result<Exit,
                 request!(context, send, BookingServiceClient::leave_waiting_list, request)?;
             context.print_changed(&request.service, response.revision)
         }
-        AppointmentCommand::Wait { on, first_date, last_date, .. } => {
+        AppointmentCommand::Wait { on, first_date, last_date, suiting, .. } => {
             let request = v1::JoinWaitingListRequest {
                 service: on.service,
                 person: person_bytes(on.person),
                 first_date: date_text(first_date),
                 last_date: date_text(last_date),
+                hours: suiting.to_message(),
                 policy_version,
                 author,
                 request_id,

@@ -160,8 +160,13 @@ impl Patient {
 
     async fn answer_offer(&self, clinic: &Clinic, confirms: bool) {
         let person = self.person;
-        let join =
-            JoinWaiting { service: ROOM, person, earliest: Moment::ZERO, latest: in_days(9) };
+        let join = JoinWaiting {
+            service: ROOM,
+            person,
+            earliest: Moment::ZERO,
+            latest: in_days(9),
+            hours: Default::default(),
+        };
         clinic.apply(Operation::JoinWaiting(join)).await;
         let offer = || {
             let view = clinic.world.nodes[0].replica.view();

@@ -219,6 +219,7 @@ async fn expiry_of_an_offer_is_announced() {
         person,
         earliest: Moment::ZERO,
         latest: clinic::in_days(9),
+        hours: Default::default(),
     };
     clinic.apply(Operation::JoinWaiting(join)).await;
     clinic.take_sms(PHONE, "A slot is available").await;

@@ -229,6 +229,8 @@ features! {
     EncryptedText = 11,
     /// A study whose result was declined can be repeated or cancelled.
     RepeatedStudies = 11,
+    /// A waiting patient is offered only the days and hours that suit them.
+    WaitingHours = 11,
     /// For reports, the journal records that a waiting patient already has a visit, that a patient
     /// arrived at a hospital that could not treat them, and the lengths of a group's slots.
     ReportFacts = 11,

@@ -1,7 +1,8 @@
 //! Waiting lists for appointments.
 
 use crate::limits::{WAITING_LEAD_TIME_SECONDS, WAITING_OFFERS_MAX};
-use crate::model::{Author, CommitmentId, Moment, PersonId, Place};
+use crate::model::{AddedField, Author, CommitmentId, Moment, Offset, PersonId, Place};
+use alloc::sync::Arc;
 use alloc::vec::Vec;
 
 /// The waiting list of a service.
@@ -30,9 +31,44 @@ pub struct WaitingEntry {
     pub offered: Vec<Place>,
     /// The hold on the slot most recently offered to the patient. That hold may already have ended.
     pub hold: Option<CommitmentId>,
+    /// The days and hours that suit the patient; unset for all.
+    pub hours: AddedField<Arc<WaitingHours>>,
+}
+
+/// The weekdays and local times at which a waiting patient can attend.
+#[derive(Clone, Debug, PartialEq, Eq, Digestible, RequiredLevel)]
+pub struct WaitingHours {
+    /// The weekdays, as a bit mask with Monday as the lowest bit.
+    pub weekdays: u8,
+    /// The earliest slot start, as a minute of the day (inclusive).
+    pub from_minute: u16,
+    /// The latest slot start, as a minute of the day (exclusive).
+    pub until_minute: u16,
+    /// The facility's UTC offsets during the wait, sorted by time. The ledger knows no time zones.
+    pub offsets: Vec<Offset>,
+}
+
+impl WaitingHours {
+    fn contains(&self, start: Moment) -> bool {
+        let latest = self.offsets.iter().rfind(|offset| offset.from <= start);
+        let Some(offset) = latest.or(self.offsets.first()) else { return false };
+        let local = start.seconds().saturating_add_signed(offset.seconds.into());
+
+        // The epoch was a Thursday.
+        let weekday = (local / 86_400 + 3) % 7;
+        let minutes = u64::from(self.from_minute)..u64::from(self.until_minute);
+        self.weekdays & (1 << weekday) != 0 && minutes.contains(&(local % 86_400 / 60))
+    }
 }
 
 impl WaitingEntry {
+    /// Whether a slot starts within the patient's dates, days and hours.
+    #[must_use]
+    pub fn suits(&self, start: Moment) -> bool {
+        (self.earliest..self.latest).contains(&start)
+            && self.hours.0.as_ref().is_none_or(|hours| hours.contains(start))
+    }
+
     /// Returns the earliest start of a slot that can be offered at `now`.
     #[must_use]
     pub fn earliest_offer_start(&self, now: Moment) -> Moment {

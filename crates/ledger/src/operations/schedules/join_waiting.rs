@@ -1,13 +1,16 @@
 //! Join the waiting list of a service.
 
-use crate::limits::{WAITING_ENTRIES_MAX, WAITING_SECONDS_MAX};
-use crate::model::{Ending, Feature, Moment, PersonId, ServiceId, WaitingEntry};
+use crate::limits::{UTC_OFFSETS_MAX, WAITING_ENTRIES_MAX, WAITING_SECONDS_MAX};
+use crate::model::{
+    AddedField, Ending, Feature, Moment, PersonId, ServiceId, WaitingEntry, WaitingHours,
+};
 use crate::state::ApplyContext;
 use crate::{Done, Limit, Rejection};
+use alloc::sync::Arc;
 use alloc::vec::Vec;
 
 /// Adds a patient to the waiting list for a time window. An existing entry keeps its position and
-/// gets the new window, and an offer outside that window passes to the next patient.
+/// gets the new window and hours, and an offer outside them passes to the next patient.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible, RequiredLevel)]
 pub struct JoinWaiting {
     /// The service.
@@ -18,6 +21,9 @@ pub struct JoinWaiting {
     pub earliest: Moment,
     /// The latest acceptable slot start (exclusive), capped at a year ahead.
     pub latest: Moment,
+    /// The days and hours that suit the patient; unset for all.
+    #[level(WaitingHours)]
+    pub hours: AddedField<Arc<WaitingHours>>,
 }
 
 impl JoinWaiting {
@@ -27,7 +33,7 @@ impl JoinWaiting {
     /// [`Rejection::PersonDied`], lack of a legal basis for booking there now,
     /// [`Rejection::NotYours`], [`Rejection::OrderRequired`], [`Rejection::OutOfBounds`].
     pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
-        let Self { service, person, earliest, latest } = self.clone();
+        let Self { service, person, earliest, latest, hours } = self.clone();
         let now = context.moment;
         let author = context.author.ok_or(Rejection::RoleMissing)?;
         let record = context.state.require_open_clinic(service)?;
@@ -37,7 +43,7 @@ impl JoinWaiting {
         let entry = match context.state.waiting_entry(record, person) {
             Some(entry) => {
                 context.check_waiting_entry_access(record, entry)?;
-                WaitingEntry { earliest, latest, ..entry.clone() }
+                WaitingEntry { earliest, latest, hours, ..entry.clone() }
             }
             None if record.intake.needs_order_from(context.booker()) => {
                 return Err(Rejection::OrderRequired);
@@ -53,18 +59,20 @@ impl JoinWaiting {
                 latest,
                 offered: Vec::new(),
                 hold: None,
+                hours,
             },
         };
-        if latest <= entry.earliest_offer_start(now) {
+        let offsets = entry.hours.0.as_ref().map_or(0, |hours| hours.offsets.len());
+        if latest <= entry.earliest_offer_start(now) || offsets > UTC_OFFSETS_MAX {
             return Err(Rejection::OutOfBounds { bound: Limit::WaitingTime });
         }
 
         let offer = context.state.offered_hold(&entry, now);
-        context.store_waiting_entry(service, entry);
+        context.store_waiting_entry(service, entry.clone());
         if context.state.level.supports(Feature::NoDuplicateVisits)
             && let Some(hold) = offer
             && let Ok(place) = context.state.find_commitment(hold).map(|hold| hold.place)
-            && !(earliest..latest).contains(&context.state.slot_start_of(place))
+            && !entry.suits(context.state.slot_start_of(place))
         {
             context.end_commitment(hold, Ending::Released);
             context.offer_to_waiting_list(place);

@@ -53,7 +53,8 @@ impl ApplyContext<'_> {
         let start = self.state.slot_start_of(place);
         let is_sooner = |service| start < self.state.latest_offer_start(service, entry);
         let precedes_result = |service| self.state.offer_precedes_result(service, entry, start);
-        (entry.earliest_offer_start(self.moment)..entry.latest).contains(&start)
+        entry.earliest_offer_start(self.moment) <= start
+            && entry.suits(start)
             && !entry.offered.contains(&place)
             && !entry.is_exhausted(self.moment)
             && self.state.offered_hold(entry, self.moment).is_none()

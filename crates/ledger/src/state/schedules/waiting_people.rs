@@ -31,7 +31,8 @@ impl ApplyContext<'_> {
     }
 
     /// Combines the entries that two records of a person have on the same list. The older entry
-    /// stays, covers both time windows, and takes over an open offer unless it has one.
+    /// stays, covers both time windows, gets the newer entry's hours if that has any, and takes
+    /// over an open offer unless it has one.
     pub fn combine_waiting_entries(&mut self, one: PersonId, other: PersonId) {
         for (service, mut kept) in self.state.waiting_entries_of(one) {
             let mut others = self.state.waiting_entries_of(other).into_iter();
@@ -41,6 +42,7 @@ impl ApplyContext<'_> {
             }
             kept.earliest = kept.earliest.min(removed.earliest);
             kept.latest = kept.latest.max(removed.latest);
+            kept.hours = removed.hours.clone().or(&kept.hours);
             if self.state.offered_hold(&kept, self.moment).is_none() {
                 kept.hold = removed.hold.take();
             }

@@ -111,6 +111,7 @@ fn service_operation(
             person: person?,
             earliest: starts.min().unwrap_or(Moment::ZERO),
             latest: until,
+            hours: Default::default(),
         }),
         "leave-list" => Operation::LeaveWaiting(LeaveWaiting { service, person: person? }),
         "series" => Operation::BookSeries(BookSeries {
