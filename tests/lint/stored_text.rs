@@ -13,6 +13,7 @@ const ENCRYPTED: &str = "
 
 /// Text about the catalogue, the policy, staff and incidents. An offer's reason is the policy's.
 const IMPERSONAL: &str = "
+    ServiceProfile.preparation SetPreparation.text PreparationSet.text
     Bed.label Contact.link Contact.telephone FacilityProfile.name FacilityProfile.telephone
     FacilityProfile.address Holiday.name Holiday.source Institution.name Medicine.name
     FacilityEdit.telephone FacilityEdit.address

@@ -235,6 +235,7 @@ const fn authorised_role(operation: &Operation) -> Option<Role> {
         | Operation::RecordDeath(_)
         | Operation::Represent(_)
         | Operation::SetIntake(_)
+        | Operation::SetPreparation(_)
         | Operation::Suspend(_)
         | Operation::Resume(_)
         | Operation::SetEmergencyRate(_)

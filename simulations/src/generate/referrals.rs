@@ -12,19 +12,24 @@ use ledger::model::{
     Acceptance, AddedField, AgeGroup, Author, BedCount, Decision, DeclineReason, FacilityId,
     Feature, Intake, Level, Moment, Need, NeedKind, OfferAnswer, Pathway, Place, Position,
     RankedCandidate, Referral, ReferralId, ReturnReason, Revision, Role, ServiceId, ServiceKind,
-    Sex, SlotId, Stage, Suggestion, Triage,
+    Sex, SlotId, Stage, Suggestion, Text, Triage,
 };
 use ledger::operations::{
     AcknowledgeReferral, AdvanceReferral, AnswerDeadlines, AnswerOffer, Arrive, CloseReferral,
     CountBeds, Discharge, EarlyCloseReason, Fulfil, Heartbeat, InitialOffering, MakeOffers,
     OfferMode, OfferReply, Offering, Progress, RedirectReferral, RequestReferral, Return,
-    ReturnReferral, SetIntake, SetPathway, TriageReferral,
+    ReturnReferral, SetIntake, SetPathway, SetPreparation, TriageReferral,
 };
 use ledger::{Command, Operation};
 use std::sync::Arc;
 
 impl CommandDraft<'_> {
     pub fn set_intake(&mut self) -> Operation {
+        if self.model.level.supports(Feature::Preparation) && self.rng.once_in(5) {
+            let service = self.pick_service(|service| !service.profile.kind.is_bed());
+            let text = Text::new("Ayuno de 8 horas").ok().filter(|_| self.rng.once_in(2));
+            return Operation::SetPreparation(SetPreparation { service, text });
+        }
         if self.model.level.supports(Feature::DoctorsOrders)
             && self.rng.one_of([true, false, false])
         {

@@ -350,6 +350,7 @@ const OUTCOMES_BY_OPERATION: &[(&str, &[&str])] = &[
     ("Suspend", &["Empty UpgradeUnfinished"]),
     ("Resume", &["Empty UpgradeUnfinished"]),
     ("SetEmergencyRate", &["Empty UpgradeUnfinished RoleMissing UnknownFacility FacilityClosed"]),
+    ("SetPreparation", &["Empty"]),
     ("SetIntake", &["Empty RoleMissing WrongKind OutOfBounds:Beds", SERVICE_ERRORS]),
     (
         "RequestReferral",
@@ -534,6 +535,8 @@ const RARE_OUTCOMES: &[(&str, &str)] = &[
     ("Transfer", "OrderRequired AlreadyArrived"),
     ("PutInstitution", "EditConflict"),
     ("SetIntake", "EditConflict"),
+    ("SetPreparation", "RoleMissing WrongKind"),
+    ("SetPreparation", SERVICE_ERRORS),
     ("BookSeries", "OrderRequired"),
     ("TransferSeries", "OrderRequired"),
     ("BookStudy", "OrderRequired"),

@@ -112,6 +112,7 @@ const ATTENDING: Needs = Needs::AnyOf(&[Booking, Beds, Clinical, Referring, Disp
 const PLACES: Needs = Needs::AnyOf(&[Booking, Beds, Referring]);
 pub(crate) const BOOKING: Needs = Needs::AnyOf(&[Booking]);
 const STUDIES: Needs = Needs::AnyOf(&[Booking, Clinical]);
+const PREPARATION: Needs = Needs::AnyOf(&[Administration, Clinical]);
 const BEDS: Needs = Needs::AnyOf(&[Beds]);
 const INTAKE: Needs = Needs::AnyOf(&[Beds, Administration]);
 const DOCUMENTS: Needs = Needs::AnyOf(&[Clinical]);
@@ -202,6 +203,7 @@ pub(super) const ACCESS_TABLE: &[(&str, &[Row])] = &[
         ]),
         (FACILITY_REPORTS.needing(ADMINISTRATION), &["PublishEnvelopeKey", "AddFacilityService"]),
         (FACILITY_REPORTS.needing(INTAKE), &["SuspendIntake", "ResumeIntake"]),
+        (FACILITY_REPORTS.needing(PREPARATION), &["SetServicePreparation"]),
     ]),
     ("ClusterService", &[
         (AUTHENTICATED, &["GetStatus", "ListMembers"]),

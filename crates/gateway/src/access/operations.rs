@@ -65,6 +65,7 @@ pub(crate) fn accessed_resources(view: &View, op: &Operation) -> Result<Vec<Reso
     let read = ResourceResolver(view);
     Ok(match_operation!(read, op, {
         service service: SetIntake ConfirmCapacity Report CountBeds Acknowledge PublishAgenda;
+        service service: SetPreparation;
         service service: PutSchedule RollSchedule SetBeds CloseService ReopenService;
         agenda agenda: BlockSlots WithdrawAgenda;
         booking commitment: Confirm Release Extend Cancel CancelVisit Correct;

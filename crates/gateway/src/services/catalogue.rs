@@ -20,6 +20,7 @@ use replica::Consistency;
 use std::sync::Arc;
 use tonic::{Request, Response, Status};
 use v1::catalogue_service_server::CatalogueService;
+use wire::convert::care::study;
 use wire::convert::{catalogue, place, request};
 use wire::{FieldError, InputError, MutatingRequest, Problem, names, outcome, v1};
 
@@ -127,6 +128,16 @@ impl CatalogueService for CatalogueHandler {
         let operation = |view: &View, input: &v1::ConfirmCapacityRequest| {
             let service = names::service(view, "name", &input.name)?;
             Ok(Operation::ConfirmCapacity(ConfirmCapacity { service, beds: input.beds }))
+        };
+        self.0.handle_change(request, operation).await
+    }
+
+    async fn set_service_preparation(
+        &self,
+        request: Request<v1::SetServicePreparationRequest>,
+    ) -> Result<Response<v1::ChangeResponse>, Status> {
+        let operation = |view: &View, input: &v1::SetServicePreparationRequest| {
+            study::parse_preparation(view, input).map(Operation::SetPreparation)
         };
         self.0.handle_change(request, operation).await
     }

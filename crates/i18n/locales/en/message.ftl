@@ -29,6 +29,7 @@ message-text-no-show = Missing it leaves another patient without one.
 message-text-replies = Reply YES { $number } or CANCEL { $number }.
 message-text-questions = Questions: { $call }.
 message-text-book-again = To book again, { $call }.
+message-text-preparation = You must prepare: read the link.
 message-text-link-confirm = Confirm, change or cancel:
 message-text-link-video = Join, change or cancel:
 message-text-link-offer = Accept or decline:

@@ -29,6 +29,7 @@ message-text-no-show = Faltar deja a otra persona sin cita.
 message-text-replies = Responde SI { $number } o CANCELAR { $number }.
 message-text-questions = Dudas: { $call }.
 message-text-book-again = Para agendar de nuevo, { $call }.
+message-text-preparation = Debes prepararte: lee el enlace.
 message-text-link-confirm = Confirma, cambia o cancela:
 message-text-link-video = Entra, cambia o cancela:
 message-text-link-offer = Acepta o rechaza:

@@ -1,6 +1,6 @@
 //! All kinds of event, for watchers and for the journal.
 
-use crate::limits::REASON_BYTES_MAX;
+use crate::limits::{PREPARATION_BYTES_MAX, REASON_BYTES_MAX};
 use crate::model::*;
 use crate::{Crossing, Denial, DetailsEvent, ReadEvent, ReferralEvent, ScheduleEvent, StaffEvent};
 use alloc::sync::Arc;
@@ -104,6 +104,9 @@ pub enum EventKind {
         /// The new rules.
         intake: Intake,
     } = 23,
+    /// A service's preparation instructions were set or removed.
+    #[allow(missing_docs, reason = "the field names are self-explanatory")]
+    PreparationSet { service: ServiceId, text: Option<Text<PREPARATION_BYTES_MAX>> } = 240,
     /// A facility suspended its intake, a ward or a capability, or changed that suspension.
     #[allow(missing_docs, reason = "the field names are self-explanatory")]
     Suspended { facility: FacilityId, suspension: Suspension } = 150,

@@ -38,6 +38,7 @@ impl EventKind {
             | Self::CapacityConfirmed { .. }
             | Self::ClaimHeld { .. }
             | Self::IntakeSet { .. }
+            | Self::PreparationSet { .. }
             | Self::Suspended { .. }
             | Self::Resumed { .. }
             | Self::EnvelopeKeyPublished { .. }
@@ -134,7 +135,7 @@ impl EventKind {
             | Self::ServiceClosed { .. } | Self::FacilityReopened { .. }
             | Self::ServiceReopened { .. } | Self::Staff(_)
             | Self::CapacityProposed { .. } | Self::CapacityConfirmed { .. }
-            | Self::ClaimHeld { .. } | Self::IntakeSet { .. }
+            | Self::ClaimHeld { .. } | Self::IntakeSet { .. } | Self::PreparationSet { .. }
             | Self::Suspended { .. } | Self::Resumed { .. }
             | Self::EmergencyRateSet { .. }
             | Self::EnvelopeKeyPublished { .. } | Self::BedsChanged { .. }

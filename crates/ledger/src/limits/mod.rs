@@ -24,6 +24,9 @@ pub const ZONE_BYTES_MAX: usize = 48;
 /// Maximum bytes of a service's code within its facility.
 pub const SERVICE_CODE_BYTES_MAX: usize = 48;
 
+/// Maximum bytes of a service's preparation instructions: a paragraph that fits on a slip.
+pub const PREPARATION_BYTES_MAX: usize = 600;
+
 /// Maximum bytes of a free-text reason: enough for a sentence, but not for a clinical note.
 pub const REASON_BYTES_MAX: usize = 200;
 

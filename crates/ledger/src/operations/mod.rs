@@ -66,6 +66,7 @@ pub use catalogue::reopen_facility::ReopenFacility;
 pub use catalogue::reopen_service::ReopenService;
 pub use catalogue::set_emergency_rate::SetEmergencyRate;
 pub use catalogue::set_intake::SetIntake;
+pub use catalogue::set_preparation::SetPreparation;
 pub use catalogue::suspend::{Resume, Suspend};
 pub use consent::answer_consent_request::{AnswerConsentRequest, ConsentAnswer};
 pub use consent::countersign_order::CountersignOrder;

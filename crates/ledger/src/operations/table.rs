@@ -30,6 +30,8 @@ macro_rules! each_operation {
     471 SetBeds: FACILITIES_AND_OPERATORS, FacilityEdits;
     /// Set a service's admission rules.
     16 SetIntake: FACILITIES_AND_OPERATORS, Base;
+    /// Set a service's preparation instructions.
+    700 SetPreparation: FACILITIES_AND_OPERATORS, Preparation;
     /// Suspend a facility's intake, a ward or a capability.
     210 Suspend: FACILITIES_AND_OPERATORS, Diversion;
     /// End a suspension early.

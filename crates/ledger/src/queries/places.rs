@@ -240,6 +240,13 @@ impl Ledger {
         self.state().booking_to_replace(service, entry, offered)
     }
 
+    /// Returns how the patient of a live commitment prepares; empty if they need not.
+    #[must_use]
+    pub fn preparation(&self, id: CommitmentId) -> &str {
+        let service = self.state().live_commitment(id).and_then(|it| self.service_of(it.place));
+        service.map_or("", |(_, service)| service.profile.preparation_text())
+    }
+
     /// Returns the staff number of a slot's practitioner, or `None` for a bed or a slot without
     /// one.
     #[must_use]

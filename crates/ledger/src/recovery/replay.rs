@@ -16,7 +16,7 @@ use crate::operations::command::Operation;
 use crate::operations::{
     BlockSlots, CloseFacility, CloseService, ConfirmCapacity, EndLogins, EndRepresentation,
     ErasePerson, MergeFacility, MergePersons, PublishAgenda, PutInstitution, RaiseLevel,
-    ReopenFacility, ReopenService, SetEmergencyRate, SetIntake, WithdrawAgenda,
+    ReopenFacility, ReopenService, SetEmergencyRate, SetIntake, SetPreparation, WithdrawAgenda,
 };
 use crate::state::{ApplyContext, State};
 use alloc::sync::Arc;
@@ -100,6 +100,9 @@ impl Ledger {
             EventKind::EmergencyRateSet { clues, rate } => {
                 let facility = self.resolve_clues(clues)?;
                 Operation::SetEmergencyRate(SetEmergencyRate { facility, rate: *rate })
+            }
+            EventKind::PreparationSet { service, text } => {
+                Operation::SetPreparation(SetPreparation { service: *service, text: text.clone() })
             }
             EventKind::IntakeSet { service, intake } => Operation::SetIntake(SetIntake {
                 service: *service,
@@ -229,6 +232,7 @@ impl ApplyContext<'_> {
             | EventKind::SlotsBlocked { .. }
             | EventKind::AgendaWithdrawn { .. }
             | EventKind::IntakeSet { .. }
+            | EventKind::PreparationSet { .. }
             | EventKind::EmergencyRateSet { .. }
             | EventKind::FacilityReopened { .. }
             | EventKind::ServiceReopened { .. }

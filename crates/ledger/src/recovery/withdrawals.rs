@@ -93,6 +93,7 @@ impl Withdrawal {
             | EventKind::SlotsBlocked { .. }
             | EventKind::AgendaWithdrawn { .. }
             | EventKind::IntakeSet { .. }
+            | EventKind::PreparationSet { .. }
             | EventKind::Suspended { .. }
             | EventKind::Resumed { .. }
             | EventKind::EmergencyRateSet { .. }

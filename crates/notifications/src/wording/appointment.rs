@@ -30,6 +30,9 @@ pub struct Announcement<'a> {
     pub previous: Option<(Moment, Zone)>,
     /// Whether the appointment was moved from another facility.
     pub is_elsewhere: bool,
+    /// Whether the link has preparation instructions. They could reveal the service, so the
+    /// message only refers to them.
+    pub needs_preparation: bool,
     /// If this is the last of several visits that were cancelled together: the first one's start,
     /// and their number.
     pub cancelled_series: Option<(Moment, usize)>,
@@ -151,6 +154,10 @@ impl Writer<'_> {
             sentences.push((Priority::Required, t!(language, "message-text-deadline", until)));
         }
         sentences.extend(self.directions(visit).into_iter().map(|text| (Priority::Required, text)));
+        if visit.needs_preparation && visit.expects_patient() {
+            let text = t!(language, "message-text-preparation");
+            sentences.push((Priority::Preparation, text.to_owned()));
+        }
         sentences.extend(self.previous_time(visit).map(|text| (Priority::FormerTime, text)));
         if visit.topic == Topic::Reminder {
             sentences.push((Priority::Courtesy, t!(language, "message-text-no-show").to_owned()));

@@ -66,6 +66,7 @@ pub struct Writer<'a> {
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum Priority {
     Required,
+    Preparation,
     FormerTime,
     Replies,
     Telephone,

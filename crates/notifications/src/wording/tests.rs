@@ -36,6 +36,7 @@ fn announcement(topic: Topic) -> Announcement<'static> {
         deadline: start,
         previous: None,
         is_elsewhere: false,
+        needs_preparation: false,
         cancelled_series: None,
         link: LINK,
     }

@@ -44,6 +44,9 @@ pub fn render_pages(
     paper.add_text_box("Domicilio", &facility.address, 1);
     let clues = wire::names::last_segment(&facility.name);
     paper.add_row(&[field("Teléfono", &facility.telephone, 9), field("CLUES", clues, 3)]);
+    if let Some(service) = service.filter(|it| !it.preparation.is_empty()) {
+        paper.add_text_box("Cómo prepararte", &service.preparation, 0);
+    }
     paper.add_text_box("Qué llevar", "Tu credencial o tu CURP, y este comprobante.", 0);
     paper.add_text_box(
         "Si no puedes ir",

@@ -55,6 +55,7 @@ sheet! {
         "person" t!("care-column-person") => bookings::person(&it.person);
         "correction" t!("care-column-correction") => count(it.result_correction);
         "retracted" t!("care-column-retracted") => Cell::Flag(it.result_retracted);
+        "preparation" t!("care-column-preparation") => Cell::text(&it.preparation);
     }
 }
 

@@ -52,7 +52,7 @@ sheet! {
 }
 
 sheet! {
-    /// The columns for a service's intake rules, which say which patients it admits.
+    /// The columns for a service's intake rules and preparation instructions.
     INTAKE intake(service: &v1::Service) {
         let intake = service.intake.unwrap_or_default();
         let show_if = |is_set: bool, cell: Cell| if is_set { cell } else { Cell::Empty };
@@ -63,6 +63,7 @@ sheet! {
             show_if(intake.automatic, Cell::Flag(true));
         "order_required" t!("column-intake-order-required") =>
             show_if(intake.order_required(), Cell::Flag(true));
+        "preparation" t!("care-column-preparation") => Cell::text(&service.preparation);
     }
 }
 

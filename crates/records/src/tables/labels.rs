@@ -229,6 +229,7 @@ enum_labels! {
         ServiceAdded: "service_added", t!("staff-event-service-added");
         EmergencyRateSet: "emergency_rate_set", t!("word-catalogue-change-emergency-rate-set");
         IntakeSet: "intake_set", t!("word-catalogue-change-intake-set");
+        PreparationSet: "preparation_set", t!("care-event-preparation-set");
         Suspended: "intake_suspended", t!("diversion-event-suspended");
         Resumed: "intake_resumed", t!("diversion-event-resumed");
         EnvelopeKeyPublished: "envelope_key_published",

@@ -13,7 +13,7 @@ use ledger::operations::{
     DeclineDocument, Dispense, EnterLine, FetchDocument, OpenAttachment, PublishDocument,
     PutMedicines, ReadDocuments, RecordLineCall, RecordLineNotice, ReleaseAttachment, ReleaseLine,
     RemoveAttachment, RemoveDocument, ReportStock, RequestDocument, ReserveLine, RewrapAttachment,
-    SendDocument, StockCountCutoff, StockRow, UndoDispense,
+    SendDocument, SetPreparation, StockCountCutoff, StockRow, UndoDispense,
 };
 use ledger::{CareChange, CareEvent};
 
@@ -21,6 +21,7 @@ use ledger::{CareChange, CareEvent};
 messages! {
     BookStudy { 1 one person, 2 maybe study, 3 one visit, 4 one result_seconds, 5 maybe replaces }
     CancelStudy { 1 one study, 2 one with_visit }
+    SetPreparation { 1 one service, 2 maybe text }
     PutMedicines { 1 many medicines }
     ReportStock { 1 one pharmacy, 2 one counted, 3 many rows, 4 one complete }
     StockRow { 1 one medicine, 2 one packs }

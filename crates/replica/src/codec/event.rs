@@ -180,6 +180,7 @@ choices! {
         21 SlotsBlocked { 1 one agenda, 2 one first, 3 one count, 4 one blocked },
         22 AgendaWithdrawn { 1 one agenda },
         23 IntakeSet { 1 one service, 2 one intake },
+        240 PreparationSet { 1 one service, 2 maybe text },
         150 Suspended { 1 one facility, 2 one suspension },
         151 Resumed { 1 one facility, 2 one target },
         24 FacilityReopened { 1 one clues },

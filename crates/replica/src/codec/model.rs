@@ -26,7 +26,7 @@ messages! {
     }
     Position { 1 one latitude_e6, 2 one longitude_e6 }
     // Field numbers 1 to 9 are reserved for the variants of `ServiceKind`.
-    ServiceProfile { 1 choice kind }
+    ServiceProfile { 1 choice kind, 12 added preparation }
     Alias { 1 one clues, 2 one since }
     BedType { 1 one area, 2 one age, 3 one isolation, 4 one ventilator, 5 one censable }
     BedCount {

@@ -132,7 +132,7 @@ pub fn facility_profile(message: &v1::Facility) -> Result<FacilityProfile, Field
 /// # Errors
 /// Fails if a field has a value that this version does not support.
 pub fn service_profile(message: &v1::Service) -> Result<ServiceProfile, FieldError> {
-    Ok(ServiceProfile { kind: service::kind("kind", message.kind.as_ref())? })
+    Ok(ServiceProfile::new(service::kind("kind", message.kind.as_ref())?))
 }
 
 /// Parses an institution to register or rename.
@@ -174,7 +174,7 @@ pub fn read_service(input: &v1::ServiceRecord) -> Result<PutService, FieldError>
     let code = ServiceCode::parse(&input.code);
     Ok(PutService {
         code: code.ok_or_else(|| FieldError::new("code", Problem::InvalidServiceCode))?,
-        profile: ServiceProfile { kind: service::kind("kind", input.kind.as_ref())? },
+        profile: ServiceProfile::new(service::kind("kind", input.kind.as_ref())?),
         beds: input.beds,
         confirmed: input.confirmed,
     })
@@ -312,6 +312,7 @@ fn service_message(view: &View, id: ServiceId, entry: &Service) -> v1::Service {
             ServiceStatus::Closed => v1::ServiceStatus::Closed.into(),
         },
         intake: Some(service::intake_message(entry.intake)),
+        preparation: entry.profile.preparation_text().to_owned(),
     }
 }
 

@@ -45,6 +45,7 @@ fn payload(decryptor: &dyn Decryptor, view: &View, event: &EventKind) -> Option<
         | EventKind::FacilityMerged { .. }
         | EventKind::ServiceClosed { .. }
         | EventKind::IntakeSet { .. }
+        | EventKind::PreparationSet { .. }
         | EventKind::Suspended { .. }
         | EventKind::Resumed { .. }
         | EventKind::EmergencyRateSet { .. }
@@ -244,6 +245,9 @@ fn to_catalogue_change(view: &View, event: &EventKind) -> Option<v1::CatalogueCh
         EventKind::EmergencyRateSet { clues, rate } => {
             emergencies_per_hour = u32::from(*rate);
             (Kind::EmergencyRateSet, format!("facilities/{clues}"))
+        }
+        EventKind::PreparationSet { service, .. } => {
+            (Kind::PreparationSet, names::service_name(view, *service))
         }
         EventKind::IntakeSet { service, intake: new_intake } => {
             intake = Some(crate::convert::service::intake_message(*new_intake));

@@ -7,7 +7,7 @@ use ledger::model::{
     Basis, BasisKind, PersonId, Place, QUEUE_DELAY_SECONDS, ReferralId, Role, ServiceId, Stage,
     Triage,
 };
-use ledger::operations::SetIntake;
+use ledger::operations::{SetIntake, SetPreparation};
 use ledger::{Done, Limit, Rejection};
 
 impl Model {
@@ -39,6 +39,25 @@ impl Model {
             if self.level.0 >= 11 {
                 self.update_escalations_at(self.services[&operation.service].facility);
             }
+            self.catalogue_revision = self.revision;
+        }
+        Ok(Done::Empty)
+    }
+
+    pub(crate) fn set_preparation(
+        &mut self,
+        operation: &SetPreparation,
+    ) -> Result<Done, Rejection> {
+        self.require_role(&[Role::Facility, Role::Operator])?;
+        let service = self.require_open_service(operation.service)?;
+        if service.ward.is_some() {
+            return Err(Rejection::WrongKind);
+        }
+
+        if service.profile.preparation.0 != operation.text {
+            self.services.entry(operation.service).and_modify(|existing| {
+                existing.profile.preparation.0.clone_from(&operation.text);
+            });
             self.catalogue_revision = self.revision;
         }
         Ok(Done::Empty)

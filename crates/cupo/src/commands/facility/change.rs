@@ -18,6 +18,7 @@ use wire::v1::{
     ConfirmCapacityRequest, ErrorReason, Facility, GetCallerRequest, GetFacilityRequest,
     ImportFacilitiesRequest, Intake, MergeFacilityRequest, ReopenFacilityRequest,
     ReopenFacilityServiceRequest, Role, ServiceRecord, SetIntakeRequest,
+    SetServicePreparationRequest,
 };
 
 /// Arguments that identify a facility or one of its services.
@@ -232,6 +233,29 @@ pub async fn confirm_beds(
     let policy_version = None;
     let request = ConfirmCapacityRequest { name, beds, policy_version, author, request_id };
     let response = request!(context, send, CatalogueServiceClient::confirm_capacity, request)?;
+    context.print_changed(&request.name, response.revision)
+}
+
+/// Sets a service's preparation instructions.
+///
+/// # Errors
+/// Fails if the call fails or is rejected.
+pub async fn set_preparation(
+    context: &Context,
+    clues: Clues,
+    service: &str,
+    preparation: String,
+) -> Result<Exit, CommandError> {
+    let (author, request_id) = context.author_and_request_id();
+    let request = SetServicePreparationRequest {
+        name: format!("facilities/{clues}/services/{service}"),
+        preparation,
+        policy_version: None,
+        author,
+        request_id,
+    };
+    let response =
+        request!(context, send, CatalogueServiceClient::set_service_preparation, request)?;
     context.print_changed(&request.name, response.revision)
 }
 

@@ -95,6 +95,16 @@ pub enum FacilityCommand {
     Reopen(FacilityOrService),
     #[command(about = localize(t!("help-facility-queue")))]
     Queue(queue::QueueArgs),
+    #[command(about = localize(t!("care-help-preparation")))]
+    Preparation {
+        #[arg(value_parser = values::parse_clues, value_name = "CLUES",
+            help = localize(t!("help-facility-current-former")))]
+        clues: Clues,
+        #[arg(value_name = "CODE", help = localize(t!("help-service-code")))]
+        service: String,
+        #[arg(value_name = "TEXT", help = localize(t!("care-help-preparation-text")))]
+        text: String,
+    },
     #[command(about = localize(t!("help-facility-intake")))]
     Intake {
         #[arg(value_parser = values::parse_clues, value_name = "CLUES",
@@ -151,6 +161,9 @@ pub async fn run(context: &Context, command: FacilityCommand) -> Result<Exit, Co
         FacilityCommand::Close(target) => change::close(context, &target).await,
         FacilityCommand::Reopen(target) => change::reopen(context, &target).await,
         FacilityCommand::Queue(args) => queue::run(context, &args).await,
+        FacilityCommand::Preparation { clues, service, text } => {
+            change::set_preparation(context, clues, &service, text).await
+        }
         FacilityCommand::Intake {
             clues,
             service,

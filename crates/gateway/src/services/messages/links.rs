@@ -89,6 +89,7 @@ pub(super) async fn get(
         commitment: Some(commitment),
         revision: view.revision().0,
         from_home,
+        preparation: view.preparation(visit.id).to_owned(),
         teleconsultation,
     })
 }

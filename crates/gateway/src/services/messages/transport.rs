@@ -99,6 +99,7 @@ impl Transport for Channels {
             telephone: visit.profile.telephone.0.as_deref().unwrap_or_default(),
             deadline: visit.booking.deadline,
             previous: known,
+            needs_preparation: !view.preparation(visit.id).is_empty(),
             is_elsewhere: !visit.mode.is_from_home()
                 && previous.is_some_and(|previous| previous.facility != visit.facility),
             cancelled_series: is_carrier.then(|| (cancelled[0].0, cancelled.len())),

@@ -1,7 +1,9 @@
 //! The services of a facility: beds by type, outpatient specialties and teleconsultation.
 
 use crate::collections::derived::Derived;
-use crate::limits::{SERVICE_CODE_BYTES_MAX, UNRELIABILITY_HALF_LIFE_SECONDS};
+use crate::limits::{
+    PREPARATION_BYTES_MAX, SERVICE_CODE_BYTES_MAX, UNRELIABILITY_HALF_LIFE_SECONDS,
+};
 use crate::model::Revision;
 use crate::model::added_field::AddedField;
 use crate::model::beds::availability::AvailabilitySummary;
@@ -96,20 +98,29 @@ impl ServiceKind {
 pub struct ServiceProfile {
     /// The kind of service, which is immutable.
     pub kind: ServiceKind,
+    /// How a patient prepares for an appointment. An import does not change it.
+    #[level(Preparation)]
+    pub preparation: AddedField<Text<PREPARATION_BYTES_MAX>>,
 }
 
 impl ServiceProfile {
     /// Creates a profile with only a kind.
     #[must_use]
     pub const fn new(kind: ServiceKind) -> Self {
-        Self { kind }
+        Self { kind, preparation: AddedField(None) }
     }
 
     /// Returns the profile after applying an import. The kind and any omitted fields keep their
     /// values.
     #[must_use]
     pub fn with_update(&self, _update: &Self) -> Self {
-        Self { kind: self.kind }
+        Self { kind: self.kind, preparation: self.preparation.clone() }
+    }
+
+    /// Returns the preparation instructions; empty if there are none.
+    #[must_use]
+    pub fn preparation_text(&self) -> &str {
+        self.preparation.0.as_deref().unwrap_or("")
     }
 }
 

@@ -229,6 +229,8 @@ features! {
     EncryptedText = 11,
     /// A study whose result was declined can be repeated or cancelled.
     RepeatedStudies = 11,
+    /// A service can tell its patients how to prepare.
+    Preparation = 11,
     /// A waiting patient is offered only the days and hours that suit them.
     WaitingHours = 11,
     /// For reports, the journal records that a waiting patient already has a visit, that a patient

@@ -12,4 +12,5 @@ pub(crate) mod reopen_facility;
 pub(crate) mod reopen_service;
 pub(crate) mod set_emergency_rate;
 pub(crate) mod set_intake;
+pub(crate) mod set_preparation;
 pub(crate) mod suspend;

@@ -2,14 +2,15 @@
 
 use super::facility_summary;
 use crate::convert::{commitment, request, service};
-use crate::free_text::Decryptor;
-use crate::input::{FieldError, Problem};
-use crate::names::numbered_name;
+use crate::free_text::{self, Decryptor};
+use crate::input::{FieldError, InputError, Problem};
+use crate::names::{self, numbered_name};
 use crate::{time, v1};
 use i18n::t;
 use ledger::View;
 use ledger::limits::RESULT_SECONDS_MAX;
-use ledger::model::{DocumentRequest, Moment, ResultWindow, Specialty, Study, StudyId};
+use ledger::model::{DocumentRequest, Moment, ResultWindow, Specialty, Study, StudyId, Text};
+use ledger::operations::SetPreparation;
 
 /// Parses a kind of study.
 ///
@@ -34,6 +35,24 @@ pub fn parse_result_seconds(
         Problem::OutOfRange { actual: input.seconds, min: 0, max: RESULT_SECONDS_MAX.into() };
     let seconds = seconds.filter(|seconds| *seconds <= RESULT_SECONDS_MAX);
     seconds.map(Some).ok_or_else(|| FieldError::new(FIELD, problem))
+}
+
+/// Parses a service's preparation instructions.
+///
+/// # Errors
+/// Fails if the service is unknown, or the text is too long or contains an identifier.
+pub fn parse_preparation(
+    view: &View,
+    input: &v1::SetServicePreparationRequest,
+) -> Result<SetPreparation, InputError> {
+    let service = names::service(view, "name", &input.name)?;
+    let text = paragraph("preparation", &input.preparation)?;
+    Ok(SetPreparation { service, text: (!text.is_empty()).then_some(text) })
+}
+
+/// Parses free text that may have been typed on several lines.
+fn paragraph<const MAX: usize>(field: &str, input: &str) -> Result<Text<MAX>, FieldError> {
+    free_text::read(field, &input.split_whitespace().collect::<Vec<_>>().join(" "))
 }
 
 /// Converts a study to a message.
@@ -67,6 +86,7 @@ pub fn message(
         visit_kind: visit_service.map(|it| service::kind_message(it.profile.kind)),
         result_correction: owed.map_or(0, |request| request.history().superseded.into()),
         result_retracted: owed.is_some_and(DocumentRequest::is_retracted),
+        preparation: view.preparation(study.booking).to_owned(),
     }
 }
 
