@@ -44,7 +44,10 @@ fn study_is_booked_and_cancelled(world: &World, person: &str) {
     order("ct", &[&scans[0]]).assert_error(400, "two references");
     order("mri", &[&scans[0], &visits[11]]).assert_error(400, "of the kind in code");
     assert!(order("ct", &[&scans[1], &visits[0]]).text.contains("STUDY_TOO_LATE"));
-    let valid = body("ct", &[&scans[0], &visits[11]]);
+    let valid = edited(
+        &body("ct", &[&scans[0], &visits[11]]),
+        json!({ "orderDetail": [{ "text": "Tórax" }], "reasonCode": [{ "text": "Nódulo" }] }),
+    );
     assert_rejects(
         &desk,
         &valid,
@@ -59,6 +62,8 @@ fn study_is_booked_and_cancelled(world: &World, person: &str) {
     create_once(&desk, &other_kind).assert_error(412, "already created");
     assert_versioned(&desk, &study, "revoked");
     assert_eq!(study["performer"][0], organization(OWN));
+    assert_eq!(study["orderDetail"], valid["orderDetail"]);
+    assert_eq!(study["reasonCode"], valid["reasonCode"]);
     assert_eq!(desk.get(&format!("ServiceRequest?patient={person}")).only(), study);
     assert_eq!(desk.get(&url_of(&study)).ok(), study);
     assert_eq!(desk.put_status(&study, "revoked").ok()["status"], "revoked");

@@ -9,6 +9,7 @@ const ENCRYPTED: &str = "
     Hold.overcapacity OfferReply.overcapacity Granted.reason Rare.overcapacity
     RecordDeath.mistake UndoReferralDeath.mistake PersonDied.mistake
     EnterOrder.issuer EnterOrder.case Order.issuer Order.case
+    StudyOrder.examination StudyOrder.reason
     ReviewFinding.note FindingReviewed.note";
 
 /// Text about the catalogue, the policy, staff and incidents. An offer's reason is the policy's.

@@ -8,6 +8,7 @@ use ledger::model::{CommitmentId, Feature, PersonId, ReferralId, Text};
 use ledger::operations::{AnswerOffer, Hold, OfferReply, RecordDeath};
 use ledger::{Command, Operation, View};
 use replica::{Consistency, Instant, Replica};
+use std::sync::Arc;
 
 /// Whose erasure hides a text.
 #[derive(Clone, Copy)]
@@ -67,6 +68,10 @@ fn fields(operation: &mut Operation) -> Option<(Subject, Vec<&mut dyn Field>)> {
             (Subject::Person(*person), vec![reason])
         }
         Operation::UndoReferralDeath(it) => (Subject::Referral(it.referral), vec![&mut it.mistake]),
+        Operation::BookStudy(it) => {
+            let order = Arc::make_mut(it.order.0.as_mut()?);
+            (Subject::Person(it.person), vec![&mut order.examination, &mut order.reason])
+        }
         Operation::Correct(it) => (Subject::Booking(it.commitment), vec![&mut it.reason]),
         Operation::Dispute(it) => (Subject::Booking(it.commitment), vec![&mut it.reason]),
         // An order in force outlives an erasure. The ledger removes its text when it has ended.

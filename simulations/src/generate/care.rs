@@ -6,9 +6,9 @@ use super::policies::permissive_rule;
 use ledger::model::{
     AddedField, AttachmentId, AttachmentParent, Audience, Author, BasisKind, Channel, Clave, Day,
     DocumentId, DocumentKind, DocumentRequestId, DocumentSource, Encrypted, Ending, FacilityId,
-    FeatureLevel, FileFormat, Fingerprint, LineId, LineStatus, Medicine, MedicineId, Moment,
-    PersonId, Place, Policy, PolicyVersion, Purposes, Role, Rule, Scope, Sealed, ServiceKind,
-    SlotId, Specialty, StoredFile, StudyId, Text,
+    Feature, FeatureLevel, FileFormat, Fingerprint, LineId, LineStatus, Medicine, MedicineId,
+    Moment, PersonId, Place, Policy, PolicyVersion, Purposes, Role, Rule, Scope, Sealed,
+    ServiceKind, SlotId, Specialty, StoredFile, StudyId, StudyOrder, Text,
 };
 use ledger::operations::{
     AddAttachment, AddService, AttachmentTarget, BookStudy, CancelLine, CancelStudy,
@@ -21,11 +21,21 @@ use ledger::operations::{
 };
 use ledger::{Command, Operation};
 use std::collections::BTreeMap;
+use std::sync::Arc;
 
 const LABORATORY: ServiceKind = ServiceKind::Outpatient(Specialty(49));
 const CLINIC: ServiceKind = ServiceKind::Outpatient(Specialty(3));
 
 impl CommandDraft<'_> {
+    fn study_order(&mut self) -> Option<Arc<StudyOrder>> {
+        if !self.model.level.supports(Feature::StudyOrders) || !self.rng.once_in(4) {
+            return None;
+        }
+
+        let examination = Text::encrypted(self.rng.one_of(["one", "other"]))?;
+        Some(Arc::new(StudyOrder { reason: examination.clone(), examination, facility: None }))
+    }
+
     /// Generates an entry with one command, or leaves the entry to the other generators.
     pub fn care_entry(&mut self) -> Option<Entry> {
         let (role, operation) = match self.rng.below(108) {
@@ -270,6 +280,7 @@ impl CommandDraft<'_> {
                     visit: visit.unwrap_or_else(|| self.slot_of(CLINIC)),
                     result_seconds: self.rng.one_of([0, 0, 0, 0, 60, 60, 600, u32::MAX]),
                     replaces: (kind < 7).then_some(id),
+                    order: AddedField(self.study_order()),
                 })
             }
         };

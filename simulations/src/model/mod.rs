@@ -390,6 +390,7 @@ fn required_level(operation: &Operation) -> u16 {
         Operation::Hold(it) if it.summary.0.is_some() => 11,
         Operation::SetIntake(it) if it.expected.0.is_some() => 11,
         Operation::EditFacility(_) | Operation::SetBeds(_) => 11,
+        Operation::BookStudy(it) if it.order.0.is_some() => 11,
         Operation::SetPreparation(_) => 11,
         Operation::JoinWaiting(it) if it.hours.0.is_some() => 11,
         Operation::PutInstitution(it) if it.expected.0.is_some() => 11,

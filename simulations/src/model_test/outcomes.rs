@@ -539,7 +539,7 @@ const RARE_OUTCOMES: &[(&str, &str)] = &[
     ("SetPreparation", SERVICE_ERRORS),
     ("BookSeries", "OrderRequired"),
     ("TransferSeries", "OrderRequired"),
-    ("BookStudy", "OrderRequired"),
+    ("BookStudy", "OrderRequired RoleMissing"),
     ("JoinWaiting", "OrderRequired"),
     ("Exchange", "SlotTwice AlreadyArrived"),
     ("SetModality", SLOT_HOLD_ERRORS),

@@ -40,6 +40,12 @@ const ELEMENTS: Elements = Elements {
     descriptive: "requester category priority specimen",
 };
 
+/// What to examine and why. Without `orderDetail`, `reasonCode` is only descriptive.
+const ORDER: Elements = Elements {
+    read: &[("orderDetail", Form::Single), ("reasonCode", Form::Single)],
+    descriptive: "",
+};
+
 /// Returns the study's resource name, if the ID in the URL is a study's.
 pub fn requested_name(context: &Context) -> Option<String> {
     name_of(&context.id)
@@ -76,7 +82,11 @@ pub async fn search(
 
 /// Books the study's slot and the consultation's slot, or neither.
 pub async fn create(context: &Context, specialty: i32) -> Result<Value> {
-    Elements::check_union(&[&SERVICE_REQUEST, &ELEMENTS], context, &context.body)?;
+    let order = parse_order(&context.body)?;
+    let mut elements = vec![&SERVICE_REQUEST, &ELEMENTS];
+    elements.extend(order.is_some().then_some(&ORDER));
+    Elements::check_union(&elements, context, &context.body)?;
+
     let slot = |reference: &Value| {
         SlotId::parse(context.referenced_id("Slot", reference["reference"].as_str()?)?)
     };
@@ -101,10 +111,31 @@ pub async fn create(context: &Context, specialty: i32) -> Result<Value> {
             person: Patient::Id(patient::subject(context).await?).message(),
             study_place: study.name,
             visit_place: visit.name,
+            order,
             request_id: context.request_id().await?,
         })
     )?;
-    Ok(resource(context, &response.study.unwrap_or_default()))
+
+    // Only a read returns the order.
+    match response.study.unwrap_or_default() {
+        study if study.has_order => read(context, study.name).await,
+        study => Ok(resource(context, &study)),
+    }
+}
+
+fn parse_order(body: &Value) -> Result<Option<v1::StudyOrder>> {
+    let text = |element: &str| -> Result<String> {
+        let Some(concept) = items(&body[element]).first() else { return Ok(String::new()) };
+        let text = concept["text"].as_str().or(concept["coding"][0]["display"].as_str());
+        let field = format!("ServiceRequest.{element}");
+        let problem = i18n::t!("fhir-order-needs-text", field);
+        text.map(str::to_owned).ok_or_else(|| Error::bad_request(&field, problem))
+    };
+
+    if items(&body["orderDetail"]).is_empty() {
+        return Ok(None);
+    }
+    Ok(Some(v1::StudyOrder { examination: text("orderDetail")?, reason: text("reasonCode")? }))
 }
 
 /// Cancels a study. Its consultation stays booked.
@@ -132,6 +163,7 @@ fn resource(context: &Context, study: &v1::Study) -> Value {
     let start = study.booking.as_ref().and_then(|it| time::instant(it.slot_start_time, zone));
     let appointments = [&study.booking, &study.visit].into_iter().flatten();
     let appointments = appointments.map(|it| reference("Appointment", it.id));
+    let concepts = |text: &str| (!text.is_empty()).then(|| json!([{ "text": text }]));
     json!({
         "resourceType": "ServiceRequest",
         "id": format!("{ID_PREFIX}{}", last_segment(&study.name)),
@@ -139,6 +171,9 @@ fn resource(context: &Context, study: &v1::Study) -> Value {
         "status": status,
         "intent": "order",
         "code": SPECIALTY.concept(study.specialty, context.language()),
+        "orderDetail": study.order.as_ref().and_then(|it| concepts(&it.examination)),
+        "reasonCode": study.order.as_ref().and_then(|it| concepts(&it.reason)),
+        "patientInstruction": Some(&study.preparation).filter(|it| !it.is_empty()),
         "subject": patient_reference(&study.person),
         "occurrenceDateTime": start,
         "requester": organization(study.orderer.as_ref()),

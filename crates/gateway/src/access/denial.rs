@@ -61,6 +61,7 @@ pub(super) fn for_staff(viewer: &Viewer<'_>, resource: &Resource) -> ApiError {
         | Resource::Diversion(_)
         | Resource::Document(..)
         | Resource::Case(_)
+        | Resource::StudyOrder(..)
         | Resource::Note(..) => Rejection::NotYours.into(),
         Resource::Login(_) => wrong_role(author, "operator"),
         Resource::Patient(_) | Resource::Overcapacity | Resource::Triage | Resource::AllPeople => {

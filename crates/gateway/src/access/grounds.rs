@@ -4,7 +4,9 @@ use super::decision::Scope;
 use super::resource::Resource;
 use super::viewer::Viewer;
 use ledger::Rejection;
-use ledger::model::{Basis, Feature, InstitutionCode, PersonId, Purpose, Role, Status};
+use ledger::model::{
+    Basis, Case, Feature, InstitutionCode, PersonId, Purpose, Role, Status, StudyId,
+};
 
 /// A staff member's relationship to a resource.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -59,6 +61,9 @@ pub(super) enum Ground {
     Emergency,
     /// The note is a question to the caller's facility, about its open referral.
     OpenQuestion,
+    /// The caller's facility performs the study, and is treating, covers the person, or has a basis
+    /// for referral documents.
+    Performing,
     /// The caller acts for that institution, and is an operator or is listed in the policy.
     Feeder,
 }
@@ -117,6 +122,7 @@ impl Ground {
             (Self::OpenQuestion, &Resource::Note(id, kind, _)) => {
                 return viewer.question_basis(id, kind);
             }
+            (Self::Performing, &Resource::StudyOrder(id, _)) => return viewer.study_basis(id),
             _ => false,
         };
         holds.then_some(None)
@@ -142,6 +148,12 @@ impl Viewer<'_> {
             }
             Err(rejection) => rejection == Rejection::UnknownPerson,
         }
+    }
+
+    fn study_basis(&self, id: StudyId) -> Option<LegalBasis> {
+        let study = self.view.studies().get(id).filter(|it| self.works_at(it.performer))?;
+        let treating = self.treating_basis(Case::OfCommitment { commitment: study.booking });
+        treating.or_else(|| self.disclosure_basis(study.person, Purpose::ReferralDocuments).ok())
     }
 
     fn has_admitted(&self, person: PersonId) -> bool {

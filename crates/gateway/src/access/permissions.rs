@@ -23,6 +23,9 @@ pub(crate) enum Needs {
 /// A referral's notes and files. A laboratory handles results, but has no part in a transfer.
 pub(super) const REFERRAL_RECORDS: Needs = Needs::AllOf(&[Clinical, Referring]);
 
+/// Reading or replacing a study's order. Reception may copy one from paper when it books.
+pub(crate) const STUDY_ORDERS: Needs = Needs::AnyOf(&[Clinical]);
+
 /// Taking, refusing or giving up a bed.
 pub(super) const BED_DECISIONS: Needs = Needs::AnyOf(&[Beds, Referring]);
 
@@ -81,6 +84,9 @@ fn operation_needs(view: &View, operation: &Operation) -> Needs {
         // The stream of bed reports also carries these.
         Operation::PublishAgenda(_) | Operation::WithdrawAgenda(_) => return ADMINISTRATION,
         Operation::BlockSlots(_) => return CLOSURES,
+        Operation::BookStudy(it) if it.replaces.is_some() && it.order.0.is_some() => {
+            return STUDY_ORDERS;
+        }
         Operation::PutDisplayName(it) if matches!(it.member, StaffMember::Practitioner { .. }) => {
             return ADMINISTRATION;
         }

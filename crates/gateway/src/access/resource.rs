@@ -2,7 +2,7 @@
 
 use ledger::model::{
     Author, Case, Commitment, Consent, FacilityId, Incident, InstitutionCode, NoteKind, PersonId,
-    Referral, ReferralId, Role,
+    Referral, ReferralId, Role, StudyId,
 };
 use ledger::{Event, View};
 use wire::convert::referral_message;
@@ -60,6 +60,8 @@ pub(crate) enum Resource {
     Case(Case),
     /// A read of a referral's note, which this facility wrote.
     Note(ReferralId, NoteKind, FacilityId),
+    /// A read of a study's order, with the facility that wrote it.
+    StudyOrder(StudyId, Option<FacilityId>),
 }
 
 impl Resource {
@@ -82,6 +84,7 @@ impl Resource {
             | Self::StoredDetail(person)
             | Self::Contact(person) => Some(person),
             Self::CareParties(ref care) | Self::Diversion(ref care) => care.person,
+            Self::StudyOrder(id, _) => current(view.studies().get(id)?.person),
             Self::Case(Case::OfCommitment { commitment }) => {
                 current(view.commitment(commitment)?.person?)
             }
@@ -103,6 +106,7 @@ impl Resource {
         match self {
             Self::Facility(id) | Self::Place(id) | Self::Note(_, _, id) => std::slice::from_ref(id),
             Self::Identification(_, treating) => treating.as_slice(),
+            Self::StudyOrder(_, writer) => writer.as_slice(),
             Self::CareParties(care) | Self::Diversion(care) | Self::DeathInCare(_, care) => {
                 &care.facilities
             }

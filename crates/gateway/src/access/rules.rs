@@ -3,8 +3,8 @@
 use super::grounds::Ground::{
     self, Admitted, AdmittedUnidentified, AnyBasis, AnyDesk, AnyStaff, AskedByPatient,
     AtOwnCounter, Attending, Author, CaseAuthor, Consulted, Covers, DocumentBasis, Emergency,
-    Feeder, IndependentBasis, OpenQuestion, OwnInstitution, PrescriptionBasis, RecentHandover,
-    Treating, WorksThere,
+    Feeder, IndependentBasis, OpenQuestion, OwnInstitution, Performing, PrescriptionBasis,
+    RecentHandover, Treating, WorksThere,
 };
 use super::resource::Resource;
 use super::session::Assurance;
@@ -188,6 +188,15 @@ const NOTE: Rule = Rule {
     ..CLOSED
 };
 
+/// Read a study's order.
+const STUDY_ORDER: Rule = Rule {
+    citizens: Some(Assurance::Own),
+    staff: &[WorksThere, Performing],
+    is_encrypted: true,
+    journal: Journal::Before(Purpose::ReferralDocuments),
+    ..CLOSED
+};
+
 /// Upload an institution's affiliations.
 const FEED: Rule = Rule { staff: &[Feeder], ..CLOSED };
 
@@ -226,6 +235,7 @@ impl Rule {
             Resource::Contact(_) => &CONTACT,
             Resource::Case(_) => &CASE,
             Resource::Note(..) => &NOTE,
+            Resource::StudyOrder(..) => &STUDY_ORDER,
             Resource::Feed(_) => &FEED,
             Resource::Login(_) => &LOGIN,
             Resource::AllPeople => &ALL_PEOPLE,
@@ -256,6 +266,7 @@ pub(super) const ALL: &[Rule] = &[
     CONTACT,
     CASE,
     NOTE,
+    STUDY_ORDER,
     FEED,
     LOGIN,
     ALL_PEOPLE,

@@ -113,7 +113,7 @@ fn waiting_hours(
     // The offsets start at the time in the request's UUIDv7, so that a retry is the same command.
     let milliseconds = (request::parse_uuid("request_id", &input.request_id)? >> 80) as u64;
     let from = Moment::from_seconds(milliseconds / 1_000);
-    let until = from.plus_seconds(WAITING_SECONDS_MAX + WEEK_SECONDS);
+    let until = from.plus_seconds(WAITING_SECONDS_MAX + u64::from(WEEK_SECONDS));
     let offsets = calendar::schedule::utc_offsets(zone, from, until);
 
     Ok(Some(Arc::new(WaitingHours { weekdays: days.bits(), from_minute, until_minute, offsets })))

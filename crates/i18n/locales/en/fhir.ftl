@@ -61,6 +61,7 @@ fhir-count-rejected = the count of { $ward } was rejected ({ $recorded } of { $t
 
 fhir-publishing-disabled = this server does not publish its slots as files; search Slot instead, or ask the operator to set fhir.publish_slots
 fhir-publishing-busy = the file cannot be built now; try again in { $seconds } seconds
+fhir-order-needs-text = { $field } needs a text, or a coding with a display
 fhir-study-needs-slots = { $field } must have two references to a Slot: first that of the study, of the kind in code, and then that of the consultation
 fhir-documents-need-consent = documents of other institutions are not listed; record the patient's consent for the purpose records, and search again
 fhir-differs-from-line = { $field } differs from MedicationRequest/{ $id }; correct it, or cancel that request and create another

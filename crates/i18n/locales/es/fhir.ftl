@@ -61,6 +61,7 @@ fhir-count-rejected = se rechazó el conteo de { $ward } (se registraron { $reco
 
 fhir-publishing-disabled = este servidor no publica sus horarios en archivos; busca en Slot o pide al operador que active fhir.publish_slots
 fhir-publishing-busy = por ahora no se puede generar el archivo; intenta de nuevo en { $seconds } segundos
+fhir-order-needs-text = { $field } necesita text, o un coding con display
 fhir-study-needs-slots = { $field } debe tener dos referencias a un Slot: primero la del estudio, del tipo indicado en code, y luego la de la consulta
 fhir-documents-need-consent = no se muestran los documentos de otras instituciones; registre el consentimiento del paciente para la finalidad records y repita la búsqueda
 fhir-differs-from-line = { $field } no coincide con MedicationRequest/{ $id }; corrígelo, o cancela esa solicitud y crea otra

@@ -41,7 +41,7 @@ pub use care::line::{
     LineStatus, Notice, NoticeFollowUp, PackHandover, PrescriptionLine, Reservation,
 };
 pub use care::medicine::{Clave, Dispensing, Medicine, Pharmacy};
-pub use care::study::{ResultWindow, Study, StudyStatus};
+pub use care::study::{ResultWindow, Study, StudyOrder, StudyStatus};
 pub use catalogue::capability::{
     AddedCapabilities, Capability, CapabilityHours, CapabilitySet, DeclaredCapability,
     FacilityCapabilities, ZoneOffset,

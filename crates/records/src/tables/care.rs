@@ -56,6 +56,10 @@ sheet! {
         "correction" t!("care-column-correction") => count(it.result_correction);
         "retracted" t!("care-column-retracted") => Cell::Flag(it.result_retracted);
         "preparation" t!("care-column-preparation") => Cell::text(&it.preparation);
+        "examination" t!("care-column-examination") =>
+            it.order.as_ref().map_or(Cell::Empty, |order| Cell::text(&order.examination));
+        "reason" t!("care-column-order-reason") =>
+            it.order.as_ref().map_or(Cell::Empty, |order| Cell::text(&order.reason));
     }
 }
 

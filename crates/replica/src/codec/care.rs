@@ -6,7 +6,7 @@ use ledger::model::{
     Attachment, AttachmentParent, CareRecord, Dispensing, Document, DocumentKind, DocumentReader,
     DocumentRequest, DocumentSource, FileFormat, FormerReader, LineStatus, Medicine, Notice,
     NoticeFollowUp, PackHandover, Pharmacy, PrescriptionLine, Reservation, ResultHistory,
-    StoredFile, Study,
+    StoredFile, Study, StudyOrder,
 };
 use ledger::operations::{
     AddAttachment, AttachmentTarget, BookStudy, CancelLine, CancelStudy, CloseDocumentRequest,
@@ -19,7 +19,11 @@ use ledger::{CareChange, CareEvent};
 
 // Operations.
 messages! {
-    BookStudy { 1 one person, 2 maybe study, 3 one visit, 4 one result_seconds, 5 maybe replaces }
+    BookStudy {
+        1 one person, 2 maybe study, 3 one visit, 4 one result_seconds, 5 maybe replaces,
+        10 added order
+    }
+    StudyOrder { 1 one examination, 2 one reason, 3 maybe facility }
     CancelStudy { 1 one study, 2 one with_visit }
     SetPreparation { 1 one service, 2 maybe text }
     PutMedicines { 1 many medicines }
@@ -58,7 +62,7 @@ messages! {
     Study {
         1 one person, 2 one specialty, 3 one booking, 4 one performer, 5 one visit, 6 one orderer,
         7 one result_seconds, 8 maybe author, 9 maybe origin, 10 maybe result, 11 one deadline,
-        20 added visit_service, 21 added cancelled
+        20 added visit_service, 21 added cancelled, 22 added order
     }
     Medicine { 1 one clave, 2 one name, 3 one group }
     Pharmacy {

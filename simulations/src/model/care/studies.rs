@@ -7,7 +7,7 @@ use ledger::limits::{
 };
 use ledger::model::{
     AddedField, AttachmentParent, CommitmentId, DocumentRequest, DocumentSource, FacilityId,
-    FormerReader, Moment, PersonId, Place, ResultHistory, ServiceId, ServiceKind, Specialty,
+    FormerReader, Moment, PersonId, Place, ResultHistory, Role, ServiceId, ServiceKind, Specialty,
     Status, Study, StudyId,
 };
 use ledger::operations::{BookStudy, CancelStudy, CancelVisit, Hold, HoldOrBook, Transfer};
@@ -33,6 +33,9 @@ impl Model {
     }
 
     pub(super) fn book_study(&mut self, new: &BookStudy) -> Result<Done, Rejection> {
+        if new.order.0.is_some() && self.author.is_some_and(|it| it.role == Role::Citizen) {
+            return Err(Rejection::RoleMissing);
+        }
         if new.result_seconds > RESULT_SECONDS_MAX {
             return Err(Rejection::OutOfBounds { bound: Limit::Studies });
         }
@@ -51,6 +54,9 @@ impl Model {
                 return Err(Rejection::OtherPerson);
             }
             Some(old) if old.result.is_some() && new.study.is_none() => {
+                if new.order.0.is_some() {
+                    return Err(Rejection::StudyCompleted);
+                }
                 return self.move_visit(new, person, old.clone());
             }
             Some(old) if old.result.is_some() && !repeats => return Err(Rejection::StudyCompleted),
@@ -84,6 +90,7 @@ impl Model {
             Some(id) if !repeats => id,
             _ => self.care.next_id(0),
         };
+        let order = old.iter().fold(new.order.clone(), |order, old| order.or(&old.order));
         let (author, origin) =
             old.map_or((self.author, self.caller.facility.0), |it| (it.author, it.origin));
         let result_seconds = new.result_seconds;
@@ -102,6 +109,7 @@ impl Model {
             deadline,
             visit_service: self.visit_service(new.visit),
             cancelled: AddedField(None),
+            order,
         };
         self.care.studies.insert(id, study);
         Ok(Done::Recorded { id: id.0 })

@@ -26,6 +26,16 @@ pub enum StudyCommand {
     #[command(about = localize(t!("care-help-study-book")), allow_missing_positional = true,
         mut_group("named", |group| group.required(false)))]
     Book(BookArgs),
+    #[command(about = localize(t!("care-help-study-update")),
+        mut_arg("examination", |argument| argument.required(true)))]
+    Update {
+        /// The study.
+        #[command(flatten)]
+        study: StudyName,
+        /// The new order.
+        #[command(flatten)]
+        order: OrderArgs,
+    },
     #[command(alias = "get", about = localize(t!("care-help-study-get")))]
     Show(StudyName),
     #[command(about = localize(t!("care-help-study-list")),
@@ -108,6 +118,26 @@ pub struct BookArgs {
     /// The patient and the study's terms.
     #[command(flatten)]
     terms: StudyTerms,
+    /// The order.
+    #[command(flatten)]
+    order: OrderArgs,
+}
+
+/// What to examine and why.
+#[derive(Debug, Args)]
+pub struct OrderArgs {
+    #[arg(long, value_name = "TEXT", help = localize(t!("care-help-examination")))]
+    examination: Option<String>,
+    #[arg(long, value_name = "TEXT", requires = "examination",
+        help = localize(t!("care-help-order-reason")))]
+    reason: Option<String>,
+}
+
+impl OrderArgs {
+    fn into_message(self) -> Option<v1::StudyOrder> {
+        let reason = self.reason.into_iter().collect();
+        Some(v1::StudyOrder { examination: self.examination?, reason })
+    }
 }
 
 /// Runs `cupo study`.
@@ -117,16 +147,27 @@ pub async fn run(context: &Context, command: StudyCommand) -> Result<Exit, Comma
     let policy_version = None;
     let response = match command {
         StudyCommand::Find(args) => return search(context, args).await,
-        StudyCommand::Book(BookArgs { study_place, visit_place, terms }) => {
+        StudyCommand::Book(BookArgs { study_place, visit_place, terms, order }) => {
             let request = v1::BookStudyRequest {
                 person: optional_person(&terms.person)?,
                 study_place: study_place.unwrap_or_default(),
                 visit_place,
                 result_duration: terms.result_within.and_then(|it| it.try_into().ok()),
                 replaces: terms.replaces.unwrap_or_default(),
+                order: order.into_message(),
                 policy_version,
                 author,
                 request_id,
+            };
+            request!(context, send, Studies::book_study, request)?
+        }
+        StudyCommand::Update { study, order } => {
+            let request = v1::BookStudyRequest {
+                replaces: study.name,
+                order: order.into_message(),
+                author,
+                request_id,
+                ..Default::default()
             };
             request!(context, send, Studies::book_study, request)?
         }

@@ -6,6 +6,7 @@ mod lines;
 mod listing;
 mod stock;
 mod studies;
+mod study_orders;
 mod study_search;
 
 use crate::admission::CallContext;

@@ -1,14 +1,15 @@
 //! Books, cancels and reads studies.
 
 use super::listing::{ListRequest, is_wanted};
-use super::{person_or_self, view_after};
+use super::{facility_or_own, person_or_self, study_orders, view_after};
 use crate::access::care::study_parties;
 use crate::admission::CallContext;
 use crate::errors::ApiError;
 use crate::state::GatewayState;
-use ledger::model::{ServiceKind, Study, StudyId};
+use ledger::model::{AddedField, CommitmentId, ServiceKind, Study, StudyId};
 use ledger::operations::{BookStudy, CancelStudy};
 use ledger::{Operation, Rejection, View};
+use std::sync::Arc;
 use wire::convert::care::study;
 use wire::{FieldError, InputError, Problem, names, v1};
 
@@ -22,6 +23,14 @@ pub(super) async fn book(
     let result_seconds = study::parse_result_seconds(input.result_duration.as_ref())?;
     let replaces = Some(&input.replaces).filter(|name| !name.is_empty());
     let replaces = replaces.map(|name| names::numbered("replaces", name)).transpose()?;
+    let mut order = AddedField(None);
+    if let Some(input) = &input.order {
+        let view = gateway.replica.view();
+        study_orders::check_enabled(gateway, &view)?;
+        let facility = facility_or_own(&view, call, "").ok();
+        order.0 = Some(Arc::new(study::parse_order(input, facility)?));
+    }
+
     let operation = |view: &View, input: &v1::BookStudyRequest| {
         let unknown = || InputError::unknown("replaces", &input.replaces, Rejection::UnknownStudy);
         let old = replaces.map(|id| view.studies().get(id).ok_or_else(unknown)).transpose()?;
@@ -30,13 +39,26 @@ pub(super) async fn book(
             (None, Some(old)) => old.person,
             (None, None) => return Err(FieldError::new("person", Problem::Missing).into()),
         };
-        let visit = names::place(view, "visit_place", &input.visit_place)?;
+
+        // A correction of the order keeps both slots.
+        let has_slots = !input.study_place.is_empty() || !input.visit_place.is_empty();
+        let corrected = old.filter(|_| input.order.is_some() && !has_slots);
+        let slot = |field, name: &str, kept: Option<CommitmentId>| {
+            let kept = kept.and_then(|id| view.commitment(id));
+            match kept.filter(|booking| booking.status.is_live()) {
+                Some(booking) => Ok(booking.place),
+                None => names::place(view, field, name),
+            }
+        };
+
+        let order = order.clone();
+        let visit = slot("visit_place", &input.visit_place, corrected.map(|it| it.visit))?;
         if let Some(old) = old.filter(|it| it.result.is_some() && input.study_place.is_empty()) {
             let result_seconds = old.result_seconds;
-            let book = BookStudy { person, study: None, visit, result_seconds, replaces };
+            let book = BookStudy { person, study: None, visit, result_seconds, replaces, order };
             return Ok(Operation::BookStudy(book));
         }
-        let study = names::place(view, "study_place", &input.study_place)?;
+        let study = slot("study_place", &input.study_place, corrected.map(|it| it.booking))?;
         let usual = match view.service_of(study).map(|(_, service)| service.profile.kind) {
             Some(ServiceKind::Outpatient(kind)) => kind.result_seconds(),
             Some(_) => None,
@@ -48,7 +70,14 @@ pub(super) async fn book(
         let result_seconds =
             result_seconds.or(old.map(|old| old.result_seconds)).or(usual).unwrap_or_default();
         let study = Some(study);
-        Ok(Operation::BookStudy(BookStudy { person, study, visit, result_seconds, replaces }))
+        Ok(Operation::BookStudy(BookStudy {
+            person,
+            study,
+            visit,
+            result_seconds,
+            replaces,
+            order,
+        }))
     };
     let changed = gateway.change(call, input, operation).await?;
     let (view, id) = view_after(gateway, call, None, &changed).await?;
@@ -90,7 +119,9 @@ pub(super) async fn get(
     let view = gateway.read(call, input.consistency.as_ref()).await?;
     let record = authorized(gateway, call, &view, id)?;
     gateway.record_listed_people(call, (!call.caller.is_patient()).then_some(record.person));
-    let study = Some(study::message(gateway, &view, id, record, gateway.now(&view)));
+
+    let mut study = Some(study::message(gateway, &view, id, record, gateway.now(&view)));
+    study_orders::add_orders(gateway, call, Arc::clone(&view), study.as_mut_slice()).await;
     Ok(v1::StudyResponse { study, revision: view.revision().0 })
 }
 
@@ -107,13 +138,19 @@ pub(super) async fn list(
         page_token: &input.page_token,
         consistency: input.consistency,
     };
+    let is_one_patient = request.person.is_some();
     let listing = request.open(gateway, call, &input.statuses).await?;
     let view = &listing.view;
     let now = gateway.now(&listing.view);
-    let (studies, next_page_token) = listing.page(gateway, call, view.studies(), |id, record| {
-        let is_shown = is_wanted(&input.statuses, view.study_status(record, now) as i32)
-            && gateway.check_access(call, view, &study_parties(record)).is_ok();
-        is_shown.then(|| study::message(gateway, view, id, record, now))
-    });
+    let (mut studies, next_page_token) =
+        listing.page(gateway, call, view.studies(), |id, record| {
+            let is_shown = is_wanted(&input.statuses, view.study_status(record, now) as i32)
+                && gateway.check_access(call, view, &study_parties(record)).is_ok();
+            is_shown.then(|| study::message(gateway, view, id, record, now))
+        });
+
+    if is_one_patient {
+        study_orders::add_orders(gateway, call, Arc::clone(view), &mut studies).await;
+    }
     Ok(v1::ListStudiesResponse { studies, next_page_token, revision: view.revision().0 })
 }

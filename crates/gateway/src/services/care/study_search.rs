@@ -1,6 +1,6 @@
 //! Finds pairs of slots: a study, and a consultation after its result is ready.
 
-use super::{person_or_self, studies};
+use super::{person_or_self, studies, study_orders};
 use crate::access::{CareParties, Resource};
 use crate::admission::{CallContext, SearchKind};
 use crate::errors::ApiError;
@@ -221,7 +221,12 @@ impl PairSearch<'_> {
                 }
             }
         }
-        Ok(v1::SearchStudySlotsResponse { options, exclusions, revision: self.view.revision().0 })
+        Ok(v1::SearchStudySlotsResponse {
+            options,
+            exclusions,
+            revision: self.view.revision().0,
+            accepts_order: study_orders::check_enabled(self.gateway, self.view).is_ok(),
+        })
     }
 
     /// Returns the consultations for a completed study.
@@ -235,7 +240,12 @@ impl PairSearch<'_> {
         });
         let options = options.collect();
         let revision = found.revision;
-        Ok(v1::SearchStudySlotsResponse { options, exclusions: found.exclusions, revision })
+        Ok(v1::SearchStudySlotsResponse {
+            options,
+            exclusions: found.exclusions,
+            revision,
+            accepts_order: false,
+        })
     }
 
     /// Returns the time at which a study's result is ready, and an option without a consultation.

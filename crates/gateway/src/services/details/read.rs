@@ -38,7 +38,7 @@ impl GatewayState {
     /// Journals, in one command, the reads of one class that this node has not journalled within
     /// `READ_DEDUP_INTERVAL`. If it journalled any, returns a newer view, against which the caller
     /// must check access again.
-    pub(super) async fn record_details_reads(
+    pub(in crate::services) async fn record_details_reads(
         &self,
         call: &CallContext,
         viewer: &Viewer<'_>,

@@ -40,7 +40,14 @@ pub(super) async fn complete_study(clinic: &Clinic, person: PersonId) {
     clinic.apply(Operation::PublishAgenda(PublishAgenda { service: ServiceId(4), shape })).await;
 
     let study = Some(Place::Slot(SlotId { agenda: AgendaId(1), index: 0 }));
-    let book = BookStudy { person, study, visit: slot(1), result_seconds: 60, replaces: None };
+    let book = BookStudy {
+        person,
+        study,
+        visit: slot(1),
+        result_seconds: 60,
+        replaces: None,
+        order: Default::default(),
+    };
     clinic.apply(Operation::BookStudy(book)).await;
     let view = clinic.world.nodes[0].replica.view();
     let commitment = view.studies().get(StudyId(1)).expect("a study").booking;

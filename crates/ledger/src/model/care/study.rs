@@ -1,12 +1,15 @@
 //! Laboratory and imaging studies that a consultation needs.
 
 use super::document::DocumentKind;
+use crate::limits::REASON_BYTES_MAX;
 use crate::model::AddedField;
 use crate::model::catalogue::service::{ServiceKind, Specialty};
 use crate::model::cluster::author::Author;
 use crate::model::ids::{CommitmentId, DocumentRequestId, FacilityId, ServiceId};
 use crate::model::moment::Moment;
 use crate::model::people::person::PersonId;
+use crate::model::text::Text;
+use alloc::sync::Arc;
 
 /// The number of the first kind of study in the published list of specialties.
 const FIRST_STUDY: u16 = 49;
@@ -72,6 +75,19 @@ pub struct Study {
     pub visit_service: AddedField<ServiceId>,
     /// The time at which the study was cancelled or repeated, or was found to have no live booking.
     pub cancelled: AddedField<Moment>,
+    /// What to examine and why.
+    pub order: AddedField<Arc<StudyOrder>>,
+}
+
+/// What a study must examine, and why. The gateway encrypts both texts.
+#[derive(Clone, Debug, PartialEq, Eq, Digestible, RequiredLevel)]
+pub struct StudyOrder {
+    /// The tests or the part of the body.
+    pub examination: Text<REASON_BYTES_MAX>,
+    /// The clinical question; may be empty.
+    pub reason: Text<REASON_BYTES_MAX>,
+    /// The facility that wrote it.
+    pub facility: Option<FacilityId>,
 }
 
 /// The times between which a booking can move without making a study's result late.

@@ -229,6 +229,8 @@ features! {
     EncryptedText = 11,
     /// A study whose result was declined can be repeated or cancelled.
     RepeatedStudies = 11,
+    /// A study's order says what to examine and why.
+    StudyOrders = 11,
     /// A service can tell its patients how to prepare.
     Preparation = 11,
     /// A waiting patient is offered only the days and hours that suit them.

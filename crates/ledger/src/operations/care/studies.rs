@@ -4,12 +4,13 @@ use crate::limits::{
     RESULT_SECONDS_MAX, STUDIES_MAX, STUDIES_PER_PERSON_MAX, STUDY_REVIEW_SECONDS,
 };
 use crate::model::{
-    AddedField, CommitmentId, FacilityId, Moment, PersonId, Place, ServiceKind, Specialty, Status,
-    Study, StudyId,
+    AddedField, CommitmentId, FacilityId, Moment, PersonId, Place, Role, ServiceKind, Specialty,
+    Status, Study, StudyId, StudyOrder,
 };
 use crate::operations::{CancelVisit, Hold, HoldOrBook, Transfer};
 use crate::state::{ApplyContext, State};
 use crate::{CareChange, CareEvent, Done, Limit, Rejection};
+use alloc::sync::Arc;
 use alloc::vec;
 
 /// Books a study and the consultation that needs its result, both or neither. A slot that the
@@ -27,15 +28,22 @@ pub struct BookStudy {
     /// The study whose bookings move to these slots. It keeps its ID, unless its result was
     /// declined: a new study then repeats it, so that the two results cannot be confused.
     pub replaces: Option<StudyId>,
+    /// What to examine and why; unset to keep the replaced study's order.
+    #[level(StudyOrders)]
+    pub order: AddedField<Arc<StudyOrder>>,
 }
 
 impl BookStudy {
-    /// Rejections, in order: [`Rejection::OutOfBounds`], [`Rejection::UnknownPerson`],
+    /// Rejections, in order: [`Rejection::RoleMissing`] for a citizen's order,
+    /// [`Rejection::OutOfBounds`], [`Rejection::UnknownPerson`],
     /// [`Rejection::PersonErased`], [`Rejection::UnknownStudy`], [`Rejection::OtherPerson`],
     /// [`Rejection::StudyCompleted`], [`Rejection::CareLimitReached`], an unknown place,
     /// [`Rejection::NotAStudy`], [`Rejection::StudyTooLate`], [`Rejection::SlotTwice`] if the slot
     /// belongs to another study, then those of booking or moving the consultation and the study.
     pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
+        if self.order.0.is_some() && context.author.is_some_and(|it| it.role == Role::Citizen) {
+            return Err(Rejection::RoleMissing);
+        }
         if self.result_seconds > RESULT_SECONDS_MAX {
             return Err(Rejection::OutOfBounds { bound: Limit::Studies });
         }
@@ -46,8 +54,10 @@ impl BookStudy {
         let (place, repeated) = match (self.study, completed) {
             (Some(place), None) => (place, None),
             (Some(place), Some((id, old))) if state.is_study_repeatable(&old) => (place, Some(id)),
-            (None, Some((id, old))) => return self.move_visit(context, person, id, old),
-            (Some(_), Some(_)) => return Err(Rejection::StudyCompleted),
+            (None, Some((id, old))) if self.order.0.is_none() => {
+                return self.move_visit(context, person, id, old);
+            }
+            (_, Some(_)) => return Err(Rejection::StudyCompleted),
             (None, None) => return Err(Rejection::NotAStudy),
         };
         let kept_id = if repeated.is_some() { None } else { self.replaces };
@@ -81,6 +91,7 @@ impl BookStudy {
             context.evict_study(*id);
         }
         let id = kept_id.unwrap_or_else(|| context.state.care_mut().studies.next_id());
+        let order = AddedField(self.order.0.clone().or_else(|| old.as_ref()?.order.0.clone()));
         let (author, origin) =
             old.map_or((context.author, context.caller.facility.0), |old| (old.author, old.origin));
         let study = Study {
@@ -97,6 +108,7 @@ impl BookStudy {
             deadline: context.moment.plus_seconds(STUDY_REVIEW_SECONDS),
             visit_service: context.state.visit_service(self.visit),
             cancelled: AddedField(None),
+            order,
         };
         context.state.care_mut().studies.put(id, Some(study));
         context.emit_care(Some(orderer), CareEvent::new(CareChange::StudyBooked, id, Some(person)));

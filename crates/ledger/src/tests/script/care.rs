@@ -61,6 +61,7 @@ pub fn operation(script: &Script, words: &[&str], options: &Options<'_>) -> Opti
             visit: script.place(words[2]),
             result_seconds: u32::try_from(option("result").unwrap_or(3_600)).unwrap(),
             replaces: option("replaces").map(StudyId),
+            order: Default::default(),
         }),
         "cancel-study" => Operation::CancelStudy(CancelStudy {
             study: StudyId(number(words[1])),

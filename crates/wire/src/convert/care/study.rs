@@ -9,7 +9,9 @@ use crate::{time, v1};
 use i18n::t;
 use ledger::View;
 use ledger::limits::RESULT_SECONDS_MAX;
-use ledger::model::{DocumentRequest, Moment, ResultWindow, Specialty, Study, StudyId, Text};
+use ledger::model::{
+    DocumentRequest, FacilityId, Moment, ResultWindow, Specialty, Study, StudyId, StudyOrder, Text,
+};
 use ledger::operations::SetPreparation;
 
 /// Parses a kind of study.
@@ -50,12 +52,31 @@ pub fn parse_preparation(
     Ok(SetPreparation { service, text: (!text.is_empty()).then_some(text) })
 }
 
+/// Parses the order that a facility writes.
+///
+/// # Errors
+/// Fails if it names nothing to examine, or a text is too long or contains an identifier.
+pub fn parse_order(
+    input: &v1::StudyOrder,
+    facility: Option<FacilityId>,
+) -> Result<StudyOrder, FieldError> {
+    if input.examination.trim().is_empty() {
+        return Err(FieldError::new("order.examination", Problem::Missing));
+    }
+
+    Ok(StudyOrder {
+        examination: paragraph("order.examination", &input.examination)?,
+        reason: paragraph("order.reason", &input.reason)?,
+        facility,
+    })
+}
+
 /// Parses free text that may have been typed on several lines.
 fn paragraph<const MAX: usize>(field: &str, input: &str) -> Result<Text<MAX>, FieldError> {
     free_text::read(field, &input.split_whitespace().collect::<Vec<_>>().join(" "))
 }
 
-/// Converts a study to a message.
+/// Converts a study to a message, without its order.
 #[must_use]
 pub fn message(
     decryptor: &dyn Decryptor,
@@ -87,6 +108,8 @@ pub fn message(
         result_correction: owed.map_or(0, |request| request.history().superseded.into()),
         result_retracted: owed.is_some_and(DocumentRequest::is_retracted),
         preparation: view.preparation(study.booking).to_owned(),
+        order: None,
+        has_order: study.order.0.is_some(),
     }
 }
 
