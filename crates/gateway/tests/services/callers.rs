@@ -9,7 +9,6 @@ use ledger::model::{Author, Clues, Role};
 use notifications::Messenger;
 use prost::Message;
 use prost_types::FileDescriptorSet;
-use replica::SystemClock;
 use std::convert::Infallible;
 use std::fmt::Write;
 use std::fs::Permissions;
@@ -83,7 +82,7 @@ impl AuthenticatedNode {
             ..crate::people::registry::keys(1)
         };
         let replica = world.nodes[0].replica.clone();
-        let clock = Arc::new(SystemClock::default());
+        let clock = crate::world::clock::current();
         let gateway = Gateway::new(replica, clock, settings);
         let (routes, _) = gateway.routes().expect("every method has an access rule");
         Self { world, messenger, routes, issuer, _gateway: gateway }

@@ -6,6 +6,7 @@ pub mod clinic;
 mod dependents;
 mod medicines;
 mod providers;
+mod reception;
 mod reschedule;
 mod results;
 mod texts;

@@ -10,6 +10,7 @@ mod notes;
 mod pathways;
 mod property;
 mod random_request;
+mod reception;
 mod sessions;
 mod sign_in;
 mod transfers;

@@ -40,7 +40,11 @@ impl Clock for FixedStartClock {
 
 /// Gives the calling test's nodes and request ids a clock that starts at [`FIXED_START_TIME`].
 pub fn use_fixed_start() {
-    let start = calendar::rfc3339::parse(FIXED_START_TIME).expect("a valid time");
+    start_at(calendar::rfc3339::parse(FIXED_START_TIME).expect("a valid time"));
+}
+
+/// Gives this test a clock that starts at this time, and that it can advance.
+pub fn start_at(start: Moment) {
     let skipped_seconds = Box::leak(Box::new(AtomicU64::new(0)));
     let clock = FixedStartClock { start, since: Instant::now(), skipped_seconds };
     FIXED_CLOCK.set(FIXED_CLOCK.get().or(Some(clock)));

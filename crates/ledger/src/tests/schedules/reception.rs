@@ -64,7 +64,7 @@ fn second_visit_is_rejected_only_on_request() {
 fn moving_back_restores_an_overbooked_promise() {
     let script = check(
         "1 f3 book 1-0 person=1 promised=1000 => granted 0 at 0
-        1 f3 book 1-0 person=2 promised=90000 overbook=1 => OutOfBounds
+        1 f3 book 1-0 person=2 promised=90000 overbook=1 => OutOfBounds AgendaTime
         1 f3 book 1-0 person=2 promised=1300 overbook=1 silent=1 import=7 => granted 1 at 0
         2 f3 transfer 1 1-1 => granted 2 at 0
         3 f3 transfer 2 1-0 => Taken

@@ -1,0 +1,48 @@
+//! Messages about silent visits and promised times.
+
+use super::clinic::{Clinic, PHONE, messenger, slot};
+use super::dependents::call_list;
+use super::{clinic_with_patient, close_slot};
+use ledger::Operation;
+use ledger::model::{AddedField, CommitmentId, PersonId, VisitFlags, VisitOptions};
+use ledger::operations::{CancelImported, Hold, HoldOrBook};
+use std::sync::Arc;
+
+async fn book(clinic: &Clinic, patient: PersonId, flags: VisitFlags) -> CommitmentId {
+    let hold = Hold {
+        visit: AddedField(Some(Arc::new(VisitOptions { flags, ..VisitOptions::default() }))),
+        ..Hold::with_defaults(vec![slot(1)], HoldOrBook::Book, Some(patient))
+    };
+    clinic.grant(Operation::Hold(hold)).await
+}
+
+#[tokio::test]
+async fn silent_visit_gets_no_message_but_a_call_if_closed() {
+    let (clinic, patient) = clinic_with_patient().await;
+    clinic.messenger.send_replace(Some(messenger(&clinic.gateway_url, "none", &[100])));
+    let flags = VisitFlags { silent: true, import: Some(1), ..VisitFlags::default() };
+    let commitment = book(&clinic, patient, flags).await;
+
+    let undo = Operation::CancelImported(CancelImported { commitment });
+    for (change, calls) in [(Operation::Tick, 0), (close_slot(1), 1), (undo, 0)] {
+        clinic.apply(change).await;
+        clinic.wait_until_all_sent().await;
+        assert_eq!(call_list(&clinic).await.len(), calls);
+    }
+    assert!(clinic.inbox().is_empty(), "{:?}", clinic.inbox());
+}
+
+#[tokio::test]
+async fn message_link_and_calendar_give_the_promised_time() {
+    let (clinic, patient) = clinic_with_patient().await;
+    let time = calendar::rfc3339::parse("2027-02-12T09:10:00-06:00").expect("a time");
+    book(&clinic, patient, VisitFlags { promised: Some(time), ..VisitFlags::default() }).await;
+
+    let sms = clinic.take_sms(PHONE, "09:10").await;
+    let linked = clinic.open_link(&sms).await.expect("a valid link");
+    assert_eq!(linked.slot_start_time, wire::time::timestamp(time));
+
+    let secret = clinic.share_calendar(patient).await;
+    let entries = clinic.calendar(&secret).await.expect("a valid secret");
+    assert_eq!(entries[0].start_time, linked.slot_start_time);
+}
