@@ -47,7 +47,7 @@ pub use events::read::ReadEvent;
 pub use events::referral::ReferralEvent;
 pub use events::schedule::ScheduleEvent;
 pub use events::staff::StaffEvent;
-pub use events::{Crossing, Event, EventKind};
+pub use events::{Crossing, Event, EventKind, ProvidedCare};
 pub use invariants::Violation;
 pub use limit_kind::Limit;
 pub use operations::command::{Command, Operation};

@@ -2,7 +2,10 @@
 
 use crate::limits::{PREPARATION_BYTES_MAX, REASON_BYTES_MAX};
 use crate::model::*;
-use crate::{Crossing, Denial, DetailsEvent, ReadEvent, ReferralEvent, ScheduleEvent, StaffEvent};
+use crate::{
+    Crossing, Denial, DetailsEvent, ProvidedCare, ReadEvent, ReferralEvent, ScheduleEvent,
+    StaffEvent,
+};
 use alloc::sync::Arc;
 
 /// The kind and data of an event. The discriminants are part of the journal format and are never
@@ -231,6 +234,8 @@ pub enum EventKind {
         person: Option<PersonId>,
         /// The slot's start time; [`Moment::ZERO`] for a bed.
         start: Moment,
+        /// Set if the patient received care outside their own institution.
+        provided: AddedField<ProvidedCare>,
     } = 36,
     /// A ward acknowledged that an ended commitment's bed is free again.
     Returned {
@@ -264,6 +269,8 @@ pub enum EventKind {
         number: u64,
         /// The other booking of the exchange, which had this place before.
         with: CommitmentId,
+        /// Set if the patient's former bed was outside their own institution.
+        provided: AddedField<ProvidedCare>,
     } = 39,
     /// A person was registered.
     PersonRegistered {

@@ -11,7 +11,8 @@ pub(crate) mod subject;
 
 pub use crate::events::kind::EventKind;
 use crate::model::{
-    AddedField, Author, Basis, FacilityId, Moment, PersonId, PolicyVersion, Revision,
+    AddedField, Author, Basis, FacilityId, InstitutionCode, Moment, PersonId, PolicyVersion,
+    Revision,
 };
 
 /// A journal event. A rejected command has an outcome but no event, except that an attempt without
@@ -42,4 +43,18 @@ pub struct Crossing {
     pub person: PersonId,
     /// The legal basis.
     pub basis: Basis,
+}
+
+/// Care that an institution provided to a patient whom it does not cover. The journal records it
+/// when the care ends, so that later changes to people or facilities cannot alter a statement.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Digestible)]
+pub struct ProvidedCare {
+    /// The facility that provided the care.
+    pub facility: FacilityId,
+    /// That facility's institution.
+    pub provider: InstitutionCode,
+    /// The institution that covered the patient, if any is known.
+    pub insurer: Option<InstitutionCode>,
+    /// The slot's start, or the patient's arrival at the bed.
+    pub start: Moment,
 }

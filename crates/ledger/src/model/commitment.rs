@@ -1,6 +1,7 @@
 //! Commitments: holds and bookings, both of which use capacity.
 
 use super::added_field::AddedField;
+use super::catalogue::institution::InstitutionCode;
 use super::catalogue::service::AgeGroup;
 use super::catalogue::teleconsultation::Modality;
 use super::cluster::author::Author;
@@ -162,6 +163,8 @@ pub struct CommitmentExtras {
     pub agreed: AddedField<Moment>,
     /// The patient's age group, if staff corrected it after taking this bed without a referral.
     pub corrected_age: AddedField<AgeGroup>,
+    /// The institution with which the patient was affiliated on arrival.
+    pub insurer: AddedField<InstitutionCode>,
     /// The time at which the appointment's cancellation was last undone.
     pub restored: AddedField<Moment>,
     /// What the facility recorded when it booked the visit.

@@ -308,6 +308,7 @@ impl ApplyContext<'_> {
     /// bed is no longer subtracted from the reported free beds. If the report includes it, the bed
     /// becomes free only with the ward's next report or acknowledgement.
     pub fn end_commitment(&mut self, id: CommitmentId, ending: Ending) {
+        let provided = AddedField(self.provided_care(id, ending));
         self.track_cancellation(id, ending);
         self.state.set_deadline(id, Moment::MAX);
         self.clear_pending_decision(id);
@@ -348,7 +349,8 @@ impl ApplyContext<'_> {
         self.state.ended.insert(self.state.next_ended, id);
         self.state.next_ended += 1;
         self.state.details.touch(person, moment);
-        let ended = EventKind::Ended { commitment: id, place, number, ending, person, start };
+        let ended =
+            EventKind::Ended { commitment: id, place, number, ending, person, start, provided };
         self.emit(Some(facility), ended);
         if ending == Ending::Fulfilled {
             self.on_visit_fulfilled(id, person);

@@ -201,13 +201,17 @@ choices! {
         34 Overdue { 1 one commitment },
         35 Disputed { 1 one commitment, 2 maybe reason },
         36 Ended {
-            1 one commitment, 2 one place, 3 one number, 4 one ending, 5 maybe person, 6 one start
+            1 one commitment, 2 one place, 3 one number, 4 one ending, 5 maybe person, 6 one start,
+            10 added provided
         },
         37 Returned { 1 one service, 2 one number },
         38 Corrected {
             1 one commitment, 2 maybe ended, 3 one number, 4 one deadline, 5 one reason
         },
-        39 Exchanged { 1 one commitment, 2 maybe person, 3 one place, 4 one number, 5 one with },
+        39 Exchanged {
+            1 one commitment, 2 maybe person, 3 one place, 4 one number, 5 one with,
+            10 added provided
+        },
         50 PersonRegistered { 1 one person, 2 one status },
         51 PersonLinked { 1 one person, 2 one version },
         52 PersonErased { 1 one person },

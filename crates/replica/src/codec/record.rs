@@ -232,6 +232,7 @@ messages! {
     CommitmentExtras {
         1 maybe basis, 2 maybe overcapacity, 3 maybe dispute, 4 maybe transferred_from,
         5 maybe decision_deadline, 6 maybe referral, 7 added referrals_closed_at, 10 added arrived,
+        60 added insurer,
         11 added attendance_confirmed_at,
         12 added modality, 13 added series, 14 added successor, 150 added delivery,
         151 added called, 152 added cancelled_visit, 20 added sender, 21 added agreed,

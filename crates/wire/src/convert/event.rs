@@ -437,7 +437,7 @@ fn commitment_change(
             person: request::person_bytes(*person),
             ..change_at_place(view, Kind::Exchanged, *commitment, Status::Arrived, *place)
         },
-        EventKind::Ended { commitment, place, number, ending, person, start } => {
+        EventKind::Ended { commitment, place, number, ending, person, start, .. } => {
             v1::CommitmentChange {
                 number: *number,
                 slot_start_time: time::timestamp(*start),

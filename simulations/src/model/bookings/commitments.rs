@@ -134,12 +134,14 @@ impl Model {
         self.set_basis(operation.commitment, basis);
         let records_arrival =
             self.level.0 >= if matches!(booking.place, Place::Bed(_)) { 3 } else { 11 };
+        let insurer = self.insurer_on_arrival(operation.commitment, arrived);
         self.change_commitment(operation.commitment, |booking| {
             booking.status = Status::Arrived;
             booking.overdue = false;
             booking.deadline = Moment::MAX;
             if records_arrival {
                 booking.extras.arrived = AddedField(Some(arrived));
+                booking.extras.insurer = AddedField(insurer);
             }
         });
         self.on_arrival(operation.commitment);

@@ -201,7 +201,7 @@ impl Model {
         resolve(one) == resolve(other)
     }
 
-    fn institution_of(&self, id: FacilityId) -> Result<InstitutionCode, Rejection> {
+    pub(crate) fn institution_of(&self, id: FacilityId) -> Result<InstitutionCode, Rejection> {
         let id = self.responsible_facility(id);
         Ok(self.facilities.get(&id).ok_or(Rejection::UnknownFacility)?.profile.institution)
     }

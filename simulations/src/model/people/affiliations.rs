@@ -3,7 +3,9 @@
 
 use crate::model::Model;
 use ledger::limits::{AFFILIATIONS_PER_PERSON_MAX, FEED_LINES_MAX};
-use ledger::model::{Affiliation, Coverage, Day, InstitutionCode, Moment, PersonId, PersonStatus};
+use ledger::model::{
+    Affiliation, CommitmentId, Coverage, Day, InstitutionCode, Moment, PersonId, PersonStatus,
+};
 use ledger::operations::{AffiliationLine, FeedAffiliations};
 use ledger::{Done, Limit, Rejection};
 
@@ -106,6 +108,26 @@ impl Model {
             affiliations.filter(|a| is_active_on(a, today)).map(|a| a.institution).collect();
         let by_policy = self.policies.last().and_then(|policy| policy.unaffiliated);
         if own.is_empty() { by_policy.into_iter().collect() } else { own }
+    }
+
+    /// Returns the affiliation that an arrival records: the facility's own, or the newest.
+    pub(crate) fn insurer_on_arrival(
+        &self,
+        id: CommitmentId,
+        time: Moment,
+    ) -> Option<InstitutionCode> {
+        let booking = self.commitments.get(&id).filter(|_| self.level.0 >= 11)?;
+        let service = self.service_of(booking.place)?;
+        let provider = self.institution_of(self.services[&service].facility).ok()?;
+        let person = &self.people[&self.resolve_person(booking.person?).ok()?];
+
+        let day = Day::from_moment(time);
+        let active = || person.affiliations.values().filter(|it| is_active_on(it, day));
+        if active().any(|it| it.institution == provider) {
+            return Some(provider);
+        }
+        let newest = active().map(|it| it.from).max()?;
+        active().filter(|it| it.from == newest).map(|it| it.institution).min()
     }
 }
 

@@ -126,6 +126,7 @@ mod tests {
             ending: Ending::Fulfilled,
             person: None,
             start,
+            provided: AddedField(None),
         };
         let explains = |events: &[Event], day, facility| {
             let finding = FindingId { day: Day(day), login: NURSE, rule: FindingRule::ManyPeople };

@@ -238,6 +238,9 @@ features! {
     /// For reports, the journal records that a waiting patient already has a visit, that a patient
     /// arrived at a hospital that could not treat them, and the lengths of a group's slots.
     ReportFacts = 11,
+    /// For monthly statements, the journal records the care that one institution provided for
+    /// another, and a booking records who covered its patient on arrival.
+    Statements = 11,
     /// Staff accounts have permissions, which the policy can enforce.
     JobPermissions = 11,
     /// A pathway's time limit can run from the first symptom or the diagnosis.

@@ -48,11 +48,13 @@ impl Arrive {
             Place::Slot(_) => Feature::Reception,
         });
         let moment = time.unwrap_or(context.moment);
+        let insurer = context.insurer_on_arrival(&booking, moment);
         context.state.commitments.update(self.commitment.0, |booking| {
             booking.status = Status::Arrived;
             booking.overdue = false;
             if records_arrival_time {
                 booking.extras_mut().arrived = AddedField(Some(moment));
+                booking.extras_mut().insurer = AddedField(insurer);
             }
         });
         let facility = context.locate_place(booking.place).1;

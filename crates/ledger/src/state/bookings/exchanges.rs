@@ -2,7 +2,7 @@
 //! numbers in those wards.
 
 use crate::events::EventKind;
-use crate::model::{AddedField, Commitment, CommitmentId, Place, ServiceId};
+use crate::model::{AddedField, Commitment, CommitmentId, Ending, Place, ServiceId};
 use crate::state::ApplyContext;
 use alloc::sync::Arc;
 
@@ -19,9 +19,11 @@ impl ApplyContext<'_> {
             let place = target.place;
             let number = target.number;
             let person = booking.person;
+            let provided = AddedField(self.provided_care(id, Ending::Transferred));
             self.assign_bed(id, place, number);
             let facility = self.facility_of(id);
-            let exchanged = EventKind::Exchanged { commitment: id, person, place, number, with };
+            let exchanged =
+                EventKind::Exchanged { commitment: id, person, place, number, with, provided };
             self.emit(facility, exchanged);
         }
     }

@@ -11,4 +11,5 @@ pub(crate) mod groups;
 pub(crate) mod participants;
 pub(crate) mod patient_conflicts;
 pub(crate) mod person_index;
+pub(crate) mod provided_care;
 pub(crate) mod series;

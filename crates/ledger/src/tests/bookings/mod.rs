@@ -8,6 +8,7 @@ pub(crate) mod holds;
 pub(crate) mod lifecycle;
 pub(crate) mod needs;
 pub(crate) mod participants;
+pub(crate) mod provided_care;
 pub(crate) mod second_beds;
 pub(crate) mod series;
 pub(crate) mod undo;

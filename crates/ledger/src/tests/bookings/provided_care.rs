@@ -1,0 +1,132 @@
+//! For which institution the journal says that a visit or a stay was provided.
+
+use crate::EventKind;
+use crate::model::InstitutionCode;
+use crate::tests::check;
+use alloc::format;
+use alloc::string::String;
+use alloc::vec::Vec;
+
+const POLICY: &str = "consent:all:all emergency:all:all";
+const AT_IST: &str = "1 - feed IST 1 1:active:0:never => fed 1 unknown 0";
+const VISIT: &str = "1 d1 book 0-0 person=1 => granted 0 at 0";
+const ADMISSION: &str = "
+    1 d1 book OCIMS000015/icu person=1 => granted 0 at 0
+    1 f2 arrive 0 => ok
+";
+const DISCHARGE: &str = "200000 f2 discharge 0 => ok";
+
+/// Runs the steps, and describes the care that the journal records.
+fn recorded_at(level: u8, default: &str, steps: &[&str]) -> String {
+    let script = check(&format!(
+        "
+        0 o1 institution IST => ok
+        0 o1 policy {POLICY} {default} => policy 1
+        0 - register 1 registered => person 1
+        0 - register 2 unidentified => person 2
+        0 c1 grant 1 => consent 0
+        0 o1 level {level} => ok
+        {}
+        ",
+        steps.join("\n")
+    ));
+
+    let all = script.events.iter().filter_map(|event| match event.kind {
+        EventKind::Ended { provided, .. } | EventKind::Exchanged { provided, .. } => provided.0,
+        _ => None,
+    });
+    let texts = all.map(|care| {
+        let insurer = care.insurer.as_ref().map_or("unknown", InstitutionCode::as_str);
+        format!("{} for {insurer}", care.provider)
+    });
+    texts.collect::<Vec<_>>().join(", ")
+}
+
+fn recorded(steps: &[&str]) -> String {
+    recorded_at(11, "unaffiliated=IMB", steps)
+}
+
+#[test]
+fn visit_counts_only_if_the_patient_came_and_was_not_moved() {
+    let arrival = "3600 f3 arrive 0 => ok";
+    for (steps, expected) in [
+        ([arrival, "3601 f3 fulfil 0 => ok"], "IMB for IST"),
+        ([arrival, "9000000 o1 institution PMX => ok"], "IMB for IST"),
+        ([arrival, "3601 d1 transfer 0 0-2 => granted 1 at 0"], ""),
+        (["", "9000000 o1 institution PMX => ok"], ""),
+        (["", "3600 f3 noshow 0 => ok"], ""),
+        (["", "2 d1 cancel 0 => ok"], ""),
+    ] {
+        assert_eq!(recorded(&[AT_IST, VISIT, steps[0], steps[1]]), expected, "{steps:?}");
+    }
+}
+
+#[test]
+fn provider_covers_its_own_and_otherwise_the_newest_affiliation_does() {
+    let own = "1 - feed IMS 1 1:active:0:never => fed 1 unknown 0";
+    assert_eq!(recorded(&[AT_IST, own, ADMISSION, DISCHARGE]), "");
+
+    let two = "
+        1 - feed IMB 1 1:active:0:never => fed 1 unknown 0
+        1 - feed IST 1 1:active:1:never => fed 1 unknown 0
+        1 d1 book OCIMS000015/icu person=1 => granted 0 at 0
+    ";
+    assert_eq!(recorded(&[two, "2 f2 arrive 0 => ok", DISCHARGE]), "IMS for IMB");
+    assert_eq!(recorded(&[two, "21600 f2 arrive 0 => ok", DISCHARGE]), "IMS for IST");
+}
+
+#[test]
+fn unaffiliated_patient_belongs_to_the_policys_institution() {
+    assert_eq!(recorded(&[ADMISSION, DISCHARGE]), "IMS for IMB");
+    assert_eq!(recorded_at(11, "", &[ADMISSION, DISCHARGE]), "IMS for unknown");
+}
+
+#[test]
+fn stay_keeps_its_insurer_after_a_suspension_or_an_erasure() {
+    for change in ["2 - feed IST 2 1:suspended:0:never => fed 1 unknown 0", "2 o1 erase 1 => ok"] {
+        assert_eq!(recorded(&[AT_IST, ADMISSION, change, DISCHARGE]), "IMS for IST", "{change}");
+    }
+}
+
+#[test]
+fn patient_erased_before_arriving_has_no_known_insurer() {
+    let rest = "
+        3600 o1 erase 1 => ok
+        3601 f3 arrive 0 => ok
+        3602 f3 fulfil 0 => ok
+    ";
+    assert_eq!(recorded(&[AT_IST, VISIT, rest]), "IMB for unknown");
+}
+
+#[test]
+fn emergency_patient_identified_during_the_stay_has_their_own_insurer() {
+    let stay = "
+        1 d1 book OCIMS000015/icu person=2 triage=red => granted 0 at 0
+        1 f2 arrive 0 => ok
+    ";
+    assert_eq!(recorded(&[AT_IST, stay, DISCHARGE]), "IMS for IMB");
+    assert_eq!(recorded(&[AT_IST, stay, "2 o1 same 2 1 => person 1", DISCHARGE]), "IMS for IST");
+}
+
+#[test]
+fn each_hospital_of_a_transferred_patient_provides_its_own_part() {
+    let transfer = "
+        2 d1 transfer 0 OCIMB000011/icu => granted 1 at 0
+        3 f1 arrive 1 => ok
+        4 f1 discharge 1 => ok
+    ";
+    let exchange = "
+        2 d1 book OCIMB000011/icu => granted 1 at 0
+        2 f1 arrive 1 => ok
+        3 d1 exchange 0 1 => ok
+        4 f1 discharge 0 => ok
+    ";
+    for change in [transfer, exchange] {
+        assert_eq!(recorded(&[AT_IST, ADMISSION, change]), "IMS for IST, IMB for IST");
+    }
+}
+
+#[test]
+fn level_ten_records_no_provided_care() {
+    assert_eq!(recorded_at(10, "", &[AT_IST, ADMISSION, DISCHARGE]), "");
+}
