@@ -403,7 +403,7 @@ fn scopes(ledger: &Ledger) -> Vec<(Scope, BTreeSet<FacilityId>)> {
     let all = || ledger.facilities_from(FacilityId(0));
     let mut scopes = Vec::new();
     for (id, own) in all().take(8) {
-        scopes.push((Scope::Facilities(vec![id]), BTreeSet::from([id])));
+        scopes.push((Scope::Facilities([id].into()), BTreeSet::from([id])));
         let members = all().filter(|(_, it)| it.profile.institution == own.profile.institution);
         let scope = Scope::Region { state: None, institution: Some(own.profile.institution) };
         scopes.push((scope, members.map(|(id, _)| id).collect()));

@@ -39,6 +39,7 @@ pub fn write<'a>(
             name: record.profile.name.to_string(),
             accepted_percent: rng.between(70, 130),
             strain_percent: rng.between(50, if is_short { 300 } else { 170 }),
+            delay_percent: rng.between(0, 110) as i32 - 45,
         };
         history.add_hospital(record.clues, hospital);
     }
@@ -58,6 +59,9 @@ fn add_waits(history: &mut SampleHistory, day: Day, age: u32, rng: &mut SeededRn
             let length = median * level * percent / 10_000;
             let count = rng.between(patients / 20, patients * 3 / 20);
             history.add_count(day, Measure::Served(wait), specialty as u16, length, count);
+        }
+        if wait == Wait::Appointment {
+            history.add_count(day, Measure::Waiting(wait), specialty as u16, median, median * 4);
         }
     }
 }

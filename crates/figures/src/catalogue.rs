@@ -5,6 +5,7 @@ use ledger::View;
 use ledger::model::{
     FacilityId, InstitutionCode, Need, Revision, ServiceId, ServiceKind, Specialty, Triage,
 };
+use std::collections::BTreeSet;
 
 /// The groups that a facility belongs to.
 #[derive(Clone, Copy, Debug)]
@@ -76,12 +77,13 @@ pub enum Scope {
         /// An institution; `None` for all.
         institution: Option<InstitutionCode>,
     },
-    /// A facility and the duplicates that were merged into it.
-    Facilities(Vec<FacilityId>),
+    /// Some facilities, such as one and the duplicates that were merged into it.
+    Facilities(BTreeSet<FacilityId>),
 }
 
 impl Scope {
-    pub(crate) fn contains(&self, catalogue: &dyn Catalogue, facility: FacilityId) -> bool {
+    /// Whether it covers a facility.
+    pub fn contains(&self, catalogue: &dyn Catalogue, facility: FacilityId) -> bool {
         match self {
             Self::Facilities(ids) => ids.contains(&facility),
             Self::Region { state: None, institution: None } => true,

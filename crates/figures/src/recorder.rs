@@ -1,9 +1,11 @@
 //! Records the journal day by day, and adds up periods.
 
 use crate::catalogue::{Catalogue, Scope};
+use crate::comparison::Comparison;
 use crate::counts::{Counts, Key};
 use crate::day_file;
-use crate::storage::Storage;
+use crate::statements::{CareTotal, Line, LineKey, Parties};
+use crate::storage::{Storage, corrupt};
 use crate::totals::Totals;
 use crate::tracker::Tracker;
 use ledger::Event;
@@ -100,10 +102,12 @@ impl Recorder {
         let Some(first_day) = expired.map(|(day, _)| day + 1).max() else { return Ok(()) };
         self.state.stored_days.retain(|day, _| *day >= first_day);
         self.state.first_day = Some(first_day);
+        let hours = self.state.tracker.statements.archive.prune(Day(first_day as u16));
         // Save first, so that a power cut leaves no checkpoint that lists a deleted file.
         self.save()?;
         let days = self.state.stored_days.keys();
-        let names: BTreeSet<String> = days.map(|day| day_file::name(Day(*day as u16))).collect();
+        let names: BTreeSet<String> =
+            days.map(|day| day_file::name(Day(*day as u16))).chain(hours).collect();
         self.storage.retain(|name| name == CHECKPOINT_NAME || names.contains(name))
     }
 
@@ -128,9 +132,14 @@ impl Recorder {
         if self.state.revision >= self.saved_revision + CHECKPOINT_REVISIONS {
             self.save()?;
         }
+        if catalogue.is_undone(Revision(self.state.revision + 1)) {
+            let day = self.open_day();
+            self.state.tracker.statements.gaps.record_loss(day);
+        }
         if let Some(event) = events.last()
             && !catalogue.is_undone(event.revision)
         {
+            self.state.tracker.statements.archive.flush(&mut self.storage, event.moment)?;
             self.advance_to(catalogue, Day::from_moment(event.moment))?;
             let day = self.open_day();
             self.state.tracker.apply(catalogue, day, events, &mut self.today);
@@ -174,13 +183,82 @@ impl Recorder {
         days: RangeInclusive<Day>,
         now: Moment,
     ) -> io::Result<Totals> {
-        let (first, last) = days.into_inner();
         let mut totals = Totals::default();
+        self.visit_counts(catalogue, scope, days, now, |key, count| totals.add(key, count))?;
+        Ok(totals)
+    }
+
+    /// Adds a period's counts to each hospital of a comparison.
+    ///
+    /// # Errors
+    /// Fails like [`Self::totals`].
+    pub fn compare(
+        &mut self,
+        catalogue: &dyn Catalogue,
+        comparison: &mut Comparison,
+        days: RangeInclusive<Day>,
+        now: Moment,
+    ) -> io::Result<()> {
+        let scope = comparison.scope();
+        self.visit_counts(catalogue, &scope, days, now, |key, count| comparison.add(key, count))
+    }
+
+    /// Adds up the care between institutions that ended on some days.
+    ///
+    /// # Errors
+    /// Fails like [`Self::totals`].
+    pub fn care_totals(
+        &mut self,
+        days: &RangeInclusive<Day>,
+    ) -> io::Result<BTreeMap<Parties, CareTotal>> {
+        let totals = self.state.tracker.statements.archive.totals(&self.storage, days);
+        totals.inspect_err(|error| self.reset_if_corrupt(error))
+    }
+
+    /// Returns up to `limit` lines of that care, starting at the key `from`.
+    ///
+    /// # Errors
+    /// Fails like [`Self::totals`].
+    pub fn care_lines(
+        &mut self,
+        days: &RangeInclusive<Day>,
+        is_wanted: impl Fn(Parties) -> bool,
+        from: LineKey,
+        limit: usize,
+    ) -> io::Result<Vec<Line>> {
+        let archive = &self.state.tracker.statements.archive;
+        let lines = archive.lines(&self.storage, days, is_wanted, from, limit);
+        lines.inspect_err(|error| self.reset_if_corrupt(error))
+    }
+
+    /// Whether a day may lack lines, because of a restore, an earlier feature level, or a journal
+    /// that starts only at `first_retained`.
+    #[must_use]
+    pub fn may_lack_care(&self, day: Day, first_retained: Revision) -> bool {
+        let has_expired = first_retained.0 > 1 && self.first_day().is_none_or(|first| day <= first);
+        has_expired || self.state.tracker.statements.gaps.contains(day)
+    }
+
+    fn reset_if_corrupt(&mut self, error: &io::Error) {
+        if error.kind() == ErrorKind::InvalidData {
+            self.reset();
+        }
+    }
+
+    fn visit_counts(
+        &mut self,
+        catalogue: &dyn Catalogue,
+        scope: &Scope,
+        days: RangeInclusive<Day>,
+        now: Moment,
+        mut visit: impl FnMut(Key, i64),
+    ) -> io::Result<()> {
+        let (first, last) = days.into_inner();
         for day in (first.0..=last.0).map(Day) {
             if self.state.stored_days.contains_key(&u32::from(day.0)) {
                 self.read_day(day, scope, |key, count| {
                     if day == last || !key.measure.is_snapshot() {
-                        totals.add(key, count);
+                        visit(key, count);
                     }
                 })?;
             }
@@ -188,7 +266,7 @@ impl Recorder {
         let mut add = |counts: &Counts| {
             for (key, count) in counts.iter() {
                 if scope.contains(catalogue, FacilityId(key.facility)) {
-                    totals.add(key, count);
+                    visit(key, count);
                 }
             }
         };
@@ -200,7 +278,7 @@ impl Recorder {
             let from = first.max(open).start();
             add(&self.state.tracker.ongoing(catalogue, from, end_of(last).min(now)));
         }
-        Ok(totals)
+        Ok(())
     }
 
     fn read_day(
@@ -214,8 +292,7 @@ impl Recorder {
             let bytes = self.storage.read(&name, section)?;
             if bytes.and_then(|bytes| day_file::decode(&bytes, scope, &mut visit)).is_none() {
                 self.reset();
-                let message = format!("{name} is missing or corrupt; recounting the journal");
-                return Err(io::Error::new(ErrorKind::InvalidData, message));
+                return Err(corrupt(&name));
             }
         }
         Ok(())

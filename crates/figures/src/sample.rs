@@ -2,6 +2,7 @@
 //! or the recorded counts.
 
 use crate::catalogue::{Catalogue, Scope};
+use crate::comparison::Comparison;
 use crate::counts::{Key, Measure};
 use crate::histogram::bucket_of;
 use crate::totals::Totals;
@@ -52,6 +53,9 @@ pub struct SampleHospital {
     /// Scales its declines, unanswered offers and diversion.
     #[prost(uint32, tag = "3")]
     pub strain_percent: u32,
+    /// How much longer its patients wait, and how many more miss their appointments.
+    #[prost(sint32, tag = "4")]
+    pub delay_percent: i32,
 }
 
 impl SampleHistory {
@@ -126,25 +130,41 @@ pub struct SampleSelection {
 impl SampleSelection {
     /// Adds the counts of a period.
     pub fn add_to(&self, totals: &mut Totals, days: RangeInclusive<Day>) {
-        let mut typical = BTreeMap::<Key, i64>::new();
-        for row in self.counts.iter().filter(|row| days.contains(&Day(row.day as u16))) {
+        self.visit_counts(days, |key, count| totals.add(key, count));
+    }
+
+    /// Adds the counts of a period to each hospital of a comparison.
+    pub fn compare(&self, comparison: &mut Comparison, days: RangeInclusive<Day>) {
+        self.visit_counts(days, |key, count| comparison.add(key, count));
+    }
+
+    fn visit_counts(&self, days: RangeInclusive<Day>, mut visit: impl FnMut(Key, i64)) {
+        // The patients who wait on the last invented day go on waiting.
+        let last = *days.end().min(self.days.end());
+        let mut typical = BTreeMap::<(Key, u32), i64>::new();
+        for row in &self.counts {
             let Some(&measure) = Measure::ALL.get(row.measure as usize) else { continue };
-            let bucket = bucket_of(row.wait.into());
-            let key = Key { bucket, ..Key::new(0, measure, row.detail as u16) };
-            *typical.entry(key).or_default() += i64::from(row.count);
+            let day = Day(row.day as u16);
+            let is_counted = if measure.is_snapshot() { day == last } else { days.contains(&day) };
+            if is_counted {
+                let key = Key::new(0, measure, row.detail as u16);
+                *typical.entry((key, row.wait)).or_default() += i64::from(row.count);
+            }
         }
 
-        for (key, count) in typical {
-            if !key.measure.is_per_hospital() {
-                totals.add(key, count * self.hospitals.len() as i64);
-                continue;
-            }
-            for (id, hospital) in &self.hospitals {
+        for (id, hospital) in &self.hospitals {
+            let delay = 100_u32.saturating_add_signed(hospital.delay_percent);
+            for (&(key, wait), count) in &typical {
                 let percent = match key.measure {
                     Measure::Accepted => hospital.accepted_percent,
-                    _ => hospital.strain_percent,
+                    Measure::NoShow => delay,
+                    Measure::Waiting(_) => hospital.strain_percent,
+                    measure if measure.is_per_hospital() => hospital.strain_percent,
+                    _ => 100,
                 };
-                totals.add(Key { facility: id.0, ..key }, (count * i64::from(percent) + 50) / 100);
+                let bucket = bucket_of(u64::from(wait) * u64::from(delay) / 100);
+                let count = (count * i64::from(percent) + 50) / 100;
+                visit(Key { facility: id.0, bucket, ..key }, count);
             }
         }
     }

@@ -10,7 +10,7 @@ use std::path::PathBuf;
 const ENTRY_BYTES: usize = 12;
 
 /// Part of every checksum. Raise it when the files or the definitions change: nodes then recount.
-const VERSION: u32 = 3;
+const VERSION: u32 = 4;
 
 /// Where the files are.
 pub enum Storage {
@@ -81,6 +81,12 @@ impl Storage {
             _ => Err(error),
         })
     }
+}
+
+/// Returns the error for a file that must be derived from the journal again.
+pub fn corrupt(name: &str) -> io::Error {
+    let message = format!("{name} is missing or corrupt; recounting the journal");
+    io::Error::new(ErrorKind::InvalidData, message)
 }
 
 fn checksum(name: &str, section: &[u8]) -> u32 {

@@ -357,7 +357,15 @@ fn book(minute: u64, slots: &[(u32, u64)]) -> Vec<(u64, EventKind)> {
 
 fn end(id: u64, ending: Ending) -> EventKind {
     let commitment = CommitmentId(id);
-    EventKind::Ended { commitment, place: SLOT, number: 0, ending, person: None, start: at(0) }
+    EventKind::Ended {
+        commitment,
+        place: SLOT,
+        number: 0,
+        ending,
+        person: None,
+        start: at(0),
+        provided: AddedField(None),
+    }
 }
 
 fn join_list(person: PersonId, has_visit: Option<bool>) -> EventKind {
@@ -465,7 +473,7 @@ fn sample_history_covers_only_its_own_hospitals_before_the_records_begin() {
         load()?.select(&Country, [(FacilityId(1), clues, name)].into_iter(), scope, Day(FIRST))
     };
     assert!(select("Real", &COUNTRY).is_none());
-    assert!(select("Invented", &Scope::Facilities(vec![FacilityId(2)])).is_none());
+    assert!(select("Invented", &Scope::Facilities([FacilityId(2)].into())).is_none());
 
     let mut sum = Totals::default();
     select("Invented", &COUNTRY).expect("a history").add_to(&mut sum, Day(0)..=Day(FIRST));

@@ -5,6 +5,7 @@ use crate::catalogue::Catalogue;
 use crate::counts::{Counts, Key, Measure};
 use crate::diversion::Diversion;
 use crate::referrals::Progress;
+use crate::statements::Statements;
 use crate::visits::Visits;
 use ledger::model::{Day, Moment, OfferAnswer};
 use ledger::{Event, EventKind, ReferralEvent};
@@ -25,6 +26,8 @@ pub struct Tracker {
     diversions: BTreeMap<u32, Diversion>,
     #[prost(message, required, tag = "5")]
     visits: Visits,
+    #[prost(message, required, tag = "6")]
+    pub statements: Statements,
 }
 
 impl Tracker {
@@ -40,6 +43,7 @@ impl Tracker {
         for command in events.chunk_by(|a, b| a.revision == b.revision) {
             for event in command {
                 self.visits.apply(catalogue, event, counts);
+                self.statements.apply(day, command, event, &mut self.visits);
                 self.appointments.apply(catalogue, command, event, &mut booked, counts);
                 self.follow_referral(catalogue, command, event, &mut booked, counts);
                 self.follow_diversion(day, event, counts);
@@ -123,6 +127,7 @@ impl Tracker {
     pub fn evict(&mut self, now: Moment) {
         self.referrals.retain(|_, progress| !progress.is_final(now.seconds()));
         self.visits.evict(now.seconds());
+        self.statements.evict(now.seconds());
         self.diversions.retain(|_, diversion| !diversion.is_over(now.seconds()));
     }
 }

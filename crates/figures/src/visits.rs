@@ -33,6 +33,9 @@ struct Part {
     ending: Option<u32>,
     #[prost(uint32, tag = "8")]
     length_seconds: u32,
+    /// Whether it ended as care for another institution.
+    #[prost(bool, tag = "9")]
+    is_provided: bool,
 }
 
 impl Part {
@@ -117,6 +120,7 @@ impl Visits {
                     start: start.seconds(),
                     ending: None,
                     length_seconds: length_seconds.0.unwrap_or(ASSUMED_LENGTH_SECONDS),
+                    is_provided: false,
                 });
                 return;
             }
@@ -155,6 +159,26 @@ impl Visits {
     pub fn visit_of(&self, booking: u64) -> u64 {
         let group = self.groups.range(..=booking).next_back();
         group.and_then(|(_, group)| group.part(booking)).map_or(booking, |part| part.visit)
+    }
+
+    /// Notes whether a booking ended as care for another institution. The slots of one visit at one
+    /// facility share a line, so this returns that line's folio unless another of them supports it.
+    pub fn set_provided(&mut self, booking: u64, is_provided: bool) -> Option<u64> {
+        let Some((_, group)) = self.groups.range_mut(..=booking).next_back() else {
+            return Some(booking);
+        };
+        let Some(part) = group.parts.iter_mut().find(|part| part.booking == booking) else {
+            return Some(booking);
+        };
+        part.is_provided = is_provided;
+
+        let own = *part;
+        let shared =
+            || group.parts.iter().filter(|it| it.visit == own.visit && it.facility == own.facility);
+        if shared().any(|it| it.is_provided && it.booking != booking) {
+            return None;
+        }
+        shared().map(|it| it.booking).min()
     }
 
     /// Forgets the groups whose outcomes can no longer be corrected.

@@ -90,3 +90,9 @@ pub const LICENCE_DIGITS_MAX: usize = 10;
 
 /// The smallest count that a report discloses, other than zero. Fewer patients could be recognised.
 pub const REPORT_COUNT_MIN: u32 = 5;
+
+/// The most days in a comparison of hospitals: a quarter. It reads each hospital's daily counts.
+pub const COMPARISON_DAYS_MAX: u16 = 92;
+
+/// The most lines in a page of a statement: about 1 MB. A month can have millions.
+pub const STATEMENT_PAGE_SIZE_MAX: usize = 10_000;

@@ -341,7 +341,11 @@ pub(super) const ACCESS_TABLE: &[(&str, &[Row])] = &[
         (STAFF_READS.needing(PLACES), &["GetEmergencyQueue"]),
         (FACILITY_REPORTS.needing(INTAKE), &["SetEmergencyRate"]),
     ]),
-    ("ReportService", &[(STAFF_READS.needing(ADMINISTRATION), &["GetReport"])]),
+    ("ReportService", &[
+        (STAFF_READS.needing(ADMINISTRATION), &[
+            "GetReport", "GetComparison", "GetStatement", "ListStatementLines",
+        ]),
+    ]),
     ("SettingsService", &[
         (cluster_admin_rule([N, N, N, N, A, A]), &["GetSettings", "GetIdentityKeys"]),
         (

@@ -1,6 +1,8 @@
 ### Directors' figures: the service, its table and `cupo report`.
 
-report-institution-unknown = must be an institution of the catalogue; leave it empty for all
+report-institution-unknown = must be an institution in the catalogue; check its code
+report-month-invalid = must be a month such as { $current }, and not a later one
+report-period-too-long = a comparison covers at most { $max } days; choose a later day
 report-first-date-too-late = must be { $last } or earlier, because the period ends then
 report-records-begin = The records begin on { $day }.
 report-sample-history = Sample history: the figures up to { $day } are invented.

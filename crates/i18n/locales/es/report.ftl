@@ -1,6 +1,8 @@
 ### Directors' figures: the service, its table and `cupo report`.
 
-report-institution-unknown = debe ser una institución del catálogo; déjalo vacío para incluir todas
+report-institution-unknown = debe ser una institución del catálogo; revisa su clave
+report-month-invalid = debe ser un mes como { $current }, y no posterior a ese
+report-period-too-long = una comparación abarca como máximo { $max } días; elige un día posterior
 report-first-date-too-late = debe ser { $last } o antes, porque ese día termina el periodo
 report-records-begin = Los registros comienzan el { $day }.
 report-sample-history = Historial de muestra: las cifras hasta el { $day } son inventadas.

@@ -1,7 +1,9 @@
 //! The report service: figures for directors.
 
+mod comparison;
 mod period;
 mod rows;
+mod statements;
 mod suppression;
 
 use super::occupancy::selection::parse_region;
@@ -11,10 +13,10 @@ use crate::errors::ApiError;
 use crate::index_wait::require_whole_journal;
 use crate::limits::{FIGURES_STEP, REPORT_WAIT_MAX};
 use crate::state::GatewayState;
-use figures::{Recorder, SampleHistory, Scope, Totals};
+use figures::{Recorder, SampleHistory, SampleSelection, Scope, Totals};
 use geography::STATES;
 use ledger::View;
-use ledger::model::{Day, FacilityId, Moment};
+use ledger::model::{Day, FacilityId, InstitutionCode, Moment};
 use occupancy::Region;
 use period::Period;
 use replica::Instant;
@@ -34,6 +36,10 @@ pub(crate) struct ReportHandler(pub Arc<GatewayState>);
 impl ReportService for ReportHandler {
     unary! {
         get_report(&GetReportRequest) -> GetReportResponse = get_report;
+        get_comparison(&GetComparisonRequest) -> GetComparisonResponse = comparison::get;
+        get_statement(&GetStatementRequest) -> GetStatementResponse = statements::get;
+        list_statement_lines(&ListStatementLinesRequest) -> ListStatementLinesResponse =
+            statements::list_lines;
     }
 }
 
@@ -54,25 +60,30 @@ async fn get_report(
     input: &v1::GetReportRequest,
 ) -> Result<v1::GetReportResponse, ApiError> {
     let view = gateway.read(call, input.consistency.as_ref()).await?;
-    let now = gateway.now(&view);
-    let (scope, display_name) = parse_scope(&view, &call.caller, input)?;
-    let period = Period::parse(&input.first_date, &input.last_date, Day::from_moment(now))?;
+    let query = Query::parse(gateway, call, &view, input)?;
+    read_figures(gateway, view, move |recorder, view| query.run(recorder, view)).await
+}
+
+/// Calls `read` once this node's figures include everything in `view`.
+async fn read_figures<T: Send + 'static>(
+    gateway: &GatewayState,
+    view: Arc<View>,
+    read: impl FnOnce(&mut Recorder, &View) -> io::Result<T> + Clone + Send + 'static,
+) -> Result<T, ApiError> {
     let data = gateway.settings.data_directory.as_deref();
-    let data_directory = data.map(Path::to_path_buf);
-    let query = Query { scope, display_name, period, caller: call.caller, now, data_directory };
     let requested = view.revision().0;
     drop(view);
     require_whole_journal(gateway)?;
 
     let started = Instant::now();
     loop {
-        let query = query.clone();
+        let read = read.clone();
         let step = gateway.figures.step(&gateway.replica, data, move |recorder, view| {
             let revision = recorder.revision().0;
             if revision < requested {
                 return Ok(Err(revision));
             }
-            query.run(recorder, view).map(Ok)
+            read(recorder, view).map(Ok)
         });
         let result = step.await.map_err(|error| {
             ApiError::lower_layer_failure(ErrorReason::HistoryUnavailable, error)
@@ -108,12 +119,8 @@ fn parse_scope(
     }
     let mut institution = None;
     if !input.institution.is_empty() {
-        let code = names::institution("institution", &input.institution)?;
+        let code = parse_institution(view, "institution", &input.institution)?;
         caller.acting_institution(view, Some(code))?;
-        if view.institutions().all(|(known, _)| known != code) {
-            let problem = Problem::MalformedValue(i18n::t!("report-institution-unknown").into());
-            return Err(FieldError::new("institution", problem).into());
-        }
         institution = Some(code);
     }
     let state = match region {
@@ -124,17 +131,49 @@ fn parse_scope(
     Ok((Scope::Region { state, institution }, name.to_owned()))
 }
 
+/// Parses the name of an institution that is in the catalogue.
+fn parse_institution(view: &View, field: &str, name: &str) -> Result<InstitutionCode, FieldError> {
+    let code = names::institution(field, name)?;
+    if view.institutions().all(|(known, _)| known != code) {
+        let problem = Problem::MalformedValue(i18n::t!("report-institution-unknown").into());
+        return Err(FieldError::new(field, problem));
+    }
+    Ok(code)
+}
+
 impl Query {
-    fn run(self, recorder: &mut Recorder, view: &View) -> io::Result<v1::GetReportResponse> {
-        let now = self.now.max(view.moment());
-        let first_recorded = recorder.first_day().unwrap_or(Day::from_moment(now));
+    fn parse(
+        gateway: &GatewayState,
+        call: &CallContext,
+        view: &View,
+        input: &v1::GetReportRequest,
+    ) -> Result<Self, ApiError> {
+        let now = gateway.now(view);
+        let (scope, display_name) = parse_scope(view, &call.caller, input)?;
+        let period = Period::parse(&input.first_date, &input.last_date, Day::from_moment(now))?;
+        let data_directory = gateway.settings.data_directory.as_deref().map(Path::to_path_buf);
+        Ok(Self { scope, display_name, period, caller: call.caller, now, data_directory })
+    }
+
+    /// Returns the first day that has figures and, in a demo, the invented history.
+    fn history(
+        &self,
+        recorder: &Recorder,
+        view: &View,
+    ) -> io::Result<(Day, Option<SampleSelection>)> {
+        let first_recorded = recorder.first_day().unwrap_or(Day::from_moment(self.now));
         let history = self.data_directory.as_deref().map_or(Ok(None), SampleHistory::load)?;
         let sample = history.and_then(|history| {
             let all = view.facilities_from(FacilityId(0));
             let all = all.map(|(id, it)| (id, it.clues, &*it.profile.name));
             history.select(view, all, &self.scope, first_recorded)
         });
-        let first_recorded = sample.as_ref().map_or(first_recorded, |it| *it.days.start());
+        Ok((sample.as_ref().map_or(first_recorded, |it| *it.days.start()), sample))
+    }
+
+    fn run(self, recorder: &mut Recorder, view: &View) -> io::Result<v1::GetReportResponse> {
+        let now = self.now.max(view.moment());
+        let (first_recorded, sample) = self.history(recorder, view)?;
 
         let mut add_up = |period: Period| -> io::Result<Totals> {
             let mut totals = recorder.totals(view, &self.scope, period.first..=period.last, now)?;

@@ -27,7 +27,22 @@ impl Period {
         Ok(Self { first, last })
     }
 
-    const fn days(self) -> u16 {
+    /// Parses a month as `YYYY-MM`. An empty text means the current month.
+    pub fn parse_month(text: &str, today: Day) -> Result<Self, FieldError> {
+        let current = month_text(today);
+        let month = if text.is_empty() { current.as_str() } else { text };
+        let day = |number: u8| time::parse_day("month", &format!("{month}-{number:02}")).ok();
+
+        match day(1).zip((28..=31).rev().find_map(day)) {
+            Some((first, last)) if first <= today => Ok(Self { first, last }),
+            _ => {
+                let text = t!("report-month-invalid", current);
+                Err(FieldError::new("month", Problem::MalformedValue(text)))
+            }
+        }
+    }
+
+    pub const fn days(self) -> u16 {
         self.last.0.saturating_sub(self.first.0) + 1
     }
 
@@ -55,6 +70,11 @@ impl Period {
     }
 }
 
+/// Formats a day's month as `YYYY-MM`.
+pub(super) fn month_text(day: Day) -> String {
+    time::day_text(day).chars().take("YYYY-MM".len()).collect()
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -66,6 +86,13 @@ mod tests {
             assert!(parts.len() <= usize::from(REPORT_TREND_PARTS_MAX));
             assert!(parts.iter().flat_map(|part| part.first.0..=part.last.0).eq(100..=last));
         }
+    }
+
+    #[test]
+    fn month_has_all_its_days_and_is_not_in_the_future() {
+        let days = |text| Period::parse_month(text, Day(100)).ok().map(Period::days);
+        assert_eq!(["", "2000-01", "2000-02"].map(days), [Some(30), Some(31), Some(29)]);
+        assert_eq!(["2000-05", "2000-13", "2000-1", "enero"].map(days), [None; 4]);
     }
 
     #[test]

@@ -4,6 +4,7 @@ use super::period::Period;
 use super::suppression::{self, is_small, may_be_named};
 use figures::{Share, Totals, Wait, WaitSummary};
 use ledger::model::{DeclineReason, Pathway, Specialty};
+use wire::limits::REPORT_COUNT_MIN;
 use wire::time;
 use wire::v1::{Figure, FigureCount, FigureKind};
 
@@ -31,6 +32,18 @@ pub(super) fn hospital(totals: &Totals, period: Period) -> [Figure; 3] {
         share_row(FigureKind::Unanswered, period, totals.unanswered()),
         Figure { hours: Some(hours), ..empty_row(FigureKind::Diversion, period) },
     ]
+}
+
+/// Returns the figures on which hospitals are compared.
+pub(super) fn compared(totals: &Totals, period: Period, only: Option<Specialty>) -> Vec<Figure> {
+    let mut rows = vec![
+        wait_row(FigureKind::TimeToAppointment, period, totals.wait(Wait::Appointment, only)),
+        wait_row(FigureKind::TimeToBed, period, totals.wait(Wait::Bed, None)),
+        share_row(FigureKind::NoShows, period, totals.no_shows()),
+    ];
+    rows[0].specialty = only.map_or(0, |specialty| specialty.0.into());
+    rows.extend(hospital(totals, period));
+    rows
 }
 
 /// Returns the figures by specialty, reason and pathway, already suppressed. Their order reveals
@@ -97,7 +110,14 @@ fn wait_row(kind: FigureKind, period: Period, wait: WaitSummary) -> Figure {
         unserved: Some(exact(wait.unserved)),
         ..empty_row(kind, period)
     };
-    if is_small(wait.count) { row } else { Figure { median: wait.median, p90: wait.p90, ..row } }
+    if is_small(wait.count) {
+        return row;
+    }
+
+    // A suppressed count is taken at its highest, so that the flag does not narrow it down.
+    let waiting =
+        if is_small(wait.waiting) { u64::from(REPORT_COUNT_MIN - 1) } else { wait.waiting };
+    Figure { median: wait.median, p90: wait.p90, at_least: waiting > wait.count / 2, ..row }
 }
 
 fn share_row(kind: FigureKind, period: Period, Share { count, total }: Share) -> Figure {
@@ -114,6 +134,17 @@ fn share_row(kind: FigureKind, period: Period, Share { count, total }: Share) ->
 mod tests {
     use super::*;
     use ledger::model::Day;
+
+    #[test]
+    fn median_is_a_lower_bound_if_most_patients_may_still_wait() {
+        let period = Period { first: Day(1), last: Day(1) };
+        let at_least = |(count, waiting)| {
+            let wait = WaitSummary { count, waiting, ..WaitSummary::default() };
+            wait_row(FigureKind::TimeToBed, period, wait).at_least
+        };
+        assert_eq!([(20, 11), (5, 5), (7, 4), (7, 1)].map(at_least), [true; 4]);
+        assert_eq!([(20, 10), (5, 0), (8, 4), (4, 4), (0, 0)].map(at_least), [false; 5]);
+    }
 
     #[test]
     fn percentage_never_reveals_a_suppressed_count() {

@@ -1,0 +1,166 @@
+//! Turns the care that institutions provided for each other into the lines of their statements.
+//! Lines use only what the journal says, never the catalogue, so every node derives the same ones.
+
+mod archive;
+mod gaps;
+mod line;
+
+pub use archive::STATEMENT_DELAY_SECONDS;
+pub use line::{CareKind, CareTotal, Line, LineKey, Parties};
+
+use crate::visits::Visits;
+use archive::Archive;
+use gaps::Gaps;
+use ledger::model::{CommitmentId, Day, Ending, Place};
+use ledger::{Event, EventKind, ProvidedCare};
+use prost::Message;
+use std::collections::BTreeMap;
+
+/// What preceded a moved patient's current bed. Times are Unix seconds.
+#[derive(Clone, Copy, PartialEq, Message)]
+struct Move {
+    #[prost(uint64, tag = "1")]
+    time: u64,
+    /// The facility and the parties of the former bed's line; 0 if it had none.
+    #[prost(uint32, tag = "2")]
+    facility: u32,
+    #[prost(uint64, tag = "3")]
+    parties: u64,
+    /// When the current booking ended.
+    #[prost(uint64, optional, tag = "4")]
+    ended: Option<u64>,
+    /// Whether that ending added a line.
+    #[prost(bool, tag = "5")]
+    has_line: bool,
+}
+
+impl Move {
+    fn new(event: &Event, former: Option<ProvidedCare>) -> Self {
+        Self {
+            time: event.moment.seconds(),
+            facility: former.map_or(0, |care| care.facility.0),
+            parties: former.map_or(0, parties_of),
+            ended: None,
+            has_line: false,
+        }
+    }
+}
+
+#[derive(Message)]
+pub struct Statements {
+    #[prost(message, required, tag = "1")]
+    pub archive: Archive,
+    #[prost(message, required, tag = "2")]
+    pub gaps: Gaps,
+    /// The patients who changed beds, by their current booking.
+    #[prost(btree_map = "uint64, message", tag = "3")]
+    moves: BTreeMap<u64, Move>,
+}
+
+impl Statements {
+    /// Applies one event of a command.
+    pub fn apply(&mut self, day: Day, command: &[Event], event: &Event, visits: &mut Visits) {
+        self.gaps.apply(day, event);
+
+        match event.kind {
+            EventKind::Ended { commitment, place: Place::Slot(_), provided, .. } => {
+                if let Some(care) = provided.0
+                    && let Some(folio) = visits.set_provided(commitment.0, true)
+                {
+                    self.archive.add(new_line(folio, CareKind::Visit, event, care));
+                }
+            }
+            EventKind::Ended { commitment, provided, .. } => {
+                self.end_bed(commitment, command, event, provided.0);
+            }
+            EventKind::Exchanged { commitment, provided, .. } => {
+                self.add_stay(commitment, event, provided.0);
+                self.moves.insert(commitment.0, Move::new(event, provided.0));
+            }
+            EventKind::Corrected { commitment, ended: Some(ending), .. } => {
+                let mut may_have_line = ending == Ending::Fulfilled;
+                if let Some(earlier) = self.moves.get_mut(&commitment.0) {
+                    earlier.ended = None;
+                    may_have_line = earlier.has_line;
+                }
+                if may_have_line && let Some(folio) = visits.set_provided(commitment.0, false) {
+                    self.archive.remove(folio);
+                }
+            }
+            _ => {}
+        }
+    }
+
+    fn end_bed(
+        &mut self,
+        bed: CommitmentId,
+        command: &[Event],
+        event: &Event,
+        care: Option<ProvidedCare>,
+    ) {
+        self.add_stay(bed, event, care);
+
+        // A patient who is moved again before they arrive continues from the bed before this one.
+        let next = match care {
+            Some(_) => Some(Move::new(event, care)),
+            None => self.moves.get(&bed.0).copied(),
+        };
+        if let Some(next) = next
+            && let Some(successor) = successor_in_facility(command, bed, next.facility)
+        {
+            self.moves.insert(successor.0, next);
+        }
+
+        if let Some(earlier) = self.moves.get_mut(&bed.0) {
+            earlier.ended = Some(event.moment.seconds());
+            earlier.has_line = care.is_some();
+        }
+    }
+
+    fn add_stay(&mut self, bed: CommitmentId, event: &Event, care: Option<ProvidedCare>) {
+        let Some(care) = care else { return };
+        let mut line = new_line(bed.0, CareKind::Stay, event, care);
+        if let Some(earlier) = self.moves.get(&bed.0) {
+            line.start = earlier.time;
+            if earlier.facility == care.facility.0 && earlier.parties == line.parties {
+                line.set_kind(CareKind::ContinuedStay);
+            }
+        }
+        self.archive.add(line);
+    }
+
+    /// Forgets the moves whose bookings can no longer be corrected.
+    pub fn evict(&mut self, now: u64) {
+        self.moves.retain(|_, it| it.ended.is_none_or(|end| now <= end + STATEMENT_DELAY_SECONDS));
+    }
+}
+
+fn parties_of(care: ProvidedCare) -> u64 {
+    Parties { provider: care.provider, insurer: care.insurer }.pack()
+}
+
+fn new_line(booking: u64, kind: CareKind, event: &Event, care: ProvidedCare) -> Line {
+    Line {
+        booking,
+        kind: kind.into(),
+        parties: parties_of(care),
+        start: care.start.seconds(),
+        end: event.moment.seconds(),
+        revision: event.revision.0,
+    }
+}
+
+/// Returns the bed of a facility with which a command replaces another bed.
+fn successor_in_facility(
+    command: &[Event],
+    bed: CommitmentId,
+    facility: u32,
+) -> Option<CommitmentId> {
+    let mut events = command.iter().filter(|it| it.facility.is_some_and(|id| id.0 == facility));
+    events.find_map(|event| match event.kind {
+        EventKind::Granted { commitment, place: Place::Bed(_), transferred_from, .. } => {
+            (transferred_from == Some(bed)).then_some(commitment)
+        }
+        _ => None,
+    })
+}
