@@ -116,12 +116,8 @@ pub async fn live_commitments(
                 parent: facility.clone(),
                 page_size: 1_000,
                 page_token,
-                recently_ended: false,
-                outgoing_alerts: false,
-                called_off: false,
-                earliest_time: None,
-                latest_time: None,
                 consistency: Some(Consistency { want: Some(Want::Linearizable(true)) }),
+                ..Default::default()
             };
             let list = |channel, request| async move {
                 BookingServiceClient::new(channel).list_bookings(request).await

@@ -155,9 +155,7 @@ async fn list_commitments(
             page_token,
             consistency: Some(consistency),
             recently_ended: false,
-            called_off: false,
-            earliest_time: None,
-            latest_time: None,
+            ..Default::default()
         });
         request.set_timeout(LIST_REQUEST_TIMEOUT);
         let page = client.list_bookings(request).await?.into_inner();

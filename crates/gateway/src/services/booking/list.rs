@@ -12,7 +12,7 @@ use crate::state::GatewayState;
 use calendar::schedule::moment_at_minute;
 use calendar::{DAY_MINUTES, Zone};
 use ledger::View;
-use ledger::model::{CommitmentId, FacilityId, Moment, Place};
+use ledger::model::{Commitment, CommitmentId, FacilityId, Moment, Place};
 use std::ops::Range;
 use wire::convert::commitment;
 use wire::{FieldError, InputError, Problem, names, time, v1};
@@ -71,6 +71,7 @@ pub(crate) async fn list_at_facility(
         called_off: input.called_off,
         earliest_time: input.earliest_time,
         latest_time: input.latest_time,
+        include_unresolved: input.include_unresolved,
         ..Default::default()
     };
     let filter = pagination::filter_fingerprint(&filter_request);
@@ -85,16 +86,19 @@ pub(crate) async fn list_at_facility(
         false if input.called_off => view.called_off_beds(facility),
         false => live_commitments(&view, facility),
     };
+
+    let now = gateway.now(&view);
+    let is_selected = |id, booking: &Commitment| {
+        let Some(period) = &period else { return true };
+        matches!(booking.place, Place::Slot(_))
+            && (period.contains(&view.slot_start_of(booking.place))
+                || (input.include_unresolved && is_unresolved(&view, id, booking, now)))
+    };
     let mut keys: Vec<_> = ids
         .into_iter()
         .filter_map(|id| {
-            let place = view.commitment(id)?.place;
-            if let Some(period) = &period
-                && (matches!(place, Place::Bed(_)) || !period.contains(&view.slot_start_of(place)))
-            {
-                return None;
-            }
-            let (service, _) = view.service_of(place)?;
+            let booking = view.commitment(id).filter(|booking| is_selected(id, booking))?;
+            let (service, _) = view.service_of(booking.place)?;
             Some([service.0.into(), id.0]).filter(|key| *key >= from)
         })
         .collect();
@@ -121,6 +125,15 @@ pub(crate) async fn list_at_facility(
     }
     let next_page_token = encode_page_token(&view, next, filter);
     Ok(v1::ListBookingsResponse { commitments, next_page_token, revision: view.revision().0 })
+}
+
+/// Whether an appointment awaits a new slot, the end of a dispute, or its outcome.
+fn is_unresolved(view: &View, id: CommitmentId, booking: &Commitment, now: Moment) -> bool {
+    let dispute = booking.extras.as_ref().and_then(|extras| extras.dispute.as_ref());
+    dispute.is_some_and(|reason| !reason.is_empty())
+        || view.slot_start_of(booking.place) <= now
+        || view.is_stranded(id)
+        || view.study_of(id).is_some_and(|(_, needs_rebooking)| needs_rebooking)
 }
 
 /// Returns the period in which the listed slots must start, if the request limits it.

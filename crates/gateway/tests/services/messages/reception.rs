@@ -1,12 +1,13 @@
 //! Messages about silent visits and promised times.
 
-use super::clinic::{Clinic, PHONE, messenger, slot};
+use super::clinic::{CLINIC, Clinic, PHONE, in_days, messenger, slot};
 use super::dependents::call_list;
 use super::{clinic_with_patient, close_slot};
 use ledger::Operation;
 use ledger::model::{AddedField, CommitmentId, PersonId, VisitFlags, VisitOptions};
 use ledger::operations::{CancelImported, Hold, HoldOrBook};
 use std::sync::Arc;
+use wire::v1;
 
 async fn book(clinic: &Clinic, patient: PersonId, flags: VisitFlags) -> CommitmentId {
     let hold = Hold {
@@ -45,4 +46,23 @@ async fn message_link_and_calendar_give_the_promised_time() {
     let secret = clinic.share_calendar(patient).await;
     let entries = clinic.calendar(&secret).await.expect("a valid secret");
     assert_eq!(entries[0].start_time, linked.slot_start_time);
+}
+
+#[tokio::test]
+async fn list_of_a_day_can_include_later_stranded_visits() {
+    let (clinic, patient) = clinic_with_patient().await;
+    clinic.book(patient, &[1]).await;
+    clinic.book(patient, &[5]).await;
+    clinic.apply(close_slot(5)).await;
+
+    for (include_unresolved, expected) in [(false, 0), (true, 1)] {
+        let request = v1::ListBookingsRequest {
+            parent: CLINIC.into(),
+            latest_time: wire::time::timestamp(in_days(0)),
+            include_unresolved,
+            ..Default::default()
+        };
+        let listed = clinic.world.booking().await.list_bookings(request).await.expect("list");
+        assert_eq!(listed.into_inner().commitments.len(), expected);
+    }
 }
