@@ -89,7 +89,12 @@ impl IdentifierTokens {
 
     /// Returns the person's id, or the id under which this request would register them.
     pub fn person_id(&self, view: &View, request: u128) -> PersonId {
-        self.find(view).unwrap_or_else(|| self.token.derive_person_id(request))
+        self.find(view).unwrap_or_else(|| self.new_person_id(request))
+    }
+
+    /// Returns the id under which this request would register a new person.
+    pub fn new_person_id(&self, request: u128) -> PersonId {
+        self.token.derive_person_id(request)
     }
 }
 
@@ -116,12 +121,23 @@ pub(crate) fn parse_reference(
             .map_err(|error| error.within("temporary").within(field))?
             .into(),
     };
+    tokenize(keys, &identifier).map(PersonRef::IdentifierTokens)
+}
+
+/// Replaces an identifier with its tokens.
+///
+/// # Errors
+/// If the identity keys are missing or outdated.
+pub(crate) fn tokenize(
+    keys: &KeyRing,
+    identifier: &Identifier,
+) -> Result<IdentifierTokens, ApiError> {
     let keys = keys.tokenization_keys()?;
-    let tokens = keys.all_tokens(&identifier);
+    let tokens = keys.all_tokens(identifier);
     let token = tokens.iter().find(|token| token.version == keys.current_version());
     let token = *token.expect("the tokens include one for the current key");
     let links = tokens.into_iter().map(token_to_link).collect();
-    let (status, birth_month) = match &identifier {
+    let (status, birth_month) = match identifier {
         Identifier::Curp(curp) => {
             let (year, month, _) = curp.birth_date().year_month_day();
             (PersonStatus::Registered, u16::try_from(year).ok().map(|year| (year, month)))
@@ -130,13 +146,7 @@ pub(crate) fn parse_reference(
         Identifier::Temporary(temporary) => (status_for_kind(temporary.kind()), None),
     };
     let current_link = token_to_link(token);
-    Ok(PersonRef::IdentifierTokens(IdentifierTokens {
-        current_link,
-        links,
-        status,
-        birth_month,
-        token,
-    }))
+    Ok(IdentifierTokens { current_link, links, status, birth_month, token })
 }
 
 fn token_to_link(token: Token) -> Link {

@@ -46,6 +46,7 @@ mod search;
 mod serve;
 mod services;
 mod settings;
+mod signatures;
 mod site;
 mod state;
 mod streams;

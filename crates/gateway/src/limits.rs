@@ -339,6 +339,13 @@ pub const RECENT_READS_MAX: usize = 1 << 18;
 /// browse patient records; they can instead type more of the name to narrow the search.
 pub const PATIENT_MATCHES_MAX: usize = 20;
 
+/// Maximum visits in a patient's profile: four years of monthly ones.
+pub const PROFILE_VISITS_MAX: usize = 50;
+
+/// Maximum cached search signatures. They fill a table of 105 MB, and cover the names of 70 clinics
+/// with 50,000 patients each.
+pub const SIGNATURES_MAX: usize = 3_500_000;
+
 /// The most pages of an audit trail that are read to find recent bookings. Their 10,000 events are
 /// hours of a large hospital's work, or weeks of one clerk's.
 pub(crate) const RECENT_EVENT_PAGES_MAX: usize = 20;

@@ -125,6 +125,7 @@ impl Gateway {
             monitor: Monitor::new(),
             integrity_scan: IntegrityScan::default(),
             read_audit: ReadAudit::default(),
+            signatures: Arc::default(),
             closing: closing.subscribe(),
             settings,
         };

@@ -11,6 +11,7 @@ use crate::integrity_scan::IntegrityScan;
 use crate::monitoring::Monitor;
 use crate::read_audit::ReadAudit;
 use crate::settings::Settings;
+use crate::signatures::Signatures;
 use ledger::model::{
     AddedField, CallerContext, Clues, CommitmentId, Feature, Moment, PersonId, RequestId, Revision,
 };
@@ -52,6 +53,8 @@ pub(crate) struct GatewayState {
     pub integrity_scan: IntegrityScan,
     /// The asynchronous audit log of reads.
     pub read_audit: ReadAudit,
+    /// The cache that speeds up searches for patients.
+    pub signatures: Arc<Signatures>,
     /// Becomes true when the node starts shutting down, so that open streams can end before the
     /// server stops.
     pub closing: watch::Receiver<bool>,

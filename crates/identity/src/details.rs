@@ -32,6 +32,8 @@ const PADDING_START: u8 = 0x80;
 pub enum Binding {
     /// A field of a person's details.
     Detail(PersonId, DetailField),
+    /// A facility's own copy of a person's details.
+    Registration(PersonId),
     /// A clinical note of a referral.
     Note(ReferralId),
     /// The summary of a case.
@@ -55,6 +57,7 @@ impl Binding {
     fn mac(self, key: &Hmac<Sha256>, domain: &[u8]) -> Hmac<Sha256> {
         let (kind, id) = match self {
             Self::Detail(person, field) => ([1, field as u8], person.key()),
+            Self::Registration(person) => ([1, 0], person.key()),
             Self::Note(referral) => ([9, 0], referral.0.into()),
             Self::Summary(Case::OfCommitment { commitment }) => ([2, 0], commitment.0.into()),
             Self::Summary(Case::OfReferral { referral }) => ([3, 0], referral.0.into()),

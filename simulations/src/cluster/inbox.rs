@@ -3,7 +3,7 @@
 
 use calendar::QuietHours;
 use ledger::View;
-use ledger::model::{CommitmentId, Medium, Moment, PatientMessage, PersonId, Provider};
+use ledger::model::{CommitmentId, Medium, Moment, PatientMessage, Provider};
 use notifications::channels::DeliveryError;
 use notifications::timing::Timing;
 use std::sync::atomic::Ordering::Relaxed;
@@ -66,8 +66,8 @@ impl Transport for Inbox {
     }
 
     /// A patient has no address, an e-mail address, a phone, or both.
-    fn media(&self, _: &View, patient: PersonId, _: Moment) -> u8 {
-        (patient.0.get() % 4) as u8
+    fn media(&self, _: &View, visit: &Visit<'_>, _: Moment) -> u8 {
+        (visit.person.0.get() % 4) as u8
     }
 
     fn compose(

@@ -8,8 +8,8 @@ use ledger::model::{
     NoteKind, PersonId, PhoneAttestation, Role, Sealed,
 };
 use ledger::operations::{
-    AddReferralNote, Disclosure, EnterSignInCode, IssueSignInCode, PutDetails, PutSummary,
-    RecordDisclosures, RewrapDetail, VerifyPhone,
+    AddReferralNote, Disclosure, EnterSignInCode, IssueSignInCode, PutDetails, PutRegistration,
+    PutSummary, RecordDisclosures, RewrapDetail, VerifyPhone,
 };
 use std::sync::Arc;
 
@@ -44,6 +44,16 @@ impl CommandDraft<'_> {
             clear: (0..self.rng.below(2)).map(|_| self.detail_field()).collect(),
             add_only: (0..self.rng.below(2)).map(|_| self.detail_field()).collect(),
             age: self.corrected_age(),
+        })
+    }
+
+    pub fn put_registration(&mut self) -> Operation {
+        Operation::PutRegistration(PutRegistration {
+            person: self.person_with_details(),
+            facility: self.pick_facility(),
+            copy: (!self.rng.once_in(3)).then(|| self.random_encrypted_value()),
+            remove: self.rng.once_in(5),
+            revoke_links: self.rng.once_in(8),
         })
     }
 

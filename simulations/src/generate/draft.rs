@@ -253,6 +253,7 @@ const fn authorised_role(operation: &Operation) -> Option<Role> {
         Operation::RequestReferral(_)
         | Operation::JoinWaiting(_)
         | Operation::PutDetails(_)
+        | Operation::PutRegistration(_)
         | Operation::VerifyPhone(_)
         | Operation::RewrapDetail(_)
         | Operation::PutSummary(_)

@@ -173,6 +173,7 @@ const WEIGHTED_GENERATORS: &[(u32, GenerateFn)] = &[
     (12, |draft| draft.verify_phone()),
     (24, |draft| draft.sign_in_code_operation()),
     (8, |draft| draft.rewrap_detail()),
+    (30, |draft| draft.put_registration()),
     (20, |draft| draft.put_summary()),
     (6, |draft| draft.record_disclosures()),
     (20, |draft| draft.set_intake()),

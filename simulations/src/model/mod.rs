@@ -310,6 +310,7 @@ impl Model {
             OfferPlace offer_place, BookSeries book_series, SetModality set_modality,
             CancelSeries cancel_series, TransferSeries transfer_series,
             PutDetails put_details, VerifyPhone verify_phone, RewrapDetail rewrap_detail,
+            PutRegistration put_registration,
             PutSummary put_summary, RecordDisclosures record_disclosures,
             IssueSignInCode issue_sign_in_code, EnterSignInCode enter_sign_in_code,
         }
@@ -385,6 +386,7 @@ fn required_level(operation: &Operation) -> u16 {
         Operation::LinkPerson(it) if it.grants_sign_in.0.is_some() => 11,
         Operation::RequestReferral(it) if it.summary.0.is_some() => 11,
         Operation::RequestReferral(it) if it.allow_conflict.0.is_some() => 11,
+        Operation::PutRegistration(_) => 11,
         Operation::PutDetails(it) if it.age.0.is_some() => 11,
         Operation::PutSummary(it) if it.age.0.is_some() => 11,
         Operation::Hold(it) if it.summary.0.is_some() => 11,

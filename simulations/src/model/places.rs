@@ -286,6 +286,7 @@ impl Model {
         let place = commitment.place;
         let number = commitment.number;
         self.touch_details(was.person);
+        self.register_past_patient(was.person, place, ending);
         if let Place::Bed(service) = place {
             let ward = self.services.get(&service).and_then(|service| service.ward.as_ref());
             if ward.is_some_and(|ward| self.is_accounted_for(ward, number)) {

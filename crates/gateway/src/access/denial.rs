@@ -38,9 +38,10 @@ pub(super) fn for_staff(viewer: &Viewer<'_>, resource: &Resource) -> ApiError {
             let facts: [(&str, &dyn Display); 2] = [("login", &login), ("asked", &asked)];
             ApiError::with_metadata(ErrorReason::NotYourFacility, &facts)
         }
-        Resource::Record(_) | Resource::Identity(_) | Resource::Representation(..) => {
-            not_covered("person")
-        }
+        Resource::Record(_)
+        | Resource::Identity(_)
+        | Resource::FirstCurp(..)
+        | Resource::Representation(..) => not_covered("person"),
         Resource::Death(_) | Resource::DeathInCare(..) => not_covered("death"),
         Resource::Identification(..) => not_covered("identification"),
         Resource::Feed(code) => match caller.acting_institution(view, Some(code)) {
@@ -60,6 +61,7 @@ pub(super) fn for_staff(viewer: &Viewer<'_>, resource: &Resource) -> ApiError {
         Resource::CareParties(_)
         | Resource::Diversion(_)
         | Resource::Document(..)
+        | Resource::Registration(_)
         | Resource::Case(_)
         | Resource::StudyOrder(..)
         | Resource::Note(..) => Rejection::NotYours.into(),

@@ -5,7 +5,7 @@ use super::resource::Resource;
 use super::viewer::Viewer;
 use ledger::Rejection;
 use ledger::model::{
-    Basis, Case, Feature, InstitutionCode, PersonId, Purpose, Role, Status, StudyId,
+    Basis, Case, DetailField, Feature, InstitutionCode, PersonId, Purpose, Role, Status, StudyId,
 };
 
 /// A staff member's relationship to a resource.
@@ -53,6 +53,11 @@ pub(super) enum Ground {
     CaseAuthor,
     /// The call names the person as present, and the caller's institution covers them.
     AtOwnCounter,
+    /// The caller's facility has registered the person, or had a booking of theirs.
+    Registered,
+    /// The same, for a record without an identifier. To merge it into a person whom the caller does
+    /// not cover, it must bring no contact, representative, affiliation or death.
+    RegisteredByName,
     /// A consent or order permits referral documents, the note stays in an institution that covers
     /// the person, or such an institution treats them. If the referral names no person, the caller
     /// sends the patient or has their booking.
@@ -102,6 +107,10 @@ impl Ground {
             (Self::AnyBasis, _) => viewer.treats_patient(person?),
             (Self::AtOwnCounter, _) => {
                 viewer.names(person?) && viewer.independent_basis(person?) == Ok(None)
+            }
+            (Self::Registered, _) => viewer.has_registered(person?),
+            (Self::RegisteredByName, &Resource::FirstCurp(patient, holder)) => {
+                viewer.has_registered(patient) && viewer.may_add_first_curp(patient, holder)
             }
             (Self::Feeder, &Resource::Feed(institution)) => viewer.may_feed(institution),
 
@@ -160,6 +169,23 @@ impl Viewer<'_> {
         let ids = self.view.live_commitments_of_person(person);
         let mut stays = ids.filter_map(|id| self.view.commitment(id));
         stays.any(|stay| stay.status == Status::Arrived && self.hosts(stay))
+    }
+
+    fn has_registered(&self, person: PersonId) -> bool {
+        self.facility().is_some_and(|at| self.view.registrations_at(person, at).next().is_some())
+    }
+
+    fn may_add_first_curp(&self, patient: PersonId, holder: Option<PersonId>) -> bool {
+        let Ok((_, record)) = self.view.person(patient) else { return false };
+        let has = |field| self.view.details(patient).is_some_and(|it| it.get(field).is_some());
+        let is_bare = !DetailField::CONTACTS.into_iter().any(has)
+            && self.view.representatives(patient, self.now).is_empty()
+            && record.affiliation.is_none()
+            && !record.has_died();
+
+        record.link.is_none()
+            && !record.status.is_temporary()
+            && (is_bare || self.covers(patient) && holder.is_none_or(|it| self.covers(it)))
     }
 
     fn is_provisional(&self, person: PersonId) -> bool {

@@ -241,8 +241,8 @@ pub(super) const ACCESS_TABLE: &[(&str, &[Row])] = &[
         (CLINICAL_STAFF.needing(REFERRAL_RECORDS), &["AddReferralNote", "GetReferralNotes"]),
         // Operators and auditors do not treat patients, so they see no details.
         (CLINICAL.in_session(Assurance::Counter).needing(ATTENDING), &["GetPersonDetails"]),
-        (CLINICAL_STAFF.needing(ATTENDING), &["GetPatients"]),
-        (CLINICAL_STAFF.needing(PLACES), &["SearchPatients"]),
+        (CLINICAL_STAFF.needing(ATTENDING), &["GetPatients", "GetPatientProfile"]),
+        (CLINICAL_STAFF.needing(PLACES), &["SearchPatients", "RegisterPatient", "UpdatePatient"]),
     ]),
     ("DocumentService", &[
         (RESULTS.needing(DOCUMENTS), &[

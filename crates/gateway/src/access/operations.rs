@@ -79,6 +79,7 @@ pub(crate) fn accessed_resources(view: &View, op: &Operation) -> Result<Vec<Reso
         pending_justification justification: Justify;
         facility facility: Heartbeat PublishEnvelopeKey ReadList AddService Suspend Resume;
         case case: PutSummary;
+        facility facility: PutRegistration;
         facility facility: SetEmergencyRate EditFacility AddReferralNote;
         consenting_person consent: DisputeConsent;
         calendar owner: PutCalendar;

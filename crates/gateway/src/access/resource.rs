@@ -56,6 +56,10 @@ pub(crate) enum Resource {
     StoredDetail(PersonId),
     /// A change to a stored phone or e-mail address, or its verification.
     Contact(PersonId),
+    /// What the caller's facility itself has recorded about a person.
+    Registration(PersonId),
+    /// The first CURP of a person, with the record that already has that CURP.
+    FirstCurp(PersonId, Option<PersonId>),
     /// A read of the patient of a referral, hold or booking.
     Case(Case),
     /// A read of a referral's note, which this facility wrote.
@@ -82,6 +86,8 @@ impl Resource {
             | Self::Details(person)
             | Self::MissingDetail(person)
             | Self::StoredDetail(person)
+            | Self::Registration(person)
+            | Self::FirstCurp(person, _)
             | Self::Contact(person) => Some(person),
             Self::CareParties(ref care) | Self::Diversion(ref care) => care.person,
             Self::StudyOrder(id, _) => current(view.studies().get(id)?.person),

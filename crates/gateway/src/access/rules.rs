@@ -4,7 +4,7 @@ use super::grounds::Ground::{
     self, Admitted, AdmittedUnidentified, AnyBasis, AnyDesk, AnyStaff, AskedByPatient,
     AtOwnCounter, Attending, Author, CaseAuthor, Consulted, Covers, DocumentBasis, Emergency,
     Feeder, IndependentBasis, OpenQuestion, OwnInstitution, Performing, PrescriptionBasis,
-    RecentHandover, Treating, WorksThere,
+    RecentHandover, Registered, RegisteredByName, Treating, WorksThere,
 };
 use super::resource::Resource;
 use super::session::Assurance;
@@ -172,6 +172,17 @@ const CONTACT: Rule = Rule {
     ..CLOSED
 };
 
+/// Read, correct or remove what a facility entered about its own patient.
+const REGISTRATION: Rule = Rule {
+    staff: &[Registered],
+    is_encrypted: true,
+    journal: Journal::Before(Purpose::Booking),
+    ..CLOSED
+};
+
+/// Add the CURP of a patient who was registered without one.
+const FIRST_CURP: Rule = Rule { staff: &[RegisteredByName], is_encrypted: true, ..CLOSED };
+
 /// Read a case's patient and summary.
 const CASE: Rule = Rule {
     staff: &[Treating, Consulted, CaseAuthor, AtOwnCounter],
@@ -233,6 +244,8 @@ impl Rule {
             Resource::MissingDetail(_) => &MISSING_DETAIL,
             Resource::StoredDetail(_) => &STORED_DETAIL,
             Resource::Contact(_) => &CONTACT,
+            Resource::Registration(_) => &REGISTRATION,
+            Resource::FirstCurp(..) => &FIRST_CURP,
             Resource::Case(_) => &CASE,
             Resource::Note(..) => &NOTE,
             Resource::StudyOrder(..) => &STUDY_ORDER,
@@ -264,6 +277,8 @@ pub(super) const ALL: &[Rule] = &[
     MISSING_DETAIL,
     STORED_DETAIL,
     CONTACT,
+    REGISTRATION,
+    FIRST_CURP,
     CASE,
     NOTE,
     STUDY_ORDER,

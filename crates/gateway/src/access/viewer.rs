@@ -58,6 +58,12 @@ impl<'a> Viewer<'a> {
         self.institution.or_else(|| self.caller.authentication.caller()?.vouched_by)
     }
 
+    /// Returns the facility at which a staff member works.
+    pub fn facility(&self) -> Option<FacilityId> {
+        self.institution?;
+        self.view.resolve_clues(&self.caller.facility?)
+    }
+
     /// Whether the caller acts for a facility.
     pub fn works_at(&self, facility: FacilityId) -> bool {
         self.caller.works_at(self.view, facility)

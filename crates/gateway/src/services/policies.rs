@@ -85,7 +85,11 @@ async fn put_policy(
             policy.evidence.0.take_if(|rules| *rules == EvidenceRules::DEFAULT);
         }
         if !view.level().supports(Feature::PatientDetails) {
-            policy.details_days.0.take_if(|days| *days == DETAILS_RETENTION_DAYS_DEFAULT);
+            // Earlier releases shipped 90 days.
+            policy
+                .details_days
+                .0
+                .take_if(|days| matches!(*days, 90 | DETAILS_RETENTION_DAYS_DEFAULT));
         }
         if !view.level().supports(Feature::Care) {
             policy.rules.iter_mut().for_each(|rule| rule.purposes.0 &= Purposes::BASE.0);

@@ -23,6 +23,8 @@ details-invalid-phone = must have ten digits, such as 55 1234 5678, or start wit
 details-invalid-email = must be one e-mail address, such as nombre@example.org
 details-invalid-language = must be es or en
 details-invalid-postcode = must have five digits, such as 06700
+details-consent-needs-witness = must be counter, telephone or paper
+details-has-identifier = cannot be added, because the patient already has another identifier; register them again with this CURP, and remove the wrong registration
 
 details-event-changed = personal details changed
 details-event-phone-verified = phone verified

@@ -19,6 +19,8 @@ details-invalid-phone = debe tener diez dígitos, como 55 1234 5678, o empezar c
 details-invalid-email = debe ser una sola dirección de correo, como nombre@example.org
 details-invalid-language = debe ser es o en
 details-invalid-postcode = debe tener cinco dígitos, como 06700
+details-consent-needs-witness = debe ser en ventanilla, por teléfono o en papel
+details-has-identifier = no se puede agregar, porque el paciente ya tiene otro identificador; regístrelo de nuevo con esta CURP y quite el registro equivocado
 
 details-event-changed = datos personales modificados
 details-event-phone-verified = teléfono verificado

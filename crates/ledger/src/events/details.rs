@@ -1,7 +1,7 @@
 //! Events about patient details (name, phone and so on). The events never contain the details
 //! themselves, not even encrypted, because the journal cannot be erased.
 
-use crate::model::{Case, DetailField, PersonId};
+use crate::model::{Case, DetailField, FacilityId, PersonId};
 use alloc::vec::Vec;
 
 /// A change to a person's details, or to the summary of a case (a referral, hold or booking).
@@ -36,6 +36,15 @@ pub enum DetailsEvent {
         /// Whether it stopped them.
         opted_out: bool,
     },
+    /// A facility registered a person, changed its copy of their details, or no longer lists them.
+    RegistrationChanged {
+        /// The person.
+        person: PersonId,
+        /// The facility.
+        facility: FacilityId,
+        /// Whether the registration was removed.
+        removed: bool,
+    },
 }
 
 impl DetailsEvent {
@@ -43,6 +52,7 @@ impl DetailsEvent {
     pub(crate) const fn person(&self) -> Option<PersonId> {
         match self {
             Self::DetailsChanged { person, .. }
+            | Self::RegistrationChanged { person, .. }
             | Self::PhoneVerified { person }
             | Self::DetailsDestroyed { person } => Some(*person),
             Self::SummaryChanged { .. } | Self::OptOutChanged { .. } => None,

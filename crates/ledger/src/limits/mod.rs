@@ -308,9 +308,13 @@ pub const COMMANDS_PER_ENTRY_MAX: usize = 16_384;
 /// Maximum number of people. Mexico has about 130 million, plus temporary records.
 pub const PEOPLE_MAX: u64 = 200_000_000;
 
-/// Days for which the default policy retains patient details. This covers the usual interval
-/// between two visits of a chronic patient.
-pub const DETAILS_RETENTION_DAYS_DEFAULT: u16 = 90;
+/// Days for which the default policy retains patient details. This covers a yearly check-up that is
+/// a month late.
+pub const DETAILS_RETENTION_DAYS_DEFAULT: u16 = 400;
+
+/// Maximum facilities that list one person as their patient. Few people use more than three. Beyond
+/// it, the least recently used is evicted.
+pub const REGISTRATIONS_PER_PERSON_MAX: usize = 8;
 
 /// Maximum retention of details after a person's last activity, in days: two years.
 pub const DETAILS_RETENTION_DAYS_MAX: u16 = 730;

@@ -88,7 +88,7 @@ pub use people::death::{
 };
 pub use people::details::{
     Case, CaseSummary, Detail, DetailField, Encrypted, InitialSummary, PersonDetails,
-    PhoneAttestation,
+    PhoneAttestation, Registration, Registrations,
 };
 pub use people::envelope::{Envelope, EnvelopeKey, EnvelopeKeys, Fingerprint, Sealed};
 pub use people::identification::Identification;

@@ -99,6 +99,7 @@ pub use people::link_person::LinkPerson;
 pub use people::merge_persons::MergePersons;
 pub use people::publish_envelope_key::PublishEnvelopeKey;
 pub use people::put_details::{PutDetails, RewrapDetail, VerifyPhone};
+pub use people::put_registration::PutRegistration;
 pub use people::put_summary::PutSummary;
 pub use people::record_death::RecordDeath;
 pub use people::record_disclosures::{Disclosure, RecordDisclosures};

@@ -118,6 +118,8 @@ macro_rules! each_operation {
     143 PutSummary: STAFF, PatientDetails;
     /// Record in the journal a read of several people's details or case summaries.
     144 RecordDisclosures: STAFF_AND_PATIENTS, PatientDetails;
+    /// Add, replace or remove a person's registration at a facility.
+    145 PutRegistration: STAFF, FacilityPatients;
     /// Record a consent.
     70 GrantConsent: STAFF_AND_PATIENTS, Base;
     /// Revoke a consent.

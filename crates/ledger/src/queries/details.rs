@@ -2,7 +2,8 @@
 
 use crate::ledger::Ledger;
 use crate::model::{
-    Case, CaseSummary, InstitutionCode, Moment, PersonDetails, PersonId, PhoneAttestation,
+    Case, CaseSummary, FacilityId, InstitutionCode, Moment, PersonDetails, PersonId,
+    PhoneAttestation, Registration,
 };
 
 impl Ledger {
@@ -21,6 +22,25 @@ impl Ledger {
         }
         let (person, _) = self.person(person).ok()?;
         self.state().details.get(person)
+    }
+
+    /// Iterates over a person's registrations at a facility and at those merged into it.
+    pub fn registrations_at(
+        &self,
+        person: PersonId,
+        facility: FacilityId,
+    ) -> impl Iterator<Item = &Registration> {
+        let all = self.details(person).into_iter().flat_map(PersonDetails::registrations);
+        all.filter(move |it| self.surviving_facility(it.facility) == facility)
+    }
+
+    /// Iterates over the people who are registered at a facility or at one merged into it.
+    pub fn registered_patients(&self, facility: FacilityId) -> impl Iterator<Item = PersonId> {
+        let has_aliases = self.facility(facility).is_some_and(|it| !it.aliases.is_empty());
+        let lists = self.state().details.by_facility.iter().filter(move |(id, _)| {
+            **id == facility || has_aliases && self.surviving_facility(**id) == facility
+        });
+        lists.flat_map(|(_, patients)| patients.iter().copied())
     }
 
     /// Whether a person has a phone whose verification still counts.

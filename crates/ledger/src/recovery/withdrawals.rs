@@ -70,7 +70,9 @@ impl Withdrawal {
             }
             EventKind::EnvelopeShredded { .. }
             | EventKind::Details(
-                DetailsEvent::DetailsChanged { .. } | DetailsEvent::SummaryChanged { .. },
+                DetailsEvent::DetailsChanged { .. }
+                | DetailsEvent::RegistrationChanged { .. }
+                | DetailsEvent::SummaryChanged { .. },
             ) => Self::PersonalData,
             EventKind::PersonDied { .. } => Self::Death,
             EventKind::Care(event) => return Self::from_care_change(event.change),
@@ -342,6 +344,9 @@ impl ApplyContext<'_> {
                         details.set(*field, newest.and_then(|newest| newest.get(*field)));
                     }
                 });
+            }
+            EventKind::Details(DetailsEvent::RegistrationChanged { person, facility, .. }) => {
+                self.copy_registration(*person, *facility, latest);
             }
             EventKind::Details(DetailsEvent::OptOutChanged { .. }) => {
                 self.state.opt_outs = latest.opt_outs.clone();

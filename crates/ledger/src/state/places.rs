@@ -349,6 +349,7 @@ impl ApplyContext<'_> {
         self.state.ended.insert(self.state.next_ended, id);
         self.state.next_ended += 1;
         self.state.details.touch(person, moment);
+        self.register_past_patient(person, facility, ending);
         let ended =
             EventKind::Ended { commitment: id, place, number, ending, person, start, provided };
         self.emit(Some(facility), ended);

@@ -368,7 +368,7 @@ impl Restorer {
         details: PersonDetails,
     ) -> Result<(), RestoreError> {
         let ascends = self.details.last().is_none_or(|(previous, _)| *previous < person);
-        ensure_valid("details", person.key() as u64, ascends && !details.fields.is_empty())?;
+        ensure_valid("details", person.key() as u64, ascends && !details.is_empty())?;
         if self.details.len() == PEOPLE_PER_BATCH {
             self.state.details.load(self.details.drain(..));
         }
@@ -485,7 +485,7 @@ impl Restorer {
         self.state.people.load(self.people.into_iter());
         self.state.people.rebuild_indexes();
         self.state.details.load(self.details.into_iter());
-        self.state.details.rebuild_expiry_index();
+        self.state.details.rebuild_indexes();
         self.state.legal_bases.rebuild_person_index();
         let commitments = &self.state.commitments;
         let live = || commitments.iter_from(0).filter(|(_, item)| item.status.is_live());

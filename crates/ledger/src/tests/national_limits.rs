@@ -8,6 +8,7 @@ const DAILY_VISITS: u64 = 1_200_000;
 /// The daily number of consents, of studies and of documents.
 const TENTH_OF_VISITS: u64 = DAILY_VISITS / 10;
 const DAILY_TRANSFERS: u64 = 28_000;
+const POPULATION: u64 = 130_000_000;
 const WAIT_DAYS: u64 = 21;
 const ENVELOPE_BYTES: u64 = 4_096;
 
@@ -16,6 +17,7 @@ fn tables_hold_half_as_much_again_as_the_country_needs() {
     let level = FeatureLevel::NEWEST;
     let booking_days = WAIT_DAYS + OUTCOME_WINDOW_SECONDS / DAY_SECONDS;
     let details_days = WAIT_DAYS + u64::from(DETAILS_RETENTION_DAYS_DEFAULT);
+    let patients = POPULATION.min(DAILY_VISITS * details_days * 10 / 22);
     let line_days = u64::from(LINE_DAYS_MAX) + LINE_RETENTION_SECONDS / DAY_SECONDS;
     let document_days = DOCUMENT_RETENTION_SECONDS / DAY_SECONDS;
     let request_days = DOCUMENT_REQUEST_SECONDS / DAY_SECONDS;
@@ -24,7 +26,7 @@ fn tables_hold_half_as_much_again_as_the_country_needs() {
     let cases = [
         ("bookings", DAILY_VISITS * booking_days, COMMITMENTS_MAX),
         ("ended", 300_000 * CORRECTION_WINDOW_SECONDS / 3_600, ENDED_COMMITMENTS_MAX.at(level)),
-        ("details", DAILY_VISITS * details_days * 10 / 22, PEOPLE_WITH_DETAILS_MAX.at(level)),
+        ("details", patients, PEOPLE_WITH_DETAILS_MAX.at(level)),
         ("ten years of consents", TENTH_OF_VISITS * 3_653, CONSENTS_MAX.at(level)),
         ("referrals", (DAILY_TRANSFERS + 40_000) * 30, REFERRALS_MAX.at(level)),
         ("envelopes", DAILY_TRANSFERS * WAIT_DAYS, ENVELOPES_MAX.at(level)),

@@ -7,7 +7,7 @@
 //! one. Patient details and case summaries depend on the key that encrypted them.
 
 use ledger::View;
-use ledger::model::Link;
+use ledger::model::{Encrypted, Link, PersonDetails};
 use std::collections::{BTreeMap, BTreeSet};
 use std::num::NonZeroU8;
 
@@ -62,9 +62,9 @@ pub fn compare_fingerprints(
             fit.missing.get_or_insert((version, 0)).1 += 1;
         }
     }
-    let details = view.all_details().flat_map(|(person, details)| {
-        details.fields.iter().map(move |detail| (Some(person), &detail.value))
-    });
+    let details = view
+        .all_details()
+        .flat_map(|(person, details)| details.values().map(move |value| (Some(person), value)));
     let summaries = view.all_case_summaries().map(|(_, summary)| (summary.person, &summary.value));
     let mut unreadable = BTreeMap::new();
     let values = details.chain(summaries).map(|(person, value)| (person, value.key_version()));
@@ -108,8 +108,8 @@ pub fn count_dependents(view: &View) -> BTreeMap<u8, KeyDependents> {
         // be counted twice.
         let is_survivor = view.person(id).is_ok_and(|(survivor, _)| survivor == id);
         let details = if is_survivor { view.details(id) } else { None };
-        let fields = details.into_iter().flat_map(|details| &details.fields);
-        let details = fields.map(|detail| detail.value.key_version());
+        let details =
+            details.into_iter().flat_map(PersonDetails::values).map(Encrypted::key_version);
         for version in tokens.chain(details).collect::<BTreeSet<u8>>() {
             counts.entry(version).or_default().people += 1;
         }

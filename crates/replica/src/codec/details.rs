@@ -5,18 +5,22 @@ use super::value::enum_values;
 use ledger::DetailsEvent;
 use ledger::model::{
     Case, CaseSummary, CitizenSession, Detail, DetailField, InitialSummary, PersonDetails,
-    PhoneAttestation, SignInCode,
+    PhoneAttestation, Registration, Registrations, SignInCode,
 };
 use ledger::operations::{
-    Disclosure, EnterSignInCode, IssueSignInCode, PutDetails, PutSummary, RecordDisclosures,
-    RewrapDetail, VerifyPhone,
+    Disclosure, EnterSignInCode, IssueSignInCode, PutDetails, PutRegistration, PutSummary,
+    RecordDisclosures, RewrapDetail, VerifyPhone,
 };
 
 messages! {
     Detail { 1 one field, 2 one value }
     PersonDetails {
-        1 many fields, 2 one phone_verified, 3 one last_used, 20 added phone_attestation
+        1 many fields, 2 one phone_verified, 3 one last_used, 20 added phone_attestation,
+        21 added registrations
     }
+    Registrations { 1 many all }
+    Registration { 1 one facility, 2 maybe copy }
+    PutRegistration { 1 one person, 2 one facility, 3 maybe copy, 4 one remove, 5 one revoke_links }
     PhoneAttestation { 1 maybe institution, 2 maybe sole_witness, 3 one proves_identity }
     CaseSummary { 1 maybe person, 2 one written_for, 3 one value, 10 added request }
     InitialSummary { 1 one request, 2 one value }
@@ -49,6 +53,7 @@ choices! {
         3 DetailsDestroyed { 1 one person },
         4 SummaryChanged { 1 one case },
         20 OptOutChanged { 1 one opted_out },
+        21 RegistrationChanged { 1 one person, 2 one facility, 3 one removed },
     }
 }
 

@@ -105,7 +105,9 @@ fn details_change(
     base_change: impl Fn(Kind) -> v1::PersonChange,
 ) -> v1::PersonChange {
     match event {
-        DetailsEvent::DetailsChanged { .. } => base_change(Kind::DetailsChanged),
+        DetailsEvent::DetailsChanged { .. } | DetailsEvent::RegistrationChanged { .. } => {
+            base_change(Kind::DetailsChanged)
+        }
         DetailsEvent::PhoneVerified { .. } => base_change(Kind::PhoneVerified),
         DetailsEvent::DetailsDestroyed { .. } => base_change(Kind::DetailsDestroyed),
         DetailsEvent::OptOutChanged { opted_out: true } => base_change(Kind::PhoneOptedOut),

@@ -18,7 +18,7 @@ pub use sender::report_failure;
 pub use worker::run;
 
 use ledger::View;
-use ledger::model::{Medium, Moment, PatientMessage, PersonId, Provider};
+use ledger::model::{Medium, Moment, PatientMessage, Provider};
 use notifications::channels::DeliveryError;
 use notifications::timing::Timing;
 use std::time::Duration;
@@ -43,8 +43,8 @@ pub trait Transport: Send + Sync + 'static {
         crate::limits::MESSAGE_SWEEP_PAUSE
     }
 
-    /// Returns the bit set of media that reach a patient or their representative.
-    fn media(&self, view: &View, patient: PersonId, now: Moment) -> u8;
+    /// Returns the bit set of media that reach a visit's patient or their representative.
+    fn media(&self, view: &View, visit: &Visit<'_>, now: Moment) -> u8;
 
     /// Addresses and writes a queued message; `None` if the medium no longer reaches the patient.
     fn compose(

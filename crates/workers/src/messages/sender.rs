@@ -138,7 +138,7 @@ impl<'a, T: Transport> Sender<'a, T> {
     fn prepare(&self, view: &View, id: CommitmentId) -> Option<Prepared<T::Message>> {
         let visit = Visit::for_commitment(view, id)?;
         let now = self.node.now(view);
-        let media = || self.transport.media(view, visit.person, now);
+        let media = || self.transport.media(view, &visit, now);
         let delivery = plan::sendable_message(view, &visit, self.transport.timing(), &media, now)?;
         let sequence = delivery.message.sequence;
         let backoff = self.state().deferred.get(&(id, sequence)).copied().unwrap_or_default();

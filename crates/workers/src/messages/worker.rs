@@ -150,7 +150,7 @@ fn scan(
         let visit =
             Visit::for_commitment(view, *id).filter(|it| it.id == *id || !ids.contains(&it.id));
         let Some(visit) = visit else { continue };
-        let media = || transport.media(view, visit.person, now);
+        let media = || transport.media(view, &visit, now);
         if let Some(message) = message_to_queue(view, &visit, timing, &media, now) {
             due.push(QueueMessage { commitment: visit.id, message });
         } else if let Some(delivery) = plan::sendable_message(view, &visit, timing, &media, now) {

@@ -114,6 +114,7 @@ impl Model {
         Ok(match was_revoked {
             true => Done::Withdrawn { kept: 0, released: 0, undecided: 0 },
             false => {
+                self.withdraw_registrations(operation.consent);
                 self.on_basis_ended(BasisKind::Consent, operation.consent.0, operation.bookings)
             }
         })

@@ -184,6 +184,7 @@ impl Model {
         }
 
         consent.revoked = now;
+        self.withdraw_registrations(operation.consent);
         Ok(self.on_basis_ended(BasisKind::Consent, operation.consent.0, operation.bookings))
     }
 

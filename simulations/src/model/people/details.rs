@@ -11,13 +11,13 @@ use ledger::operations::{PutDetails, PutSummary, RecordDisclosures, RewrapDetail
 use ledger::{Done, Limit, Rejection};
 use std::collections::BTreeMap;
 
-const STAFF_ROLES: &[Role] = &[Role::Desk, Role::Facility, Role::Operator];
+pub(super) const STAFF_ROLES: &[Role] = &[Role::Desk, Role::Facility, Role::Operator];
 const STAFF_AND_PATIENTS: &[Role] = &[Role::Desk, Role::Facility, Role::Operator, Role::Citizen];
 
 type DetailFields = BTreeMap<DetailField, Encrypted>;
 
 impl Model {
-    fn check_role(&self, roles: &[Role]) -> Result<(), Rejection> {
+    pub(super) fn check_role(&self, roles: &[Role]) -> Result<(), Rejection> {
         let is_allowed = self.author.is_some_and(|author| roles.contains(&author.role));
         if is_allowed { Ok(()) } else { Err(Rejection::RoleMissing) }
     }
@@ -36,17 +36,26 @@ impl Model {
         let phone = DetailField::Phone;
         let is_same_phone = self.stored_fields(person).get(&phone) == fields.get(&phone);
         let former = self.details.remove(&person);
+        let registrations = AddedField(former.as_ref().and_then(|it| it.registrations.0.clone()));
         let verified = former.filter(|former| is_same_phone && former.phone_verified);
         let phone_verified = verified.is_some();
         let phone_attestation =
             verified.map_or(AddedField(None), |former| former.phone_attestation);
         let fields: Vec<_> =
             fields.into_iter().map(|(field, value)| Detail { field, value }).collect();
-        if !fields.is_empty() {
-            self.details.insert(
-                person,
-                PersonDetails { fields, phone_verified, last_used: self.moment, phone_attestation },
-            );
+        let last_used = self.moment;
+        self.store_details(
+            person,
+            PersonDetails { fields, phone_verified, last_used, phone_attestation, registrations },
+        );
+    }
+
+    /// Stores details, or removes them if they have neither a field nor a facility's copy.
+    pub(super) fn store_details(&mut self, person: PersonId, details: PersonDetails) {
+        if details.fields.is_empty() && details.registrations().iter().all(|it| it.copy.is_none()) {
+            self.details.remove(&person);
+        } else {
+            self.details.insert(person, details);
         }
     }
 
@@ -117,6 +126,13 @@ impl Model {
         for detail in fields.filter(|detail| **detail == operation.old) {
             detail.value = operation.new.clone();
         }
+        let registrations =
+            self.details.get_mut(&person).and_then(|it| it.registrations.0.as_mut());
+        for registration in registrations.into_iter().flat_map(|it| &mut it.all) {
+            if registration.copy.as_ref() == Some(&operation.old.value) {
+                registration.copy = Some(operation.new.clone());
+            }
+        }
         Ok(Done::Empty)
     }
 
@@ -182,9 +198,10 @@ impl Model {
         let surviving = self.stored_fields(into);
         self.revoke_links_if(from, |field| surviving.contains_key(field));
         let mut fields = self.stored_fields(from);
-        if self.details.remove(&from).is_some() {
+        if let Some(duplicate) = self.details.remove(&from) {
             fields.extend(self.stored_fields(into));
             self.store_fields(into, fields);
+            self.merge_registrations(duplicate.registrations(), into);
         }
     }
 

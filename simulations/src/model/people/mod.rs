@@ -8,6 +8,7 @@ pub(crate) mod details;
 pub(crate) mod envelopes;
 mod identifications;
 pub(crate) mod ownership;
+mod registrations;
 pub(crate) mod representations;
 mod sign_in_codes;
 

@@ -3,7 +3,7 @@
 pub(crate) mod history;
 pub(crate) mod list;
 mod moves;
-mod past_appointments;
+pub(super) mod past_appointments;
 pub(super) mod recent;
 mod requests;
 mod series;

@@ -10,7 +10,7 @@ use wire::v1::ErrorReason;
 use wire::{names, time, v1};
 
 /// Returns the current state of the appointment in a history entry; `None` for a bed.
-pub(super) async fn current_state(
+pub(in crate::services) async fn current_state(
     gateway: &GatewayState,
     view: &View,
     entry: &HistoryEntry,

@@ -10,7 +10,6 @@ use crate::limits::{
 };
 use crate::pagination;
 use crate::services::catalogue::encode_page_token;
-use crate::services::details::matches;
 use crate::state::GatewayState;
 use ledger::model::{Clave, Medicine, Text};
 use ledger::operations::{PutMedicines, ReportStock};
@@ -193,4 +192,9 @@ pub(super) async fn search(
         pharmacies: pharmacies.collect(),
         revision: view.revision().0,
     })
+}
+
+/// Returns whether each word of the query is a prefix of some word of the name.
+fn matches(name: &[String], query: &[String]) -> bool {
+    query.iter().all(|start| name.iter().any(|word| word.starts_with(start)))
 }

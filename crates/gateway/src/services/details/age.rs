@@ -1,6 +1,6 @@
 //! The age and sex of a patient who needs a bed.
 
-use super::encryption::{age_years, decrypt_field};
+use super::encryption::{age_years, decrypt_field, fill_from_copies};
 use crate::access::{Authentication, Resource, Viewer};
 use crate::admission::CallContext;
 use crate::state::GatewayState;
@@ -55,6 +55,7 @@ pub(in crate::services) fn stored_age_and_sex(
             details::set_text(&mut stored, field, text);
         }
     }
+    fill_from_copies(&keys, view, person, &mut stored);
 
     let age = age_years(&stored.birth_date, now);
     if may_read {

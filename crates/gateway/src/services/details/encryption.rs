@@ -206,6 +206,50 @@ fn decrypt_plaintext(
     String::from_utf8(plaintext.or_else(|| report_unreadable(value))?).ok()
 }
 
+/// Decrypts a facility's own copy of a person's details.
+pub(super) fn decrypt_copy(
+    keys: &Keys,
+    view: &View,
+    person: PersonId,
+    value: &Encrypted,
+) -> Option<v1::PersonDetails> {
+    let mut ids = view.ids_of(person).into_iter();
+    let plaintext = ids.find_map(|id| keys.decrypt(Binding::Registration(id), value));
+    v1::PersonDetails::decode(&*plaintext.or_else(|| report_unreadable(value))?).ok()
+}
+
+pub(super) fn encrypt_copy(keys: &Keys, person: PersonId, copy: &v1::PersonDetails) -> Encrypted {
+    let value = keys.encrypt(Binding::Registration(person), &copy.encode_to_vec());
+    value.expect("a validated name, date of birth, sex and phone fit in the ledger")
+}
+
+/// Sets those of `fields` that `target` lacks from `source`.
+pub(super) fn fill(
+    target: &mut v1::PersonDetails,
+    source: &v1::PersonDetails,
+    fields: &[DetailField],
+) {
+    for &field in fields {
+        if details::text(target, field).is_empty() {
+            details::set_text(target, field, details::text(source, field).to_owned());
+        }
+    }
+}
+
+/// Takes a missing name, date of birth or sex from the facilities' copies, so that the receiver of
+/// a referral knows the patient. A copy's phone stays with its facility.
+pub(super) fn fill_from_copies(
+    keys: &Keys,
+    view: &View,
+    person: PersonId,
+    target: &mut v1::PersonDetails,
+) {
+    let values = view.details(person).into_iter().flat_map(model::PersonDetails::copies);
+    for copy in values.filter_map(|value| decrypt_copy(keys, view, person, value)) {
+        fill(target, &copy, &[DetailField::FullName, DetailField::BirthDate, DetailField::Sex]);
+    }
+}
+
 fn report_unreadable(value: &Encrypted) -> Option<Vec<u8>> {
     let key_version = value.key_version();
     tracing::error!(key_version, "cannot decrypt patient details: identity key missing or changed");
@@ -264,6 +308,7 @@ fn decrypt_details(
             details::set_text(&mut message, *field, text.to_owned());
         }
     }
+    fill_from_copies(&keys, view, person, &mut message);
     if !message.phone.is_empty()
         && let Some(attestation) = view.phone_attestation(person, gateway.now(view))
     {
@@ -303,7 +348,15 @@ pub(in crate::services) fn rewrap_operations(
         let new = keys.encrypt(Binding::Detail(person, old.field), text.as_bytes())?;
         Some(Operation::RewrapDetail(RewrapDetail { person, old: old.clone(), new }))
     };
-    outdated.filter_map(rewrap).collect()
+
+    let copies = view.details(person).into_iter().flat_map(model::PersonDetails::copies);
+    let copies = copies.filter(|value| value.key_version() < keys.current_version());
+    let rewrap_copy = |value: &Encrypted| {
+        let new = encrypt_copy(keys, person, &decrypt_copy(keys, view, person, value)?);
+        let old = Detail { field: DetailField::FullName, value: value.clone() };
+        Some(Operation::RewrapDetail(RewrapDetail { person, old, new }))
+    };
+    outdated.filter_map(rewrap).chain(copies.filter_map(rewrap_copy)).collect()
 }
 
 #[cfg(test)]

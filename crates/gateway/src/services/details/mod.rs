@@ -5,10 +5,11 @@ mod contact_source;
 mod encryption;
 mod notes;
 mod past_visits;
+pub(super) mod patients;
 mod phone_attestation;
 mod read;
+mod registration;
 mod repeated;
-mod search;
 mod sources;
 mod write;
 
@@ -17,8 +18,8 @@ pub(crate) use encryption::stored_details;
 pub(super) use encryption::{
     DetailValues, age_years, details_for_messages, phone_owner, rewrap_operations,
 };
+pub(super) use registration::facility_copy;
 pub(super) use repeated::completed_summary;
-pub(super) use search::matches;
 pub(super) use sources::{apply_curp, store_from_account, store_from_feed};
 pub(crate) use write::mark_phone_verified;
 pub(super) use write::{initial_summary, tag_contacts_of_representatives};
@@ -38,6 +39,10 @@ impl DetailsService for DetailsHandler {
         add_referral_note(&AddReferralNoteRequest) -> ChangeResponse = notes::add;
         get_referral_notes(&GetReferralNotesRequest) -> GetReferralNotesResponse = notes::get;
         get_patients(&GetPatientsRequest) -> GetPatientsResponse = read::get_patients;
-        search_patients(&SearchPatientsRequest) -> SearchPatientsResponse = search::search;
+        search_patients(&SearchPatientsRequest) -> SearchPatientsResponse = patients::search;
+        register_patient(&RegisterPatientRequest) -> RegisterPatientResponse = patients::register;
+        update_patient(&UpdatePatientRequest) -> PersonResponse = patients::update;
+        get_patient_profile(&GetPatientProfileRequest) -> GetPatientProfileResponse =
+            patients::profile;
     }
 }

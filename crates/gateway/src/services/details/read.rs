@@ -1,7 +1,8 @@
 //! Audited reads of details and summaries.
 
-use super::encryption::{age_years, decrypt_summary, details_for_viewer, stored_details};
+use super::encryption::{age_years, decrypt_summary, details_for_viewer};
 use super::past_visits::{self, PastVisit};
+use super::registration::{known_patient, own_copy, with_own_copy};
 use crate::access::{Grant, Journal, Resource, Scope, Viewer};
 use crate::admission::CallContext;
 use crate::errors::ApiError;
@@ -177,7 +178,7 @@ pub(super) async fn get_patients(
             continue;
         }
         let patients = visible.into_iter().map(|(name, _, patient)| (name.clone(), patient));
-        let withheld = cases.iter().filter(|(_, case)| case.is_withheld(&viewer));
+        let withheld = cases.iter().filter(|(_, case)| case.is_withheld(gateway, &viewer));
         return Ok(v1::GetPatientsResponse {
             withheld: withheld.map(|(name, _)| (*name).clone()).collect(),
             patients: patients.collect(),
@@ -215,9 +216,10 @@ impl Record {
 
     /// Whether the caller may not see the details of their own patient. It is false for anyone
     /// else's case, so that it reveals nothing about one.
-    fn is_withheld(self, viewer: &Viewer<'_>) -> bool {
+    fn is_withheld(self, gateway: &GatewayState, viewer: &Viewer<'_>) -> bool {
         let Self::Case(case) = self else { return false };
         viewer.treats_patient_of(case)
+            && copy_for_case(gateway, viewer, case).is_none()
             && !viewer.decide(&Resource::Case(case)).is_ok_and(|it| it.scope == Scope::Details)
     }
 
@@ -225,25 +227,20 @@ impl Record {
     /// list the phone too.
     fn patient(self, gateway: &GatewayState, viewer: &Viewer<'_>) -> Option<(Grant, v1::Patient)> {
         let view = viewer.view;
-        let access = match self {
-            Self::Case(case) => {
-                let access = viewer.decide(&Resource::Case(case)).ok()?;
-                return Some((access, patient_message(gateway, viewer, case, access)?));
-            }
-            Self::Study(id) => worklist_access(viewer, view.studies().get(id)?)?,
+        let person = match self {
+            Self::Case(case) => return case_patient(gateway, viewer, case),
+            Self::Study(id) => worklist_patient(viewer, view.studies().get(id)?)?,
             Self::PastVisit(visit) => {
                 viewer.decide(&Resource::Facility(visit.facility)).ok()?;
-                let (person, _) = view.person(visit.person).ok()?;
-                viewer.decide(&Resource::Details(person)).ok()?
+                visit.person
             }
-            Self::Line(id) => worklist_access(viewer, view.lines().get(id)?)?,
-            Self::Request(id) => worklist_access(viewer, view.document_requests().get(id)?)?,
-            Self::Attachment(id) => worklist_access(viewer, view.attachments().get(id)?)?,
+            Self::Line(id) => worklist_patient(viewer, view.lines().get(id)?)?,
+            Self::Request(id) => worklist_patient(viewer, view.document_requests().get(id)?)?,
+            Self::Attachment(id) => worklist_patient(viewer, view.attachments().get(id)?)?,
         };
 
-        let person = access.person?;
-        let full_name = stored_details(gateway, view, person)?.full_name;
-        let mut details = v1::PersonDetails { full_name, ..Default::default() };
+        let (access, known) = known_patient(gateway, viewer, person)?;
+        let mut details = v1::PersonDetails { full_name: known.full_name, ..Default::default() };
         let is_on_call_list = match self {
             Self::Line(id) => view.lines().get(id).is_some_and(|line| {
                 line.has_undelivered_message() && viewer.caller.works_at(view, line.issuer)
@@ -251,17 +248,52 @@ impl Record {
             other => matches!(other, Self::Attachment(_)),
         };
         if is_on_call_list {
-            details.phone = details_for_viewer(gateway, viewer, person)?.phone;
+            details.phone = known.phone;
         }
         Some((access, v1::Patient { details: Some(details), summary: None }))
     }
 }
 
-/// Returns the access to the patient of a row on the caller's own worklist.
-fn worklist_access(viewer: &Viewer<'_>, row: &impl Row) -> Option<Grant> {
+/// Returns the patient of a row on the caller's own worklist.
+fn worklist_patient(viewer: &Viewer<'_>, row: &impl Row) -> Option<PersonId> {
     row.facilities().find(|at| viewer.works_at(*at))?;
-    let (person, _) = viewer.view.person(row.person()).ok()?;
-    viewer.decide(&Resource::Details(person)).ok()
+    Some(row.person())
+}
+
+/// Returns what a case opens to the caller, together with their facility's own copy.
+fn case_patient(
+    gateway: &GatewayState,
+    viewer: &Viewer<'_>,
+    case: Case,
+) -> Option<(Grant, v1::Patient)> {
+    let access = viewer.decide(&Resource::Case(case)).ok();
+    let patient = access.and_then(|access| patient_message(gateway, viewer, case, access));
+    let Some((own_access, copy)) = copy_for_case(gateway, viewer, case) else {
+        return access.zip(patient);
+    };
+
+    let mut patient = patient.unwrap_or(v1::Patient { details: None, summary: None });
+    let details = with_own_copy(viewer, own_access.person?, patient.details.take(), copy);
+    let summary = patient.summary.get_or_insert_default();
+    summary.age_years = summary.age_years.or(age_years(&details.birth_date, viewer.now));
+    if summary.sex() == v1::Sex::Unspecified {
+        summary.sex = details.sex;
+    }
+    patient.details = Some(details);
+    Some((access.unwrap_or(own_access), patient))
+}
+
+/// Returns the facility's copy for one of its own cases. For any other case, a copy would reveal
+/// whose case it is.
+fn copy_for_case(
+    gateway: &GatewayState,
+    viewer: &Viewer<'_>,
+    case: Case,
+) -> Option<(Grant, v1::PersonDetails)> {
+    if !viewer.treats_patient_of(case) {
+        return None;
+    }
+    own_copy(gateway, viewer, Resource::Case(case).person(viewer.view)?)
 }
 
 /// Returns the patient's details and the case summary, as far as `access` allows; `None` if none of

@@ -81,7 +81,11 @@ async fn store_missing(
 }
 
 /// Returns the operation that stores these fields, without replacing those in `add_only`.
-fn put_details(person: PersonId, set: Vec<Detail>, add_only: &[DetailField]) -> Operation {
+pub(super) fn put_details(
+    person: PersonId,
+    set: Vec<Detail>,
+    add_only: &[DetailField],
+) -> Operation {
     Operation::PutDetails(PutDetails {
         person,
         set,
@@ -91,7 +95,7 @@ fn put_details(person: PersonId, set: Vec<Detail>, add_only: &[DetailField]) -> 
     })
 }
 
-const fn to_sex(is_female: Option<bool>) -> v1::Sex {
+pub(super) const fn to_sex(is_female: Option<bool>) -> v1::Sex {
     match is_female {
         Some(true) => v1::Sex::Female,
         Some(false) => v1::Sex::Male,

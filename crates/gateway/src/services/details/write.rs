@@ -226,7 +226,7 @@ pub(in crate::services) fn initial_summary(
 
 /// Fails with the ledger's own rejection if storing patient details is unsupported or disabled. It
 /// runs before the caller's access is checked.
-fn check_enabled(view: &View) -> Result<(), Rejection> {
+pub(super) fn check_enabled(view: &View) -> Result<(), Rejection> {
     if !view.level().supports(Feature::PatientDetails) {
         return Err(Rejection::UpgradeUnfinished { level: Feature::PatientDetails.level() });
     }

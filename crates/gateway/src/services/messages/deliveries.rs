@@ -114,6 +114,7 @@ fn delivery_status(
     let changed = if is_cancelled { booking.deadline } else { queued };
     let extras = || [booking, visit.booking].into_iter().filter_map(|it| it.extras.as_deref());
     let called = extras().filter_map(|extras| extras.called.0).max().filter(|at| *at >= changed);
+    let media = || Recipient::for_visit(gateway, view, &visit, None, now).map_or(0, |it| it.media);
     let (status, topic, updated) = match delivery {
         Some(delivery) => {
             let status = match delivery {
@@ -126,16 +127,13 @@ fn delivery_status(
             (status, Some(delivery.message.topic), delivery.updated)
         }
         None if is_silent && !is_cancelled && !is_stranded(view, id) => return None,
-        None if is_silent || Recipient::for_patient(gateway, view, visit.person, now).is_none() => {
-            (
-                DeliveryStatus::NoContact,
-                is_cancelled.then_some(Topic::Cancelled),
-                booking.granted.max(changed),
-            )
-        }
+        None if is_silent || media() == 0 => (
+            DeliveryStatus::NoContact,
+            is_cancelled.then_some(Topic::Cancelled),
+            booking.granted.max(changed),
+        ),
         None => {
             let messenger = gateway.settings.messenger.borrow().clone()?;
-            let media = || Recipient::media_for(gateway, view, visit.person, now);
             let due = plan::due_message(view, &visit, messenger.timing(), &media, now)?;
             (DeliveryStatus::Pending, Some(due.topic), now)
         }

@@ -1,13 +1,14 @@
 //! Who receives the messages about a patient.
 
 use super::opt_outs;
-use crate::services::details::{details_for_messages, stored_details};
+use crate::services::details::{details_for_messages, facility_copy, stored_details};
 use crate::state::GatewayState;
 use i18n::Language;
 use ledger::View;
 use ledger::model::{Medium, Moment, PersonId};
 use notifications::wording::first_name;
 use wire::v1;
+use workers::messages::visit::Visit;
 
 /// A person whom the cluster can send messages to.
 pub(super) struct Recipient {
@@ -31,8 +32,32 @@ impl Recipient {
         Self::ignoring_opt_out(gateway, view, patient, None, now)
     }
 
+    /// Returns who gets the messages about a visit, as if `phone` had not opted out. The last resort
+    /// is the phone that the visit's facility entered. It may be a clerk's own, so it learns only
+    /// what that facility knows.
+    pub fn for_visit(
+        gateway: &GatewayState,
+        view: &View,
+        visit: &Visit<'_>,
+        phone: Option<&str>,
+        now: Moment,
+    ) -> Option<Self> {
+        if let Some(own) = Self::ignoring_opt_out(gateway, view, visit.person, phone, now) {
+            return Some(own);
+        }
+
+        let details = facility_copy(gateway, view, visit.person, visit.facility)?;
+        let messenger = gateway.settings.messenger.borrow().clone()?;
+        let is_usable = messenger.supports(Medium::Phone)
+            && !details.phone.is_empty()
+            && view.person(visit.person).is_ok_and(|(_, person)| !person.has_died())
+            && (phone == Some(details.phone.as_str())
+                || !opt_outs::contains(gateway, view, &details.phone));
+        is_usable.then_some(Self { details, media: Medium::Phone as u8, is_representative: false })
+    }
+
     /// As [`Self::for_patient`], but as if `phone` had not opted out.
-    pub fn ignoring_opt_out(
+    fn ignoring_opt_out(
         gateway: &GatewayState,
         view: &View,
         patient: PersonId,

@@ -175,8 +175,7 @@ impl Replies {
     ) -> Option<(Visit<'a>, Language)> {
         let now = self.gateway.now(view);
         let visit = Visit::for_commitment(view, CommitmentId(number))?;
-        let recipient =
-            Recipient::ignoring_opt_out(&self.gateway, view, visit.person, Some(phone), now)?;
+        let recipient = Recipient::for_visit(&self.gateway, view, &visit, Some(phone), now)?;
         let message = visit.booking.delivery()?.message;
         let is_valid = recipient.address(Medium::Phone) == Some(phone)
             && message.media & Medium::Phone as u8 != 0

@@ -7,7 +7,7 @@ use super::{links, notices, opt_outs};
 use crate::services::patient_zone::patient_zone;
 use crate::state::GatewayState;
 use ledger::View;
-use ledger::model::{Medium, Moment, PatientMessage, PersonId, Provider, Topic};
+use ledger::model::{Medium, Moment, PatientMessage, Provider, Topic};
 use notifications::channels::DeliveryError;
 use notifications::timing::Timing;
 use notifications::wording::{Announcement, Patient, Wording};
@@ -64,8 +64,8 @@ impl Transport for Channels {
         self.gateway.settings.message_sweeps.pause
     }
 
-    fn media(&self, view: &View, patient: PersonId, now: Moment) -> u8 {
-        Recipient::media_for(&self.gateway, view, patient, now)
+    fn media(&self, view: &View, visit: &Visit<'_>, now: Moment) -> u8 {
+        Recipient::for_visit(&self.gateway, view, visit, None, now).map_or(0, |it| it.media)
     }
 
     fn compose(
@@ -76,7 +76,7 @@ impl Transport for Channels {
         medium: Medium,
         now: Moment,
     ) -> Option<OutgoingMessage> {
-        let recipient = Recipient::for_patient(&self.gateway, view, visit.person, now)?;
+        let recipient = Recipient::for_visit(&self.gateway, view, visit, None, now)?;
         let previous = visit.replaced_booking().and_then(|id| Visit::for_commitment(view, id));
         let zone_of = |visit: &Visit<'_>| patient_zone(&self.gateway, view, visit);
         let known = match &previous {

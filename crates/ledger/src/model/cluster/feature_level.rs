@@ -227,6 +227,8 @@ features! {
     InitialSummaries = 11,
     /// Free text about a patient, such as the reason for a correction, is stored encrypted.
     EncryptedText = 11,
+    /// A person's details list the facilities that registered or booked them.
+    FacilityPatients = 11,
     /// A study whose result was declined can be repeated or cancelled.
     RepeatedStudies = 11,
     /// A study's order says what to examine and why.

@@ -2,11 +2,11 @@
 
 use super::person::PersonId;
 use crate::digest::{Digester, Digestible};
-use crate::limits::ENCRYPTED_BYTES_MAX;
+use crate::limits::{ENCRYPTED_BYTES_MAX, REGISTRATIONS_PER_PERSON_MAX};
 use crate::model::added_field::AddedField;
 use crate::model::catalogue::institution::InstitutionCode;
 use crate::model::cluster::author::Author;
-use crate::model::ids::{CommitmentId, ReferralId};
+use crate::model::ids::{CommitmentId, FacilityId, ReferralId};
 use crate::model::moment::Moment;
 use crate::model::numbered::numbered;
 use alloc::sync::Arc;
@@ -80,7 +80,7 @@ pub struct Detail {
 /// The stored details of a person.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Digestible)]
 pub struct PersonDetails {
-    /// The known fields, in field order. A stored record has at least one.
+    /// The known fields, in field order.
     pub fields: Vec<Detail>,
     /// Whether the person has proved that the stored phone number is theirs.
     pub phone_verified: bool,
@@ -89,6 +89,25 @@ pub struct PersonDetails {
     pub last_used: Moment,
     /// Who verified the phone; unset if that happened below feature level 10.
     pub phone_attestation: AddedField<PhoneAttestation>,
+    /// The facilities that list the person as their patient.
+    pub registrations: AddedField<Registrations>,
+}
+
+/// A person's registrations.
+#[derive(Clone, Debug, PartialEq, Eq, Digestible)]
+pub struct Registrations {
+    /// At most one for each facility, the least recently used first. It is never empty.
+    pub all: Vec<Registration>,
+}
+
+/// The record that a facility has registered or booked a person.
+#[derive(Clone, Debug, PartialEq, Eq, Digestible)]
+pub struct Registration {
+    /// The facility.
+    pub facility: FacilityId,
+    /// The details that it entered while another institution covered the person. They are separate,
+    /// so that it can read and correct them without access to the person's own.
+    pub copy: Option<Encrypted>,
 }
 
 /// On whose word a verified phone is a person's.
@@ -108,6 +127,52 @@ impl PersonDetails {
     #[must_use]
     pub fn get(&self, field: DetailField) -> Option<&Encrypted> {
         self.fields.iter().find(|detail| detail.field == field).map(|detail| &detail.value)
+    }
+
+    /// Returns the registrations, the least recently used first.
+    #[must_use]
+    pub fn registrations(&self) -> &[Registration] {
+        self.registrations.0.as_ref().map_or(&[], |registrations| &registrations.all)
+    }
+
+    /// Iterates over the facilities' own copies.
+    pub fn copies(&self) -> impl Iterator<Item = &Encrypted> {
+        self.registrations().iter().filter_map(|registration| registration.copy.as_ref())
+    }
+
+    /// Iterates over all encrypted values: the fields and the facilities' copies.
+    pub fn values(&self) -> impl Iterator<Item = &Encrypted> {
+        self.fields.iter().map(|detail| &detail.value).chain(self.copies())
+    }
+
+    /// Whether the record has no value. Such a record is not stored.
+    #[must_use]
+    pub fn is_empty(&self) -> bool {
+        self.values().next().is_none()
+    }
+
+    pub(crate) fn registration(&self, facility: FacilityId) -> Option<&Registration> {
+        self.registrations().iter().find(|registration| registration.facility == facility)
+    }
+
+    /// Adds or replaces a registration, as the most recently used.
+    pub(crate) fn register(&mut self, registration: Registration) {
+        let all = &mut self.registrations.0.get_or_insert(Registrations { all: Vec::new() }).all;
+        all.retain(|other| other.facility != registration.facility);
+        if all.len() >= REGISTRATIONS_PER_PERSON_MAX {
+            all.remove(0);
+        }
+
+        // Most people have one, and `push` alone would allocate room for four.
+        all.reserve_exact(1);
+        all.push(registration);
+    }
+
+    pub(crate) fn unregister(&mut self, facility: FacilityId) {
+        if let Some(registrations) = &mut self.registrations.0 {
+            registrations.all.retain(|registration| registration.facility != facility);
+        }
+        self.registrations.0.take_if(|registrations| registrations.all.is_empty());
     }
 
     /// Sets or clears a field. Changing the phone number resets `phone_verified`.

@@ -41,7 +41,7 @@ pub struct Link {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Digestible, RequiredLevel)]
 #[repr(u8)]
 pub enum PersonStatus {
-    /// Identified by a national identifier.
+    /// Identified by a national identifier, or by name at a facility.
     Registered = 1,
     /// Temporary record of a newborn.
     Newborn = 2,

@@ -66,6 +66,7 @@ impl DisputeConsent {
             return Ok(Done::Withdrawn { kept: 0, released: 0, undecided: 0 });
         }
         context.revoke_consent(self.consent);
+        context.withdraw_registrations(self.consent);
         Ok(context.on_basis_lost(BasisKind::Consent, self.consent.0, self.bookings))
     }
 }

@@ -36,6 +36,7 @@ impl RevokeConsent {
         }
 
         context.revoke_consent(self.consent);
+        context.withdraw_registrations(self.consent);
         Ok(context.on_basis_lost(BasisKind::Consent, self.consent.0, self.bookings))
     }
 }

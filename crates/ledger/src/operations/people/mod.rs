@@ -10,6 +10,7 @@ pub(crate) mod link_person;
 pub(crate) mod merge_persons;
 pub(crate) mod publish_envelope_key;
 pub(crate) mod put_details;
+pub(crate) mod put_registration;
 pub(crate) mod put_summary;
 pub(crate) mod record_death;
 pub(crate) mod record_disclosures;

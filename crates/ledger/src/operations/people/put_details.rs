@@ -115,7 +115,7 @@ pub struct RewrapDetail {
     /// The person.
     pub person: PersonId,
     /// The stored detail that the caller read. If the detail has changed since, the command does
-    /// nothing.
+    /// nothing. A facility's copy is matched by its value alone.
     pub old: Detail,
     /// The same value, encrypted with the newer key.
     pub new: Encrypted,
@@ -128,6 +128,11 @@ impl RewrapDetail {
         context.state.details.update(person, |details| {
             if let Some(detail) = details.fields.iter_mut().find(|detail| **detail == self.old) {
                 detail.value = self.new.clone();
+            }
+            for registration in details.registrations.0.iter_mut().flat_map(|it| &mut it.all) {
+                if registration.copy.as_ref() == Some(&self.old.value) {
+                    registration.copy = Some(self.new.clone());
+                }
             }
         });
         Ok(Done::Empty)

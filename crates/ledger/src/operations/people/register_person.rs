@@ -14,7 +14,7 @@ pub struct RegisterPerson {
     pub person: PersonId,
     /// The registration status: registered or temporary.
     pub status: PersonStatus,
-    /// The identifier token; optional for a temporary record.
+    /// The identifier token, if the person has an identifier.
     pub link: Option<Link>,
 }
 

@@ -9,10 +9,12 @@ use crate::events::EventKind;
 use crate::events::details::DetailsEvent;
 use crate::limits::EXPIRIES_PER_ENTRY_MAX;
 use crate::model::{
-    Case, CaseSummary, CommitmentId, Day, DetailField, Moment, PersonDetails, PersonId, ServiceId,
+    Case, CaseSummary, CommitmentId, Day, DetailField, FacilityId, Moment, PersonDetails, PersonId,
+    ServiceId,
 };
 use crate::rejection::Rejection;
 use crate::state::{ApplyContext, State};
+use alloc::collections::BTreeMap;
 use alloc::vec::Vec;
 use core::num::NonZeroU128;
 use imbl::{OrdMap, OrdSet};
@@ -27,6 +29,8 @@ pub(crate) struct Details {
     people: PersistentMap<PersonDetails>,
     /// The people with details, least recently used first. Derived from `people`.
     by_last_use: OrdSet<(Moment, PersonId)>,
+    /// The people who are registered at each facility. Derived from `people`.
+    pub by_facility: OrdMap<FacilityId, OrdSet<PersonId>>,
     summaries: OrdMap<Case, CaseSummary>,
     /// The cases with a summary, by patient. Derived from `summaries`.
     cases_by_person: OrdSet<(PersonId, Case)>,
@@ -49,28 +53,43 @@ impl Details {
         records.filter_map(|(key, details)| Some((PersonId(NonZeroU128::new(key)?), details)))
     }
 
-    /// Replaces a person's details. A record without fields is not stored.
+    /// Replaces a person's details. An empty record is not stored.
     pub fn put(&mut self, person: PersonId, details: PersonDetails) {
         self.remove(person);
-        if !details.fields.is_empty() {
+        if !details.is_empty() {
+            for registration in details.registrations() {
+                self.by_facility.entry(registration.facility).or_default().insert(person);
+            }
             self.by_last_use.insert((details.last_used, person));
             self.people.insert(person.key(), details);
         }
     }
 
     /// Loads the details of people whose IDs ascend and exceed all loaded ones. Call
-    /// [`Self::rebuild_expiry_index`] after the last of them.
+    /// [`Self::rebuild_indexes`] after the last of them.
     pub fn load(&mut self, people: impl Iterator<Item = (PersonId, PersonDetails)>) {
         self.people.append(people.map(|(id, details)| (id.key(), details)));
     }
 
-    /// Builds the expiry index from the records.
-    pub fn rebuild_expiry_index(&mut self) {
+    /// Builds the indexes from the records.
+    pub fn rebuild_indexes(&mut self) {
         let mut keys = Vec::with_capacity(self.len() as usize);
         keys.extend(self.iter().map(|(id, details)| (details.last_used, id)));
         // Sorted keys all follow the same path through the tree, which stays in the CPU cache.
         keys.sort_unstable();
         self.by_last_use = keys.into_iter().collect();
+
+        let mut by_facility = BTreeMap::<FacilityId, OrdSet<PersonId>>::new();
+        for (facility, person) in self.registered() {
+            by_facility.entry(facility).or_default().insert(person);
+        }
+        self.by_facility = by_facility.into_iter().collect();
+    }
+
+    fn registered(&self) -> impl Iterator<Item = (FacilityId, PersonId)> {
+        self.iter().flat_map(|(person, details)| {
+            details.registrations().iter().map(move |it| (it.facility, person))
+        })
     }
 
     pub fn remove(&mut self, person: PersonId) -> Option<PersonDetails> {
@@ -79,10 +98,15 @@ impl Details {
         self.get(person)?;
         let details = self.people.remove(person.key())?;
         self.by_last_use.remove(&(details.last_used, person));
+        for registration in details.registrations() {
+            if let Some(patients) = self.by_facility.get_mut(&registration.facility) {
+                patients.remove(&person);
+            }
+        }
         Some(details)
     }
 
-    /// Changes a person's details, if they have any.
+    /// Changes a person's details, if they have any. It must not add or remove a registration.
     pub fn update(&mut self, person: PersonId, change: impl FnOnce(&mut PersonDetails)) {
         let is_empty = self.people.update(person.key(), |details| {
             let last_used = details.last_used;
@@ -91,7 +115,7 @@ impl Details {
                 self.by_last_use.remove(&(last_used, person));
                 self.by_last_use.insert((details.last_used, person));
             }
-            details.fields.is_empty()
+            details.is_empty()
         });
         if is_empty == Some(true) {
             self.remove(person);
@@ -114,6 +138,11 @@ impl Details {
         for detail in &duplicate.fields {
             if merged.get(detail.field).is_none() {
                 merged.set(detail.field, Some(&detail.value));
+            }
+        }
+        for registration in duplicate.registrations() {
+            if merged.registration(registration.facility).is_none_or(|own| own.copy.is_none()) {
+                merged.register(registration.clone());
             }
         }
         self.put(into, PersonDetails { last_used: now, ..merged });
@@ -177,7 +206,13 @@ impl Details {
     /// Whether the indexes match the records.
     fn is_consistent(&self) -> bool {
         let cases = self.summaries().filter_map(|(case, summary)| Some((summary.person?, case)));
+        let is_indexed = |(facility, person): (FacilityId, PersonId)| {
+            self.by_facility.get(&facility).is_some_and(|patients| patients.contains(&person))
+        };
         self.by_last_use.len() as u64 == self.len()
+            && self.registered().all(is_indexed)
+            && self.registered().count()
+                == self.by_facility.values().map(OrdSet::len).sum::<usize>()
             && self.iter().all(|(id, details)| self.by_last_use.contains(&(details.last_used, id)))
             && cases.collect::<OrdSet<_>>() == self.cases_by_person
     }
@@ -300,6 +335,10 @@ impl ApplyContext<'_> {
             DetailsEvent::DetailsChanged { person, fields } => {
                 self.clear_details(*person, fields);
                 false
+            }
+            DetailsEvent::RegistrationChanged { person, facility, removed } => {
+                details.unregister(*person, *facility);
+                *removed
             }
             DetailsEvent::PhoneVerified { .. } | DetailsEvent::OptOutChanged { .. } => false,
             DetailsEvent::DetailsDestroyed { person } => {

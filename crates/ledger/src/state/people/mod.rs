@@ -6,6 +6,7 @@ pub(crate) mod details;
 mod identifications;
 pub(crate) mod link_revocation;
 pub(crate) mod ownership;
+mod registrations;
 pub(crate) mod representations;
 pub(crate) mod revocations;
 mod separation;

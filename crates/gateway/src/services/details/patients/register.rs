@@ -1,0 +1,167 @@
+//! Registers a patient in one step, unless they seem to be registered already.
+
+use super::enrolment::{Enrolment, FIELDS, NewPatient, check_supported, plan};
+use super::query::{Query, are_alike};
+use super::roster::{Found, Roster};
+use crate::access::Viewer;
+use crate::admission::CallContext;
+use crate::errors::ApiError;
+use crate::limits::PATIENT_MATCHES_MAX;
+use crate::state::GatewayState;
+use i18n::t;
+use ledger::model::{Channel, DetailField, PersonId, RequestId};
+use ledger::{Command, Operation, Outcome, View};
+use std::sync::Arc;
+use wire::convert::{details, request};
+use wire::v1::ErrorReason;
+use wire::{FieldError, MutatingRequest, Problem, v1};
+
+pub(in crate::services::details) async fn register(
+    gateway: &GatewayState,
+    call: &CallContext,
+    input: &v1::RegisterPatientRequest,
+) -> Result<v1::RegisterPatientResponse, ApiError> {
+    let call = &call.with_author(input.author.as_ref())?;
+    gateway.while_key_is_stable(call, Box::pin(register_patient(gateway, call, input))).await
+}
+
+async fn register_patient(
+    gateway: &GatewayState,
+    call: &CallContext,
+    input: &v1::RegisterPatientRequest,
+) -> Result<v1::RegisterPatientResponse, ApiError> {
+    let request = request::parse_uuid("request_id", &input.request_id)?;
+    let details =
+        input.details.as_ref().ok_or_else(|| FieldError::new("details", Problem::Missing))?;
+    let patient = &NewPatient::parse(gateway, &input.curp, details)?;
+    let consent = parse_consent(input.consent)?;
+    gateway.migrate_tokens(call, None, patient.curp.as_ref()).await?;
+
+    let view = gateway.view_for_access_check(call, None).await?;
+    check_supported(&view)?;
+    let viewer = Viewer::new(&call.caller, None, &view, gateway.now(&view))?;
+    let roster = Roster::of(&viewer)?;
+    let enrolment = Enrolment { patient, known: None, facility: roster.facility, consent, request };
+    let person = enrolment.person(gateway, &view)?;
+    let mut response =
+        v1::RegisterPatientResponse { revision: view.revision().0, ..Default::default() };
+
+    if !input.allow_duplicate && roster.get(gateway, &viewer, person).is_none() {
+        let similar = roster.scan(gateway, &view, &Query::resembling(&details.full_name)).await;
+        let duplicates = duplicates(gateway, &viewer, &roster, patient, similar);
+        response.duplicates = disclose(gateway, call, Arc::clone(&view), &duplicates).await?;
+        if !response.duplicates.is_empty() {
+            return Ok(response);
+        }
+    }
+
+    let operations = match plan(gateway, &viewer, &enrolment) {
+        Ok((_, operations)) => operations,
+        Err(error) => {
+            if error.reason() == ErrorReason::NeedsPermission && view.person(person).is_ok() {
+                gateway.record_denial(call, &viewer, person).await;
+            }
+            return Err(error);
+        }
+    };
+    let view = apply_all(gateway, call, input, operations).await?;
+    response.revision = view.revision().0;
+
+    let registered = disclose(gateway, call, view, &[person]).await?.pop();
+    let registered = registered.ok_or(ErrorReason::OutcomeUnknown)?;
+    if let Some(stored) = &registered.details {
+        response.kept_fields = kept_fields(&patient.details, stored);
+    }
+    response.patient = Some(registered);
+    Ok(response)
+}
+
+fn parse_consent(input: i32) -> Result<Option<Channel>, FieldError> {
+    match v1::Channel::try_from(input) {
+        Ok(v1::Channel::Unspecified) => Ok(None),
+        Ok(v1::Channel::Counter) => Ok(Some(Channel::Counter)),
+        Ok(v1::Channel::Telephone) => Ok(Some(Channel::Telephone)),
+        Ok(v1::Channel::Paper) => Ok(Some(Channel::Paper)),
+        _ => Err(FieldError::inconsistent("consent", t!("details-consent-needs-witness"))),
+    }
+}
+
+/// Returns those of `similar` who are probably the new patient. Two CURPs are two people.
+fn duplicates(
+    gateway: &GatewayState,
+    viewer: &Viewer<'_>,
+    roster: &Roster,
+    new: &NewPatient,
+    similar: Vec<PersonId>,
+) -> Vec<PersonId> {
+    let is_duplicate = |Found { patient, .. }: Found| {
+        !(patient.has_curp && new.curp.is_some())
+            && patient.details.is_some_and(|stored| are_alike(&stored, &new.details))
+    };
+    let people = similar.into_iter();
+    let found = people.filter(|id| roster.get(gateway, viewer, *id).is_some_and(is_duplicate));
+    found.take(PATIENT_MATCHES_MAX).collect()
+}
+
+fn kept_fields(entered: &v1::PersonDetails, stored: &v1::PersonDetails) -> Vec<String> {
+    let is_kept = |field: &DetailField| {
+        let text = details::text(entered, *field);
+        !text.is_empty() && text != details::text(stored, *field)
+    };
+    FIELDS.into_iter().filter(is_kept).map(|it| details::field_name(it).to_owned()).collect()
+}
+
+/// Journals a read of the facility's patients, and returns those whom the caller may still see.
+async fn disclose(
+    gateway: &GatewayState,
+    call: &CallContext,
+    mut view: Arc<View>,
+    people: &[PersonId],
+) -> Result<Vec<v1::PatientMatch>, ApiError> {
+    loop {
+        let viewer = Viewer::new(&call.caller, None, &view, gateway.now(&view))?;
+        let roster = Roster::of(&viewer)?;
+        let found: Vec<_> =
+            people.iter().filter_map(|id| roster.get(gateway, &viewer, *id)).collect();
+
+        let reads: Vec<_> = found.iter().map(|found| found.access).collect();
+        let Some(newer) = gateway.record_details_reads(call, &viewer, reads).await? else {
+            return Ok(found.into_iter().map(|found| found.patient).collect());
+        };
+        view = newer;
+    }
+}
+
+/// Applies operations in order, and returns a view that shows them. Only a consent is not
+/// idempotent, so it carries the request's ID.
+pub(super) async fn apply_all(
+    gateway: &GatewayState,
+    call: &CallContext,
+    input: &(dyn MutatingRequest + Sync),
+    operations: Vec<Operation>,
+) -> Result<Arc<View>, ApiError> {
+    let id = request::parse_uuid("request_id", input.request_id())?;
+    let caller = gateway.caller_context(call)?;
+    let mut commands = Vec::new();
+    for operation in operations {
+        let is_consent = matches!(operation, Operation::GrantConsent(_));
+        commands.push(Command {
+            request: if is_consent { RequestId::Unique(id) } else { RequestId::Natural },
+            not_after: call.not_after,
+            author: call.caller.author,
+            caller,
+            policy: request::expected_policy_version(input.policy_version()),
+            operation,
+        });
+    }
+
+    let mut revision = gateway.replica.view().revision();
+    for applied in gateway.propose(&call.caller, commands, call.deadline).await? {
+        let applied = applied?;
+        if let Outcome::Rejected(rejection) = applied.outcome {
+            return Err(rejection.into());
+        }
+        revision = revision.max(applied.revision);
+    }
+    Ok(gateway.view_at_least(call, revision).await.ok_or(ErrorReason::OutcomeUnknown)?)
+}

@@ -1,0 +1,197 @@
+//! Who a facility's patients are, and what its staff see of them.
+
+use super::query::{self, Query};
+use crate::access::{Grant, Resource, Viewer};
+use crate::blocking::run_blocking;
+use crate::errors::ApiError;
+use crate::live::live_commitments;
+use crate::services::details::encryption::{age_years, decrypt_copy, decrypt_field};
+use crate::services::details::registration::{is_covered, known_patient};
+use crate::signatures::Signatures;
+use crate::state::GatewayState;
+use identity::Keys;
+use ledger::model::{Case, CommitmentId, Encrypted, FacilityId, PersonId, Referral, ReferralId};
+use ledger::{Rejection, View};
+use notifications::text::normalized_words;
+use std::collections::BTreeSet;
+use std::sync::Arc;
+use wire::convert::{details, request};
+use wire::{FieldError, Problem, names, v1};
+
+/// The people whom a facility has registered, booked or is referring.
+#[derive(Clone)]
+pub(super) struct Roster {
+    pub facility: FacilityId,
+    /// Bookings at other facilities whose patients count too.
+    pub elsewhere: BTreeSet<CommitmentId>,
+}
+
+/// A patient, with the read to journal before they are returned.
+pub(super) struct Found {
+    pub access: Grant,
+    pub patient: v1::PatientMatch,
+}
+
+impl Roster {
+    pub const fn new(facility: FacilityId) -> Self {
+        Self { facility, elsewhere: BTreeSet::new() }
+    }
+
+    /// Returns the roster of the caller's facility.
+    pub fn of(viewer: &Viewer<'_>) -> Result<Self, ApiError> {
+        let clues = viewer.caller.facility;
+        let clues = clues.ok_or_else(|| FieldError::new("x-cupo-facility", Problem::Missing))?;
+        Ok(Self::new(viewer.view.resolve_clues(&clues).ok_or(Rejection::UnknownFacility)?))
+    }
+
+    /// Returns the current IDs of everyone who may be on the roster.
+    pub fn candidates(&self, view: &View) -> Vec<PersonId> {
+        let mut bookings = live_commitments(view, self.facility);
+        bookings.extend(&self.elsewhere);
+        let booked = bookings.into_iter().filter_map(|id| view.commitment(id)?.person);
+        let referrals = view.referrals_from(ReferralId(0)).filter(|(_, it)| self.sends(view, it));
+        let active = booked.chain(referrals.filter_map(|(_, referral)| referral.person));
+
+        let mut people: Vec<_> = view.registered_patients(self.facility).collect();
+        people.extend(active.filter_map(|id| Some(view.person(id).ok()?.0)));
+        people.sort();
+        people.dedup();
+        people
+    }
+
+    /// Returns the candidates whose scanned field matches, the closest first. It checks no access.
+    pub async fn scan(
+        &self,
+        gateway: &GatewayState,
+        view: &Arc<View>,
+        query: &Query,
+    ) -> Vec<PersonId> {
+        let Ok(keys) = gateway.details_keys() else { return Vec::new() };
+        if query.is_empty() {
+            return Vec::new();
+        }
+
+        let roster = self.clone();
+        let scan = Scan {
+            keys,
+            view: Arc::clone(view),
+            signatures: Arc::clone(&gateway.signatures),
+            query: query.clone(),
+        };
+        run_blocking(move || {
+            let people = roster.candidates(&scan.view).into_iter();
+            let mut found: Vec<_> = people.filter_map(|id| Some((scan.rank(id)?, id))).collect();
+            found.sort_unstable();
+            found.into_iter().map(|(_, person)| person).collect()
+        })
+        .await
+    }
+
+    /// Returns a person if they are on the roster, and the caller may see them.
+    pub fn get(
+        &self,
+        gateway: &GatewayState,
+        viewer: &Viewer<'_>,
+        person: PersonId,
+    ) -> Option<Found> {
+        self.describe(gateway, viewer, person).ok().filter(|found| {
+            !found.patient.names.is_empty()
+                || viewer.decide(&Resource::Registration(person)).is_ok()
+        })
+    }
+
+    /// Returns what the caller may see of any person.
+    pub fn describe(
+        &self,
+        gateway: &GatewayState,
+        viewer: &Viewer<'_>,
+        person: PersonId,
+    ) -> Result<Found, ApiError> {
+        let (person, record) = viewer.view.person(person)?;
+        let known = known_patient(gateway, viewer, person);
+        let access = match &known {
+            Some((access, _)) => *access,
+            None => viewer.decide(&Resource::Details(person))?,
+        };
+
+        let details = known.map(|(_, details)| details);
+        let patient = v1::PatientMatch {
+            person: request::person_bytes(Some(person)),
+            names: self.case_names(viewer, person),
+            age_years: details.as_ref().and_then(|it| age_years(&it.birth_date, viewer.now)),
+            has_curp: record.link.is_some() && !record.status.is_temporary(),
+            deceased: record.has_died(),
+            covered: is_covered(viewer, person),
+            details,
+        };
+        Ok(Found { access, patient })
+    }
+
+    /// Returns the open referrals and live bookings that put a person on the roster.
+    fn case_names(&self, viewer: &Viewer<'_>, person: PersonId) -> Vec<String> {
+        let view = viewer.view;
+        let referrals = view.referrals_of(person).filter(|(_, it)| self.sends(view, it));
+        let ids: BTreeSet<_> = view.live_commitments_of_person(person).collect();
+        let bookings = ids.into_iter().filter_map(|commitment| {
+            let booking = view.commitment(commitment)?;
+            let (_, service) = view.service_of_commitment(booking)?;
+            let counts = service.facility == self.facility || self.elsewhere.contains(&commitment);
+            (counts && viewer.treats_patient_of(Case::OfCommitment { commitment }))
+                .then(|| names::commitment_name(booking.status, commitment))
+        });
+        referrals.map(|(id, _)| names::referral_name(id)).chain(bookings).collect()
+    }
+
+    fn sends(&self, view: &View, referral: &Referral) -> bool {
+        referral.stage.is_open()
+            && referral.origin.is_some_and(|at| view.surviving_facility(at) == self.facility)
+    }
+}
+
+/// One pass over a field of many people's details.
+struct Scan {
+    keys: Arc<Keys>,
+    view: Arc<View>,
+    signatures: Arc<Signatures>,
+    query: Query,
+}
+
+/// A value's distance from the query, and its words.
+type Rank = (u32, Vec<String>);
+
+impl Scan {
+    /// Returns the best rank among a person's own value and the facilities' copies.
+    fn rank(&self, person: PersonId) -> Option<Rank> {
+        let field = self.query.scanned_field();
+        let stored = self.view.details(person)?;
+        let own = stored.get(field).and_then(|value| {
+            self.rank_value(value, || decrypt_field(&self.keys, &self.view, person, field))
+        });
+        let copies = stored.copies().filter_map(|value| {
+            self.rank_value(value, || {
+                let copy = decrypt_copy(&self.keys, &self.view, person, value)?;
+                Some(details::text(&copy, field).to_owned())
+            })
+        });
+        copies.chain(own).min()
+    }
+
+    fn rank_value(&self, value: &Encrypted, decrypt: impl Fn() -> Option<String>) -> Option<Rank> {
+        let field = self.query.scanned_field();
+        let key = ledger::record_hash(field as u64, value);
+        let cached = self.signatures.get(key);
+        if cached.is_some_and(|signature| !self.query.may_match(signature)) {
+            return None;
+        }
+
+        let text = decrypt()?;
+        if cached.is_none() {
+            let signature = query::signature(field, &text);
+            self.signatures.insert(key, signature);
+            if !self.query.may_match(signature) {
+                return None;
+            }
+        }
+        Some((self.query.field_distance(field, &text)?, normalized_words(&text)))
+    }
+}

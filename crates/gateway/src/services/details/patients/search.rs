@@ -1,0 +1,124 @@
+//! Finds a facility's own patients.
+
+use super::enrolment::parse_curp;
+use super::profile::read_history;
+use super::query::{Query, parse_folio};
+use super::roster::{Found, Roster};
+use crate::access::{CareParties, Viewer};
+use crate::admission::CallContext;
+use crate::errors::ApiError;
+use crate::limits::PATIENT_MATCHES_MAX;
+use crate::services::booking::recent;
+use crate::state::GatewayState;
+use identity::Curp;
+use ledger::Rejection;
+use ledger::model::{Case, CommitmentId, PersonId, ReferralId};
+use notifications::text::normalized_words;
+use replica::history::HistorySubject;
+use wire::{FULL_NAME_BYTES_MAX, FieldError, Problem, v1};
+
+pub(in crate::services::details) async fn search(
+    gateway: &GatewayState,
+    call: &CallContext,
+    input: &v1::SearchPatientsRequest,
+) -> Result<v1::SearchPatientsResponse, ApiError> {
+    let text = input.query.trim();
+    if !(2..=FULL_NAME_BYTES_MAX).contains(&text.len()) {
+        let actual = text.len() as i64;
+        let max = FULL_NAME_BYTES_MAX as i64;
+        return Err(FieldError::new("query", Problem::OutOfRange { actual, min: 2, max }).into());
+    }
+    if call.caller.facility.is_none() {
+        return Err(FieldError::new("x-cupo-facility", Problem::Missing).into());
+    }
+
+    let mut view = gateway.view_for_access_check(call, None).await?;
+    let viewer = Viewer::new(&call.caller, input.author.as_ref(), &view, gateway.now(&view))?;
+    let mut roster = Roster::of(&viewer)?;
+    let mut incomplete = false;
+    if !input.facility_only {
+        // While the history is unavailable, the facility's own patients must still be found.
+        match recent::made_by(gateway, view.revision(), viewer.author).await {
+            Ok(bookings) => roster.elsewhere = bookings,
+            Err(_) => incomplete = true,
+        }
+    }
+
+    let mut query = Query::parse(text);
+    let mut identified = Vec::new();
+    if Curp::parse(text).is_ok() {
+        identified.extend(parse_curp(gateway, text)?.find(&view));
+        query = Query::default();
+    } else if let Some(folio) = parse_folio(text) {
+        identified = patients_with_folio(gateway, &viewer, folio).await;
+    }
+    let mut scanned = roster.scan(gateway, &view, &query).await;
+    scanned.retain(|person| !identified.contains(person));
+
+    loop {
+        let viewer = Viewer::new(&call.caller, input.author.as_ref(), &view, gateway.now(&view))?;
+        let mut found: Vec<_> =
+            identified.iter().filter_map(|id| roster.get(gateway, &viewer, *id)).collect();
+        found.extend(closest(
+            &query,
+            scanned.iter().filter_map(|id| roster.get(gateway, &viewer, *id)),
+        ));
+        let truncated = found.len() > PATIENT_MATCHES_MAX;
+        found.truncate(PATIENT_MATCHES_MAX);
+
+        let reads: Vec<_> = found.iter().map(|found| found.access).collect();
+        if let Some(newer) = gateway.record_details_reads(call, &viewer, reads).await? {
+            view = newer;
+            continue;
+        }
+        let matches = found.into_iter().map(|found| found.patient).collect();
+        let revision = view.revision().0;
+        return Ok(v1::SearchPatientsResponse { matches, truncated, revision, incomplete });
+    }
+}
+
+/// Returns one more patient than a response holds. It matches again on what the caller sees, so
+/// that a search cannot test a guess of a hidden value.
+fn closest(query: &Query, patients: impl Iterator<Item = Found>) -> Vec<Found> {
+    let ranked = patients.filter_map(|found| {
+        let details = found.patient.details.as_ref()?;
+        let rank = (query.distance(details)?, normalized_words(&details.full_name));
+        Some((rank, found))
+    });
+    let mut ranked: Vec<_> = ranked.take(PATIENT_MATCHES_MAX + 1).collect();
+    ranked.sort_by(|(one, _), (other, _)| one.cmp(other));
+    ranked.into_iter().map(|(_, found)| found).collect()
+}
+
+/// Returns the patients of the caller's own booking and referral with this number.
+async fn patients_with_folio(
+    gateway: &GatewayState,
+    viewer: &Viewer<'_>,
+    folio: u64,
+) -> Vec<PersonId> {
+    let view = viewer.view;
+    let commitment = CommitmentId(folio);
+    let referral = ReferralId(folio);
+    let mut people = Vec::new();
+
+    if let Some(booking) = view.commitment(commitment) {
+        let is_own = viewer.treats_patient_of(Case::OfCommitment { commitment });
+        people.extend(booking.person.filter(|_| is_own));
+    } else if view.missing_commitment_error(commitment) == Rejection::Forgotten
+        && let Ok(page) = read_history(gateway, view, HistorySubject::Commitment(commitment)).await
+    {
+        for entry in &page.entries {
+            let care = CareParties::from_events(&entry.events);
+            let is_own = care.facilities.iter().any(|at| viewer.works_at(*at));
+            people.extend(care.person.filter(|_| is_own));
+        }
+    }
+    if viewer.treats_patient_of(Case::OfReferral { referral }) {
+        people.extend(view.referral(referral).and_then(|it| it.person));
+    }
+
+    let mut people: Vec<_> =
+        people.iter().filter_map(|id| Some(view.person(*id).ok()?.0)).collect();
+    people.dedup();
+    people
+}
