@@ -28,10 +28,13 @@ pub async fn redirect_path(context: &RequestContext<'_>) -> Option<String> {
     if page.is_empty() {
         return None;
     }
-    // Without a ward, no screen stays on the board, so a request could expire unseen.
+    // Without a ward, no screen stays on the board, so an urgent request could expire unseen.
     if !context.has_beds && tabs::for_user(context).contains(&Tab::Requests) {
         let parent = context.caller.facility.clone();
-        let pending = rpc!(context, Referrals.list_offers(ListOffersRequest { parent }));
+        let pending = rpc!(
+            context,
+            Referrals.list_offers(ListOffersRequest { parent, routine: Some(false) })
+        );
         if pending.is_ok_and(|pending| !pending.offers.is_empty()) {
             return Some(context.home_path() + BOARD_URL);
         }

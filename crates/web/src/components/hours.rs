@@ -187,6 +187,15 @@ pub fn day_picker(
     days: &[v1::FreeDay],
     selected: Option<LocalDate>,
 ) -> Result<Markup, PageError> {
+    Ok(Picker::Days.form("hours", query, day_buttons(context, days, selected)?))
+}
+
+/// Returns a button for each day, which submits it as `day`.
+pub fn day_buttons(
+    context: &RequestContext<'_>,
+    days: &[v1::FreeDay],
+    selected: Option<LocalDate>,
+) -> Result<Vec<Button>, PageError> {
     let mut buttons = Vec::new();
     for day in days {
         let date = LocalDate::parse(&day.date).ok().required("date")?;
@@ -196,7 +205,7 @@ pub fn day_picker(
         buttons.push(if selected == Some(date) { button.selected(true) } else { button });
     }
 
-    Ok(Picker::Days.form("hours", query, buttons))
+    Ok(buttons)
 }
 
 /// Names a service and its facility.

@@ -58,6 +58,8 @@ pub enum Tab {
     Beds,
     /// The same board as `Beds`, for staff who only answer its requests.
     Requests,
+    /// Routine referrals.
+    Inbox,
     Status,
     Patients,
     Referrals,
@@ -86,6 +88,7 @@ impl Tab {
                 &["", "refuse", "withdraw", "count", "tap", "restore", "queue", "beds"],
             ),
             Self::Requests => (t!("web-account-requests"), &["", "refuse"]),
+            Self::Inbox => (t!("web-inbox-tab"), &["inbox"]),
             Self::Status => (t!("diversion-tab"), &["status", "suspend"]),
             Self::Patients => {
                 (t!("web-ward-tab-patients"), &["patients", "discharge", "transfer", "death"])
@@ -133,7 +136,7 @@ impl Tab {
             Self::Beds => Icon::Bed,
             Self::Status => Icon::Live,
             Self::Patients | Self::Day => Icon::People,
-            Self::Referrals => Icon::Swap,
+            Self::Referrals | Self::Inbox => Icon::Swap,
             Self::Week => Icon::Calendar,
             Self::Calls => Icon::Phone,
             Self::Schedule => Icon::Time,
@@ -191,10 +194,10 @@ pub fn start_page(context: &RequestContext<'_>) -> &'static str {
 fn ward_tabs(job: Job, is_manager: bool, has_beds: bool) -> Vec<Tab> {
     use Tab::*;
     let mut tabs = match job {
-        Job::Unspecified => vec![Beds, Status, Patients, Day, Week, Calls, Schedule, Care],
+        Job::Unspecified => vec![Beds, Status, Patients, Day, Week, Calls, Schedule, Care, Inbox],
         Job::Nurse => vec![Beds, Patients, Status, Day],
         Job::WardDoctor => vec![Beds, Patients, Referrals, Status, Studies, Documents],
-        Job::ClinicDoctor => vec![Day, Week, Requests, Referrals, Studies, Documents],
+        Job::ClinicDoctor => vec![Day, Inbox, Week, Requests, Referrals, Studies, Documents],
         Job::Receptionist => vec![Day, Week, Calls, Requests],
         Job::Pharmacist => vec![Medicines, Stock],
         Job::Laboratory => vec![Studies, Day, Documents],
@@ -214,8 +217,8 @@ fn ward_tabs(job: Job, is_manager: bool, has_beds: bool) -> Vec<Tab> {
 pub fn ward_sections(has_beds: bool) -> Vec<Tab> {
     use Tab::*;
     let tabs = vec![
-        Beds, Patients, Referrals, Status, Day, Week, Calls, Schedule, Medicines, Stock, Studies,
-        Documents, Report, Import,
+        Beds, Patients, Referrals, Inbox, Status, Day, Week, Calls, Schedule, Medicines, Stock,
+        Studies, Documents, Report, Import,
     ];
     if has_beds { tabs } else { without_beds(tabs) }
 }

@@ -22,6 +22,8 @@ struct Target {
     id: u64,
     kind: i32,
     suggest: Flag,
+    /// Whether the doctor came from the inbox, and returns to it.
+    inbox: Flag,
 }
 
 impl Target {
@@ -140,7 +142,8 @@ fn render(context: &RequestContext<'_>, view: Option<&ReferralView>, draft: &Dra
             @if is_transfer { (suggest.skip_validation()) }
         }))
     };
-    let form = ui::form("referral-note", context.fields.only(&["id", "kind"]), content);
+    let form =
+        ui::form("referral-note", context.fields.only(&["id", "kind", "inbox", "clinic"]), content);
     Page::new(&title).wide().own_heading().render(context, form)
 }
 
@@ -158,6 +161,9 @@ pub async fn submit(context: &RequestContext<'_>) -> PageResult {
         suggest(context).await
     } else if let Err(error) = save(context, kind).await {
         Err(error)
+    } else if target.inbox.is_set() {
+        let next = context.fields.only(&["clinic"]).with("done", target.id).with("sent", 1);
+        return layout::redirect(&next.to_url("inbox"));
     } else {
         let page = if kind == NoteKind::CounterReferral { "referral-return" } else { "referral" };
         return layout::redirect(&with("id", target.id).to_url(page));

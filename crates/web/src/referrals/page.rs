@@ -97,7 +97,7 @@ impl ReferralView {
         self.files = Box::pin(ReferralFiles::fetch(context, &self.item.name)).await;
     }
 
-    pub(super) fn may_write(&self, kind: NoteKind) -> bool {
+    pub fn may_write(&self, kind: NoteKind) -> bool {
         self.writable_kinds.contains(&kind)
     }
 
@@ -184,7 +184,7 @@ impl ReferralView {
         Page::new(title).own_heading().render(context, body)
     }
 
-    fn render_notes(&self, context: &RequestContext<'_>) -> Markup {
+    pub fn render_notes(&self, context: &RequestContext<'_>) -> Markup {
         html! {
             @if let Some(error) = &self.notes_error {
                 (Notice::error(t!(context, "web-referral-notes-unavailable", error)))

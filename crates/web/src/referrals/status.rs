@@ -73,10 +73,16 @@ pub fn card(context: &RequestContext<'_>, view: &ReferralView, notes: &Markup) -
         (item.escalate_time.is_some() && item.alert == 0).then(|| t!(context, "web-desk-overdue-3"))
     };
 
+    let is_open = |it: &&v1::Offer| matches!(it.answer(), OfferAnswer::Open | OfferAnswer::Agreed);
+    let proposed = item.offers.iter().find(is_open).filter(|_| item.routine);
+    let proposed = proposed.and_then(|it| Some(context.date_time(it.start_time?, &it.time_zone)));
+    let facts = facts(context, view, &context.caller.facility)
+        .with_some(t!(context, "web-inbox-proposed"), proposed);
+
     Card::new(title)
         .live("status")
         .aside(ui::optional(warning.map(Tag::warning)))
-        .body(facts(context, view, &context.caller.facility))
+        .body(facts)
         .part(html! { @if !notes.0.is_empty() { div.foot.chips { (notes) } } })
 }
 

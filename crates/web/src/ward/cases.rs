@@ -32,7 +32,11 @@ impl Cases {
         let offers = rpc_list!(
             context,
             Referrals
-                .list_offers(ListOffersRequest { parent: facility.name.clone(), consistency })
+                .list_offers(ListOffersRequest {
+                    parent: facility.name.clone(),
+                    routine: Some(false),
+                    consistency
+                })
                 .offers
         );
         let bookings = super::fetch_active_bookings(context, consistency).await?;

@@ -9,6 +9,7 @@ mod clinic;
 mod count;
 mod departure;
 mod disputes;
+mod inbox;
 mod incoming;
 mod menu;
 mod notice;
@@ -36,6 +37,8 @@ routes! {
     GET "" => board::page;
     GET "refuse" => offers::decline_form;
     POST "offer" => offers::answer;
+    GET "inbox" => inbox::page;
+    POST "inbox" => inbox::answer::submit;
     POST "acknowledge" => alerts::acknowledge;
     POST "acknowledge-incident" => alerts::acknowledge_incident;
     GET "withdraw" => departure::confirm_withdrawal;

@@ -2,10 +2,10 @@
 //! several of the facility's services.
 
 use super::cases::{self, Cases};
-use super::notice;
 use super::patient::{self, Patient};
 use super::wards::Ward;
-use crate::components::tabs::Tab;
+use super::{inbox, notice};
+use crate::components::tabs::{self, Tab};
 use crate::components::{datetime, layout, pathway, places};
 use crate::request::calls::{facility_prefix, linearizable};
 use crate::request::context::RequestContext;
@@ -20,27 +20,45 @@ use serde::Deserialize;
 use wire::names::last_segment;
 use wire::v1;
 
-/// Renders a link to the requests for appointments, which could expire unseen while a clinic's
-/// staff work on another page.
+/// Renders links to the urgent requests for appointments and to the routine ones, which could
+/// expire unseen while a clinic's staff work on another page.
 pub async fn render_appointment_alert(
     context: &RequestContext<'_>,
     facility: &v1::Facility,
 ) -> Markup {
-    let parent = facility.name.clone();
-    let pending = rpc!(context, Referrals.list_offers(ListOffersRequest { parent }));
-    let Ok(v1::ListOffersResponse { mut offers, .. }) = pending else {
+    let Ok(mut offers) = fetch_open(context, facility).await else {
         return html! { div id="requests" data-live {} };
     };
 
+    let count = offers.iter().filter(|it| it.routine).count();
+    let is_due = offers.iter().any(|it| it.routine && it.working_days_left == 0);
+    let inbox = html! { a href=(inbox::PAGE) { (t!(context, "web-inbox-pending", count)) } };
     offers.retain(|it| {
         let kind = it.need.as_ref().and_then(|need| need.kind.as_ref());
-        !matches!(kind, Some(v1::need::Kind::Bed(_)))
+        !it.routine && !matches!(kind, Some(v1::need::Kind::Bed(_)))
     });
     let offers_count = offers.chunk_by(|one, other| one.referral == other.referral).count();
     let (_, board) = Tab::Requests.link(context);
     let link =
         html! { a href=(board) { (t!(context, "web-ward-see-requests-place", offers_count)) } };
-    html! { div id="requests" data-live { @if offers_count > 0 { (Notice::warning(link)) } } }
+
+    // Reception hears of routine referrals only on their last day.
+    let has_inbox = tabs::for_user(context).contains(&Tab::Inbox);
+    html! { div id="requests" data-live {
+        @if offers_count > 0 { (Notice::warning(link)) }
+        @if is_due { (Notice::warning(inbox).advice(t!(context, "web-inbox-last-day"))) }
+        @else if count > 0 && has_inbox { p { (inbox) } }
+    } }
+}
+
+async fn fetch_open(
+    context: &RequestContext<'_>,
+    facility: &v1::Facility,
+) -> Result<Vec<v1::AskedOffer>, PageError> {
+    Ok(rpc_list!(
+        context,
+        Referrals.list_offers(ListOffersRequest { parent: facility.name.clone() }).offers
+    ))
 }
 
 /// Fetches the patients, in the order of [`Cases::offers_by_patient`].
@@ -120,7 +138,9 @@ pub fn render_answers(
             (t!(context, "web-ward-accept")) " "
             small {
                 (context.service_label(facility, &offer.service))
-                @if offer.kind() == v1::OfferKind::Held {
+                @if let Some(start) = offer.start_time {
+                    ", " (context.date_time(start, &offer.time_zone))
+                } @else if offer.kind() == v1::OfferKind::Held {
                     " (" (t!(context, "web-ward-place-held")) ")"
                 } @else if let Some(ward) = ward {
                     " (" (t!(context, "web-ward-available-offered", offered = ward.free())) ")"

@@ -73,6 +73,21 @@ pub async fn add_previews(context: &RequestContext<'_>, patients: &mut [Patient]
     drop(tokio::time::timeout(CLINICAL_PREVIEW_TIMEOUT, reads).await);
 }
 
+/// Returns the sex and age as `Hombre, 67 años`, as far as they are known.
+pub fn headline(context: &RequestContext<'_>, summary: Option<&v1::CaseSummary>) -> String {
+    let person = capitalize(match summary.map(v1::CaseSummary::sex) {
+        Some(v1::Sex::Female) => t!(context, "web-patient-female"),
+        Some(v1::Sex::Male) => t!(context, "web-patient-male"),
+        _ => t!(context, "web-ward-patient"),
+    });
+
+    match summary.and_then(|it| it.age_years) {
+        Some(0) => format!("{person}, {}", t!(context, "web-patient-age-infant")),
+        Some(years) => t!(context, "web-ward-person-aged", person, years),
+        None => person,
+    }
+}
+
 impl Patient {
     async fn add_preview(&mut self, context: &RequestContext<'_>) -> Option<()> {
         let name = self.referral.as_ref()?.name.clone();
@@ -100,20 +115,8 @@ impl Patient {
         self.incident().is_none() && self.referral.as_ref().and_then(awaited).is_some()
     }
 
-    /// Returns the sex and age as `Hombre, 67 años`, as far as they are known.
     pub fn headline(&self, context: &RequestContext<'_>) -> String {
-        let summary = self.summary.as_ref();
-        let person = capitalize(match summary.map(v1::CaseSummary::sex) {
-            Some(v1::Sex::Female) => t!(context, "web-patient-female"),
-            Some(v1::Sex::Male) => t!(context, "web-patient-male"),
-            _ => t!(context, "web-ward-patient"),
-        });
-
-        match summary.and_then(|it| it.age_years) {
-            Some(0) => format!("{person}, {}", t!(context, "web-patient-age-infant")),
-            Some(years) => t!(context, "web-ward-person-aged", person, years),
-            None => person,
-        }
+        headline(context, self.summary.as_ref())
     }
 
     /// Renders the triage level, the pathway and the treatment to prepare.

@@ -1,7 +1,7 @@
 //! A referral's page, with the receiving ward's next action.
 
 use super::record::{self, BookingAction};
-use super::{incoming, offers};
+use super::{inbox, incoming, offers};
 use crate::components::page::Page;
 use crate::referrals;
 use crate::referrals::next_step::Task;
@@ -52,6 +52,13 @@ fn next_task(context: &RequestContext<'_>, view: &ReferralView, back: &str) -> O
     let here = context.caller.facility.as_str();
     let mut open: Vec<_> = item.offers.iter().collect();
     open.retain(|it| it.answer() == OfferAnswer::Open && facility_prefix(&it.service) == here);
+    if let Some(offer) = open.first().filter(|_| item.routine) {
+        let answers = html! {
+            (inbox::answer::accept_buttons(context, item.id, offer))
+            (inbox::answer::decline_link(context, item.id))
+        };
+        return Some(Task::new(t!("web-referral-task-answer"), answers));
+    }
     if !open.is_empty() {
         let answers =
             offers::render_answers(context, &item.name, &open, view.directory.get(here), &[]);
