@@ -3,7 +3,7 @@
 
 use super::patients::{citizen, new_patient, put_display_name, reference, today};
 use super::staff::RECEPTIONIST;
-use super::{facility_name, request_id};
+use super::{facility_name, inbox, request_id};
 use crate::bootstrap::{AGENDA_DAYS, check_outcomes};
 use crate::error::DemoError;
 use crate::people::{CITIZEN_CURP, DESK_AUTHOR, OPERATOR, child_curp, register};
@@ -64,6 +64,8 @@ pub(crate) async fn open_clinic(
     if never_closes {
         let kind = ServiceKind::Outpatient(Specialty(v1::Specialty::GeneralPractice as u16));
         record.services.push(PutService::new(WALK_IN_CODE, kind));
+        let kind = ServiceKind::Outpatient(Specialty(inbox::SPECIALTY as u16));
+        record.services.push(PutService::new(inbox::SERVICE_CODE, kind));
     }
     check_outcomes(&import_batch(session, &[&record], false).await?, &[])?;
     let request = v1::GetSchedulesRequest { parent: facility.clone(), consistency: None };
@@ -103,7 +105,7 @@ pub(crate) async fn open_clinic(
 }
 
 /// Publishes a shift for each practitioner; number 0 is none in particular.
-async fn publish_hours(
+pub(super) async fn publish_hours(
     session: &Session,
     service: String,
     hours: &[(u32, [u32; 2])],

@@ -18,6 +18,7 @@ mod beds;
 mod clinic;
 mod diversion;
 mod documents;
+mod inbox;
 mod incident;
 mod medicines;
 mod patients;
@@ -84,7 +85,10 @@ pub(crate) async fn run_sample_cases(
         let pharmacies = medicines::open_pharmacies(session, &hospital, &neighbours);
         report("medicine", tokio::join!(pharmacies, agenda).0);
 
-        tokio::join!(reception.run(), async {
+        let routine = async {
+            report("referral request", inbox::fill(session, &hospital, &neighbours).await);
+        };
+        tokio::join!(reception.run(), routine, async {
             if let Some(custodian) = custodian {
                 report("document publish", documents::keep_documents(session, custodian).await);
             }

@@ -117,7 +117,7 @@ pub(super) async fn refer_patients(
     }
 }
 
-fn sample_findings(referral: u64) -> v1::Findings {
+pub(super) fn sample_findings(referral: u64) -> v1::Findings {
     let mut rng = SeededRng::new(referral, 0);
     v1::Findings {
         systolic: Some(rng.between(112, 150)),
