@@ -3,6 +3,7 @@
 
 import assert from "node:assert/strict";
 import { randomBytes } from "node:crypto";
+import { answerInInbox } from "./inbox.js";
 import { newCurp } from "./patients.js";
 import { startPilot } from "./pilot.js";
 import { avoidEndOfHour, HOUR, sendPatient } from "./steps.js";
@@ -365,4 +366,9 @@ export async function followReferrals(context, browser, script) {
   await context.test("the sheet of an accepted referral has its appointment", async () =>
     acceptAppointment(staff, (await register(pilot)).curp),
   );
+  await context.test("a specialist undoes a refusal, and books another date", async () => {
+    const doctor = await createVisitor(browser, pilot.address, { script, ownAuthority: true });
+    context.after(doctor.close);
+    await answerInInbox(pilot, staff.desk, doctor, (await register(pilot)).curp);
+  });
 }

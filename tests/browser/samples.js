@@ -69,6 +69,8 @@ export async function visitSamples({ citizen, demo, visit }) {
   await user.open("/web/ward/day");
   await user.activate("Día siguiente");
   await user.expectText(new RegExp(`${SAMPLE_NAME}.*Dra?\\. ${SAMPLE_NAME} Consultorio`, "u"));
+  await user.open("/web/ward/inbox");
+  await user.reloadUntil(/Por responder 5.*Probable artritis/, "samples-inbox");
   await findCatheterisation(demo);
 
   await user.open("/");

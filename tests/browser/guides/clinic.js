@@ -110,8 +110,8 @@ async function acceptRequest(doctor, demo) {
   const request = { origin: await addOrigin(demo), triage: "TRIAGE_GREEN", need };
   await refer(demo, "Teresa Prueba Luna", "Insuficiencia venosa", request);
   await doctor.activate("Citas de hoy", "header");
-  await doctor.reloadUntil("Ver 1 solicitud de lugar");
-  await doctor.activate("Ver 1 solicitud de lugar");
+  await doctor.reloadUntil("Ver 1 referencia por responder");
+  await doctor.activate("Ver 1 referencia por responder");
   await doctor.reloadUntil("Insuficiencia venosa");
   await doctor.activate("Aceptar");
   await doctor.expectText("aceptada");
