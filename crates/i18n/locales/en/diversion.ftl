@@ -87,3 +87,4 @@ diversion-count = { $count ->
     }
 diversion-manage = Suspend or resume
 diversion-require = Require a capability
+diversion-times-missing = the times are missing; write them as in mon-fri 08:00-20:00

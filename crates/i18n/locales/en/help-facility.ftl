@@ -42,3 +42,9 @@ help-facility-import-dry-run = Validate the file without changing anything
 help-facility-list-closed = Include closed and merged facilities
 
 help-facility-about = Facilities
+help-facility-edit = Change the telephone, address or capabilities. Imports keep the change
+help-facility-edit-telephone = The 10-digit telephone number; empty to remove it
+help-facility-edit-address = The street address; empty to remove it
+help-facility-edit-capabilities = All capabilities, such as "ct; dialysis (mon-fri 8:00-20:00)"
+help-facility-edit-follow-catalogue = Let imports overwrite the earlier edits
+help-facility-resize = Set a ward's number of beds. A large increase awaits an operator's confirmation

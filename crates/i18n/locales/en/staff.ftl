@@ -9,7 +9,7 @@ staff-login-has-no-room = is only for practitioners; leave it empty
 # Follows the name of the invalid field.
 staff-invisible-character = contains an invisible character; type the text instead of pasting it
 staff-specify-member = Sign in, or say whose name it is with --login, or with --facility and --practitioner.
-staff-beds-await-confirmation = The beds cannot be booked until an operator confirms them: { $confirm }
+staff-beds-await-confirmation = The new beds cannot be booked until an operator confirms them: { $confirm }
 # Follows the name of the invalid field.
 staff-period-reversed = is after the period's last day; swap the two dates
 # Follows the name of the invalid field.

@@ -87,3 +87,4 @@ diversion-count = { $count ->
     }
 diversion-manage = Suspender o reanudar
 diversion-require = Requerir una capacidad
+diversion-times-missing = faltan las horas; escríbelas como en lun-vie 08:00-20:00

@@ -42,3 +42,9 @@ help-facility-import-dry-run = Valida el archivo sin cambiar nada
 help-facility-list-closed = Incluye las unidades cerradas y las fusionadas
 
 help-facility-about = Unidades médicas
+help-facility-edit = Cambia el teléfono, el domicilio o las capacidades. Las importaciones respetan el cambio
+help-facility-edit-telephone = Teléfono de 10 dígitos; vacío para quitarlo
+help-facility-edit-address = Domicilio; vacío para quitarlo
+help-facility-edit-capabilities = Todas las capacidades, como "tomografía; diálisis (lun-vie 8:00-20:00)"
+help-facility-edit-follow-catalogue = Permite que las importaciones sustituyan lo que se editó antes
+help-facility-resize = Cambia el número de camas de una sala. Un aumento grande espera la confirmación de un operador

@@ -44,7 +44,10 @@ pub fn parse_capability(text: &str) -> Result<Capability, ValueError> {
 }
 
 /// Parses a list such as `tomografía; hemodinamia (lun-vie 08:00-20:00); sin neurocirugía`.
-pub(crate) fn parse_declarations(text: &str) -> Result<Vec<FacilityCapability>, ValueError> {
+///
+/// # Errors
+/// Fails if a name or its hours are invalid or ambiguous.
+pub fn parse_declarations(text: &str) -> Result<Vec<FacilityCapability>, ValueError> {
     let text = text.replace("\n(", " (");
     let mut all = Vec::new();
     for item in split_outside_hours(&text, &[';', ',', '\n']) {
@@ -98,7 +101,10 @@ fn parse_declaration(text: &str) -> Result<FacilityCapability, ValueError> {
 
 /// Parses periods such as `lun-vie 08:00-14:00 / 16:00-20:00`. A period without days has those of
 /// the previous one. If no period has days, all apply every day.
-fn parse_hours(text: &str) -> Result<Vec<CapabilityHours>, ValueError> {
+///
+/// # Errors
+/// Fails if a day or a time is invalid or ambiguous.
+pub fn parse_hours(text: &str) -> Result<Vec<CapabilityHours>, ValueError> {
     if is_all_day(text) || text.trim() == "24/7" {
         return Ok(Vec::new());
     }
@@ -107,7 +113,8 @@ fn parse_hours(text: &str) -> Result<Vec<CapabilityHours>, ValueError> {
     let mut named_days = None;
     for period in text.split(['/', ';']) {
         let first_digit = period.find(|letter: char| letter.is_ascii_digit());
-        let (days, times) = period.split_at(first_digit.ok_or(INVALID_HOURS)?);
+        let (days, times) =
+            period.split_at(first_digit.ok_or(invalid(t!("diversion-times-missing")))?);
         if !days.trim().is_empty() {
             if named_days.is_none() && !hours.is_empty() {
                 return Err(invalid(t!("diversion-days-missing")));

@@ -10,15 +10,13 @@ use input::values;
 use ledger::limits::BEDS_PER_SERVICE_MAX;
 use ledger::model::Clues;
 use output::tables;
-use wire::v1::access_service_client::AccessServiceClient;
 use wire::v1::catalogue_service_client::CatalogueServiceClient;
 use wire::v1::referral_service_client::ReferralServiceClient;
 use wire::v1::{
     AddFacilityServiceRequest, BedArea, BedType, CloseFacilityRequest, CloseFacilityServiceRequest,
-    ConfirmCapacityRequest, ErrorReason, Facility, GetCallerRequest, GetFacilityRequest,
-    ImportFacilitiesRequest, Intake, MergeFacilityRequest, ReopenFacilityRequest,
-    ReopenFacilityServiceRequest, Role, ServiceRecord, SetIntakeRequest,
-    SetServicePreparationRequest,
+    ConfirmCapacityRequest, ErrorReason, Facility, GetFacilityRequest, ImportFacilitiesRequest,
+    Intake, MergeFacilityRequest, ReopenFacilityRequest, ReopenFacilityServiceRequest,
+    ServiceRecord, SetIntakeRequest, SetServicePreparationRequest,
 };
 
 /// Arguments that identify a facility or one of its services.
@@ -116,9 +114,8 @@ pub async fn add(context: &Context, new: &NewService) -> Result<Exit, CommandErr
         }
         added => added?,
     };
-    if new.beds.is_some() && !caller_can_confirm_beds(context).await {
-        let confirm = format!("cupo facility confirm {} {} --beds N", new.clues, new.service);
-        context.print_notice(t!("staff-beds-await-confirmation", confirm));
+    if new.beds.is_some() {
+        super::edit::warn_if_unconfirmed(context, new.clues, &new.service).await?;
     }
     context.print_changed(&name, added.revision)
 }
@@ -129,14 +126,6 @@ fn is_unsupported(error: &ClientError) -> bool {
     let ClientError::Rejected { status, .. } = error else { return false };
     error.reason() == Some(ErrorReason::UpgradeUnfinished)
         || status.code() == tonic::Code::Unimplemented
-}
-
-/// Returns whether the caller may add beds without a separate confirmation: true for an operator,
-/// or if the caller's role is unknown.
-async fn caller_can_confirm_beds(context: &Context) -> bool {
-    let caller = request!(context, read, AccessServiceClient::get_caller, GetCallerRequest {});
-    let author = caller.ok().and_then(|caller| caller.author).or(context.session.author());
-    author.is_none_or(|author| author.role() == Role::Operator)
 }
 
 /// Adds a service by re-importing the facility's record with the new service included. Only an

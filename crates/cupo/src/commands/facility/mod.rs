@@ -2,6 +2,7 @@
 
 pub(crate) mod change;
 pub(crate) mod diversion;
+mod edit;
 pub(crate) mod get;
 pub(crate) mod import;
 pub(crate) mod list;
@@ -53,6 +54,10 @@ pub enum FacilityCommand {
     },
     #[command(about = localize(t!("help-facility-add")))]
     Add(NewService),
+    #[command(about = localize(t!("help-facility-edit")))]
+    Edit(edit::EditArgs),
+    #[command(about = localize(t!("help-facility-resize")))]
+    Resize(edit::ResizeArgs),
     #[command(about = localize(t!("help-facility-confirm")))]
     Confirm {
         #[arg(value_parser = values::parse_clues, value_name = "CLUES",
@@ -147,6 +152,8 @@ pub async fn run(context: &Context, command: FacilityCommand) -> Result<Exit, Co
             watch::capacity(context, clues, after_revision).await
         }
         FacilityCommand::Add(new) => change::add(context, &new).await,
+        FacilityCommand::Edit(args) => edit::run(context, args).await,
+        FacilityCommand::Resize(args) => edit::resize(context, &args).await,
         FacilityCommand::Confirm { clues, service, beds } => {
             let target = FacilityOrService { clues, service: Some(service) };
             change::confirm_beds(context, &target, beds).await
