@@ -204,6 +204,10 @@ impl DemoRun<'_> {
             let mut spared = vec![manual_facility];
             spared.extend(samples::heart_centres(&own).iter().map(samples::facility_name));
             desks = desks.sparing(spared);
+            let logins = self.logins.clone();
+            let manager =
+                samples::set_up_hospital(new_session(&addresses)?, logins, own.record.clues);
+            tasks.spawn(stop.clone().run_until_cancelled_owned(manager).map(drop));
             let counter = samples::at_counter(new_session(&addresses)?, &own);
             let cases = samples::run_sample_cases(desk_session, counter, own, others, seed);
             tasks.spawn(stop.clone().run_until_cancelled_owned(cases).map(drop));

@@ -13,6 +13,7 @@ use std::fs::{self, File, OpenOptions};
 use std::io::{self, Write};
 use std::os::unix::fs::OpenOptionsExt;
 use std::path::{Path, PathBuf};
+use std::sync::Arc;
 use std::time::Duration;
 
 /// Token lifetime: the maximum allowed.
@@ -32,10 +33,10 @@ const TOKEN_ISSUERS_FILE: &str = "callers.toml";
 pub(crate) const WEB_SETTINGS_FILE: &str = "pages.toml";
 
 /// The credentials of a demo.
-#[derive(Debug)]
+#[derive(Clone, Debug)]
 pub struct Logins {
     directory: PathBuf,
-    issuer: BuiltInIssuer,
+    issuer: Arc<BuiltInIssuer>,
 }
 
 impl Logins {
@@ -88,7 +89,7 @@ impl Logins {
             );
             fs::write(&node.config, config_text)?;
         }
-        Ok(Self { directory, issuer })
+        Ok(Self { directory, issuer: Arc::new(issuer) })
     }
 
     /// Issues one token per role. The desk and ward tokens belong to staff of `facility`, and the

@@ -20,6 +20,7 @@ mod diversion;
 mod documents;
 mod inbox;
 mod incident;
+mod manager;
 mod medicines;
 mod patients;
 mod reception;
@@ -28,6 +29,7 @@ mod staff;
 
 pub(crate) use beds::heart_centres;
 pub(crate) use clinic::open_clinic;
+pub(crate) use manager::set_up_hospital;
 pub(crate) use patients::{put_sample_details, set_login_names};
 pub(crate) use staff::{OTHER_HOSPITALS_DESK, issue_job_tokens};
 

@@ -9,7 +9,7 @@ use wire::convert::request::author_text;
 use wire::v1::{self, Job};
 
 /// The jobs that have their own login. The nurse uses the ward's.
-const JOB_HOLDERS: [(Job, &str); 7] = [
+pub(super) const JOB_HOLDERS: [(Job, &str); 7] = [
     (Job::WardDoctor, "Dr. Raúl Prueba"),
     (Job::ClinicDoctor, "Dra. Ana Ejemplo"),
     (Job::Receptionist, "Rosa Muestra"),
@@ -30,11 +30,15 @@ pub(super) const fn job_author(job: Job) -> v1::Author {
     v1::Author { principal: 900 + job as u64, role: v1::Role::Facility as i32 }
 }
 
+pub(super) fn token_name(job: Job) -> String {
+    format!("ward-job-{}", job as i32)
+}
+
 /// Issues the tokens that the front page's cards sign in with.
 pub(crate) fn issue_job_tokens(logins: &Logins, hospital: Clues) -> io::Result<()> {
     for (job, _) in JOB_HOLDERS {
         let author = Author { principal: job_author(job).principal, role: Role::Facility };
-        logins.issue_token(&format!("ward-job-{}", job as i32), author, Some(hospital), None)?;
+        logins.issue_token(&token_name(job), author, Some(hospital), None)?;
     }
     Ok(())
 }
