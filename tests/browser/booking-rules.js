@@ -38,8 +38,8 @@ export const bookingRuleTasks = {
     assert.equal((await getBooking(demo, citizen.id())).practitioner, 8101);
 
     await ward.open("/web/ward/services");
-    await ward.activate("Órdenes médicas");
-    await ward.activate("Exigir orden", `li:has([value="${service}"])`);
+    await ward.activate(/./, `#clinics th:has([href$="${encodeURIComponent(service)}"])`);
+    await ward.activate("Exigir orden");
     await ward.expectText("Solo con orden", "ward-orders");
     await citizen.open(hours);
     await citizen.expectText("Necesitas una orden médica", "citizen-order");

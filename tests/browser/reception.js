@@ -174,8 +174,7 @@ export const receptionTasks = {
     const practitioner = "4801";
     const doctor = "Dra. Ana Prueba";
     await ward.open("/web/ward/services");
-    await ward.activate("Agregar un servicio");
-    await ward.expand("Nuevo servicio de consulta");
+    await ward.activate("Agregar consulta");
     const form = ward.page.locator("form:has([name=form][value=clinic])");
     await form.locator("[name=specialty]").selectOption("44");
     await form.locator("[name=code]").fill("no/vale");
@@ -183,7 +182,6 @@ export const receptionTasks = {
     await ward.expectText("«Clave»", "clinic-add-service");
     await form.locator("[name=code]").fill(code);
     await ward.submit();
-    await ward.activate("Publicar el horario del servicio");
     const service = new URL(ward.page.url()).searchParams.get("service") ?? "";
     const shift = { days: "lun-dom", from: "8:00", to: "10:00", minutes: "30", practitioner };
     for (const [name, value] of Object.entries(shift))
@@ -195,8 +193,7 @@ export const receptionTasks = {
     await names.locator("[name=room]").fill("Consultorio 4");
     await ward.submit();
     await ward.expectText(`Se guardaron los datos de ${doctor}`, "clinic-practitioners");
-    await ward.activate("Horarios", "header");
-    await ward.expectText(new RegExp(`${doctor}.*Consultorio 408:00–10:00`), "clinic-hours");
+    await ward.expectText(new RegExp(`${doctor}.*Consultorio 408:00–10:00`));
 
     // Close a weekday, because the week leaves out a weekend day on which no clinic opens.
     const later = (await listSlots(demo, service)).slice(40);

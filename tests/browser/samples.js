@@ -17,7 +17,7 @@ const BUSY_PAGES = [
   ["Recepción", "ward/day", SAMPLE_NAME, 8],
   ["Farmacia", "ward/medicines", "Insulina", 6],
   ["Laboratorio", "ward/studies", SAMPLE_NAME, 6],
-  ["Administración", "ward/services", "Medicina familiar", 1],
+  ["Administración", "ward/hospital", "Medicina familiar", 1],
   ["Dirección", "ward/report", "Historial de muestra", 1],
   ["Auditoría", "auditor/", SAMPLE_NAME, 3],
 ];

@@ -1,6 +1,8 @@
-// An operator adds services to a facility.
+// An operator adds services to a facility, and a manager sets up their own.
 
 import assert from "node:assert/strict";
+import { fill } from "./accounts.js";
+import { openClinic } from "./jobs.js";
 
 /** @typedef {import("./steps.js").Visitor} Visitor @typedef {import("./steps.js").Fixture} Fixture */
 
@@ -19,6 +21,53 @@ async function addService(operator, form, code, options = {}) {
 
 /** @type {Record<string, (stage: Fixture) => Promise<void>>} */
 export const serviceTasks = {
+  async "a manager follows the checklist, and keeps the beds true"({ operator, demo, visit }) {
+    const facility = "facilities/CHIMB999961";
+    const manager = await visit();
+    const next = (/** @type {string} */ label) => manager.activate(label, "[aria-current=step]");
+    const home = () => manager.activate(/Mi (unidad|hospital)/, "header");
+    const enter = async (/** @type {RegExp} */ label, /** @type {string} */ number) => {
+      await manager.page.getByLabel(label).fill(number);
+      await manager.submit();
+    };
+    await openClinic(demo, manager, "CHIMB999961");
+    await manager.expectText("0 de 4", "hospital-empty");
+
+    await next("Completar datos");
+    await demo.call("operator", `${facility}:edit`, { telephone: "614 000 0001" });
+    await fill(manager, { address: "Calle Ejemplo 1", telephone: "614 000 0002" });
+    await manager.expectText(/614 000 0001.*otra persona/, "hospital-conflict");
+    await manager.submit();
+    await manager.expectText(/Calle Ejemplo 1.*614 000 0002/);
+
+    await next("Agregar consulta");
+    await manager.activate("Agregar el servicio");
+    await fill(manager, { days: "lun-vie", from: "8:00", to: "10:00", minutes: "30" });
+    await home();
+    await manager.expectText(/Medicina general.*20.*2 de 4.*Importar las citas/);
+
+    await manager.activate("Agregar sala");
+    await fill(manager, { beds: "6" });
+    await next("Contar camas");
+    await fill(manager, { free: "4", occupied: "2" });
+    await home();
+    await next("Agregar servicio");
+    await fill(manager, { hours: "lun-vie 07:00-21:00" });
+    await enter(/^Camas bloqueadas/, "5");
+    await manager.expectText("el máximo es 4");
+    await enter(/^Camas bloqueadas/, "1");
+    await enter(/^Camas en/, "66");
+    await manager.expectText(/6 confirmadas.*2 de 5.*Hemodinamia.*07:00–21:00/, "hospital");
+
+    await operator.open("/web/operator/services");
+    await operator.expectText("Confirmar 66 camas", "operations-bed-requests");
+    await operator.activate("Dejar en 6");
+    await manager.activate(/./, "#wards tbody th");
+    assert.equal(await manager.page.getByLabel(/^Camas en/).inputValue(), "6");
+    await manager.activate("Dar de baja");
+    await manager.expectText(/no tiene camas.*Reabrir/);
+  },
+
   async "an operator adds a ward and a clinic to a facility"({ operator, demo }) {
     const clues = "OCIMB999981";
     const position = { latitude: 17, longitude: -96.7 };

@@ -78,7 +78,7 @@ export async function openNewSchedule(ward, demo, specialty, shift = {}) {
   const hours = { fromMinute: 480, untilMinute: 840, slotMinutes: 30 };
   const shifts = [{ weekdays: ["WEEKDAY_TUESDAY"], ...hours, ...shift }];
   await demo.call("ward", `${service}/schedule:publish`, { shifts, horizonDays: 60 });
-  await ward.open("/web/ward/services");
-  await ward.activate(/./, `main li:has([href$="${code}"])`);
+  await ward.open("/web/ward/hospital");
+  await ward.activate(/./, `#clinics th:has([href$="${code}"])`);
   return service;
 }

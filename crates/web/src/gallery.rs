@@ -83,6 +83,11 @@ fn progress() -> Markup {
     let times =
         [("Solicitud", "10:40"), ("Reserva", "10:42"), ("Salida", "10:50"), ("Llegada", "")];
     let all = times.map(|(label, time)| Step { label: label.into(), note: time.render() });
+    let tasks = times.map(|(label, time)| Task {
+        label,
+        url: time.is_empty().then(|| HERE.into()),
+        note: html! {},
+    });
     let history = times[..3].iter().rev().map(|&(title, time)| TimelineEntry {
         time: time.into(),
         title: title.into(),
@@ -102,7 +107,7 @@ fn progress() -> Markup {
             div.row.between { (countdown("Llega en", false)) (countdown("Venció hace", true)) }
         })))
         (specimen("timeline", Card::default().part(timeline(history))))
-        (specimen("checklist", Card::default().part(checklist(&all, 2))))
+        (specimen("checklist", Card::default().part(checklist(SPANISH, &tasks))))
     }
 }
 

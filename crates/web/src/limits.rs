@@ -155,3 +155,6 @@ pub const REPORT_TREND_DAYS: u16 = 56;
 /// How long after its upload a citizen's home announces a result. Only the journal knows whether
 /// they have opened it.
 pub const RESULT_NOTICE_SECONDS: u64 = 30 * 86_400;
+
+/// The accounts that a facility's page shows, so that it fits one screen. A link leads to the rest.
+pub const STAFF_PREVIEW_ROWS: usize = 5;

@@ -3,7 +3,7 @@
 use crate::components::tabs::{self, BOARD_URL, Tab};
 use crate::request::context::RequestContext;
 use crate::request::portal::Portal;
-use crate::ward::is_ward;
+use crate::ward::{fetch_schedules, is_ward};
 
 /// Finds out whether a ward user's facility has beds. A closed ward counts, because it may still
 /// have patients. If the call fails, every tab stays available.
@@ -39,5 +39,17 @@ pub async fn redirect_path(context: &RequestContext<'_>) -> Option<String> {
             return Some(context.home_path() + BOARD_URL);
         }
     }
+    let page = if needs_setup(context).await { Tab::Hospital.page() } else { page };
     Some(context.home_path() + page)
+}
+
+/// Whether the user manages a facility that has neither beds nor a schedule.
+async fn needs_setup(context: &RequestContext<'_>) -> bool {
+    if context.portal != Some(Portal::Ward) || context.has_beds || !context.caller.manages_accounts
+    {
+        return false;
+    }
+
+    let Ok(facility) = context.own_facility().await else { return false };
+    fetch_schedules(context, &facility, None).await.is_ok_and(|all| all.schedules.is_empty())
 }

@@ -16,7 +16,8 @@ import {
 export async function takePictures(browser) {
   await withHospital(browser, async (user, demo) => {
     await user.page.setViewportSize({ width: 1100, height: 800 });
-    await activateAccount(user, demo, { job: "JOB_ADMINISTRATOR", manager: true }, "services");
+    await activateAccount(user, demo, { job: "JOB_ADMINISTRATOR", manager: true }, "hospital");
+    await reviewHospital(user);
     await invite(user);
     await revokeAndReinvite(user);
     await addService(user);
@@ -30,9 +31,16 @@ export async function takePictures(browser) {
 }
 
 /** @param {Visitor} user */
+async function reviewHospital(user) {
+  await user.activate("Editar datos");
+  await fillByLabel(user.page.locator(".drawer"), { Teléfono: "555 000 0104" });
+  await user.activate("Guardar", ".drawer");
+  await user.expectText("555 000 0104");
+}
+
+/** @param {Visitor} user */
 async function invite(user) {
-  await user.activate("Personal", "header");
-  await user.expand("Invitar a una persona");
+  await user.activate("Invitar");
   const form = user.page.locator("#one");
   await fillByLabel(form, { "Nombre completo": "Eva Muestra", Usuario: "eva.muestra" });
   await form.getByLabel("Puesto").selectOption({ label: "Farmacia" });
@@ -52,14 +60,12 @@ async function revokeAndReinvite(user) {
 
 /** @param {Visitor} user */
 async function addService(user) {
-  await user.activate("Horarios", "header");
-  await user.activate("Agregar un servicio o una sala");
-  await user.expand("Nuevo servicio de consulta");
+  await user.activate("Mi hospital", "header");
+  await user.activate("Agregar consulta");
   const form = user.page.locator("form", { hasText: "Agregar el servicio" });
   await form.getByLabel("Clave").fill("dermatologia");
   await form.getByLabel("Especialidad").selectOption({ label: "Dermatología" });
   await user.activate("Agregar el servicio");
-  await user.activate("Publicar el horario del servicio");
 }
 
 /** @param {Visitor} user */
@@ -77,7 +83,7 @@ async function closeDay(user, demo) {
   const { facility } = await demo.call("ward", "caller");
   const path = `${facility}/services/family-medicine/slots?by_day=true`;
   const { days } = await demo.call("ward", path);
-  await user.activate("Horarios", "header");
+  await user.activate("Mi hospital", "header");
   await user.activate("Medicina familiar");
   await user.activate("Cerrar días");
   const form = card(user, "Cerrar días");

@@ -49,12 +49,11 @@ web-import-packs =
        *[other] { $packs } packs
     }
 web-import-no-hours = No hours
-web-import-beds-skipped = { $clues } { $code }: this import does not apply the number of beds ({ $beds }).
-web-import-needs-operator =
+web-import-may-need-operator =
     The beds of { $count ->
         [one] { $count } ward
        *[other] { $count } wards
-    } need confirming. Only beds that an operator has confirmed are offered, so send them this same file to import.
+    } change. A large increase waits for an operator's confirmation.
 web-import-stranded =
     { $count ->
         [one] { $count } appointment loses its slot

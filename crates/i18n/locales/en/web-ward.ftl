@@ -35,8 +35,8 @@ web-ward-bookings-without-bed =
     }
 web-ward-counted-but-registered =
     { $claimed ->
-        [one] You counted { $claimed } bed, but the register says { $registered }. Correct the count, or notify the service operator.
-       *[other] You counted { $claimed } beds, but the register says { $registered }. Correct the count, or notify the service operator.
+        [one] You counted { $claimed } bed, but the register says { $registered }. Correct the count, or notify your facility's manager.
+       *[other] You counted { $claimed } beds, but the register says { $registered }. Correct the count, or notify your facility's manager.
     }
 web-ward-admission-without-booking = Admission without a booking
 web-ward-discharge-without-booking = Discharge without a booking
@@ -152,7 +152,6 @@ web-ward-sound-mute = Mute
 web-ward-tab-week = Week
 web-ward-tab-calls = Calls
 web-ward-tab-patients = Patients
-web-ward-tab-schedule = Schedules
 web-ward-tab-stock = Stock
 web-ward-no-incoming = No patients are on their way.
 web-ward-called-off = No longer coming

@@ -52,12 +52,11 @@ web-import-packs =
        *[other] { $packs } envases
     }
 web-import-no-hours = Sin horario
-web-import-beds-skipped = { $clues } { $code }: el número de camas ({ $beds }) no se aplica con esta importación.
-web-import-needs-operator =
-    Falta confirmar las camas de { $count ->
+web-import-may-need-operator =
+    Cambian las camas de { $count ->
         [one] { $count } sala
        *[other] { $count } salas
-    }. Solo se ofrecen las que confirma quien opera cupo: envíale este mismo archivo para que lo importe.
+    }. Un aumento grande queda pendiente hasta que lo confirme quien opera cupo.
 web-import-stranded =
     { $count ->
         [one] { $count } cita pierde

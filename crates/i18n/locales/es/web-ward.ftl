@@ -38,8 +38,8 @@ web-ward-bookings-without-bed =
     }
 web-ward-counted-but-registered =
     { $claimed ->
-        [one] Contaste { $claimed } cama y el registro dice { $registered }. Corrige el conteo o avisa al operador del servicio.
-       *[other] Contaste { $claimed } camas y el registro dice { $registered }. Corrige el conteo o avisa al operador del servicio.
+        [one] Contaste { $claimed } cama y el registro dice { $registered }. Corrige el conteo o avisa a la administración de tu unidad.
+       *[other] Contaste { $claimed } camas y el registro dice { $registered }. Corrige el conteo o avisa a la administración de tu unidad.
     }
 web-ward-admission-without-booking = Ingreso sin reserva
 web-ward-discharge-without-booking = Egreso sin reserva
@@ -148,7 +148,6 @@ web-ward-sound-mute = Silenciar
 web-ward-tab-week = Semana
 web-ward-tab-calls = Llamadas
 web-ward-tab-patients = Pacientes
-web-ward-tab-schedule = Horarios
 web-ward-tab-stock = Existencias
 web-ward-no-incoming = No hay pacientes en camino.
 web-ward-called-off = Ya no vienen

@@ -66,7 +66,8 @@ pub(super) async fn render(context: &RequestContext<'_>, error: Option<PageError
     );
     accounts.sort_by_cached_key(|it| (it.state() == State::Revoked, it.username.clone()));
 
-    let mut side = invite::forms(context, accounts.is_empty(), error)?;
+    let is_inviting = accounts.is_empty() || context.fields.has("invite");
+    let mut side = invite::forms(context, is_inviting, error)?;
     let mut rows = Vec::new();
     for account in &accounts {
         let login = account.login.required("login")?;

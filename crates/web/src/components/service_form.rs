@@ -3,9 +3,8 @@
 use crate::request::context::RequestContext;
 use crate::request::error::PageError;
 use crate::request::fields::{Fields, Flag};
-use crate::request::portal::Portal;
-use crate::ui::{self, Button, Card, Field, Item, Tag};
-use i18n::{Message, t};
+use crate::ui::{self, Button, Field};
+use i18n::t;
 use input::catalogue;
 use ledger::limits::BEDS_PER_SERVICE_MAX;
 use maud::{Markup, html};
@@ -29,16 +28,22 @@ struct WardForm {
     ventilator: Flag,
 }
 
-/// Returns the service code in the submitted form.
-pub fn submitted_code<'a>(context: &'a RequestContext<'_>) -> &'a str {
-    context.fields.text("code").trim()
+/// Returns the submitted code or, without one, a code made of the labels of the service's kind.
+fn submitted_code(context: &RequestContext<'_>, prefix: &str, kind: &[Cell]) -> String {
+    let words: Vec<_> = kind.iter().map(|label| label.to_csv_field().replace('_', "-")).collect();
+    match context.fields.text("code").trim() {
+        "" => format!("{prefix}{}", words.join("-")),
+        code => code.to_owned(),
+    }
 }
 
 /// Parses the submitted form, which its field `form` names.
 pub fn submitted_service(context: &RequestContext<'_>) -> Result<v1::ServiceRecord, PageError> {
     if context.fields.text("form") == "clinic" {
         let ClinicForm { specialty, remote } = context.form()?;
-        return Ok(catalogue::clinic_record(submitted_code(context), specialty, remote.is_set()));
+        let prefix = if remote.is_set() { "tele-" } else { "" };
+        let code = submitted_code(context, prefix, &[labels::specialty(specialty)]);
+        return Ok(catalogue::clinic_record(&code, specialty, remote.is_set()));
     }
 
     let form: WardForm = context.form()?;
@@ -54,60 +59,52 @@ pub fn submitted_service(context: &RequestContext<'_>) -> Result<v1::ServiceReco
         ventilator: form.ventilator.is_set(),
         ..Default::default()
     };
-    Ok(catalogue::ward_record(submitted_code(context), bed, beds))
+    let mut kind = vec![labels::area(bed.area)];
+    kind.extend(labels::attributes(&bed));
+    Ok(catalogue::ward_record(&submitted_code(context, "bed-", &kind), bed, beds))
 }
 
-/// Renders both forms, which post the `hidden` fields to `action`, and the facility's services.
-pub fn render(
-    context: &RequestContext<'_>,
-    action: &str,
-    hidden: &Fields,
-    facility: &v1::Facility,
-) -> Markup {
-    let is_operator = context.portal == Some(Portal::Operations);
-    let form = |name: &str, title: Message, inputs: Markup| {
+/// What a form adds.
+#[derive(Clone, Copy)]
+pub enum Kind {
+    Clinic,
+    Ward,
+}
+
+impl Kind {
+    /// Returns the value of the field `form`.
+    pub const fn name(self) -> &'static str {
+        match self {
+            Self::Clinic => "clinic",
+            Self::Ward => "ward",
+        }
+    }
+
+    pub fn title(self, context: &RequestContext<'_>) -> &'static str {
+        match self {
+            Self::Clinic => t!(context, "web-operator-new-service-appointments"),
+            Self::Ward => t!(context, "web-operator-new-ward"),
+        }
+    }
+
+    /// Renders the form, which posts the `hidden` fields to `action`.
+    pub fn form(self, context: &RequestContext<'_>, action: &str, hidden: &Fields) -> Markup {
+        let name = self.name();
         let is_submitted = context.fields.text("form") == name;
         let code = Field::text("code", t!(context, "web-operator-code-lower-case"))
             .id(format!("{name}-code"))
-            .value(if is_submitted { submitted_code(context) } else { "" });
-        let content = html! { (code.required()) (inputs) };
-        let form = ui::form(action, hidden.clone().with("form", name), content);
-        ui::disclosure(&format!("new-{name}"), context.translate(title), is_submitted, form)
-    };
-    let can_close = is_operator && facility.status() == v1::FacilityStatus::Open;
-    let rows = facility.services.iter().map(|it| row(context, it, can_close.then_some(hidden)));
+            .hint(t!(context, "web-hospital-code-hint"))
+            .value(if is_submitted { context.fields.text("code") } else { "" });
 
-    html! {
-        (form("clinic", t!("web-operator-new-service-appointments"), clinic_inputs(context)))
-        (form("ward", t!("web-operator-new-ward"), ward_inputs(context, is_operator)))
-        (Card::new(t!(context, "web-operator-services")).counted_list(rows))
-        @if !is_operator { p.soft { (t!(context, "web-clinic-operator-closes")) } }
+        let inputs = match self {
+            Self::Clinic => clinic_inputs(context, &code),
+            Self::Ward => ward_inputs(context, &code),
+        };
+        ui::form(action, hidden.clone().with("form", name), inputs)
     }
 }
 
-/// Returns a service's row. With `hidden` fields, it has the form that closes or reopens it.
-fn row(context: &RequestContext<'_>, service: &v1::Service, hidden: Option<&Fields>) -> Item {
-    let code = wire::names::last_segment(&service.name);
-    let is_closed = service.status() == v1::ServiceStatus::Closed;
-
-    Item::new(context.kind_label(service.kind)).meta(&[&code]).end(html! {
-        @if is_closed { (Tag::warning(t!(context, "web-ward-closed"))) }
-        @if let Some(fields) = hidden.map(|it| it.clone().with("service", code)) {
-            @if is_closed {
-                (Button::submit(t!(context, "web-operator-reopen-service", code))
-                    .post("service-status", fields.with("reopen", 1)))
-            } @else {
-                (ui::action_menu(context, &format!("close-{code}"), html! {
-                    p.pad.soft { (t!(context, "web-operator-close-service-hint")) } hr;
-                    (Button::submit(t!(context, "web-operator-close-service", code))
-                        .post("service-status", fields))
-                }))
-            }
-        }
-    })
-}
-
-fn ward_inputs(context: &RequestContext<'_>, is_operator: bool) -> Markup {
+fn ward_inputs(context: &RequestContext<'_>, code: &Field) -> Markup {
     let form = &context.fields;
     let areas = (1..).take_while(|area| v1::BedArea::try_from(*area).is_ok());
     let areas = areas.map(|area| (area, context.cell_title(labels::area(area))));
@@ -125,13 +122,13 @@ fn ward_inputs(context: &RequestContext<'_>, is_operator: bool) -> Markup {
         (Field::select("age", t!(context, "web-operator-age-group"), ages).value(form.text("age")))
         (ui::checkbox("isolation", t!(context, "web-operator-isolation"), form.has("isolation")))
         (ui::checkbox("ventilator", t!(context, "web-operator-ventilator"), form.has("ventilator")))
-        @if is_operator { p.soft { (t!(context, "web-operator-beds-offered-once-ward")) } }
-        @else { p.soft { (t!(context, "web-clinic-operator-confirms")) } }
+        (code)
+        p.soft { (t!(context, "web-operator-beds-offered-once-ward")) }
         (ui::action_bar(Button::submit(t!(context, "web-operator-add-ward")).main()))
     }
 }
 
-fn clinic_inputs(context: &RequestContext<'_>) -> Markup {
+fn clinic_inputs(context: &RequestContext<'_>, code: &Field) -> Markup {
     let all = (1..).take_while(|number| v1::Specialty::try_from(*number).is_ok());
     let specialties = all.map(|number| (number, context.cell_title(labels::specialty(number))));
 
@@ -139,6 +136,7 @@ fn clinic_inputs(context: &RequestContext<'_>) -> Markup {
         (Field::select("specialty", t!(context, "web-operator-specialty"), specialties)
             .value(context.fields.text("specialty")))
         (ui::checkbox("remote", t!(context, "web-operator-remote"), context.fields.has("remote")))
+        (code)
         p.soft { (t!(context, "web-operator-appointments-once-facility")) }
         (ui::action_bar(Button::submit(t!(context, "web-operator-add-service-2")).main()))
     }

@@ -66,7 +66,7 @@ pub enum Tab {
     Day,
     Week,
     Calls,
-    Schedule,
+    Hospital,
     /// Medicines, stock, studies and documents together.
     Care,
     Medicines,
@@ -103,9 +103,15 @@ impl Tab {
             ),
             Self::Week => (t!("web-ward-tab-week"), &["week"]),
             Self::Calls => (t!("web-ward-tab-calls"), &["calls"]),
-            Self::Schedule => (
-                t!("web-ward-tab-schedule"),
+            Self::Hospital => (
+                t!("web-hospital-tab"),
                 &[
+                    "hospital",
+                    "hospital-beds",
+                    "hospital-contact",
+                    "hospital-capability",
+                    "service-status",
+                    "accounts",
                     "services",
                     "schedule",
                     "recompute",
@@ -139,7 +145,7 @@ impl Tab {
             Self::Referrals | Self::Inbox => Icon::Swap,
             Self::Week => Icon::Calendar,
             Self::Calls => Icon::Phone,
-            Self::Schedule => Icon::Time,
+            Self::Hospital => Icon::Pin,
             Self::Care | Self::Medicines => Icon::Pill,
             Self::Studies => Icon::Flask,
             Self::Stock | Self::Documents => Icon::Document,
@@ -160,7 +166,11 @@ impl Tab {
             "" if !start_page(context).is_empty() => BOARD_URL,
             page => page,
         };
-        (context.translate(self.definition().0), context.home_path() + page)
+        let label = match self {
+            Self::Hospital if !context.has_beds => t!("web-hospital-tab-clinic"),
+            _ => self.definition().0,
+        };
+        (context.translate(label), context.home_path() + page)
     }
 }
 
@@ -194,16 +204,20 @@ pub fn start_page(context: &RequestContext<'_>) -> &'static str {
 fn ward_tabs(job: Job, is_manager: bool, has_beds: bool) -> Vec<Tab> {
     use Tab::*;
     let mut tabs = match job {
-        Job::Unspecified => vec![Beds, Status, Patients, Day, Week, Calls, Schedule, Care, Inbox],
+        Job::Unspecified => vec![Beds, Status, Patients, Day, Week, Calls, Hospital, Care, Inbox],
         Job::Nurse => vec![Beds, Patients, Status, Day],
         Job::WardDoctor => vec![Beds, Patients, Referrals, Status, Studies, Documents],
         Job::ClinicDoctor => vec![Day, Inbox, Week, Requests, Referrals, Studies, Documents],
         Job::Receptionist => vec![Day, Week, Calls, Requests],
         Job::Pharmacist => vec![Medicines, Stock],
         Job::Laboratory => vec![Studies, Day, Documents],
-        Job::Administrator => vec![Schedule, Week, Status, Import],
-        Job::Director => vec![Report, Beds, Status, Week],
+        Job::Administrator => vec![Hospital, Week, Status, Import],
+        Job::Director => vec![Report, Beds, Status, Hospital, Week],
     };
+    if is_manager && tabs[0] != Hospital {
+        tabs.retain(|tab| *tab != Hospital);
+        tabs.insert(1, Hospital);
+    }
     for tab in [Report, Import] {
         if is_manager && !tabs.contains(&tab) {
             tabs.push(tab);
@@ -217,7 +231,7 @@ fn ward_tabs(job: Job, is_manager: bool, has_beds: bool) -> Vec<Tab> {
 pub fn ward_sections(has_beds: bool) -> Vec<Tab> {
     use Tab::*;
     let tabs = vec![
-        Beds, Patients, Referrals, Inbox, Status, Day, Week, Calls, Schedule, Medicines, Stock,
+        Beds, Patients, Referrals, Inbox, Status, Day, Week, Calls, Hospital, Medicines, Stock,
         Studies, Documents, Report, Import,
     ];
     if has_beds { tabs } else { without_beds(tabs) }

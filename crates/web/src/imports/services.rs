@@ -1,4 +1,5 @@
-//! The sheet of wards and services. Staff add services; only an operator confirms beds.
+//! The sheet of wards and services. An operator's numbers of beds are confirmed, and staff's only
+//! if they are plausible.
 
 use super::form::Sheet;
 use super::preview::{Change, Preview, check_count, decode, encode, interrupted};
@@ -76,12 +77,10 @@ pub(super) async fn preview(context: &RequestContext<'_>) -> PageResult {
                     ..Default::default()
                 });
                 preview.changes.push(change);
-            } else if let Some(beds) = record.beds.filter(|_| is_operator) {
+            } else if let Some(beds) = record.beds {
                 let name = format!("{name}/services/{code}");
                 confirmations.push(v1::ConfirmCapacityRequest { name, beds, ..Default::default() });
                 preview.changes.push(change);
-            } else if let Some(beds) = record.beds {
-                preview.warnings.add(t!("web-import-beds-skipped", clues, code, beds));
             }
         }
     }
@@ -90,7 +89,7 @@ pub(super) async fn preview(context: &RequestContext<'_>) -> PageResult {
     checked.map_err(PageError::InvalidInput)?;
     check_count(context, preview.changes.len())?;
     if unconfirmed > 0 {
-        preview.notices.push(t!(context, "web-import-needs-operator", count = unconfirmed));
+        preview.notices.push(t!(context, "web-import-may-need-operator", count = unconfirmed));
     }
     let fields = Sheet::Services.fields().with("additions", encode(&additions));
     let fields = fields.with("confirmations", encode(&confirmations));
@@ -136,11 +135,15 @@ pub(super) async fn apply(context: &RequestContext<'_>) -> PageResult {
     for v1::ConfirmCapacityRequest { name: ward, beds, .. } in confirmations {
         let name = ward.clone();
         let request_id = context.request_id(count)?;
-        rpc!(
-            context,
-            Catalogue.confirm_capacity(ConfirmCapacityRequest { name, beds, request_id })
-        )
-        .map_err(|failure| interrupted(context, count, &ward, failure))?;
+        let result = if context.portal == Some(Portal::Operations) {
+            rpc!(
+                context,
+                Catalogue.confirm_capacity(ConfirmCapacityRequest { name, beds, request_id })
+            )
+        } else {
+            rpc!(context, Catalogue.set_beds(SetBedsRequest { name, beds, request_id }))
+        };
+        result.map_err(|failure| interrupted(context, count, &ward, failure))?;
         count += 1;
     }
     layout::redirect(&Sheet::Services.fields().with("applied", count).to_url("import"))

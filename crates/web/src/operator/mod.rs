@@ -2,6 +2,7 @@
 //! catalogue's forms.
 
 mod alerts;
+mod bed_requests;
 mod chart;
 mod figures;
 mod health;
@@ -36,6 +37,7 @@ routes! {
     GET "services" => services::page;
     POST "services" => services::page;
     POST "service-status" => services::page;
+    POST "confirm-beds" => bed_requests::confirm;
 }
 
 async fn stream(context: &RequestContext<'_>) -> PageResult {

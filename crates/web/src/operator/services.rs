@@ -1,16 +1,17 @@
 //! Lists a facility's services, and adds, closes or reopens one.
 
+use super::bed_requests;
 use crate::components::page::Page;
-use crate::components::service_form::{self, submitted_code, submitted_service};
+use crate::components::service_form::{Kind, submitted_service};
 use crate::components::{layout, places};
 use crate::request::calls::linearizable;
 use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult, Required};
 use crate::request::fields::{Fields, Flag};
-use crate::ui::{self, Button, Field, Icon, Notice};
+use crate::ui::{self, Button, Card, Field, Icon, Item, Notice, Tag};
 use i18n::t;
 use input::{catalogue, values};
-use maud::html;
+use maud::{Markup, html};
 use serde::Deserialize;
 use wire::names::last_segment;
 use wire::v1;
@@ -28,11 +29,11 @@ struct Form {
 /// Renders a facility's services, or asks for the facility. A POST changes one of them.
 pub async fn page(context: &RequestContext<'_>) -> PageResult {
     let form: Form = context.form()?;
-    let Some(clues) = &form.clues else { return search_page(context, None) };
+    let Some(clues) = &form.clues else { return search_page(context, None).await };
     let facility = match fetch_facility(context, clues).await {
         Ok(facility) => facility,
         Err(failure) if failure.is_retryable() || context.is_post() => return Err(failure),
-        Err(failure) => return search_page(context, Some(failure.message(context))),
+        Err(failure) => return search_page(context, Some(failure.message(context))).await,
     };
 
     let notice = if context.is_post() {
@@ -45,11 +46,48 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
         describe_change(context, &form, &facility).map(Notice::success)
     };
 
-    let services =
-        service_form::render(context, "services", &context.fields.only(&["clues"]), &facility);
+    let services = render_services(context, &facility);
     Page::new(t!(context, "web-operator-add-service"))
         .subtitle(places::facility_label(&facility))
         .render(context, html! { (ui::optional(notice)) (services) })
+}
+
+/// Renders the forms that add a service, and the facility's services.
+fn render_services(context: &RequestContext<'_>, facility: &v1::Facility) -> Markup {
+    let hidden = context.fields.only(&["clues"]);
+    let can_close = facility.status() == v1::FacilityStatus::Open;
+    let rows = facility.services.iter().map(|it| row(context, it, can_close.then_some(&hidden)));
+
+    html! {
+        @for kind in [Kind::Clinic, Kind::Ward] {
+            @let is_open = context.fields.text("form") == kind.name();
+            @let form = kind.form(context, "services", &hidden);
+            (ui::disclosure(&format!("new-{}", kind.name()), kind.title(context), is_open, form))
+        }
+        (Card::new(t!(context, "web-operator-services")).counted_list(rows))
+    }
+}
+
+/// Returns a service's row. With `hidden` fields, it has the form that closes or reopens it.
+fn row(context: &RequestContext<'_>, service: &v1::Service, hidden: Option<&Fields>) -> Item {
+    let code = last_segment(&service.name);
+    let is_closed = service.status() == v1::ServiceStatus::Closed;
+
+    Item::new(context.kind_label(service.kind)).meta(&[&code]).end(html! {
+        @if is_closed { (Tag::warning(t!(context, "web-ward-closed"))) }
+        @if let Some(fields) = hidden.map(|it| it.clone().with("service", code)) {
+            @if is_closed {
+                (Button::submit(t!(context, "web-operator-reopen-service", code))
+                    .post("service-status", fields.with("reopen", 1)))
+            } @else {
+                (ui::action_menu(context, &format!("close-{code}"), html! {
+                    p.pad.soft { (t!(context, "web-operator-close-service-hint")) } hr;
+                    (Button::submit(t!(context, "web-operator-close-service", code))
+                        .post("service-status", fields))
+                }))
+            }
+        }
+    })
 }
 
 async fn fetch_facility(
@@ -93,13 +131,14 @@ async fn apply(
         return Err(PageError::InvalidInput(conflict.into_language(context.language)));
     }
 
+    let next = next.with("added", &service.code);
     let parent = facility.name.clone();
     let service = Some(service);
     rpc_write!(
         context,
         Catalogue.add_facility_service(AddFacilityServiceRequest { parent, service })
     )?;
-    Ok(next.with("added", submitted_code(context)))
+    Ok(next)
 }
 
 fn describe_change(
@@ -117,15 +156,17 @@ fn describe_change(
     })
 }
 
-fn search_page(context: &RequestContext<'_>, error: Option<String>) -> PageResult {
+async fn search_page(context: &RequestContext<'_>, error: Option<String>) -> PageResult {
+    let requests = Box::pin(bed_requests::render(context)).await?;
     let clues = Field::text("clues", t!(context, "web-operator-facility-clues"))
         .hint(t!(context, "web-operator-five-letters-six-digits"))
         .value(context.fields.text("clues"))
         .error(error)
         .autofocus(true)
         .button(Button::submit(t!(context, "web-operator-open")).main());
+    let search = ui::panel(ui::filter_form("services", &Fields::default(), clues));
 
     Page::new(t!(context, "web-operator-add-service"))
         .actions(Button::link(t!(context, "web-import-title"), "import").icon(Icon::Document))
-        .render(context, ui::panel(ui::filter_form("services", &Fields::default(), clues)))
+        .render(context, html! { (search) (requests) })
 }

@@ -29,7 +29,33 @@ pub fn meter(figure: impl Render, percent: u32) -> Markup {
 
 /// Renders an occupancy as a percentage and a bar.
 pub fn occupancy_meter(percent: u32) -> Markup {
-    render_meter(html! { (percent) " %" }, percent, occupancy_class(percent))
+    occupancy_figure(html! { (percent) " %" }, percent)
+}
+
+/// Like [`occupancy_meter`], with another figure in place of the percentage.
+pub fn occupancy_figure(figure: impl Render, percent: u32) -> Markup {
+    render_meter(figure.render(), percent, occupancy_class(percent))
+}
+
+/// Renders opening hours beside a bar of the day. Unless the minute `until` is after `from`, they
+/// continue past midnight.
+pub fn hours_meter(text: &str, from: u32, until: u32) -> Markup {
+    let position = |minute: u32| minute * 100 / u32::from(calendar::DAY_MINUTES);
+    let open = if from < until {
+        [position(from)..position(until), 0..0]
+    } else {
+        [position(from)..100, 0..position(until)]
+    };
+
+    html! { span.meter.hours-open {
+        span { (text) }
+        svg aria-hidden="true" {
+            rect.track width="100%" height="100%" rx="4" {}
+            @for part in open.into_iter().filter(|part| !part.is_empty()) {
+                rect.mark x={ (part.start) "%" } width={ (part.len()) "%" } height="100%" rx="4" {}
+            }
+        }
+    } }
 }
 
 fn render_meter(figure: Markup, percent: u32, class: &str) -> Markup {

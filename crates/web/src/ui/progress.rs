@@ -1,6 +1,7 @@
 //! Where a task stands: its steps, next action, deadline and history.
 
 use crate::ui::{Icon, disc};
+use i18n::{Localize, t};
 use maud::{Markup, Render, html};
 
 /// One step of a task.
@@ -20,17 +21,30 @@ pub fn steps(steps: &[Step], current: usize) -> Markup {
     } } }
 }
 
-/// Renders the steps as a list, with only the current one's note.
-pub fn checklist(steps: &[Step], current: usize) -> Markup {
-    html! { ol.checklist { @for (index, step) in steps.iter().enumerate() {
-        @if index < current {
-            li.done { (disc(Icon::Ok)) (step.label) }
-        } @else if index == current {
+/// An entry of a checklist.
+pub struct Task<'a> {
+    pub label: &'a str,
+    /// The page that does it; `None` once it is done.
+    pub url: Option<String>,
+    /// What it needs, and its button.
+    pub note: Markup,
+}
+
+/// Renders tasks that can be done in any order. Only the first open one shows its note.
+pub fn checklist(language: &impl Localize, tasks: &[Task<'_>]) -> Markup {
+    let current = tasks.iter().position(|task| task.url.is_some());
+
+    html! { ol.checklist { @for (index, task) in tasks.iter().enumerate() {
+        @if current == Some(index) {
             li aria-current="step" {
-                (disc(index + 1)) div.grow.stack.tight { b { (step.label) } (step.note) }
+                (disc(index + 1)) div.grow.stack.tight { b { (task.label) } " " (task.note) }
             }
+        } @else if let Some(url) = &task.url {
+            li { (disc(index + 1)) a href=(url) { (task.label) } }
         } @else {
-            li { (disc(index + 1)) (step.label) }
+            li.done {
+                (disc(Icon::Ok)) (task.label) span.sr { ": " (t!(language, "web-hospital-done")) }
+            }
         }
     } } }
 }

@@ -1,6 +1,7 @@
-//! The names and rooms of a facility's practitioners.
+//! The names, rooms and weekly timetable of a facility's practitioners.
 
 use super::period::Clinic;
+use super::timetable;
 use crate::components::layout;
 use crate::components::page::Page;
 use crate::components::staff::practitioner_resource;
@@ -58,7 +59,8 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
     }
 
     let clinic = Clinic::fetch(context).await?;
-    let numbers = scheduled(&clinic.schedules().await?);
+    let schedules = clinic.schedules().await?;
+    let numbers = scheduled(&schedules);
     let body = html! {
         @if let Some(name) = saved.map(|number| clinic.practitioner_label(number)) {
             (Notice::success(t!(context, "web-clinic-practitioner-saved", name)))
@@ -66,11 +68,16 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
         @if numbers.is_empty() {
             (ui::empty_state(Icon::People, t!(context, "web-clinic-practitioners-empty"), ""))
         }
-        @for number in numbers {
-            (card(&clinic, number, failure.as_ref().filter(|_| practitioner == Some(number))))
+        div.split {
+            div.column { @for number in numbers {
+                (card(&clinic, number, failure.as_ref().filter(|_| practitioner == Some(number))))
+            } }
+            (ui::optional(timetable::card(&clinic, &schedules)))
         }
     };
-    let page = Page::new(t!(context, "web-clinic-practitioners"));
+    let absences = Button::link(t!(context, "web-clinic-absences"), "absences");
+    let page =
+        Page::new(t!(context, "web-clinic-practitioners")).layout("timetable").actions(absences);
     page.subtitle(t!(context, "web-clinic-practitioners-hint")).render(context, body)
 }
 

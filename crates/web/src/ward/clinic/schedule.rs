@@ -53,7 +53,7 @@ fn find_by_key<'a, T: Message>(all: &'a [T], key: &Option<String>) -> Option<&'a
 
 /// Returns the URL of the schedule of the request's service or, without one, of all services.
 pub fn url(context: &RequestContext<'_>) -> String {
-    let page = if context.fields.has("service") { "schedule" } else { "services" };
+    let page = if context.fields.has("service") { "schedule" } else { "hospital" };
     context.fields.only(&["service"]).to_url(page)
 }
 
@@ -187,6 +187,12 @@ impl<'a> ScheduleView<'a> {
         let open = |form: Form| Button::link(context.translate(form.title), self.form_url(&form));
         let link = |label, to| Button::link(label, with("service", &schedule.service).to_url(to));
         let recompute = link(t!(context, "web-ward-recompute-schedule"), "recompute");
+        let needs_order = places::requires_order(facility, &schedule.service);
+        let order = if needs_order {
+            Button::submit(t!(context, "web-hospital-lift-order"))
+        } else {
+            Button::submit(t!(context, "web-clinic-order-require")).value("required", 1)
+        };
         let actions = html! {
             (open(SHIFT).main_if(form.is_none())) (open(CLOSURE))
             (ui::action_menu(context, "schedule-menu", html! {
@@ -195,6 +201,9 @@ impl<'a> ScheduleView<'a> {
                 (Button::link(t!(context, "web-clinic-absences"), "absences"))
                 (link(t!(context, "web-appointments-calendar"), "subscription"))
                 @if !schedule.shifts.is_empty() { (recompute) }
+                (order.post("orders", with("service", &schedule.service)))
+                hr;
+                (link(t!(context, "web-hospital-close"), "service-status"))
             }))
         };
 
@@ -215,7 +224,11 @@ impl<'a> ScheduleView<'a> {
             }
         };
         let title = clinic.service_label(&schedule.service);
-        let place = ui::meta(&[&facility.display_name, &context.zone_label(&facility.time_zone)]);
+        let place = ui::meta(&[
+            &html! { a href="hospital" { (facility.display_name) } },
+            &context.zone_label(&facility.time_zone),
+            &ui::optional(needs_order.then(|| Tag::good(t!(context, "web-clinic-order-required")))),
+        ]);
         Page::new(&title).wide().subtitle(place).actions(actions).render(context, body)
     }
 
