@@ -33,6 +33,14 @@ async fn codes_and_offers_are_sent_during_the_message_benchmark() {
 
 #[tokio::test]
 #[ignore = "suite: benchmarks"]
+async fn patients_are_found_by_each_kind_of_query() {
+    let _permit = reserve_all_cores().await;
+    let names = measurement_names(&["patients", "--people", "20"]);
+    assert_eq!(names, ["full_name", "typo", "surname", "birth_date", "phone"]);
+}
+
+#[tokio::test]
+#[ignore = "suite: benchmarks"]
 async fn emergencies_are_booked_during_the_overload_benchmark() {
     let _permit = reserve_all_cores().await;
     let names = measurement_names(&["overload"]);

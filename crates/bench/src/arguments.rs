@@ -49,6 +49,9 @@ pub enum Bench {
     /// A backlog of messages to patients, and codes and offers meanwhile.
     #[command(about = localize(t!("help-bench-messages")))]
     Messages(SizeArgs),
+    /// Searches among one facility's patients.
+    #[command(about = localize(t!("help-bench-patients")))]
+    Patients(PatientArgs),
     /// One search per call.
     #[command(about = localize(t!("help-bench-search-per-call")))]
     Search(UnaryArgs),
@@ -126,6 +129,7 @@ impl Bench {
             Self::Bulk(args) | Self::Reports(args) => args.scale.size.facilities,
             Self::Agent(size)
             | Self::Messages(size)
+            | Self::Patients(PatientArgs { size, .. })
             | Self::Compare(CompareArgs { size, .. })
             | Self::Overload(OverloadArgs { size, .. })
             | Self::Appointments(AppointmentArgs { size, .. }) => size.facilities,
@@ -137,6 +141,19 @@ impl Bench {
             Self::Instructions | Self::Workload { .. } | Self::EchoServer { .. } => 0,
         }
     }
+}
+
+/// The arguments of the patient search benchmark.
+#[derive(Clone, Copy, Debug, Args)]
+pub struct PatientArgs {
+    /// The size of the country, and the duration.
+    #[command(flatten)]
+    pub size: SizeArgs,
+    /// Number of patients at the facility.
+    #[arg(long, default_value_t = 50_000, value_name = "N",
+        value_parser = clap::value_parser!(u32).range(1..=1_000_000),
+        help = localize(t!("help-bench-number-people")))]
+    pub people: u32,
 }
 
 /// The size of the synthetic country and the duration of each measurement.

@@ -85,6 +85,7 @@ async fn measure(bed: &TestBed, args: &Bench, workspace: &Workspace) -> Result<E
         Bench::Reports(args) => drop(bed.measure_reports(*args).await?),
         Bench::Agent(size) => hl7::measure(bed, *size, &workspace.directory).await?,
         Bench::Messages(size) => bed.measure_messages(size.seconds).await?,
+        Bench::Patients(args) => bed.measure_patient_searches(*args).await?,
         Bench::Search(args) => bed.measure_searches(args).await?,
         Bench::Appointments(args) => bed.measure_appointments(*args, now).await?,
         Bench::Overload(args) => bed.measure_overload(*args, now).await?,

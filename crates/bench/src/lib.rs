@@ -25,6 +25,7 @@ mod measurement;
 mod messages;
 mod national;
 mod overload;
+mod patients;
 mod peak;
 mod people;
 mod permission;

@@ -48,7 +48,7 @@ details-help-summary-sex = The patient's sex
 details-help-summary-reason = Short reason, without names or identifiers
 details-help-list = List the patients of several cases, with the details that you are allowed to see
 details-help-case = A case, such as referrals/7, holds/12 or bookings/12
-details-help-search = Find your facility's current patients by name
+details-help-search = Find your facility's patients by name, birth date, phone, CURP or folio
 details-help-search-file = File with part of the name; - for stdin
 
 details-column-name = name

@@ -8,6 +8,7 @@ help-bench-booking-per-call-compared = One booking per call, compared with an ec
 help-bench-many-bookings-per-message = Many bookings per message
 help-bench-agent = HL7 messages to one agent
 help-bench-messages = A backlog of messages to patients, and codes and offers meanwhile
+help-bench-patients = Searches among one facility's patients
 help-bench-bed-reports = Bed reports
 help-bench-search-per-call = One search per call
 help-bench-appointments-publishing = Appointments: publishing schedules, rescheduling, and the 8:00 peak

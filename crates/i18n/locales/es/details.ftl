@@ -44,7 +44,7 @@ details-help-summary-sex = Sexo del paciente
 details-help-summary-reason = Motivo breve, sin nombres ni identificadores
 details-help-list = Lista los pacientes de varios casos, con los datos que tienes permiso de ver
 details-help-case = Un caso, como referrals/7, holds/12 o bookings/12
-details-help-search = Busca por nombre entre los pacientes actuales de tu unidad
+details-help-search = Busca pacientes de su unidad por nombre, fecha de nacimiento, celular, CURP o folio
 details-help-search-file = Archivo con parte del nombre; - para stdin
 
 details-column-name = nombre

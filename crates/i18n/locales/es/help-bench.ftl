@@ -8,6 +8,7 @@ help-bench-booking-per-call-compared = Una reserva por llamada, comparada con un
 help-bench-many-bookings-per-message = Muchas reservas por mensaje
 help-bench-agent = Mensajes HL7 a un agente
 help-bench-messages = Un rezago de avisos a pacientes, con códigos y ofertas al mismo tiempo
+help-bench-patients = Búsquedas entre los pacientes de una unidad médica
 help-bench-bed-reports = Reportes de camas
 help-bench-search-per-call = Una búsqueda por llamada
 help-bench-appointments-publishing = Citas: publicación de horarios, reprogramaciones y el pico de demanda de las 8:00
