@@ -8,6 +8,7 @@ mod details;
 mod incidents;
 mod notes;
 mod pathways;
+mod patients;
 mod property;
 mod random_request;
 mod reception;

@@ -5,6 +5,7 @@ mod authority;
 pub(crate) mod credentials;
 pub(crate) mod details;
 mod envelopes;
+mod registrations;
 pub(crate) mod registry;
 pub(crate) mod representations;
 pub(crate) mod revocations;
