@@ -2182,6 +2182,14 @@ pub struct Commitment {
     pub agreed_time: ::core::option::Option<::prost_types::Timestamp>,
     #[prost(message, optional, tag = "72")]
     pub arrive_time: ::core::option::Option<::prost_types::Timestamp>,
+    #[prost(bool, tag = "73")]
+    pub silent: bool,
+    #[prost(bool, tag = "74")]
+    pub walk_in: bool,
+    #[prost(bool, tag = "75")]
+    pub off_grid: bool,
+    #[prost(uint32, tag = "76")]
+    pub import_number: u32,
 }
 #[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
 pub struct Grant {
@@ -2738,6 +2746,8 @@ pub struct Facility {
     pub capabilities: ::prost::alloc::vec::Vec<FacilityCapability>,
     #[prost(message, repeated, tag = "21")]
     pub suspensions: ::prost::alloc::vec::Vec<Suspension>,
+    #[prost(string, repeated, tag = "25")]
+    pub edited_fields: ::prost::alloc::vec::Vec<::prost::alloc::string::String>,
 }
 #[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
 pub struct EnvelopeKey {
@@ -2769,6 +2779,8 @@ pub struct Service {
     pub status: i32,
     #[prost(message, optional, tag = "5")]
     pub intake: ::core::option::Option<Intake>,
+    #[prost(string, tag = "20")]
+    pub preparation: ::prost::alloc::string::String,
 }
 #[derive(Clone, PartialEq, ::prost::Message)]
 pub struct FacilityRecord {
@@ -2954,6 +2966,7 @@ pub enum ErrorReason {
     NotRemote = 74,
     PractitionerBusy = 75,
     TooManyVisits = 76,
+    SecondVisit = 490,
     OrderRequired = 109,
     NotInSeries = 77,
     CannotReplace = 78,
@@ -3200,6 +3213,7 @@ impl ErrorReason {
             Self::NotRemote => "ERROR_REASON_NOT_REMOTE",
             Self::PractitionerBusy => "ERROR_REASON_PRACTITIONER_BUSY",
             Self::TooManyVisits => "ERROR_REASON_TOO_MANY_VISITS",
+            Self::SecondVisit => "ERROR_REASON_SECOND_VISIT",
             Self::OrderRequired => "ERROR_REASON_ORDER_REQUIRED",
             Self::NotInSeries => "ERROR_REASON_NOT_IN_SERIES",
             Self::CannotReplace => "ERROR_REASON_CANNOT_REPLACE",
@@ -3443,6 +3457,7 @@ impl ErrorReason {
             "ERROR_REASON_NOT_REMOTE" => Some(Self::NotRemote),
             "ERROR_REASON_PRACTITIONER_BUSY" => Some(Self::PractitionerBusy),
             "ERROR_REASON_TOO_MANY_VISITS" => Some(Self::TooManyVisits),
+            "ERROR_REASON_SECOND_VISIT" => Some(Self::SecondVisit),
             "ERROR_REASON_ORDER_REQUIRED" => Some(Self::OrderRequired),
             "ERROR_REASON_NOT_IN_SERIES" => Some(Self::NotInSeries),
             "ERROR_REASON_CANNOT_REPLACE" => Some(Self::CannotReplace),
@@ -3758,6 +3773,32 @@ pub struct GetFacilityResponse {
     #[prost(uint64, tag = "2")]
     pub revision: u64,
 }
+#[derive(Clone, PartialEq, ::prost::Message)]
+pub struct EditFacilityRequest {
+    #[prost(string, tag = "1")]
+    pub name: ::prost::alloc::string::String,
+    #[prost(string, optional, tag = "2")]
+    pub telephone: ::core::option::Option<::prost::alloc::string::String>,
+    #[prost(string, optional, tag = "3")]
+    pub address: ::core::option::Option<::prost::alloc::string::String>,
+    #[prost(message, optional, tag = "4")]
+    pub capabilities: ::core::option::Option<CapabilityList>,
+    #[prost(bool, tag = "5")]
+    pub follow_catalogue: bool,
+    #[prost(uint64, optional, tag = "10")]
+    pub expected_revision: ::core::option::Option<u64>,
+    #[prost(uint32, optional, tag = "13")]
+    pub policy_version: ::core::option::Option<u32>,
+    #[prost(message, optional, tag = "14")]
+    pub author: ::core::option::Option<Author>,
+    #[prost(string, tag = "15")]
+    pub request_id: ::prost::alloc::string::String,
+}
+#[derive(Clone, PartialEq, ::prost::Message)]
+pub struct CapabilityList {
+    #[prost(message, repeated, tag = "1")]
+    pub declared: ::prost::alloc::vec::Vec<FacilityCapability>,
+}
 #[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
 pub struct CloseFacilityRequest {
     #[prost(string, tag = "1")]
@@ -3829,6 +3870,21 @@ pub struct ReopenFacilityServiceRequest {
     pub request_id: ::prost::alloc::string::String,
 }
 #[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct SetBedsRequest {
+    #[prost(string, tag = "1")]
+    pub name: ::prost::alloc::string::String,
+    #[prost(uint32, tag = "2")]
+    pub beds: u32,
+    #[prost(uint32, optional, tag = "3")]
+    pub expected_beds: ::core::option::Option<u32>,
+    #[prost(uint32, optional, tag = "13")]
+    pub policy_version: ::core::option::Option<u32>,
+    #[prost(message, optional, tag = "14")]
+    pub author: ::core::option::Option<Author>,
+    #[prost(string, tag = "15")]
+    pub request_id: ::prost::alloc::string::String,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
 pub struct ConfirmCapacityRequest {
     #[prost(string, tag = "1")]
     pub name: ::prost::alloc::string::String,
@@ -3847,6 +3903,19 @@ pub struct PutInstitutionRequest {
     pub institution: ::core::option::Option<Institution>,
     #[prost(uint64, optional, tag = "10")]
     pub expected_revision: ::core::option::Option<u64>,
+    #[prost(uint32, optional, tag = "13")]
+    pub policy_version: ::core::option::Option<u32>,
+    #[prost(message, optional, tag = "14")]
+    pub author: ::core::option::Option<Author>,
+    #[prost(string, tag = "15")]
+    pub request_id: ::prost::alloc::string::String,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct SetServicePreparationRequest {
+    #[prost(string, tag = "1")]
+    pub name: ::prost::alloc::string::String,
+    #[prost(string, tag = "2")]
+    pub preparation: ::prost::alloc::string::String,
     #[prost(uint32, optional, tag = "13")]
     pub policy_version: ::core::option::Option<u32>,
     #[prost(message, optional, tag = "14")]
@@ -4163,6 +4232,27 @@ pub mod catalogue_service_client {
                 .insert(GrpcMethod::new("cupo.v1.CatalogueService", "SearchLocations"));
             crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
         }
+        pub async fn edit_facility(
+            &mut self,
+            request: impl tonic::IntoRequest<super::EditFacilityRequest>,
+        ) -> std::result::Result<tonic::Response<super::ChangeResponse>, tonic::Status> {
+            self.inner
+                .ready()
+                .await
+                .map_err(|e| {
+                    tonic::Status::unknown(
+                        format!("Service was not ready: {}", e.into()),
+                    )
+                })?;
+            let codec = crate::unary::RawCodec;
+            let path = http::uri::PathAndQuery::from_static(
+                "/cupo.v1.CatalogueService/EditFacility",
+            );
+            let mut req = request.into_request();
+            req.extensions_mut()
+                .insert(GrpcMethod::new("cupo.v1.CatalogueService", "EditFacility"));
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
+        }
         pub async fn close_facility(
             &mut self,
             request: impl tonic::IntoRequest<super::CloseFacilityRequest>,
@@ -4225,6 +4315,29 @@ pub mod catalogue_service_client {
             req.extensions_mut()
                 .insert(
                     GrpcMethod::new("cupo.v1.CatalogueService", "AddFacilityService"),
+                );
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
+        }
+        pub async fn set_service_preparation(
+            &mut self,
+            request: impl tonic::IntoRequest<super::SetServicePreparationRequest>,
+        ) -> std::result::Result<tonic::Response<super::ChangeResponse>, tonic::Status> {
+            self.inner
+                .ready()
+                .await
+                .map_err(|e| {
+                    tonic::Status::unknown(
+                        format!("Service was not ready: {}", e.into()),
+                    )
+                })?;
+            let codec = crate::unary::RawCodec;
+            let path = http::uri::PathAndQuery::from_static(
+                "/cupo.v1.CatalogueService/SetServicePreparation",
+            );
+            let mut req = request.into_request();
+            req.extensions_mut()
+                .insert(
+                    GrpcMethod::new("cupo.v1.CatalogueService", "SetServicePreparation"),
                 );
             crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
         }
@@ -4293,6 +4406,27 @@ pub mod catalogue_service_client {
                 .insert(
                     GrpcMethod::new("cupo.v1.CatalogueService", "ReopenFacilityService"),
                 );
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
+        }
+        pub async fn set_beds(
+            &mut self,
+            request: impl tonic::IntoRequest<super::SetBedsRequest>,
+        ) -> std::result::Result<tonic::Response<super::ChangeResponse>, tonic::Status> {
+            self.inner
+                .ready()
+                .await
+                .map_err(|e| {
+                    tonic::Status::unknown(
+                        format!("Service was not ready: {}", e.into()),
+                    )
+                })?;
+            let codec = crate::unary::RawCodec;
+            let path = http::uri::PathAndQuery::from_static(
+                "/cupo.v1.CatalogueService/SetBeds",
+            );
+            let mut req = request.into_request();
+            req.extensions_mut()
+                .insert(GrpcMethod::new("cupo.v1.CatalogueService", "SetBeds"));
             crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
         }
         pub async fn confirm_capacity(
@@ -4468,6 +4602,10 @@ pub mod catalogue_service_server {
             tonic::Response<super::SearchLocationsResponse>,
             tonic::Status,
         >> + Send;
+        fn edit_facility(
+            &self,
+            request: tonic::Request<super::EditFacilityRequest>,
+        ) -> impl Future<Output = std::result::Result<tonic::Response<super::ChangeResponse>, tonic::Status>> + Send;
         fn close_facility(
             &self,
             request: tonic::Request<super::CloseFacilityRequest>,
@@ -4480,6 +4618,10 @@ pub mod catalogue_service_server {
             &self,
             request: tonic::Request<super::AddFacilityServiceRequest>,
         ) -> impl Future<Output = std::result::Result<tonic::Response<super::ChangeResponse>, tonic::Status>> + Send;
+        fn set_service_preparation(
+            &self,
+            request: tonic::Request<super::SetServicePreparationRequest>,
+        ) -> impl Future<Output = std::result::Result<tonic::Response<super::ChangeResponse>, tonic::Status>> + Send;
         fn close_facility_service(
             &self,
             request: tonic::Request<super::CloseFacilityServiceRequest>,
@@ -4491,6 +4633,10 @@ pub mod catalogue_service_server {
         fn reopen_facility_service(
             &self,
             request: tonic::Request<super::ReopenFacilityServiceRequest>,
+        ) -> impl Future<Output = std::result::Result<tonic::Response<super::ChangeResponse>, tonic::Status>> + Send;
+        fn set_beds(
+            &self,
+            request: tonic::Request<super::SetBedsRequest>,
         ) -> impl Future<Output = std::result::Result<tonic::Response<super::ChangeResponse>, tonic::Status>> + Send;
         fn confirm_capacity(
             &self,
@@ -4779,6 +4925,52 @@ pub mod catalogue_service_server {
                     };
                     Box::pin(fut)
                 }
+                "/cupo.v1.CatalogueService/EditFacility" => {
+                    #[allow(non_camel_case_types)]
+                    struct EditFacilitySvc<T: CatalogueService>(pub Arc<T>);
+                    impl<
+                        T: CatalogueService,
+                    > tonic::server::UnaryService<super::EditFacilityRequest>
+                    for EditFacilitySvc<T> {
+                        type Response = super::ChangeResponse;
+                        type Future = BoxFuture<
+                            tonic::Response<Self::Response>,
+                            tonic::Status,
+                        >;
+                        fn call(
+                            &mut self,
+                            request: tonic::Request<super::EditFacilityRequest>,
+                        ) -> Self::Future {
+                            let inner = Arc::clone(&self.0);
+                            let fut = async move {
+                                <T as CatalogueService>::edit_facility(&inner, request)
+                                    .await
+                            };
+                            Box::pin(fut)
+                        }
+                    }
+                    let accept_compression_encodings = self.accept_compression_encodings;
+                    let send_compression_encodings = self.send_compression_encodings;
+                    let max_decoding_message_size = self.max_decoding_message_size;
+                    let max_encoding_message_size = self.max_encoding_message_size;
+                    let inner = self.inner.clone();
+                    let fut = async move {
+                        let method = EditFacilitySvc(inner);
+                        let codec = crate::unary::RawCodec;
+                        let mut grpc = tonic::server::Grpc::new(codec)
+                            .apply_compression_config(
+                                accept_compression_encodings,
+                                send_compression_encodings,
+                            )
+                            .apply_max_message_size_config(
+                                max_decoding_message_size,
+                                max_encoding_message_size,
+                            );
+                        let res = grpc.unary(crate::unary::method(method), req).await;
+                        Ok(res)
+                    };
+                    Box::pin(fut)
+                }
                 "/cupo.v1.CatalogueService/CloseFacility" => {
                     #[allow(non_camel_case_types)]
                     struct CloseFacilitySvc<T: CatalogueService>(pub Arc<T>);
@@ -4905,6 +5097,55 @@ pub mod catalogue_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = AddFacilityServiceSvc(inner);
+                        let codec = crate::unary::RawCodec;
+                        let mut grpc = tonic::server::Grpc::new(codec)
+                            .apply_compression_config(
+                                accept_compression_encodings,
+                                send_compression_encodings,
+                            )
+                            .apply_max_message_size_config(
+                                max_decoding_message_size,
+                                max_encoding_message_size,
+                            );
+                        let res = grpc.unary(crate::unary::method(method), req).await;
+                        Ok(res)
+                    };
+                    Box::pin(fut)
+                }
+                "/cupo.v1.CatalogueService/SetServicePreparation" => {
+                    #[allow(non_camel_case_types)]
+                    struct SetServicePreparationSvc<T: CatalogueService>(pub Arc<T>);
+                    impl<
+                        T: CatalogueService,
+                    > tonic::server::UnaryService<super::SetServicePreparationRequest>
+                    for SetServicePreparationSvc<T> {
+                        type Response = super::ChangeResponse;
+                        type Future = BoxFuture<
+                            tonic::Response<Self::Response>,
+                            tonic::Status,
+                        >;
+                        fn call(
+                            &mut self,
+                            request: tonic::Request<super::SetServicePreparationRequest>,
+                        ) -> Self::Future {
+                            let inner = Arc::clone(&self.0);
+                            let fut = async move {
+                                <T as CatalogueService>::set_service_preparation(
+                                        &inner,
+                                        request,
+                                    )
+                                    .await
+                            };
+                            Box::pin(fut)
+                        }
+                    }
+                    let accept_compression_encodings = self.accept_compression_encodings;
+                    let send_compression_encodings = self.send_compression_encodings;
+                    let max_decoding_message_size = self.max_decoding_message_size;
+                    let max_encoding_message_size = self.max_encoding_message_size;
+                    let inner = self.inner.clone();
+                    let fut = async move {
+                        let method = SetServicePreparationSvc(inner);
                         let codec = crate::unary::RawCodec;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
@@ -5049,6 +5290,51 @@ pub mod catalogue_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = ReopenFacilityServiceSvc(inner);
+                        let codec = crate::unary::RawCodec;
+                        let mut grpc = tonic::server::Grpc::new(codec)
+                            .apply_compression_config(
+                                accept_compression_encodings,
+                                send_compression_encodings,
+                            )
+                            .apply_max_message_size_config(
+                                max_decoding_message_size,
+                                max_encoding_message_size,
+                            );
+                        let res = grpc.unary(crate::unary::method(method), req).await;
+                        Ok(res)
+                    };
+                    Box::pin(fut)
+                }
+                "/cupo.v1.CatalogueService/SetBeds" => {
+                    #[allow(non_camel_case_types)]
+                    struct SetBedsSvc<T: CatalogueService>(pub Arc<T>);
+                    impl<
+                        T: CatalogueService,
+                    > tonic::server::UnaryService<super::SetBedsRequest>
+                    for SetBedsSvc<T> {
+                        type Response = super::ChangeResponse;
+                        type Future = BoxFuture<
+                            tonic::Response<Self::Response>,
+                            tonic::Status,
+                        >;
+                        fn call(
+                            &mut self,
+                            request: tonic::Request<super::SetBedsRequest>,
+                        ) -> Self::Future {
+                            let inner = Arc::clone(&self.0);
+                            let fut = async move {
+                                <T as CatalogueService>::set_beds(&inner, request).await
+                            };
+                            Box::pin(fut)
+                        }
+                    }
+                    let accept_compression_encodings = self.accept_compression_encodings;
+                    let send_compression_encodings = self.send_compression_encodings;
+                    let max_decoding_message_size = self.max_decoding_message_size;
+                    let max_encoding_message_size = self.max_encoding_message_size;
+                    let inner = self.inner.clone();
+                    let fut = async move {
+                        let method = SetBedsSvc(inner);
                         let codec = crate::unary::RawCodec;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
@@ -7087,6 +7373,8 @@ pub struct JoinWaitingListRequest {
     pub first_date: ::prost::alloc::string::String,
     #[prost(string, tag = "4")]
     pub last_date: ::prost::alloc::string::String,
+    #[prost(message, optional, tag = "5")]
+    pub hours: ::core::option::Option<Hours>,
     #[prost(uint32, optional, tag = "13")]
     pub policy_version: ::core::option::Option<u32>,
     #[prost(message, optional, tag = "14")]
@@ -7141,6 +7429,8 @@ pub struct Waiter {
     pub offers_left: u32,
     #[prost(string, tag = "8")]
     pub time_zone: ::prost::alloc::string::String,
+    #[prost(message, optional, tag = "9")]
+    pub hours: ::core::option::Option<Hours>,
 }
 #[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
 pub struct BookSeriesRequest {
@@ -8017,6 +8307,8 @@ pub struct Capacity {
     pub counted_time: ::core::option::Option<::prost_types::Timestamp>,
     #[prost(message, repeated, tag = "20")]
     pub board: ::prost::alloc::vec::Vec<Bed>,
+    #[prost(uint32, optional, tag = "21")]
+    pub requested_beds: ::core::option::Option<u32>,
 }
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, PartialOrd, Ord, ::prost::Enumeration)]
 #[repr(i32)]
@@ -8600,6 +8892,8 @@ pub struct Referral {
     pub question_open: bool,
     #[prost(string, tag = "71")]
     pub replying_facility: ::prost::alloc::string::String,
+    #[prost(bool, tag = "72")]
+    pub routine: bool,
 }
 #[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
 pub struct WardAcknowledgement {
@@ -8644,6 +8938,8 @@ pub struct Offer {
     pub basis: ::core::option::Option<Basis>,
     #[prost(string, tag = "13")]
     pub time_zone: ::prost::alloc::string::String,
+    #[prost(message, optional, tag = "14")]
+    pub start_time: ::core::option::Option<::prost_types::Timestamp>,
 }
 #[derive(Clone, PartialEq, ::prost::Message)]
 pub struct AskedOffer {
@@ -8659,6 +8955,14 @@ pub struct AskedOffer {
     pub request_time: ::core::option::Option<::prost_types::Timestamp>,
     #[prost(message, optional, tag = "6")]
     pub offer: ::core::option::Option<Offer>,
+    #[prost(bool, tag = "7")]
+    pub routine: bool,
+    #[prost(uint32, tag = "8")]
+    pub working_days_left: u32,
+    #[prost(bool, tag = "9")]
+    pub question_open: bool,
+    #[prost(bool, tag = "10")]
+    pub reopenable: bool,
 }
 #[derive(Clone, PartialEq, ::prost::Message)]
 pub struct Decision {
@@ -9480,6 +9784,7 @@ pub mod catalogue_change {
         FacilityMerged = 4,
         ServiceClosed = 5,
         IntakeSet = 6,
+        PreparationSet = 240,
         FacilityReopened = 7,
         ServiceReopened = 8,
         EnvelopeKeyPublished = 9,
@@ -9502,6 +9807,7 @@ pub mod catalogue_change {
                 Self::FacilityMerged => "KIND_FACILITY_MERGED",
                 Self::ServiceClosed => "KIND_SERVICE_CLOSED",
                 Self::IntakeSet => "KIND_INTAKE_SET",
+                Self::PreparationSet => "KIND_PREPARATION_SET",
                 Self::FacilityReopened => "KIND_FACILITY_REOPENED",
                 Self::ServiceReopened => "KIND_SERVICE_REOPENED",
                 Self::EnvelopeKeyPublished => "KIND_ENVELOPE_KEY_PUBLISHED",
@@ -9521,6 +9827,7 @@ pub mod catalogue_change {
                 "KIND_FACILITY_MERGED" => Some(Self::FacilityMerged),
                 "KIND_SERVICE_CLOSED" => Some(Self::ServiceClosed),
                 "KIND_INTAKE_SET" => Some(Self::IntakeSet),
+                "KIND_PREPARATION_SET" => Some(Self::PreparationSet),
                 "KIND_FACILITY_REOPENED" => Some(Self::FacilityReopened),
                 "KIND_SERVICE_REOPENED" => Some(Self::ServiceReopened),
                 "KIND_ENVELOPE_KEY_PUBLISHED" => Some(Self::EnvelopeKeyPublished),
@@ -9736,6 +10043,8 @@ pub struct CommitmentChange {
     pub transferred_to: ::prost::alloc::string::String,
     #[prost(message, optional, tag = "30")]
     pub agreed_time: ::core::option::Option<::prost_types::Timestamp>,
+    #[prost(bool, tag = "73")]
+    pub silent: bool,
 }
 /// Nested message and enum types in `CommitmentChange`.
 pub mod commitment_change {
@@ -13844,6 +14153,81 @@ pub struct PatientMatch {
     pub details: ::core::option::Option<PersonDetails>,
     #[prost(string, repeated, tag = "3")]
     pub names: ::prost::alloc::vec::Vec<::prost::alloc::string::String>,
+    #[prost(uint32, optional, tag = "4")]
+    pub age_years: ::core::option::Option<u32>,
+    #[prost(bool, tag = "5")]
+    pub has_curp: bool,
+    #[prost(bool, tag = "6")]
+    pub deceased: bool,
+    #[prost(bool, tag = "7")]
+    pub covered: bool,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct RegisterPatientRequest {
+    #[prost(string, tag = "1")]
+    pub curp: ::prost::alloc::string::String,
+    #[prost(message, optional, tag = "2")]
+    pub details: ::core::option::Option<PersonDetails>,
+    #[prost(enumeration = "Channel", tag = "3")]
+    pub consent: i32,
+    #[prost(bool, tag = "4")]
+    pub allow_duplicate: bool,
+    #[prost(uint32, optional, tag = "13")]
+    pub policy_version: ::core::option::Option<u32>,
+    #[prost(message, optional, tag = "14")]
+    pub author: ::core::option::Option<Author>,
+    #[prost(string, tag = "15")]
+    pub request_id: ::prost::alloc::string::String,
+}
+#[derive(Clone, PartialEq, ::prost::Message)]
+pub struct RegisterPatientResponse {
+    #[prost(message, optional, tag = "1")]
+    pub patient: ::core::option::Option<PatientMatch>,
+    #[prost(message, repeated, tag = "2")]
+    pub duplicates: ::prost::alloc::vec::Vec<PatientMatch>,
+    #[prost(string, repeated, tag = "3")]
+    pub kept_fields: ::prost::alloc::vec::Vec<::prost::alloc::string::String>,
+    #[prost(uint64, tag = "4")]
+    pub revision: u64,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct UpdatePatientRequest {
+    #[prost(bytes = "bytes", tag = "1")]
+    pub person: ::prost::bytes::Bytes,
+    #[prost(message, optional, tag = "2")]
+    pub details: ::core::option::Option<PersonDetails>,
+    #[prost(string, repeated, tag = "3")]
+    pub clear: ::prost::alloc::vec::Vec<::prost::alloc::string::String>,
+    #[prost(string, tag = "4")]
+    pub curp: ::prost::alloc::string::String,
+    #[prost(bool, tag = "5")]
+    pub remove: bool,
+    #[prost(uint32, optional, tag = "13")]
+    pub policy_version: ::core::option::Option<u32>,
+    #[prost(message, optional, tag = "14")]
+    pub author: ::core::option::Option<Author>,
+    #[prost(string, tag = "15")]
+    pub request_id: ::prost::alloc::string::String,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct GetPatientProfileRequest {
+    #[prost(bytes = "bytes", tag = "1")]
+    pub person: ::prost::bytes::Bytes,
+    #[prost(bool, tag = "2")]
+    pub include_visits: bool,
+    #[prost(message, optional, tag = "14")]
+    pub author: ::core::option::Option<Author>,
+}
+#[derive(Clone, PartialEq, ::prost::Message)]
+pub struct GetPatientProfileResponse {
+    #[prost(message, optional, tag = "1")]
+    pub patient: ::core::option::Option<PatientMatch>,
+    #[prost(message, repeated, tag = "2")]
+    pub visits: ::prost::alloc::vec::Vec<Commitment>,
+    #[prost(bool, tag = "3")]
+    pub incomplete: bool,
+    #[prost(uint64, tag = "4")]
+    pub revision: u64,
 }
 #[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
 pub struct NoteContent {
@@ -14204,6 +14588,75 @@ pub mod details_service_client {
                 .insert(GrpcMethod::new("cupo.v1.DetailsService", "SearchPatients"));
             crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
         }
+        pub async fn register_patient(
+            &mut self,
+            request: impl tonic::IntoRequest<super::RegisterPatientRequest>,
+        ) -> std::result::Result<
+            tonic::Response<super::RegisterPatientResponse>,
+            tonic::Status,
+        > {
+            self.inner
+                .ready()
+                .await
+                .map_err(|e| {
+                    tonic::Status::unknown(
+                        format!("Service was not ready: {}", e.into()),
+                    )
+                })?;
+            let codec = crate::unary::RawCodec;
+            let path = http::uri::PathAndQuery::from_static(
+                "/cupo.v1.DetailsService/RegisterPatient",
+            );
+            let mut req = request.into_request();
+            req.extensions_mut()
+                .insert(GrpcMethod::new("cupo.v1.DetailsService", "RegisterPatient"));
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
+        }
+        pub async fn update_patient(
+            &mut self,
+            request: impl tonic::IntoRequest<super::UpdatePatientRequest>,
+        ) -> std::result::Result<tonic::Response<super::PersonResponse>, tonic::Status> {
+            self.inner
+                .ready()
+                .await
+                .map_err(|e| {
+                    tonic::Status::unknown(
+                        format!("Service was not ready: {}", e.into()),
+                    )
+                })?;
+            let codec = crate::unary::RawCodec;
+            let path = http::uri::PathAndQuery::from_static(
+                "/cupo.v1.DetailsService/UpdatePatient",
+            );
+            let mut req = request.into_request();
+            req.extensions_mut()
+                .insert(GrpcMethod::new("cupo.v1.DetailsService", "UpdatePatient"));
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
+        }
+        pub async fn get_patient_profile(
+            &mut self,
+            request: impl tonic::IntoRequest<super::GetPatientProfileRequest>,
+        ) -> std::result::Result<
+            tonic::Response<super::GetPatientProfileResponse>,
+            tonic::Status,
+        > {
+            self.inner
+                .ready()
+                .await
+                .map_err(|e| {
+                    tonic::Status::unknown(
+                        format!("Service was not ready: {}", e.into()),
+                    )
+                })?;
+            let codec = crate::unary::RawCodec;
+            let path = http::uri::PathAndQuery::from_static(
+                "/cupo.v1.DetailsService/GetPatientProfile",
+            );
+            let mut req = request.into_request();
+            req.extensions_mut()
+                .insert(GrpcMethod::new("cupo.v1.DetailsService", "GetPatientProfile"));
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
+        }
     }
 }
 /// Generated server implementations.
@@ -14256,6 +14709,24 @@ pub mod details_service_server {
             request: tonic::Request<super::SearchPatientsRequest>,
         ) -> impl Future<Output = std::result::Result<
             tonic::Response<super::SearchPatientsResponse>,
+            tonic::Status,
+        >> + Send;
+        fn register_patient(
+            &self,
+            request: tonic::Request<super::RegisterPatientRequest>,
+        ) -> impl Future<Output = std::result::Result<
+            tonic::Response<super::RegisterPatientResponse>,
+            tonic::Status,
+        >> + Send;
+        fn update_patient(
+            &self,
+            request: tonic::Request<super::UpdatePatientRequest>,
+        ) -> impl Future<Output = std::result::Result<tonic::Response<super::PersonResponse>, tonic::Status>> + Send;
+        fn get_patient_profile(
+            &self,
+            request: tonic::Request<super::GetPatientProfileRequest>,
+        ) -> impl Future<Output = std::result::Result<
+            tonic::Response<super::GetPatientProfileResponse>,
             tonic::Status,
         >> + Send;
     }
@@ -14656,6 +15127,143 @@ pub mod details_service_server {
                     };
                     Box::pin(fut)
                 }
+                "/cupo.v1.DetailsService/RegisterPatient" => {
+                    #[allow(non_camel_case_types)]
+                    struct RegisterPatientSvc<T: DetailsService>(pub Arc<T>);
+                    impl<
+                        T: DetailsService,
+                    > tonic::server::UnaryService<super::RegisterPatientRequest>
+                    for RegisterPatientSvc<T> {
+                        type Response = super::RegisterPatientResponse;
+                        type Future = BoxFuture<
+                            tonic::Response<Self::Response>,
+                            tonic::Status,
+                        >;
+                        fn call(
+                            &mut self,
+                            request: tonic::Request<super::RegisterPatientRequest>,
+                        ) -> Self::Future {
+                            let inner = Arc::clone(&self.0);
+                            let fut = async move {
+                                <T as DetailsService>::register_patient(&inner, request)
+                                    .await
+                            };
+                            Box::pin(fut)
+                        }
+                    }
+                    let accept_compression_encodings = self.accept_compression_encodings;
+                    let send_compression_encodings = self.send_compression_encodings;
+                    let max_decoding_message_size = self.max_decoding_message_size;
+                    let max_encoding_message_size = self.max_encoding_message_size;
+                    let inner = self.inner.clone();
+                    let fut = async move {
+                        let method = RegisterPatientSvc(inner);
+                        let codec = crate::unary::RawCodec;
+                        let mut grpc = tonic::server::Grpc::new(codec)
+                            .apply_compression_config(
+                                accept_compression_encodings,
+                                send_compression_encodings,
+                            )
+                            .apply_max_message_size_config(
+                                max_decoding_message_size,
+                                max_encoding_message_size,
+                            );
+                        let res = grpc.unary(crate::unary::method(method), req).await;
+                        Ok(res)
+                    };
+                    Box::pin(fut)
+                }
+                "/cupo.v1.DetailsService/UpdatePatient" => {
+                    #[allow(non_camel_case_types)]
+                    struct UpdatePatientSvc<T: DetailsService>(pub Arc<T>);
+                    impl<
+                        T: DetailsService,
+                    > tonic::server::UnaryService<super::UpdatePatientRequest>
+                    for UpdatePatientSvc<T> {
+                        type Response = super::PersonResponse;
+                        type Future = BoxFuture<
+                            tonic::Response<Self::Response>,
+                            tonic::Status,
+                        >;
+                        fn call(
+                            &mut self,
+                            request: tonic::Request<super::UpdatePatientRequest>,
+                        ) -> Self::Future {
+                            let inner = Arc::clone(&self.0);
+                            let fut = async move {
+                                <T as DetailsService>::update_patient(&inner, request).await
+                            };
+                            Box::pin(fut)
+                        }
+                    }
+                    let accept_compression_encodings = self.accept_compression_encodings;
+                    let send_compression_encodings = self.send_compression_encodings;
+                    let max_decoding_message_size = self.max_decoding_message_size;
+                    let max_encoding_message_size = self.max_encoding_message_size;
+                    let inner = self.inner.clone();
+                    let fut = async move {
+                        let method = UpdatePatientSvc(inner);
+                        let codec = crate::unary::RawCodec;
+                        let mut grpc = tonic::server::Grpc::new(codec)
+                            .apply_compression_config(
+                                accept_compression_encodings,
+                                send_compression_encodings,
+                            )
+                            .apply_max_message_size_config(
+                                max_decoding_message_size,
+                                max_encoding_message_size,
+                            );
+                        let res = grpc.unary(crate::unary::method(method), req).await;
+                        Ok(res)
+                    };
+                    Box::pin(fut)
+                }
+                "/cupo.v1.DetailsService/GetPatientProfile" => {
+                    #[allow(non_camel_case_types)]
+                    struct GetPatientProfileSvc<T: DetailsService>(pub Arc<T>);
+                    impl<
+                        T: DetailsService,
+                    > tonic::server::UnaryService<super::GetPatientProfileRequest>
+                    for GetPatientProfileSvc<T> {
+                        type Response = super::GetPatientProfileResponse;
+                        type Future = BoxFuture<
+                            tonic::Response<Self::Response>,
+                            tonic::Status,
+                        >;
+                        fn call(
+                            &mut self,
+                            request: tonic::Request<super::GetPatientProfileRequest>,
+                        ) -> Self::Future {
+                            let inner = Arc::clone(&self.0);
+                            let fut = async move {
+                                <T as DetailsService>::get_patient_profile(&inner, request)
+                                    .await
+                            };
+                            Box::pin(fut)
+                        }
+                    }
+                    let accept_compression_encodings = self.accept_compression_encodings;
+                    let send_compression_encodings = self.send_compression_encodings;
+                    let max_decoding_message_size = self.max_decoding_message_size;
+                    let max_encoding_message_size = self.max_encoding_message_size;
+                    let inner = self.inner.clone();
+                    let fut = async move {
+                        let method = GetPatientProfileSvc(inner);
+                        let codec = crate::unary::RawCodec;
+                        let mut grpc = tonic::server::Grpc::new(codec)
+                            .apply_compression_config(
+                                accept_compression_encodings,
+                                send_compression_encodings,
+                            )
+                            .apply_max_message_size_config(
+                                max_decoding_message_size,
+                                max_encoding_message_size,
+                            );
+                        let res = grpc.unary(crate::unary::method(method), req).await;
+                        Ok(res)
+                    };
+                    Box::pin(fut)
+                }
                 _ => {
                     Box::pin(async move {
                         let mut response = http::Response::new(
@@ -14760,6 +15368,8 @@ pub struct CreateHoldRequest {
     pub agreed_time: ::core::option::Option<::prost_types::Timestamp>,
     #[prost(message, optional, tag = "30")]
     pub summary: ::core::option::Option<CaseSummary>,
+    #[prost(message, optional, tag = "31")]
+    pub visit: ::core::option::Option<VisitOptions>,
     #[prost(uint32, optional, tag = "13")]
     pub policy_version: ::core::option::Option<u32>,
     #[prost(message, optional, tag = "14")]
@@ -14787,12 +15397,23 @@ pub struct BookRequest {
     pub ask_person: bool,
     #[prost(message, optional, tag = "30")]
     pub summary: ::core::option::Option<CaseSummary>,
+    #[prost(message, optional, tag = "31")]
+    pub visit: ::core::option::Option<VisitOptions>,
     #[prost(uint32, optional, tag = "13")]
     pub policy_version: ::core::option::Option<u32>,
     #[prost(message, optional, tag = "14")]
     pub author: ::core::option::Option<Author>,
     #[prost(string, tag = "15")]
     pub request_id: ::prost::alloc::string::String,
+}
+#[derive(Clone, Copy, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct VisitOptions {
+    #[prost(bool, tag = "1")]
+    pub silent: bool,
+    #[prost(bool, tag = "2")]
+    pub walk_in: bool,
+    #[prost(bool, tag = "3")]
+    pub reject_second_visit: bool,
 }
 #[derive(Clone, PartialEq, ::prost::Message)]
 pub struct GrantResponse {
@@ -14880,6 +15501,10 @@ pub struct TransferBookingRequest {
     pub candidates: ::prost::alloc::vec::Vec<Place>,
     #[prost(uint32, tag = "3")]
     pub arrival_seconds: u32,
+    #[prost(bool, tag = "4")]
+    pub overbook: bool,
+    #[prost(bool, tag = "5")]
+    pub keep_arrival: bool,
     #[prost(uint32, optional, tag = "13")]
     pub policy_version: ::core::option::Option<u32>,
     #[prost(message, optional, tag = "14")]
@@ -15038,6 +15663,12 @@ pub struct ListBookingsRequest {
     pub outgoing_alerts: bool,
     #[prost(bool, tag = "7")]
     pub called_off: bool,
+    #[prost(message, optional, tag = "8")]
+    pub earliest_time: ::core::option::Option<::prost_types::Timestamp>,
+    #[prost(message, optional, tag = "9")]
+    pub latest_time: ::core::option::Option<::prost_types::Timestamp>,
+    #[prost(bool, tag = "10")]
+    pub include_unresolved: bool,
 }
 #[derive(Clone, PartialEq, ::prost::Message)]
 pub struct ListBookingsResponse {
@@ -18320,6 +18951,8 @@ pub struct ListCapacitiesRequest {
     pub consistency: ::core::option::Option<Consistency>,
     #[prost(string, tag = "6")]
     pub state: ::prost::alloc::string::String,
+    #[prost(bool, tag = "7")]
+    pub only_requested: bool,
 }
 #[derive(Clone, PartialEq, ::prost::Message)]
 pub struct ListCapacitiesResponse {
@@ -28520,6 +29153,8 @@ pub struct GetLinkedBookingResponse {
     pub from_home: bool,
     #[prost(message, optional, tag = "4")]
     pub teleconsultation: ::core::option::Option<Teleconsultation>,
+    #[prost(string, tag = "5")]
+    pub preparation: ::prost::alloc::string::String,
 }
 #[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
 pub struct GetLinkedTimesRequest {
@@ -30268,6 +30903,8 @@ pub struct ReferralTimes {
     pub reach: ::core::option::Option<Reach>,
     #[prost(message, optional, tag = "9")]
     pub overcapacity: ::core::option::Option<Overcapacity>,
+    #[prost(uint32, optional, tag = "10")]
+    pub routine_working_days: ::core::option::Option<u32>,
 }
 #[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
 pub struct Overcapacity {
@@ -31542,6 +32179,10 @@ pub struct AnswerOfferRequest {
     pub refusal: i32,
     #[prost(string, tag = "5")]
     pub overcapacity_reason: ::prost::alloc::string::String,
+    #[prost(string, tag = "6")]
+    pub slot: ::prost::alloc::string::String,
+    #[prost(bool, tag = "7")]
+    pub reopen: bool,
     #[prost(uint32, optional, tag = "13")]
     pub policy_version: ::core::option::Option<u32>,
     #[prost(message, optional, tag = "14")]
@@ -31649,6 +32290,10 @@ pub struct ListOffersRequest {
     pub page_token: ::prost::alloc::string::String,
     #[prost(message, optional, tag = "4")]
     pub consistency: ::core::option::Option<Consistency>,
+    #[prost(bool, optional, tag = "5")]
+    pub routine: ::core::option::Option<bool>,
+    #[prost(bool, tag = "6")]
+    pub answered: bool,
 }
 #[derive(Clone, PartialEq, ::prost::Message)]
 pub struct ListOffersResponse {
@@ -33484,6 +34129,8 @@ pub struct Figure {
     pub percent: ::core::option::Option<f64>,
     #[prost(double, optional, tag = "16")]
     pub hours: ::core::option::Option<f64>,
+    #[prost(bool, tag = "17")]
+    pub at_least: bool,
 }
 #[derive(Clone, Copy, PartialEq, Eq, Hash, ::prost::Message)]
 pub struct FigureCount {
@@ -33491,6 +34138,141 @@ pub struct FigureCount {
     pub value: u64,
     #[prost(bool, tag = "2")]
     pub suppressed: bool,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct GetComparisonRequest {
+    #[prost(string, tag = "1")]
+    pub region: ::prost::alloc::string::String,
+    #[prost(string, tag = "2")]
+    pub institution: ::prost::alloc::string::String,
+    #[prost(string, tag = "3")]
+    pub first_date: ::prost::alloc::string::String,
+    #[prost(string, tag = "4")]
+    pub last_date: ::prost::alloc::string::String,
+    #[prost(enumeration = "Specialty", tag = "5")]
+    pub specialty: i32,
+    #[prost(message, optional, tag = "6")]
+    pub consistency: ::core::option::Option<Consistency>,
+}
+#[derive(Clone, PartialEq, ::prost::Message)]
+pub struct GetComparisonResponse {
+    #[prost(uint64, tag = "1")]
+    pub revision: u64,
+    #[prost(string, tag = "2")]
+    pub first_date: ::prost::alloc::string::String,
+    #[prost(string, tag = "3")]
+    pub last_date: ::prost::alloc::string::String,
+    #[prost(string, tag = "4")]
+    pub first_recorded_date: ::prost::alloc::string::String,
+    #[prost(string, tag = "5")]
+    pub last_sample_date: ::prost::alloc::string::String,
+    #[prost(message, repeated, tag = "6")]
+    pub hospitals: ::prost::alloc::vec::Vec<HospitalFigures>,
+    #[prost(message, repeated, tag = "7")]
+    pub totals: ::prost::alloc::vec::Vec<Figure>,
+    #[prost(enumeration = "Specialty", repeated, tag = "8")]
+    pub specialties: ::prost::alloc::vec::Vec<i32>,
+}
+#[derive(Clone, PartialEq, ::prost::Message)]
+pub struct HospitalFigures {
+    #[prost(string, tag = "1")]
+    pub facility: ::prost::alloc::string::String,
+    #[prost(string, tag = "2")]
+    pub display_name: ::prost::alloc::string::String,
+    #[prost(string, tag = "3")]
+    pub institution: ::prost::alloc::string::String,
+    #[prost(message, repeated, tag = "4")]
+    pub figures: ::prost::alloc::vec::Vec<Figure>,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct GetStatementRequest {
+    #[prost(string, tag = "1")]
+    pub institution: ::prost::alloc::string::String,
+    #[prost(string, tag = "2")]
+    pub month: ::prost::alloc::string::String,
+}
+#[derive(Clone, PartialEq, ::prost::Message)]
+pub struct GetStatementResponse {
+    #[prost(uint64, tag = "1")]
+    pub revision: u64,
+    #[prost(string, tag = "2")]
+    pub institution: ::prost::alloc::string::String,
+    #[prost(message, optional, tag = "3")]
+    pub month: ::core::option::Option<StatementMonth>,
+    #[prost(message, repeated, tag = "4")]
+    pub totals: ::prost::alloc::vec::Vec<StatementTotal>,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct StatementMonth {
+    #[prost(string, tag = "1")]
+    pub month: ::prost::alloc::string::String,
+    #[prost(bool, tag = "2")]
+    pub provisional: bool,
+    #[prost(string, repeated, tag = "3")]
+    pub incomplete_dates: ::prost::alloc::vec::Vec<::prost::alloc::string::String>,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct StatementTotal {
+    #[prost(string, tag = "1")]
+    pub counterpart: ::prost::alloc::string::String,
+    #[prost(message, optional, tag = "2")]
+    pub provided: ::core::option::Option<CareTotal>,
+    #[prost(message, optional, tag = "3")]
+    pub received: ::core::option::Option<CareTotal>,
+}
+#[derive(Clone, Copy, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct CareTotal {
+    #[prost(uint64, tag = "1")]
+    pub visits: u64,
+    #[prost(uint64, tag = "2")]
+    pub stays: u64,
+    #[prost(uint64, tag = "3")]
+    pub nights: u64,
+    #[prost(uint64, tag = "4")]
+    pub lines: u64,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct ListStatementLinesRequest {
+    #[prost(string, tag = "1")]
+    pub institution: ::prost::alloc::string::String,
+    #[prost(string, tag = "2")]
+    pub month: ::prost::alloc::string::String,
+    #[prost(string, tag = "3")]
+    pub counterpart: ::prost::alloc::string::String,
+    #[prost(uint32, tag = "4")]
+    pub day: u32,
+    #[prost(int32, tag = "5")]
+    pub page_size: i32,
+    #[prost(string, tag = "6")]
+    pub page_token: ::prost::alloc::string::String,
+}
+#[derive(Clone, PartialEq, ::prost::Message)]
+pub struct ListStatementLinesResponse {
+    #[prost(message, repeated, tag = "1")]
+    pub lines: ::prost::alloc::vec::Vec<StatementLine>,
+    #[prost(string, tag = "2")]
+    pub next_page_token: ::prost::alloc::string::String,
+    #[prost(uint64, tag = "3")]
+    pub revision: u64,
+    #[prost(message, optional, tag = "4")]
+    pub month: ::core::option::Option<StatementMonth>,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct StatementLine {
+    #[prost(string, tag = "1")]
+    pub booking: ::prost::alloc::string::String,
+    #[prost(enumeration = "StatementLineKind", tag = "2")]
+    pub kind: i32,
+    #[prost(string, tag = "3")]
+    pub provider: ::prost::alloc::string::String,
+    #[prost(string, tag = "4")]
+    pub insurer: ::prost::alloc::string::String,
+    #[prost(string, tag = "5")]
+    pub first_date: ::prost::alloc::string::String,
+    #[prost(string, tag = "6")]
+    pub last_date: ::prost::alloc::string::String,
+    #[prost(uint32, tag = "7")]
+    pub nights: u32,
 }
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, PartialOrd, Ord, ::prost::Enumeration)]
 #[repr(i32)]
@@ -33535,6 +34317,38 @@ impl FigureKind {
             "FIGURE_KIND_UNANSWERED" => Some(Self::Unanswered),
             "FIGURE_KIND_DIVERSION" => Some(Self::Diversion),
             "FIGURE_KIND_PATHWAYS_IN_TIME" => Some(Self::PathwaysInTime),
+            _ => None,
+        }
+    }
+}
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, PartialOrd, Ord, ::prost::Enumeration)]
+#[repr(i32)]
+pub enum StatementLineKind {
+    Unspecified = 0,
+    Visit = 1,
+    Stay = 2,
+    ContinuedStay = 3,
+}
+impl StatementLineKind {
+    /// String value of the enum field names used in the ProtoBuf definition.
+    ///
+    /// The values are not transformed in any way and thus are considered stable
+    /// (if the ProtoBuf definition does not change) and safe for programmatic use.
+    pub fn as_str_name(&self) -> &'static str {
+        match self {
+            Self::Unspecified => "STATEMENT_LINE_KIND_UNSPECIFIED",
+            Self::Visit => "STATEMENT_LINE_KIND_VISIT",
+            Self::Stay => "STATEMENT_LINE_KIND_STAY",
+            Self::ContinuedStay => "STATEMENT_LINE_KIND_CONTINUED_STAY",
+        }
+    }
+    /// Creates an enum from field names used in the ProtoBuf definition.
+    pub fn from_str_name(value: &str) -> ::core::option::Option<Self> {
+        match value {
+            "STATEMENT_LINE_KIND_UNSPECIFIED" => Some(Self::Unspecified),
+            "STATEMENT_LINE_KIND_VISIT" => Some(Self::Visit),
+            "STATEMENT_LINE_KIND_STAY" => Some(Self::Stay),
+            "STATEMENT_LINE_KIND_CONTINUED_STAY" => Some(Self::ContinuedStay),
             _ => None,
         }
     }
@@ -33654,6 +34468,78 @@ pub mod report_service_client {
                 .insert(GrpcMethod::new("cupo.v1.ReportService", "GetReport"));
             crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
         }
+        pub async fn get_comparison(
+            &mut self,
+            request: impl tonic::IntoRequest<super::GetComparisonRequest>,
+        ) -> std::result::Result<
+            tonic::Response<super::GetComparisonResponse>,
+            tonic::Status,
+        > {
+            self.inner
+                .ready()
+                .await
+                .map_err(|e| {
+                    tonic::Status::unknown(
+                        format!("Service was not ready: {}", e.into()),
+                    )
+                })?;
+            let codec = crate::unary::RawCodec;
+            let path = http::uri::PathAndQuery::from_static(
+                "/cupo.v1.ReportService/GetComparison",
+            );
+            let mut req = request.into_request();
+            req.extensions_mut()
+                .insert(GrpcMethod::new("cupo.v1.ReportService", "GetComparison"));
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
+        }
+        pub async fn get_statement(
+            &mut self,
+            request: impl tonic::IntoRequest<super::GetStatementRequest>,
+        ) -> std::result::Result<
+            tonic::Response<super::GetStatementResponse>,
+            tonic::Status,
+        > {
+            self.inner
+                .ready()
+                .await
+                .map_err(|e| {
+                    tonic::Status::unknown(
+                        format!("Service was not ready: {}", e.into()),
+                    )
+                })?;
+            let codec = crate::unary::RawCodec;
+            let path = http::uri::PathAndQuery::from_static(
+                "/cupo.v1.ReportService/GetStatement",
+            );
+            let mut req = request.into_request();
+            req.extensions_mut()
+                .insert(GrpcMethod::new("cupo.v1.ReportService", "GetStatement"));
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
+        }
+        pub async fn list_statement_lines(
+            &mut self,
+            request: impl tonic::IntoRequest<super::ListStatementLinesRequest>,
+        ) -> std::result::Result<
+            tonic::Response<super::ListStatementLinesResponse>,
+            tonic::Status,
+        > {
+            self.inner
+                .ready()
+                .await
+                .map_err(|e| {
+                    tonic::Status::unknown(
+                        format!("Service was not ready: {}", e.into()),
+                    )
+                })?;
+            let codec = crate::unary::RawCodec;
+            let path = http::uri::PathAndQuery::from_static(
+                "/cupo.v1.ReportService/ListStatementLines",
+            );
+            let mut req = request.into_request();
+            req.extensions_mut()
+                .insert(GrpcMethod::new("cupo.v1.ReportService", "ListStatementLines"));
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
+        }
     }
 }
 /// Generated server implementations.
@@ -33673,6 +34559,27 @@ pub mod report_service_server {
             request: tonic::Request<super::GetReportRequest>,
         ) -> impl Future<Output = std::result::Result<
             tonic::Response<super::GetReportResponse>,
+            tonic::Status,
+        >> + Send;
+        fn get_comparison(
+            &self,
+            request: tonic::Request<super::GetComparisonRequest>,
+        ) -> impl Future<Output = std::result::Result<
+            tonic::Response<super::GetComparisonResponse>,
+            tonic::Status,
+        >> + Send;
+        fn get_statement(
+            &self,
+            request: tonic::Request<super::GetStatementRequest>,
+        ) -> impl Future<Output = std::result::Result<
+            tonic::Response<super::GetStatementResponse>,
+            tonic::Status,
+        >> + Send;
+        fn list_statement_lines(
+            &self,
+            request: tonic::Request<super::ListStatementLinesRequest>,
+        ) -> impl Future<Output = std::result::Result<
+            tonic::Response<super::ListStatementLinesResponse>,
             tonic::Status,
         >> + Send;
     }
@@ -33782,6 +34689,142 @@ pub mod report_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = GetReportSvc(inner);
+                        let codec = crate::unary::RawCodec;
+                        let mut grpc = tonic::server::Grpc::new(codec)
+                            .apply_compression_config(
+                                accept_compression_encodings,
+                                send_compression_encodings,
+                            )
+                            .apply_max_message_size_config(
+                                max_decoding_message_size,
+                                max_encoding_message_size,
+                            );
+                        let res = grpc.unary(crate::unary::method(method), req).await;
+                        Ok(res)
+                    };
+                    Box::pin(fut)
+                }
+                "/cupo.v1.ReportService/GetComparison" => {
+                    #[allow(non_camel_case_types)]
+                    struct GetComparisonSvc<T: ReportService>(pub Arc<T>);
+                    impl<
+                        T: ReportService,
+                    > tonic::server::UnaryService<super::GetComparisonRequest>
+                    for GetComparisonSvc<T> {
+                        type Response = super::GetComparisonResponse;
+                        type Future = BoxFuture<
+                            tonic::Response<Self::Response>,
+                            tonic::Status,
+                        >;
+                        fn call(
+                            &mut self,
+                            request: tonic::Request<super::GetComparisonRequest>,
+                        ) -> Self::Future {
+                            let inner = Arc::clone(&self.0);
+                            let fut = async move {
+                                <T as ReportService>::get_comparison(&inner, request).await
+                            };
+                            Box::pin(fut)
+                        }
+                    }
+                    let accept_compression_encodings = self.accept_compression_encodings;
+                    let send_compression_encodings = self.send_compression_encodings;
+                    let max_decoding_message_size = self.max_decoding_message_size;
+                    let max_encoding_message_size = self.max_encoding_message_size;
+                    let inner = self.inner.clone();
+                    let fut = async move {
+                        let method = GetComparisonSvc(inner);
+                        let codec = crate::unary::RawCodec;
+                        let mut grpc = tonic::server::Grpc::new(codec)
+                            .apply_compression_config(
+                                accept_compression_encodings,
+                                send_compression_encodings,
+                            )
+                            .apply_max_message_size_config(
+                                max_decoding_message_size,
+                                max_encoding_message_size,
+                            );
+                        let res = grpc.unary(crate::unary::method(method), req).await;
+                        Ok(res)
+                    };
+                    Box::pin(fut)
+                }
+                "/cupo.v1.ReportService/GetStatement" => {
+                    #[allow(non_camel_case_types)]
+                    struct GetStatementSvc<T: ReportService>(pub Arc<T>);
+                    impl<
+                        T: ReportService,
+                    > tonic::server::UnaryService<super::GetStatementRequest>
+                    for GetStatementSvc<T> {
+                        type Response = super::GetStatementResponse;
+                        type Future = BoxFuture<
+                            tonic::Response<Self::Response>,
+                            tonic::Status,
+                        >;
+                        fn call(
+                            &mut self,
+                            request: tonic::Request<super::GetStatementRequest>,
+                        ) -> Self::Future {
+                            let inner = Arc::clone(&self.0);
+                            let fut = async move {
+                                <T as ReportService>::get_statement(&inner, request).await
+                            };
+                            Box::pin(fut)
+                        }
+                    }
+                    let accept_compression_encodings = self.accept_compression_encodings;
+                    let send_compression_encodings = self.send_compression_encodings;
+                    let max_decoding_message_size = self.max_decoding_message_size;
+                    let max_encoding_message_size = self.max_encoding_message_size;
+                    let inner = self.inner.clone();
+                    let fut = async move {
+                        let method = GetStatementSvc(inner);
+                        let codec = crate::unary::RawCodec;
+                        let mut grpc = tonic::server::Grpc::new(codec)
+                            .apply_compression_config(
+                                accept_compression_encodings,
+                                send_compression_encodings,
+                            )
+                            .apply_max_message_size_config(
+                                max_decoding_message_size,
+                                max_encoding_message_size,
+                            );
+                        let res = grpc.unary(crate::unary::method(method), req).await;
+                        Ok(res)
+                    };
+                    Box::pin(fut)
+                }
+                "/cupo.v1.ReportService/ListStatementLines" => {
+                    #[allow(non_camel_case_types)]
+                    struct ListStatementLinesSvc<T: ReportService>(pub Arc<T>);
+                    impl<
+                        T: ReportService,
+                    > tonic::server::UnaryService<super::ListStatementLinesRequest>
+                    for ListStatementLinesSvc<T> {
+                        type Response = super::ListStatementLinesResponse;
+                        type Future = BoxFuture<
+                            tonic::Response<Self::Response>,
+                            tonic::Status,
+                        >;
+                        fn call(
+                            &mut self,
+                            request: tonic::Request<super::ListStatementLinesRequest>,
+                        ) -> Self::Future {
+                            let inner = Arc::clone(&self.0);
+                            let fut = async move {
+                                <T as ReportService>::list_statement_lines(&inner, request)
+                                    .await
+                            };
+                            Box::pin(fut)
+                        }
+                    }
+                    let accept_compression_encodings = self.accept_compression_encodings;
+                    let send_compression_encodings = self.send_compression_encodings;
+                    let max_decoding_message_size = self.max_decoding_message_size;
+                    let max_encoding_message_size = self.max_encoding_message_size;
+                    let inner = self.inner.clone();
+                    let fut = async move {
+                        let method = ListStatementLinesSvc(inner);
                         let codec = crate::unary::RawCodec;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
@@ -35014,6 +36057,19 @@ pub struct Study {
     pub result_correction: u32,
     #[prost(bool, tag = "14")]
     pub result_retracted: bool,
+    #[prost(string, tag = "15")]
+    pub preparation: ::prost::alloc::string::String,
+    #[prost(message, optional, tag = "16")]
+    pub order: ::core::option::Option<StudyOrder>,
+    #[prost(bool, tag = "17")]
+    pub has_order: bool,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct StudyOrder {
+    #[prost(string, tag = "1")]
+    pub examination: ::prost::alloc::string::String,
+    #[prost(string, tag = "2")]
+    pub reason: ::prost::alloc::string::String,
 }
 #[derive(Clone, PartialEq, ::prost::Message)]
 pub struct SearchStudySlotsRequest {
@@ -35044,6 +36100,8 @@ pub struct SearchStudySlotsResponse {
     pub options: ::prost::alloc::vec::Vec<StudyOption>,
     #[prost(message, repeated, tag = "2")]
     pub exclusions: ::prost::alloc::vec::Vec<Exclusion>,
+    #[prost(bool, tag = "4")]
+    pub accepts_order: bool,
     #[prost(uint64, tag = "3")]
     pub revision: u64,
 }
@@ -35072,6 +36130,8 @@ pub struct BookStudyRequest {
     pub result_duration: ::core::option::Option<::prost_types::Duration>,
     #[prost(string, tag = "5")]
     pub replaces: ::prost::alloc::string::String,
+    #[prost(message, optional, tag = "6")]
+    pub order: ::core::option::Option<StudyOrder>,
     #[prost(uint32, optional, tag = "13")]
     pub policy_version: ::core::option::Option<u32>,
     #[prost(message, optional, tag = "14")]
