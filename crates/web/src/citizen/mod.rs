@@ -41,7 +41,7 @@ routes! {
     GET "hours" => times::page;
     GET "check" => check::page;
     POST "check" => check::submit;
-    GET "wait" => waiting::nearby_facilities;
+    GET "wait" => waiting::join_page;
     POST "wait" => waiting::join_or_leave;
     GET "waiting" => waiting::own_lists_page;
     POST "join" => teleconsultation::join;

@@ -174,8 +174,8 @@ impl FreeTimes {
             h2 { (t!(context, "web-citizen-none-work")) }
             (Card::default().list(links))
             @if !query.ask.is_set() && !places::requires_order(facility, &query.service) {
-                (Button::submit(t!(context, "web-citizen-join-this-waiting-list"))
-                    .post("wait", with("service", &query.service).with("join", 1)))
+                (Button::link(t!(context, "web-citizen-join-this-waiting-list"),
+                    context.fields.only(&["service", "part"]).to_url("wait")))
             }
             (super::waiting::call_hint(context, facility))
         }

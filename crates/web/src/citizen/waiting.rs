@@ -2,21 +2,53 @@
 //! appears on the home page like any other hold.
 
 use super::{book, details, family, location};
-use crate::components::{booking, hours, layout, places};
+use crate::components::booking::{self, waiting};
+use crate::components::page::Page;
+use crate::components::{hours, layout, places};
 use crate::limits::PLACES_SHOWN;
-use crate::request::calls::linearizable;
 use crate::request::context::RequestContext;
-use crate::request::error::PageResult;
-use crate::request::fields::{Flag, with};
+use crate::request::error::{PageError, PageResult};
+use crate::request::fields::{Fields, with};
 use crate::ui::{self, Button, Card, Icon, Item, Notice, Tag};
 use i18n::t;
 use maud::{Markup, html};
-use serde::Deserialize;
 use wire::v1;
+
+/// Asks which list to join, and then which days and hours suit the patient.
+pub async fn join_page(context: &RequestContext<'_>) -> PageResult {
+    let service = context.fields.text("service");
+    if service.is_empty() {
+        return nearby_facilities(context).await;
+    }
+
+    let entry = waiting::fetch_entry(context, service, &context.caller.person).await?;
+    let preferred = hours::preferred_hours(context.fields.parsed("part"));
+    hours_form(context, &waiting::initial_values(entry, preferred), None).await
+}
+
+async fn hours_form(
+    context: &RequestContext<'_>,
+    values: &Fields,
+    error: Option<PageError>,
+) -> PageResult {
+    let service: String = context.required_field("service")?;
+    let facility = context.facility(&service).await?;
+
+    let is_waiting = values.has("first_date");
+    let label = if is_waiting { t!("web-ward-save") } else { t!("web-citizen-join-list") };
+    let content = html! {
+        (ui::optional(error.map(|it| Notice::error(it.message(context)))))
+        (waiting::inputs(context, values))
+        (ui::action_bar(Button::submit(context.translate(label)).main()))
+    };
+    Page::new(t!(context, "web-citizen-when-come"))
+        .subtitle(hours::service_line(context, &facility, &service))
+        .render(context, ui::form("wait", with("service", &service).with("join", 1), content))
+}
 
 /// Lists the nearest facilities of the user's institution that offer the service, whether or not
 /// they have free slots.
-pub async fn nearby_facilities(context: &RequestContext<'_>) -> PageResult {
+async fn nearby_facilities(context: &RequestContext<'_>) -> PageResult {
     let need_label = context.need_label(Some(&context.form::<book::Answers>()?.need(context)?));
     let (state, all) = location::own_facilities_near(context).await?;
 
@@ -26,8 +58,9 @@ pub async fn nearby_facilities(context: &RequestContext<'_>) -> PageResult {
             && context.kind_label(service.kind) == need_label
     };
     let rows = all.iter().filter_map(|facility| {
-        let fields = with("service", &facility.services.iter().find(offers)?.name).with("join", 1);
-        let join = Button::submit(t!(context, "web-citizen-join-list")).post("wait", fields);
+        let service = &facility.services.iter().find(offers)?.name;
+        let url = context.fields.only(&["part"]).with("service", service).to_url("wait");
+        let join = Button::link(t!(context, "web-citizen-join-list"), url);
         Some(hours::facility_row(facility, false).end(join))
     });
     let rows: Vec<_> = rows.take(PLACES_SHOWN as usize).collect();
@@ -55,14 +88,9 @@ pub async fn nearby_facilities(context: &RequestContext<'_>) -> PageResult {
 pub async fn own_lists_page(context: &RequestContext<'_>) -> PageResult {
     let mut cards = Vec::new();
     for name in super::fetch_own_permissions(context).await?.waiting_services {
-        let service = name.clone();
-        let consistency = linearizable();
-        let list = rpc!(
-            context,
-            Bookings.get_waiting_list(GetWaitingListRequest { service, consistency })
-        )?;
+        let entry = waiting::fetch_entry(context, &name, &context.caller.person).await?;
         let facility = context.facility(&name).await?;
-        cards.extend(list.waiters.first().map(|entry| card(context, &facility, &name, entry)));
+        cards.extend(entry.map(|entry| card(context, &facility, &name, &entry)));
     }
     let details = details::fetch_own(context).await;
 
@@ -78,6 +106,8 @@ pub async fn own_lists_page(context: &RequestContext<'_>) -> PageResult {
 
 fn card(context: &RequestContext, facility: &v1::Facility, name: &str, entry: &v1::Waiter) -> Card {
     let service = with("service", name);
+    let suiting = Item::link(t!(context, "web-patient-wait-change"), service.to_url("wait"))
+        .detail(waiting::describe(context, entry));
     let days = Item::link(t!(context, "web-citizen-see-free-days"), service.to_url("hours"));
     let nearby = book::nearby_search_fields(facility, name).map(|search| {
         Item::link(t!(context, "web-citizen-search-nearby-facilities"), search.to_url("book"))
@@ -96,7 +126,7 @@ fn card(context: &RequestContext, facility: &v1::Facility, name: &str, entry: &v
             }
             (call_hint(context, facility))
         })
-        .list([days].into_iter().chain(nearby))
+        .list([suiting, days].into_iter().chain(nearby))
         .foot(Button::submit(t!(context, "web-citizen-leave-list")).post("wait", service))
 }
 
@@ -126,19 +156,11 @@ fn delivery_card(context: &RequestContext<'_>, details: Option<&v1::PersonDetail
     })
 }
 
-#[derive(Deserialize)]
-struct Change {
-    service: String,
-    join: Flag,
-}
-
 /// Joins or leaves the waiting list of `service`.
 pub async fn join_or_leave(context: &RequestContext<'_>) -> PageResult {
-    let Change { service, join } = context.form()?;
-    if join.is_set() {
-        rpc_write!(context, Bookings.join_waiting_list(JoinWaitingListRequest { service }))?;
-    } else {
-        rpc_write!(context, Bookings.leave_waiting_list(LeaveWaitingListRequest { service }))?;
+    match waiting::submit(context, context.caller.person.clone()).await {
+        Ok(()) => layout::redirect("waiting"),
+        Err(error) if error.is_retryable() || !context.fields.has("join") => Err(error),
+        Err(error) => hours_form(context, &context.fields, Some(error)).await,
     }
-    layout::redirect("waiting")
 }

@@ -2,6 +2,7 @@
 
 mod changes;
 mod slip;
+pub mod waiting;
 
 pub use changes::{cancel, confirm, confirm_cancellation, move_to, redirect_to_booking, release};
 pub use slip::{facility_lines, slip_lines, with_basis};
