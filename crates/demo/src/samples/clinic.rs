@@ -16,6 +16,7 @@ use synthetic::Establishment;
 use wire::v1;
 use wire::v1::booking_service_client::BookingServiceClient;
 use wire::v1::capacity_service_client::CapacityServiceClient;
+use wire::v1::catalogue_service_client::CatalogueServiceClient;
 use wire::v1::consent_service_client::ConsentServiceClient;
 use wire::v1::person_reference::Person as Identifier;
 use wire::v1::referral_service_client::ReferralServiceClient;
@@ -96,6 +97,15 @@ pub(crate) async fn open_clinic(
     };
     session.send(call!(ReferralServiceClient::set_intake, request)).await?;
 
+    let request = v1::SetServicePreparationRequest {
+        name: format!("{facility}/services/ct"),
+        preparation: "Ayuno de 6 horas. Ven sin objetos de metal (ejemplo).".to_owned(),
+        author: Some(OPERATOR),
+        request_id: request_id(),
+        policy_version: None,
+    };
+    session.send(call!(CatalogueServiceClient::set_service_preparation, request)).await?;
+
     let names = doctors.iter().zip(1..).map(|((number, name, _), room)| {
         let practitioner = format!("{facility}/practitioners/{number}");
         put_display_name(session, practitioner, name, format!("Consultorio {room}"))
@@ -155,10 +165,16 @@ pub(super) async fn book_studies(
         };
         let found = session.read(call!(Studies::search_study_slots, request)).await?;
         let Some(pair) = found.options.into_iter().next() else { continue };
+        let examination =
+            if specialty == v1::Specialty::Laboratory { "Biometría hemática" } else { "Tórax" };
         let request = v1::BookStudyRequest {
             person,
             study_place: pair.study.unwrap_or_default().place,
             visit_place: pair.visit.unwrap_or_default().place,
+            order: Some(v1::StudyOrder {
+                examination: examination.to_owned(),
+                reason: "Tos de tres semanas (ejemplo)".to_owned(),
+            }),
             author: Some(RECEPTIONIST),
             request_id: request_id(),
             ..Default::default()

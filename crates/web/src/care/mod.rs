@@ -8,9 +8,11 @@ mod frame;
 mod line;
 mod medicines;
 mod parts;
+mod preparation;
 mod requests;
 mod stock;
 mod studies;
+mod study_order;
 mod study_search;
 
 pub use studies::move_warning;
@@ -35,6 +37,8 @@ routes! {
     GET "study" => studies::page;
     POST "study" => studies::change;
     GET "study-search" => study_search::page;
+    GET "preparation" => preparation::page;
+    POST "preparation" => preparation::page;
     GET "documents" => documents::page;
     POST "documents" => documents::change;
     POST "document-request" => requests::change;
@@ -47,7 +51,7 @@ pub fn handles(context: &RequestContext<'_>) -> bool {
     let pages = "medicines line studies study study-search documents attachment";
     let is_staff = matches!(context.portal, Some(Portal::Ward | Portal::Desk));
     match context.page.as_str() {
-        "stock" => context.portal == Some(Portal::Ward),
+        "stock" | "preparation" => context.portal == Some(Portal::Ward),
         "document-request" => is_staff,
         _ if !is_staff && !frame::is_citizen(context) => false,
         page => page.starts_with("care-") || pages.split(' ').any(|it| it == page),

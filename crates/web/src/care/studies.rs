@@ -1,12 +1,13 @@
 //! The studies of a patient or a facility, and one study's page.
 
 use super::frame::{self, Frame};
-use super::{confirm, consent, parts, requests, study_search};
+use super::{confirm, consent, parts, requests, study_order, study_search};
 use crate::components::{attachments, booking, datetime, layout};
 use crate::request::calls::{linearizable, reference_by_id};
 use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult, Required, none_if_forbidden};
 use crate::request::fields::with;
+use crate::request::portal::Portal;
 use crate::translation::capitalize;
 use crate::ui::{self, Button, Card, Icon, Item, Notice, Tag};
 use i18n::t;
@@ -90,7 +91,10 @@ fn row(context: &RequestContext<'_>, study: &Study, patient: Option<&str>) -> It
     Item::link(patient.unwrap_or(&title), frame::query_for(context, &study.name).to_url("study"))
         .lead(ui::disc(Icon::Flask))
         .line(ui::optional(patient.map(|_| &title)))
-        .meta(&[&ui::optional(slot_time(context, &study.booking))])
+        .meta(&[
+            &ui::optional(study.order.as_ref().map(|it| &it.examination)),
+            &ui::optional(slot_time(context, &study.booking)),
+        ])
         .detail(warnings(context, study))
         .status(status(context, study))
 }
@@ -134,6 +138,9 @@ pub async fn list(context: &RequestContext<'_>) -> PageResult {
     let side = html! {
         (list(t!("web-care-booked-studies"), |it| it.status() == StudyStatus::Booked)?)
         (if_any(t!("web-care-cancelled-studies"), |it| it.status() == StudyStatus::Cancelled)?)
+        @if context.portal == Some(Portal::Ward) {
+            p.screen { (Button::link(t!(context, "web-care-preparation"), "preparation").quiet()) }
+        }
     };
     frame.render(t!("web-care-studies"), main, side)
 }
@@ -144,6 +151,11 @@ async fn fetch(context: &RequestContext<'_>, name: String) -> Result<Study, Page
 }
 
 pub async fn page(context: &RequestContext<'_>) -> PageResult {
+    render(context, None).await
+}
+
+/// Renders a study, with the reason why its order was not saved.
+async fn render(context: &RequestContext<'_>, error: Option<&PageError>) -> PageResult {
     frame::patient(context)?;
     let study = fetch(context, frame::requested_name(context, "studies")?).await?;
     let mut frame = Frame::load(context, "studies").await?;
@@ -151,7 +163,7 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
 
     let mut next = Vec::new();
     if study.needs_rebooking {
-        next.extend(study_search::search(context).await?);
+        next.extend(study_search::search(context, None).await?);
     }
     if !study.result.is_empty() {
         if frame::is_citizen(context) {
@@ -166,12 +178,16 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
     let aside = html! { (status(context, &study)) (actions(context, &study)) };
     let card = Card::new(title(context, &study)).aside(aside);
     let heading = t!("care-column-study");
+    let order = study_order::render(context, &study, error);
+    let preparation = booking::preparation_notice(context, &study.preparation);
     if next.is_empty() {
         let card = with_slots(context, card, &study)?;
-        return frame.render(heading, html! { (warnings(context, &study)) (card) }, "");
+        let main = html! { (warnings(context, &study)) (card) (preparation) };
+        return frame.render(heading, main, order);
     }
     let main = html! { (card) (warnings(context, &study)) @for part in next { (part) } };
-    frame.render(heading, main, with_slots(context, Card::default(), &study)?)
+    let slots = with_slots(context, Card::default(), &study)?;
+    frame.render(heading, main, html! { (order) (slots) (preparation) })
 }
 
 fn actions(context: &RequestContext<'_>, study: &Study) -> Markup {
@@ -236,12 +252,14 @@ struct StudyForm {
     id: Option<u64>,
     study: String,
     visit: String,
+    /// Both slots as `STUDY,VISIT`, because a button submits only one field.
+    pair: String,
 }
 
-/// Books the submitted pair of slots, or cancels the study.
+/// Books the submitted pair of slots, replaces the order, or cancels the study.
 pub async fn change(context: &RequestContext<'_>) -> PageResult {
     let person = frame::patient(context)?.as_ref().and_then(reference_by_id);
-    let StudyForm { r#do, id, study: study_place, visit: visit_place } = context.form()?;
+    let StudyForm { r#do, id, study, visit, pair } = context.form()?;
     let name = id.map_or_else(String::new, |id| format!("studies/{id}"));
     // Staff who open a study from their worklist act for its patient, who may have booked it.
     if person.is_none() && id.is_some() {
@@ -250,12 +268,27 @@ pub async fn change(context: &RequestContext<'_>) -> PageResult {
 
     match r#do.as_str() {
         "book" => {
-            let replaces = name;
+            let (study, visit) = pair.split_once(',').unwrap_or((&study, &visit));
             let booked = rpc_write!(
                 context,
-                Studies.book_study(BookStudyRequest { person, study_place, visit_place, replaces })
-            )?;
-            let name = booked.study.required("study")?.name;
+                Studies.book_study(BookStudyRequest {
+                    person,
+                    study_place: study.to_owned(),
+                    visit_place: visit.to_owned(),
+                    replaces: name,
+                    order: study_order::submitted(context),
+                })
+            );
+
+            let name = match booked {
+                Err(error) if !error.is_retryable() && context.fields.has("examination") => {
+                    return match id {
+                        Some(_) => Box::pin(render(context, Some(&error))).await,
+                        None => Box::pin(study_search::render(context, Some(&error))).await,
+                    };
+                }
+                booked => booked?.study.required("study")?.name,
+            };
             layout::redirect(&frame::query_for(context, &name).to_url("study"))
         }
         action @ ("cancel" | "cancel-both") => {

@@ -1,7 +1,7 @@
 //! The search for a pair of slots: a study, and the consultation that needs its result.
 
 use super::frame::{self, Frame};
-use super::parts;
+use super::{parts, study_order};
 use crate::components::{datetime, places};
 use crate::request::calls::{linearizable, reference_by_id};
 use crate::request::context::RequestContext;
@@ -82,7 +82,12 @@ fn search_form(
 }
 
 pub async fn page(context: &RequestContext<'_>) -> PageResult {
-    let [options, form] = search(context).await?;
+    render(context, None).await
+}
+
+/// Renders the search, with the reason why the chosen pair was not booked.
+pub async fn render(context: &RequestContext<'_>, rejection: Option<&PageError>) -> PageResult {
+    let [options, form] = search(context, rejection).await?;
     Frame::load(context, "studies").await?.render(t!("web-care-book-study"), options, form)
 }
 
@@ -100,7 +105,10 @@ async fn origin(context: &RequestContext<'_>) -> Result<v1::Position, PageError>
 }
 
 /// Runs the request's search. Returns its pairs of slots, and the form that repeats it.
-pub async fn search(context: &RequestContext<'_>) -> Result<[Markup; 2], PageError> {
+pub async fn search(
+    context: &RequestContext<'_>,
+    rejection: Option<&PageError>,
+) -> Result<[Markup; 2], PageError> {
     let mut search: Search = context.form()?;
     if frame::patient(context)?.is_none() && search.id.is_none() {
         return Err(PageError::NotFound);
@@ -130,7 +138,7 @@ pub async fn search(context: &RequestContext<'_>) -> Result<[Markup; 2], PageErr
         Ok(found) => {
             let first = found.options.first().and_then(|it| it.visit.as_ref());
             search.zone = first.map_or(search.zone, |it| it.time_zone.clone());
-            options(context, &found, is_earlier)?
+            options(context, &found, is_earlier, rejection)?
         }
     };
     Ok([options, search.later_form(context, None)])
@@ -196,20 +204,30 @@ fn options(
     context: &RequestContext<'_>,
     found: &v1::SearchStudySlotsResponse,
     is_earlier: bool,
+    rejection: Option<&PageError>,
 ) -> Result<Markup, PageError> {
     let rows =
         found.options.iter().take(parts::options_max(context)).enumerate().map(|(index, it)| {
             let visit = it.visit.as_ref().required("visit")?;
-            let fields = context.fields.only(&["case", "id"]).with("do", "book");
-            let fields = fields.with("study", it.study.as_ref().map_or("", |it| &it.place));
+            let pair = format!("{},{}", it.study.as_ref().map_or("", |it| &it.place), visit.place);
             let book = Button::submit(t!(context, "web-care-book-pair")).main_if(index == 0);
             let slots = html! {
                 @if let Some(study) = &it.study { (slot(context, study, it.keeps_study)?) }
                 (slot(context, visit, it.keeps_visit)?)
             };
             let item = Item::default().detail(ui::field_grid(slots)).selected(index == 0);
-            Ok(item.status(book.post("study", fields.with("visit", &visit.place))))
+            Ok(item.status(book.value("pair", pair)))
         });
+    let asks_order =
+        found.accepts_order && !frame::is_citizen(context) && !context.fields.has("id");
+    let pairs = html! {
+        @if asks_order && !found.options.is_empty() || rejection.is_some() {
+            (study_order::inputs(context, None, rejection))
+        }
+        (parts::list(context, t!("web-care-pairs"), t!("web-care-no-pairs"), rows)?)
+    };
+    let kept = context.fields.only(&["case", "id", "kind", "visit", "date", "time", "zone"]);
+
     let hints = [
         (ExclusionReason::OrderRequired, t!(context, "web-citizen-more-with-order")),
         (ExclusionReason::NeedsPermission, t!(context, "web-care-more-with-consent")),
@@ -219,7 +237,7 @@ fn options(
         @if is_earlier && !found.options.is_empty() {
             (Notice::warning(t!(context, "web-care-only-earlier-pairs")))
         }
-        (parts::list(context, t!("web-care-pairs"), t!("web-care-no-pairs"), rows)?)
+        (ui::form("study", kept.with("do", "book"), pairs))
         @for (reason, hint) in hints {
             @if found.exclusions.iter().any(|it| it.reason() == reason) { p.soft { (hint) } }
         }

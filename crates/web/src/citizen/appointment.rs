@@ -74,6 +74,7 @@ fn render(
             (booking.hold_buttons(context))
         }
         (remote)
+        (booking::preparation_notice(context, booking.preparation()))
         (slip(context, booking, patient, is_confirmed))
         @if is_booked && !entry.transferred_from.is_empty() {
             @let number = last_segment(&entry.transferred_from);

@@ -38,6 +38,14 @@ pub fn requires_order(facility: &v1::Facility, service: &str) -> bool {
     found.and_then(|it| it.intake).is_some_and(|intake| intake.order_required())
 }
 
+/// Iterates over a facility's open services that offer appointments.
+pub fn clinics(facility: &v1::Facility) -> impl Iterator<Item = &v1::Service> {
+    facility.services.iter().filter(|service| {
+        service.status() == v1::ServiceStatus::Open
+            && !matches!(service.kind.and_then(|it| it.kind), Some(Kind::Bed(_)))
+    })
+}
+
 /// Returns whether a service is a teleconsultation.
 pub fn is_remote(kind: Option<v1::ServiceKind>) -> bool {
     matches!(kind.and_then(|kind| kind.kind), Some(Kind::Teleconsultation(_)))

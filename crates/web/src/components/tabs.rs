@@ -128,7 +128,9 @@ impl Tab {
             ),
             Self::Medicines => (t!("web-care-medicines"), &["medicines", "line"]),
             Self::Stock => (t!("web-ward-tab-stock"), &["stock"]),
-            Self::Studies => (t!("web-care-studies"), &["studies", "study", "study-search"]),
+            Self::Studies => {
+                (t!("web-care-studies"), &["studies", "study", "study-search", "preparation"])
+            }
             Self::Documents => (t!("web-care-documents"), &["documents"]),
             Self::Report => (t!("web-report-tab"), &["report"]),
             Self::Import => (t!("web-import-tab"), &["import"]),

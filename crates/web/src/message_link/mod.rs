@@ -3,6 +3,7 @@
 
 mod reschedule;
 
+use crate::components::booking::preparation_notice;
 use crate::components::{datetime, hours, layout, teleconsultation};
 use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult, Required};
@@ -69,6 +70,7 @@ pub async fn page(context: &RequestContext<'_>, token: &str) -> PageResult {
             (Notice::success(t!(context, "web-message-move-done")))
         }
         (appointment(context, &booking, &facility, linked.from_home))
+        @if !asks_to_move { (preparation_notice(context, &linked.preparation)) }
         @if let Some(visit) = linked.teleconsultation.filter(|_| can_connect) {
             @let answer = with("answer", Answer::Join as i32);
             @let join = teleconsultation::join_button(context).post(&url, answer);

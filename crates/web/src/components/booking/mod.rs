@@ -5,7 +5,7 @@ mod slip;
 pub mod waiting;
 
 pub use changes::{cancel, confirm, confirm_cancellation, move_to, redirect_to_booking, release};
-pub use slip::{facility_lines, slip_lines, with_basis};
+pub use slip::{facility_lines, preparation_notice, slip_lines, with_basis};
 
 use crate::components::patients::PatientsByCase;
 use crate::components::places;

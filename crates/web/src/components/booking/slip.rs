@@ -80,6 +80,7 @@ impl BookingView {
         let facts = facts
             .with(t!(context, "web-booking-what"), context.kind_label(self.kind()))
             .with_some(t!(context, "web-booking-when"), time(commitment.slot_start_time))
+            .with(t!(context, "care-column-preparation"), self.preparation())
             .with(context.translate(place), facility_lines(context, self.destination(), is_on_site))
             .with_some(t!(context, "web-booking-seen-by"), practitioner.map(|it| &it.text))
             .with_some(t!(context, "web-booking-room"), room.map(|it| &it.room))
@@ -89,6 +90,12 @@ impl BookingView {
             .with_some(t!(context, "web-booking-hold-expires"), time(deadline(Status::Held)))
             .with_some(t!(context, "web-booking-arrive"), time(arrival_limit));
         with_basis(context, facts, commitment.basis.filter(|_| commitment.end_time.is_none()))
+    }
+
+    /// Returns how the patient prepares; empty if they need not, or the booking has ended.
+    pub fn preparation(&self) -> &str {
+        let service = self.facility.services.iter().find(|it| it.name == self.commitment.service);
+        service.filter(|_| self.commitment.end_time.is_none()).map_or("", |it| &it.preparation)
     }
 
     /// Renders the warnings that go above the slip.
@@ -123,6 +130,12 @@ pub fn slip_lines(
 ) -> Markup {
     let visit = v1::Commitment { service: service.into(), slot_start_time, ..Default::default() };
     BookingView::list_entry(visit, facility.clone()).with_visit(context, Facts::default()).rows()
+}
+
+/// Tells a patient how to prepare, unless `text` is empty.
+pub fn preparation_notice(context: &RequestContext<'_>, text: &str) -> Markup {
+    let notice = Notice::warning(t!(context, "care-column-preparation")).advice(text);
+    ui::optional((!text.is_empty()).then_some(notice))
 }
 
 fn render_time(context: &RequestContext<'_>, time: Timestamp, zone: &str) -> Markup {
