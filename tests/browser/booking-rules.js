@@ -72,6 +72,7 @@ export const bookingRuleTasks = {
     assert.doesNotMatch(await citizen.page.innerText("main"), /Pendientes/);
     await citizen.open(`/web/citizen/hours?service=${service}`);
     await citizen.activate("lista de espera");
+    await citizen.activate("Anotarme aquí");
     await citizen.open("/web/citizen/");
     await citizen.expectText(/Pendientes.*En espera de una cita/, "citizen-pending");
   },

@@ -194,7 +194,11 @@ export const citizenTasks = {
     await citizen.open("/web/citizen/wait?for=4&near=19.36,-99.09");
     await citizen.expectText("Anotarme aquí", "citizen-wait");
     await citizen.activate("Anotarme aquí");
-    await citizen.open("/web/citizen/waiting");
+    await citizen.page.getByLabel("Martes").check();
+    await citizen.page.selectOption("[name=from_minute]", { label: "16:00" });
+    await citizen.expectText("Días disponibles", "citizen-wait-hours");
+    await citizen.activate("Anotarme aquí");
+    await citizen.expectText("Martes Desde las 16:00");
     await citizen.expectText("Tu lugar en la lista: 1", "citizen-waiting");
     await citizen.expectText(/puedes llamar a la unidad.*Cómo te avisamos/);
     await citizen.activate("Buscar en otras unidades cercanas");

@@ -75,7 +75,7 @@ export const pathwayTasks = {
     await desk.activate("Sale ahora");
     await ward.open("/web/ward/");
     await ward.activate("Llegó", row);
-    await ward.activate("Pacientes");
+    await ward.activate("Ingresados");
     await ward.activate("Registrar egreso", row);
     await ward.activate("Egresó");
     await desk.expectUpdate("Contrarreferencia pendiente");

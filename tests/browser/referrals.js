@@ -6,7 +6,7 @@ import { randomBytes } from "node:crypto";
 import { answerInInbox } from "./inbox.js";
 import { newCurp } from "./patients.js";
 import { startPilot } from "./pilot.js";
-import { avoidEndOfHour, HOUR, sendPatient } from "./steps.js";
+import { avoidEndOfHour, HOUR, sendPatient, writeOrder } from "./steps.js";
 import { createVisitor, PHONE } from "./visitor.js";
 
 /**
@@ -173,6 +173,7 @@ async function haveStudy({ desk, ward }, patient, curp) {
   await desk.page.selectOption("[name=kind]", "49");
   await desk.page.selectOption("[name=visit]", "1");
   await desk.activate("Buscar horarios");
+  await writeOrder(desk);
   await desk.activate("Agendar estos horarios");
   const title = `estudio n.º ${desk.id()}`;
   await ward.open("/web/ward/day");

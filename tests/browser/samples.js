@@ -64,7 +64,7 @@ export async function visitSamples({ citizen, demo, visit }) {
   await user.open("/");
   await user.activate("Enfermería");
   await user.reloadUntil(/Solicitudes de lugar [1-9].*(Mujer|Hombre), \d+ años/);
-  await user.activate("Pacientes");
+  await user.activate("Ingresados");
   await user.reloadUntil(new RegExp(`${SAMPLE_NAME}.*\\d+ años`, "u"));
   await user.open("/web/ward/day");
   await user.activate("Día siguiente");

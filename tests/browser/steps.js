@@ -82,3 +82,9 @@ export async function openNewSchedule(ward, demo, specialty, shift = {}) {
   await ward.activate(/./, `#clinics th:has([href$="${code}"])`);
   return service;
 }
+
+/** Says what a new study must examine, and why. @param {Visitor} user */
+export async function writeOrder({ page }) {
+  await page.getByLabel("Qué estudiar").fill("Glucosa en ayuno");
+  await page.getByLabel("Motivo del estudio").fill("Control de diabetes");
+}

@@ -203,7 +203,7 @@ export const wardTasks = {
     await ward.activate("Ya está lista", BEDS);
     await ward.activate("Sin personal", BEDS);
     await ward.activate("Todo sigue igual");
-    await ward.activate("Pacientes");
+    await ward.activate("Ingresados");
     await ward.expectText(NAME, "ward-patients");
     await ward.activate("Registrar egreso", row);
     await ward.expectText(
@@ -316,7 +316,7 @@ export const wardTasks = {
     await ward.expectUpdate(`Referencia ${id}`);
     await ward.activate("Aceptar", caseRow(id));
     await ward.activate("Llegó", caseRow(id));
-    await ward.activate("Pacientes", "header");
+    await ward.activate("Ingresados", "header");
     await ward.activate("Registrar egreso", caseRow(id));
     const choices = ward.page.url();
 
@@ -333,7 +333,7 @@ export const wardTasks = {
     await desk.expectUpdate(`Referencia ${ward.id()}`);
 
     const pending = new RegExp(`Traslados ya pedidos.*Referencia ${ward.id()}`);
-    await ward.activate("Pacientes", "header");
+    await ward.activate("Ingresados", "header");
     await ward.expectText(pending);
     await ward.open(choices.replace("discharge", "transfer"));
     await ward.expectText("ya tiene un traslado");

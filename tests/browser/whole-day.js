@@ -255,7 +255,7 @@ async function stayHiddenFromOthers({ outsider }, id) {
 
 /** @param {Day} day @param {string} bed */
 async function discharge({ demo, ward }, bed) {
-  await ward.activate("Pacientes");
+  await ward.activate("Ingresados");
   await ward.expectText(new RegExp(`${NAME}.*Hombre, ${AGE}.*${REASON}`));
   await ward.activate("Registrar egreso");
   await ward.activate("Egresó");

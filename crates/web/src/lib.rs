@@ -38,6 +38,7 @@ mod limits;
 mod login;
 mod message_link;
 mod operator;
+mod patient;
 mod referrals;
 mod report;
 mod reschedule;

@@ -21,6 +21,9 @@ pub const DISCARDED_BYTES_MAX: u64 = 256 << 20;
 /// How many documents a node seals to a facility's key at once. Each is held in memory.
 pub const SEALINGS_MAX: usize = 2;
 
+/// The studies, medicines or documents on a patient's page, so that it fits on a laptop's screen.
+pub const OVERVIEW_ROWS: usize = 3;
+
 /// How much of a form may arrive before its document is found. The parser reads a few chunks ahead
 /// for each field.
 pub const READ_AHEAD_BYTES_MAX: u64 = 2 << 20;

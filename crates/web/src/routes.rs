@@ -116,6 +116,7 @@ impl WebUi {
         match portal {
             _ if accounts::handles(context) => accounts::route(context),
             _ if crate::imports::handles(context) => crate::imports::route(context),
+            _ if crate::patient::handles(context) => crate::patient::route(context),
             _ if crate::care::handles(context) => crate::care::route(context),
             _ if incidents::handles(context) => incidents::route(context),
             _ if crate::referrals::handles(context) => crate::referrals::route(context),

@@ -3,7 +3,7 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { startQuietDemo } from "../demo.js";
 import { registerMember } from "../patients.js";
-import { addService } from "../steps.js";
+import { addService, writeOrder } from "../steps.js";
 import { photograph } from "./camera.js";
 import { addOrigin, chooseJob, keepRows, photographControl, refer, signIn } from "./ward.js";
 
@@ -126,6 +126,7 @@ async function orderStudy(doctor, demo) {
   await doctor.page.selectOption("[name=kind]", { label: "Muestras de laboratorio" });
   await doctor.page.selectOption("[name=visit]", { label: "Medicina familiar" });
   await doctor.activate("Buscar horarios");
+  await writeOrder(doctor);
   await doctor.activate("Agendar estos horarios");
   await doctor.expectText("Cambiar los horarios");
 }

@@ -1,6 +1,6 @@
 // Follows the laboratory guide and takes its pictures.
 
-import { avoidEndOfHour } from "../steps.js";
+import { avoidEndOfHour, writeOrder } from "../steps.js";
 import { photograph } from "./camera.js";
 import {
   activateAccount,
@@ -45,6 +45,7 @@ async function bookStudy(user) {
   await user.page.selectOption("[name=kind]", "49");
   await user.page.selectOption("[name=visit]", { label: "Medicina familiar" });
   await user.activate("Buscar horarios");
+  await writeOrder(user);
   const option = user.page.locator(".list > li").first();
   await photograph(option, "laboratory-book", button(user, "Agendar estos horarios"));
   await user.activate("Agendar estos horarios");

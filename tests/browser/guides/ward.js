@@ -113,14 +113,14 @@ async function receivePatient(nurse, demo, origin) {
   await demo.call("operator", `${name}:advance`, departure);
   await nurse.reloadUntil("Llega en");
   await nurse.activate("Llegó", 'li:has-text("Teresa Prueba Luna")');
-  await nurse.activate("Pacientes", "header");
+  await nurse.activate("Ingresados", "header");
   await nurse.activate("Referencia", "#admitted");
   await nurse.activate("Registrar el ingreso");
 }
 
 /** @param {Visitor} nurse */
 async function discharge(nurse) {
-  await nurse.activate("Pacientes", "header");
+  await nurse.activate("Ingresados", "header");
   await nurse.activate("Registrar egreso");
   await nurse.activate("Egresó");
 }

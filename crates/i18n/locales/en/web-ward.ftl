@@ -151,6 +151,7 @@ web-ward-sound-enable = Turn sound on
 web-ward-sound-mute = Mute
 web-ward-tab-week = Week
 web-ward-tab-calls = Calls
+web-ward-tab-admitted = Admitted
 web-ward-tab-patients = Patients
 web-ward-tab-stock = Stock
 web-ward-no-incoming = No patients are on their way.

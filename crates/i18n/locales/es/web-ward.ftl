@@ -147,6 +147,7 @@ web-ward-sound-enable = Activar el sonido
 web-ward-sound-mute = Silenciar
 web-ward-tab-week = Semana
 web-ward-tab-calls = Llamadas
+web-ward-tab-admitted = Ingresados
 web-ward-tab-patients = Pacientes
 web-ward-tab-stock = Existencias
 web-ward-no-incoming = No hay pacientes en camino.

@@ -1,9 +1,8 @@
 //! The patient that a page is about, and the frame around the page.
 
 use crate::components::page::Page;
-use crate::components::patients::PatientsByCase;
-use crate::components::{card, layout, tabs};
-use crate::request::calls::linearizable;
+use crate::components::patients::{self, PatientsByCase};
+use crate::components::tabs;
 use crate::request::cases::Case;
 use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult, Required};
@@ -62,18 +61,6 @@ pub fn requested_name(context: &RequestContext<'_>, collection: &str) -> Result<
     Ok(format!("{collection}/{}", context.required_field::<u64>("id")?))
 }
 
-/// Opens a case for the typed or scanned patient, and goes to one of their lists.
-pub async fn choose_patient(context: &RequestContext<'_>) -> PageResult {
-    let page = SECTIONS.iter().find(|(page, _)| *page == context.fields.text("to"));
-    let (page, _) = page.filter(|_| !is_citizen(context)).ok_or(PageError::NotFound)?;
-
-    let (number, mark) = card::register(context).await?;
-    let case = Case::find_by_person(context, &number);
-    let case = case.unwrap_or_else(|| Case::new(context, &number).with("mark", &mark));
-    case.save(context);
-    layout::redirect(&case.query().to_url(page))
-}
-
 /// Renders a button that opens the list `page` of a worklist entry's patient.
 pub fn patient_button(context: &RequestContext<'_>, person: &[u8], page: &str) -> Markup {
     let person = Uuid::from_slice(person).ok().filter(|_| is_worklist(context));
@@ -84,8 +71,8 @@ pub fn patient_button(context: &RequestContext<'_>, person: &[u8], page: &str) -
 /// Returns the name of a patient who is present, if the user may see it.
 pub async fn full_name(context: &RequestContext<'_>, person: &Bytes) -> Option<String> {
     context.mark_present(person);
-    let found = context.fetch_details(person, linearizable()).await;
-    found.ok()?.details.map(|it| it.full_name).filter(|it| !it.is_empty())
+    let found = context.fetch_patient(person).await;
+    found.ok()??.details.map(|it| it.full_name).filter(|it| !it.is_empty())
 }
 
 /// Fetches the patients of these records, unless the page is about one patient.
@@ -98,8 +85,8 @@ pub struct Frame<'a> {
     context: &'a RequestContext<'a>,
     /// The list that the page belongs to.
     section: &'static str,
-    /// For staff, the patient's name and the button beside it.
-    patient: Option<(String, Markup)>,
+    /// For staff, the patient's banner.
+    patient: Option<Markup>,
     /// When the user's building, and so its pharmacy, reopens.
     closed_until: Option<String>,
 }
@@ -112,9 +99,14 @@ impl<'a> Frame<'a> {
         let mut frame = Self { context, section, patient: None, closed_until: None };
 
         if let Some(case) = Case::from_request(context).filter(|_| !is_citizen(context)) {
-            let name = full_name(context, &case.person()).await;
-            let leave = Button::link(t!(context, "web-care-other-patient"), section).render();
-            frame.patient = Some((name.unwrap_or_else(|| case.0.text("mark").into()), leave));
+            context.mark_present(&case.person());
+            let patient = context.fetch_patient(&case.person()).await.ok().flatten();
+            let end = html! { div.row.screen {
+                (Button::link(t!(context, "web-patient-page"), case.query().to_url("patient")))
+                (Button::link(t!(context, "web-care-other-patient"), section).quiet())
+            } };
+            let banner = patients::banner(context, &case, patient.as_ref());
+            frame.patient = Some(PatientBanner { end, ..banner }.render());
         }
 
         if section == "medicines" && !context.caller.facility.is_empty() {
@@ -133,7 +125,9 @@ impl<'a> Frame<'a> {
             let patients = self.context.fetch_patients(records.clone()).await;
             let name = records.iter().find_map(|record| patients.name(record));
             let name = name.unwrap_or(t!(self.context, "web-desk-name-unavailable"));
-            self.patient = Some((name.into(), patient_button(self.context, person, self.section)));
+            let end = patient_button(self.context, person, self.section);
+            let banner = PatientBanner { name, chips: html! {}, facts: Facts::default(), end };
+            self.patient = Some(banner.render());
         }
     }
 
@@ -156,9 +150,7 @@ impl<'a> Frame<'a> {
 
         let links = ui::optional(is_list.then(|| self.links()));
         let body = html! {
-            @if let Some((name, end)) = self.patient {
-                (PatientBanner { name: &name, chips: html! {}, facts: Facts::default(), end })
-            }
+            (ui::optional(self.patient))
             (links)
             @if let Some(until) = self.closed_until {
                 (Notice::error(t!(context, "web-care-pharmacy-closed", until)))

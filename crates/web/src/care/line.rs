@@ -32,7 +32,7 @@ fn fields(context: &RequestContext<'_>, line: &Line, action: &str) -> Fields {
     frame::query_for(context, &line.name).with("do", action)
 }
 
-fn status(context: &RequestContext<'_>, line: &Line) -> Tag {
+pub fn status(context: &RequestContext<'_>, line: &Line) -> Tag {
     let label = context.cell_title(labels::line_status(line.status));
     match &line.reservation {
         Some(it) => Tag::good(t!(context, "web-care-packs-to-collect", count = it.packs)),

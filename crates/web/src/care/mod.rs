@@ -7,6 +7,7 @@ mod documents;
 mod frame;
 mod line;
 mod medicines;
+mod overview;
 mod parts;
 mod preparation;
 mod requests;
@@ -15,6 +16,7 @@ mod studies;
 mod study_order;
 mod study_search;
 
+pub use overview::Overview;
 pub use studies::move_warning;
 
 use crate::components::attachments;
@@ -23,7 +25,6 @@ use crate::request::error::PageResult;
 use crate::request::portal::Portal;
 
 routes! {
-    POST "care-patient" => frame::choose_patient;
     POST "care-consent" => consent::grant;
     GET "care-confirm" => confirm::page;
     POST "care-confirm" => confirm::page;

@@ -86,7 +86,7 @@ fn awaits_correction(study: &Study) -> bool {
     study.result_correction > 0 && study.status() != StudyStatus::ResultReceived
 }
 
-fn row(context: &RequestContext<'_>, study: &Study, patient: Option<&str>) -> Item {
+pub fn row(context: &RequestContext<'_>, study: &Study, patient: Option<&str>) -> Item {
     let title = title(context, study);
     Item::link(patient.unwrap_or(&title), frame::query_for(context, &study.name).to_url("study"))
         .lead(ui::disc(Icon::Flask))

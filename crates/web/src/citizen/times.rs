@@ -9,7 +9,7 @@ use crate::components::{datetime, places};
 use crate::limits::{DAYS_SHOWN, SLOTS_FETCHED, TIMES_SHOWN};
 use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult, Required};
-use crate::request::fields::{Fields, with};
+use crate::request::fields::Fields;
 use crate::translation::capitalize;
 use crate::ui::{self, Button, Card, Icon, Item, Notice, Picker};
 use calendar::LocalDate;

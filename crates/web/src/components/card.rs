@@ -60,6 +60,16 @@ pub async fn register(context: &RequestContext<'_>) -> Result<(Bytes, String), P
     }
 }
 
+/// Returns whether a text is meant as an identifier, even if mistyped: unlike a name, a date or a
+/// phone, it has a word with several letters and digits.
+pub fn resembles_identifier(text: &str) -> bool {
+    let is_mixed = |word: &str| {
+        word.matches(char::is_alphabetic).count() >= 4
+            && word.matches(char::is_numeric).count() >= 4
+    };
+    text.split_whitespace().any(is_mixed)
+}
+
 /// Parses a scanned credential, a CURP or a person's ID. Also returns the credential's generation
 /// number, which is 0 for a CURP or an ID.
 pub fn identify(context: &RequestContext<'_>, text: &str) -> Result<(Person, u32), PageError> {

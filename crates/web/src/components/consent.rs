@@ -62,21 +62,29 @@ pub fn is_usable(context: &RequestContext<'_>, consent: &v1::Consent) -> bool {
 /// Renders the institutions, purposes and end date of a consent or a judicial order.
 pub fn render_scope(context: &RequestContext<'_>, scope: Option<&v1::Scope>) -> Markup {
     let Some(scope) = scope else { return html! {} };
+    html! {
+        h2 { (grantees(context, scope)) }
+        @if let Some(terms) = terms(context, scope) { p { (terms) } }
+    }
+}
+
+/// Names the institutions that a scope covers.
+pub fn grantees(context: &RequestContext<'_>, scope: &v1::Scope) -> String {
+    match scope.institution_codes.as_slice() {
+        [] => t!(context, "web-consent-all-institutions").to_owned(),
+        codes => places::institution_labels(codes),
+    }
+}
+
+/// Describes a scope's purposes and end date.
+pub fn terms(context: &RequestContext<'_>, scope: &v1::Scope) -> Option<String> {
     // The end time is exclusive, so step back one microsecond: a consent that ends at midnight is
     // shown as valid through the day before.
-    let last = scope.until_time.map(|end| datetime::moment(end).micros().saturating_sub(1));
-    let last = last.map(Moment::from_micros).and_then(timestamp);
+    let last = datetime::moment(scope.until_time?).micros().saturating_sub(1);
+    let until = context.format_date(timestamp(Moment::from_micros(last))?, NO_FACILITY);
     let purposes = events::format_purposes(context, &scope.purposes);
 
-    html! {
-        h2 {
-            (places::institution_labels(&scope.institution_codes))
-            @if scope.institution_codes.is_empty() { (t!(context, "web-consent-all-institutions")) }
-        }
-        @if let Some(until) = last.map(|last| context.format_date(last, NO_FACILITY)) {
-            p { (t!(context, "web-consent-purposes-until", purposes, until)) }
-        }
-    }
+    Some(t!(context, "web-consent-purposes-until", purposes, until))
 }
 
 /// Renders a consent's scope, evidence and status. `directory` must contain the facility that

@@ -1,11 +1,12 @@
 //! Fetches and displays the names and summaries of the patients on a page.
 
+use crate::request::cases::Case;
 use crate::request::context::RequestContext;
 use crate::request::error::PageError;
 use crate::request::portal::Portal;
 use crate::translation::capitalize;
-use crate::ui::{self, Facts, Tag};
-use calendar::Zone;
+use crate::ui::{self, Facts, PatientBanner, Tag};
+use calendar::{LocalDate, Zone};
 use i18n::t;
 use ledger::limits::DISCLOSURES_MAX;
 use maud::{Markup, html};
@@ -125,6 +126,52 @@ impl RequestContext<'_> {
     pub fn age_years(&self, details: &v1::PersonDetails) -> Option<u32> {
         age_on(&details.birth_date, &Zone::MEXICO_CITY.to_local(self.now).date.to_string())
     }
+}
+
+fn stored_name(patient: &v1::PatientMatch) -> Option<&str> {
+    patient.details.as_ref().map(|it| it.full_name.as_str()).filter(|name| !name.is_empty())
+}
+
+/// Returns a patient's name, or a placeholder.
+pub fn name<'a>(context: &RequestContext<'_>, patient: &'a v1::PatientMatch) -> &'a str {
+    stored_name(patient).unwrap_or(t!(context, "web-patient-no-name"))
+}
+
+/// Formats a date of birth as `12 abr 1968`.
+pub fn birth_date(context: &RequestContext<'_>, details: &v1::PersonDetails) -> Option<String> {
+    let date = super::hours::date_tile(context, LocalDate::parse(&details.birth_date).ok()?)?;
+    Some(format!("{} {} {}", date.day, date.month, details.birth_date.get(..4)?))
+}
+
+pub fn death_tag(context: &RequestContext<'_>, patient: &v1::PatientMatch) -> Markup {
+    ui::optional(patient.deceased.then(|| Tag::warning(t!(context, "web-patient-deceased"))))
+}
+
+/// Returns a banner that names a case's patient, as far as the user may see them.
+pub fn banner<'a>(
+    context: &RequestContext<'_>,
+    case: &'a Case,
+    patient: Option<&'a v1::PatientMatch>,
+) -> PatientBanner<'a> {
+    let mark = Some(case.0.text("mark")).filter(|mark| !mark.is_empty());
+    PatientBanner {
+        name: patient.and_then(stored_name).or(mark).unwrap_or(t!(context, "web-patient-no-name")),
+        chips: ui::optional(patient.map(|it| death_tag(context, it))),
+        facts: Facts::default(),
+        end: html! {},
+    }
+}
+
+/// Returns a patient's age, sex and date of birth.
+pub fn facts(context: &RequestContext<'_>, patient: &v1::PatientMatch) -> Facts {
+    let Some(details) = &patient.details else { return Facts::default() };
+    let age_years = patient.age_years.filter(|_| !patient.deceased);
+    let summary = v1::CaseSummary { age_years, sex: details.sex, ..Default::default() };
+
+    Facts::default()
+        .with_some(t!(context, "web-patient-age-label"), age(context, &summary))
+        .with_some(t!(context, "web-desk-sex"), sex(context, &summary).map(capitalize))
+        .with_some(t!(context, "web-patient-birth"), birth_date(context, details))
 }
 
 fn age(context: &RequestContext<'_>, summary: &v1::CaseSummary) -> Option<String> {

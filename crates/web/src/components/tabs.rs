@@ -61,7 +61,10 @@ pub enum Tab {
     /// Routine referrals.
     Inbox,
     Status,
+    /// The admitted patients.
     Patients,
+    /// The search among all of the facility's patients.
+    Find,
     Referrals,
     Day,
     Week,
@@ -91,7 +94,10 @@ impl Tab {
             Self::Inbox => (t!("web-inbox-tab"), &["inbox"]),
             Self::Status => (t!("diversion-tab"), &["status", "suspend"]),
             Self::Patients => {
-                (t!("web-ward-tab-patients"), &["patients", "discharge", "transfer", "death"])
+                (t!("web-ward-tab-admitted"), &["patients", "discharge", "transfer", "death"])
+            }
+            Self::Find => {
+                (t!("web-ward-tab-patients"), &["find", "patient", "details", "waiting-list"])
             }
             Self::Referrals => (
                 t!("web-referral-all"),
@@ -99,7 +105,7 @@ impl Tab {
             ),
             Self::Day => (
                 t!("web-ward-today-appointments"),
-                &["day", "check-in", "details", "booking", "exchange", "book", "hours", "keep"],
+                &["day", "check-in", "booking", "exchange", "book", "hours", "keep"],
             ),
             Self::Week => (t!("web-ward-tab-week"), &["week"]),
             Self::Calls => (t!("web-ward-tab-calls"), &["calls"]),
@@ -145,6 +151,7 @@ impl Tab {
             Self::Status => Icon::Live,
             Self::Patients | Self::Day => Icon::People,
             Self::Referrals | Self::Inbox => Icon::Swap,
+            Self::Find => Icon::Find,
             Self::Week => Icon::Calendar,
             Self::Calls => Icon::Phone,
             Self::Hospital => Icon::Pin,
@@ -206,13 +213,15 @@ pub fn start_page(context: &RequestContext<'_>) -> &'static str {
 fn ward_tabs(job: Job, is_manager: bool, has_beds: bool) -> Vec<Tab> {
     use Tab::*;
     let mut tabs = match job {
-        Job::Unspecified => vec![Beds, Status, Patients, Day, Week, Calls, Hospital, Care, Inbox],
+        Job::Unspecified => {
+            vec![Beds, Status, Patients, Day, Week, Calls, Hospital, Care, Inbox, Find]
+        }
         Job::Nurse => vec![Beds, Patients, Status, Day],
         Job::WardDoctor => vec![Beds, Patients, Referrals, Status, Studies, Documents],
-        Job::ClinicDoctor => vec![Day, Inbox, Week, Requests, Referrals, Studies, Documents],
-        Job::Receptionist => vec![Day, Week, Calls, Requests],
+        Job::ClinicDoctor => vec![Day, Find, Inbox, Week, Requests, Referrals, Studies, Documents],
+        Job::Receptionist => vec![Day, Find, Week, Calls, Requests],
         Job::Pharmacist => vec![Medicines, Stock],
-        Job::Laboratory => vec![Studies, Day, Documents],
+        Job::Laboratory => vec![Studies, Day, Documents, Find],
         Job::Administrator => vec![Hospital, Week, Status, Import],
         Job::Director => vec![Report, Beds, Status, Hospital, Week],
     };
@@ -233,8 +242,8 @@ fn ward_tabs(job: Job, is_manager: bool, has_beds: bool) -> Vec<Tab> {
 pub fn ward_sections(has_beds: bool) -> Vec<Tab> {
     use Tab::*;
     let tabs = vec![
-        Beds, Patients, Referrals, Inbox, Status, Day, Week, Calls, Hospital, Medicines, Stock,
-        Studies, Documents, Report, Import,
+        Beds, Patients, Referrals, Inbox, Status, Day, Find, Week, Calls, Hospital, Medicines,
+        Stock, Studies, Documents, Report, Import,
     ];
     if has_beds { tabs } else { without_beds(tabs) }
 }

@@ -214,6 +214,7 @@ impl CaseView<'_> {
         let Self { case, known, typed } = *self;
         let link = |label, page| Button::link(label, case.query().to_url(page));
         let links = html! {
+            (link(t!(context, "web-patient-page"), "patient").icon(Icon::Document))
             (link(t!(context, "web-desk-details"), "details").icon(Icon::User))
             (link(t!(context, "web-desk-bookings"), "bookings").icon(Icon::Calendar))
             (link(t!(context, "web-care-all"), "studies").icon(Icon::Pill))

@@ -20,13 +20,18 @@ pub fn with_originals(hidden: Fields, values: &Fields) -> Fields {
     FIELDS.map(original_name).iter().fold(hidden, |all, name| all.with(name, values.text(name)))
 }
 
+/// Removes the original value of a field that the form does not show, so that it is not cleared.
+pub fn without_original(hidden: Fields, name: &str) -> Fields {
+    hidden.with(&original_name(name), "")
+}
+
 /// Returns the values that a submitted form changed and the fields that it emptied, if any.
 pub fn changes(form: &Fields) -> Result<Option<(PersonDetails, Vec<String>)>, Message> {
     let mut changed = Fields::default();
     let mut emptied = Vec::new();
     for name in FIELDS {
         match form.text(name).trim() {
-            value if value == form.text(&original_name(name)).trim() => {}
+            _ if !is_changed(form, name) => {}
             "" => emptied.push(name.to_owned()),
             value => changed = changed.with(name, value),
         }
@@ -35,6 +40,11 @@ pub fn changes(form: &Fields) -> Result<Option<(PersonDetails, Vec<String>)>, Me
     let details = from_fields(&changed)?;
     let has_changes = details != PersonDetails::default() || !emptied.is_empty();
     Ok(has_changes.then_some((details, emptied)))
+}
+
+/// Returns whether a submitted form changed a field.
+pub fn is_changed(form: &Fields, name: &str) -> bool {
+    form.text(name).trim() != form.text(&original_name(name)).trim()
 }
 
 fn original_name(name: &str) -> String {

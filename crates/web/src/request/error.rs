@@ -51,6 +51,14 @@ pub fn none_if_forbidden<T>(part: Result<T, PageError>) -> Result<Option<T>, Pag
     }
 }
 
+/// Like [`none_if_forbidden`], also for a part that the policy or the patient's state rules out.
+pub fn none_if_rejected<T>(part: Result<T, PageError>) -> Result<Option<T>, PageError> {
+    match part {
+        Err(PageError::Rpc(status)) if status.code() == Code::FailedPrecondition => Ok(None),
+        part => none_if_forbidden(part),
+    }
+}
+
 impl PageError {
     /// Returns the service's error reason.
     pub fn reason(&self) -> Option<ErrorReason> {

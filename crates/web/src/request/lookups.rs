@@ -2,7 +2,7 @@
 
 use crate::request::calls::{linearizable, reference_by_id};
 use crate::request::context::RequestContext;
-use crate::request::error::{PageError, Required};
+use crate::request::error::{PageError, Required, none_if_forbidden};
 use prost::bytes::Bytes;
 use wire::v1;
 
@@ -53,6 +53,27 @@ impl RequestContext<'_> {
     ) -> Result<v1::GetPersonDetailsResponse, PageError> {
         let person = reference_by_id(person);
         rpc!(self, Details.get_person_details(GetPersonDetailsRequest { person, consistency }))
+    }
+
+    /// Fetches a patient as the user's facility knows them; `None` if the user may not see them.
+    pub async fn fetch_profile(
+        &self,
+        person: &Bytes,
+        include_visits: bool,
+    ) -> Result<Option<v1::GetPatientProfileResponse>, PageError> {
+        let person = person.clone();
+        none_if_forbidden(rpc!(
+            self,
+            Details.get_patient_profile(GetPatientProfileRequest { person, include_visits })
+        ))
+    }
+
+    /// Like [`Self::fetch_profile`], without the visits.
+    pub async fn fetch_patient(
+        &self,
+        person: &Bytes,
+    ) -> Result<Option<v1::PatientMatch>, PageError> {
+        Ok(self.fetch_profile(person, false).await?.and_then(|profile| profile.patient))
     }
 
     /// Fetches a person's consents, bookings and waiting lists.

@@ -106,8 +106,6 @@ routes! {
     POST "visit" => clinic::visits::record;
     GET "check-in" => clinic::check_in::page;
     POST "check-in" => clinic::check_in::page;
-    GET "details" => clinic::details::page;
-    POST "details" => clinic::details::save;
     GET "calls" => clinic::calls::page;
     POST "calls" => clinic::calls::record;
     GET "practitioners" => clinic::practitioners::page;

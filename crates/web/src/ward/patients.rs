@@ -91,11 +91,15 @@ pub async fn admitted_page(context: &RequestContext<'_>) -> PageResult {
     };
 
     let rows = all.iter().map(|(patient, bed)| {
-        let mistake = record::mistaken_arrival_button(context, bed);
+        let page = Button::submit(t!(context, "web-patient-page"));
+        let more = html! {
+            (crate::patient::open_button(page, &bed.person))
+            (record::mistaken_arrival_button(context, bed))
+        };
         let url = with("id", bed.id).to_url("discharge");
         row(context, &cases.facility, bed, patient)
             .end(Button::link(t!(context, "web-ward-record-discharge"), url))
-            .end(ui::action_menu(context, &format!("booking-{}", bed.id), mistake))
+            .end(ui::action_menu(context, &format!("booking-{}", bed.id), more))
     });
     let empty = ui::empty_state(Icon::Bed, t!(context, "web-ward-no-admitted"), "");
     let list = Card::new(t!(context, "web-ward-patients-booking-2")).live("admitted");

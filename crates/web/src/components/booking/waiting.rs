@@ -46,13 +46,11 @@ pub async fn fetch_entry(
     let service = service.to_owned();
     let person = person.clone();
     let consistency = linearizable();
-    match rpc!(
+    let mut list = rpc!(
         context,
         Bookings.get_waiting_list(GetWaitingListRequest { service, person, consistency })
-    ) {
-        Err(error) if error.reason() == Some(v1::ErrorReason::NotWaiting) => Ok(None),
-        list => Ok(list?.waiters.pop()),
-    }
+    )?;
+    Ok(list.waiters.pop())
 }
 
 /// Returns the form's values for an entry, or else for a patient who prefers these hours.

@@ -197,6 +197,7 @@ impl<'a> ScheduleView<'a> {
             (open(SHIFT).main_if(form.is_none())) (open(CLOSURE))
             (ui::action_menu(context, "schedule-menu", html! {
                 (open(EXTRA_SESSION))
+                (link(t!(context, "web-care-preparation"), "preparation"))
                 (Button::link(t!(context, "web-clinic-practitioners"), "practitioners"))
                 (Button::link(t!(context, "web-clinic-absences"), "absences"))
                 (link(t!(context, "web-appointments-calendar"), "subscription"))

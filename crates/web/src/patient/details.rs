@@ -1,0 +1,227 @@
+//! Entering and correcting a patient's details at the counter.
+
+use super::require_case;
+use crate::components::booking::BookingView;
+use crate::components::layout;
+use crate::components::page::Page;
+use crate::request::calls::reference_by_id;
+use crate::request::context::RequestContext;
+use crate::request::details_form;
+use crate::request::error::{PageError, PageResult};
+use crate::request::fields::Fields;
+use crate::ui::{self, Button, Field, Notice};
+use i18n::{Language, Message, t};
+use maud::{Markup, html};
+use prost::bytes::Bytes;
+use wire::v1::{self, ErrorReason, Sex};
+
+/// The inputs: their field in the API, label and HTML type.
+const INPUTS: [(&str, Message, &str); 8] = [
+    ("curp", t!("web-patient-curp"), "text"),
+    ("full_name", t!("web-clinic-details-name"), "text"),
+    ("birth_date", t!("web-clinic-details-birth-date"), "date"),
+    ("sex", t!("web-clinic-details-sex"), "select"),
+    ("phone", t!("web-clinic-details-phone"), "tel"),
+    ("email", t!("web-clinic-details-email"), "email"),
+    ("language", t!("web-clinic-details-language"), "select"),
+    ("postcode", t!("web-clinic-details-postcode"), "text"),
+];
+
+/// The details that only the shared record has, and a facility's own copy lacks.
+const SHARED_ONLY: [&str; 3] = ["email", "language", "postcode"];
+
+/// The patient of the request's booking or case.
+struct Subject {
+    person: Bytes,
+    /// Absent if the user may not read the details. They may still add those that are missing.
+    patient: Option<v1::PatientMatch>,
+    /// The page that opened the form.
+    origin: &'static str,
+    query: Fields,
+}
+
+pub async fn page(context: &RequestContext<'_>) -> PageResult {
+    let subject = Subject::fetch(context).await?;
+    let stored = subject.patient.as_ref().and_then(|it| it.details.as_ref());
+    subject.render(
+        context,
+        &stored.map_or_else(Fields::default, details_form::initial_values),
+        None,
+    )
+}
+
+/// Saves only the fields that the clerk changed, so that concurrent edits to the others are kept.
+pub async fn save(context: &RequestContext<'_>) -> PageResult {
+    let subject = Subject::fetch(context).await?;
+    if context.fields.has("remove") {
+        let person = subject.person;
+        rpc_write!(context, Details.update_patient(UpdatePatientRequest { person, remove: true }))?;
+        return layout::redirect("find?removed=1");
+    }
+
+    match subject.save(context).await {
+        Ok(()) => layout::redirect(&subject.query.with("saved", 1).to_url(subject.origin)),
+        Err(failure) if failure.is_retryable() => Err(failure),
+        Err(failure) => subject.render(context, &context.fields, Some(&failure)),
+    }
+}
+
+impl Subject {
+    async fn fetch(context: &RequestContext<'_>) -> Result<Self, PageError> {
+        let has_booking = context.fields.has("id");
+        let person = match has_booking {
+            true => BookingView::from_id_field(context).await?.commitment.person,
+            false => require_case(context)?.person(),
+        };
+        if person.is_empty() {
+            return Err(context.input_error(t!("web-clinic-details-no-patient")));
+        }
+
+        Ok(Self {
+            patient: context.fetch_patient(&person).await?,
+            person,
+            origin: if has_booking { "booking" } else { "patient" },
+            query: context.fields.only(&["id", "case"]),
+        })
+    }
+
+    /// Whether the form edits the facility's own copy, because its institution does not cover the
+    /// patient.
+    fn has_own_copy(&self) -> bool {
+        self.patient.as_ref().is_some_and(|it| !it.covered)
+    }
+
+    async fn save(&self, context: &RequestContext<'_>) -> Result<(), PageError> {
+        let changes =
+            details_form::changes(&context.fields).map_err(|it| context.input_error(it))?;
+        if let Some((details, clear)) = changes {
+            self.save_details(context, Some(details), clear).await?;
+        }
+
+        let curp = compact_curp(context.fields.text("curp"));
+        if !curp.is_empty() {
+            let person = self.person.clone();
+            let request_id = context.request_id(1)?;
+            rpc!(
+                context,
+                Details.update_patient(UpdatePatientRequest { person, curp, request_id })
+            )?;
+        }
+        Ok(())
+    }
+
+    async fn save_details(
+        &self,
+        context: &RequestContext<'_>,
+        details: Option<v1::PersonDetails>,
+        clear: Vec<String>,
+    ) -> Result<(), PageError> {
+        // A registration needs a name, and has none of the shared record's other fields.
+        let changes_shared =
+            SHARED_ONLY.iter().any(|it| details_form::is_changed(&context.fields, it));
+        if context.fields.has("full_name") && !changes_shared {
+            match rpc_write!(
+                context,
+                Details.update_patient(UpdatePatientRequest {
+                    person: self.person.clone(),
+                    details: details.clone(),
+                    clear: clear.clone(),
+                })
+            ) {
+                Err(error) if error.reason() == Some(ErrorReason::UpgradeUnfinished) => {}
+                result => return result.map(drop),
+            }
+        }
+
+        let person = reference_by_id(&self.person);
+        rpc_write!(
+            context,
+            Details.put_person_details(PutPersonDetailsRequest { person, details, clear })
+        )
+        .map(drop)
+    }
+
+    fn render(
+        &self,
+        context: &RequestContext<'_>,
+        values: &Fields,
+        failure: Option<&PageError>,
+    ) -> PageResult {
+        let mut hidden = details_form::with_originals(self.query.clone(), values);
+        let mut names = vec!["birth_date", "sex", "phone"];
+        if self.has_own_copy() {
+            hidden = SHARED_ONLY.into_iter().fold(hidden, details_form::without_original);
+        } else {
+            names.extend(SHARED_ONLY);
+        }
+
+        let field = |name| input(context, name, values, failure);
+        let content = ui::panel(html! {
+            (other_error(context, failure))
+            @if self.patient.is_some() { p.soft { (t!(context, "web-clinic-details-hint")) } }
+            @else { (Notice::warning(t!(context, "web-clinic-details-withheld"))) }
+            (field("full_name"))
+            div.tiles { @for name in names { (field(name)) } }
+            @if self.patient.as_ref().is_some_and(|it| !it.has_curp) {
+                (field("curp").hint(t!(context, "web-patient-add-curp-hint")))
+            }
+            (ui::action_bar(Button::submit(t!(context, "web-ward-save")).main()))
+        });
+
+        let remove = html! {
+            p { (t!(context, "web-patient-remove-effect")) }
+            (Button::submit(t!(context, "web-patient-remove-confirm")).danger()
+                .post("details", self.query.clone().with("remove", 1)))
+        };
+        let body = html! {
+            (ui::form("details", hidden, content))
+            @if self.patient.as_ref().is_some_and(|it| it.names.is_empty()) {
+                (ui::disclosure("remove", t!(context, "web-patient-remove"), false, remove))
+            }
+        };
+        let page = Page::new(t!(context, "web-clinic-details"));
+        page.back(self.query.to_url(self.origin)).render(context, body)
+    }
+}
+
+/// Removes the spaces and lower case with which a CURP may be typed.
+pub fn compact_curp(text: &str) -> String {
+    text.split_whitespace().collect::<String>().to_uppercase()
+}
+
+fn rejects(failure: &PageError, name: &str) -> bool {
+    failure.rejected_field().is_some_and(|field| field.ends_with(name))
+}
+
+/// Returns one of the [`INPUTS`], with its error if the service rejected it.
+pub fn input(
+    context: &RequestContext<'_>,
+    name: &str,
+    values: &Fields,
+    failure: Option<&PageError>,
+) -> Field {
+    let (_, label, kind) = INPUTS.into_iter().find(|it| it.0 == name).expect("a listed input");
+    let label = context.translate(label);
+    let error = failure.filter(|it| rejects(it, name));
+
+    let field = match kind {
+        "select" => Field::select(name, label, options(context, name)),
+        _ => Field::input(kind, name, label).autofocus(error.is_some()),
+    };
+    field.value(values.text(name)).error(error.map(|it| it.message_with_label(context, label)))
+}
+
+/// Renders a failure that no input shows.
+pub fn other_error(context: &RequestContext<'_>, failure: Option<&PageError>) -> Markup {
+    let failure = failure.filter(|it| !INPUTS.iter().any(|(name, ..)| rejects(it, name)));
+    ui::optional(failure.map(|it| Notice::error(it.message(context))))
+}
+
+fn options(context: &RequestContext<'_>, name: &str) -> [(String, &'static str); 3] {
+    let [first, second] = match name {
+        "sex" => [(Sex::Female, t!("web-patient-female")), (Sex::Male, t!("web-patient-male"))]
+            .map(|(sex, label)| (i32::from(sex).to_string(), context.translate(label))),
+        _ => [Language::Es, Language::En].map(|one| (one.tag().to_owned(), t!(one, "web-english"))),
+    };
+    [(String::new(), t!(context, "web-clinic-details-unknown")), first, second]
+}

@@ -1,0 +1,120 @@
+//! One patient's page. It leaves out each part that the user may not see.
+
+use super::{cards, open_case, require_case};
+use crate::care::Overview;
+use crate::components::page::Page;
+use crate::components::{layout, patients, places};
+use crate::request::calls::{linearizable, reference_by_id};
+use crate::request::cases::Case;
+use crate::request::context::RequestContext;
+use crate::request::error::{PageError, PageResult, none_if_rejected};
+use crate::request::fields::with;
+use crate::request::portal::{HOME, Portal};
+use crate::ui::{self, Button, Icon, Notice, PatientBanner, Tag};
+use i18n::t;
+use maud::{Markup, Render, html};
+use uuid::Uuid;
+use wire::v1;
+
+pub async fn render(context: &RequestContext<'_>) -> PageResult {
+    if let Some(booking) = context.fields.parsed("booking") {
+        return open_booking(context, booking).await;
+    }
+
+    let case = require_case(context)?;
+    let id = case.person();
+    let profile = context.fetch_profile(&id, true).await?;
+    let patient = profile.as_ref().and_then(|it| it.patient.as_ref());
+    let is_covered = patient.is_some_and(|it| it.covered);
+
+    let (person, permissions, care, referrals) = futures::join!(
+        context.fetch_person(reference_by_id(&id)),
+        context.fetch_permissions(&id),
+        Box::pin(Overview::fetch(context, &id, is_covered)),
+        Box::pin(cards::referrals(context, &id)),
+    );
+    let person = none_if_rejected(person)?;
+    let permissions = none_if_rejected(permissions)?;
+    let care = care?;
+
+    let visits = Box::pin(cards::visits(context, profile.as_ref())).await?;
+    let lists = permissions.as_ref().filter(|_| is_covered);
+    let waiting = Box::pin(cards::waiting_lists(context, &case, lists)).await?;
+
+    let is_alive = !patient.is_some_and(|it| it.deceased);
+    let next_step = care.next_step.filter(|_| is_alive);
+    let end = ui::optional(is_alive.then(|| actions(context, &case, next_step.is_none())));
+    let body = html! {
+        (PatientBanner { end, ..banner(context, &case, patient, person.as_ref()) })
+        @if context.fields.has("saved") {
+            (Notice::success(t!(context, "web-clinic-details-saved")))
+        }
+        @if context.fields.has("kept") {
+            (Notice::warning(t!(context, "web-patient-details-kept")))
+        }
+        div.split {
+            div.column {
+                (ui::optional(next_step))
+                div.tiles {
+                    div.column { (visits) (waiting) (referrals?) }
+                    div.column { (ui::optional(care.studies)) (ui::optional(care.medicines)) }
+                }
+            }
+            div.column {
+                (cards::contact(context, &case, patient, person.as_ref()))
+                (ui::optional(permissions.and_then(|it| cards::consents(context, &it.consents))))
+                (ui::optional(care.documents))
+            }
+        }
+    };
+    Page::new(t!(context, "web-patient-page")).layout("person").own_heading().render(context, body)
+}
+
+async fn open_booking(context: &RequestContext<'_>, id: u64) -> PageResult {
+    let booking = context.fetch_booking(&format!("bookings/{id}"), linearizable()).await?;
+    let booking =
+        booking.commitment.filter(|it| !it.person.is_empty()).ok_or(PageError::NotFound)?;
+
+    let mark = format!("{} {id}", t!(context, "web-booking-number"));
+    layout::redirect(&open_case(context, &booking.person, &mark).query().to_url("patient"))
+}
+
+fn banner<'a>(
+    context: &RequestContext<'_>,
+    case: &'a Case,
+    patient: Option<&'a v1::PatientMatch>,
+    person: Option<&v1::Person>,
+) -> PatientBanner<'a> {
+    let banner = patients::banner(context, case, patient);
+    let Some(patient) = patient else { return banner };
+
+    let coverage = person.map(|it| places::institution_labels(&it.institution_codes));
+    let facts =
+        patients::facts(context, patient).with_some(t!(context, "web-desk-coverage"), coverage);
+    let chips = html! {
+        (banner.chips)
+        @if !patient.has_curp { (Tag::plain(t!(context, "web-patient-no-curp"))) }
+    };
+    PatientBanner { chips, facts, ..banner }
+}
+
+fn actions(context: &RequestContext<'_>, case: &Case, is_main: bool) -> Markup {
+    let label = t!(context, "web-patient-book");
+    let book = if context.portal == Some(Portal::Desk) {
+        let button = Button::submit(label).icon(Icon::Calendar).main_if(is_main);
+        let person = Uuid::from_slice(&case.person()).ok();
+        ui::optional(person.map(|id| button.post(HOME, with("card", id))))
+    } else {
+        Button::link(label, case.query().to_url("day"))
+            .icon(Icon::Calendar)
+            .main_if(is_main)
+            .render()
+    };
+
+    let more = html! {
+        (Button::link(t!(context, "web-patient-wait-join"), case.query().to_url("waiting-list")))
+        (Button::link(t!(context, "web-care-other-patient"), "find"))
+        (Button::print(t!(context, "web-booking-print")))
+    };
+    html! { div.row.screen { (book) (ui::action_menu(context, "actions", more)) } }
+}

@@ -1,0 +1,124 @@
+//! The one form that registers a patient, with their consent and a warning about duplicates.
+
+use super::details;
+use super::picker::{match_list, step_button};
+use crate::components::{card, places};
+use crate::request::context::RequestContext;
+use crate::request::details_form;
+use crate::request::error::PageError;
+use crate::request::fields::{Fields, with};
+use crate::ui::{self, Button, Choices, Notice};
+use i18n::t;
+use maud::{Markup, html};
+use wire::v1::{self, Channel, ErrorReason};
+
+const FIELDS: [&str; 5] = ["curp", "full_name", "phone", "birth_date", "consent"];
+
+/// The form as it was typed, and why it did not register the patient.
+#[derive(Default)]
+pub struct Registration {
+    values: Fields,
+    pub error: Option<PageError>,
+    pub duplicates: Vec<v1::PatientMatch>,
+}
+
+#[derive(Default, serde::Deserialize)]
+#[serde(default)]
+struct Identification {
+    curp: String,
+    consent: i32,
+}
+
+/// Registers the patient in the submitted form.
+pub async fn submit(
+    context: &RequestContext<'_>,
+    allow_duplicate: bool,
+) -> Result<v1::RegisterPatientResponse, PageError> {
+    let Identification { curp, consent } = context.form()?;
+    let details = details_form::from_fields(&context.fields.only(&FIELDS));
+    let details = Some(details.map_err(|it| context.input_error(it))?);
+    let curp = details::compact_curp(&curp);
+
+    rpc_write!(
+        context,
+        Details.register_patient(RegisterPatientRequest {
+            curp,
+            details,
+            consent,
+            allow_duplicate
+        })
+    )
+}
+
+impl Registration {
+    /// Starts with the CURP or the name that the user searched for.
+    pub fn from_query(query: &str) -> Self {
+        let values = if card::resembles_identifier(query) {
+            with("curp", query)
+        } else if query.contains(char::is_numeric) {
+            Fields::default()
+        } else {
+            with("full_name", query)
+        };
+        Self { values, ..Self::default() }
+    }
+
+    pub fn from_form(context: &RequestContext<'_>) -> Self {
+        Self { values: context.fields.only(&FIELDS), ..Self::default() }
+    }
+
+    pub fn render(&self, context: &RequestContext<'_>) -> Markup {
+        if !self.duplicates.is_empty() {
+            return self.render_duplicates(context);
+        }
+
+        let error = self.error.as_ref();
+        let input = |name| details::input(context, name, &self.values, error);
+        let mut curp = input("curp").hint(t!(context, "web-patient-curp-hint"));
+        let mut name = input("full_name").required();
+        if error.is_none() {
+            curp = curp.autofocus(!self.values.has("curp"));
+            name = name.autofocus(self.values.has("curp"));
+        }
+
+        let register =
+            Button::submit(t!(context, "web-patient-register")).value("pick", "register");
+        let cancel = step_button(t!(context, "web-patient-search-again"), "cancel");
+        html! {
+            p.b { (t!(context, "web-patient-new")) }
+            @if error.and_then(PageError::reason) == Some(ErrorReason::NeedsPermission) {
+                (Notice::error(t!(context, "web-patient-consent-needed")))
+            } @else { (details::other_error(context, error)) }
+            (curp) (name)
+            (ui::field_grid(html! { (input("phone")) (input("birth_date")) }))
+            (self.consent(context))
+            (ui::action_bar(html! { (register.main()) (cancel) }))
+        }
+    }
+
+    fn consent(&self, context: &RequestContext<'_>) -> Choices {
+        let institution = places::institution_label(&context.caller.institution_code);
+        let answers = [
+            (Channel::Counter as i32, t!(context, "web-patient-consent-counter")),
+            (Channel::Telephone as i32, t!(context, "web-patient-consent-telephone")),
+            (Channel::Unspecified as i32, t!(context, "web-patient-consent-none")),
+        ];
+
+        let question = t!(context, "web-patient-consent-question", institution);
+        Choices::new("consent", question, answers).value(self.values.text("consent"))
+    }
+
+    fn render_duplicates(&self, context: &RequestContext<'_>) -> Markup {
+        let warning = t!(context, "web-patient-duplicate", name = self.values.text("full_name"));
+
+        html! {
+            (ui::hidden_inputs(&self.values))
+            (Notice::warning(warning).advice(t!(context, "web-patient-duplicate-advice")))
+            (match_list(context, &self.duplicates, t!(context, "web-patient-same-person")))
+            (ui::action_bar(html! {
+                (step_button(t!(context, "web-patient-other-person"), "duplicate"))
+                (step_button(t!(context, "web-go-back"), "edit"))
+            }))
+        }
+    }
+}
