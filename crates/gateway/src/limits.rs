@@ -148,6 +148,19 @@ pub(crate) const CAPACITY_BYTES_MAX: usize = 1 << 20;
 /// The maximum bytes of a booking message: 8,192 operations with several candidates each.
 pub(crate) const BOOKING_BYTES_MAX: usize = 2 << 20;
 
+/// The imported rows that are proposed together. Other callers' commands can pass between batches.
+pub(crate) const IMPORT_BATCH_ROWS: usize = 128;
+
+/// How often an import is planned before the caller must retry. Only a concurrent change to its
+/// patients or slots outdates a plan.
+pub(crate) const IMPORT_ATTEMPTS_MAX: usize = 3;
+
+/// How far outside the hours an imported time may be. A time farther away is probably mistyped.
+pub(crate) const IMPORT_OFF_HOURS_SECONDS_MAX: u64 = 3_600;
+
+/// Maximum number of a facility's imports that are listed: a daily one for a usual horizon.
+pub(crate) const LISTED_IMPORTS_MAX: usize = 100;
+
 /// The maximum bytes of a cluster administration request.
 pub(crate) const CLUSTER_BYTES_MAX: usize = 64 << 10;
 

@@ -119,6 +119,7 @@ impl Gateway {
             admission: Arc::new(Admission::new(&settings, Arc::clone(&clock))),
             clock,
             control: OnceLock::new(),
+            import_permit: Arc::new(tokio::sync::Semaphore::new(1)),
             service_index,
             bed_monitor: crate::bed_monitor::BedMonitor::default(),
             figures: crate::figure_feed::FigureFeed::default(),

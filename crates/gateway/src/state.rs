@@ -41,6 +41,8 @@ pub(crate) struct GatewayState {
     pub control: OnceLock<Arc<dyn NodeControl>>,
     /// Rate limits and quotas.
     pub admission: Arc<Admission>,
+    /// Lets one import of appointments run at a time, because it occupies a core.
+    pub import_permit: Arc<tokio::sync::Semaphore>,
     /// The spatial index of services.
     pub service_index: Arc<ServiceIndexCache>,
     /// The bed totals and their history.

@@ -7,6 +7,7 @@
 //! Invariants: invalid input is rejected with its location, its value and the expected format.
 
 pub mod accounts;
+pub mod appointments;
 pub mod catalogue;
 pub mod counts;
 pub mod files;

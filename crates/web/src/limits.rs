@@ -51,6 +51,9 @@ pub const IMPORT_FACILITIES_MAX: usize = 2_000;
 /// a write, for which the browser waits.
 pub const IMPORT_CHANGES_MAX: usize = 500;
 
+/// Maximum size of a sheet of appointments, in bytes. Its base64 form must fit in an upload.
+pub const APPOINTMENT_FILE_BYTES_MAX: usize = input::icalendar::CALENDAR_BYTES_MAX / 4 * 3;
+
 /// The number of patients on one page of an incident's board.
 pub const INCIDENT_ROWS_MAX: usize = 50;
 

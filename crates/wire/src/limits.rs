@@ -7,6 +7,12 @@ pub use ledger::limits::{BED_LABEL_BYTES_MAX, BOARD_BEDS_MAX};
 /// The longest deadline that a server accepts by default.
 pub const DEADLINE_MAX: Duration = Duration::from_secs(120);
 
+/// Maximum number of rows in one import of appointments. Ordinary rows then fill half a request.
+pub const IMPORTED_APPOINTMENTS_MAX: usize = 5_000;
+
+/// The timeout that clients give an import of appointments.
+pub const IMPORT_TIMEOUT: Duration = Duration::from_secs(60);
+
 /// The largest accepted timestamp, in seconds since the Unix epoch (year 9999). It keeps
 /// microsecond arithmetic from overflowing.
 pub const TIMESTAMP_SECONDS_MAX: i64 = 253_402_300_799;

@@ -42,7 +42,7 @@ pub struct Session {
     tls: Option<ClientTls>,
 }
 
-#[derive(Debug)]
+#[derive(Clone, Debug)]
 struct Server {
     address: String,
     channel: Channel,
@@ -117,6 +117,20 @@ impl Session {
             self.caller_metadata.insert(key, value);
         }
         self
+    }
+
+    /// Returns a session for slow calls, with the same connections and at least this timeout.
+    #[must_use]
+    pub fn with_min_timeout(&self, timeout: Duration) -> Self {
+        Self {
+            servers: self.servers.clone(),
+            preferred_server: AtomicUsize::new(self.preferred_server.load(Ordering::Relaxed)),
+            timeout: self.timeout.max(timeout),
+            institution: self.institution.clone(),
+            caller_metadata: self.caller_metadata.clone(),
+            tls: self.tls.clone(),
+            ..*self
+        }
     }
 
     /// Authenticates every call with this token.

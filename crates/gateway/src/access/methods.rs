@@ -170,6 +170,9 @@ pub(super) const ACCESS_TABLE: &[(&str, &[Row])] = &[
         (row([N, N, N, O, A, N]), &["JoinVideoVisit"]),
         (PATIENT_ACTIONS.needing(BOOKING), &["JoinWaitingList", "LeaveWaitingList"]),
         (PATIENT_ACTIONS.needing(BOOKING), &["CancelSeries", "TransferSeries"]),
+        (row([N, N, O, N, N, N]).needing(BOOKING), &[
+            "ImportAppointments", "GetAppointmentImports", "UndoAppointmentImport",
+        ]),
         (READ_RECORDS.needing(BOOKING), &["GetWaitingList"]),
         (FACILITY_REPORTS.needing(PLACES), &["RecordArrival"]),
         (FACILITY_REPORTS.needing(BEDS), &["RecordDischarge"]),

@@ -56,3 +56,12 @@ help-booking-list-day = Only bookings on this day (YYYY-MM-DD), in the facility'
 help-booking-list-practitioner = One day's appointments of the practitioner with this staff number, in all services [without --day: today]
 
 help-booking-about = Bookings
+help-booking-template = Write a template for importing a facility's appointments
+help-booking-template-file = The .xlsx file to create
+help-booking-import = Import the appointments that a facility has already given; safe to repeat
+help-booking-import-file = A CSV file or spreadsheet with a date, a time and a name in each row
+help-booking-import-dry-run = Show each row's verdict and book nothing
+help-booking-import-notify = Send confirmations and reminders to the patients
+help-booking-imports = List the imports of appointments that can be undone
+help-booking-undo-import = Cancel an import's upcoming appointments
+help-booking-undo-import-number = The import's number

@@ -126,3 +126,84 @@ import-rows-without-hours = rows that are skipped because they have no hours: { 
 import-overwritten = the name, level or position changes; it was { $name }, level { $level }, at { $position }
 import-still-open = it is still open in cupo and can receive patients: close it with cupo facility close
 import-edit-kept = the facility has edited the field `{ $field }`, so its value is kept; to replace it, first run `cupo facility edit --follow-catalogue`
+
+## Imports of a clinic's existing appointments.
+
+import-visit-date = Date
+import-visit-time = Time
+import-visit-service = Service
+import-visit-practitioner = Doctor
+import-visit-name = Full name
+import-visit-curp = CURP
+import-visit-birth-date = Date of birth
+import-visit-phone = Phone
+import-visit-reason = Reason
+import-visit-consent = Consent
+
+import-visit-column-line = line
+import-visit-column-patient = patient
+import-visit-column-start = start
+import-visit-column-service = service
+import-visit-column-practitioner = practitioner
+import-visit-column-verdict = verdict
+import-visit-column-booking = booking
+import-visit-column-import = import
+import-visit-column-created = created
+import-visit-column-pending = upcoming appointments
+import-visit-column-notify = with messages
+import-visit-verdict-booked = new booking
+import-visit-verdict-existing = existing
+import-visit-verdict-skipped = skipped
+import-visit-verdict-conflict = conflict
+import-visit-verdict-rejected = rejected
+
+import-visit-too-many = a sheet can have at most { $max } appointments; split it by month or by service
+import-visit-afternoon-assumed = times from 1:00 to 5:59 were read as afternoon; add "a.m." if they are not
+import-visit-day-first-assumed = dates were read as day/month/year; if that is wrong, write them as 2027-01-31
+import-visit-month-first = some dates are valid only as month/day/year, and were read so; check the others
+import-visit-no-patient = The row has no patient.
+import-visit-marked-cancelled = The sheet marks it as cancelled. If it was imported before, cancel it in the agenda.
+import-visit-other-facility = The CLUES is not this facility's current one.
+import-visit-two-times = The date has a time that differs from the time column. Keep only one.
+import-visit-unknown-service = The facility has no such service, or several. Use a name from the template.
+import-visit-unknown-practitioner = The facility has no such doctor, or several. Use a name from the template, or a staff number.
+import-visit-name-missing = The patient's name is missing.
+import-visit-invalid-curp = Correct the CURP or leave it empty: { $problem }
+import-visit-birth-date-dropped = The date of birth is invalid, and is left out.
+import-visit-phone-dropped = The phone is left out, because it is not a valid number of 10 digits.
+import-visit-reason-dropped = The reason is left out: { $problem }.
+
+import-visit-totals = New: { $booked }. Existing: { $existing }. Skipped: { $skipped }. Conflicts: { $conflicts }. Rejected: { $rejected }.
+import-visit-dry-run = Nothing was booked. To import, repeat the command without --dry-run.
+import-visit-how-to-undo = To undo: cupo booking undo-import { $clues } { $number }
+import-visit-undone =
+    Cancelled { $count ->
+        [one] { $count } appointment
+       *[other] { $count } appointments
+    }.
+import-visit-nothing-to-undo = No upcoming appointment is from that import. See: cupo booking imports { $clues }
+import-visit-template-extension = the template's name must end in .xlsx
+import-visit-template-written = Fill in one row for each appointment, then run: cupo booking import { $clues } { $file } --dry-run
+import-visit-incomplete-response = the cluster's response is incomplete; use the same version of cupo as its nodes
+import-visit-past = The time has passed. If the visit is still to come, check its day, month and year.
+import-visit-repeated = It repeats an earlier row.
+import-visit-service-missing = The service is missing, and several are possible.
+import-visit-beyond-horizon = That day is not open yet. Extend the schedule's horizon, up to 366 days, or repeat the import later.
+import-visit-closed = The service is closed or the doctor is absent. Reopen that time, or give the patient another.
+import-visit-holiday = It is a holiday. Open an extra session, or give the patient another day.
+import-visit-no-hours = The service or the doctor has no hours at that time. Publish the shift, or correct the row.
+import-visit-needs-consent = This institution is not known to cover the patient. Load their affiliation or, if they signed a consent, write "yes" in a "Consent" column.
+import-visit-patient-busy = The patient has another appointment at that time, in cupo or in this sheet. Keep only one.
+import-visit-third-visit = The patient already has two visits to the service that day. If they need another, book it in the agenda.
+import-visit-curp-other-birth-date = The date of birth disagrees with the CURP. Correct or delete the wrong one.
+import-visit-curp-other-name = That CURP is registered under another name. Correct the name, or delete the CURP if it is a relative's.
+import-visit-curp-shared = The sheet uses that CURP with different names. Correct the name, or delete the CURP if it is a relative's.
+import-visit-overbooked = It is overbooked, because the slot is taken or reserved.
+import-visit-off-grid = It keeps its time, although no slot starts then.
+import-visit-namesake = Another record has the same name. They stay separate, because they may be two people.
+import-visit-unlisted = Another appointment under this name is not in the sheet ({ $when }, booking { $folio }). Cancel it if this one replaces it.
+import-visit-details-kept = Their record lacks this phone, date of birth or CURP. If needed, correct it on the patient's page.
+import-visit-rescheduled = An appointment under this name has another time, doctor or service ({ $when }). In the agenda, move it or add this one.
+import-visit-other-patient = That time was imported with other patient details. Correct them on the patient's page, or add this appointment in the agenda.
+import-visit-moved = It has since been moved in cupo, and stays so.
+import-visit-ended = It has since been cancelled or ended in cupo, and is not booked again.

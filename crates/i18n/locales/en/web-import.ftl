@@ -1,5 +1,3 @@
-### Imports of services, hours and stock from a sheet.
-
 web-import-tab = Import
 web-import-title = Import a spreadsheet
 web-import-services = Wards and services
@@ -77,3 +75,48 @@ web-import-below-reserved =
         [one] { $reserved } reserved pack
        *[other] the { $reserved } reserved packs
     }, so at least one patient will lose their reservation. Check the count.
+web-import-appointments = Appointments
+web-import-appointments-hint = Use one row for each appointment, with its date, time and name. Add the service, doctor, CURP and phone if you have them. You can also upload your own sheet. Publish the hours first. Uploading it again duplicates nothing.
+web-import-result-title = Result of the import
+web-import-row-totals =
+    { $rows ->
+        [one] { $rows } row
+       *[other] { $rows } rows
+    }: { $booked } new, { $existing } existing, { $skipped } skipped and { $unresolved } to correct.
+web-import-booked =
+    Imported { $count ->
+        [one] { $count } appointment
+       *[other] { $count } appointments
+    }.
+web-import-unresolved =
+    { $count ->
+        [one] { $count } row is left unbooked. Correct it
+       *[other] { $count } rows are left unbooked. Correct them
+    } and upload the whole sheet again: the others are not duplicated.
+web-import-notify = Send these patients a confirmation and reminders by SMS
+web-import-finish = Finish
+web-import-rows = The sheet's rows
+web-import-row = Row { $line }
+web-import-folio = Booking { $folio }
+web-import-first-rows = Only { $max } rows are shown. Download the verdicts to see them all.
+web-import-verdicts-download = Download the verdicts
+web-import-verdicts-file = appointment-verdicts.csv
+web-import-earlier = Earlier imports
+web-import-pending =
+    { $count ->
+        [one] { $count } upcoming appointment
+       *[other] { $count } upcoming appointments
+    }
+web-import-undo = Undo the import
+web-import-undo-question = Undo the import ({ $when })?
+web-import-undo-cancels =
+    { $count ->
+        [one] { $count } appointment is
+       *[other] { $count } appointments are
+    } cancelled. You can then upload the right sheet.
+web-import-undo-notifies = The patients get a notice of the cancellation.
+web-import-undo-silent = The patients get no message.
+web-import-undo-keeps = Registered patients stay, and so do appointments that have passed, were moved or have an arrival.
+web-import-undone = The import was undone.
+### Imports of services, hours, appointments and stock from a sheet.
+

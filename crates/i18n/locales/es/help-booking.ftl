@@ -56,3 +56,12 @@ help-booking-list-day = Solo las reservas de este día (AAAA-MM-DD), en la hora 
 help-booking-list-practitioner = Las citas de un día del profesional con esta matrícula, en todos los servicios [sin --day: hoy]
 
 help-booking-about = Reservas
+help-booking-template = Crea la plantilla para importar las citas de una unidad
+help-booking-template-file = El archivo .xlsx que se crea
+help-booking-import = Importa las citas que una unidad ya dio; se puede repetir sin duplicarlas
+help-booking-import-file = Un CSV o una hoja de cálculo con fecha, hora y nombre
+help-booking-import-dry-run = Muestra el resultado de cada fila sin agendar nada
+help-booking-import-notify = Envía confirmaciones y recordatorios a los pacientes
+help-booking-imports = Lista las importaciones de citas que se pueden deshacer
+help-booking-undo-import = Cancela las citas pendientes de una importación
+help-booking-undo-import-number = El número de la importación

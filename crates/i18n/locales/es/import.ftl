@@ -117,3 +117,84 @@ import-rows-without-hours = filas que se omiten por no tener horario: { $count }
 import-overwritten = cambia el nombre, el nivel o la ubicación; era { $name }, nivel { $level }, en { $position }
 import-still-open = sigue abierta en cupo y puede recibir pacientes: ciérrala con cupo facility close
 import-edit-kept = la unidad editó el campo `{ $field }`, así que se conserva su valor; para sustituirlo, usa antes `cupo facility edit --follow-catalogue`
+
+## Imports of a clinic's existing appointments.
+
+import-visit-date = Fecha
+import-visit-time = Hora
+import-visit-service = Servicio
+import-visit-practitioner = Médico
+import-visit-name = Nombre completo
+import-visit-curp = CURP
+import-visit-birth-date = Fecha de nacimiento
+import-visit-phone = Teléfono
+import-visit-reason = Motivo
+import-visit-consent = Consentimiento
+
+import-visit-column-line = fila
+import-visit-column-patient = paciente
+import-visit-column-start = inicio
+import-visit-column-service = servicio
+import-visit-column-practitioner = profesional
+import-visit-column-verdict = resultado
+import-visit-column-booking = folio
+import-visit-column-import = importación
+import-visit-column-created = creada
+import-visit-column-pending = citas pendientes
+import-visit-column-notify = con mensajes
+import-visit-verdict-booked = cita nueva
+import-visit-verdict-existing = ya existía
+import-visit-verdict-skipped = omitida
+import-visit-verdict-conflict = en conflicto
+import-visit-verdict-rejected = rechazada
+
+import-visit-too-many = una hoja admite hasta { $max } citas; repártelas por mes o por servicio
+import-visit-afternoon-assumed = las horas de 1:00 a 5:59 se leyeron como de la tarde; si son de madrugada, agrega «a. m.»
+import-visit-day-first-assumed = las fechas se leyeron como día/mes/año; si no es así, escríbelas como 2027-01-31
+import-visit-month-first = algunas fechas solo son válidas como mes/día/año y así se leyeron; revisa las demás
+import-visit-no-patient = La fila no tiene paciente.
+import-visit-marked-cancelled = La hoja la marca como cancelada. Si ya se había importado, cancélala en la agenda.
+import-visit-other-facility = La CLUES no es la vigente de esta unidad.
+import-visit-two-times = La fecha trae una hora distinta de la de su columna. Deja solo una.
+import-visit-unknown-service = El servicio no existe en la unidad, o hay varios con ese nombre. Usa uno de la plantilla.
+import-visit-unknown-practitioner = El médico no está registrado, o hay varios con ese nombre. Usa un nombre de la plantilla o su número.
+import-visit-name-missing = Falta el nombre del paciente.
+import-visit-invalid-curp = Corrige la CURP o déjala vacía: { $problem }
+import-visit-birth-date-dropped = La fecha de nacimiento no es válida y no se guarda.
+import-visit-phone-dropped = El teléfono no se guarda porque no es un número válido de 10 dígitos.
+import-visit-reason-dropped = El motivo no se guarda: { $problem }.
+
+import-visit-totals = Nuevas: { $booked }. Ya existían: { $existing }. Omitidas: { $skipped }. En conflicto: { $conflicts }. Rechazadas: { $rejected }.
+import-visit-dry-run = No se agendó nada. Para importar, repite el comando sin --dry-run.
+import-visit-how-to-undo = Para deshacer: cupo booking undo-import { $clues } { $number }
+import-visit-undone =
+    { $count ->
+        [one] Se canceló { $count } cita
+       *[other] Se cancelaron { $count } citas
+    }.
+import-visit-nothing-to-undo = Ninguna cita pendiente es de esa importación. Consulta: cupo booking imports { $clues }
+import-visit-template-extension = el nombre de la plantilla debe terminar en .xlsx
+import-visit-template-written = Llena una fila por cita y ejecuta: cupo booking import { $clues } { $file } --dry-run
+import-visit-incomplete-response = la respuesta del clúster está incompleta; usa la misma versión de cupo que sus nodos
+import-visit-past = La fecha ya pasó. Si la cita está pendiente, revisa el día, el mes y el año.
+import-visit-repeated = Repite una fila anterior.
+import-visit-service-missing = Falta el servicio, y hay varios posibles.
+import-visit-beyond-horizon = Ese día aún no se abre. Amplía los días de anticipación del horario, hasta 366, o repite la importación más adelante.
+import-visit-closed = El servicio está cerrado o el médico está ausente. Reabre ese horario o da otra cita al paciente.
+import-visit-holiday = Es día festivo. Abre una sesión extra o da otra cita al paciente.
+import-visit-no-hours = El servicio o el médico no tiene horario a esa hora. Publica el turno o corrige la fila.
+import-visit-needs-consent = El paciente no consta como derechohabiente de esta institución. Carga su afiliación o, si firmó su consentimiento, escribe «sí» en una columna «Consentimiento».
+import-visit-patient-busy = El paciente tiene otra cita a esa hora, en cupo o en esta hoja. Deja solo una.
+import-visit-third-visit = El paciente ya tiene dos citas en el servicio ese día. Si necesita otra, dásela en la agenda.
+import-visit-curp-other-birth-date = La fecha de nacimiento no coincide con la CURP. Corrige o borra la equivocada.
+import-visit-curp-other-name = Esa CURP está registrada con otro nombre. Corrige el nombre, o borra la CURP si es de un familiar.
+import-visit-curp-shared = La hoja usa esa CURP con nombres distintos. Corrige el nombre, o borra la CURP si es de un familiar.
+import-visit-overbooked = Queda como sobrecupo, porque el horario está ocupado o reservado.
+import-visit-off-grid = Conserva su hora, aunque ningún horario empieza entonces.
+import-visit-namesake = Otro registro tiene el mismo nombre. Quedan separados, porque podrían ser dos personas.
+import-visit-unlisted = Hay otra cita a su nombre que no está en la hoja ({ $when }, folio { $folio }). Cancélala si esta la sustituye.
+import-visit-details-kept = Su registro no tiene este teléfono, fecha de nacimiento o CURP. Si hace falta, corrígelo en la página del paciente.
+import-visit-rescheduled = Ya hay una cita a su nombre con otra hora, médico o servicio ({ $when }). En la agenda, muévela o agrega esta.
+import-visit-other-patient = Esa hora ya se importó con otros datos de paciente. Corrígelos en su página, o agrega esta cita en la agenda.
+import-visit-moved = Después se movió en cupo, y así se queda.
+import-visit-ended = Después se canceló o terminó en cupo, y no se agenda otra vez.

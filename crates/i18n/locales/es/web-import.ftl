@@ -1,5 +1,3 @@
-### Imports of services, hours and stock from a sheet.
-
 web-import-tab = Importar
 web-import-title = Importar una hoja de cálculo
 web-import-services = Salas y servicios
@@ -80,3 +78,57 @@ web-import-below-reserved =
         [one] { $reserved } envase apartado
        *[other] los { $reserved } envases apartados
     }, así que al menos un paciente perderá su apartado. Revisa el conteo.
+web-import-appointments = Citas
+web-import-appointments-hint = Usa una fila por cita, con fecha, hora y nombre. Agrega el servicio, el médico, la CURP y el teléfono si los tienes. También puedes subir tu propia hoja. Antes publica los horarios. Subirla otra vez no duplica las citas.
+web-import-result-title = Resultado de la importación
+web-import-row-totals =
+    { $rows ->
+        [one] { $rows } fila
+       *[other] { $rows } filas
+    }: { $booked ->
+        [one] { $booked } cita nueva
+       *[other] { $booked } citas nuevas
+    }, { $existing ->
+        [one] { $existing } ya existía
+       *[other] { $existing } ya existían
+    }, { $skipped ->
+        [one] { $skipped } omitida
+       *[other] { $skipped } omitidas
+    } y { $unresolved } por corregir.
+web-import-booked =
+    { $count ->
+        [one] Se importó { $count } cita
+       *[other] Se importaron { $count } citas
+    }.
+web-import-unresolved =
+    { $count ->
+        [one] { $count } fila queda sin agendar. Corrígela
+       *[other] { $count } filas quedan sin agendar. Corrígelas
+    } y sube otra vez la hoja completa: las demás no se duplican.
+web-import-notify = Enviar confirmación y recordatorios por SMS a estos pacientes
+web-import-finish = Terminar
+web-import-rows = Filas de la hoja
+web-import-row = Fila { $line }
+web-import-folio = Folio { $folio }
+web-import-first-rows = Solo se muestran { $max } filas. Descarga el resultado para ver todas.
+web-import-verdicts-download = Descargar el resultado
+web-import-verdicts-file = resultado-citas.csv
+web-import-earlier = Importaciones anteriores
+web-import-pending =
+    { $count ->
+        [one] { $count } cita pendiente
+       *[other] { $count } citas pendientes
+    }
+web-import-undo = Deshacer la importación
+web-import-undo-question = ¿Deshacer la importación ({ $when })?
+web-import-undo-cancels =
+    { $count ->
+        [one] Se cancela { $count } cita
+       *[other] Se cancelan { $count } citas
+    }. Después puedes subir la hoja correcta.
+web-import-undo-notifies = Los pacientes reciben un aviso de cancelación.
+web-import-undo-silent = Los pacientes no reciben ningún mensaje.
+web-import-undo-keeps = Se conservan los pacientes registrados y las citas pasadas, movidas o con llegada.
+web-import-undone = Se deshizo la importación.
+### Imports of services, hours, appointments and stock from a sheet.
+

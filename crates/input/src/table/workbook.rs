@@ -17,7 +17,7 @@ pub(crate) struct SheetColumn<'a> {
     /// The cells below the heading.
     pub cells: Vec<&'a str>,
     /// The values of the column's drop-down list; empty for none.
-    pub choices: Vec<&'static str>,
+    pub choices: Vec<&'a str>,
 }
 
 impl SheetColumn<'_> {

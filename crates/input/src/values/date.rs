@@ -29,6 +29,16 @@ impl DateOrder {
         self.0[1] |= day_first.is_none() && month_first.is_some();
     }
 
+    /// Whether no date has shown an order.
+    pub fn is_unknown(self) -> bool {
+        self.0 == [false, false]
+    }
+
+    /// Whether all dates that show an order have the month first.
+    pub fn is_month_first(self) -> bool {
+        self.0 == [false, true]
+    }
+
     /// Picks the day-first or the month-first date from `days`, whichever order the table's other
     /// dates use. Fails if they show neither order, or both.
     pub fn resolve(self, days: [LocalDate; 2]) -> Result<LocalDate, ValueError> {
@@ -97,7 +107,7 @@ const WRONG_WEEKDAY: ValueError = invalid(t!("input-date-not-fall-weekday"));
 /// names a weekday, an interpretation that falls on another weekday is dropped.
 #[must_use]
 pub fn interpretations(text: &str) -> [Option<LocalDate>; 2] {
-    let (interpretations, weekday) = candidates_and_weekday(text).unwrap_or_default();
+    let (interpretations, weekday) = candidates_and_weekday(text, local_date).unwrap_or_default();
     let is_match =
         |day: &LocalDate| weekday.is_none_or(|weekday| day.weekday() as i32 + 1 == weekday);
     interpretations.map(|day| day.filter(is_match))
@@ -105,7 +115,7 @@ pub fn interpretations(text: &str) -> [Option<LocalDate>; 2] {
 
 /// Returns the most specific error for text in which [`interpretations`] found no valid date.
 pub(crate) fn date_error(text: &str) -> ValueError {
-    match candidates_and_weekday(text) {
+    match candidates_and_weekday(text, local_date) {
         Some((interpretations, Some(_))) if interpretations != [None; 2] => WRONG_WEEKDAY,
         _ if text.len() == 5 && text.parse::<u32>().is_ok() => SERIAL_NUMBER_ERROR,
         _ => NOT_A_DATE,
@@ -124,12 +134,30 @@ pub(crate) fn is_open_ended(text: &str) -> bool {
 }
 
 /// Splits text into a date and a time of day, which may be empty.
-fn split_time(text: &str) -> (&str, &str) {
+pub(crate) fn split_time(text: &str) -> (&str, &str) {
     let time_start = text.find(':').map(|colon| text[..colon].rfind([' ', 'T']).unwrap_or(0));
     text.split_at(time_start.unwrap_or(text.len()))
 }
 
-fn candidates_and_weekday(text: &str) -> Option<([Option<LocalDate>; 2], Option<i32>)> {
+/// Creates a date from its year, month and day.
+type DateConstructor<T> = fn(i32, u32, u32) -> Option<T>;
+
+fn local_date(year: i32, month: u32, day: u32) -> Option<LocalDate> {
+    LocalDate::new(year, month, day).ok()
+}
+
+/// Like [`interpretations`], for a date of birth, which may be before 1970.
+pub(crate) fn birth_interpretations(text: &str) -> [Option<identity::Day>; 2] {
+    let new: DateConstructor<identity::Day> = |year, month, day| {
+        identity::Day::from_ymd(year, month.try_into().ok()?, day.try_into().ok()?)
+    };
+    candidates_and_weekday(text, new).map_or([None; 2], |(dates, _)| dates)
+}
+
+fn candidates_and_weekday<T: Copy>(
+    text: &str,
+    new: DateConstructor<T>,
+) -> Option<([Option<T>; 2], Option<i32>)> {
     let (date, time) = split_time(text);
     // Accept a midnight time, because database exports append it to plain dates. Reject any other
     // time of day.
@@ -141,12 +169,14 @@ fn candidates_and_weekday(text: &str) -> Option<([Option<LocalDate>; 2], Option<
     let words: Vec<&str> =
         date.split(' ').filter(|word| !is_filler(word)).map(strip_ordinal_suffix).collect();
     Some(match words[..] {
-        [all] if all.len() == 8 => (parse_both_orders([&all[..4], &all[4..6], &all[6..]]), None),
-        [first, second, third] => (parse_both_orders([first, second, third]), None),
+        [all] if all.len() == 8 => {
+            (parse_both_orders([&all[..4], &all[4..6], &all[6..]], new), None)
+        }
+        [first, second, third] => (parse_both_orders([first, second, third], new), None),
         [first, second, third, last] => match weekdays::weekday_by_prefix(first) {
-            Some(weekday) => (parse_both_orders([second, third, last]), Some(weekday)),
+            Some(weekday) => (parse_both_orders([second, third, last], new), Some(weekday)),
             None => (
-                parse_both_orders([first, second, third]),
+                parse_both_orders([first, second, third], new),
                 Some(weekdays::weekday_by_prefix(last)?),
             ),
         },
@@ -166,7 +196,10 @@ fn strip_ordinal_suffix(word: &str) -> &str {
 
 /// Interprets the three words of a date both day-first and month-first, and returns the two
 /// results.
-fn parse_both_orders([first, second, third]: [&str; 3]) -> [Option<LocalDate>; 2] {
+fn parse_both_orders<T: Copy>(
+    [first, second, third]: [&str; 3],
+    new: DateConstructor<T>,
+) -> [Option<T>; 2] {
     let is_number = |part: &str| part.parse::<u16>().is_ok();
     let day = |[year, month, day]: [&str; 3]| {
         let year = match (year.len(), year.parse::<u16>().ok()?) {
@@ -175,7 +208,7 @@ fn parse_both_orders([first, second, third]: [&str; 3]) -> [Option<LocalDate>; 2
             (2, year @ ..=SHORT_YEAR_MAX) if is_number(first) => 2000 + year,
             _ => return None,
         };
-        LocalDate::new(year.into(), parse_month(month)?, day.parse().ok()?).ok()
+        new(year.into(), parse_month(month)?, day.parse().ok()?)
     };
     if first.len() == 4 && is_number(first) {
         return [day([first, second, third]); 2];

@@ -46,8 +46,13 @@ enum TimeNotation {
 impl ParsedTime {
     /// Returns whether the time is from 1:00 to 5:59 and was typed without a leading zero, a.m. or
     /// p.m. Such a time more likely means the afternoon.
-    fn is_likely_afternoon(self) -> bool {
+    pub(crate) fn is_likely_afternoon(self) -> bool {
         self.form == TimeNotation::Bare && self.minute_of_day < 6 * 60
+    }
+
+    /// Returns the minutes since midnight, in the afternoon if that is more likely.
+    pub(crate) fn daytime_minute(self) -> u32 {
+        self.minute_of_day + if self.is_likely_afternoon() { NOON_MINUTE } else { 0 }
     }
 }
 

@@ -16,6 +16,7 @@ mod events;
 mod explanations;
 mod facilities;
 pub mod health;
+pub mod imports;
 pub mod incidents;
 pub mod labels;
 pub mod occupancy;

@@ -139,7 +139,7 @@ impl Tab {
             }
             Self::Documents => (t!("web-care-documents"), &["documents"]),
             Self::Report => (t!("web-report-tab"), &["report"]),
-            Self::Import => (t!("web-import-tab"), &["import"]),
+            Self::Import => (t!("web-import-tab"), &["import", "import-undo"]),
             Self::Menu => (t!("web-account-menu"), &["menu"]),
         }
     }

@@ -1,8 +1,8 @@
 //! The page that offers a sheet's template and takes its file.
 
-use super::scope;
+use super::{scope, undo};
 use crate::components::page::Page;
-use crate::components::places;
+use crate::components::{places, tabs};
 use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult};
 use crate::request::fields::{Fields, Flag, with};
@@ -20,26 +20,32 @@ use wire::v1;
 pub(super) enum Sheet {
     Services,
     Hours,
+    Appointments,
     Stock,
 }
 
 /// Each sheet's value of the `sheet` field, title and instructions, in the order of [`Sheet`].
-const SHEETS: [(&str, Message, Message); 3] = [
+const SHEETS: [(&str, Message, Message); 4] = [
     ("services", t!("web-import-services"), t!("web-import-services-hint")),
     ("hours", t!("web-import-hours"), t!("web-import-hours-hint")),
+    ("appointments", t!("web-import-appointments"), t!("web-import-appointments-hint")),
     ("stock", t!("web-import-stock"), t!("web-import-stock-hint")),
 ];
 
 impl Sheet {
-    /// Returns the user's sheets. Operators may not read a pharmacy's stock.
+    /// Returns the user's sheets. Operators may not read patients or a pharmacy's stock.
     fn available(context: &RequestContext<'_>) -> impl Iterator<Item = Self> {
-        let stock = (context.portal == Some(Portal::Ward)).then_some(Self::Stock);
-        [Self::Services, Self::Hours].into_iter().chain(stock)
+        let is_ward = context.portal == Some(Portal::Ward);
+        let own = [Self::Appointments, Self::Stock].into_iter().filter(move |_| is_ward);
+        [Self::Services, Self::Hours].into_iter().chain(own)
     }
 
-    /// Returns the sheet in the `sheet` field, or the first one.
+    /// Returns the sheet in the `sheet` field, or the usual one for the user's job.
     pub fn requested(context: &RequestContext<'_>) -> Result<Self, PageError> {
-        let code = context.fields.text("sheet");
+        let code = match context.fields.text("sheet") {
+            "" if tabs::current_job(context) == v1::Job::Receptionist => "appointments",
+            code => code,
+        };
         let is_named = |sheet: &Self| code.is_empty() || sheet.fields().text("sheet") == code;
         Self::available(context).find(is_named).ok_or(PageError::NotFound)
     }
@@ -65,6 +71,8 @@ pub(super) struct ImportForm {
     /// How many services an import changed, and the codes of those with stranded bookings.
     applied: Option<u32>,
     stranded: Option<String>,
+    /// Whether an import of appointments was just undone.
+    undone: Flag,
 }
 
 /// Renders the page, with the error of the form that was submitted.
@@ -72,7 +80,7 @@ pub(super) async fn show(context: &RequestContext<'_>, failure: Option<&PageErro
     let sheet = Sheet::requested(context)?;
     let form: ImportForm = context.form()?;
     let mut institutions = Vec::new();
-    if sheet != Sheet::Stock && scope::only_facility(context).is_none() {
+    if matches!(sheet, Sheet::Services | Sheet::Hours) && scope::only_facility(context).is_none() {
         institutions = rpc_list!(
             context,
             Catalogue.list_institutions(ListInstitutionsRequest {}).institutions
@@ -82,6 +90,10 @@ pub(super) async fn show(context: &RequestContext<'_>, failure: Option<&PageErro
     let stranded = match form.stranded.as_ref().filter(|_| context.portal == Some(Portal::Ward)) {
         Some(codes) => stranded_notices(context, &context.own_facility().await?, codes),
         None => html! {},
+    };
+    let earlier = match sheet {
+        Sheet::Appointments => undo::card(context).await?,
+        _ => html! {},
     };
 
     let title = t!(context, "web-import-title");
@@ -94,10 +106,12 @@ pub(super) async fn show(context: &RequestContext<'_>, failure: Option<&PageErro
             (Notice::error(html! { @for line in message.lines() { (line) br; } }))
         }
         (ui::optional(applied.map(Notice::success)))
+        @if form.undone.is_set() { (Notice::success(t!(context, "web-import-undone"))) }
         (stranded)
         div.split.halves {
             (upload_card(context, sheet, &form)) (template_card(context, sheet, &institutions))
         }
+        (earlier)
     };
     Page::new(title).wide().actions(ui::view_switch(title, sheets)).render(context, body)
 }

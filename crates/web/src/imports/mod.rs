@@ -1,15 +1,17 @@
-//! Imports of services, hours and stock from a sheet: a template, an upload, a preview and a
-//! confirmation.
+//! Imports of services, hours, appointments and stock from a sheet: a template, an upload, a
+//! preview and a confirmation.
 //!
 //! The preview's form carries the requests that it describes, so any node can apply them. The
 //! services validate and authorise each one again.
 
+mod appointments;
 mod form;
 mod hours;
 mod preview;
 mod scope;
 mod services;
 mod stock;
+mod undo;
 
 use crate::components::layout;
 use crate::request::context::RequestContext;
@@ -23,6 +25,8 @@ routes! {
     GET "import" => page;
     POST "import" => submit;
     GET "import-template" => template;
+    GET "import-undo" => undo::confirm;
+    POST "import-undo" => undo::apply;
 }
 
 /// Whether the request is for one of these pages.
@@ -41,6 +45,7 @@ async fn submit(context: &RequestContext<'_>) -> PageResult {
         (Sheet::Services, true) => Box::pin(services::apply(context)).await,
         (Sheet::Hours, false) => Box::pin(hours::preview(context)).await,
         (Sheet::Hours, true) => Box::pin(hours::apply(context)).await,
+        (Sheet::Appointments, _) => Box::pin(appointments::submit(context)).await,
         (Sheet::Stock, false) => Box::pin(stock::preview(context)).await,
         (Sheet::Stock, true) => Box::pin(stock::apply(context)).await,
     };
@@ -57,6 +62,7 @@ async fn template(context: &RequestContext<'_>) -> PageResult {
     let workbook = match sheet {
         Sheet::Services => Box::pin(services::template(context)).await,
         Sheet::Hours => Box::pin(hours::template(context)).await,
+        Sheet::Appointments => Box::pin(appointments::template(context)).await,
         Sheet::Stock => Box::pin(stock::template(context)).await,
     };
     match workbook {

@@ -67,7 +67,7 @@ fn mutating_requests_have_request_id_and_author() {
         // It runs under the ID of the request that it resolves, and changes no record.
         .filter(|m| m.name() != "ResolveRequest")
         .collect();
-    assert_eq!(mutating.len(), 128);
+    assert_eq!(mutating.len(), 130);
     for method in mutating {
         let request = method.input();
         let field = request.get_field_by_name("request_id");
@@ -115,7 +115,7 @@ fn every_list_method_is_paginated() {
 fn every_read_response_has_a_revision() {
     let reads: Vec<_> =
         methods().into_iter().filter(|m| is_read(m) && !is_stateless_method(m)).collect();
-    assert_eq!(reads.len(), 83);
+    assert_eq!(reads.len(), 84);
     for read in reads {
         let revision = read.output().get_field_by_name("revision").map(|field| field.kind());
         assert_eq!(revision, Some(Kind::Uint64), "{}", read.full_name());
@@ -170,6 +170,7 @@ fn no_field_is_named_after_personal_data() {
     const ALLOWED: &[&str] = &[
         "cupo.v1.PersonReference.curp",
         "cupo.v1.ChangeCredentialRequest.birth_year",
+        "cupo.v1.AppointmentRow.curp",
         "cupo.v1.Facility.telephone",
         "cupo.v1.FacilityRecord.telephone",
         "cupo.v1.FacilitySummary.telephone",

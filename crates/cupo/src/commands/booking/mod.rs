@@ -5,6 +5,7 @@ pub(crate) mod change;
 pub(crate) mod compare;
 pub(crate) mod get;
 pub(crate) mod history;
+pub(crate) mod import;
 pub(crate) mod list;
 mod resolve;
 pub(crate) mod stranded;
@@ -12,6 +13,7 @@ pub(crate) mod stranded;
 use super::booking::appointment::AppointmentCommand;
 use super::booking::change::BookingChange;
 use super::booking::get::BookingArg;
+use super::booking::import::ImportCommand;
 use super::booking::list::BookingListArgs;
 use super::place::take;
 use super::place::take::{ReservationArgs, TransferArgs};
@@ -69,6 +71,9 @@ pub enum BookingCommand {
     /// Subcommands for managing appointments.
     #[command(flatten)]
     Keep(AppointmentCommand),
+    /// Subcommands for importing appointments.
+    #[command(flatten)]
+    Import(ImportCommand),
 }
 
 /// Runs `cupo booking`.
@@ -78,6 +83,7 @@ pub enum BookingCommand {
 pub async fn run(context: &Context, command: BookingCommand) -> Result<Exit, CommandError> {
     match command {
         BookingCommand::Keep(command) => appointment::run(context, command).await,
+        BookingCommand::Import(command) => import::run(context, command).await,
         BookingCommand::Create(args) => take::book(context, &args).await,
         BookingCommand::Transfer(to) => take::transfer(context, &to).await,
         BookingCommand::Show(booked) => get::run(context, &booked).await,

@@ -1,6 +1,7 @@
 //! The booking service: searching, holding and booking places.
 
 pub(crate) mod history;
+mod import;
 pub(crate) mod list;
 mod moves;
 pub(super) mod past_appointments;
@@ -52,6 +53,11 @@ impl BookingService for BookingHandler {
         book_series(&BookSeriesRequest) -> BookSeriesResponse = series::book;
         cancel_series(&CancelSeriesRequest) -> SeriesResponse = series::cancel;
         transfer_series(&TransferSeriesRequest) -> SeriesResponse = series::transfer;
+        import_appointments(ImportAppointmentsRequest) -> ImportAppointmentsResponse = import::run;
+        get_appointment_imports(&GetAppointmentImportsRequest) -> GetAppointmentImportsResponse =
+            import::list;
+        undo_appointment_import(&UndoAppointmentImportRequest) -> UndoAppointmentImportResponse =
+            import::undo;
         correct_booking(&CorrectBookingRequest) -> ChangeResponse = correct_booking;
         get_practitioner_day(&GetPractitionerDayRequest) -> GetPractitionerDayResponse =
             list::list_practitioner_day;

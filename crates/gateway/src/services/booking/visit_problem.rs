@@ -55,7 +55,7 @@ impl RequestedVisits<'_> {
         match furthest {
             _ if start <= self.now => VisitProblem::Past,
             Some(problem) => problem,
-            None => self.day_problem(start),
+            None => day_problem(self.view, self.service, self.zone, start),
         }
     }
 
@@ -93,32 +93,37 @@ impl RequestedVisits<'_> {
         // report it as full.
         if same_day >= DAILY_VISITS_MAX { VisitProblem::TooManyVisits } else { VisitProblem::Full }
     }
+}
 
-    /// Returns why the schedule has no slot at this time.
-    fn day_problem(&self, start: Moment) -> VisitProblem {
-        let Some(timetable) = &self.service.timetable.0 else { return VisitProblem::NoSlot };
-        let local = self.zone.to_local(start);
-        let day = local.date.day_number();
-        let minute = local.time.second_of_day() / 60;
-        let own_holidays = self.view.holidays_at(self.service.facility);
-        let is_holiday = official_holiday_on(local.date).is_some()
-            || own_holidays.iter().any(|entry| entry.day == day);
-        let mut closures = timetable.schedule.all_closures();
-        let is_closed = closures.any(|entry| {
-            let from = u32::from(entry.from_minute);
-            let until = u32::from(entry.until_minute);
-            (entry.first..=entry.last).contains(&day)
-                && from <= minute
-                && (minute < until || until <= from)
-        });
-        if start >= timetable.horizon.until {
-            VisitProblem::BeyondHorizon
-        } else if is_closed {
-            VisitProblem::Closed
-        } else if is_holiday && timetable.schedule.shifts.iter().any(|shift| !shift.on_holidays) {
-            VisitProblem::Holiday
-        } else {
-            VisitProblem::NoSlot
-        }
+/// Returns why the schedule has no slot at this time.
+pub(super) fn day_problem(
+    view: &View,
+    service: &Service,
+    zone: Zone,
+    start: Moment,
+) -> VisitProblem {
+    let Some(timetable) = &service.timetable.0 else { return VisitProblem::NoSlot };
+    let local = zone.to_local(start);
+    let day = local.date.day_number();
+    let minute = local.time.second_of_day() / 60;
+    let own_holidays = view.holidays_at(service.facility);
+    let is_holiday = official_holiday_on(local.date).is_some()
+        || own_holidays.iter().any(|entry| entry.day == day);
+    let mut closures = timetable.schedule.all_closures();
+    let is_closed = closures.any(|entry| {
+        let from = u32::from(entry.from_minute);
+        let until = u32::from(entry.until_minute);
+        (entry.first..=entry.last).contains(&day)
+            && from <= minute
+            && (minute < until || until <= from)
+    });
+    if start >= timetable.horizon.until {
+        VisitProblem::BeyondHorizon
+    } else if is_closed {
+        VisitProblem::Closed
+    } else if is_holiday && timetable.schedule.shifts.iter().any(|shift| !shift.on_holidays) {
+        VisitProblem::Holiday
+    } else {
+        VisitProblem::NoSlot
     }
 }

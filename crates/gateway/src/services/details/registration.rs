@@ -30,7 +30,7 @@ pub(super) fn own_copy(
 }
 
 /// Returns all details of a person that the caller may see, with the read to journal.
-pub(super) fn known_patient(
+pub(in crate::services) fn known_patient(
     gateway: &GatewayState,
     viewer: &Viewer<'_>,
     person: PersonId,

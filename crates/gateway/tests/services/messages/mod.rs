@@ -4,6 +4,7 @@
 mod change;
 pub mod clinic;
 mod dependents;
+mod imports;
 mod medicines;
 mod providers;
 mod reception;

@@ -11,20 +11,12 @@ use crate::state::GatewayState;
 use ledger::View;
 use ledger::model::{DetailField, FacilityId, PersonId};
 use std::collections::{BTreeSet, HashMap};
+use wire::v1;
 
 /// A facility's patients by name. It holds clear text, so it must not outlive its request.
 pub(in crate::services) struct Directory {
     roster: Roster,
     by_name: HashMap<String, BTreeSet<PersonId>>,
-}
-
-/// Whether an entry is one of a facility's patients.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(in crate::services) enum Lookup {
-    Known(PersonId),
-    /// Several patients fit equally well, or only the name fits.
-    Ambiguous,
-    New,
 }
 
 impl Directory {
@@ -35,65 +27,68 @@ impl Directory {
         facility: FacilityId,
     ) -> Result<Self, ApiError> {
         let keys = gateway.details_keys()?;
-        let roster = Roster::new(facility);
+        let mut directory = Self { roster: Roster::new(facility), by_name: HashMap::new() };
 
-        let mut by_name = HashMap::<String, BTreeSet<PersonId>>::new();
-        for person in roster.candidates(view) {
+        for person in directory.roster.candidates(view) {
             let own = decrypt_field(&keys, view, person, DetailField::FullName);
             let copy = facility_copy(gateway, view, person, facility).map(|copy| copy.full_name);
             for name in own.into_iter().chain(copy) {
-                by_name.entry(name_key(&name)).or_default().insert(person);
+                directory.insert(&name, person);
             }
         }
-        Ok(Self { roster, by_name })
+        Ok(directory)
     }
 
-    /// Finds an entry by its CURP, or else by its name with the date of birth or the phone. A name
-    /// alone finds only a patient of whom nothing else is known.
+    pub fn insert(&mut self, name: &str, person: PersonId) {
+        self.by_name.entry(name_key(name)).or_default().insert(person);
+    }
+
+    /// For an entry without a CURP, returns the only patient with its name and date of birth and
+    /// no other phone. A name and a phone are not enough, because relatives share both.
     pub fn find(
         &self,
         gateway: &GatewayState,
         viewer: &Viewer<'_>,
         patient: &NewPatient,
-    ) -> Lookup {
-        if let Some(curp) = &patient.curp {
-            let person = curp.find(viewer.view);
-            let own = person.filter(|id| self.roster.get(gateway, viewer, *id).is_some());
-            return own.map_or(Lookup::New, Lookup::Known);
-        }
-
+    ) -> Option<PersonId> {
         let entry = &patient.details;
+        if patient.curp.is_some() || entry.birth_date.is_empty() {
+            return None;
+        }
+
         let name = name_key(&entry.full_name);
-        let mut same = Vec::new();
-        let mut is_in_doubt = false;
-        for &person in self.by_name.get(&name).into_iter().flatten() {
-            let stored = self.roster.get(gateway, viewer, person).and_then(|it| it.patient.details);
-            let Some(stored) = stored.filter(|it| name_key(&it.full_name) == name) else {
-                continue;
-            };
-            if differ(&entry.birth_date, &stored.birth_date) {
-                continue;
-            }
+        let mut same = self.by_name.get(&name)?.iter().copied().filter(|person| {
+            self.details(gateway, viewer, *person, &name).is_some_and(|stored| {
+                stored.birth_date == entry.birth_date && !differ(&stored.phone, &entry.phone)
+            })
+        });
+        let first = same.next()?;
+        same.next().is_none().then_some(first)
+    }
 
-            let same_date = entry.birth_date == stored.birth_date;
-            let same_phone = entry.phone == stored.phone;
-            if same_date && !entry.birth_date.is_empty()
-                || same_phone && (same_date || !entry.phone.is_empty())
-            {
-                same.push((same_date, person));
-            } else {
-                is_in_doubt |= !differ(&entry.phone, &stored.phone);
-            }
-        }
+    /// Whether a patient other than `person` has an entry's name, and no other date of birth.
+    pub fn has_namesake(
+        &self,
+        gateway: &GatewayState,
+        viewer: &Viewer<'_>,
+        patient: &NewPatient,
+        person: PersonId,
+    ) -> bool {
+        let name = name_key(&patient.details.full_name);
+        let others = self.by_name.get(&name).into_iter().flatten().filter(|it| **it != person);
+        let mut stored = others.filter_map(|other| self.details(gateway, viewer, *other, &name));
+        stored.any(|it| !differ(&it.birth_date, &patient.details.birth_date))
+    }
 
-        // The patient whom an earlier run made from this entry has its date, or also has none.
-        if same.iter().any(|(same_date, _)| *same_date) {
-            same.retain(|(same_date, _)| *same_date);
-        }
-        match same[..] {
-            [(_, person)] => Lookup::Known(person),
-            [] if !is_in_doubt => Lookup::New,
-            _ => Lookup::Ambiguous,
-        }
+    /// Returns a patient's details, if the caller sees them under this name.
+    fn details(
+        &self,
+        gateway: &GatewayState,
+        viewer: &Viewer<'_>,
+        person: PersonId,
+        name: &str,
+    ) -> Option<v1::PersonDetails> {
+        let stored = self.roster.get(gateway, viewer, person)?.patient.details;
+        stored.filter(|it| name_key(&it.full_name) == name)
     }
 }

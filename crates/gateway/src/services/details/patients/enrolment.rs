@@ -16,7 +16,7 @@ use ledger::model::{
     Moment, PersonId, PersonStatus, Purpose, Purposes, Scope,
 };
 use ledger::operations::{GrantConsent, PutRegistration, RegisterPerson};
-use ledger::{Operation, Rejection, View};
+use ledger::{HoldTarget, Operation, Rejection, Requester, View};
 use notifications::text::normalized_words;
 use wire::convert::{consent_term, details};
 use wire::{FieldError, Problem, v1};
@@ -28,8 +28,8 @@ pub(super) const FIELDS: [DetailField; 4] =
 /// A validated patient. It has no `Debug`, so that it cannot be logged.
 #[derive(Clone)]
 pub(in crate::services) struct NewPatient {
-    pub(super) curp: Option<IdentifierTokens>,
-    pub(super) details: v1::PersonDetails,
+    pub curp: Option<IdentifierTokens>,
+    pub details: v1::PersonDetails,
 }
 
 impl NewPatient {
@@ -106,7 +106,7 @@ pub(super) fn only_fields(name: &str, allowed: &[DetailField]) -> FieldError {
 }
 
 /// Fails unless the cluster can store registrations.
-pub(super) fn check_supported(view: &View) -> Result<(), Rejection> {
+pub(in crate::services) fn check_supported(view: &View) -> Result<(), Rejection> {
     if !view.level().supports(Feature::FacilityPatients) {
         return Err(Rejection::UpgradeUnfinished { level: Feature::FacilityPatients.level() });
     }
@@ -121,6 +121,8 @@ pub(in crate::services) struct Enrolment<'a> {
     pub facility: FacilityId,
     /// How the patient consented before the caller, if they did.
     pub consent: Option<Channel>,
+    /// The start of a visit that is booked next, which a consent must cover.
+    pub visit: Option<Moment>,
     /// The request ID, from which a new person's ID is derived.
     pub request: u128,
 }
@@ -194,9 +196,11 @@ pub(in crate::services) fn plan(
     }
 
     let purpose = Purpose::Booking;
-    if view.legal_basis(person, institution, Action::Disclose, purpose, viewer.now).is_err() {
+    if !has_basis(viewer, person, institution, enrolment.visit) {
         match enrolment.consent {
-            Some(channel) => operations.push(statement(viewer, person, institution, channel)?),
+            Some(channel) => {
+                operations.push(statement(viewer, person, institution, channel, enrolment.visit)?)
+            }
             None if stored_copy.is_some() => {}
             None => return Err(Rejection::NeedsPermission { institution, purpose }.into()),
         }
@@ -207,6 +211,24 @@ pub(in crate::services) fn plan(
         operations.push(Operation::PutRegistration(PutRegistration { copy, ..registration }));
     }
     Ok((person, operations))
+}
+
+/// Whether an institution may register a person or, if there is a visit, book it.
+fn has_basis(
+    viewer: &Viewer<'_>,
+    person: PersonId,
+    institution: InstitutionCode,
+    visit: Option<Moment>,
+) -> bool {
+    let Viewer { view, now, .. } = *viewer;
+    let purpose = Purpose::Booking;
+    let Some(start) = visit else {
+        return view.legal_basis(person, institution, Action::Disclose, purpose, now).is_ok();
+    };
+
+    let requester = Requester { person: Some(person), ..Requester::default() };
+    let target = HoldTarget { institution, purpose, starts_at: start, valid_beyond: start, now };
+    view.basis_for_hold(&requester, &target).is_ok()
 }
 
 /// Rejects a copy for an unidentified patient, because it would pass to whoever they are taken for.
@@ -232,13 +254,15 @@ fn statement(
     person: PersonId,
     institution: InstitutionCode,
     channel: Channel,
+    visit: Option<Moment>,
 ) -> Result<Operation, FieldError> {
     let term = v1::ConsentTerm { kind: v1::ConsentTermKind::Booking.into(), base_time: None };
+    let usual_end = consent_term::parse_end(&term, viewer.now)?;
     let scope = Scope {
         purposes: Purposes(Purpose::Booking as u8 | Purpose::Teleconsultation as u8),
         institutions: vec![institution],
         from: Moment::ZERO,
-        until: consent_term::parse_end(&term, viewer.now)?,
+        until: visit.map_or(usual_end, consent_term::after_visit),
     };
     let witness = Some(viewer.author.principal);
     let evidence = AddedField(Some(Evidence::StaffStatement));

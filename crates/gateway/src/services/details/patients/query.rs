@@ -188,7 +188,7 @@ pub(super) fn are_alike(one: &v1::PersonDetails, other: &v1::PersonDetails) -> b
 }
 
 /// Whether two values are both known, and unequal.
-pub(super) fn differ(one: &str, other: &str) -> bool {
+pub(in crate::services) fn differ(one: &str, other: &str) -> bool {
     !one.is_empty() && !other.is_empty() && one != other
 }
 

@@ -41,7 +41,14 @@ async fn register_patient(
     check_supported(&view)?;
     let viewer = Viewer::new(&call.caller, None, &view, gateway.now(&view))?;
     let roster = Roster::of(&viewer)?;
-    let enrolment = Enrolment { patient, known: None, facility: roster.facility, consent, request };
+    let enrolment = Enrolment {
+        patient,
+        known: None,
+        facility: roster.facility,
+        consent,
+        visit: None,
+        request,
+    };
     let person = enrolment.person(gateway, &view)?;
     let mut response =
         v1::RegisterPatientResponse { revision: view.revision().0, ..Default::default() };

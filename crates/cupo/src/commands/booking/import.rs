@@ -1,0 +1,198 @@
+//! `cupo booking import`, `template`, `imports` and `undo-import`.
+
+use crate::commands::table_files::{read_table, with_file_name};
+use crate::commands::{CommandError, Context};
+use clap::{Args, Subcommand};
+use client::LATEST;
+use errors::{Exit, LocalError};
+use i18n::{localize, t};
+use input::appointments::{AppointmentSheet, Clinic};
+use input::{files, values};
+use ledger::model::Clues;
+use output::Format;
+use output::tables::imports::{self, RowReport, count};
+use output::tables::now;
+use std::path::{Path, PathBuf};
+use wire::limits::IMPORT_TIMEOUT;
+use wire::v1::booking_service_client::BookingServiceClient;
+use wire::v1::catalogue_service_client::CatalogueServiceClient;
+use wire::v1::staff_service_client::StaffServiceClient;
+use wire::v1::{self, RowVerdict};
+
+/// Subcommands for importing a clinic's existing appointments.
+#[derive(Debug, Subcommand)]
+pub enum ImportCommand {
+    #[command(about = localize(t!("help-booking-template")))]
+    Template {
+        #[command(flatten)]
+        facility: FacilityArg,
+        #[arg(value_name = "FILE", help = localize(t!("help-booking-template-file")))]
+        file: PathBuf,
+    },
+    #[command(about = localize(t!("help-booking-import")))]
+    Import(ImportArgs),
+    #[command(about = localize(t!("help-booking-imports")))]
+    Imports(FacilityArg),
+    #[command(about = localize(t!("help-booking-undo-import")))]
+    UndoImport {
+        #[command(flatten)]
+        facility: FacilityArg,
+        #[arg(value_name = "N", help = localize(t!("help-booking-undo-import-number")))]
+        number: u32,
+    },
+}
+
+/// The clinic whose appointments are imported.
+#[derive(Debug, Args)]
+pub struct FacilityArg {
+    #[arg(value_parser = values::parse_clues, value_name = "CLUES",
+        help = localize(t!("help-facility-current-former")))]
+    clues: Clues,
+}
+
+impl FacilityArg {
+    fn name(&self) -> String {
+        format!("facilities/{}", self.clues)
+    }
+}
+
+/// Arguments of `cupo booking import`.
+#[derive(Debug, Args)]
+pub struct ImportArgs {
+    #[command(flatten)]
+    facility: FacilityArg,
+    #[arg(value_name = "FILE", help = localize(t!("help-booking-import-file")))]
+    file: PathBuf,
+    #[arg(long, help = localize(t!("help-booking-import-dry-run")))]
+    dry_run: bool,
+    #[arg(long, help = localize(t!("help-booking-import-notify")))]
+    notify: bool,
+}
+
+pub(super) async fn run(context: &Context, command: ImportCommand) -> Result<Exit, CommandError> {
+    match command {
+        ImportCommand::Template { facility, file } => template(context, &facility, &file).await,
+        ImportCommand::Import(args) => import(context, &args).await,
+        ImportCommand::Imports(facility) => list(context, &facility).await,
+        ImportCommand::UndoImport { facility, number } => undo(context, &facility, number).await,
+    }
+}
+
+async fn fetch_clinic(context: &Context, facility: &FacilityArg) -> Result<Clinic, CommandError> {
+    let request = v1::GetFacilityRequest { name: facility.name(), consistency: LATEST };
+    let found = request!(context, read, CatalogueServiceClient::get_facility, request)?.facility;
+
+    let request = v1::GetDisplayNamesRequest { names: vec![facility.name()], consistency: LATEST };
+    let names = request!(context, read, StaffServiceClient::get_display_names, request)?;
+
+    found.and_then(|it| Clinic::new(&it, names.display_names)).ok_or_else(incomplete_response)
+}
+
+fn incomplete_response() -> CommandError {
+    LocalError::impossible(t!("import-visit-incomplete-response")).into()
+}
+
+async fn template(
+    context: &Context,
+    facility: &FacilityArg,
+    path: &Path,
+) -> Result<Exit, CommandError> {
+    let file = path.display().to_string();
+    if !path.extension().is_some_and(|it| it.eq_ignore_ascii_case("xlsx")) {
+        return Err(LocalError::impossible(t!("import-visit-template-extension")).into());
+    }
+    if path.exists() {
+        return Err(LocalError::impossible(t!("setup-template-exists", file)).into());
+    }
+
+    let clinic = fetch_clinic(context, facility).await?;
+    files::write_private(path, &clinic.template(context.language)?)?;
+    context.print_notice(t!("import-visit-template-written", file, clues = facility.clues));
+    Ok(Exit::Success)
+}
+
+async fn import(context: &Context, args: &ImportArgs) -> Result<Exit, CommandError> {
+    let in_file = |error| with_file_name(&args.file, error);
+    let bytes = read_table(&args.file).map_err(in_file)?;
+    let clinic = fetch_clinic(context, &args.facility).await?;
+    let sheet = context.with_warnings(|it| AppointmentSheet::read(&bytes, &clinic, now(), it));
+    let sheet = sheet.map_err(in_file)?;
+
+    let (author, request_id) = context.author_and_request_id();
+    let request = &v1::ImportAppointmentsRequest {
+        parent: args.facility.name(),
+        rows: sheet.appointments(),
+        preview: args.dry_run,
+        notify: args.notify,
+        policy_version: None,
+        author,
+        request_id,
+    };
+    let session = context.session.with_min_timeout(IMPORT_TIMEOUT);
+    let response =
+        session.send(client::call!(BookingServiceClient::import_appointments, request)).await?;
+    let report = sheet.into_report(response.results, context.language);
+    let report = report.ok_or_else(incomplete_response)?;
+
+    print_report(context, &report, clinic.time_zone())?;
+    if args.dry_run {
+        context.print_notice(t!("import-visit-dry-run").into());
+    } else if count(&report, RowVerdict::Booked) > 0 {
+        let number = response.import_number;
+        context.print_notice(t!("import-visit-how-to-undo", clues = args.facility.clues, number));
+    }
+    Ok(if report.iter().any(RowReport::is_unresolved) { Exit::Other } else { Exit::Success })
+}
+
+/// Prints every row or, in a table, those with a remark.
+fn print_report(context: &Context, report: &[RowReport], zone: &str) -> Result<(), CommandError> {
+    let is_shown =
+        |row: &&RowReport| context.format != Format::Table || !row.result.remarks.is_empty();
+    let rows: Vec<_> =
+        report.iter().filter(is_shown).map(|row| imports::imported_row(row, zone)).collect();
+    if !rows.is_empty() {
+        context.print_table(&imports::IMPORTED_ROW, &rows)?;
+    }
+
+    context.print_notice(t!(
+        "import-visit-totals",
+        booked = count(report, RowVerdict::Booked),
+        existing = count(report, RowVerdict::Existing),
+        skipped = count(report, RowVerdict::Skipped),
+        conflicts = count(report, RowVerdict::Conflict),
+        rejected = count(report, RowVerdict::Rejected),
+    ));
+    Ok(())
+}
+
+async fn list(context: &Context, facility: &FacilityArg) -> Result<Exit, CommandError> {
+    let request = v1::GetAppointmentImportsRequest { parent: facility.name(), consistency: LATEST };
+    let response = request!(context, read, BookingServiceClient::get_appointment_imports, request)?;
+    let rows = response.imports.iter().map(imports::import);
+    context.print_page(&imports::IMPORT, rows, String::new())
+}
+
+async fn undo(
+    context: &Context,
+    facility: &FacilityArg,
+    import_number: u32,
+) -> Result<Exit, CommandError> {
+    let (author, request_id) = context.author_and_request_id();
+    let request = &v1::UndoAppointmentImportRequest {
+        parent: facility.name(),
+        import_number,
+        policy_version: None,
+        author,
+        request_id,
+    };
+    let session = context.session.with_min_timeout(IMPORT_TIMEOUT);
+    let response =
+        session.send(client::call!(BookingServiceClient::undo_appointment_import, request)).await?;
+
+    if response.cancelled == 0 {
+        context.print_notice(t!("import-visit-nothing-to-undo", clues = facility.clues));
+        return Ok(Exit::NotFound);
+    }
+    context.print_notice(t!("import-visit-undone", count = response.cancelled));
+    Ok(Exit::Success)
+}

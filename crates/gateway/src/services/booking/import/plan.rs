@@ -1,0 +1,268 @@
+//! Books an import's rows in a private copy of the ledger.
+
+use super::existing::{Existing, Relation, Visit, VisitState};
+use super::rows::{self, Row, RowError};
+use super::{Import, slots};
+use crate::errors::ApiError;
+use crate::services::details::patients::{self, Directory, Enrolment};
+use crate::services::details::{initial_summary, known_patient};
+use i18n::t;
+use ledger::model::{
+    AddedField, Channel, CommitmentId, Moment, PersonId, Place, Revision, VisitFlags, VisitOptions,
+};
+use ledger::operations::{Hold, HoldOrBook};
+use ledger::{Command, Done, Ledger, Operation, Outcome, Rejection, View};
+use std::sync::Arc;
+use wire::convert::request::row_uuid;
+use wire::v1::RowVerdict;
+use wire::{names, v1};
+
+/// The verdicts on an import's rows, and the commands that make them true.
+pub(super) struct Plan {
+    pub results: Vec<v1::AppointmentRowResult>,
+    pub bookings: Vec<PlannedBooking>,
+    /// The people about whom the verdicts reveal something: at most one for each row.
+    pub people_read: Vec<PersonId>,
+    pub revision: Revision,
+    /// The version of the identity key in the commands.
+    pub key_version: u8,
+}
+
+/// The commands for one row. The last one books it.
+pub(super) struct PlannedBooking {
+    pub index: usize,
+    pub commands: Vec<Command>,
+    /// The booking and its patient in the private ledger.
+    id: CommitmentId,
+    person: PersonId,
+}
+
+impl Plan {
+    /// Plans an import. Call it on a blocking thread.
+    pub fn new(import: &Import, view: &View) -> Result<Self, ApiError> {
+        let language = import.call.language;
+        let key_version = import.key_version()?;
+        let viewer = import.viewer(view, import.gateway.now(view))?;
+        let mut parsed = rows::parse(import, &viewer);
+        let mut people: Vec<_> = parsed.iter().map(|row| row.as_ref().ok()?.person).collect();
+        rows::check_curps(import, &viewer, &mut parsed);
+        rows::skip_repetitions(&mut parsed);
+
+        let mut results = vec![v1::AppointmentRowResult::default(); parsed.len()];
+        let mut valid = Vec::new();
+        for (row, result) in parsed.into_iter().zip(&mut results) {
+            match row {
+                Ok(row) => valid.push(row),
+                Err(error) => *result = error.into_result(language),
+            }
+        }
+
+        let mut planner = Planner {
+            import,
+            now: viewer.now,
+            ledger: view.clone(),
+            directory: Directory::load(&import.gateway, view, import.facility)?,
+            existing: Existing::find(import, &viewer, &valid)?,
+        };
+        let mut booked = Vec::new();
+        for (row, places) in planner.new_rows(&valid) {
+            import.check_deadline()?;
+            match places.and_then(|places| planner.book(row, places)) {
+                Ok(booking) => booked.push((row, booking)),
+                Err(error) => results[row.index] = error.into_result(language),
+            }
+        }
+
+        // Remarks describe the final state, so that a retry gets the same ones.
+        for (row, booking) in &booked {
+            results[row.index] = planner.booked_result(row, booking.id, booking.person)?;
+            people[row.index].get_or_insert(booking.person);
+        }
+        for row in &valid {
+            if let Some((relation, visit)) = planner.existing.visit_of(row) {
+                results[row.index] = planner.paired_result(row, relation, visit)?;
+                people[row.index].get_or_insert(visit.person);
+            }
+        }
+
+        Ok(Self {
+            results,
+            bookings: booked.into_iter().map(|(_, booking)| booking).collect(),
+            people_read: people
+                .into_iter()
+                .flatten()
+                .filter(|it| view.person(*it).is_ok())
+                .collect(),
+            revision: view.revision(),
+            key_version,
+        })
+    }
+}
+
+struct Planner<'a> {
+    import: &'a Import,
+    now: Moment,
+    ledger: Ledger,
+    directory: Directory,
+    existing: Existing,
+}
+
+/// The slots that a row can take.
+type Places = Result<Vec<Place>, RowError>;
+
+impl Planner<'_> {
+    /// Returns the rows to book. Those that name their exact slot go first, so that the others
+    /// take what is left or are overbooked.
+    fn new_rows<'r>(&self, rows: &'r [Row]) -> Vec<(&'r Row, Places)> {
+        let unpaired = rows.iter().filter(|row| self.existing.visit_of(row).is_none());
+        let mut new: Vec<_> = unpaired.map(|row| (row, self.places(row))).collect();
+        new.sort_by_cached_key(|(row, places)| {
+            let mut starts = places.iter().flatten().map(|it| self.ledger.slot_start_of(*it));
+            (starts.all(|start| start != row.start), row.practitioner.is_none())
+        });
+        new
+    }
+
+    fn places(&self, row: &Row) -> Places {
+        let service = self.ledger.service(row.service).ok_or(Rejection::UnknownService)?;
+        slots::candidates(&self.ledger, service, row.practitioner, self.import.zone, row.start)
+            .map_err(RowError::Rejected)
+    }
+
+    /// Registers and books a row's patient. If either fails, the ledger stays as it was.
+    fn book(&mut self, row: &Row, places: Vec<Place>) -> Result<PlannedBooking, RowError> {
+        let Import { gateway, input, template, .. } = self.import;
+        let viewer = self.import.viewer(&self.ledger, self.now)?;
+        let known = self.directory.find(gateway, &viewer, &row.patient);
+        let enrolment = Enrolment {
+            patient: &row.patient,
+            known: known.or_else(|| self.existing.undone_patient(row)),
+            facility: self.import.facility,
+            consent: input.rows[row.index].consented.then_some(Channel::Paper),
+            visit: Some(row.start),
+            request: row_uuid(self.import.request, row.index as u32),
+        };
+        let (person, mut operations) = patients::plan(gateway, &viewer, &enrolment)?;
+        operations.push(Operation::Hold(self.hold(row, places, person)?));
+        let command = |operation| Command { operation, ..template.clone() };
+        let commands: Vec<_> = operations.into_iter().map(command).collect();
+
+        let mut trial = self.ledger.clone();
+        for applied in trial.apply(self.now, &commands, &mut Vec::new()) {
+            match applied.outcome {
+                Outcome::Done(Done::Granted(granted)) => {
+                    self.ledger = trial;
+                    self.directory.insert(&row.patient.details.full_name, person);
+                    let id = granted.first;
+                    return Ok(PlannedBooking { index: row.index, commands, id, person });
+                }
+                Outcome::Done(_) => {}
+                Outcome::Rejected(it) => {
+                    return Err(ApiError::RejectedInZone(it, self.import.zone).into());
+                }
+            }
+        }
+        Err(Rejection::Internal.into())
+    }
+
+    fn hold(&self, row: &Row, places: Vec<Place>, person: PersonId) -> Result<Hold, ApiError> {
+        let Import { gateway, call, input, .. } = self.import;
+        let reason = input.rows[row.index].reason.clone();
+        let summary = v1::CaseSummary { reason, ..Default::default() };
+        let flags = VisitFlags {
+            silent: !input.notify,
+            walk_in: false,
+            promised: Some(row.start),
+            import: Some(self.import.number()),
+        };
+        let options = VisitOptions { flags, overbook: true, reject_second_visit: false };
+
+        Ok(Hold {
+            summary: initial_summary(gateway, call, input, Some(&summary))?,
+            visit: AddedField(Some(Arc::new(options))),
+            ..Hold::with_defaults(places, HoldOrBook::Book, Some(person))
+        })
+    }
+
+    fn booked_result(
+        &self,
+        row: &Row,
+        id: CommitmentId,
+        person: PersonId,
+    ) -> Result<v1::AppointmentRowResult, ApiError> {
+        let language = self.import.call.language;
+        let viewer = self.import.viewer(&self.ledger, self.now)?;
+        let booking = self.ledger.commitment(id).ok_or(Rejection::Internal)?;
+
+        let mut remarks = Vec::new();
+        if booking.is_overcapacity() {
+            remarks.push(t!(language, "import-visit-overbooked").to_owned());
+        }
+        if booking.visit_flags().promised.is_some() {
+            remarks.push(t!(language, "import-visit-off-grid").to_owned());
+        }
+        if self.directory.has_namesake(&self.import.gateway, &viewer, &row.patient, person) {
+            remarks.push(t!(language, "import-visit-namesake").to_owned());
+        }
+        if let Some(other) = self.existing.unlisted_visit(row) {
+            let when = self.local_time(other.start);
+            remarks.push(t!(language, "import-visit-unlisted", when, folio = other.id.0));
+        }
+        remarks.extend(self.details_remark(row, person)?);
+
+        let verdict = RowVerdict::Booked.into();
+        Ok(v1::AppointmentRowResult { verdict, booking: String::new(), remarks })
+    }
+
+    fn paired_result(
+        &self,
+        row: &Row,
+        relation: Relation,
+        visit: &Visit,
+    ) -> Result<v1::AppointmentRowResult, ApiError> {
+        let language = self.import.call.language;
+        let booking = names::booking_name(visit.id);
+        let remark = match (relation, visit.state) {
+            (Relation::Rescheduled, _) => {
+                Some(t!(language, "import-visit-rescheduled", when = self.local_time(visit.start)))
+            }
+            (Relation::OtherPatient, _) => Some(t!(language, "import-visit-other-patient").into()),
+            (_, VisitState::Live) if visit.import == Some(self.import.number()) => {
+                let result = self.booked_result(row, visit.id, visit.person)?;
+                return Ok(v1::AppointmentRowResult { booking, ..result });
+            }
+            (_, VisitState::Live) => self.details_remark(row, visit.person)?,
+            (_, VisitState::Moved) => Some(t!(language, "import-visit-moved").into()),
+            _ => Some(t!(language, "import-visit-ended").into()),
+        };
+
+        let verdict = match relation {
+            Relation::Same | Relation::Abbreviated => RowVerdict::Existing,
+            Relation::Rescheduled | Relation::OtherPatient => RowVerdict::Conflict,
+        };
+        let remarks = Vec::from_iter(remark);
+        Ok(v1::AppointmentRowResult { verdict: verdict.into(), booking, remarks })
+    }
+
+    /// Returns a remark if the row has a detail that the patient's record does not.
+    fn details_remark(&self, row: &Row, person: PersonId) -> Result<Option<String>, ApiError> {
+        self.import.check_deadline()?;
+        let viewer = self.import.viewer(&self.ledger, self.now)?;
+        let Some((_, stored)) = known_patient(&self.import.gateway, &viewer, person) else {
+            return Ok(None);
+        };
+
+        let given = &row.patient.details;
+        let is_new = |given: &str, stored: &str| !given.is_empty() && given != stored;
+        let differs = is_new(&given.phone, &stored.phone)
+            || is_new(&given.birth_date, &stored.birth_date)
+            || row.patient.curp.as_ref().is_some_and(|it| it.find(&self.ledger) != Some(person));
+        Ok(differs.then(|| t!(self.import.call.language, "import-visit-details-kept").to_owned()))
+    }
+
+    fn local_time(&self, time: Moment) -> String {
+        let local = self.import.zone.to_local(time);
+        let minute = local.time.second_of_day() / 60;
+        format!("{} {:02}:{:02}", local.date, minute / 60, minute % 60)
+    }
+}

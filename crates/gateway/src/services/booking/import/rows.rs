@@ -1,0 +1,182 @@
+//! Validates the rows of an import.
+
+use super::Import;
+use super::name::Name;
+use crate::access::Viewer;
+use crate::errors::ApiError;
+use crate::services::details::known_patient;
+use crate::services::details::patients::NewPatient;
+use i18n::{Language, Message, t};
+use identity::Curp;
+use ledger::model::{FacilityId, Moment, PersonId, ServiceId, ServiceKind};
+use ledger::{Rejection, View};
+use std::collections::{BTreeMap, BTreeSet, HashMap, HashSet};
+use wire::v1::{ErrorReason, RowVerdict};
+use wire::{FieldError, Problem, names, time, v1};
+
+/// A valid row. It has no `Debug`, so that it cannot be logged.
+pub(super) struct Row {
+    /// The row's position in the request.
+    pub index: usize,
+    pub start: Moment,
+    pub service: ServiceId,
+    pub practitioner: Option<u32>,
+    pub patient: NewPatient,
+    pub name: Name,
+    /// The person who has the row's CURP.
+    pub person: Option<PersonId>,
+}
+
+/// Why a row is not booked.
+pub(super) enum RowError {
+    Skipped(Message),
+    Rejected(Message),
+    Failed(ApiError),
+}
+
+impl<E: Into<ApiError>> From<E> for RowError {
+    fn from(error: E) -> Self {
+        Self::Failed(error.into())
+    }
+}
+
+impl RowError {
+    pub fn into_result(self, language: Language) -> v1::AppointmentRowResult {
+        let is_skipped = matches!(self, Self::Skipped(_));
+        let verdict = if is_skipped { RowVerdict::Skipped } else { RowVerdict::Rejected };
+        let remark = match self {
+            Self::Skipped(it) | Self::Rejected(it) => it.into_language(language).to_owned(),
+            Self::Failed(error) => match error.reason() {
+                ErrorReason::NeedsPermission => t!(language, "import-visit-needs-consent").into(),
+                // The usual texts name a booking, which may exist only in the plan.
+                ErrorReason::HasAnother | ErrorReason::SlotTwice => {
+                    t!(language, "import-visit-patient-busy").into()
+                }
+                ErrorReason::TooManyVisits => t!(language, "import-visit-third-visit").into(),
+                _ => error.text(language),
+            },
+        };
+        v1::AppointmentRowResult {
+            verdict: verdict.into(),
+            booking: String::new(),
+            remarks: vec![remark],
+        }
+    }
+}
+
+/// Validates each row by itself.
+pub(super) fn parse(import: &Import, viewer: &Viewer<'_>) -> Vec<Result<Row, RowError>> {
+    let services = services_by_practitioner(viewer.view, import.facility);
+    (0..import.input.rows.len()).map(|index| parse_row(import, viewer, &services, index)).collect()
+}
+
+/// The services in which each practitioner has slots. `None` stands for anyone.
+type Services = BTreeMap<Option<u32>, BTreeSet<ServiceId>>;
+
+fn services_by_practitioner(view: &View, facility: FacilityId) -> Services {
+    let mut services = Services::new();
+    for (_, id) in view.facility(facility).into_iter().flat_map(|it| it.services.iter()) {
+        let Some(service) = view.service(*id) else { continue };
+        if !matches!(service.profile.kind, ServiceKind::Outpatient(_)) {
+            continue;
+        }
+        for agenda in service.agendas.iter().filter_map(|it| view.agenda(*it)) {
+            let open = agenda.slot_range().filter(|index| !agenda.is_dropped(*index));
+            let mut staff: Vec<_> = open.map(|index| agenda.practitioner(index)).collect();
+            staff.dedup();
+            for practitioner in staff.into_iter().flat_map(|it| [it, None]) {
+                services.entry(practitioner).or_default().insert(*id);
+            }
+        }
+    }
+    services
+}
+
+fn parse_row(
+    import: &Import,
+    viewer: &Viewer<'_>,
+    services: &Services,
+    index: usize,
+) -> Result<Row, RowError> {
+    let input = &import.input.rows[index];
+    let missing = |field| FieldError::new(field, Problem::Missing);
+    let start = input.start_time.as_ref().ok_or_else(|| missing("start_time"))?;
+    let start = time::moment("start_time", start)?;
+    if start <= viewer.now {
+        return Err(RowError::Skipped(t!("import-visit-past")));
+    }
+
+    let practitioner = Some(input.practitioner).filter(|number| *number != 0);
+    let service = if input.service.is_empty() {
+        match Vec::from_iter(services.get(&practitioner).into_iter().flatten())[..] {
+            [only] => *only,
+            [] => return Err(RowError::Rejected(t!("import-visit-no-hours"))),
+            _ => return Err(RowError::Rejected(t!("import-visit-service-missing"))),
+        }
+    } else {
+        names::service(viewer.view, "service", &input.service)?
+    };
+    let record = viewer.view.service(service).ok_or(Rejection::UnknownService)?;
+    let is_clinic = matches!(record.profile.kind, ServiceKind::Outpatient(_));
+    if record.facility != import.facility || !is_clinic {
+        return Err(RowError::Rejected(t!("import-visit-unknown-service")));
+    }
+
+    let details = input.details.as_ref().ok_or_else(|| missing("details"))?;
+    let patient = NewPatient::parse(&import.gateway, &input.curp, details)?;
+    if let Ok(curp) = Curp::parse(input.curp.trim())
+        && !details.birth_date.is_empty()
+        && curp.birth_date().to_string() != patient.details.birth_date
+    {
+        return Err(RowError::Rejected(t!("import-visit-curp-other-birth-date")));
+    }
+
+    let name = Name::new(&patient.details.full_name);
+    let person = patient.curp.as_ref().and_then(|curp| curp.find(viewer.view));
+    Ok(Row { index, start, service, practitioner, patient, name, person })
+}
+
+/// Rejects the rows whose CURP may be another person's, such as a child with their mother's.
+pub(super) fn check_curps(
+    import: &Import,
+    viewer: &Viewer<'_>,
+    rows: &mut [Result<Row, RowError>],
+) {
+    let mut spellings = HashMap::<String, Vec<Name>>::new();
+    let mut shared = HashSet::new();
+    for entry in rows.iter_mut() {
+        let Some(row) = entry.as_ref().ok().filter(|it| it.patient.curp.is_some()) else {
+            continue;
+        };
+        let stored = row.person.and_then(|id| known_patient(&import.gateway, viewer, id));
+        if stored.is_some_and(|(_, it)| !Name::new(&it.full_name).fits(&row.name)) {
+            *entry = Err(RowError::Rejected(t!("import-visit-curp-other-name")));
+            continue;
+        }
+
+        let earlier = spellings.entry(row.patient.key()).or_default();
+        if earlier.iter().any(|name| !name.fits(&row.name)) {
+            shared.insert(row.patient.key());
+        } else if !earlier.contains(&row.name) {
+            earlier.push(row.name.clone());
+        }
+    }
+
+    for entry in rows {
+        if entry.as_ref().is_ok_and(|row| shared.contains(&row.patient.key())) {
+            *entry = Err(RowError::Rejected(t!("import-visit-curp-shared")));
+        }
+    }
+}
+
+/// Skips each row that repeats an earlier one.
+pub(super) fn skip_repetitions(rows: &mut [Result<Row, RowError>]) {
+    let mut seen = BTreeSet::new();
+    for entry in rows {
+        if let Ok(row) = entry
+            && !seen.insert((row.start, row.service, row.practitioner, row.patient.key()))
+        {
+            *entry = Err(RowError::Skipped(t!("import-visit-repeated")));
+        }
+    }
+}
