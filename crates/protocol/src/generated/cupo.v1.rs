@@ -7622,6 +7622,1863 @@ impl VisitProblem {
         }
     }
 }
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct RegisterPersonRequest {
+    #[prost(message, optional, tag = "1")]
+    pub person: ::core::option::Option<PersonReference>,
+    #[prost(uint32, optional, tag = "13")]
+    pub policy_version: ::core::option::Option<u32>,
+    #[prost(message, optional, tag = "14")]
+    pub author: ::core::option::Option<Author>,
+    #[prost(string, tag = "15")]
+    pub request_id: ::prost::alloc::string::String,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct PersonResponse {
+    #[prost(bytes = "bytes", tag = "1")]
+    pub number: ::prost::bytes::Bytes,
+    #[prost(uint64, tag = "2")]
+    pub revision: u64,
+    #[prost(string, repeated, tag = "3")]
+    pub restored_bookings: ::prost::alloc::vec::Vec<::prost::alloc::string::String>,
+    #[prost(string, repeated, tag = "4")]
+    pub not_restored: ::prost::alloc::vec::Vec<::prost::alloc::string::String>,
+    #[prost(uint32, optional, tag = "10")]
+    pub age_years: ::core::option::Option<u32>,
+    #[prost(enumeration = "Sex", tag = "11")]
+    pub sex: i32,
+    #[prost(bool, tag = "12")]
+    pub unconfirmed: bool,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct LinkPersonRequest {
+    #[prost(message, optional, tag = "1")]
+    pub person: ::core::option::Option<PersonReference>,
+    #[prost(message, optional, tag = "2")]
+    pub identifier: ::core::option::Option<PersonReference>,
+    #[prost(uint32, optional, tag = "13")]
+    pub policy_version: ::core::option::Option<u32>,
+    #[prost(message, optional, tag = "14")]
+    pub author: ::core::option::Option<Author>,
+    #[prost(string, tag = "15")]
+    pub request_id: ::prost::alloc::string::String,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct UnlinkPersonRequest {
+    #[prost(message, optional, tag = "1")]
+    pub person: ::core::option::Option<PersonReference>,
+    #[prost(message, optional, tag = "2")]
+    pub identifier: ::core::option::Option<PersonReference>,
+    #[prost(uint32, optional, tag = "13")]
+    pub policy_version: ::core::option::Option<u32>,
+    #[prost(message, optional, tag = "14")]
+    pub author: ::core::option::Option<Author>,
+    #[prost(string, tag = "15")]
+    pub request_id: ::prost::alloc::string::String,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct MergePersonsRequest {
+    #[prost(message, optional, tag = "1")]
+    pub duplicate: ::core::option::Option<PersonReference>,
+    #[prost(message, optional, tag = "2")]
+    pub into: ::core::option::Option<PersonReference>,
+    #[prost(bool, optional, tag = "3")]
+    pub death_confirmed: ::core::option::Option<bool>,
+    #[prost(uint32, optional, tag = "13")]
+    pub policy_version: ::core::option::Option<u32>,
+    #[prost(message, optional, tag = "14")]
+    pub author: ::core::option::Option<Author>,
+    #[prost(string, tag = "15")]
+    pub request_id: ::prost::alloc::string::String,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct ErasePersonRequest {
+    #[prost(message, optional, tag = "1")]
+    pub person: ::core::option::Option<PersonReference>,
+    #[prost(uint32, optional, tag = "13")]
+    pub policy_version: ::core::option::Option<u32>,
+    #[prost(message, optional, tag = "14")]
+    pub author: ::core::option::Option<Author>,
+    #[prost(string, tag = "15")]
+    pub request_id: ::prost::alloc::string::String,
+}
+#[derive(Clone, Copy, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct ErasePersonResponse {
+    #[prost(uint64, tag = "1")]
+    pub revision: u64,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct RecordDeathRequest {
+    #[prost(message, optional, tag = "1")]
+    pub person: ::core::option::Option<PersonReference>,
+    #[prost(string, tag = "2")]
+    pub mistake: ::prost::alloc::string::String,
+    #[prost(bool, optional, tag = "3")]
+    pub death_confirmed: ::core::option::Option<bool>,
+    #[prost(uint32, optional, tag = "13")]
+    pub policy_version: ::core::option::Option<u32>,
+    #[prost(message, optional, tag = "14")]
+    pub author: ::core::option::Option<Author>,
+    #[prost(string, tag = "15")]
+    pub request_id: ::prost::alloc::string::String,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct AddRepresentativeRequest {
+    #[prost(message, optional, tag = "1")]
+    pub person: ::core::option::Option<PersonReference>,
+    #[prost(message, optional, tag = "2")]
+    pub representative: ::core::option::Option<PersonReference>,
+    #[prost(enumeration = "RepresentationKind", tag = "3")]
+    pub kind: i32,
+    #[prost(string, tag = "4")]
+    pub until_date: ::prost::alloc::string::String,
+    #[prost(uint32, optional, tag = "13")]
+    pub policy_version: ::core::option::Option<u32>,
+    #[prost(message, optional, tag = "14")]
+    pub author: ::core::option::Option<Author>,
+    #[prost(string, tag = "15")]
+    pub request_id: ::prost::alloc::string::String,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct RemoveRepresentativeRequest {
+    #[prost(message, optional, tag = "1")]
+    pub person: ::core::option::Option<PersonReference>,
+    #[prost(message, optional, tag = "2")]
+    pub representative: ::core::option::Option<PersonReference>,
+    #[prost(uint32, optional, tag = "13")]
+    pub policy_version: ::core::option::Option<u32>,
+    #[prost(message, optional, tag = "14")]
+    pub author: ::core::option::Option<Author>,
+    #[prost(string, tag = "15")]
+    pub request_id: ::prost::alloc::string::String,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct GetPersonRequest {
+    #[prost(message, optional, tag = "1")]
+    pub person: ::core::option::Option<PersonReference>,
+    #[prost(string, tag = "12")]
+    pub institution_code: ::prost::alloc::string::String,
+    #[prost(message, optional, tag = "14")]
+    pub author: ::core::option::Option<Author>,
+}
+#[derive(Clone, PartialEq, ::prost::Message)]
+pub struct GetPersonResponse {
+    #[prost(message, optional, tag = "1")]
+    pub person: ::core::option::Option<Person>,
+    #[prost(uint64, tag = "2")]
+    pub revision: u64,
+}
+#[derive(Clone, PartialEq, ::prost::Message)]
+pub struct FeedAffiliationsRequest {
+    #[prost(string, tag = "1")]
+    pub institution_code: ::prost::alloc::string::String,
+    #[prost(uint64, tag = "2")]
+    pub sequence: u64,
+    #[prost(message, repeated, tag = "3")]
+    pub lines: ::prost::alloc::vec::Vec<AffiliationLine>,
+    #[prost(uint32, optional, tag = "13")]
+    pub policy_version: ::core::option::Option<u32>,
+    #[prost(message, optional, tag = "14")]
+    pub author: ::core::option::Option<Author>,
+    #[prost(string, tag = "15")]
+    pub request_id: ::prost::alloc::string::String,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct AffiliationLine {
+    #[prost(message, optional, tag = "1")]
+    pub person: ::core::option::Option<PersonReference>,
+    #[prost(enumeration = "Coverage", tag = "2")]
+    pub coverage: i32,
+    #[prost(string, tag = "3")]
+    pub from_date: ::prost::alloc::string::String,
+    #[prost(string, tag = "4")]
+    pub until_date: ::prost::alloc::string::String,
+    #[prost(message, optional, tag = "5")]
+    pub details: ::core::option::Option<PersonDetails>,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct PersonDetails {
+    #[prost(string, tag = "1")]
+    pub full_name: ::prost::alloc::string::String,
+    #[prost(string, tag = "2")]
+    pub birth_date: ::prost::alloc::string::String,
+    #[prost(enumeration = "Sex", tag = "3")]
+    pub sex: i32,
+    #[prost(string, tag = "4")]
+    pub phone: ::prost::alloc::string::String,
+    #[prost(string, tag = "5")]
+    pub email: ::prost::alloc::string::String,
+    #[prost(string, tag = "6")]
+    pub language: ::prost::alloc::string::String,
+    #[prost(string, tag = "7")]
+    pub home_facility: ::prost::alloc::string::String,
+    #[prost(string, tag = "8")]
+    pub postcode: ::prost::alloc::string::String,
+    #[prost(bool, tag = "9")]
+    pub phone_verified: bool,
+    #[prost(bool, tag = "20")]
+    pub sign_in_limited: bool,
+}
+#[derive(Clone, Copy, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct FeedAffiliationsResponse {
+    #[prost(uint32, tag = "1")]
+    pub changed: u32,
+    #[prost(uint32, tag = "2")]
+    pub unknown: u32,
+    #[prost(uint64, optional, tag = "3")]
+    pub newest_sequence: ::core::option::Option<u64>,
+    #[prost(uint64, tag = "4")]
+    pub revision: u64,
+    #[prost(uint32, tag = "5")]
+    pub details_stored: u32,
+    #[prost(uint32, tag = "6")]
+    pub details_skipped: u32,
+}
+#[derive(Clone, Copy, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct GetFeedsRequest {
+    #[prost(message, optional, tag = "1")]
+    pub consistency: ::core::option::Option<Consistency>,
+}
+#[derive(Clone, PartialEq, ::prost::Message)]
+pub struct GetFeedsResponse {
+    #[prost(message, repeated, tag = "1")]
+    pub feeds: ::prost::alloc::vec::Vec<Feed>,
+    #[prost(uint64, tag = "2")]
+    pub revision: u64,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct Feed {
+    #[prost(string, tag = "1")]
+    pub institution_code: ::prost::alloc::string::String,
+    #[prost(uint64, tag = "2")]
+    pub sequence: u64,
+    #[prost(uint64, tag = "3")]
+    pub age_seconds: u64,
+    #[prost(uint64, tag = "4")]
+    pub changed: u64,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct ChangeCredentialRequest {
+    #[prost(message, optional, tag = "1")]
+    pub person: ::core::option::Option<PersonReference>,
+    #[prost(enumeration = "change_credential_request::Change", tag = "2")]
+    pub change: i32,
+    #[prost(uint32, tag = "3")]
+    pub birth_year: u32,
+    #[prost(uint32, optional, tag = "13")]
+    pub policy_version: ::core::option::Option<u32>,
+    #[prost(message, optional, tag = "14")]
+    pub author: ::core::option::Option<Author>,
+    #[prost(string, tag = "15")]
+    pub request_id: ::prost::alloc::string::String,
+}
+/// Nested message and enum types in `ChangeCredentialRequest`.
+pub mod change_credential_request {
+    #[derive(
+        Clone,
+        Copy,
+        Debug,
+        PartialEq,
+        Eq,
+        Hash,
+        PartialOrd,
+        Ord,
+        ::prost::Enumeration
+    )]
+    #[repr(i32)]
+    pub enum Change {
+        Unspecified = 0,
+        Issue = 1,
+        Renew = 2,
+        Replace = 3,
+        Suspend = 4,
+        Reinstate = 5,
+        Revoke = 6,
+    }
+    impl Change {
+        /// String value of the enum field names used in the ProtoBuf definition.
+        ///
+        /// The values are not transformed in any way and thus are considered stable
+        /// (if the ProtoBuf definition does not change) and safe for programmatic use.
+        pub fn as_str_name(&self) -> &'static str {
+            match self {
+                Self::Unspecified => "CHANGE_UNSPECIFIED",
+                Self::Issue => "CHANGE_ISSUE",
+                Self::Renew => "CHANGE_RENEW",
+                Self::Replace => "CHANGE_REPLACE",
+                Self::Suspend => "CHANGE_SUSPEND",
+                Self::Reinstate => "CHANGE_REINSTATE",
+                Self::Revoke => "CHANGE_REVOKE",
+            }
+        }
+        /// Creates an enum from field names used in the ProtoBuf definition.
+        pub fn from_str_name(value: &str) -> ::core::option::Option<Self> {
+            match value {
+                "CHANGE_UNSPECIFIED" => Some(Self::Unspecified),
+                "CHANGE_ISSUE" => Some(Self::Issue),
+                "CHANGE_RENEW" => Some(Self::Renew),
+                "CHANGE_REPLACE" => Some(Self::Replace),
+                "CHANGE_SUSPEND" => Some(Self::Suspend),
+                "CHANGE_REINSTATE" => Some(Self::Reinstate),
+                "CHANGE_REVOKE" => Some(Self::Revoke),
+                _ => None,
+            }
+        }
+    }
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct ChangeCredentialResponse {
+    #[prost(bytes = "bytes", tag = "1")]
+    pub number: ::prost::bytes::Bytes,
+    #[prost(message, optional, tag = "2")]
+    pub credential: ::core::option::Option<Credential>,
+    #[prost(uint64, tag = "3")]
+    pub revision: u64,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct ListVoidCredentialsRequest {
+    #[prost(int32, tag = "1")]
+    pub page_size: i32,
+    #[prost(string, tag = "2")]
+    pub page_token: ::prost::alloc::string::String,
+}
+#[derive(Clone, PartialEq, ::prost::Message)]
+pub struct ListVoidCredentialsResponse {
+    #[prost(message, repeated, tag = "1")]
+    pub credentials: ::prost::alloc::vec::Vec<VoidCredential>,
+    #[prost(string, tag = "2")]
+    pub next_page_token: ::prost::alloc::string::String,
+    #[prost(uint64, tag = "3")]
+    pub revision: u64,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct VoidCredential {
+    #[prost(bytes = "bytes", tag = "1")]
+    pub number: ::prost::bytes::Bytes,
+    #[prost(uint32, tag = "2")]
+    pub generation: u32,
+    #[prost(string, tag = "3")]
+    pub until_date: ::prost::alloc::string::String,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct VerifyRequest {
+    #[prost(message, optional, tag = "1")]
+    pub person: ::core::option::Option<PersonReference>,
+    #[prost(string, tag = "2")]
+    pub institution_code: ::prost::alloc::string::String,
+    #[prost(enumeration = "Purpose", tag = "3")]
+    pub purpose: i32,
+    #[prost(uint32, tag = "4")]
+    pub generation: u32,
+    #[prost(message, optional, tag = "5")]
+    pub consistency: ::core::option::Option<Consistency>,
+    #[prost(message, optional, tag = "14")]
+    pub author: ::core::option::Option<Author>,
+}
+#[derive(Clone, PartialEq, ::prost::Message)]
+pub struct VerifyResponse {
+    #[prost(enumeration = "Standing", tag = "1")]
+    pub standing: i32,
+    #[prost(bool, tag = "2")]
+    pub permitted: bool,
+    #[prost(message, optional, tag = "3")]
+    pub basis: ::core::option::Option<Basis>,
+    #[prost(string, tag = "4")]
+    pub since_date: ::prost::alloc::string::String,
+    #[prost(enumeration = "ErrorReason", tag = "5")]
+    pub reason: i32,
+    #[prost(btree_map = "string, string", tag = "6")]
+    pub metadata: ::prost::alloc::collections::BTreeMap<
+        ::prost::alloc::string::String,
+        ::prost::alloc::string::String,
+    >,
+    #[prost(enumeration = "CredentialStatus", tag = "7")]
+    pub credential: i32,
+    #[prost(bool, tag = "8")]
+    pub credential_good: bool,
+    #[prost(string, repeated, tag = "9")]
+    pub institution_codes: ::prost::alloc::vec::Vec<::prost::alloc::string::String>,
+    #[prost(bytes = "bytes", tag = "10")]
+    pub number: ::prost::bytes::Bytes,
+    #[prost(uint64, tag = "11")]
+    pub revision: u64,
+    #[prost(uint64, tag = "12")]
+    pub staleness_milliseconds: u64,
+    #[prost(enumeration = "Coverage", tag = "13")]
+    pub coverage: i32,
+}
+#[derive(Clone, PartialEq, ::prost::Message)]
+pub struct VerifyManyRequest {
+    #[prost(message, repeated, tag = "1")]
+    pub requests: ::prost::alloc::vec::Vec<VerifyRequest>,
+    #[prost(message, optional, tag = "2")]
+    pub consistency: ::core::option::Option<Consistency>,
+}
+#[derive(Clone, PartialEq, ::prost::Message)]
+pub struct VerifyManyResponse {
+    #[prost(message, repeated, tag = "1")]
+    pub responses: ::prost::alloc::vec::Vec<VerifyResponse>,
+    #[prost(uint64, tag = "2")]
+    pub revision: u64,
+}
+/// Generated client implementations.
+pub mod people_service_client {
+    #![allow(
+        unused_variables,
+        dead_code,
+        missing_docs,
+        clippy::wildcard_imports,
+        clippy::let_unit_value,
+    )]
+    use tonic::codegen::*;
+    use tonic::codegen::http::Uri;
+    #[derive(Debug, Clone)]
+    pub struct PeopleServiceClient<T> {
+        inner: tonic::client::Grpc<T>,
+    }
+    impl PeopleServiceClient<tonic::transport::Channel> {
+        /// Attempt to create a new client by connecting to a given endpoint.
+        pub async fn connect<D>(dst: D) -> Result<Self, tonic::transport::Error>
+        where
+            D: TryInto<tonic::transport::Endpoint>,
+            D::Error: Into<StdError>,
+        {
+            let conn = tonic::transport::Endpoint::new(dst)?.connect().await?;
+            Ok(Self::new(conn))
+        }
+    }
+    impl<T> PeopleServiceClient<T>
+    where
+        T: tonic::client::GrpcService<tonic::body::Body>,
+        T::Error: Into<StdError>,
+        T::ResponseBody: Body<Data = Bytes> + std::marker::Send + 'static,
+        <T::ResponseBody as Body>::Error: Into<StdError> + std::marker::Send,
+    {
+        pub fn new(inner: T) -> Self {
+            let inner = tonic::client::Grpc::new(inner);
+            Self { inner }
+        }
+        pub fn with_origin(inner: T, origin: Uri) -> Self {
+            let inner = tonic::client::Grpc::with_origin(inner, origin);
+            Self { inner }
+        }
+        pub fn with_interceptor<F>(
+            inner: T,
+            interceptor: F,
+        ) -> PeopleServiceClient<InterceptedService<T, F>>
+        where
+            F: tonic::service::Interceptor,
+            T::ResponseBody: Default,
+            T: tonic::codegen::Service<
+                http::Request<tonic::body::Body>,
+                Response = http::Response<
+                    <T as tonic::client::GrpcService<tonic::body::Body>>::ResponseBody,
+                >,
+            >,
+            <T as tonic::codegen::Service<
+                http::Request<tonic::body::Body>,
+            >>::Error: Into<StdError> + std::marker::Send + std::marker::Sync,
+        {
+            PeopleServiceClient::new(InterceptedService::new(inner, interceptor))
+        }
+        /// Compress requests with the given encoding.
+        ///
+        /// This requires the server to support it otherwise it might respond with an
+        /// error.
+        #[must_use]
+        pub fn send_compressed(mut self, encoding: CompressionEncoding) -> Self {
+            self.inner = self.inner.send_compressed(encoding);
+            self
+        }
+        /// Enable decompressing responses.
+        #[must_use]
+        pub fn accept_compressed(mut self, encoding: CompressionEncoding) -> Self {
+            self.inner = self.inner.accept_compressed(encoding);
+            self
+        }
+        /// Limits the maximum size of a decoded message.
+        ///
+        /// Default: `4MB`
+        #[must_use]
+        pub fn max_decoding_message_size(mut self, limit: usize) -> Self {
+            self.inner = self.inner.max_decoding_message_size(limit);
+            self
+        }
+        /// Limits the maximum size of an encoded message.
+        ///
+        /// Default: `usize::MAX`
+        #[must_use]
+        pub fn max_encoding_message_size(mut self, limit: usize) -> Self {
+            self.inner = self.inner.max_encoding_message_size(limit);
+            self
+        }
+        pub async fn register_person(
+            &mut self,
+            request: impl tonic::IntoRequest<super::RegisterPersonRequest>,
+        ) -> std::result::Result<tonic::Response<super::PersonResponse>, tonic::Status> {
+            self.inner
+                .ready()
+                .await
+                .map_err(|e| {
+                    tonic::Status::unknown(
+                        format!("Service was not ready: {}", e.into()),
+                    )
+                })?;
+            let codec = crate::unary::RawCodec;
+            let path = http::uri::PathAndQuery::from_static(
+                "/cupo.v1.PeopleService/RegisterPerson",
+            );
+            let mut req = request.into_request();
+            req.extensions_mut()
+                .insert(GrpcMethod::new("cupo.v1.PeopleService", "RegisterPerson"));
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
+        }
+        pub async fn link_person(
+            &mut self,
+            request: impl tonic::IntoRequest<super::LinkPersonRequest>,
+        ) -> std::result::Result<tonic::Response<super::PersonResponse>, tonic::Status> {
+            self.inner
+                .ready()
+                .await
+                .map_err(|e| {
+                    tonic::Status::unknown(
+                        format!("Service was not ready: {}", e.into()),
+                    )
+                })?;
+            let codec = crate::unary::RawCodec;
+            let path = http::uri::PathAndQuery::from_static(
+                "/cupo.v1.PeopleService/LinkPerson",
+            );
+            let mut req = request.into_request();
+            req.extensions_mut()
+                .insert(GrpcMethod::new("cupo.v1.PeopleService", "LinkPerson"));
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
+        }
+        pub async fn unlink_person(
+            &mut self,
+            request: impl tonic::IntoRequest<super::UnlinkPersonRequest>,
+        ) -> std::result::Result<tonic::Response<super::PersonResponse>, tonic::Status> {
+            self.inner
+                .ready()
+                .await
+                .map_err(|e| {
+                    tonic::Status::unknown(
+                        format!("Service was not ready: {}", e.into()),
+                    )
+                })?;
+            let codec = crate::unary::RawCodec;
+            let path = http::uri::PathAndQuery::from_static(
+                "/cupo.v1.PeopleService/UnlinkPerson",
+            );
+            let mut req = request.into_request();
+            req.extensions_mut()
+                .insert(GrpcMethod::new("cupo.v1.PeopleService", "UnlinkPerson"));
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
+        }
+        pub async fn merge_persons(
+            &mut self,
+            request: impl tonic::IntoRequest<super::MergePersonsRequest>,
+        ) -> std::result::Result<tonic::Response<super::PersonResponse>, tonic::Status> {
+            self.inner
+                .ready()
+                .await
+                .map_err(|e| {
+                    tonic::Status::unknown(
+                        format!("Service was not ready: {}", e.into()),
+                    )
+                })?;
+            let codec = crate::unary::RawCodec;
+            let path = http::uri::PathAndQuery::from_static(
+                "/cupo.v1.PeopleService/MergePersons",
+            );
+            let mut req = request.into_request();
+            req.extensions_mut()
+                .insert(GrpcMethod::new("cupo.v1.PeopleService", "MergePersons"));
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
+        }
+        pub async fn erase_person(
+            &mut self,
+            request: impl tonic::IntoRequest<super::ErasePersonRequest>,
+        ) -> std::result::Result<
+            tonic::Response<super::ErasePersonResponse>,
+            tonic::Status,
+        > {
+            self.inner
+                .ready()
+                .await
+                .map_err(|e| {
+                    tonic::Status::unknown(
+                        format!("Service was not ready: {}", e.into()),
+                    )
+                })?;
+            let codec = crate::unary::RawCodec;
+            let path = http::uri::PathAndQuery::from_static(
+                "/cupo.v1.PeopleService/ErasePerson",
+            );
+            let mut req = request.into_request();
+            req.extensions_mut()
+                .insert(GrpcMethod::new("cupo.v1.PeopleService", "ErasePerson"));
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
+        }
+        pub async fn record_death(
+            &mut self,
+            request: impl tonic::IntoRequest<super::RecordDeathRequest>,
+        ) -> std::result::Result<tonic::Response<super::PersonResponse>, tonic::Status> {
+            self.inner
+                .ready()
+                .await
+                .map_err(|e| {
+                    tonic::Status::unknown(
+                        format!("Service was not ready: {}", e.into()),
+                    )
+                })?;
+            let codec = crate::unary::RawCodec;
+            let path = http::uri::PathAndQuery::from_static(
+                "/cupo.v1.PeopleService/RecordDeath",
+            );
+            let mut req = request.into_request();
+            req.extensions_mut()
+                .insert(GrpcMethod::new("cupo.v1.PeopleService", "RecordDeath"));
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
+        }
+        pub async fn add_representative(
+            &mut self,
+            request: impl tonic::IntoRequest<super::AddRepresentativeRequest>,
+        ) -> std::result::Result<tonic::Response<super::PersonResponse>, tonic::Status> {
+            self.inner
+                .ready()
+                .await
+                .map_err(|e| {
+                    tonic::Status::unknown(
+                        format!("Service was not ready: {}", e.into()),
+                    )
+                })?;
+            let codec = crate::unary::RawCodec;
+            let path = http::uri::PathAndQuery::from_static(
+                "/cupo.v1.PeopleService/AddRepresentative",
+            );
+            let mut req = request.into_request();
+            req.extensions_mut()
+                .insert(GrpcMethod::new("cupo.v1.PeopleService", "AddRepresentative"));
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
+        }
+        pub async fn remove_representative(
+            &mut self,
+            request: impl tonic::IntoRequest<super::RemoveRepresentativeRequest>,
+        ) -> std::result::Result<tonic::Response<super::PersonResponse>, tonic::Status> {
+            self.inner
+                .ready()
+                .await
+                .map_err(|e| {
+                    tonic::Status::unknown(
+                        format!("Service was not ready: {}", e.into()),
+                    )
+                })?;
+            let codec = crate::unary::RawCodec;
+            let path = http::uri::PathAndQuery::from_static(
+                "/cupo.v1.PeopleService/RemoveRepresentative",
+            );
+            let mut req = request.into_request();
+            req.extensions_mut()
+                .insert(
+                    GrpcMethod::new("cupo.v1.PeopleService", "RemoveRepresentative"),
+                );
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
+        }
+        pub async fn get_person(
+            &mut self,
+            request: impl tonic::IntoRequest<super::GetPersonRequest>,
+        ) -> std::result::Result<
+            tonic::Response<super::GetPersonResponse>,
+            tonic::Status,
+        > {
+            self.inner
+                .ready()
+                .await
+                .map_err(|e| {
+                    tonic::Status::unknown(
+                        format!("Service was not ready: {}", e.into()),
+                    )
+                })?;
+            let codec = crate::unary::RawCodec;
+            let path = http::uri::PathAndQuery::from_static(
+                "/cupo.v1.PeopleService/GetPerson",
+            );
+            let mut req = request.into_request();
+            req.extensions_mut()
+                .insert(GrpcMethod::new("cupo.v1.PeopleService", "GetPerson"));
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
+        }
+        pub async fn feed_affiliations(
+            &mut self,
+            request: impl tonic::IntoRequest<super::FeedAffiliationsRequest>,
+        ) -> std::result::Result<
+            tonic::Response<super::FeedAffiliationsResponse>,
+            tonic::Status,
+        > {
+            self.inner
+                .ready()
+                .await
+                .map_err(|e| {
+                    tonic::Status::unknown(
+                        format!("Service was not ready: {}", e.into()),
+                    )
+                })?;
+            let codec = crate::unary::RawCodec;
+            let path = http::uri::PathAndQuery::from_static(
+                "/cupo.v1.PeopleService/FeedAffiliations",
+            );
+            let mut req = request.into_request();
+            req.extensions_mut()
+                .insert(GrpcMethod::new("cupo.v1.PeopleService", "FeedAffiliations"));
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
+        }
+        pub async fn get_feeds(
+            &mut self,
+            request: impl tonic::IntoRequest<super::GetFeedsRequest>,
+        ) -> std::result::Result<
+            tonic::Response<super::GetFeedsResponse>,
+            tonic::Status,
+        > {
+            self.inner
+                .ready()
+                .await
+                .map_err(|e| {
+                    tonic::Status::unknown(
+                        format!("Service was not ready: {}", e.into()),
+                    )
+                })?;
+            let codec = crate::unary::RawCodec;
+            let path = http::uri::PathAndQuery::from_static(
+                "/cupo.v1.PeopleService/GetFeeds",
+            );
+            let mut req = request.into_request();
+            req.extensions_mut()
+                .insert(GrpcMethod::new("cupo.v1.PeopleService", "GetFeeds"));
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
+        }
+        pub async fn change_credential(
+            &mut self,
+            request: impl tonic::IntoRequest<super::ChangeCredentialRequest>,
+        ) -> std::result::Result<
+            tonic::Response<super::ChangeCredentialResponse>,
+            tonic::Status,
+        > {
+            self.inner
+                .ready()
+                .await
+                .map_err(|e| {
+                    tonic::Status::unknown(
+                        format!("Service was not ready: {}", e.into()),
+                    )
+                })?;
+            let codec = crate::unary::RawCodec;
+            let path = http::uri::PathAndQuery::from_static(
+                "/cupo.v1.PeopleService/ChangeCredential",
+            );
+            let mut req = request.into_request();
+            req.extensions_mut()
+                .insert(GrpcMethod::new("cupo.v1.PeopleService", "ChangeCredential"));
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
+        }
+        pub async fn list_void_credentials(
+            &mut self,
+            request: impl tonic::IntoRequest<super::ListVoidCredentialsRequest>,
+        ) -> std::result::Result<
+            tonic::Response<super::ListVoidCredentialsResponse>,
+            tonic::Status,
+        > {
+            self.inner
+                .ready()
+                .await
+                .map_err(|e| {
+                    tonic::Status::unknown(
+                        format!("Service was not ready: {}", e.into()),
+                    )
+                })?;
+            let codec = crate::unary::RawCodec;
+            let path = http::uri::PathAndQuery::from_static(
+                "/cupo.v1.PeopleService/ListVoidCredentials",
+            );
+            let mut req = request.into_request();
+            req.extensions_mut()
+                .insert(GrpcMethod::new("cupo.v1.PeopleService", "ListVoidCredentials"));
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
+        }
+        pub async fn verify(
+            &mut self,
+            request: impl tonic::IntoRequest<super::VerifyRequest>,
+        ) -> std::result::Result<tonic::Response<super::VerifyResponse>, tonic::Status> {
+            self.inner
+                .ready()
+                .await
+                .map_err(|e| {
+                    tonic::Status::unknown(
+                        format!("Service was not ready: {}", e.into()),
+                    )
+                })?;
+            let codec = crate::unary::RawCodec;
+            let path = http::uri::PathAndQuery::from_static(
+                "/cupo.v1.PeopleService/Verify",
+            );
+            let mut req = request.into_request();
+            req.extensions_mut()
+                .insert(GrpcMethod::new("cupo.v1.PeopleService", "Verify"));
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
+        }
+        pub async fn verify_many(
+            &mut self,
+            request: impl tonic::IntoRequest<super::VerifyManyRequest>,
+        ) -> std::result::Result<
+            tonic::Response<super::VerifyManyResponse>,
+            tonic::Status,
+        > {
+            self.inner
+                .ready()
+                .await
+                .map_err(|e| {
+                    tonic::Status::unknown(
+                        format!("Service was not ready: {}", e.into()),
+                    )
+                })?;
+            let codec = crate::unary::RawCodec;
+            let path = http::uri::PathAndQuery::from_static(
+                "/cupo.v1.PeopleService/VerifyMany",
+            );
+            let mut req = request.into_request();
+            req.extensions_mut()
+                .insert(GrpcMethod::new("cupo.v1.PeopleService", "VerifyMany"));
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
+        }
+    }
+}
+/// Generated server implementations.
+pub mod people_service_server {
+    #![allow(
+        unused_variables,
+        dead_code,
+        missing_docs,
+        clippy::wildcard_imports,
+        clippy::let_unit_value,
+    )]
+    use tonic::codegen::*;
+    /// Generated trait containing gRPC methods that should be implemented for use with PeopleServiceServer.
+    pub trait PeopleService: std::marker::Send + std::marker::Sync + 'static {
+        fn register_person(
+            &self,
+            request: tonic::Request<super::RegisterPersonRequest>,
+        ) -> impl Future<Output = std::result::Result<tonic::Response<super::PersonResponse>, tonic::Status>> + Send;
+        fn link_person(
+            &self,
+            request: tonic::Request<super::LinkPersonRequest>,
+        ) -> impl Future<Output = std::result::Result<tonic::Response<super::PersonResponse>, tonic::Status>> + Send;
+        fn unlink_person(
+            &self,
+            request: tonic::Request<super::UnlinkPersonRequest>,
+        ) -> impl Future<Output = std::result::Result<tonic::Response<super::PersonResponse>, tonic::Status>> + Send;
+        fn merge_persons(
+            &self,
+            request: tonic::Request<super::MergePersonsRequest>,
+        ) -> impl Future<Output = std::result::Result<tonic::Response<super::PersonResponse>, tonic::Status>> + Send;
+        fn erase_person(
+            &self,
+            request: tonic::Request<super::ErasePersonRequest>,
+        ) -> impl Future<Output = std::result::Result<
+            tonic::Response<super::ErasePersonResponse>,
+            tonic::Status,
+        >> + Send;
+        fn record_death(
+            &self,
+            request: tonic::Request<super::RecordDeathRequest>,
+        ) -> impl Future<Output = std::result::Result<tonic::Response<super::PersonResponse>, tonic::Status>> + Send;
+        fn add_representative(
+            &self,
+            request: tonic::Request<super::AddRepresentativeRequest>,
+        ) -> impl Future<Output = std::result::Result<tonic::Response<super::PersonResponse>, tonic::Status>> + Send;
+        fn remove_representative(
+            &self,
+            request: tonic::Request<super::RemoveRepresentativeRequest>,
+        ) -> impl Future<Output = std::result::Result<tonic::Response<super::PersonResponse>, tonic::Status>> + Send;
+        fn get_person(
+            &self,
+            request: tonic::Request<super::GetPersonRequest>,
+        ) -> impl Future<Output = std::result::Result<
+            tonic::Response<super::GetPersonResponse>,
+            tonic::Status,
+        >> + Send;
+        fn feed_affiliations(
+            &self,
+            request: tonic::Request<super::FeedAffiliationsRequest>,
+        ) -> impl Future<Output = std::result::Result<
+            tonic::Response<super::FeedAffiliationsResponse>,
+            tonic::Status,
+        >> + Send;
+        fn get_feeds(
+            &self,
+            request: tonic::Request<super::GetFeedsRequest>,
+        ) -> impl Future<Output = std::result::Result<
+            tonic::Response<super::GetFeedsResponse>,
+            tonic::Status,
+        >> + Send;
+        fn change_credential(
+            &self,
+            request: tonic::Request<super::ChangeCredentialRequest>,
+        ) -> impl Future<Output = std::result::Result<
+            tonic::Response<super::ChangeCredentialResponse>,
+            tonic::Status,
+        >> + Send;
+        fn list_void_credentials(
+            &self,
+            request: tonic::Request<super::ListVoidCredentialsRequest>,
+        ) -> impl Future<Output = std::result::Result<
+            tonic::Response<super::ListVoidCredentialsResponse>,
+            tonic::Status,
+        >> + Send;
+        fn verify(
+            &self,
+            request: tonic::Request<super::VerifyRequest>,
+        ) -> impl Future<Output = std::result::Result<tonic::Response<super::VerifyResponse>, tonic::Status>> + Send;
+        fn verify_many(
+            &self,
+            request: tonic::Request<super::VerifyManyRequest>,
+        ) -> impl Future<Output = std::result::Result<
+            tonic::Response<super::VerifyManyResponse>,
+            tonic::Status,
+        >> + Send;
+    }
+    #[derive(Debug)]
+    pub struct PeopleServiceServer<T> {
+        inner: Arc<T>,
+        accept_compression_encodings: EnabledCompressionEncodings,
+        send_compression_encodings: EnabledCompressionEncodings,
+        max_decoding_message_size: Option<usize>,
+        max_encoding_message_size: Option<usize>,
+    }
+    impl<T> PeopleServiceServer<T> {
+        pub fn new(inner: T) -> Self {
+            Self::from_arc(Arc::new(inner))
+        }
+        pub fn from_arc(inner: Arc<T>) -> Self {
+            Self {
+                inner,
+                accept_compression_encodings: Default::default(),
+                send_compression_encodings: Default::default(),
+                max_decoding_message_size: None,
+                max_encoding_message_size: None,
+            }
+        }
+        pub fn with_interceptor<F>(
+            inner: T,
+            interceptor: F,
+        ) -> InterceptedService<Self, F>
+        where
+            F: tonic::service::Interceptor,
+        {
+            InterceptedService::new(Self::new(inner), interceptor)
+        }
+        /// Enable decompressing requests with the given encoding.
+        #[must_use]
+        pub fn accept_compressed(mut self, encoding: CompressionEncoding) -> Self {
+            self.accept_compression_encodings.enable(encoding);
+            self
+        }
+        /// Compress responses with the given encoding, if the client supports it.
+        #[must_use]
+        pub fn send_compressed(mut self, encoding: CompressionEncoding) -> Self {
+            self.send_compression_encodings.enable(encoding);
+            self
+        }
+        /// Limits the maximum size of a decoded message.
+        ///
+        /// Default: `4MB`
+        #[must_use]
+        pub fn max_decoding_message_size(mut self, limit: usize) -> Self {
+            self.max_decoding_message_size = Some(limit);
+            self
+        }
+        /// Limits the maximum size of an encoded message.
+        ///
+        /// Default: `usize::MAX`
+        #[must_use]
+        pub fn max_encoding_message_size(mut self, limit: usize) -> Self {
+            self.max_encoding_message_size = Some(limit);
+            self
+        }
+    }
+    impl<T, B> tonic::codegen::Service<http::Request<B>> for PeopleServiceServer<T>
+    where
+        T: PeopleService,
+        B: Body + std::marker::Send + 'static,
+        B::Error: Into<StdError> + std::marker::Send + 'static,
+    {
+        type Response = http::Response<tonic::body::Body>;
+        type Error = std::convert::Infallible;
+        type Future = BoxFuture<Self::Response, Self::Error>;
+        fn poll_ready(
+            &mut self,
+            _cx: &mut Context<'_>,
+        ) -> Poll<std::result::Result<(), Self::Error>> {
+            Poll::Ready(Ok(()))
+        }
+        fn call(&mut self, req: http::Request<B>) -> Self::Future {
+            match req.uri().path() {
+                "/cupo.v1.PeopleService/RegisterPerson" => {
+                    #[allow(non_camel_case_types)]
+                    struct RegisterPersonSvc<T: PeopleService>(pub Arc<T>);
+                    impl<
+                        T: PeopleService,
+                    > tonic::server::UnaryService<super::RegisterPersonRequest>
+                    for RegisterPersonSvc<T> {
+                        type Response = super::PersonResponse;
+                        type Future = BoxFuture<
+                            tonic::Response<Self::Response>,
+                            tonic::Status,
+                        >;
+                        fn call(
+                            &mut self,
+                            request: tonic::Request<super::RegisterPersonRequest>,
+                        ) -> Self::Future {
+                            let inner = Arc::clone(&self.0);
+                            let fut = async move {
+                                <T as PeopleService>::register_person(&inner, request).await
+                            };
+                            Box::pin(fut)
+                        }
+                    }
+                    let accept_compression_encodings = self.accept_compression_encodings;
+                    let send_compression_encodings = self.send_compression_encodings;
+                    let max_decoding_message_size = self.max_decoding_message_size;
+                    let max_encoding_message_size = self.max_encoding_message_size;
+                    let inner = self.inner.clone();
+                    let fut = async move {
+                        let method = RegisterPersonSvc(inner);
+                        let codec = crate::unary::RawCodec;
+                        let mut grpc = tonic::server::Grpc::new(codec)
+                            .apply_compression_config(
+                                accept_compression_encodings,
+                                send_compression_encodings,
+                            )
+                            .apply_max_message_size_config(
+                                max_decoding_message_size,
+                                max_encoding_message_size,
+                            );
+                        let res = grpc.unary(crate::unary::method(method), req).await;
+                        Ok(res)
+                    };
+                    Box::pin(fut)
+                }
+                "/cupo.v1.PeopleService/LinkPerson" => {
+                    #[allow(non_camel_case_types)]
+                    struct LinkPersonSvc<T: PeopleService>(pub Arc<T>);
+                    impl<
+                        T: PeopleService,
+                    > tonic::server::UnaryService<super::LinkPersonRequest>
+                    for LinkPersonSvc<T> {
+                        type Response = super::PersonResponse;
+                        type Future = BoxFuture<
+                            tonic::Response<Self::Response>,
+                            tonic::Status,
+                        >;
+                        fn call(
+                            &mut self,
+                            request: tonic::Request<super::LinkPersonRequest>,
+                        ) -> Self::Future {
+                            let inner = Arc::clone(&self.0);
+                            let fut = async move {
+                                <T as PeopleService>::link_person(&inner, request).await
+                            };
+                            Box::pin(fut)
+                        }
+                    }
+                    let accept_compression_encodings = self.accept_compression_encodings;
+                    let send_compression_encodings = self.send_compression_encodings;
+                    let max_decoding_message_size = self.max_decoding_message_size;
+                    let max_encoding_message_size = self.max_encoding_message_size;
+                    let inner = self.inner.clone();
+                    let fut = async move {
+                        let method = LinkPersonSvc(inner);
+                        let codec = crate::unary::RawCodec;
+                        let mut grpc = tonic::server::Grpc::new(codec)
+                            .apply_compression_config(
+                                accept_compression_encodings,
+                                send_compression_encodings,
+                            )
+                            .apply_max_message_size_config(
+                                max_decoding_message_size,
+                                max_encoding_message_size,
+                            );
+                        let res = grpc.unary(crate::unary::method(method), req).await;
+                        Ok(res)
+                    };
+                    Box::pin(fut)
+                }
+                "/cupo.v1.PeopleService/UnlinkPerson" => {
+                    #[allow(non_camel_case_types)]
+                    struct UnlinkPersonSvc<T: PeopleService>(pub Arc<T>);
+                    impl<
+                        T: PeopleService,
+                    > tonic::server::UnaryService<super::UnlinkPersonRequest>
+                    for UnlinkPersonSvc<T> {
+                        type Response = super::PersonResponse;
+                        type Future = BoxFuture<
+                            tonic::Response<Self::Response>,
+                            tonic::Status,
+                        >;
+                        fn call(
+                            &mut self,
+                            request: tonic::Request<super::UnlinkPersonRequest>,
+                        ) -> Self::Future {
+                            let inner = Arc::clone(&self.0);
+                            let fut = async move {
+                                <T as PeopleService>::unlink_person(&inner, request).await
+                            };
+                            Box::pin(fut)
+                        }
+                    }
+                    let accept_compression_encodings = self.accept_compression_encodings;
+                    let send_compression_encodings = self.send_compression_encodings;
+                    let max_decoding_message_size = self.max_decoding_message_size;
+                    let max_encoding_message_size = self.max_encoding_message_size;
+                    let inner = self.inner.clone();
+                    let fut = async move {
+                        let method = UnlinkPersonSvc(inner);
+                        let codec = crate::unary::RawCodec;
+                        let mut grpc = tonic::server::Grpc::new(codec)
+                            .apply_compression_config(
+                                accept_compression_encodings,
+                                send_compression_encodings,
+                            )
+                            .apply_max_message_size_config(
+                                max_decoding_message_size,
+                                max_encoding_message_size,
+                            );
+                        let res = grpc.unary(crate::unary::method(method), req).await;
+                        Ok(res)
+                    };
+                    Box::pin(fut)
+                }
+                "/cupo.v1.PeopleService/MergePersons" => {
+                    #[allow(non_camel_case_types)]
+                    struct MergePersonsSvc<T: PeopleService>(pub Arc<T>);
+                    impl<
+                        T: PeopleService,
+                    > tonic::server::UnaryService<super::MergePersonsRequest>
+                    for MergePersonsSvc<T> {
+                        type Response = super::PersonResponse;
+                        type Future = BoxFuture<
+                            tonic::Response<Self::Response>,
+                            tonic::Status,
+                        >;
+                        fn call(
+                            &mut self,
+                            request: tonic::Request<super::MergePersonsRequest>,
+                        ) -> Self::Future {
+                            let inner = Arc::clone(&self.0);
+                            let fut = async move {
+                                <T as PeopleService>::merge_persons(&inner, request).await
+                            };
+                            Box::pin(fut)
+                        }
+                    }
+                    let accept_compression_encodings = self.accept_compression_encodings;
+                    let send_compression_encodings = self.send_compression_encodings;
+                    let max_decoding_message_size = self.max_decoding_message_size;
+                    let max_encoding_message_size = self.max_encoding_message_size;
+                    let inner = self.inner.clone();
+                    let fut = async move {
+                        let method = MergePersonsSvc(inner);
+                        let codec = crate::unary::RawCodec;
+                        let mut grpc = tonic::server::Grpc::new(codec)
+                            .apply_compression_config(
+                                accept_compression_encodings,
+                                send_compression_encodings,
+                            )
+                            .apply_max_message_size_config(
+                                max_decoding_message_size,
+                                max_encoding_message_size,
+                            );
+                        let res = grpc.unary(crate::unary::method(method), req).await;
+                        Ok(res)
+                    };
+                    Box::pin(fut)
+                }
+                "/cupo.v1.PeopleService/ErasePerson" => {
+                    #[allow(non_camel_case_types)]
+                    struct ErasePersonSvc<T: PeopleService>(pub Arc<T>);
+                    impl<
+                        T: PeopleService,
+                    > tonic::server::UnaryService<super::ErasePersonRequest>
+                    for ErasePersonSvc<T> {
+                        type Response = super::ErasePersonResponse;
+                        type Future = BoxFuture<
+                            tonic::Response<Self::Response>,
+                            tonic::Status,
+                        >;
+                        fn call(
+                            &mut self,
+                            request: tonic::Request<super::ErasePersonRequest>,
+                        ) -> Self::Future {
+                            let inner = Arc::clone(&self.0);
+                            let fut = async move {
+                                <T as PeopleService>::erase_person(&inner, request).await
+                            };
+                            Box::pin(fut)
+                        }
+                    }
+                    let accept_compression_encodings = self.accept_compression_encodings;
+                    let send_compression_encodings = self.send_compression_encodings;
+                    let max_decoding_message_size = self.max_decoding_message_size;
+                    let max_encoding_message_size = self.max_encoding_message_size;
+                    let inner = self.inner.clone();
+                    let fut = async move {
+                        let method = ErasePersonSvc(inner);
+                        let codec = crate::unary::RawCodec;
+                        let mut grpc = tonic::server::Grpc::new(codec)
+                            .apply_compression_config(
+                                accept_compression_encodings,
+                                send_compression_encodings,
+                            )
+                            .apply_max_message_size_config(
+                                max_decoding_message_size,
+                                max_encoding_message_size,
+                            );
+                        let res = grpc.unary(crate::unary::method(method), req).await;
+                        Ok(res)
+                    };
+                    Box::pin(fut)
+                }
+                "/cupo.v1.PeopleService/RecordDeath" => {
+                    #[allow(non_camel_case_types)]
+                    struct RecordDeathSvc<T: PeopleService>(pub Arc<T>);
+                    impl<
+                        T: PeopleService,
+                    > tonic::server::UnaryService<super::RecordDeathRequest>
+                    for RecordDeathSvc<T> {
+                        type Response = super::PersonResponse;
+                        type Future = BoxFuture<
+                            tonic::Response<Self::Response>,
+                            tonic::Status,
+                        >;
+                        fn call(
+                            &mut self,
+                            request: tonic::Request<super::RecordDeathRequest>,
+                        ) -> Self::Future {
+                            let inner = Arc::clone(&self.0);
+                            let fut = async move {
+                                <T as PeopleService>::record_death(&inner, request).await
+                            };
+                            Box::pin(fut)
+                        }
+                    }
+                    let accept_compression_encodings = self.accept_compression_encodings;
+                    let send_compression_encodings = self.send_compression_encodings;
+                    let max_decoding_message_size = self.max_decoding_message_size;
+                    let max_encoding_message_size = self.max_encoding_message_size;
+                    let inner = self.inner.clone();
+                    let fut = async move {
+                        let method = RecordDeathSvc(inner);
+                        let codec = crate::unary::RawCodec;
+                        let mut grpc = tonic::server::Grpc::new(codec)
+                            .apply_compression_config(
+                                accept_compression_encodings,
+                                send_compression_encodings,
+                            )
+                            .apply_max_message_size_config(
+                                max_decoding_message_size,
+                                max_encoding_message_size,
+                            );
+                        let res = grpc.unary(crate::unary::method(method), req).await;
+                        Ok(res)
+                    };
+                    Box::pin(fut)
+                }
+                "/cupo.v1.PeopleService/AddRepresentative" => {
+                    #[allow(non_camel_case_types)]
+                    struct AddRepresentativeSvc<T: PeopleService>(pub Arc<T>);
+                    impl<
+                        T: PeopleService,
+                    > tonic::server::UnaryService<super::AddRepresentativeRequest>
+                    for AddRepresentativeSvc<T> {
+                        type Response = super::PersonResponse;
+                        type Future = BoxFuture<
+                            tonic::Response<Self::Response>,
+                            tonic::Status,
+                        >;
+                        fn call(
+                            &mut self,
+                            request: tonic::Request<super::AddRepresentativeRequest>,
+                        ) -> Self::Future {
+                            let inner = Arc::clone(&self.0);
+                            let fut = async move {
+                                <T as PeopleService>::add_representative(&inner, request)
+                                    .await
+                            };
+                            Box::pin(fut)
+                        }
+                    }
+                    let accept_compression_encodings = self.accept_compression_encodings;
+                    let send_compression_encodings = self.send_compression_encodings;
+                    let max_decoding_message_size = self.max_decoding_message_size;
+                    let max_encoding_message_size = self.max_encoding_message_size;
+                    let inner = self.inner.clone();
+                    let fut = async move {
+                        let method = AddRepresentativeSvc(inner);
+                        let codec = crate::unary::RawCodec;
+                        let mut grpc = tonic::server::Grpc::new(codec)
+                            .apply_compression_config(
+                                accept_compression_encodings,
+                                send_compression_encodings,
+                            )
+                            .apply_max_message_size_config(
+                                max_decoding_message_size,
+                                max_encoding_message_size,
+                            );
+                        let res = grpc.unary(crate::unary::method(method), req).await;
+                        Ok(res)
+                    };
+                    Box::pin(fut)
+                }
+                "/cupo.v1.PeopleService/RemoveRepresentative" => {
+                    #[allow(non_camel_case_types)]
+                    struct RemoveRepresentativeSvc<T: PeopleService>(pub Arc<T>);
+                    impl<
+                        T: PeopleService,
+                    > tonic::server::UnaryService<super::RemoveRepresentativeRequest>
+                    for RemoveRepresentativeSvc<T> {
+                        type Response = super::PersonResponse;
+                        type Future = BoxFuture<
+                            tonic::Response<Self::Response>,
+                            tonic::Status,
+                        >;
+                        fn call(
+                            &mut self,
+                            request: tonic::Request<super::RemoveRepresentativeRequest>,
+                        ) -> Self::Future {
+                            let inner = Arc::clone(&self.0);
+                            let fut = async move {
+                                <T as PeopleService>::remove_representative(&inner, request)
+                                    .await
+                            };
+                            Box::pin(fut)
+                        }
+                    }
+                    let accept_compression_encodings = self.accept_compression_encodings;
+                    let send_compression_encodings = self.send_compression_encodings;
+                    let max_decoding_message_size = self.max_decoding_message_size;
+                    let max_encoding_message_size = self.max_encoding_message_size;
+                    let inner = self.inner.clone();
+                    let fut = async move {
+                        let method = RemoveRepresentativeSvc(inner);
+                        let codec = crate::unary::RawCodec;
+                        let mut grpc = tonic::server::Grpc::new(codec)
+                            .apply_compression_config(
+                                accept_compression_encodings,
+                                send_compression_encodings,
+                            )
+                            .apply_max_message_size_config(
+                                max_decoding_message_size,
+                                max_encoding_message_size,
+                            );
+                        let res = grpc.unary(crate::unary::method(method), req).await;
+                        Ok(res)
+                    };
+                    Box::pin(fut)
+                }
+                "/cupo.v1.PeopleService/GetPerson" => {
+                    #[allow(non_camel_case_types)]
+                    struct GetPersonSvc<T: PeopleService>(pub Arc<T>);
+                    impl<
+                        T: PeopleService,
+                    > tonic::server::UnaryService<super::GetPersonRequest>
+                    for GetPersonSvc<T> {
+                        type Response = super::GetPersonResponse;
+                        type Future = BoxFuture<
+                            tonic::Response<Self::Response>,
+                            tonic::Status,
+                        >;
+                        fn call(
+                            &mut self,
+                            request: tonic::Request<super::GetPersonRequest>,
+                        ) -> Self::Future {
+                            let inner = Arc::clone(&self.0);
+                            let fut = async move {
+                                <T as PeopleService>::get_person(&inner, request).await
+                            };
+                            Box::pin(fut)
+                        }
+                    }
+                    let accept_compression_encodings = self.accept_compression_encodings;
+                    let send_compression_encodings = self.send_compression_encodings;
+                    let max_decoding_message_size = self.max_decoding_message_size;
+                    let max_encoding_message_size = self.max_encoding_message_size;
+                    let inner = self.inner.clone();
+                    let fut = async move {
+                        let method = GetPersonSvc(inner);
+                        let codec = crate::unary::RawCodec;
+                        let mut grpc = tonic::server::Grpc::new(codec)
+                            .apply_compression_config(
+                                accept_compression_encodings,
+                                send_compression_encodings,
+                            )
+                            .apply_max_message_size_config(
+                                max_decoding_message_size,
+                                max_encoding_message_size,
+                            );
+                        let res = grpc.unary(crate::unary::method(method), req).await;
+                        Ok(res)
+                    };
+                    Box::pin(fut)
+                }
+                "/cupo.v1.PeopleService/FeedAffiliations" => {
+                    #[allow(non_camel_case_types)]
+                    struct FeedAffiliationsSvc<T: PeopleService>(pub Arc<T>);
+                    impl<
+                        T: PeopleService,
+                    > tonic::server::UnaryService<super::FeedAffiliationsRequest>
+                    for FeedAffiliationsSvc<T> {
+                        type Response = super::FeedAffiliationsResponse;
+                        type Future = BoxFuture<
+                            tonic::Response<Self::Response>,
+                            tonic::Status,
+                        >;
+                        fn call(
+                            &mut self,
+                            request: tonic::Request<super::FeedAffiliationsRequest>,
+                        ) -> Self::Future {
+                            let inner = Arc::clone(&self.0);
+                            let fut = async move {
+                                <T as PeopleService>::feed_affiliations(&inner, request)
+                                    .await
+                            };
+                            Box::pin(fut)
+                        }
+                    }
+                    let accept_compression_encodings = self.accept_compression_encodings;
+                    let send_compression_encodings = self.send_compression_encodings;
+                    let max_decoding_message_size = self.max_decoding_message_size;
+                    let max_encoding_message_size = self.max_encoding_message_size;
+                    let inner = self.inner.clone();
+                    let fut = async move {
+                        let method = FeedAffiliationsSvc(inner);
+                        let codec = crate::unary::RawCodec;
+                        let mut grpc = tonic::server::Grpc::new(codec)
+                            .apply_compression_config(
+                                accept_compression_encodings,
+                                send_compression_encodings,
+                            )
+                            .apply_max_message_size_config(
+                                max_decoding_message_size,
+                                max_encoding_message_size,
+                            );
+                        let res = grpc.unary(crate::unary::method(method), req).await;
+                        Ok(res)
+                    };
+                    Box::pin(fut)
+                }
+                "/cupo.v1.PeopleService/GetFeeds" => {
+                    #[allow(non_camel_case_types)]
+                    struct GetFeedsSvc<T: PeopleService>(pub Arc<T>);
+                    impl<
+                        T: PeopleService,
+                    > tonic::server::UnaryService<super::GetFeedsRequest>
+                    for GetFeedsSvc<T> {
+                        type Response = super::GetFeedsResponse;
+                        type Future = BoxFuture<
+                            tonic::Response<Self::Response>,
+                            tonic::Status,
+                        >;
+                        fn call(
+                            &mut self,
+                            request: tonic::Request<super::GetFeedsRequest>,
+                        ) -> Self::Future {
+                            let inner = Arc::clone(&self.0);
+                            let fut = async move {
+                                <T as PeopleService>::get_feeds(&inner, request).await
+                            };
+                            Box::pin(fut)
+                        }
+                    }
+                    let accept_compression_encodings = self.accept_compression_encodings;
+                    let send_compression_encodings = self.send_compression_encodings;
+                    let max_decoding_message_size = self.max_decoding_message_size;
+                    let max_encoding_message_size = self.max_encoding_message_size;
+                    let inner = self.inner.clone();
+                    let fut = async move {
+                        let method = GetFeedsSvc(inner);
+                        let codec = crate::unary::RawCodec;
+                        let mut grpc = tonic::server::Grpc::new(codec)
+                            .apply_compression_config(
+                                accept_compression_encodings,
+                                send_compression_encodings,
+                            )
+                            .apply_max_message_size_config(
+                                max_decoding_message_size,
+                                max_encoding_message_size,
+                            );
+                        let res = grpc.unary(crate::unary::method(method), req).await;
+                        Ok(res)
+                    };
+                    Box::pin(fut)
+                }
+                "/cupo.v1.PeopleService/ChangeCredential" => {
+                    #[allow(non_camel_case_types)]
+                    struct ChangeCredentialSvc<T: PeopleService>(pub Arc<T>);
+                    impl<
+                        T: PeopleService,
+                    > tonic::server::UnaryService<super::ChangeCredentialRequest>
+                    for ChangeCredentialSvc<T> {
+                        type Response = super::ChangeCredentialResponse;
+                        type Future = BoxFuture<
+                            tonic::Response<Self::Response>,
+                            tonic::Status,
+                        >;
+                        fn call(
+                            &mut self,
+                            request: tonic::Request<super::ChangeCredentialRequest>,
+                        ) -> Self::Future {
+                            let inner = Arc::clone(&self.0);
+                            let fut = async move {
+                                <T as PeopleService>::change_credential(&inner, request)
+                                    .await
+                            };
+                            Box::pin(fut)
+                        }
+                    }
+                    let accept_compression_encodings = self.accept_compression_encodings;
+                    let send_compression_encodings = self.send_compression_encodings;
+                    let max_decoding_message_size = self.max_decoding_message_size;
+                    let max_encoding_message_size = self.max_encoding_message_size;
+                    let inner = self.inner.clone();
+                    let fut = async move {
+                        let method = ChangeCredentialSvc(inner);
+                        let codec = crate::unary::RawCodec;
+                        let mut grpc = tonic::server::Grpc::new(codec)
+                            .apply_compression_config(
+                                accept_compression_encodings,
+                                send_compression_encodings,
+                            )
+                            .apply_max_message_size_config(
+                                max_decoding_message_size,
+                                max_encoding_message_size,
+                            );
+                        let res = grpc.unary(crate::unary::method(method), req).await;
+                        Ok(res)
+                    };
+                    Box::pin(fut)
+                }
+                "/cupo.v1.PeopleService/ListVoidCredentials" => {
+                    #[allow(non_camel_case_types)]
+                    struct ListVoidCredentialsSvc<T: PeopleService>(pub Arc<T>);
+                    impl<
+                        T: PeopleService,
+                    > tonic::server::UnaryService<super::ListVoidCredentialsRequest>
+                    for ListVoidCredentialsSvc<T> {
+                        type Response = super::ListVoidCredentialsResponse;
+                        type Future = BoxFuture<
+                            tonic::Response<Self::Response>,
+                            tonic::Status,
+                        >;
+                        fn call(
+                            &mut self,
+                            request: tonic::Request<super::ListVoidCredentialsRequest>,
+                        ) -> Self::Future {
+                            let inner = Arc::clone(&self.0);
+                            let fut = async move {
+                                <T as PeopleService>::list_void_credentials(&inner, request)
+                                    .await
+                            };
+                            Box::pin(fut)
+                        }
+                    }
+                    let accept_compression_encodings = self.accept_compression_encodings;
+                    let send_compression_encodings = self.send_compression_encodings;
+                    let max_decoding_message_size = self.max_decoding_message_size;
+                    let max_encoding_message_size = self.max_encoding_message_size;
+                    let inner = self.inner.clone();
+                    let fut = async move {
+                        let method = ListVoidCredentialsSvc(inner);
+                        let codec = crate::unary::RawCodec;
+                        let mut grpc = tonic::server::Grpc::new(codec)
+                            .apply_compression_config(
+                                accept_compression_encodings,
+                                send_compression_encodings,
+                            )
+                            .apply_max_message_size_config(
+                                max_decoding_message_size,
+                                max_encoding_message_size,
+                            );
+                        let res = grpc.unary(crate::unary::method(method), req).await;
+                        Ok(res)
+                    };
+                    Box::pin(fut)
+                }
+                "/cupo.v1.PeopleService/Verify" => {
+                    #[allow(non_camel_case_types)]
+                    struct VerifySvc<T: PeopleService>(pub Arc<T>);
+                    impl<
+                        T: PeopleService,
+                    > tonic::server::UnaryService<super::VerifyRequest>
+                    for VerifySvc<T> {
+                        type Response = super::VerifyResponse;
+                        type Future = BoxFuture<
+                            tonic::Response<Self::Response>,
+                            tonic::Status,
+                        >;
+                        fn call(
+                            &mut self,
+                            request: tonic::Request<super::VerifyRequest>,
+                        ) -> Self::Future {
+                            let inner = Arc::clone(&self.0);
+                            let fut = async move {
+                                <T as PeopleService>::verify(&inner, request).await
+                            };
+                            Box::pin(fut)
+                        }
+                    }
+                    let accept_compression_encodings = self.accept_compression_encodings;
+                    let send_compression_encodings = self.send_compression_encodings;
+                    let max_decoding_message_size = self.max_decoding_message_size;
+                    let max_encoding_message_size = self.max_encoding_message_size;
+                    let inner = self.inner.clone();
+                    let fut = async move {
+                        let method = VerifySvc(inner);
+                        let codec = crate::unary::RawCodec;
+                        let mut grpc = tonic::server::Grpc::new(codec)
+                            .apply_compression_config(
+                                accept_compression_encodings,
+                                send_compression_encodings,
+                            )
+                            .apply_max_message_size_config(
+                                max_decoding_message_size,
+                                max_encoding_message_size,
+                            );
+                        let res = grpc.unary(crate::unary::method(method), req).await;
+                        Ok(res)
+                    };
+                    Box::pin(fut)
+                }
+                "/cupo.v1.PeopleService/VerifyMany" => {
+                    #[allow(non_camel_case_types)]
+                    struct VerifyManySvc<T: PeopleService>(pub Arc<T>);
+                    impl<
+                        T: PeopleService,
+                    > tonic::server::UnaryService<super::VerifyManyRequest>
+                    for VerifyManySvc<T> {
+                        type Response = super::VerifyManyResponse;
+                        type Future = BoxFuture<
+                            tonic::Response<Self::Response>,
+                            tonic::Status,
+                        >;
+                        fn call(
+                            &mut self,
+                            request: tonic::Request<super::VerifyManyRequest>,
+                        ) -> Self::Future {
+                            let inner = Arc::clone(&self.0);
+                            let fut = async move {
+                                <T as PeopleService>::verify_many(&inner, request).await
+                            };
+                            Box::pin(fut)
+                        }
+                    }
+                    let accept_compression_encodings = self.accept_compression_encodings;
+                    let send_compression_encodings = self.send_compression_encodings;
+                    let max_decoding_message_size = self.max_decoding_message_size;
+                    let max_encoding_message_size = self.max_encoding_message_size;
+                    let inner = self.inner.clone();
+                    let fut = async move {
+                        let method = VerifyManySvc(inner);
+                        let codec = crate::unary::RawCodec;
+                        let mut grpc = tonic::server::Grpc::new(codec)
+                            .apply_compression_config(
+                                accept_compression_encodings,
+                                send_compression_encodings,
+                            )
+                            .apply_max_message_size_config(
+                                max_decoding_message_size,
+                                max_encoding_message_size,
+                            );
+                        let res = grpc.unary(crate::unary::method(method), req).await;
+                        Ok(res)
+                    };
+                    Box::pin(fut)
+                }
+                _ => {
+                    Box::pin(async move {
+                        let mut response = http::Response::new(
+                            tonic::body::Body::default(),
+                        );
+                        let headers = response.headers_mut();
+                        headers
+                            .insert(
+                                tonic::Status::GRPC_STATUS,
+                                (tonic::Code::Unimplemented as i32).into(),
+                            );
+                        headers
+                            .insert(
+                                http::header::CONTENT_TYPE,
+                                tonic::metadata::GRPC_CONTENT_TYPE,
+                            );
+                        Ok(response)
+                    })
+                }
+            }
+        }
+    }
+    impl<T> Clone for PeopleServiceServer<T> {
+        fn clone(&self) -> Self {
+            let inner = self.inner.clone();
+            Self {
+                inner,
+                accept_compression_encodings: self.accept_compression_encodings,
+                send_compression_encodings: self.send_compression_encodings,
+                max_decoding_message_size: self.max_decoding_message_size,
+                max_encoding_message_size: self.max_encoding_message_size,
+            }
+        }
+    }
+    /// Generated gRPC service name
+    pub const SERVICE_NAME: &str = "cupo.v1.PeopleService";
+    impl<T> tonic::server::NamedService for PeopleServiceServer<T> {
+        const NAME: &'static str = SERVICE_NAME;
+    }
+}
+#[derive(Clone, PartialEq, ::prost::Message)]
+pub struct ImportAppointmentsRequest {
+    #[prost(string, tag = "1")]
+    pub parent: ::prost::alloc::string::String,
+    #[prost(message, repeated, tag = "2")]
+    pub rows: ::prost::alloc::vec::Vec<AppointmentRow>,
+    #[prost(bool, tag = "3")]
+    pub preview: bool,
+    #[prost(bool, tag = "4")]
+    pub notify: bool,
+    #[prost(uint32, optional, tag = "13")]
+    pub policy_version: ::core::option::Option<u32>,
+    #[prost(message, optional, tag = "14")]
+    pub author: ::core::option::Option<Author>,
+    #[prost(string, tag = "15")]
+    pub request_id: ::prost::alloc::string::String,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct AppointmentRow {
+    #[prost(message, optional, tag = "1")]
+    pub start_time: ::core::option::Option<::prost_types::Timestamp>,
+    #[prost(string, tag = "2")]
+    pub service: ::prost::alloc::string::String,
+    #[prost(uint32, tag = "3")]
+    pub practitioner: u32,
+    #[prost(string, tag = "4")]
+    pub curp: ::prost::alloc::string::String,
+    #[prost(message, optional, tag = "5")]
+    pub details: ::core::option::Option<PersonDetails>,
+    #[prost(string, tag = "6")]
+    pub reason: ::prost::alloc::string::String,
+    #[prost(bool, tag = "7")]
+    pub consented: bool,
+}
+#[derive(Clone, PartialEq, ::prost::Message)]
+pub struct ImportAppointmentsResponse {
+    #[prost(message, repeated, tag = "1")]
+    pub results: ::prost::alloc::vec::Vec<AppointmentRowResult>,
+    #[prost(uint32, tag = "2")]
+    pub import_number: u32,
+    #[prost(uint64, tag = "3")]
+    pub revision: u64,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct AppointmentRowResult {
+    #[prost(enumeration = "RowVerdict", tag = "1")]
+    pub verdict: i32,
+    #[prost(string, tag = "2")]
+    pub booking: ::prost::alloc::string::String,
+    #[prost(string, repeated, tag = "3")]
+    pub remarks: ::prost::alloc::vec::Vec<::prost::alloc::string::String>,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct GetAppointmentImportsRequest {
+    #[prost(string, tag = "1")]
+    pub parent: ::prost::alloc::string::String,
+    #[prost(message, optional, tag = "2")]
+    pub consistency: ::core::option::Option<Consistency>,
+}
+#[derive(Clone, PartialEq, ::prost::Message)]
+pub struct GetAppointmentImportsResponse {
+    #[prost(message, repeated, tag = "1")]
+    pub imports: ::prost::alloc::vec::Vec<AppointmentImport>,
+    #[prost(uint64, tag = "2")]
+    pub revision: u64,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct AppointmentImport {
+    #[prost(uint32, tag = "1")]
+    pub import_number: u32,
+    #[prost(message, optional, tag = "2")]
+    pub create_time: ::core::option::Option<::prost_types::Timestamp>,
+    #[prost(string, tag = "3")]
+    pub time_zone: ::prost::alloc::string::String,
+    #[prost(uint32, tag = "4")]
+    pub appointments: u32,
+    #[prost(bool, tag = "5")]
+    pub notify: bool,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct UndoAppointmentImportRequest {
+    #[prost(string, tag = "1")]
+    pub parent: ::prost::alloc::string::String,
+    #[prost(uint32, tag = "2")]
+    pub import_number: u32,
+    #[prost(uint32, optional, tag = "13")]
+    pub policy_version: ::core::option::Option<u32>,
+    #[prost(message, optional, tag = "14")]
+    pub author: ::core::option::Option<Author>,
+    #[prost(string, tag = "15")]
+    pub request_id: ::prost::alloc::string::String,
+}
+#[derive(Clone, Copy, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct UndoAppointmentImportResponse {
+    #[prost(uint32, tag = "1")]
+    pub cancelled: u32,
+    #[prost(uint64, tag = "2")]
+    pub revision: u64,
+}
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, PartialOrd, Ord, ::prost::Enumeration)]
+#[repr(i32)]
+pub enum RowVerdict {
+    Unspecified = 0,
+    Booked = 1,
+    Existing = 2,
+    Skipped = 3,
+    Conflict = 4,
+    Rejected = 5,
+}
+impl RowVerdict {
+    /// String value of the enum field names used in the ProtoBuf definition.
+    ///
+    /// The values are not transformed in any way and thus are considered stable
+    /// (if the ProtoBuf definition does not change) and safe for programmatic use.
+    pub fn as_str_name(&self) -> &'static str {
+        match self {
+            Self::Unspecified => "ROW_VERDICT_UNSPECIFIED",
+            Self::Booked => "ROW_VERDICT_BOOKED",
+            Self::Existing => "ROW_VERDICT_EXISTING",
+            Self::Skipped => "ROW_VERDICT_SKIPPED",
+            Self::Conflict => "ROW_VERDICT_CONFLICT",
+            Self::Rejected => "ROW_VERDICT_REJECTED",
+        }
+    }
+    /// Creates an enum from field names used in the ProtoBuf definition.
+    pub fn from_str_name(value: &str) -> ::core::option::Option<Self> {
+        match value {
+            "ROW_VERDICT_UNSPECIFIED" => Some(Self::Unspecified),
+            "ROW_VERDICT_BOOKED" => Some(Self::Booked),
+            "ROW_VERDICT_EXISTING" => Some(Self::Existing),
+            "ROW_VERDICT_SKIPPED" => Some(Self::Skipped),
+            "ROW_VERDICT_CONFLICT" => Some(Self::Conflict),
+            "ROW_VERDICT_REJECTED" => Some(Self::Rejected),
+            _ => None,
+        }
+    }
+}
 #[derive(Clone, PartialEq, ::prost::Message)]
 pub struct FacilitySummary {
     #[prost(string, tag = "1")]
@@ -12321,1726 +14178,6 @@ pub mod backup_service_server {
     }
 }
 #[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
-pub struct RegisterPersonRequest {
-    #[prost(message, optional, tag = "1")]
-    pub person: ::core::option::Option<PersonReference>,
-    #[prost(uint32, optional, tag = "13")]
-    pub policy_version: ::core::option::Option<u32>,
-    #[prost(message, optional, tag = "14")]
-    pub author: ::core::option::Option<Author>,
-    #[prost(string, tag = "15")]
-    pub request_id: ::prost::alloc::string::String,
-}
-#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
-pub struct PersonResponse {
-    #[prost(bytes = "bytes", tag = "1")]
-    pub number: ::prost::bytes::Bytes,
-    #[prost(uint64, tag = "2")]
-    pub revision: u64,
-    #[prost(string, repeated, tag = "3")]
-    pub restored_bookings: ::prost::alloc::vec::Vec<::prost::alloc::string::String>,
-    #[prost(string, repeated, tag = "4")]
-    pub not_restored: ::prost::alloc::vec::Vec<::prost::alloc::string::String>,
-    #[prost(uint32, optional, tag = "10")]
-    pub age_years: ::core::option::Option<u32>,
-    #[prost(enumeration = "Sex", tag = "11")]
-    pub sex: i32,
-    #[prost(bool, tag = "12")]
-    pub unconfirmed: bool,
-}
-#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
-pub struct LinkPersonRequest {
-    #[prost(message, optional, tag = "1")]
-    pub person: ::core::option::Option<PersonReference>,
-    #[prost(message, optional, tag = "2")]
-    pub identifier: ::core::option::Option<PersonReference>,
-    #[prost(uint32, optional, tag = "13")]
-    pub policy_version: ::core::option::Option<u32>,
-    #[prost(message, optional, tag = "14")]
-    pub author: ::core::option::Option<Author>,
-    #[prost(string, tag = "15")]
-    pub request_id: ::prost::alloc::string::String,
-}
-#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
-pub struct UnlinkPersonRequest {
-    #[prost(message, optional, tag = "1")]
-    pub person: ::core::option::Option<PersonReference>,
-    #[prost(message, optional, tag = "2")]
-    pub identifier: ::core::option::Option<PersonReference>,
-    #[prost(uint32, optional, tag = "13")]
-    pub policy_version: ::core::option::Option<u32>,
-    #[prost(message, optional, tag = "14")]
-    pub author: ::core::option::Option<Author>,
-    #[prost(string, tag = "15")]
-    pub request_id: ::prost::alloc::string::String,
-}
-#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
-pub struct MergePersonsRequest {
-    #[prost(message, optional, tag = "1")]
-    pub duplicate: ::core::option::Option<PersonReference>,
-    #[prost(message, optional, tag = "2")]
-    pub into: ::core::option::Option<PersonReference>,
-    #[prost(bool, optional, tag = "3")]
-    pub death_confirmed: ::core::option::Option<bool>,
-    #[prost(uint32, optional, tag = "13")]
-    pub policy_version: ::core::option::Option<u32>,
-    #[prost(message, optional, tag = "14")]
-    pub author: ::core::option::Option<Author>,
-    #[prost(string, tag = "15")]
-    pub request_id: ::prost::alloc::string::String,
-}
-#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
-pub struct ErasePersonRequest {
-    #[prost(message, optional, tag = "1")]
-    pub person: ::core::option::Option<PersonReference>,
-    #[prost(uint32, optional, tag = "13")]
-    pub policy_version: ::core::option::Option<u32>,
-    #[prost(message, optional, tag = "14")]
-    pub author: ::core::option::Option<Author>,
-    #[prost(string, tag = "15")]
-    pub request_id: ::prost::alloc::string::String,
-}
-#[derive(Clone, Copy, PartialEq, Eq, Hash, ::prost::Message)]
-pub struct ErasePersonResponse {
-    #[prost(uint64, tag = "1")]
-    pub revision: u64,
-}
-#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
-pub struct RecordDeathRequest {
-    #[prost(message, optional, tag = "1")]
-    pub person: ::core::option::Option<PersonReference>,
-    #[prost(string, tag = "2")]
-    pub mistake: ::prost::alloc::string::String,
-    #[prost(bool, optional, tag = "3")]
-    pub death_confirmed: ::core::option::Option<bool>,
-    #[prost(uint32, optional, tag = "13")]
-    pub policy_version: ::core::option::Option<u32>,
-    #[prost(message, optional, tag = "14")]
-    pub author: ::core::option::Option<Author>,
-    #[prost(string, tag = "15")]
-    pub request_id: ::prost::alloc::string::String,
-}
-#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
-pub struct AddRepresentativeRequest {
-    #[prost(message, optional, tag = "1")]
-    pub person: ::core::option::Option<PersonReference>,
-    #[prost(message, optional, tag = "2")]
-    pub representative: ::core::option::Option<PersonReference>,
-    #[prost(enumeration = "RepresentationKind", tag = "3")]
-    pub kind: i32,
-    #[prost(string, tag = "4")]
-    pub until_date: ::prost::alloc::string::String,
-    #[prost(uint32, optional, tag = "13")]
-    pub policy_version: ::core::option::Option<u32>,
-    #[prost(message, optional, tag = "14")]
-    pub author: ::core::option::Option<Author>,
-    #[prost(string, tag = "15")]
-    pub request_id: ::prost::alloc::string::String,
-}
-#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
-pub struct RemoveRepresentativeRequest {
-    #[prost(message, optional, tag = "1")]
-    pub person: ::core::option::Option<PersonReference>,
-    #[prost(message, optional, tag = "2")]
-    pub representative: ::core::option::Option<PersonReference>,
-    #[prost(uint32, optional, tag = "13")]
-    pub policy_version: ::core::option::Option<u32>,
-    #[prost(message, optional, tag = "14")]
-    pub author: ::core::option::Option<Author>,
-    #[prost(string, tag = "15")]
-    pub request_id: ::prost::alloc::string::String,
-}
-#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
-pub struct GetPersonRequest {
-    #[prost(message, optional, tag = "1")]
-    pub person: ::core::option::Option<PersonReference>,
-    #[prost(string, tag = "12")]
-    pub institution_code: ::prost::alloc::string::String,
-    #[prost(message, optional, tag = "14")]
-    pub author: ::core::option::Option<Author>,
-}
-#[derive(Clone, PartialEq, ::prost::Message)]
-pub struct GetPersonResponse {
-    #[prost(message, optional, tag = "1")]
-    pub person: ::core::option::Option<Person>,
-    #[prost(uint64, tag = "2")]
-    pub revision: u64,
-}
-#[derive(Clone, PartialEq, ::prost::Message)]
-pub struct FeedAffiliationsRequest {
-    #[prost(string, tag = "1")]
-    pub institution_code: ::prost::alloc::string::String,
-    #[prost(uint64, tag = "2")]
-    pub sequence: u64,
-    #[prost(message, repeated, tag = "3")]
-    pub lines: ::prost::alloc::vec::Vec<AffiliationLine>,
-    #[prost(uint32, optional, tag = "13")]
-    pub policy_version: ::core::option::Option<u32>,
-    #[prost(message, optional, tag = "14")]
-    pub author: ::core::option::Option<Author>,
-    #[prost(string, tag = "15")]
-    pub request_id: ::prost::alloc::string::String,
-}
-#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
-pub struct AffiliationLine {
-    #[prost(message, optional, tag = "1")]
-    pub person: ::core::option::Option<PersonReference>,
-    #[prost(enumeration = "Coverage", tag = "2")]
-    pub coverage: i32,
-    #[prost(string, tag = "3")]
-    pub from_date: ::prost::alloc::string::String,
-    #[prost(string, tag = "4")]
-    pub until_date: ::prost::alloc::string::String,
-    #[prost(message, optional, tag = "5")]
-    pub details: ::core::option::Option<PersonDetails>,
-}
-#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
-pub struct PersonDetails {
-    #[prost(string, tag = "1")]
-    pub full_name: ::prost::alloc::string::String,
-    #[prost(string, tag = "2")]
-    pub birth_date: ::prost::alloc::string::String,
-    #[prost(enumeration = "Sex", tag = "3")]
-    pub sex: i32,
-    #[prost(string, tag = "4")]
-    pub phone: ::prost::alloc::string::String,
-    #[prost(string, tag = "5")]
-    pub email: ::prost::alloc::string::String,
-    #[prost(string, tag = "6")]
-    pub language: ::prost::alloc::string::String,
-    #[prost(string, tag = "7")]
-    pub home_facility: ::prost::alloc::string::String,
-    #[prost(string, tag = "8")]
-    pub postcode: ::prost::alloc::string::String,
-    #[prost(bool, tag = "9")]
-    pub phone_verified: bool,
-    #[prost(bool, tag = "20")]
-    pub sign_in_limited: bool,
-}
-#[derive(Clone, Copy, PartialEq, Eq, Hash, ::prost::Message)]
-pub struct FeedAffiliationsResponse {
-    #[prost(uint32, tag = "1")]
-    pub changed: u32,
-    #[prost(uint32, tag = "2")]
-    pub unknown: u32,
-    #[prost(uint64, optional, tag = "3")]
-    pub newest_sequence: ::core::option::Option<u64>,
-    #[prost(uint64, tag = "4")]
-    pub revision: u64,
-    #[prost(uint32, tag = "5")]
-    pub details_stored: u32,
-    #[prost(uint32, tag = "6")]
-    pub details_skipped: u32,
-}
-#[derive(Clone, Copy, PartialEq, Eq, Hash, ::prost::Message)]
-pub struct GetFeedsRequest {
-    #[prost(message, optional, tag = "1")]
-    pub consistency: ::core::option::Option<Consistency>,
-}
-#[derive(Clone, PartialEq, ::prost::Message)]
-pub struct GetFeedsResponse {
-    #[prost(message, repeated, tag = "1")]
-    pub feeds: ::prost::alloc::vec::Vec<Feed>,
-    #[prost(uint64, tag = "2")]
-    pub revision: u64,
-}
-#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
-pub struct Feed {
-    #[prost(string, tag = "1")]
-    pub institution_code: ::prost::alloc::string::String,
-    #[prost(uint64, tag = "2")]
-    pub sequence: u64,
-    #[prost(uint64, tag = "3")]
-    pub age_seconds: u64,
-    #[prost(uint64, tag = "4")]
-    pub changed: u64,
-}
-#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
-pub struct ChangeCredentialRequest {
-    #[prost(message, optional, tag = "1")]
-    pub person: ::core::option::Option<PersonReference>,
-    #[prost(enumeration = "change_credential_request::Change", tag = "2")]
-    pub change: i32,
-    #[prost(uint32, tag = "3")]
-    pub birth_year: u32,
-    #[prost(uint32, optional, tag = "13")]
-    pub policy_version: ::core::option::Option<u32>,
-    #[prost(message, optional, tag = "14")]
-    pub author: ::core::option::Option<Author>,
-    #[prost(string, tag = "15")]
-    pub request_id: ::prost::alloc::string::String,
-}
-/// Nested message and enum types in `ChangeCredentialRequest`.
-pub mod change_credential_request {
-    #[derive(
-        Clone,
-        Copy,
-        Debug,
-        PartialEq,
-        Eq,
-        Hash,
-        PartialOrd,
-        Ord,
-        ::prost::Enumeration
-    )]
-    #[repr(i32)]
-    pub enum Change {
-        Unspecified = 0,
-        Issue = 1,
-        Renew = 2,
-        Replace = 3,
-        Suspend = 4,
-        Reinstate = 5,
-        Revoke = 6,
-    }
-    impl Change {
-        /// String value of the enum field names used in the ProtoBuf definition.
-        ///
-        /// The values are not transformed in any way and thus are considered stable
-        /// (if the ProtoBuf definition does not change) and safe for programmatic use.
-        pub fn as_str_name(&self) -> &'static str {
-            match self {
-                Self::Unspecified => "CHANGE_UNSPECIFIED",
-                Self::Issue => "CHANGE_ISSUE",
-                Self::Renew => "CHANGE_RENEW",
-                Self::Replace => "CHANGE_REPLACE",
-                Self::Suspend => "CHANGE_SUSPEND",
-                Self::Reinstate => "CHANGE_REINSTATE",
-                Self::Revoke => "CHANGE_REVOKE",
-            }
-        }
-        /// Creates an enum from field names used in the ProtoBuf definition.
-        pub fn from_str_name(value: &str) -> ::core::option::Option<Self> {
-            match value {
-                "CHANGE_UNSPECIFIED" => Some(Self::Unspecified),
-                "CHANGE_ISSUE" => Some(Self::Issue),
-                "CHANGE_RENEW" => Some(Self::Renew),
-                "CHANGE_REPLACE" => Some(Self::Replace),
-                "CHANGE_SUSPEND" => Some(Self::Suspend),
-                "CHANGE_REINSTATE" => Some(Self::Reinstate),
-                "CHANGE_REVOKE" => Some(Self::Revoke),
-                _ => None,
-            }
-        }
-    }
-}
-#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
-pub struct ChangeCredentialResponse {
-    #[prost(bytes = "bytes", tag = "1")]
-    pub number: ::prost::bytes::Bytes,
-    #[prost(message, optional, tag = "2")]
-    pub credential: ::core::option::Option<Credential>,
-    #[prost(uint64, tag = "3")]
-    pub revision: u64,
-}
-#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
-pub struct ListVoidCredentialsRequest {
-    #[prost(int32, tag = "1")]
-    pub page_size: i32,
-    #[prost(string, tag = "2")]
-    pub page_token: ::prost::alloc::string::String,
-}
-#[derive(Clone, PartialEq, ::prost::Message)]
-pub struct ListVoidCredentialsResponse {
-    #[prost(message, repeated, tag = "1")]
-    pub credentials: ::prost::alloc::vec::Vec<VoidCredential>,
-    #[prost(string, tag = "2")]
-    pub next_page_token: ::prost::alloc::string::String,
-    #[prost(uint64, tag = "3")]
-    pub revision: u64,
-}
-#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
-pub struct VoidCredential {
-    #[prost(bytes = "bytes", tag = "1")]
-    pub number: ::prost::bytes::Bytes,
-    #[prost(uint32, tag = "2")]
-    pub generation: u32,
-    #[prost(string, tag = "3")]
-    pub until_date: ::prost::alloc::string::String,
-}
-#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
-pub struct VerifyRequest {
-    #[prost(message, optional, tag = "1")]
-    pub person: ::core::option::Option<PersonReference>,
-    #[prost(string, tag = "2")]
-    pub institution_code: ::prost::alloc::string::String,
-    #[prost(enumeration = "Purpose", tag = "3")]
-    pub purpose: i32,
-    #[prost(uint32, tag = "4")]
-    pub generation: u32,
-    #[prost(message, optional, tag = "5")]
-    pub consistency: ::core::option::Option<Consistency>,
-    #[prost(message, optional, tag = "14")]
-    pub author: ::core::option::Option<Author>,
-}
-#[derive(Clone, PartialEq, ::prost::Message)]
-pub struct VerifyResponse {
-    #[prost(enumeration = "Standing", tag = "1")]
-    pub standing: i32,
-    #[prost(bool, tag = "2")]
-    pub permitted: bool,
-    #[prost(message, optional, tag = "3")]
-    pub basis: ::core::option::Option<Basis>,
-    #[prost(string, tag = "4")]
-    pub since_date: ::prost::alloc::string::String,
-    #[prost(enumeration = "ErrorReason", tag = "5")]
-    pub reason: i32,
-    #[prost(btree_map = "string, string", tag = "6")]
-    pub metadata: ::prost::alloc::collections::BTreeMap<
-        ::prost::alloc::string::String,
-        ::prost::alloc::string::String,
-    >,
-    #[prost(enumeration = "CredentialStatus", tag = "7")]
-    pub credential: i32,
-    #[prost(bool, tag = "8")]
-    pub credential_good: bool,
-    #[prost(string, repeated, tag = "9")]
-    pub institution_codes: ::prost::alloc::vec::Vec<::prost::alloc::string::String>,
-    #[prost(bytes = "bytes", tag = "10")]
-    pub number: ::prost::bytes::Bytes,
-    #[prost(uint64, tag = "11")]
-    pub revision: u64,
-    #[prost(uint64, tag = "12")]
-    pub staleness_milliseconds: u64,
-    #[prost(enumeration = "Coverage", tag = "13")]
-    pub coverage: i32,
-}
-#[derive(Clone, PartialEq, ::prost::Message)]
-pub struct VerifyManyRequest {
-    #[prost(message, repeated, tag = "1")]
-    pub requests: ::prost::alloc::vec::Vec<VerifyRequest>,
-    #[prost(message, optional, tag = "2")]
-    pub consistency: ::core::option::Option<Consistency>,
-}
-#[derive(Clone, PartialEq, ::prost::Message)]
-pub struct VerifyManyResponse {
-    #[prost(message, repeated, tag = "1")]
-    pub responses: ::prost::alloc::vec::Vec<VerifyResponse>,
-    #[prost(uint64, tag = "2")]
-    pub revision: u64,
-}
-/// Generated client implementations.
-pub mod people_service_client {
-    #![allow(
-        unused_variables,
-        dead_code,
-        missing_docs,
-        clippy::wildcard_imports,
-        clippy::let_unit_value,
-    )]
-    use tonic::codegen::*;
-    use tonic::codegen::http::Uri;
-    #[derive(Debug, Clone)]
-    pub struct PeopleServiceClient<T> {
-        inner: tonic::client::Grpc<T>,
-    }
-    impl PeopleServiceClient<tonic::transport::Channel> {
-        /// Attempt to create a new client by connecting to a given endpoint.
-        pub async fn connect<D>(dst: D) -> Result<Self, tonic::transport::Error>
-        where
-            D: TryInto<tonic::transport::Endpoint>,
-            D::Error: Into<StdError>,
-        {
-            let conn = tonic::transport::Endpoint::new(dst)?.connect().await?;
-            Ok(Self::new(conn))
-        }
-    }
-    impl<T> PeopleServiceClient<T>
-    where
-        T: tonic::client::GrpcService<tonic::body::Body>,
-        T::Error: Into<StdError>,
-        T::ResponseBody: Body<Data = Bytes> + std::marker::Send + 'static,
-        <T::ResponseBody as Body>::Error: Into<StdError> + std::marker::Send,
-    {
-        pub fn new(inner: T) -> Self {
-            let inner = tonic::client::Grpc::new(inner);
-            Self { inner }
-        }
-        pub fn with_origin(inner: T, origin: Uri) -> Self {
-            let inner = tonic::client::Grpc::with_origin(inner, origin);
-            Self { inner }
-        }
-        pub fn with_interceptor<F>(
-            inner: T,
-            interceptor: F,
-        ) -> PeopleServiceClient<InterceptedService<T, F>>
-        where
-            F: tonic::service::Interceptor,
-            T::ResponseBody: Default,
-            T: tonic::codegen::Service<
-                http::Request<tonic::body::Body>,
-                Response = http::Response<
-                    <T as tonic::client::GrpcService<tonic::body::Body>>::ResponseBody,
-                >,
-            >,
-            <T as tonic::codegen::Service<
-                http::Request<tonic::body::Body>,
-            >>::Error: Into<StdError> + std::marker::Send + std::marker::Sync,
-        {
-            PeopleServiceClient::new(InterceptedService::new(inner, interceptor))
-        }
-        /// Compress requests with the given encoding.
-        ///
-        /// This requires the server to support it otherwise it might respond with an
-        /// error.
-        #[must_use]
-        pub fn send_compressed(mut self, encoding: CompressionEncoding) -> Self {
-            self.inner = self.inner.send_compressed(encoding);
-            self
-        }
-        /// Enable decompressing responses.
-        #[must_use]
-        pub fn accept_compressed(mut self, encoding: CompressionEncoding) -> Self {
-            self.inner = self.inner.accept_compressed(encoding);
-            self
-        }
-        /// Limits the maximum size of a decoded message.
-        ///
-        /// Default: `4MB`
-        #[must_use]
-        pub fn max_decoding_message_size(mut self, limit: usize) -> Self {
-            self.inner = self.inner.max_decoding_message_size(limit);
-            self
-        }
-        /// Limits the maximum size of an encoded message.
-        ///
-        /// Default: `usize::MAX`
-        #[must_use]
-        pub fn max_encoding_message_size(mut self, limit: usize) -> Self {
-            self.inner = self.inner.max_encoding_message_size(limit);
-            self
-        }
-        pub async fn register_person(
-            &mut self,
-            request: impl tonic::IntoRequest<super::RegisterPersonRequest>,
-        ) -> std::result::Result<tonic::Response<super::PersonResponse>, tonic::Status> {
-            self.inner
-                .ready()
-                .await
-                .map_err(|e| {
-                    tonic::Status::unknown(
-                        format!("Service was not ready: {}", e.into()),
-                    )
-                })?;
-            let codec = crate::unary::RawCodec;
-            let path = http::uri::PathAndQuery::from_static(
-                "/cupo.v1.PeopleService/RegisterPerson",
-            );
-            let mut req = request.into_request();
-            req.extensions_mut()
-                .insert(GrpcMethod::new("cupo.v1.PeopleService", "RegisterPerson"));
-            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
-        }
-        pub async fn link_person(
-            &mut self,
-            request: impl tonic::IntoRequest<super::LinkPersonRequest>,
-        ) -> std::result::Result<tonic::Response<super::PersonResponse>, tonic::Status> {
-            self.inner
-                .ready()
-                .await
-                .map_err(|e| {
-                    tonic::Status::unknown(
-                        format!("Service was not ready: {}", e.into()),
-                    )
-                })?;
-            let codec = crate::unary::RawCodec;
-            let path = http::uri::PathAndQuery::from_static(
-                "/cupo.v1.PeopleService/LinkPerson",
-            );
-            let mut req = request.into_request();
-            req.extensions_mut()
-                .insert(GrpcMethod::new("cupo.v1.PeopleService", "LinkPerson"));
-            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
-        }
-        pub async fn unlink_person(
-            &mut self,
-            request: impl tonic::IntoRequest<super::UnlinkPersonRequest>,
-        ) -> std::result::Result<tonic::Response<super::PersonResponse>, tonic::Status> {
-            self.inner
-                .ready()
-                .await
-                .map_err(|e| {
-                    tonic::Status::unknown(
-                        format!("Service was not ready: {}", e.into()),
-                    )
-                })?;
-            let codec = crate::unary::RawCodec;
-            let path = http::uri::PathAndQuery::from_static(
-                "/cupo.v1.PeopleService/UnlinkPerson",
-            );
-            let mut req = request.into_request();
-            req.extensions_mut()
-                .insert(GrpcMethod::new("cupo.v1.PeopleService", "UnlinkPerson"));
-            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
-        }
-        pub async fn merge_persons(
-            &mut self,
-            request: impl tonic::IntoRequest<super::MergePersonsRequest>,
-        ) -> std::result::Result<tonic::Response<super::PersonResponse>, tonic::Status> {
-            self.inner
-                .ready()
-                .await
-                .map_err(|e| {
-                    tonic::Status::unknown(
-                        format!("Service was not ready: {}", e.into()),
-                    )
-                })?;
-            let codec = crate::unary::RawCodec;
-            let path = http::uri::PathAndQuery::from_static(
-                "/cupo.v1.PeopleService/MergePersons",
-            );
-            let mut req = request.into_request();
-            req.extensions_mut()
-                .insert(GrpcMethod::new("cupo.v1.PeopleService", "MergePersons"));
-            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
-        }
-        pub async fn erase_person(
-            &mut self,
-            request: impl tonic::IntoRequest<super::ErasePersonRequest>,
-        ) -> std::result::Result<
-            tonic::Response<super::ErasePersonResponse>,
-            tonic::Status,
-        > {
-            self.inner
-                .ready()
-                .await
-                .map_err(|e| {
-                    tonic::Status::unknown(
-                        format!("Service was not ready: {}", e.into()),
-                    )
-                })?;
-            let codec = crate::unary::RawCodec;
-            let path = http::uri::PathAndQuery::from_static(
-                "/cupo.v1.PeopleService/ErasePerson",
-            );
-            let mut req = request.into_request();
-            req.extensions_mut()
-                .insert(GrpcMethod::new("cupo.v1.PeopleService", "ErasePerson"));
-            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
-        }
-        pub async fn record_death(
-            &mut self,
-            request: impl tonic::IntoRequest<super::RecordDeathRequest>,
-        ) -> std::result::Result<tonic::Response<super::PersonResponse>, tonic::Status> {
-            self.inner
-                .ready()
-                .await
-                .map_err(|e| {
-                    tonic::Status::unknown(
-                        format!("Service was not ready: {}", e.into()),
-                    )
-                })?;
-            let codec = crate::unary::RawCodec;
-            let path = http::uri::PathAndQuery::from_static(
-                "/cupo.v1.PeopleService/RecordDeath",
-            );
-            let mut req = request.into_request();
-            req.extensions_mut()
-                .insert(GrpcMethod::new("cupo.v1.PeopleService", "RecordDeath"));
-            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
-        }
-        pub async fn add_representative(
-            &mut self,
-            request: impl tonic::IntoRequest<super::AddRepresentativeRequest>,
-        ) -> std::result::Result<tonic::Response<super::PersonResponse>, tonic::Status> {
-            self.inner
-                .ready()
-                .await
-                .map_err(|e| {
-                    tonic::Status::unknown(
-                        format!("Service was not ready: {}", e.into()),
-                    )
-                })?;
-            let codec = crate::unary::RawCodec;
-            let path = http::uri::PathAndQuery::from_static(
-                "/cupo.v1.PeopleService/AddRepresentative",
-            );
-            let mut req = request.into_request();
-            req.extensions_mut()
-                .insert(GrpcMethod::new("cupo.v1.PeopleService", "AddRepresentative"));
-            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
-        }
-        pub async fn remove_representative(
-            &mut self,
-            request: impl tonic::IntoRequest<super::RemoveRepresentativeRequest>,
-        ) -> std::result::Result<tonic::Response<super::PersonResponse>, tonic::Status> {
-            self.inner
-                .ready()
-                .await
-                .map_err(|e| {
-                    tonic::Status::unknown(
-                        format!("Service was not ready: {}", e.into()),
-                    )
-                })?;
-            let codec = crate::unary::RawCodec;
-            let path = http::uri::PathAndQuery::from_static(
-                "/cupo.v1.PeopleService/RemoveRepresentative",
-            );
-            let mut req = request.into_request();
-            req.extensions_mut()
-                .insert(
-                    GrpcMethod::new("cupo.v1.PeopleService", "RemoveRepresentative"),
-                );
-            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
-        }
-        pub async fn get_person(
-            &mut self,
-            request: impl tonic::IntoRequest<super::GetPersonRequest>,
-        ) -> std::result::Result<
-            tonic::Response<super::GetPersonResponse>,
-            tonic::Status,
-        > {
-            self.inner
-                .ready()
-                .await
-                .map_err(|e| {
-                    tonic::Status::unknown(
-                        format!("Service was not ready: {}", e.into()),
-                    )
-                })?;
-            let codec = crate::unary::RawCodec;
-            let path = http::uri::PathAndQuery::from_static(
-                "/cupo.v1.PeopleService/GetPerson",
-            );
-            let mut req = request.into_request();
-            req.extensions_mut()
-                .insert(GrpcMethod::new("cupo.v1.PeopleService", "GetPerson"));
-            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
-        }
-        pub async fn feed_affiliations(
-            &mut self,
-            request: impl tonic::IntoRequest<super::FeedAffiliationsRequest>,
-        ) -> std::result::Result<
-            tonic::Response<super::FeedAffiliationsResponse>,
-            tonic::Status,
-        > {
-            self.inner
-                .ready()
-                .await
-                .map_err(|e| {
-                    tonic::Status::unknown(
-                        format!("Service was not ready: {}", e.into()),
-                    )
-                })?;
-            let codec = crate::unary::RawCodec;
-            let path = http::uri::PathAndQuery::from_static(
-                "/cupo.v1.PeopleService/FeedAffiliations",
-            );
-            let mut req = request.into_request();
-            req.extensions_mut()
-                .insert(GrpcMethod::new("cupo.v1.PeopleService", "FeedAffiliations"));
-            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
-        }
-        pub async fn get_feeds(
-            &mut self,
-            request: impl tonic::IntoRequest<super::GetFeedsRequest>,
-        ) -> std::result::Result<
-            tonic::Response<super::GetFeedsResponse>,
-            tonic::Status,
-        > {
-            self.inner
-                .ready()
-                .await
-                .map_err(|e| {
-                    tonic::Status::unknown(
-                        format!("Service was not ready: {}", e.into()),
-                    )
-                })?;
-            let codec = crate::unary::RawCodec;
-            let path = http::uri::PathAndQuery::from_static(
-                "/cupo.v1.PeopleService/GetFeeds",
-            );
-            let mut req = request.into_request();
-            req.extensions_mut()
-                .insert(GrpcMethod::new("cupo.v1.PeopleService", "GetFeeds"));
-            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
-        }
-        pub async fn change_credential(
-            &mut self,
-            request: impl tonic::IntoRequest<super::ChangeCredentialRequest>,
-        ) -> std::result::Result<
-            tonic::Response<super::ChangeCredentialResponse>,
-            tonic::Status,
-        > {
-            self.inner
-                .ready()
-                .await
-                .map_err(|e| {
-                    tonic::Status::unknown(
-                        format!("Service was not ready: {}", e.into()),
-                    )
-                })?;
-            let codec = crate::unary::RawCodec;
-            let path = http::uri::PathAndQuery::from_static(
-                "/cupo.v1.PeopleService/ChangeCredential",
-            );
-            let mut req = request.into_request();
-            req.extensions_mut()
-                .insert(GrpcMethod::new("cupo.v1.PeopleService", "ChangeCredential"));
-            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
-        }
-        pub async fn list_void_credentials(
-            &mut self,
-            request: impl tonic::IntoRequest<super::ListVoidCredentialsRequest>,
-        ) -> std::result::Result<
-            tonic::Response<super::ListVoidCredentialsResponse>,
-            tonic::Status,
-        > {
-            self.inner
-                .ready()
-                .await
-                .map_err(|e| {
-                    tonic::Status::unknown(
-                        format!("Service was not ready: {}", e.into()),
-                    )
-                })?;
-            let codec = crate::unary::RawCodec;
-            let path = http::uri::PathAndQuery::from_static(
-                "/cupo.v1.PeopleService/ListVoidCredentials",
-            );
-            let mut req = request.into_request();
-            req.extensions_mut()
-                .insert(GrpcMethod::new("cupo.v1.PeopleService", "ListVoidCredentials"));
-            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
-        }
-        pub async fn verify(
-            &mut self,
-            request: impl tonic::IntoRequest<super::VerifyRequest>,
-        ) -> std::result::Result<tonic::Response<super::VerifyResponse>, tonic::Status> {
-            self.inner
-                .ready()
-                .await
-                .map_err(|e| {
-                    tonic::Status::unknown(
-                        format!("Service was not ready: {}", e.into()),
-                    )
-                })?;
-            let codec = crate::unary::RawCodec;
-            let path = http::uri::PathAndQuery::from_static(
-                "/cupo.v1.PeopleService/Verify",
-            );
-            let mut req = request.into_request();
-            req.extensions_mut()
-                .insert(GrpcMethod::new("cupo.v1.PeopleService", "Verify"));
-            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
-        }
-        pub async fn verify_many(
-            &mut self,
-            request: impl tonic::IntoRequest<super::VerifyManyRequest>,
-        ) -> std::result::Result<
-            tonic::Response<super::VerifyManyResponse>,
-            tonic::Status,
-        > {
-            self.inner
-                .ready()
-                .await
-                .map_err(|e| {
-                    tonic::Status::unknown(
-                        format!("Service was not ready: {}", e.into()),
-                    )
-                })?;
-            let codec = crate::unary::RawCodec;
-            let path = http::uri::PathAndQuery::from_static(
-                "/cupo.v1.PeopleService/VerifyMany",
-            );
-            let mut req = request.into_request();
-            req.extensions_mut()
-                .insert(GrpcMethod::new("cupo.v1.PeopleService", "VerifyMany"));
-            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
-        }
-    }
-}
-/// Generated server implementations.
-pub mod people_service_server {
-    #![allow(
-        unused_variables,
-        dead_code,
-        missing_docs,
-        clippy::wildcard_imports,
-        clippy::let_unit_value,
-    )]
-    use tonic::codegen::*;
-    /// Generated trait containing gRPC methods that should be implemented for use with PeopleServiceServer.
-    pub trait PeopleService: std::marker::Send + std::marker::Sync + 'static {
-        fn register_person(
-            &self,
-            request: tonic::Request<super::RegisterPersonRequest>,
-        ) -> impl Future<Output = std::result::Result<tonic::Response<super::PersonResponse>, tonic::Status>> + Send;
-        fn link_person(
-            &self,
-            request: tonic::Request<super::LinkPersonRequest>,
-        ) -> impl Future<Output = std::result::Result<tonic::Response<super::PersonResponse>, tonic::Status>> + Send;
-        fn unlink_person(
-            &self,
-            request: tonic::Request<super::UnlinkPersonRequest>,
-        ) -> impl Future<Output = std::result::Result<tonic::Response<super::PersonResponse>, tonic::Status>> + Send;
-        fn merge_persons(
-            &self,
-            request: tonic::Request<super::MergePersonsRequest>,
-        ) -> impl Future<Output = std::result::Result<tonic::Response<super::PersonResponse>, tonic::Status>> + Send;
-        fn erase_person(
-            &self,
-            request: tonic::Request<super::ErasePersonRequest>,
-        ) -> impl Future<Output = std::result::Result<
-            tonic::Response<super::ErasePersonResponse>,
-            tonic::Status,
-        >> + Send;
-        fn record_death(
-            &self,
-            request: tonic::Request<super::RecordDeathRequest>,
-        ) -> impl Future<Output = std::result::Result<tonic::Response<super::PersonResponse>, tonic::Status>> + Send;
-        fn add_representative(
-            &self,
-            request: tonic::Request<super::AddRepresentativeRequest>,
-        ) -> impl Future<Output = std::result::Result<tonic::Response<super::PersonResponse>, tonic::Status>> + Send;
-        fn remove_representative(
-            &self,
-            request: tonic::Request<super::RemoveRepresentativeRequest>,
-        ) -> impl Future<Output = std::result::Result<tonic::Response<super::PersonResponse>, tonic::Status>> + Send;
-        fn get_person(
-            &self,
-            request: tonic::Request<super::GetPersonRequest>,
-        ) -> impl Future<Output = std::result::Result<
-            tonic::Response<super::GetPersonResponse>,
-            tonic::Status,
-        >> + Send;
-        fn feed_affiliations(
-            &self,
-            request: tonic::Request<super::FeedAffiliationsRequest>,
-        ) -> impl Future<Output = std::result::Result<
-            tonic::Response<super::FeedAffiliationsResponse>,
-            tonic::Status,
-        >> + Send;
-        fn get_feeds(
-            &self,
-            request: tonic::Request<super::GetFeedsRequest>,
-        ) -> impl Future<Output = std::result::Result<
-            tonic::Response<super::GetFeedsResponse>,
-            tonic::Status,
-        >> + Send;
-        fn change_credential(
-            &self,
-            request: tonic::Request<super::ChangeCredentialRequest>,
-        ) -> impl Future<Output = std::result::Result<
-            tonic::Response<super::ChangeCredentialResponse>,
-            tonic::Status,
-        >> + Send;
-        fn list_void_credentials(
-            &self,
-            request: tonic::Request<super::ListVoidCredentialsRequest>,
-        ) -> impl Future<Output = std::result::Result<
-            tonic::Response<super::ListVoidCredentialsResponse>,
-            tonic::Status,
-        >> + Send;
-        fn verify(
-            &self,
-            request: tonic::Request<super::VerifyRequest>,
-        ) -> impl Future<Output = std::result::Result<tonic::Response<super::VerifyResponse>, tonic::Status>> + Send;
-        fn verify_many(
-            &self,
-            request: tonic::Request<super::VerifyManyRequest>,
-        ) -> impl Future<Output = std::result::Result<
-            tonic::Response<super::VerifyManyResponse>,
-            tonic::Status,
-        >> + Send;
-    }
-    #[derive(Debug)]
-    pub struct PeopleServiceServer<T> {
-        inner: Arc<T>,
-        accept_compression_encodings: EnabledCompressionEncodings,
-        send_compression_encodings: EnabledCompressionEncodings,
-        max_decoding_message_size: Option<usize>,
-        max_encoding_message_size: Option<usize>,
-    }
-    impl<T> PeopleServiceServer<T> {
-        pub fn new(inner: T) -> Self {
-            Self::from_arc(Arc::new(inner))
-        }
-        pub fn from_arc(inner: Arc<T>) -> Self {
-            Self {
-                inner,
-                accept_compression_encodings: Default::default(),
-                send_compression_encodings: Default::default(),
-                max_decoding_message_size: None,
-                max_encoding_message_size: None,
-            }
-        }
-        pub fn with_interceptor<F>(
-            inner: T,
-            interceptor: F,
-        ) -> InterceptedService<Self, F>
-        where
-            F: tonic::service::Interceptor,
-        {
-            InterceptedService::new(Self::new(inner), interceptor)
-        }
-        /// Enable decompressing requests with the given encoding.
-        #[must_use]
-        pub fn accept_compressed(mut self, encoding: CompressionEncoding) -> Self {
-            self.accept_compression_encodings.enable(encoding);
-            self
-        }
-        /// Compress responses with the given encoding, if the client supports it.
-        #[must_use]
-        pub fn send_compressed(mut self, encoding: CompressionEncoding) -> Self {
-            self.send_compression_encodings.enable(encoding);
-            self
-        }
-        /// Limits the maximum size of a decoded message.
-        ///
-        /// Default: `4MB`
-        #[must_use]
-        pub fn max_decoding_message_size(mut self, limit: usize) -> Self {
-            self.max_decoding_message_size = Some(limit);
-            self
-        }
-        /// Limits the maximum size of an encoded message.
-        ///
-        /// Default: `usize::MAX`
-        #[must_use]
-        pub fn max_encoding_message_size(mut self, limit: usize) -> Self {
-            self.max_encoding_message_size = Some(limit);
-            self
-        }
-    }
-    impl<T, B> tonic::codegen::Service<http::Request<B>> for PeopleServiceServer<T>
-    where
-        T: PeopleService,
-        B: Body + std::marker::Send + 'static,
-        B::Error: Into<StdError> + std::marker::Send + 'static,
-    {
-        type Response = http::Response<tonic::body::Body>;
-        type Error = std::convert::Infallible;
-        type Future = BoxFuture<Self::Response, Self::Error>;
-        fn poll_ready(
-            &mut self,
-            _cx: &mut Context<'_>,
-        ) -> Poll<std::result::Result<(), Self::Error>> {
-            Poll::Ready(Ok(()))
-        }
-        fn call(&mut self, req: http::Request<B>) -> Self::Future {
-            match req.uri().path() {
-                "/cupo.v1.PeopleService/RegisterPerson" => {
-                    #[allow(non_camel_case_types)]
-                    struct RegisterPersonSvc<T: PeopleService>(pub Arc<T>);
-                    impl<
-                        T: PeopleService,
-                    > tonic::server::UnaryService<super::RegisterPersonRequest>
-                    for RegisterPersonSvc<T> {
-                        type Response = super::PersonResponse;
-                        type Future = BoxFuture<
-                            tonic::Response<Self::Response>,
-                            tonic::Status,
-                        >;
-                        fn call(
-                            &mut self,
-                            request: tonic::Request<super::RegisterPersonRequest>,
-                        ) -> Self::Future {
-                            let inner = Arc::clone(&self.0);
-                            let fut = async move {
-                                <T as PeopleService>::register_person(&inner, request).await
-                            };
-                            Box::pin(fut)
-                        }
-                    }
-                    let accept_compression_encodings = self.accept_compression_encodings;
-                    let send_compression_encodings = self.send_compression_encodings;
-                    let max_decoding_message_size = self.max_decoding_message_size;
-                    let max_encoding_message_size = self.max_encoding_message_size;
-                    let inner = self.inner.clone();
-                    let fut = async move {
-                        let method = RegisterPersonSvc(inner);
-                        let codec = crate::unary::RawCodec;
-                        let mut grpc = tonic::server::Grpc::new(codec)
-                            .apply_compression_config(
-                                accept_compression_encodings,
-                                send_compression_encodings,
-                            )
-                            .apply_max_message_size_config(
-                                max_decoding_message_size,
-                                max_encoding_message_size,
-                            );
-                        let res = grpc.unary(crate::unary::method(method), req).await;
-                        Ok(res)
-                    };
-                    Box::pin(fut)
-                }
-                "/cupo.v1.PeopleService/LinkPerson" => {
-                    #[allow(non_camel_case_types)]
-                    struct LinkPersonSvc<T: PeopleService>(pub Arc<T>);
-                    impl<
-                        T: PeopleService,
-                    > tonic::server::UnaryService<super::LinkPersonRequest>
-                    for LinkPersonSvc<T> {
-                        type Response = super::PersonResponse;
-                        type Future = BoxFuture<
-                            tonic::Response<Self::Response>,
-                            tonic::Status,
-                        >;
-                        fn call(
-                            &mut self,
-                            request: tonic::Request<super::LinkPersonRequest>,
-                        ) -> Self::Future {
-                            let inner = Arc::clone(&self.0);
-                            let fut = async move {
-                                <T as PeopleService>::link_person(&inner, request).await
-                            };
-                            Box::pin(fut)
-                        }
-                    }
-                    let accept_compression_encodings = self.accept_compression_encodings;
-                    let send_compression_encodings = self.send_compression_encodings;
-                    let max_decoding_message_size = self.max_decoding_message_size;
-                    let max_encoding_message_size = self.max_encoding_message_size;
-                    let inner = self.inner.clone();
-                    let fut = async move {
-                        let method = LinkPersonSvc(inner);
-                        let codec = crate::unary::RawCodec;
-                        let mut grpc = tonic::server::Grpc::new(codec)
-                            .apply_compression_config(
-                                accept_compression_encodings,
-                                send_compression_encodings,
-                            )
-                            .apply_max_message_size_config(
-                                max_decoding_message_size,
-                                max_encoding_message_size,
-                            );
-                        let res = grpc.unary(crate::unary::method(method), req).await;
-                        Ok(res)
-                    };
-                    Box::pin(fut)
-                }
-                "/cupo.v1.PeopleService/UnlinkPerson" => {
-                    #[allow(non_camel_case_types)]
-                    struct UnlinkPersonSvc<T: PeopleService>(pub Arc<T>);
-                    impl<
-                        T: PeopleService,
-                    > tonic::server::UnaryService<super::UnlinkPersonRequest>
-                    for UnlinkPersonSvc<T> {
-                        type Response = super::PersonResponse;
-                        type Future = BoxFuture<
-                            tonic::Response<Self::Response>,
-                            tonic::Status,
-                        >;
-                        fn call(
-                            &mut self,
-                            request: tonic::Request<super::UnlinkPersonRequest>,
-                        ) -> Self::Future {
-                            let inner = Arc::clone(&self.0);
-                            let fut = async move {
-                                <T as PeopleService>::unlink_person(&inner, request).await
-                            };
-                            Box::pin(fut)
-                        }
-                    }
-                    let accept_compression_encodings = self.accept_compression_encodings;
-                    let send_compression_encodings = self.send_compression_encodings;
-                    let max_decoding_message_size = self.max_decoding_message_size;
-                    let max_encoding_message_size = self.max_encoding_message_size;
-                    let inner = self.inner.clone();
-                    let fut = async move {
-                        let method = UnlinkPersonSvc(inner);
-                        let codec = crate::unary::RawCodec;
-                        let mut grpc = tonic::server::Grpc::new(codec)
-                            .apply_compression_config(
-                                accept_compression_encodings,
-                                send_compression_encodings,
-                            )
-                            .apply_max_message_size_config(
-                                max_decoding_message_size,
-                                max_encoding_message_size,
-                            );
-                        let res = grpc.unary(crate::unary::method(method), req).await;
-                        Ok(res)
-                    };
-                    Box::pin(fut)
-                }
-                "/cupo.v1.PeopleService/MergePersons" => {
-                    #[allow(non_camel_case_types)]
-                    struct MergePersonsSvc<T: PeopleService>(pub Arc<T>);
-                    impl<
-                        T: PeopleService,
-                    > tonic::server::UnaryService<super::MergePersonsRequest>
-                    for MergePersonsSvc<T> {
-                        type Response = super::PersonResponse;
-                        type Future = BoxFuture<
-                            tonic::Response<Self::Response>,
-                            tonic::Status,
-                        >;
-                        fn call(
-                            &mut self,
-                            request: tonic::Request<super::MergePersonsRequest>,
-                        ) -> Self::Future {
-                            let inner = Arc::clone(&self.0);
-                            let fut = async move {
-                                <T as PeopleService>::merge_persons(&inner, request).await
-                            };
-                            Box::pin(fut)
-                        }
-                    }
-                    let accept_compression_encodings = self.accept_compression_encodings;
-                    let send_compression_encodings = self.send_compression_encodings;
-                    let max_decoding_message_size = self.max_decoding_message_size;
-                    let max_encoding_message_size = self.max_encoding_message_size;
-                    let inner = self.inner.clone();
-                    let fut = async move {
-                        let method = MergePersonsSvc(inner);
-                        let codec = crate::unary::RawCodec;
-                        let mut grpc = tonic::server::Grpc::new(codec)
-                            .apply_compression_config(
-                                accept_compression_encodings,
-                                send_compression_encodings,
-                            )
-                            .apply_max_message_size_config(
-                                max_decoding_message_size,
-                                max_encoding_message_size,
-                            );
-                        let res = grpc.unary(crate::unary::method(method), req).await;
-                        Ok(res)
-                    };
-                    Box::pin(fut)
-                }
-                "/cupo.v1.PeopleService/ErasePerson" => {
-                    #[allow(non_camel_case_types)]
-                    struct ErasePersonSvc<T: PeopleService>(pub Arc<T>);
-                    impl<
-                        T: PeopleService,
-                    > tonic::server::UnaryService<super::ErasePersonRequest>
-                    for ErasePersonSvc<T> {
-                        type Response = super::ErasePersonResponse;
-                        type Future = BoxFuture<
-                            tonic::Response<Self::Response>,
-                            tonic::Status,
-                        >;
-                        fn call(
-                            &mut self,
-                            request: tonic::Request<super::ErasePersonRequest>,
-                        ) -> Self::Future {
-                            let inner = Arc::clone(&self.0);
-                            let fut = async move {
-                                <T as PeopleService>::erase_person(&inner, request).await
-                            };
-                            Box::pin(fut)
-                        }
-                    }
-                    let accept_compression_encodings = self.accept_compression_encodings;
-                    let send_compression_encodings = self.send_compression_encodings;
-                    let max_decoding_message_size = self.max_decoding_message_size;
-                    let max_encoding_message_size = self.max_encoding_message_size;
-                    let inner = self.inner.clone();
-                    let fut = async move {
-                        let method = ErasePersonSvc(inner);
-                        let codec = crate::unary::RawCodec;
-                        let mut grpc = tonic::server::Grpc::new(codec)
-                            .apply_compression_config(
-                                accept_compression_encodings,
-                                send_compression_encodings,
-                            )
-                            .apply_max_message_size_config(
-                                max_decoding_message_size,
-                                max_encoding_message_size,
-                            );
-                        let res = grpc.unary(crate::unary::method(method), req).await;
-                        Ok(res)
-                    };
-                    Box::pin(fut)
-                }
-                "/cupo.v1.PeopleService/RecordDeath" => {
-                    #[allow(non_camel_case_types)]
-                    struct RecordDeathSvc<T: PeopleService>(pub Arc<T>);
-                    impl<
-                        T: PeopleService,
-                    > tonic::server::UnaryService<super::RecordDeathRequest>
-                    for RecordDeathSvc<T> {
-                        type Response = super::PersonResponse;
-                        type Future = BoxFuture<
-                            tonic::Response<Self::Response>,
-                            tonic::Status,
-                        >;
-                        fn call(
-                            &mut self,
-                            request: tonic::Request<super::RecordDeathRequest>,
-                        ) -> Self::Future {
-                            let inner = Arc::clone(&self.0);
-                            let fut = async move {
-                                <T as PeopleService>::record_death(&inner, request).await
-                            };
-                            Box::pin(fut)
-                        }
-                    }
-                    let accept_compression_encodings = self.accept_compression_encodings;
-                    let send_compression_encodings = self.send_compression_encodings;
-                    let max_decoding_message_size = self.max_decoding_message_size;
-                    let max_encoding_message_size = self.max_encoding_message_size;
-                    let inner = self.inner.clone();
-                    let fut = async move {
-                        let method = RecordDeathSvc(inner);
-                        let codec = crate::unary::RawCodec;
-                        let mut grpc = tonic::server::Grpc::new(codec)
-                            .apply_compression_config(
-                                accept_compression_encodings,
-                                send_compression_encodings,
-                            )
-                            .apply_max_message_size_config(
-                                max_decoding_message_size,
-                                max_encoding_message_size,
-                            );
-                        let res = grpc.unary(crate::unary::method(method), req).await;
-                        Ok(res)
-                    };
-                    Box::pin(fut)
-                }
-                "/cupo.v1.PeopleService/AddRepresentative" => {
-                    #[allow(non_camel_case_types)]
-                    struct AddRepresentativeSvc<T: PeopleService>(pub Arc<T>);
-                    impl<
-                        T: PeopleService,
-                    > tonic::server::UnaryService<super::AddRepresentativeRequest>
-                    for AddRepresentativeSvc<T> {
-                        type Response = super::PersonResponse;
-                        type Future = BoxFuture<
-                            tonic::Response<Self::Response>,
-                            tonic::Status,
-                        >;
-                        fn call(
-                            &mut self,
-                            request: tonic::Request<super::AddRepresentativeRequest>,
-                        ) -> Self::Future {
-                            let inner = Arc::clone(&self.0);
-                            let fut = async move {
-                                <T as PeopleService>::add_representative(&inner, request)
-                                    .await
-                            };
-                            Box::pin(fut)
-                        }
-                    }
-                    let accept_compression_encodings = self.accept_compression_encodings;
-                    let send_compression_encodings = self.send_compression_encodings;
-                    let max_decoding_message_size = self.max_decoding_message_size;
-                    let max_encoding_message_size = self.max_encoding_message_size;
-                    let inner = self.inner.clone();
-                    let fut = async move {
-                        let method = AddRepresentativeSvc(inner);
-                        let codec = crate::unary::RawCodec;
-                        let mut grpc = tonic::server::Grpc::new(codec)
-                            .apply_compression_config(
-                                accept_compression_encodings,
-                                send_compression_encodings,
-                            )
-                            .apply_max_message_size_config(
-                                max_decoding_message_size,
-                                max_encoding_message_size,
-                            );
-                        let res = grpc.unary(crate::unary::method(method), req).await;
-                        Ok(res)
-                    };
-                    Box::pin(fut)
-                }
-                "/cupo.v1.PeopleService/RemoveRepresentative" => {
-                    #[allow(non_camel_case_types)]
-                    struct RemoveRepresentativeSvc<T: PeopleService>(pub Arc<T>);
-                    impl<
-                        T: PeopleService,
-                    > tonic::server::UnaryService<super::RemoveRepresentativeRequest>
-                    for RemoveRepresentativeSvc<T> {
-                        type Response = super::PersonResponse;
-                        type Future = BoxFuture<
-                            tonic::Response<Self::Response>,
-                            tonic::Status,
-                        >;
-                        fn call(
-                            &mut self,
-                            request: tonic::Request<super::RemoveRepresentativeRequest>,
-                        ) -> Self::Future {
-                            let inner = Arc::clone(&self.0);
-                            let fut = async move {
-                                <T as PeopleService>::remove_representative(&inner, request)
-                                    .await
-                            };
-                            Box::pin(fut)
-                        }
-                    }
-                    let accept_compression_encodings = self.accept_compression_encodings;
-                    let send_compression_encodings = self.send_compression_encodings;
-                    let max_decoding_message_size = self.max_decoding_message_size;
-                    let max_encoding_message_size = self.max_encoding_message_size;
-                    let inner = self.inner.clone();
-                    let fut = async move {
-                        let method = RemoveRepresentativeSvc(inner);
-                        let codec = crate::unary::RawCodec;
-                        let mut grpc = tonic::server::Grpc::new(codec)
-                            .apply_compression_config(
-                                accept_compression_encodings,
-                                send_compression_encodings,
-                            )
-                            .apply_max_message_size_config(
-                                max_decoding_message_size,
-                                max_encoding_message_size,
-                            );
-                        let res = grpc.unary(crate::unary::method(method), req).await;
-                        Ok(res)
-                    };
-                    Box::pin(fut)
-                }
-                "/cupo.v1.PeopleService/GetPerson" => {
-                    #[allow(non_camel_case_types)]
-                    struct GetPersonSvc<T: PeopleService>(pub Arc<T>);
-                    impl<
-                        T: PeopleService,
-                    > tonic::server::UnaryService<super::GetPersonRequest>
-                    for GetPersonSvc<T> {
-                        type Response = super::GetPersonResponse;
-                        type Future = BoxFuture<
-                            tonic::Response<Self::Response>,
-                            tonic::Status,
-                        >;
-                        fn call(
-                            &mut self,
-                            request: tonic::Request<super::GetPersonRequest>,
-                        ) -> Self::Future {
-                            let inner = Arc::clone(&self.0);
-                            let fut = async move {
-                                <T as PeopleService>::get_person(&inner, request).await
-                            };
-                            Box::pin(fut)
-                        }
-                    }
-                    let accept_compression_encodings = self.accept_compression_encodings;
-                    let send_compression_encodings = self.send_compression_encodings;
-                    let max_decoding_message_size = self.max_decoding_message_size;
-                    let max_encoding_message_size = self.max_encoding_message_size;
-                    let inner = self.inner.clone();
-                    let fut = async move {
-                        let method = GetPersonSvc(inner);
-                        let codec = crate::unary::RawCodec;
-                        let mut grpc = tonic::server::Grpc::new(codec)
-                            .apply_compression_config(
-                                accept_compression_encodings,
-                                send_compression_encodings,
-                            )
-                            .apply_max_message_size_config(
-                                max_decoding_message_size,
-                                max_encoding_message_size,
-                            );
-                        let res = grpc.unary(crate::unary::method(method), req).await;
-                        Ok(res)
-                    };
-                    Box::pin(fut)
-                }
-                "/cupo.v1.PeopleService/FeedAffiliations" => {
-                    #[allow(non_camel_case_types)]
-                    struct FeedAffiliationsSvc<T: PeopleService>(pub Arc<T>);
-                    impl<
-                        T: PeopleService,
-                    > tonic::server::UnaryService<super::FeedAffiliationsRequest>
-                    for FeedAffiliationsSvc<T> {
-                        type Response = super::FeedAffiliationsResponse;
-                        type Future = BoxFuture<
-                            tonic::Response<Self::Response>,
-                            tonic::Status,
-                        >;
-                        fn call(
-                            &mut self,
-                            request: tonic::Request<super::FeedAffiliationsRequest>,
-                        ) -> Self::Future {
-                            let inner = Arc::clone(&self.0);
-                            let fut = async move {
-                                <T as PeopleService>::feed_affiliations(&inner, request)
-                                    .await
-                            };
-                            Box::pin(fut)
-                        }
-                    }
-                    let accept_compression_encodings = self.accept_compression_encodings;
-                    let send_compression_encodings = self.send_compression_encodings;
-                    let max_decoding_message_size = self.max_decoding_message_size;
-                    let max_encoding_message_size = self.max_encoding_message_size;
-                    let inner = self.inner.clone();
-                    let fut = async move {
-                        let method = FeedAffiliationsSvc(inner);
-                        let codec = crate::unary::RawCodec;
-                        let mut grpc = tonic::server::Grpc::new(codec)
-                            .apply_compression_config(
-                                accept_compression_encodings,
-                                send_compression_encodings,
-                            )
-                            .apply_max_message_size_config(
-                                max_decoding_message_size,
-                                max_encoding_message_size,
-                            );
-                        let res = grpc.unary(crate::unary::method(method), req).await;
-                        Ok(res)
-                    };
-                    Box::pin(fut)
-                }
-                "/cupo.v1.PeopleService/GetFeeds" => {
-                    #[allow(non_camel_case_types)]
-                    struct GetFeedsSvc<T: PeopleService>(pub Arc<T>);
-                    impl<
-                        T: PeopleService,
-                    > tonic::server::UnaryService<super::GetFeedsRequest>
-                    for GetFeedsSvc<T> {
-                        type Response = super::GetFeedsResponse;
-                        type Future = BoxFuture<
-                            tonic::Response<Self::Response>,
-                            tonic::Status,
-                        >;
-                        fn call(
-                            &mut self,
-                            request: tonic::Request<super::GetFeedsRequest>,
-                        ) -> Self::Future {
-                            let inner = Arc::clone(&self.0);
-                            let fut = async move {
-                                <T as PeopleService>::get_feeds(&inner, request).await
-                            };
-                            Box::pin(fut)
-                        }
-                    }
-                    let accept_compression_encodings = self.accept_compression_encodings;
-                    let send_compression_encodings = self.send_compression_encodings;
-                    let max_decoding_message_size = self.max_decoding_message_size;
-                    let max_encoding_message_size = self.max_encoding_message_size;
-                    let inner = self.inner.clone();
-                    let fut = async move {
-                        let method = GetFeedsSvc(inner);
-                        let codec = crate::unary::RawCodec;
-                        let mut grpc = tonic::server::Grpc::new(codec)
-                            .apply_compression_config(
-                                accept_compression_encodings,
-                                send_compression_encodings,
-                            )
-                            .apply_max_message_size_config(
-                                max_decoding_message_size,
-                                max_encoding_message_size,
-                            );
-                        let res = grpc.unary(crate::unary::method(method), req).await;
-                        Ok(res)
-                    };
-                    Box::pin(fut)
-                }
-                "/cupo.v1.PeopleService/ChangeCredential" => {
-                    #[allow(non_camel_case_types)]
-                    struct ChangeCredentialSvc<T: PeopleService>(pub Arc<T>);
-                    impl<
-                        T: PeopleService,
-                    > tonic::server::UnaryService<super::ChangeCredentialRequest>
-                    for ChangeCredentialSvc<T> {
-                        type Response = super::ChangeCredentialResponse;
-                        type Future = BoxFuture<
-                            tonic::Response<Self::Response>,
-                            tonic::Status,
-                        >;
-                        fn call(
-                            &mut self,
-                            request: tonic::Request<super::ChangeCredentialRequest>,
-                        ) -> Self::Future {
-                            let inner = Arc::clone(&self.0);
-                            let fut = async move {
-                                <T as PeopleService>::change_credential(&inner, request)
-                                    .await
-                            };
-                            Box::pin(fut)
-                        }
-                    }
-                    let accept_compression_encodings = self.accept_compression_encodings;
-                    let send_compression_encodings = self.send_compression_encodings;
-                    let max_decoding_message_size = self.max_decoding_message_size;
-                    let max_encoding_message_size = self.max_encoding_message_size;
-                    let inner = self.inner.clone();
-                    let fut = async move {
-                        let method = ChangeCredentialSvc(inner);
-                        let codec = crate::unary::RawCodec;
-                        let mut grpc = tonic::server::Grpc::new(codec)
-                            .apply_compression_config(
-                                accept_compression_encodings,
-                                send_compression_encodings,
-                            )
-                            .apply_max_message_size_config(
-                                max_decoding_message_size,
-                                max_encoding_message_size,
-                            );
-                        let res = grpc.unary(crate::unary::method(method), req).await;
-                        Ok(res)
-                    };
-                    Box::pin(fut)
-                }
-                "/cupo.v1.PeopleService/ListVoidCredentials" => {
-                    #[allow(non_camel_case_types)]
-                    struct ListVoidCredentialsSvc<T: PeopleService>(pub Arc<T>);
-                    impl<
-                        T: PeopleService,
-                    > tonic::server::UnaryService<super::ListVoidCredentialsRequest>
-                    for ListVoidCredentialsSvc<T> {
-                        type Response = super::ListVoidCredentialsResponse;
-                        type Future = BoxFuture<
-                            tonic::Response<Self::Response>,
-                            tonic::Status,
-                        >;
-                        fn call(
-                            &mut self,
-                            request: tonic::Request<super::ListVoidCredentialsRequest>,
-                        ) -> Self::Future {
-                            let inner = Arc::clone(&self.0);
-                            let fut = async move {
-                                <T as PeopleService>::list_void_credentials(&inner, request)
-                                    .await
-                            };
-                            Box::pin(fut)
-                        }
-                    }
-                    let accept_compression_encodings = self.accept_compression_encodings;
-                    let send_compression_encodings = self.send_compression_encodings;
-                    let max_decoding_message_size = self.max_decoding_message_size;
-                    let max_encoding_message_size = self.max_encoding_message_size;
-                    let inner = self.inner.clone();
-                    let fut = async move {
-                        let method = ListVoidCredentialsSvc(inner);
-                        let codec = crate::unary::RawCodec;
-                        let mut grpc = tonic::server::Grpc::new(codec)
-                            .apply_compression_config(
-                                accept_compression_encodings,
-                                send_compression_encodings,
-                            )
-                            .apply_max_message_size_config(
-                                max_decoding_message_size,
-                                max_encoding_message_size,
-                            );
-                        let res = grpc.unary(crate::unary::method(method), req).await;
-                        Ok(res)
-                    };
-                    Box::pin(fut)
-                }
-                "/cupo.v1.PeopleService/Verify" => {
-                    #[allow(non_camel_case_types)]
-                    struct VerifySvc<T: PeopleService>(pub Arc<T>);
-                    impl<
-                        T: PeopleService,
-                    > tonic::server::UnaryService<super::VerifyRequest>
-                    for VerifySvc<T> {
-                        type Response = super::VerifyResponse;
-                        type Future = BoxFuture<
-                            tonic::Response<Self::Response>,
-                            tonic::Status,
-                        >;
-                        fn call(
-                            &mut self,
-                            request: tonic::Request<super::VerifyRequest>,
-                        ) -> Self::Future {
-                            let inner = Arc::clone(&self.0);
-                            let fut = async move {
-                                <T as PeopleService>::verify(&inner, request).await
-                            };
-                            Box::pin(fut)
-                        }
-                    }
-                    let accept_compression_encodings = self.accept_compression_encodings;
-                    let send_compression_encodings = self.send_compression_encodings;
-                    let max_decoding_message_size = self.max_decoding_message_size;
-                    let max_encoding_message_size = self.max_encoding_message_size;
-                    let inner = self.inner.clone();
-                    let fut = async move {
-                        let method = VerifySvc(inner);
-                        let codec = crate::unary::RawCodec;
-                        let mut grpc = tonic::server::Grpc::new(codec)
-                            .apply_compression_config(
-                                accept_compression_encodings,
-                                send_compression_encodings,
-                            )
-                            .apply_max_message_size_config(
-                                max_decoding_message_size,
-                                max_encoding_message_size,
-                            );
-                        let res = grpc.unary(crate::unary::method(method), req).await;
-                        Ok(res)
-                    };
-                    Box::pin(fut)
-                }
-                "/cupo.v1.PeopleService/VerifyMany" => {
-                    #[allow(non_camel_case_types)]
-                    struct VerifyManySvc<T: PeopleService>(pub Arc<T>);
-                    impl<
-                        T: PeopleService,
-                    > tonic::server::UnaryService<super::VerifyManyRequest>
-                    for VerifyManySvc<T> {
-                        type Response = super::VerifyManyResponse;
-                        type Future = BoxFuture<
-                            tonic::Response<Self::Response>,
-                            tonic::Status,
-                        >;
-                        fn call(
-                            &mut self,
-                            request: tonic::Request<super::VerifyManyRequest>,
-                        ) -> Self::Future {
-                            let inner = Arc::clone(&self.0);
-                            let fut = async move {
-                                <T as PeopleService>::verify_many(&inner, request).await
-                            };
-                            Box::pin(fut)
-                        }
-                    }
-                    let accept_compression_encodings = self.accept_compression_encodings;
-                    let send_compression_encodings = self.send_compression_encodings;
-                    let max_decoding_message_size = self.max_decoding_message_size;
-                    let max_encoding_message_size = self.max_encoding_message_size;
-                    let inner = self.inner.clone();
-                    let fut = async move {
-                        let method = VerifyManySvc(inner);
-                        let codec = crate::unary::RawCodec;
-                        let mut grpc = tonic::server::Grpc::new(codec)
-                            .apply_compression_config(
-                                accept_compression_encodings,
-                                send_compression_encodings,
-                            )
-                            .apply_max_message_size_config(
-                                max_decoding_message_size,
-                                max_encoding_message_size,
-                            );
-                        let res = grpc.unary(crate::unary::method(method), req).await;
-                        Ok(res)
-                    };
-                    Box::pin(fut)
-                }
-                _ => {
-                    Box::pin(async move {
-                        let mut response = http::Response::new(
-                            tonic::body::Body::default(),
-                        );
-                        let headers = response.headers_mut();
-                        headers
-                            .insert(
-                                tonic::Status::GRPC_STATUS,
-                                (tonic::Code::Unimplemented as i32).into(),
-                            );
-                        headers
-                            .insert(
-                                http::header::CONTENT_TYPE,
-                                tonic::metadata::GRPC_CONTENT_TYPE,
-                            );
-                        Ok(response)
-                    })
-                }
-            }
-        }
-    }
-    impl<T> Clone for PeopleServiceServer<T> {
-        fn clone(&self) -> Self {
-            let inner = self.inner.clone();
-            Self {
-                inner,
-                accept_compression_encodings: self.accept_compression_encodings,
-                send_compression_encodings: self.send_compression_encodings,
-                max_decoding_message_size: self.max_decoding_message_size,
-                max_encoding_message_size: self.max_encoding_message_size,
-            }
-        }
-    }
-    /// Generated gRPC service name
-    pub const SERVICE_NAME: &str = "cupo.v1.PeopleService";
-    impl<T> tonic::server::NamedService for PeopleServiceServer<T> {
-        const NAME: &'static str = SERVICE_NAME;
-    }
-}
-#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
 pub struct CaseSummary {
     #[prost(uint32, optional, tag = "1")]
     pub age_years: ::core::option::Option<u32>,
@@ -16190,6 +16327,82 @@ pub mod booking_service_client {
                 .insert(GrpcMethod::new("cupo.v1.BookingService", "TransferSeries"));
             crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
         }
+        pub async fn import_appointments(
+            &mut self,
+            request: impl tonic::IntoRequest<super::ImportAppointmentsRequest>,
+        ) -> std::result::Result<
+            tonic::Response<super::ImportAppointmentsResponse>,
+            tonic::Status,
+        > {
+            self.inner
+                .ready()
+                .await
+                .map_err(|e| {
+                    tonic::Status::unknown(
+                        format!("Service was not ready: {}", e.into()),
+                    )
+                })?;
+            let codec = crate::unary::RawCodec;
+            let path = http::uri::PathAndQuery::from_static(
+                "/cupo.v1.BookingService/ImportAppointments",
+            );
+            let mut req = request.into_request();
+            req.extensions_mut()
+                .insert(GrpcMethod::new("cupo.v1.BookingService", "ImportAppointments"));
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
+        }
+        pub async fn get_appointment_imports(
+            &mut self,
+            request: impl tonic::IntoRequest<super::GetAppointmentImportsRequest>,
+        ) -> std::result::Result<
+            tonic::Response<super::GetAppointmentImportsResponse>,
+            tonic::Status,
+        > {
+            self.inner
+                .ready()
+                .await
+                .map_err(|e| {
+                    tonic::Status::unknown(
+                        format!("Service was not ready: {}", e.into()),
+                    )
+                })?;
+            let codec = crate::unary::RawCodec;
+            let path = http::uri::PathAndQuery::from_static(
+                "/cupo.v1.BookingService/GetAppointmentImports",
+            );
+            let mut req = request.into_request();
+            req.extensions_mut()
+                .insert(
+                    GrpcMethod::new("cupo.v1.BookingService", "GetAppointmentImports"),
+                );
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
+        }
+        pub async fn undo_appointment_import(
+            &mut self,
+            request: impl tonic::IntoRequest<super::UndoAppointmentImportRequest>,
+        ) -> std::result::Result<
+            tonic::Response<super::UndoAppointmentImportResponse>,
+            tonic::Status,
+        > {
+            self.inner
+                .ready()
+                .await
+                .map_err(|e| {
+                    tonic::Status::unknown(
+                        format!("Service was not ready: {}", e.into()),
+                    )
+                })?;
+            let codec = crate::unary::RawCodec;
+            let path = http::uri::PathAndQuery::from_static(
+                "/cupo.v1.BookingService/UndoAppointmentImport",
+            );
+            let mut req = request.into_request();
+            req.extensions_mut()
+                .insert(
+                    GrpcMethod::new("cupo.v1.BookingService", "UndoAppointmentImport"),
+                );
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
+        }
         pub async fn get_practitioner_day(
             &mut self,
             request: impl tonic::IntoRequest<super::GetPractitionerDayRequest>,
@@ -16853,6 +17066,27 @@ pub mod booking_service_server {
             &self,
             request: tonic::Request<super::TransferSeriesRequest>,
         ) -> impl Future<Output = std::result::Result<tonic::Response<super::SeriesResponse>, tonic::Status>> + Send;
+        fn import_appointments(
+            &self,
+            request: tonic::Request<super::ImportAppointmentsRequest>,
+        ) -> impl Future<Output = std::result::Result<
+            tonic::Response<super::ImportAppointmentsResponse>,
+            tonic::Status,
+        >> + Send;
+        fn get_appointment_imports(
+            &self,
+            request: tonic::Request<super::GetAppointmentImportsRequest>,
+        ) -> impl Future<Output = std::result::Result<
+            tonic::Response<super::GetAppointmentImportsResponse>,
+            tonic::Status,
+        >> + Send;
+        fn undo_appointment_import(
+            &self,
+            request: tonic::Request<super::UndoAppointmentImportRequest>,
+        ) -> impl Future<Output = std::result::Result<
+            tonic::Response<super::UndoAppointmentImportResponse>,
+            tonic::Status,
+        >> + Send;
         fn get_practitioner_day(
             &self,
             request: tonic::Request<super::GetPractitionerDayRequest>,
@@ -17467,6 +17701,150 @@ pub mod booking_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = TransferSeriesSvc(inner);
+                        let codec = crate::unary::RawCodec;
+                        let mut grpc = tonic::server::Grpc::new(codec)
+                            .apply_compression_config(
+                                accept_compression_encodings,
+                                send_compression_encodings,
+                            )
+                            .apply_max_message_size_config(
+                                max_decoding_message_size,
+                                max_encoding_message_size,
+                            );
+                        let res = grpc.unary(crate::unary::method(method), req).await;
+                        Ok(res)
+                    };
+                    Box::pin(fut)
+                }
+                "/cupo.v1.BookingService/ImportAppointments" => {
+                    #[allow(non_camel_case_types)]
+                    struct ImportAppointmentsSvc<T: BookingService>(pub Arc<T>);
+                    impl<
+                        T: BookingService,
+                    > tonic::server::UnaryService<super::ImportAppointmentsRequest>
+                    for ImportAppointmentsSvc<T> {
+                        type Response = super::ImportAppointmentsResponse;
+                        type Future = BoxFuture<
+                            tonic::Response<Self::Response>,
+                            tonic::Status,
+                        >;
+                        fn call(
+                            &mut self,
+                            request: tonic::Request<super::ImportAppointmentsRequest>,
+                        ) -> Self::Future {
+                            let inner = Arc::clone(&self.0);
+                            let fut = async move {
+                                <T as BookingService>::import_appointments(&inner, request)
+                                    .await
+                            };
+                            Box::pin(fut)
+                        }
+                    }
+                    let accept_compression_encodings = self.accept_compression_encodings;
+                    let send_compression_encodings = self.send_compression_encodings;
+                    let max_decoding_message_size = self.max_decoding_message_size;
+                    let max_encoding_message_size = self.max_encoding_message_size;
+                    let inner = self.inner.clone();
+                    let fut = async move {
+                        let method = ImportAppointmentsSvc(inner);
+                        let codec = crate::unary::RawCodec;
+                        let mut grpc = tonic::server::Grpc::new(codec)
+                            .apply_compression_config(
+                                accept_compression_encodings,
+                                send_compression_encodings,
+                            )
+                            .apply_max_message_size_config(
+                                max_decoding_message_size,
+                                max_encoding_message_size,
+                            );
+                        let res = grpc.unary(crate::unary::method(method), req).await;
+                        Ok(res)
+                    };
+                    Box::pin(fut)
+                }
+                "/cupo.v1.BookingService/GetAppointmentImports" => {
+                    #[allow(non_camel_case_types)]
+                    struct GetAppointmentImportsSvc<T: BookingService>(pub Arc<T>);
+                    impl<
+                        T: BookingService,
+                    > tonic::server::UnaryService<super::GetAppointmentImportsRequest>
+                    for GetAppointmentImportsSvc<T> {
+                        type Response = super::GetAppointmentImportsResponse;
+                        type Future = BoxFuture<
+                            tonic::Response<Self::Response>,
+                            tonic::Status,
+                        >;
+                        fn call(
+                            &mut self,
+                            request: tonic::Request<super::GetAppointmentImportsRequest>,
+                        ) -> Self::Future {
+                            let inner = Arc::clone(&self.0);
+                            let fut = async move {
+                                <T as BookingService>::get_appointment_imports(
+                                        &inner,
+                                        request,
+                                    )
+                                    .await
+                            };
+                            Box::pin(fut)
+                        }
+                    }
+                    let accept_compression_encodings = self.accept_compression_encodings;
+                    let send_compression_encodings = self.send_compression_encodings;
+                    let max_decoding_message_size = self.max_decoding_message_size;
+                    let max_encoding_message_size = self.max_encoding_message_size;
+                    let inner = self.inner.clone();
+                    let fut = async move {
+                        let method = GetAppointmentImportsSvc(inner);
+                        let codec = crate::unary::RawCodec;
+                        let mut grpc = tonic::server::Grpc::new(codec)
+                            .apply_compression_config(
+                                accept_compression_encodings,
+                                send_compression_encodings,
+                            )
+                            .apply_max_message_size_config(
+                                max_decoding_message_size,
+                                max_encoding_message_size,
+                            );
+                        let res = grpc.unary(crate::unary::method(method), req).await;
+                        Ok(res)
+                    };
+                    Box::pin(fut)
+                }
+                "/cupo.v1.BookingService/UndoAppointmentImport" => {
+                    #[allow(non_camel_case_types)]
+                    struct UndoAppointmentImportSvc<T: BookingService>(pub Arc<T>);
+                    impl<
+                        T: BookingService,
+                    > tonic::server::UnaryService<super::UndoAppointmentImportRequest>
+                    for UndoAppointmentImportSvc<T> {
+                        type Response = super::UndoAppointmentImportResponse;
+                        type Future = BoxFuture<
+                            tonic::Response<Self::Response>,
+                            tonic::Status,
+                        >;
+                        fn call(
+                            &mut self,
+                            request: tonic::Request<super::UndoAppointmentImportRequest>,
+                        ) -> Self::Future {
+                            let inner = Arc::clone(&self.0);
+                            let fut = async move {
+                                <T as BookingService>::undo_appointment_import(
+                                        &inner,
+                                        request,
+                                    )
+                                    .await
+                            };
+                            Box::pin(fut)
+                        }
+                    }
+                    let accept_compression_encodings = self.accept_compression_encodings;
+                    let send_compression_encodings = self.send_compression_encodings;
+                    let max_decoding_message_size = self.max_decoding_message_size;
+                    let max_encoding_message_size = self.max_encoding_message_size;
+                    let inner = self.inner.clone();
+                    let fut = async move {
+                        let method = UndoAppointmentImportSvc(inner);
                         let codec = crate::unary::RawCodec;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
