@@ -100,10 +100,12 @@ impl<'a> Hospital<'a> {
         Ok(Self { clinic, revision, wards, schedules, accounts })
     }
 
-    /// Whether the facility has beds, or its level of care suggests that it does.
+    /// Whether the facility has beds. Until it publishes a schedule, its level of care counts too:
+    /// some second-level facilities have only clinics.
     fn admits_patients(&self) -> bool {
         let level = self.clinic.facility.level();
-        !self.wards.is_empty() || matches!(level, v1::CareLevel::Second | v1::CareLevel::Third)
+        let is_hospital = matches!(level, v1::CareLevel::Second | v1::CareLevel::Third);
+        !self.wards.is_empty() || is_hospital && self.schedules.is_empty()
     }
 
     fn render_with_form(&self, title: &str, content: Markup) -> PageResult {
