@@ -24,6 +24,7 @@ details-invalid-email = must be one e-mail address, such as nombre@example.org
 details-invalid-language = must be es or en
 details-invalid-postcode = must have five digits, such as 06700
 details-consent-needs-witness = must be counter, telephone or paper
+details-curp-other-birth-date = has another date of birth; check that it is the patient's own and not a relative's, or correct the date
 details-has-identifier = cannot be added, because the patient already has another identifier; register them again with this CURP, and remove the wrong registration
 
 details-event-changed = personal details changed

@@ -20,6 +20,7 @@ details-invalid-email = debe ser una sola dirección de correo, como nombre@exam
 details-invalid-language = debe ser es o en
 details-invalid-postcode = debe tener cinco dígitos, como 06700
 details-consent-needs-witness = debe ser en ventanilla, por teléfono o en papel
+details-curp-other-birth-date = tiene otra fecha de nacimiento; revise que sea la del paciente y no la de un familiar, o corrija la fecha
 details-has-identifier = no se puede agregar, porque el paciente ya tiene otro identificador; regístrelo de nuevo con esta CURP y quite el registro equivocado
 
 details-event-changed = datos personales modificados

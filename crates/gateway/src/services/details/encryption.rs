@@ -223,6 +223,11 @@ pub(super) fn encrypt_copy(keys: &Keys, person: PersonId, copy: &v1::PersonDetai
     value.expect("a validated name, date of birth, sex and phone fit in the ledger")
 }
 
+/// Whether two values are both known, and unequal.
+pub(in crate::services) fn differ(one: &str, other: &str) -> bool {
+    !one.is_empty() && !other.is_empty() && one != other
+}
+
 /// Sets those of `fields` that `target` lacks from `source`.
 pub(super) fn fill(
     target: &mut v1::PersonDetails,
@@ -236,16 +241,19 @@ pub(super) fn fill(
     }
 }
 
-/// Takes a missing name, date of birth or sex from the facilities' copies, so that the receiver of
-/// a referral knows the patient. A copy's phone stays with its facility.
+/// Takes a missing name, date of birth or sex from the most recently used copy, so that the
+/// receiver of a referral knows the patient. A copy under a wrong CURP describes someone else, so
+/// copies are not mixed, and one with another date of birth is skipped.
 pub(super) fn fill_from_copies(
     keys: &Keys,
     view: &View,
     person: PersonId,
     target: &mut v1::PersonDetails,
 ) {
-    let values = view.details(person).into_iter().flat_map(model::PersonDetails::copies);
-    for copy in values.filter_map(|value| decrypt_copy(keys, view, person, value)) {
+    let Some(stored) = view.details(person) else { return };
+    let values = stored.registrations().iter().rev().filter_map(|it| it.copy.as_ref());
+    let mut copies = values.filter_map(|value| decrypt_copy(keys, view, person, value));
+    if let Some(copy) = copies.find(|copy| !differ(&copy.birth_date, &target.birth_date)) {
         fill(target, &copy, &[DetailField::FullName, DetailField::BirthDate, DetailField::Sex]);
     }
 }

@@ -213,6 +213,34 @@ async fn first_curp_cannot_give_a_stranger_a_phone() {
     assert_eq!(update(&clerk, merge).await, "NOT_YOUR_INSTITUTION");
 }
 
+#[tokio::test]
+async fn curp_with_another_birth_date_is_rejected() {
+    let scenario = Scenario::with_name().await;
+    let clerk = scenario.outsider();
+    let mut child = form("", NAME);
+    child.details.as_mut().expect("details").birth_date = "2020-05-06".into();
+    let as_parent = v1::RegisterPatientRequest { curp: curp(CURP_PREFIX), ..child.clone() };
+    assert_eq!(submit(&clerk, as_parent).await, Err("INVALID_ARGUMENT".into()));
+
+    let person = register(&clerk, child).await.person;
+    let later = v1::UpdatePatientRequest { curp: curp(CURP_PREFIX), ..change(&person) };
+    assert_eq!(update(&clerk, later).await, "INVALID_ARGUMENT");
+}
+
+#[tokio::test]
+async fn latest_copy_names_a_person_without_details() {
+    let (scenario, _) = Scenario::with_phone().await;
+    scenario.node.world.hospital("OCIMB000022", 1).await;
+    for (clues, name) in [(HOSPITAL, "Otro Nombre"), ("OCIMB000022", "Ana Ejemplo")] {
+        register(&scenario.staff(20, Role::Facility, clues), form(&curp(ANA_CURP_PREFIX), name))
+            .await;
+    }
+
+    let covering = scenario.staff(30, Role::Desk, PATIENT_HOSPITAL);
+    let seen = get_details(&covering).await.expect("its own patient");
+    assert_eq!([seen.full_name, seen.phone], ["Ana Ejemplo", ""]);
+}
+
 fn as_receptionist<T>(clues: &str, message: T) -> tonic::Request<T> {
     let mut request = tonic::Request::new(message);
     for (header, value) in [("x-cupo-author", "facility:7"), ("x-cupo-facility", clues)] {

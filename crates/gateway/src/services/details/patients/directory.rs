@@ -1,11 +1,10 @@
 //! Matches many entries, such as the rows of an import, with a facility's patients.
 
 use super::enrolment::{NewPatient, name_key};
-use super::query::differ;
 use super::roster::Roster;
 use crate::access::Viewer;
 use crate::errors::ApiError;
-use crate::services::details::encryption::decrypt_field;
+use crate::services::details::encryption::{decrypt_field, differ};
 use crate::services::details::registration::facility_copy;
 use crate::state::GatewayState;
 use ledger::View;

@@ -4,7 +4,7 @@ use crate::access::{Resource, Viewer};
 use crate::errors::ApiError;
 use crate::identify::{IdentifierTokens, tokenize};
 use crate::services::details::contact_source::ContactSource;
-use crate::services::details::encryption::{DetailValues, age_years, encrypt_copy, fill};
+use crate::services::details::encryption::{DetailValues, age_years, differ, encrypt_copy, fill};
 use crate::services::details::registration::{facility_copy, is_covered};
 use crate::services::details::sources::{put_details, to_sex};
 use crate::services::details::write::check_enabled;
@@ -47,6 +47,7 @@ impl NewPatient {
             return Err(FieldError::new("full_name", Problem::Missing).within("details").into());
         }
 
+        check_birth_date(curp, &details.birth_date)?;
         if let Ok(curp) = Curp::parse(curp) {
             let birth_date = curp.birth_date().to_string();
             if details.birth_date.is_empty() && age_years(&birth_date, now).is_some() {
@@ -75,6 +76,14 @@ pub(super) fn name_key(name: &str) -> String {
     let mut words = normalized_words(name);
     words.sort_unstable();
     words.join(" ")
+}
+
+/// Rejects a CURP of someone who was born on another day, such as a child's mother.
+pub(super) fn check_birth_date(curp: &str, birth_date: &str) -> Result<(), FieldError> {
+    if Curp::parse(curp).is_ok_and(|curp| differ(&curp.birth_date().to_string(), birth_date)) {
+        return Err(FieldError::inconsistent("curp", t!("details-curp-other-birth-date")));
+    }
+    Ok(())
 }
 
 /// Parses a request's `curp` field.

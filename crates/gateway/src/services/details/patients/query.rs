@@ -1,5 +1,6 @@
 //! Matches what a receptionist types against a patient's details.
 
+use crate::services::details::encryption::differ;
 use crate::signatures::Signature;
 use identity::Day;
 use ledger::model::DetailField;
@@ -185,11 +186,6 @@ pub(super) fn are_alike(one: &v1::PersonDetails, other: &v1::PersonDetails) -> b
     (shares_phone || !differ(&one.birth_date, &other.birth_date))
         && (contains(&one.full_name, &other.full_name)
             || contains(&other.full_name, &one.full_name))
-}
-
-/// Whether two values are both known, and unequal.
-pub(in crate::services) fn differ(one: &str, other: &str) -> bool {
-    !one.is_empty() && !other.is_empty() && one != other
 }
 
 /// Parses "2423", "#2423" or "Folio 2423".

@@ -1,7 +1,8 @@
 //! Corrects or removes a patient's registration.
 
 use super::enrolment::{
-    FIELDS, check_identified, check_supported, only_fields, parse_curp, parse_details, registration,
+    FIELDS, check_birth_date, check_identified, check_supported, only_fields, parse_curp,
+    parse_details, registration,
 };
 use super::register::apply_all;
 use super::roster::Roster;
@@ -103,6 +104,14 @@ async fn update_patient(
     {
         gateway.record_denial(call, &viewer, person).await;
         return Err(denied);
+    }
+
+    let mut known = known_patient(gateway, &viewer, person).map(|(_, details)| details);
+    if let Some(correction) = &correction {
+        known = Some(correction.applied_to(known.as_ref()));
+    }
+    if let Some(known) = &known {
+        check_birth_date(input.curp.trim(), &known.birth_date)?;
     }
     let identification = match &curp {
         Some(curp) => identification(gateway, call, &viewer, person, curp)?,
