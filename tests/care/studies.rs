@@ -39,6 +39,44 @@ fn status(caller: &Caller, study: &Value) -> String {
 }
 
 #[tokio::test]
+async fn order_reaches_the_performer_and_preparation_reaches_the_patient() {
+    let world = start().await;
+    let desk = world.staff("desk:1", HOME);
+    let scanner = world.staff("facility:2", OWN);
+    let (person, citizen) = world.citizen(1);
+
+    let service = json!({ "name": format!("{}/services/ct", facility(OWN)) });
+    let prepare = |caller: &Caller, text: &str| {
+        act(caller, &service, "setPreparation", &json!({ "preparation": text }))
+    };
+    assert_rejected(&prepare(&world.staff("facility:3", FOREIGN), "Nada"), "NOT_YOUR_FACILITY");
+    assert_rejected(&prepare(&scanner, &"a".repeat(601)), "600");
+    prepare(&scanner, "Ayuno.\r\nSin metal.").ok();
+
+    let pair = &new_pairs(&desk, &person, "86400s")[0];
+    let order = json!({ "examination": "Tórax", "reason": "Nódulo" });
+    let terms = |order: &Value| json!({ "resultDuration": "86400s", "order": order });
+    assert_rejected(&book(&citizen, &person, pair, terms(&order)), "ROLE_MISSING");
+    assert_rejected(&book(&desk, &person, pair, terms(&json!({}))), "order.examination");
+    let study = book(&desk, &person, pair, terms(&order)).ok()["study"].clone();
+
+    let seen_by = |caller: &Caller| read(caller, &study).ok()["study"].clone();
+    assert_eq!(seen_by(&citizen)["preparation"], "Ayuno. Sin metal.");
+    for caller in [&desk, &scanner, &citizen] {
+        assert_eq!(seen_by(caller)["order"], order);
+    }
+    assert_eq!(seen_by(&world.operator)["order"], Value::Null);
+
+    // A correction keeps the slots, and new slots keep the order.
+    let corrected = json!({ "examination": "Abdomen", "reason": "Dolor" });
+    desk.post("/v1/studies:book", &json!({ "replaces": study["name"], "order": corrected })).ok();
+    assert_eq!(seen_by(&scanner)["booking"]["name"], study["booking"]["name"]);
+    let later = pairs(&desk, json!({ "study": study["name"] })).pop().expect("another pair");
+    book(&desk, &person, &later, json!({ "replaces": study["name"] })).ok();
+    assert_eq!(seen_by(&scanner)["order"], corrected);
+}
+
+#[tokio::test]
 async fn both_slots_are_booked_or_neither_and_a_broken_scanner_gets_a_new_pair() {
     let world = start().await;
     let desk = world.staff("desk:1", HOME);

@@ -19,6 +19,36 @@ macro_rules! change_request {
 pub(crate) use change_request;
 
 #[tokio::test]
+async fn waiting_patient_is_offered_the_first_slot_that_suits_them() {
+    let (world, _) = clinic("America/Mexico_City", 6).await;
+    let mut desk = world.booking().await;
+    let last = slots(&world).await.pop().expect("a slot");
+    let start = wire::time::moment("", &last.start_time.expect("a start")).expect("a time");
+    let local = Zone::MEXICO_CITY.to_local(start);
+    let from_minute = local.time.second_of_day() / 60;
+    let weekdays = vec![local.date.weekday() as i32 + 1];
+    let hours = Some(v1::Hours { weekdays, from_minute, until_minute: from_minute + 1 });
+
+    let join = change_request!(JoinWaitingListRequest {
+        service: ROOM.into(),
+        person: vec![1; 16].into(),
+        hours: hours.clone(),
+        author: DESK
+    });
+    desk.join_waiting_list(join.clone()).await.expect("join the waiting list");
+    desk.join_waiting_list(join).await.expect("a retry is the same command");
+
+    let entry = eventually(async || {
+        let request = v1::GetWaitingListRequest { service: ROOM.into(), ..Default::default() };
+        let list = world.booking().await.get_waiting_list(request).await.expect("get the list");
+        list.into_inner().waiters.pop().filter(|entry| entry.offer.is_some())
+    })
+    .await;
+    assert_eq!(entry.hours, hours);
+    assert_eq!(entry.offer.map(|hold| hold.place), Some(last.name));
+}
+
+#[tokio::test]
 async fn cancelled_slot_is_offered_down_the_waiting_list() {
     let (world, _) = clinic("America/Mexico_City", 6).await;
     let mut desk = world.booking().await;

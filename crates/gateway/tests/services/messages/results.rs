@@ -1,7 +1,7 @@
-//! The messages about studies' results.
+//! The messages about studies: their preparation and their results.
 
 use super::clinic::{
-    CLINIC, Clinic, FACILITY, FAILING_PHONE, NEW_PHONE, OPERATOR, PHONE, slot, text,
+    CLINIC, Clinic, FACILITY, FAILING_PHONE, NEW_PHONE, OPERATOR, PHONE, ROOM, slot, text,
 };
 use super::clinic_with_patient;
 use crate::world::{clock, hospital, request_id};
@@ -12,7 +12,7 @@ use ledger::model::{
 };
 use ledger::operations::{
     AddAttachment, Arrive, AttachmentTarget, BookStudy, Fulfil, PublishAgenda, PutFacility,
-    PutService, RecordDeath, ReleaseAttachment, RemoveAttachment,
+    PutService, RecordDeath, ReleaseAttachment, RemoveAttachment, SetPreparation,
 };
 use tonic::Request;
 use wire::convert::catalogue::facility_record;
@@ -67,6 +67,21 @@ pub(super) fn upload(version: u8, release: bool) -> Operation {
         sealed_to: None,
     };
     Operation::AddAttachment(AddAttachment { target, file })
+}
+
+#[tokio::test]
+async fn message_refers_to_the_preparation_that_its_link_shows() {
+    let (clinic, patient) = clinic_with_patient().await;
+    let set = SetPreparation { service: ROOM, text: Some(text("Ayuno de 8 horas")) };
+    clinic.apply(Operation::SetPreparation(set)).await;
+    clinic.book(patient, &[1]).await;
+
+    let sms = clinic.take_sms(PHONE, "You must prepare").await;
+    assert!(!sms.text.contains("Ayuno"), "{sms:?}");
+
+    let request = v1::GetLinkedBookingRequest { token: sms.link_token().expect("a link") };
+    let linked = clinic.messages().await.get_linked_booking(request).await.expect("open the link");
+    assert_eq!(linked.into_inner().preparation, "Ayuno de 8 horas");
 }
 
 #[tokio::test]

@@ -82,3 +82,20 @@ impl WaitingEntry {
         self.latest <= self.earliest_offer_start(now) || self.offered.len() >= WAITING_OFFERS_MAX
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn hours_follow_a_change_of_the_clocks() {
+        let at = |day: u64, hour: u64| Moment::from_seconds(day * 86_400 + hour * 3_600);
+        let winter = Offset { from: at(1, 0), seconds: -8 * 3_600 };
+        let summer = Offset { from: at(3, 10), seconds: -7 * 3_600 };
+        let offsets = [winter, summer].into();
+        let hours = WaitingHours { weekdays: 0x7f, from_minute: 480, until_minute: 540, offsets };
+
+        let starts = [at(2, 15), at(2, 16), at(3, 15), at(3, 16)];
+        assert_eq!(starts.map(|start| hours.contains(start)), [false, true, true, false]);
+    }
+}

@@ -26,6 +26,29 @@ fn direct_booking_limits_waiting_offers_to_earlier_slots_until_cancelled() {
 }
 
 #[test]
+fn only_suitable_local_days_and_hours_are_offered() {
+    check(
+        "
+        # Locally, the slots are on Wednesday at 22:00 and 23:00, and on Thursday at 0:00.
+        1 f3 hours CARD 4 5 6 => ok
+        1 c1 join-list CARD person=1 days=4 => UpgradeUnfinished
+        1 o1 level 11 => ok
+        1 c1 join-list CARD person=1 days=4 after=23 => ok
+        1 c2 join-list CARD person=2 => ok
+        2 - offer-place 1-0 person=1 => NotWaiting
+        2 - offer-place 1-2 person=1 => NotWaiting
+        2 - offer-place 1-1 person=1 => granted 0 at 0
+        # A change to Thursdays passes the offer to the next patient.
+        3 c1 join-list CARD person=1 days=8 => ok
+        4 c1 confirm 0 => AlreadyReleased
+        4 c2 confirm 1 => ok
+        5 - offer-place 1-0 person=1 => NotWaiting
+        5 - offer-place 1-2 person=1 => granted 2 at 0
+        ",
+    );
+}
+
+#[test]
 fn direct_booking_passes_a_later_offer_to_the_next_patient() {
     check(
         "

@@ -111,7 +111,11 @@ fn service_operation(
             person: person?,
             earliest: starts.min().unwrap_or(Moment::ZERO),
             latest: until,
-            hours: Default::default(),
+            hours: AddedField(
+                options
+                    .contains_key("days")
+                    .then(|| waiting_hours(option("days", 0) as u8, option("after", 0) as u16)),
+            ),
         }),
         "leave-list" => Operation::LeaveWaiting(LeaveWaiting { service, person: person? }),
         "series" => Operation::BookSeries(BookSeries {
@@ -140,4 +144,10 @@ fn sessions(rows: &[AgendaShape], digits: &str, practitioner: Option<u32>) -> Ve
         practitioner: AddedField(practitioner),
     };
     rows.iter().map(session).collect()
+}
+
+/// Returns hours in Mexico City that last from `from_hour` until midnight.
+fn waiting_hours(weekdays: u8, from_hour: u16) -> Arc<WaitingHours> {
+    let offsets = [Offset { from: Moment::ZERO, seconds: -6 * 3_600 }].into();
+    Arc::new(WaitingHours { weekdays, from_minute: from_hour * 60, until_minute: 1_440, offsets })
 }
