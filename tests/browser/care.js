@@ -6,7 +6,7 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { binary } from "./demo.js";
 import { readMessage } from "./messages.js";
-import { avoidEndOfHour, CURP, HOUR, LAST_DAY, waitForLastSample } from "./steps.js";
+import { avoidEndOfHour, CURP, HOUR, LAST_DAY, waitForLastSample, writeOrder } from "./steps.js";
 
 /**
  * @typedef {import("./steps.js").Visitor} Visitor @typedef {import("./demo.js").Demo} Demo
@@ -320,6 +320,35 @@ async function shareDocument({ citizen, desk, demo }) {
   assert.equal((await (await list()).json()).documents.length, 2);
 }
 
+/** @param {Fixture} fixture */
+async function orderStudy({ citizen, ward }) {
+  await waitForLastSample(citizen);
+  await ward.open("/web/ward/preparation");
+  await ward.activate("Tomografía");
+  await ward.page.fill("[name=preparation]", "Ayuno de 4 horas.");
+  await ward.expectText("Indicaciones", "ward-preparation");
+  await ward.activate("Guardar");
+
+  await openPatient(ward, "/web/ward/studies");
+  await ward.page.selectOption("[name=kind]", "53");
+  await ward.page.selectOption("[name=visit]", { label: "Medicina familiar" });
+  await ward.activate("Buscar horarios");
+  await ward.expectText("Qué estudiar", "ward-study-search");
+  await writeOrder(ward);
+  await ward.activate("Agendar estos horarios", "main li:last-child");
+  await ward.expand("Corregir la orden");
+  await ward.page.fill("[name=examination]", "Abdomen");
+  await ward.submit();
+  await ward.expectText(/Abdomen.*Control de diabetes/, "ward-study-order");
+
+  await citizen.open(`/web/citizen/study?id=${ward.id()}`);
+  await citizen.activate("Abrir la cita del estudio");
+  await citizen.expectText("Ayuno de 4 horas.");
+
+  await ward.activate("Ficha del paciente");
+  await ward.expectText(/Próximas citas.*Abdomen.*Medicamentos.*Documentos/, "patient");
+}
+
 /** @type {Record<string, (fixture: Fixture) => Promise<void>>} */
 export const careTasks = {
   "a medicine is reserved and collected": collectMedicine,
@@ -329,6 +358,7 @@ export const careTasks = {
     await correctResult(fixture);
   },
   "a document is fetched and shared": shareDocument,
+  "a study has an order and a preparation, and is on its patient's page": orderStudy,
 };
 
 /** Publishes a key for the hospital, so it needs a demo of its own. @param {Fixture} fixture */

@@ -24,6 +24,7 @@ import { jobTasks } from "./jobs.js";
 import { messageTasks } from "./messages.js";
 import { operatorTasks } from "./operator.js";
 import { pathwayTasks } from "./pathways.js";
+import { patientTasks } from "./patient-pages.js";
 import { followReferrals } from "./referrals.js";
 import { readReport } from "./report.js";
 import { visitSamples } from "./samples.js";
@@ -56,6 +57,7 @@ const roleTasks = Object.entries({
   ...diversionTasks,
   ...downtimeTasks,
   ...pathwayTasks,
+  ...patientTasks,
   ...incidentTasks,
   ...accountTasks,
 });
