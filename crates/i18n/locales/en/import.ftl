@@ -207,3 +207,4 @@ import-visit-rescheduled = An appointment under this name has another time, doct
 import-visit-other-patient = That time was imported with other patient details. Correct them on the patient's page, or add this appointment in the agenda.
 import-visit-moved = It has since been moved in cupo, and stays so.
 import-visit-ended = It has since been cancelled or ended in cupo, and is not booked again.
+import-visit-similar-name = That time was given to a similar name. Check the booking and, if it is another person, add this appointment in the agenda.

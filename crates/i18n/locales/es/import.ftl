@@ -198,3 +198,4 @@ import-visit-rescheduled = Ya hay una cita a su nombre con otra hora, médico o 
 import-visit-other-patient = Esa hora ya se importó con otros datos de paciente. Corrígelos en su página, o agrega esta cita en la agenda.
 import-visit-moved = Después se movió en cupo, y así se queda.
 import-visit-ended = Después se canceló o terminó en cupo, y no se agenda otra vez.
+import-visit-similar-name = Esa hora se dio a un nombre parecido. Revisa el folio y, si es otra persona, agrega esta cita en la agenda.

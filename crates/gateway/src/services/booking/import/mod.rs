@@ -61,9 +61,7 @@ pub(super) async fn run(
         let mut plan = run_blocking(move || Plan::new(&shared, &view)).await?;
         gateway.record_listed_people(&import.call, plan.people_read.iter().copied());
 
-        let is_done = import.input.preview
-            || (!import.has_rival(first_new).await? && import.commit(&mut plan).await?);
-        if is_done {
+        if import.input.preview || import.commit(&mut plan, first_new).await? {
             return Ok(v1::ImportAppointmentsResponse {
                 results: plan.results,
                 import_number: import.number(),
@@ -117,22 +115,35 @@ impl Import {
         if Instant::now() < self.call.deadline { Ok(()) } else { Err(Rejection::TooLate) }
     }
 
-    /// Whether another node has imported into this facility since the plan's view.
+    /// Whether to yield to another node that imports into this facility. Of two that start at
+    /// once, the one whose row was booked first continues.
     async fn has_rival(&self, first_new: CommitmentId) -> Result<bool, ApiError> {
         let view = self.gateway.replica.read(Consistency::Linearizable, self.call.deadline).await?;
-        Ok(view.commitments_from(first_new).any(|(_, booking)| {
-            booking.visit_flags().import.is_some()
-                && view
-                    .service_of(booking.place)
-                    .is_some_and(|(_, it)| it.facility == self.facility)
-        }))
+        let mut numbers = view.commitments_from(first_new).filter_map(|(_, booking)| {
+            let number = booking.visit_flags().import?;
+            let (_, service) = view.service_of(booking.place)?;
+            (service.facility == self.facility).then_some(number)
+        });
+
+        let own = self.number();
+        let is_second = numbers.next().is_some_and(|first| first != own);
+        Ok(is_second || numbers.filter(|number| *number != own).count() > 1)
     }
 
-    /// Proposes a plan, and adds the new bookings to its results. Returns `false` if the ledger
-    /// rejects a command, because the plan is then outdated.
-    async fn commit(&self, plan: &mut Plan) -> Result<bool, ApiError> {
+    /// Proposes a plan, and adds the new bookings to its results. Returns `false` if the plan is
+    /// outdated. `first_new` is the first booking that it does not know.
+    async fn commit(&self, plan: &mut Plan, first_new: CommitmentId) -> Result<bool, ApiError> {
         let CallContext { caller, deadline, .. } = &self.call;
-        for batch in plan.bookings.chunks(IMPORT_BATCH_ROWS) {
+        // The first row goes alone, so that a rival is found before a second can be duplicated.
+        let Some((first, rest)) = plan.bookings.split_at_checked(1) else { return Ok(true) };
+        let mut batches = vec![first];
+        batches.extend(rest.chunks(IMPORT_BATCH_ROWS));
+
+        for batch in batches {
+            if self.has_rival(first_new).await? {
+                return Ok(false);
+            }
+
             let commands = batch.iter().flat_map(|it| &it.commands).cloned().collect();
             let proposal = async {
                 // The plan's identifier tokens must still be those of the current key.

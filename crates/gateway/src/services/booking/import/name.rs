@@ -2,8 +2,19 @@
 
 use notifications::text::normalized_words;
 
-/// The longest abbreviation of a name, such as `Hdez`.
-const ABBREVIATION_LETTERS_MAX: usize = 4;
+/// The customary abbreviations. Other short words, such as `Luz` and `Flor`, are names.
+const ABBREVIATIONS: [(&str, &str); 10] = [
+    ("fco", "francisco"),
+    ("fdez", "fernandez"),
+    ("glez", "gonzalez"),
+    ("gpe", "guadalupe"),
+    ("gtz", "gutierrez"),
+    ("hdez", "hernandez"),
+    ("hdz", "hernandez"),
+    ("ma", "maria"),
+    ("mtz", "martinez"),
+    ("rdz", "rodriguez"),
+];
 
 /// Words that do not tell names apart.
 const PARTICLES: [&str; 8] = ["de", "del", "la", "las", "los", "y", "sr", "sra"];
@@ -17,7 +28,9 @@ impl Name {
         let mut words = normalized_words(text);
         words.retain(|word| !PARTICLES.contains(&word.as_str()));
         for word in &mut words {
-            *word = word.replace('z', "s").replace('v', "b").replace('y', "i");
+            let known = ABBREVIATIONS.iter().find(|(short, _)| *short == word.as_str());
+            let full = known.map_or(word.as_str(), |(_, full)| *full);
+            *word = full.replace('z', "s").replace('v', "b").replace('y', "i");
         }
 
         words.sort_unstable();
@@ -30,15 +43,14 @@ impl Name {
         self.shared_words(other) == self.0.len().min(other.0.len())
     }
 
-    /// Counts the words that both names have, in full or abbreviated.
+    /// Counts the words that both names have, in full or as an initial.
     pub fn shared_words(&self, other: &Self) -> usize {
         let mut own: Vec<_> = self.0.iter().collect();
         let mut others: Vec<_> = other.0.iter().collect();
-        for allows_abbreviation in [false, true] {
+        for allows_initial in [false, true] {
             own.retain(|word| {
                 let found = others.iter().position(|it| {
-                    it == word
-                        || allows_abbreviation && (abbreviates(it, word) || abbreviates(word, it))
+                    it == word || allows_initial && (is_initial(it, word) || is_initial(word, it))
                 });
                 found.map(|index| others.remove(index)).is_none()
             });
@@ -47,13 +59,8 @@ impl Name {
     }
 }
 
-/// Whether a short word has some of a longer one's letters. A word with two vowels is a name.
-fn abbreviates(short: &str, long: &str) -> bool {
-    let mut letters = long.chars();
-    short.len() <= ABBREVIATION_LETTERS_MAX
-        && short.matches(['a', 'e', 'i', 'o', 'u']).count() < 2
-        && short.chars().next() == long.chars().next()
-        && short.chars().all(|letter| letters.any(|it| it == letter))
+fn is_initial(letter: &str, word: &str) -> bool {
+    letter.len() == 1 && word.starts_with(letter)
 }
 
 #[cfg(test)]
@@ -68,7 +75,7 @@ mod tests {
             ("Ma. Luz Hdez. M.", true),
             ("Luz Hernández", true),
             ("Mario Hernández Muestra", false),
-            ("Mara Hernández Muestra", false),
+            ("Luis Hernández Muestra", false),
         ] {
             assert_eq!(Name::new(typed).fits(&stored), expected, "{typed}");
         }

@@ -231,6 +231,7 @@ impl Planner<'_> {
                 let result = self.booked_result(row, visit.id, visit.person)?;
                 return Ok(v1::AppointmentRowResult { booking, ..result });
             }
+            (Relation::Abbreviated, _) => Some(t!(language, "import-visit-similar-name").into()),
             (_, VisitState::Live) => self.details_remark(row, visit.person)?,
             (_, VisitState::Moved) => Some(t!(language, "import-visit-moved").into()),
             _ => Some(t!(language, "import-visit-ended").into()),
