@@ -93,11 +93,39 @@ impl<'a> Reception<'a> {
 
     /// Keeps working. The next round makes up for one that fails.
     pub async fn run(mut self) {
+        drop(self.import_sheet().await);
         loop {
             tokio::time::sleep(ROUND_INTERVAL).await;
             drop(self.book_patients(ROUND_BOOKINGS).await);
             drop(self.record_visits().await);
         }
+    }
+
+    /// Imports a few later appointments, so that a visitor finds an import to undo.
+    async fn import_sheet(&self) -> Result<(), ClientError> {
+        let request = v1::ListSlotsRequest {
+            parent: format!("{}/services/{SERVICE_CODE}", self.facility),
+            page_size: client::limits::PAGE_SIZE_MAX,
+            ..Default::default()
+        };
+        let listed = self.counter.read(call!(Capacities::list_slots, request)).await?;
+
+        let names = ["Irma Muestra Libreta", "Joel Ejemplo Libreta"];
+        let rows = listed.slots.iter().rev().zip(names).map(|(slot, name)| v1::AppointmentRow {
+            start_time: slot.start_time,
+            service: slot.service.clone(),
+            details: Some(v1::PersonDetails { full_name: name.to_owned(), ..Default::default() }),
+            ..Default::default()
+        });
+        let rows = rows.collect();
+        let parent = self.facility.clone();
+        send!(
+            self.counter,
+            RECEPTIONIST,
+            Bookings::import_appointments,
+            ImportAppointmentsRequest { parent, rows }
+        )?;
+        Ok(())
     }
 
     async fn book_patients(&mut self, count: usize) -> Result<(), ClientError> {
