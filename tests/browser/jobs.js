@@ -153,6 +153,35 @@ export const jobTasks = {
     assert.match(await capacity(), /"registered":12\b/);
   },
 
+  async "reception imports appointments, and undoes it"({ demo, visit }) {
+    const facility = "facilities/CHIMB999978";
+    const clerk = await visit();
+    await openClinic(demo, clerk, "CHIMB999978", { job: "JOB_RECEPTIONIST" });
+    const service = { code: "piel", kind: { outpatient: "SPECIALTY_DERMATOLOGY" } };
+    await demo.call("operator", `${facility}/services`, { service });
+    const day = new Date(Date.now() + 3 * 86_400_000).toISOString().slice(0, 10);
+    const grid = { stepSeconds: 1800, lengthSeconds: 1800, columns: 4, rowSeconds: 86_400 };
+    const shape = { ...grid, startTime: `${day}T08:00:00-06:00`, rows: 1, capacity: 1 };
+    await demo.call("operator", `${facility}/services/piel/agendas`, { shape });
+    const rows = ["8:00,Ana", "8:10,Eva", "20:00,Luis"].map((row) => `${day},${row} Muestra`);
+
+    await clerk.open("/web/ward/import");
+    assert.match(await clerk.download("Descargar la plantilla"), /CURP.*dermatología/is);
+    await preview(clerk, "Fecha,Hora,Paciente", ...rows);
+    await clerk.expectText(/2 citas nuevas.*Luis.*no tiene horario.*sobrecupo/, "import-visits");
+    await clerk.activate("Confirmar e importar");
+    await clerk.expectText("Se importaron 2 citas");
+    assert.match(await clerk.download("Descargar el resultado"), /Ana Muestra.*cita nueva,\d/);
+
+    await clerk.activate("Terminar");
+    await clerk.expectText("2 citas pendientes", "import-visits-earlier");
+    await clerk.activate("Deshacer la importación");
+    await clerk.expectText("Se cancelan 2 citas", "import-visits-undo");
+    await clerk.activate("Deshacer la importación");
+    await clerk.expectText("Se deshizo la importación");
+    assert.equal(await clerk.page.locator("a[href^=import-undo]").count(), 0);
+  },
+
   async "a manager imports hours, and sees who loses a slot"({ demo, visit }) {
     const facility = "facilities/CHIMB999973";
     const manager = await visit();
