@@ -19,7 +19,8 @@ use wire::v1::ErrorReason;
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Assurance {
     /// A message's link. It shows, confirms, moves and cancels one visit, and names neither the
-    /// patient nor the service.
+    /// patient nor the service. It shows the service's preparation instructions, which can suggest
+    /// the kind of visit.
     #[default]
     Link,
     /// An account or phone that may be a stranger's. It sees only what it booked.
