@@ -10,7 +10,7 @@ use crate::ledger::Ledger;
 use crate::limits::AGENDA_ID_RESTORE_GAP;
 use crate::model::{
     AddedField, AgendaId, Basis, BasisKind, CallerContext, Commitment, CommitmentExtras,
-    CommitmentId, Moment, Person, PersonId, Place, Revision, Status,
+    CommitmentId, ConsentId, Moment, Person, PersonId, Place, Revision, Status,
 };
 use crate::operations::command::Operation;
 use crate::operations::{
@@ -183,10 +183,7 @@ impl ApplyContext<'_> {
             EventKind::ConsentReviewed { consent, review, .. } => {
                 self.record_consent_review(*consent, *review)
             }
-            EventKind::ConsentRevoked { consent, .. } => {
-                let consents = &mut self.state.legal_bases.consents;
-                consents.update(consent.0, |consent| consent.revoked = event.moment).is_some()
-            }
+            EventKind::ConsentRevoked { consent, .. } => self.replay_revocation(*consent, event),
             // Nothing to replay: wards report again, timers fire again, and reads and denials exist
             // only in the journal.
             EventKind::CapacityProposed { .. }
@@ -264,6 +261,11 @@ impl ApplyContext<'_> {
             | EventKind::EnvelopeAttached { .. }
             | EventKind::Referral { .. } => false,
         }
+    }
+
+    fn replay_revocation(&mut self, id: ConsentId, event: &Event) -> bool {
+        let consents = &mut self.state.legal_bases.consents;
+        consents.update(id.0, |consent| consent.revoked = event.moment).is_some()
     }
 
     fn replay_merge(&mut self, duplicate: PersonId, into: PersonId) -> bool {
