@@ -1,13 +1,16 @@
-//! Records a year of appointments of a large state, and times its report.
+//! Records a year of appointments of a large state, and times its report and its comparison of
+//! hospitals. Then does the same for the country's statements of a month.
 
-use figures::{Catalogue, Recorder, Scope, Site, Wait};
+use figures::{Catalogue, Comparison, Line, Recorder, Scope, Site, Wait};
 use ledger::model::*;
-use ledger::{Event, EventKind};
+use ledger::{Event, EventKind, ProvidedCare};
 use std::time::Instant;
 
 const FACILITIES: u32 = 2_500;
 const SPECIALTIES: u32 = 40;
 const BOOKINGS_PER_DAY: u64 = 150_000;
+/// As if all of the country's visits were for another institution.
+const PROVIDED_PER_DAY: u64 = 1_200_000;
 const FIRST: Day = Day(9_000);
 const LAST: Day = Day(9_364);
 
@@ -99,5 +102,56 @@ fn main() -> std::io::Result<()> {
     let totals = recorder.totals(&LargeState, &scope, FIRST..=LAST, LAST.start())?;
     assert_eq!(totals.wait(Wait::Appointment, None).count, bookings);
     println!("a year of {bookings} bookings: {:?}", started.elapsed());
+
+    let started = Instant::now();
+    let members = (0..FACILITIES).map(|id| (FacilityId(id), FacilityId(id)));
+    let mut comparison = Comparison::new(members.collect(), None);
+    recorder.compare(&LargeState, &mut comparison, Day(LAST.0 - 27)..=LAST, LAST.start())?;
+    println!("four weeks of {} hospitals: {:?}", comparison.hospitals.len(), started.elapsed());
+
+    time_statements(if is_measured { PROVIDED_PER_DAY } else { 1 })
+}
+
+fn provided_visit(moment: Moment, number: u64) -> Event {
+    let code = |index: u64| InstitutionCode::parse(["IMS", "IMB", "IST"][index as usize % 3]);
+    let provider = code(number).expect("a code");
+    let care = ProvidedCare {
+        facility: FacilityId(0),
+        provider,
+        insurer: code(number + 1),
+        start: moment,
+    };
+    let kind = EventKind::Ended {
+        commitment: CommitmentId(number),
+        place: Place::Slot(SlotId { agenda: AgendaId(0), index: 0 }),
+        number: 0,
+        ending: Ending::Fulfilled,
+        person: None,
+        start: moment,
+        provided: AddedField(Some(care)),
+    };
+    Event { moment, kind, ..booking(FIRST, number) }
+}
+
+fn time_statements(daily: u64) -> std::io::Result<()> {
+    let directory = tempfile::tempdir()?;
+    let mut recorder = Recorder::open(Some(directory.path().into()))?;
+    let month = FIRST..=Day(FIRST.0 + 29);
+    let visits = 30 * daily;
+    for number in 0..visits {
+        let event = provided_visit(FIRST.start().plus_seconds(number * 86_400 / daily), number + 1);
+        recorder.record(&LargeState, event.revision, &[], &[event])?;
+    }
+
+    let started = Instant::now();
+    assert_eq!(recorder.care_totals(&month)?.values().map(|it| it.visits).sum::<u64>(), visits);
+    println!("the totals of {visits} visits: {:?}", started.elapsed());
+
+    let started = Instant::now();
+    let mut next = Some([0; 4]);
+    while let Some(from) = next {
+        next = recorder.care_lines(&month, |_| true, from, 10_001)?.get(10_000).map(Line::key);
+    }
+    println!("all their pages: {:?}", started.elapsed());
     Ok(())
 }

@@ -7,9 +7,9 @@ use ledger::model::*;
 use ledger::{Event, EventKind, ReferralEvent, ScheduleEvent};
 use std::sync::Arc;
 
-const FIRST: u16 = 9_000;
-const DAY_MINUTES: u64 = 1_440;
-const UNDONE_MINUTE: u64 = 777;
+pub const FIRST: u16 = 9_000;
+pub const DAY_MINUTES: u64 = 1_440;
+pub const UNDONE_MINUTE: u64 = 777;
 const REMOTE: u32 = 9;
 const COUNTRY: Scope = Scope::Region { state: None, institution: None };
 
@@ -42,7 +42,7 @@ impl Catalogue for Country {
     }
 }
 
-fn at(minute: u64) -> Moment {
+pub fn at(minute: u64) -> Moment {
     Day(FIRST).start().plus_seconds(minute * 60)
 }
 
@@ -103,7 +103,7 @@ const fn is_from_incident_site(kind: &EventKind) -> bool {
 }
 
 /// Records the events that `recorder` lacks. Those of one minute belong to one command.
-fn feed(recorder: &mut Recorder, journal: &[(u64, EventKind)]) {
+pub fn feed(recorder: &mut Recorder, journal: &[(u64, EventKind)]) {
     for command in journal.chunk_by(|a, b| a.0 == b.0) {
         let revision = Revision(command[0].0 + 1);
         let event = |(minute, kind): &(u64, EventKind)| Event {
@@ -122,7 +122,7 @@ fn feed(recorder: &mut Recorder, journal: &[(u64, EventKind)]) {
     }
 }
 
-fn recorded(journal: &[(u64, EventKind)]) -> Recorder {
+pub fn recorded(journal: &[(u64, EventKind)]) -> Recorder {
     let mut recorder = Recorder::open(None).expect("open");
     feed(&mut recorder, journal);
     recorder
@@ -327,12 +327,12 @@ fn arrival_recorded_afterwards_counts_at_its_own_time() {
     }
 }
 
-const SLOT: Place = Place::Slot(SlotId { agenda: AgendaId(0), index: 0 });
+pub const SLOT: Place = Place::Slot(SlotId { agenda: AgendaId(0), index: 0 });
 const PATIENT: PersonId = PersonId(std::num::NonZero::<u128>::MIN);
 
 /// Books half-hour slots together, each given by its service and its minute. Their IDs start at
 /// `minute`.
-fn book(minute: u64, slots: &[(u32, u64)]) -> Vec<(u64, EventKind)> {
+pub fn book(minute: u64, slots: &[(u32, u64)]) -> Vec<(u64, EventKind)> {
     let grant = |(index, &(service, start)): (u8, &(u32, u64))| EventKind::Granted {
         commitment: CommitmentId(minute + u64::from(index)),
         place: SLOT,
@@ -385,6 +385,23 @@ fn join_list(person: PersonId, has_visit: Option<bool>) -> EventKind {
 
 fn leave_list(person: PersonId) -> EventKind {
     EventKind::Schedule(ScheduleEvent::Left { service: ServiceId(1), person })
+}
+
+#[test]
+fn comparison_keeps_hospitals_apart_and_adds_their_duplicates() {
+    let mut journal = book(0, &[(1, 3 * DAY_MINUTES)]);
+    journal.extend(book(1, &[(2, 9 * DAY_MINUTES)]));
+    journal.extend(book(2, &[(4, 9 * DAY_MINUTES)]));
+    journal.extend(book(DAY_MINUTES, &[(3, 10 * DAY_MINUTES)]));
+    let members = [(1, 1), (2, 2), (3, 2)].map(|(id, into)| (FacilityId(id), FacilityId(into)));
+    let mut comparison = crate::Comparison::new(members.into(), Some(Specialty(1)));
+
+    let days = Day(FIRST)..=Day(FIRST + 1);
+    recorded(&journal).compare(&Country, &mut comparison, days, at(DAY_MINUTES)).expect("compare");
+    let waits =
+        comparison.hospitals.values().map(|it| it.wait(Wait::Appointment, Some(Specialty(1))));
+    assert!(waits.map(|it| (it.count, it.median)).eq([(1, Some(3)), (2, Some(9))]));
+    assert_eq!(comparison.total.wait(Wait::Appointment, None).count, 3);
 }
 
 #[test]

@@ -164,3 +164,6 @@ fn successor_in_facility(
         _ => None,
     })
 }
+
+#[cfg(test)]
+mod tests;

@@ -6,6 +6,7 @@ mod added_services;
 mod incidents;
 mod names;
 mod reports;
+mod statements;
 mod suspensions;
 
 use crate::callers::{AuthenticatedNode, Connection};

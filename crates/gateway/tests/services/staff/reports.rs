@@ -17,6 +17,44 @@ fn request(region: &str) -> v1::GetReportRequest {
     v1::GetReportRequest { region: region.into(), consistency, ..Default::default() }
 }
 
+fn comparison(specialty: i32) -> v1::GetComparisonRequest {
+    let consistency = request("").consistency;
+    v1::GetComparisonRequest { specialty, consistency, ..Default::default() }
+}
+
+#[tokio::test]
+async fn comparison_hides_a_specialty_until_it_has_five_patients() {
+    let (world, mut referrals) = crate::referrals::set_up().await;
+    let mut reports = ReportServiceClient::new(world.channel(0).await);
+    let mut visit =
+        v1::CreateReferralRequest { person: Default::default(), ..crate::referrals::create() };
+    let slot = v1::SlotNeed { specialty: 8, ..Default::default() };
+    visit.need.as_mut().expect("the need").kind = Some(v1::need::Kind::Outpatient(slot));
+
+    for patients in 1..=5 {
+        visit.request_id = request_id();
+        referrals.create_referral(visit.clone()).await.expect("refer");
+
+        let table = reports.get_comparison(comparison(8)).await.expect("compare").into_inner();
+        assert_eq!(table.specialties.contains(&8), patients == 5);
+        for figures in [&table.totals, &table.hospitals[0].figures] {
+            let wait = figures.iter().find(|it| it.kind() == v1::FigureKind::TimeToAppointment);
+            assert_eq!(wait.map(|it| it.at_least), (patients == 5).then_some(true));
+        }
+    }
+}
+
+#[tokio::test]
+async fn comparison_rejects_a_long_period_and_an_unknown_specialty() {
+    let (world, _) = crate::referrals::set_up().await;
+    let mut reports = ReportServiceClient::new(world.channel(0).await);
+    let long = v1::GetComparisonRequest { first_date: "2020-01-01".into(), ..comparison(0) };
+    for (field, invalid) in [("first_date", long), ("specialty", comparison(70_000))] {
+        let status = reports.get_comparison(invalid).await.expect_err(field);
+        assert!(status.message().contains(field), "{status}");
+    }
+}
+
 #[tokio::test]
 async fn waiting_patients_are_suppressed_until_there_are_five() {
     let (world, mut referrals) = crate::referrals::set_up().await;
@@ -31,6 +69,7 @@ async fn waiting_patients_are_suppressed_until_there_are_five() {
         let suppressed = patients < 5;
         let count = Some(v1::FigureCount { value: if suppressed { 0 } else { 5 }, suppressed });
         assert_eq!((bed.count, bed.waiting, bed.median.is_none()), (count, count, suppressed));
+        assert_eq!(bed.at_least, !suppressed);
     }
     let elsewhere = reports.get_report(request("DF")).await.expect("report").into_inner();
     assert_eq!(elsewhere.figures[0].count, Some(v1::FigureCount::default()));
@@ -107,6 +146,9 @@ async fn staff_read_states_but_not_other_institutions() {
     let mut listed: Vec<String> = state.hospitals.into_iter().map(|it| it.facility).collect();
     listed.dedup();
     assert_eq!(listed, [format!("facilities/{HOSPITAL}")]);
+
+    let compared = director.get_comparison(comparison(0)).await.expect("compare").into_inner();
+    assert!(compared.hospitals.into_iter().map(|it| it.facility).eq(listed));
 }
 
 #[tokio::test]
