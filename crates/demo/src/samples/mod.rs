@@ -26,6 +26,7 @@ mod patients;
 mod reception;
 mod referrals;
 mod staff;
+mod statements;
 
 pub(crate) use beds::heart_centres;
 pub(crate) use clinic::open_clinic;
@@ -69,6 +70,7 @@ pub(crate) async fn run_sample_cases(
         neighbours.iter().copied().find(|it| it.record.profile.institution == institution);
     // A distant incident leaves the nearby beds to the visitor.
     let distant = neighbours.get(neighbours.len() / 2).copied();
+    let farthest = statements::farthest_hospitals(&neighbours);
     neighbours.truncate(NEIGHBOURS);
 
     let session = &*session;
@@ -90,7 +92,10 @@ pub(crate) async fn run_sample_cases(
         let routine = async {
             report("referral request", inbox::fill(session, &hospital, &neighbours).await);
         };
-        tokio::join!(reception.run(), routine, async {
+        let exchange = async {
+            report("booking create", statements::exchange_care(session, &farthest).await);
+        };
+        tokio::join!(reception.run(), routine, exchange, async {
             if let Some(custodian) = custodian {
                 report("document publish", documents::keep_documents(session, custodian).await);
             }

@@ -65,12 +65,22 @@ pub(super) async fn affiliate_family(
     session: &Session,
     hospital: &Establishment,
 ) -> Result<(), ClientError> {
+    let family = [CITIZEN_CURP.to_owned(), child_curp(today())].map(Identifier::Curp);
+    affiliate(session, hospital, family.into()).await
+}
+
+/// Affiliates people with a hospital's institution.
+pub(super) async fn affiliate(
+    session: &Session,
+    hospital: &Establishment,
+    people: Vec<Identifier>,
+) -> Result<(), ClientError> {
     let institution_code = hospital.record.profile.institution.to_string();
     let request = v1::GetFeedsRequest::default();
     let feeds = session.read(call!(PeopleServiceClient::get_feeds, request)).await?.feeds;
     let last = feeds.iter().find(|feed| feed.institution_code == institution_code);
-    let lines = [CITIZEN_CURP.to_owned(), child_curp(today())].map(|curp| v1::AffiliationLine {
-        person: reference(Identifier::Curp(curp)),
+    let lines = people.into_iter().map(|person| v1::AffiliationLine {
+        person: reference(person),
         coverage: v1::Coverage::Active.into(),
         from_date: "2020-01-01".to_owned(),
         ..Default::default()
@@ -78,7 +88,7 @@ pub(super) async fn affiliate_family(
     let request = v1::FeedAffiliationsRequest {
         sequence: last.map_or(0, |feed| feed.sequence) + 1,
         institution_code,
-        lines: lines.to_vec(),
+        lines: lines.collect(),
         author: Some(OPERATOR),
         request_id: request_id(),
         ..Default::default()
