@@ -26,7 +26,7 @@ import { operatorTasks } from "./operator.js";
 import { pathwayTasks } from "./pathways.js";
 import { patientTasks } from "./patient-pages.js";
 import { followReferrals } from "./referrals.js";
-import { readReport } from "./report.js";
+import { compareHospitals, exportStatement, readReport } from "./report.js";
 import { visitSamples } from "./samples.js";
 import { serviceTasks } from "./services.js";
 import { auditResults } from "./visitor.js";
@@ -64,6 +64,8 @@ const roleTasks = Object.entries({
 const sampleTasks = Object.entries({
   "a new demo shows a country at work": visitSamples,
   "a director reads and exports a report": readReport,
+  "a director compares hospitals": compareHospitals,
+  "a director exports a statement": exportStatement,
   ...careTasks,
 });
 

@@ -31,3 +31,46 @@ export async function readReport({ visit }) {
   await user.activate("Ver informe");
   await user.expectText(/Informe: Todo el país · \S/);
 }
+
+/** Sorts and exports the hospitals. @param {import("./steps.js").Fixture} fixture */
+export async function compareHospitals({ visit }) {
+  const user = await visit();
+  await user.open("/");
+  await user.activate("Dirección");
+  await user.activate("Hospitales", "main");
+  await user.page.selectOption("#place", "MX");
+  await user.page.selectOption("#specialty", { label: "Cardiología" });
+  await user.activate("Aplicar");
+  await user.expectText(/Historial de muestra.*Todos los hospitales/, "compare");
+
+  const days = async () =>
+    (await user.page.locator("td.sorted b").allTextContents()).map(Number.parseFloat);
+  const longestFirst = await days();
+  await user.activate("Tiempo hasta la cita");
+  assert.ok(longestFirst[0] > (await days())[0]);
+  assert.deepEqual(await days(), longestFirst.toReversed());
+
+  const [headings, first] = (await user.download("Exportar a CSV")).split("\n");
+  assert.match(headings, /Días hasta la cita \(mediana\),Siguen esperando/);
+  assert.ok(first.includes(`,cardiología,,${longestFirst.at(-1)},`), first);
+}
+
+/** Exports the folios of a statement. @param {import("./steps.js").Fixture} fixture */
+export async function exportStatement({ visit }) {
+  const user = await visit();
+  await user.open("/");
+  await user.activate("Dirección");
+  await user.activate("Estado de cuenta");
+  // The demo may have started just before the month ended.
+  const started = new Date(performance.timeOrigin);
+  const day = started.toLocaleDateString("sv", { timeZone: "America/Mexico_City" });
+  await user.page.selectOption("#month", day.slice(0, 7));
+  await user.activate("Aplicar");
+  await user.reloadUntil(/Provisional.*otorgada.*ISSSTE.*recibida.*ISSSTE/, "statement");
+
+  await user.expand("Exportar folios");
+  await user.page.selectOption("#counterpart", "IST");
+  const csv = await user.download("Descargar CSV");
+  assert.match(csv, /Folio,Atención,Institución que atendió/);
+  assert.match(csv, /^\d+,consulta,IST,IM[BS],[\d-]+,[\d-]+,0$/m);
+}

@@ -149,7 +149,12 @@ fn data() -> Markup {
     let rows = html! { @for (name, days) in [("Central Ficticio", 46), ("General Muestra", 22)] {
         tr { th scope="row" { (name) } td { (meter(format!("{days} días"), 2 * days)) } }
     } };
-    let table = Table::new("Esperas", &["Hospital"], rows).sortable_column("Espera", HERE, true);
+    let table = Table::new("Esperas", &["Hospital"], rows).sortable_column(
+        "Espera",
+        "Mediana",
+        HERE,
+        Some(SortOrder::Descending),
+    );
     let figure = key_figure("Tiempo a cama", "42 min", Tag::plain("4 min menos"), "120 pacientes");
 
     html! {

@@ -152,8 +152,17 @@ pub const CLINICAL_PREVIEW_TIMEOUT: Duration = Duration::from_secs(2);
 /// The most disputed bookings on a page. Each needs its own search for another slot.
 pub const DISPUTES_MAX: usize = 20;
 
-/// The hospitals on a report's page. The country has over a thousand, which the export lists.
-pub const REPORT_HOSPITALS_MAX: usize = 25;
+/// The hospitals on one page of a comparison. The country has over a thousand.
+pub const REPORT_HOSPITALS_MAX: usize = 50;
+
+/// The months that a report's list offers.
+pub const REPORT_MONTHS: usize = 24;
+
+/// The lines in one download of a statement, which is built in memory: about 15 MB.
+pub const STATEMENT_EXPORT_LINES_MAX: u64 = 250_000;
+
+/// The lines that a download formats between two calls, so that other tasks get their turn.
+pub const STATEMENT_EXPORT_PAGE_SIZE: i32 = 2_500;
 
 /// The days of a report's trend, unless the user chooses its first day.
 pub const REPORT_TREND_DAYS: u16 = 56;

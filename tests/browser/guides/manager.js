@@ -136,4 +136,12 @@ async function readReport(user) {
   await user.activate("Ver informe");
   await user.reloadUntil("Días hasta la cita, por especialidad");
   await user.download("Exportar a CSV");
+
+  await user.activate("Hospitales", "main");
+  await user.activate("Aplicar");
+  await user.activate("Inasistencia");
+  await user.activate("Estado de cuenta");
+  await user.reloadUntil("Exportar folios");
+  await user.expand("Exportar folios");
+  await user.download("Descargar CSV");
 }

@@ -36,7 +36,7 @@ const OPERATIONS_SECTIONS: &[Section] = &[
         Icon::Ambulance,
         &["incidents", "incident", "incident-add", "incident-patient", "incident-cancel"],
     ),
-    (t!("web-report-tab"), Icon::Chart, &["report"]),
+    (t!("web-report-tab"), Icon::Chart, &["report", "compare", "statement"]),
     (t!("web-operator-services"), Icon::Bed, &["services", "service-status", "import"]),
     (t!("web-operator-holidays"), Icon::Calendar, &["holidays"]),
 ];
@@ -138,7 +138,7 @@ impl Tab {
                 (t!("web-care-studies"), &["studies", "study", "study-search", "preparation"])
             }
             Self::Documents => (t!("web-care-documents"), &["documents"]),
-            Self::Report => (t!("web-report-tab"), &["report"]),
+            Self::Report => (t!("web-report-tab"), &["report", "compare", "statement"]),
             Self::Import => (t!("web-import-tab"), &["import", "import-undo"]),
             Self::Menu => (t!("web-account-menu"), &["menu"]),
         }

@@ -14,7 +14,7 @@ use wire::names::last_segment;
 use wire::v1;
 
 /// The `place` of the whole country. Other places are a state's two letters or a CLUES.
-const COUNTRY: &str = "MX";
+pub const COUNTRY: &str = "MX";
 
 /// The choices in the URL. An empty one has its default.
 #[derive(Default, serde::Deserialize)]
@@ -38,6 +38,19 @@ pub struct Filter {
     pub fields: Fields,
 }
 
+/// Returns the institutions that a user of the institution `own` may choose.
+pub async fn readable_institutions(
+    context: &RequestContext<'_>,
+    own: &str,
+) -> Result<Vec<v1::Institution>, PageError> {
+    let is_national =
+        own.is_empty() && matches!(context.portal, Some(Portal::Operations | Portal::Auditor));
+    let mut institutions: Vec<v1::Institution> =
+        rpc_list!(context, Catalogue.list_institutions(ListInstitutionsRequest {}).institutions);
+    institutions.retain(|it| is_national || last_segment(&it.name) == own);
+    Ok(institutions)
+}
+
 impl Filter {
     pub async fn read(context: &RequestContext<'_>) -> Result<Self, PageError> {
         let own_facility = match context.caller.facility.as_str() {
@@ -48,13 +61,7 @@ impl Filter {
             Some(own) => (last_segment(&own.name), last_segment(&own.institution)),
             None => (COUNTRY, context.caller.institution_code.as_str()),
         };
-        let is_national = own_institution.is_empty()
-            && matches!(context.portal, Some(Portal::Operations | Portal::Auditor));
-        let mut institutions: Vec<v1::Institution> = rpc_list!(
-            context,
-            Catalogue.list_institutions(ListInstitutionsRequest {}).institutions
-        );
-        institutions.retain(|it| is_national || last_segment(&it.name) == own_institution);
+        let institutions = readable_institutions(context, own_institution).await?;
 
         let mut query: Query = context.form()?;
         if query.place.is_empty() {

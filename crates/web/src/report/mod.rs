@@ -1,6 +1,9 @@
-//! The directors' report, in every staff portal.
+//! The directors' report, comparison and statement, in every staff portal.
 
+mod comparison;
 mod filter;
+mod months;
+mod statement;
 mod tables;
 mod tiles;
 mod trend;
@@ -12,7 +15,7 @@ use crate::limits::REPORT_TREND_DAYS;
 use crate::request::context::RequestContext;
 use crate::request::error::{PageResult, Required};
 use crate::request::portal::Portal;
-use crate::ui::{self, Button, Facts, Icon, Notice, Tag};
+use crate::ui::{self, Button, Facts, Icon, Notice, TabLink, Tag};
 use calendar::LocalDate;
 use filter::Filter;
 use i18n::t;
@@ -24,12 +27,27 @@ use wire::v1::{self, FigureKind};
 routes! {
     GET "report" => page;
     GET "report.csv" => export;
+    GET "compare" => comparison::page;
+    GET "compare.csv" => comparison::export;
+    GET "statement" => statement::page;
+    GET "statement.csv" => statement::export;
 }
 
 /// Whether the request is for one of these pages.
 pub fn handles(context: &RequestContext<'_>) -> bool {
     context.portal != Some(Portal::Citizen)
-        && matches!(context.page.as_str(), "report" | "report.csv")
+        && matches!(context.page.trim_end_matches(".csv"), "report" | "compare" | "statement")
+}
+
+/// Renders the links between these pages.
+fn sections(context: &RequestContext<'_>) -> Markup {
+    let pages = [
+        ("report", t!(context, "web-report-figures")),
+        ("compare", t!(context, "web-report-compare")),
+        ("statement", t!(context, "web-report-statement")),
+    ];
+    let links = pages.map(|(page, label)| TabLink::new(label, page, context.page == page));
+    ui::tabs(t!(context, "web-report-tab"), links)
 }
 
 struct View {
@@ -86,13 +104,13 @@ fn render(context: &RequestContext<'_>, view: &View) -> PageResult {
     };
 
     let body = html! {
+        (sections(context))
         (tiles::render(context, view, [TimeToBed, TimeToAppointment, NoShows, Diversion]))
         div.tiles.plots { (trend::render(context, view)) (tables::specialties(context, report)) }
         (tiles::render(context, view, [TimeToAcceptance, Declines, Unanswered, PathwaysInTime]))
         div.tiles.plots {
             @for kind in [Declines, PathwaysInTime] { (tables::shares(context, view, kind)) }
         }
-        (tables::hospitals(context, view))
         small { (t!(context, "web-report-suppressed", min = report.min_count)) }
         (definitions(context))
     };

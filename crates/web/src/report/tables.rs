@@ -1,14 +1,12 @@
-//! The figures by specialty, reason, pathway and hospital. A table without rows is left out.
+//! The figures by specialty, reason and pathway. A table without rows is left out.
 
 use super::View;
-use super::values::{self, amount, count, fraction, main_value, p90};
-use crate::limits::REPORT_HOSPITALS_MAX;
+use super::values::{bounded, count, fraction, main_value, p90};
 use crate::request::context::RequestContext;
 use crate::ui::{self, Card, Table};
 use i18n::t;
 use maud::{Markup, html};
 use output::tables::reports;
-use wire::names::last_segment;
 use wire::v1::{Figure, FigureKind, GetReportResponse};
 
 /// Returns the breakdown of one figure, highest value first.
@@ -25,7 +23,7 @@ fn rank(figure: &Figure) -> f64 {
 /// Renders a figure's value, with a bar on which `most` fills the width.
 fn bar(context: &RequestContext<'_>, figure: &Figure, most: f64) -> Markup {
     let value = main_value(figure);
-    ui::range_bar(amount(context, figure.kind(), value), value, p90(figure), most)
+    ui::range_bar(bounded(context, figure, value), value, p90(figure), most)
 }
 
 /// Names the two series of a wait. `upper` is the class of the second.
@@ -52,7 +50,7 @@ pub fn specialties(context: &RequestContext<'_>, report: &GetReportResponse) -> 
     let rows = html! { @for figure in &figures { tr {
         th scope="row" { (context.cell_title(reports::group(figure))) }
         td { (bar(context, figure, most)) }
-        td { (amount(context, figure.kind(), p90(figure))) }
+        td { (bounded(context, figure, p90(figure))) }
         td { (count(context, figure.count)) }
         td { (count(context, figure.waiting)) }
     } } };
@@ -72,36 +70,4 @@ pub fn shares(context: &RequestContext<'_>, view: &View, kind: FigureKind) -> Ma
         td { (fraction(context, figure)) }
     } } };
     card(context.translate(title), html! {}, &headings.map(|it| context.translate(it)), rows)
-}
-
-/// Renders the hospitals that decline most.
-pub fn hospitals(context: &RequestContext<'_>, View { filter, report, .. }: &View) -> Markup {
-    let kinds = [FigureKind::Declines, FigureKind::Unanswered, FigureKind::Diversion];
-    let mut all = Vec::new();
-    for figures in report.hospitals.chunk_by(|a, b| a.facility == b.facility) {
-        let found = kinds.map(|kind| figures.iter().find(|it| it.kind() == kind));
-        if let [Some(declines), Some(unanswered), Some(diversion)] = found {
-            all.push((declines, unanswered, diversion));
-        }
-    }
-    all.sort_by(|a, b| rank(b.0).total_cmp(&rank(a.0)).then(rank(b.2).total_cmp(&rank(a.2))));
-
-    let most_hours = report.hospitals.iter().filter_map(|it| it.hours).fold(0.0, f64::max);
-    let titles = kinds.map(|kind| values::title(context, kind));
-    let cases = t!(context, "web-report-cases");
-    let headings = [t!(context, "web-report-hospital"), &titles[0], cases, &titles[1], &titles[2]];
-    let rows = html! { @for (declines, unanswered, hours) in all.iter().take(REPORT_HOSPITALS_MAX) {
-        @let fields = filter.fields.clone().with("place", last_segment(&declines.facility));
-        tr {
-            th scope="row" { a href=(fields.to_url("report")) { (declines.display_name) } }
-            td { (bar(context, declines, rank(all[0].0))) }
-            td { (fraction(context, declines)) }
-            td { (count(context, unanswered.count)) }
-            td { (bar(context, hours, most_hours)) }
-        }
-    } };
-    let note = html! { @if all.len() > REPORT_HOSPITALS_MAX {
-        small { (t!(context, "web-report-more-hospitals", count = all.len())) }
-    } };
-    card(t!(context, "web-report-by-hospital"), note, &headings, rows)
 }

@@ -1,7 +1,7 @@
 //! The headline figures, each compared with the previous period.
 
 use super::View;
-use super::values::{self, amount, count, main_value, p90};
+use super::values::{self, amount, bounded, count, main_value, p90};
 use crate::request::context::RequestContext;
 use crate::ui::{self, Tag};
 use i18n::t;
@@ -15,7 +15,7 @@ pub fn render(context: &RequestContext<'_>, view: &View, kinds: [FigureKind; 4])
         @let kind = figure.kind();
         @let url = view.filter.fields.clone().with("trend", values::code(kind)).to_url("report");
         @let title = html! { a href={ (url) "#trend" } { (values::title(context, kind)) } };
-        @let value = amount(context, kind, main_value(figure));
+        @let value = bounded(context, figure, main_value(figure));
         @let change = ui::optional(change(context, figure, &view.report.previous));
         (ui::key_figure(title, value, change, base(context, figure)))
     } } }
@@ -33,7 +33,8 @@ fn base(context: &RequestContext<'_>, figure: &Figure) -> Markup {
     let [all, waiting, unserved] = [all, waiting, unserved].map(ui::optional);
 
     html! {
-        @if figure.p90.is_some() { (t!(context, "web-report-median-and-p90", p90)) }
+        @if figure.at_least { (t!(context, "web-report-median-so-far")) }
+        @else if figure.p90.is_some() { (t!(context, "web-report-median-and-p90", p90)) }
         @if figure.waiting.is_some() { (ui::meta(&[&all, &waiting, &unserved])) }
         @else if figure.total.is_some() { (values::fraction(context, figure)) }
         @else { (t!(context, "web-report-with-suspension")) }
@@ -43,6 +44,11 @@ fn base(context: &RequestContext<'_>, figure: &Figure) -> Markup {
 /// Renders the change since the previous period, as a warning if it is for the worse.
 fn change(context: &RequestContext<'_>, figure: &Figure, previous: &[Figure]) -> Option<Tag> {
     let before = previous.iter().find(|it| it.kind == figure.kind)?;
+    if figure.at_least || before.at_least {
+        // A lower bound would pass for an improvement.
+        return None;
+    }
+
     let difference = main_value(figure)? - main_value(before)?;
     let number = values::number(context, difference.abs());
     if number == "0" {

@@ -1,6 +1,6 @@
 //! One figure over time, as a chart and as a table.
 
-use super::values::{self, amount, main_value, p90, short_date};
+use super::values::{self, amount, bounded, main_value, p90, short_date};
 use super::{View, tables};
 use crate::request::context::RequestContext;
 use crate::ui::{self, Button, Card, Icon, Table, TrendPoint};
@@ -31,8 +31,8 @@ pub fn render(context: &RequestContext<'_>, view: &View) -> Card {
     let rows = html! { @for part in &parts { tr {
         th scope="row" { (part.first_date) }
         td { (part.last_date) }
-        td { (amount(context, kind, main_value(part))) }
-        @if is_wait { td { (amount(context, kind, p90(part))) } }
+        td { (bounded(context, part, main_value(part))) }
+        @if is_wait { td { (bounded(context, part, p90(part))) } }
     } } };
     let export = filter.fields.clone().with("from", &parts[0].first_date).with("trend", "all");
     let table = html! {
@@ -44,8 +44,15 @@ pub fn render(context: &RequestContext<'_>, view: &View) -> Card {
         label: short_date(context, &part.first_date),
         value: main_value(part),
         upper: p90(part),
+        is_lower_bound: part.at_least,
     }));
-    card.aside(html! { @if is_wait { (tables::legend(context, "axis")) } })
+    let legend = html! {
+        @if is_wait { (tables::legend(context, "axis")) }
+        @if parts.iter().any(|part| part.at_least) {
+            small { "≥ " (t!(context, "web-report-lower-bound")) }
+        }
+    };
+    card.aside(legend)
         .part(ui::trend_chart(&title, &points, |value| amount(context, kind, Some(value))))
         .part(ui::disclosure("trend-table", t!(context, "web-report-as-table"), false, table))
 }

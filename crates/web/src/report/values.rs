@@ -6,10 +6,7 @@ use output::Cell;
 use output::tables::reports;
 use wire::v1::{Figure, FigureCount, FigureKind};
 
-/// Returns the value that stands for a figure: its median, its percentage or its hours.
-pub fn main_value(figure: &Figure) -> Option<f64> {
-    figure.median.map(f64::from).or(figure.percent).or(figure.hours)
-}
+pub use reports::main_value;
 
 pub fn p90(figure: &Figure) -> Option<f64> {
     figure.p90.map(f64::from)
@@ -41,6 +38,12 @@ pub fn amount(context: &RequestContext<'_>, kind: FigureKind, value: Option<f64>
         return t!(context, "web-report-one-day").to_owned();
     }
     format!("{number}\u{a0}{}", context.cell_text(reports::unit(kind)))
+}
+
+/// Formats one of a figure's values, as "at least" if it is only a lower bound.
+pub fn bounded(context: &RequestContext<'_>, figure: &Figure, value: Option<f64>) -> String {
+    let amount = amount(context, figure.kind(), value);
+    if figure.at_least { t!(context, "web-report-at-least", amount) } else { amount }
 }
 
 pub fn count(context: &RequestContext<'_>, count: Option<FigureCount>) -> String {

@@ -3,11 +3,19 @@
 use crate::ui::Icon;
 use maud::{Markup, Render, html};
 
+/// The direction in which a column sorts a table.
+#[derive(Clone, Copy)]
+pub enum SortOrder {
+    Ascending,
+    Descending,
+}
+
 /// A table, which goes inside a card. It scrolls sideways on a narrow screen.
 pub struct Table {
     label: String,
     headings: Vec<Markup>,
     rows: Markup,
+    footer: Option<Markup>,
     is_stacked: bool,
 }
 
@@ -15,15 +23,37 @@ impl Table {
     /// Creates a table from its `tr` elements. `label` names it for screen readers.
     pub fn new(label: &str, headings: &[&str], rows: Markup) -> Self {
         let headings = headings.iter().map(|heading| html! { th scope="col" { (heading) } });
-        Self { label: label.to_owned(), headings: headings.collect(), rows, is_stacked: false }
+        Self {
+            label: label.to_owned(),
+            headings: headings.collect(),
+            rows,
+            footer: None,
+            is_stacked: false,
+        }
     }
 
-    /// Adds a column whose heading is a link that sorts by it, highest first.
-    pub fn sortable_column(mut self, heading: &str, url: &str, is_sorted: bool) -> Self {
-        self.headings.push(html! { th scope="col" aria-sort=[is_sorted.then_some("descending")] {
-            a.sort href=(url) { (heading) @if is_sorted { (Icon::Down) } }
+    /// Adds a column whose heading is a link that sorts by it. `note` says what it measures.
+    pub fn sortable_column(
+        mut self,
+        heading: &str,
+        note: &str,
+        url: &str,
+        order: Option<SortOrder>,
+    ) -> Self {
+        let order = order.map(|order| match order {
+            SortOrder::Ascending => "ascending",
+            SortOrder::Descending => "descending",
+        });
+        self.headings.push(html! { th scope="col" aria-sort=[order] {
+            a.sort href=(url) { (heading) @if order.is_some() { (Icon::Down) } }
+            @if !note.is_empty() { " " small { (note) } }
         } });
         self
+    }
+
+    /// Adds a row of totals, from its cells.
+    pub fn footer(self, cells: Markup) -> Self {
+        Self { footer: Some(cells), ..self }
     }
 
     /// Wraps each row on a phone, so that its action stays in view. The headings are then hidden,
@@ -39,6 +69,7 @@ impl Render for Table {
             table.stacked[self.is_stacked] {
                 thead { tr { @for heading in &self.headings { (heading) } } }
                 tbody { (self.rows) }
+                @if let Some(cells) = &self.footer { tfoot { tr { (cells) } } }
             }
         } }
     }

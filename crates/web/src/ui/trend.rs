@@ -11,6 +11,8 @@ pub struct TrendPoint {
     pub label: String,
     pub value: Option<f64>,
     pub upper: Option<f64>,
+    /// Whether the true values may be higher. Such a point is marked `≥`.
+    pub is_lower_bound: bool,
 }
 
 /// Renders the values as a solid line and the upper values as a dashed one. `format` adds the unit.
@@ -34,6 +36,9 @@ pub fn trend_chart(label: &str, points: &[TrendPoint], format: impl Fn(f64) -> S
             @for (index, value) in series.iter().copied().enumerate() {
                 @if let Some(value) = value {
                     circle.(fill) cx=(x(index)) cy=(y(value)) r="4" {}
+                    @if points[index].is_lower_bound {
+                        text.b x=(x(index)) y=(y(value)) dx="-12" dy="-2" { "≥" }
+                    }
                     @if let Some(&Some(next)) = series.get(index + 1) {
                         line.(stroke) x1=(x(index)) y1=(y(value)) x2=(x(index + 1)) y2=(y(next)) {}
                     } @else if index + 1 == series.len() {

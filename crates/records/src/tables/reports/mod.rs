@@ -1,4 +1,7 @@
-//! The table of a director's report, for the CLI and for the web UI's export.
+//! The tables of a director's reports, for the CLI and for the web UI's exports.
+
+pub mod comparison;
+pub mod statements;
 
 use super::cells::count_cell;
 use super::labels::{self, enum_labels};
@@ -57,6 +60,21 @@ pub fn unit(kind: FigureKind) -> Cell {
     }
 }
 
+/// Marks a median that is only a lower bound.
+fn at_least(figure: &v1::Figure) -> Cell {
+    if figure.at_least {
+        Cell::Label { code: "at-least", names: t!("report-at-least") }
+    } else {
+        Cell::Empty
+    }
+}
+
+/// Returns the value that stands for a figure: its median, its percentage or its hours.
+#[must_use]
+pub fn main_value(figure: &v1::Figure) -> Option<f64> {
+    figure.median.map(f64::from).or(figure.percent).or(figure.hours)
+}
+
 fn decimal(value: Option<f64>) -> Cell {
     value.map_or(Cell::Empty, |value| Cell::Decimal { value, decimals: 1 })
 }
@@ -78,5 +96,6 @@ sheet! {
         "total" t!("report-column-total") => count(row.total);
         "waiting" t!("report-column-waiting") => count(row.waiting);
         "unserved" t!("report-column-unserved") => count(row.unserved);
+        "median_bound" t!("report-column-bound") => at_least(row);
     }
 }
