@@ -227,6 +227,11 @@ fn selected_bookings(
     let live = live_commitments(view, facility);
     let stranded = live.into_iter().filter_map(|id| {
         let booking_record = view.commitment(id)?;
+        // Only the answer to a referral's offer can move its hold.
+        if booking_record.status == Status::Held && booking_record.referral().is_some() {
+            return None;
+        }
+
         let is_flagged = booking_record.status == Status::Booked
             && view.study_of(id).is_some_and(|(_, needs_rebooking)| needs_rebooking);
         (is_flagged || view.is_stranded(id)).then(|| (view.slot_start_of(booking_record.place), id))
