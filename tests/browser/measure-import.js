@@ -28,8 +28,8 @@ try {
   const record = { clues: CLUES, institutionCode: "IMB", displayName: "Ejemplo", services };
   await demo.call("operator", "facilities:import", { facilities: [{ ...record, ...location }] });
 
-  const CUPO_TOKEN = await demo.issueToken("facility:9", CLUES);
-  const env = { ...process.env, CUPO_TOKEN, CUPO_CLUSTER: new URL(demo.address).host };
+  const CUPO_CLUSTER = join(demo.data, "cluster.toml");
+  const env = { ...process.env, CUPO_CLUSTER, CUPO_AUTHOR: "facility:9" };
   /** @param {string[]} words */
   const cupo = (...words) =>
     execFileSync(binary, ["--lang", "en", "-o", "json", ...words], { env, maxBuffer: 1 << 24 });

@@ -195,7 +195,6 @@ import-visit-no-hours = The service or the doctor has no hours at that time. Pub
 import-visit-needs-consent = This institution is not known to cover the patient. Load their affiliation or, if they signed a consent, write "yes" in a "Consent" column.
 import-visit-patient-busy = The patient has another appointment at that time, in cupo or in this sheet. Keep only one.
 import-visit-third-visit = The patient already has two visits to the service that day. If they need another, book it in the agenda.
-import-visit-curp-other-birth-date = The date of birth disagrees with the CURP. Correct or delete the wrong one.
 import-visit-curp-other-name = That CURP is registered under another name. Correct the name, or delete the CURP if it is a relative's.
 import-visit-curp-shared = The sheet uses that CURP with different names. Correct the name, or delete the CURP if it is a relative's.
 import-visit-overbooked = It is overbooked, because the slot is taken or reserved.

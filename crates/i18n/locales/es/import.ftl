@@ -186,7 +186,6 @@ import-visit-no-hours = El servicio o el médico no tiene horario a esa hora. Pu
 import-visit-needs-consent = El paciente no consta como derechohabiente de esta institución. Carga su afiliación o, si firmó su consentimiento, escribe «sí» en una columna «Consentimiento».
 import-visit-patient-busy = El paciente tiene otra cita a esa hora, en cupo o en esta hoja. Deja solo una.
 import-visit-third-visit = El paciente ya tiene dos citas en el servicio ese día. Si necesita otra, dásela en la agenda.
-import-visit-curp-other-birth-date = La fecha de nacimiento no coincide con la CURP. Corrige o borra la equivocada.
 import-visit-curp-other-name = Esa CURP está registrada con otro nombre. Corrige el nombre, o borra la CURP si es de un familiar.
 import-visit-curp-shared = La hoja usa esa CURP con nombres distintos. Corrige el nombre, o borra la CURP si es de un familiar.
 import-visit-overbooked = Queda como sobrecupo, porque el horario está ocupado o reservado.

@@ -16,7 +16,6 @@ mod events;
 mod explanations;
 mod facilities;
 pub mod health;
-pub mod imports;
 pub mod incidents;
 pub mod labels;
 pub mod occupancy;
@@ -34,7 +33,7 @@ mod wards;
 pub use crate::tables::audit::{ACCESS, EXPORT, HEAD, PROOF, access, export, head, proof};
 pub use bookings::{
     COMMITMENT, CONFIRMED, GRANT, STRANDED, commitment, commitment_across_facilities, confirmed,
-    grant, stranded,
+    grant, imports, stranded,
 };
 pub use cluster::{
     MEMBER, MEMBER_LEVEL, MEMBERSHIP, SNAPSHOT, ServerStatus, VERIFIED, member, member_level,

@@ -16,7 +16,7 @@ mod write;
 pub(super) use age::stored_age_and_sex;
 pub(crate) use encryption::stored_details;
 pub(super) use encryption::{
-    DetailValues, age_years, details_for_messages, phone_owner, rewrap_operations,
+    DetailValues, age_years, details_for_messages, differ, phone_owner, rewrap_operations,
 };
 pub(super) use registration::{facility_copy, known_patient};
 pub(super) use repeated::completed_summary;

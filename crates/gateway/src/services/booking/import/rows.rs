@@ -7,12 +7,11 @@ use crate::errors::ApiError;
 use crate::services::details::known_patient;
 use crate::services::details::patients::NewPatient;
 use i18n::{Language, Message, t};
-use identity::Curp;
 use ledger::model::{FacilityId, Moment, PersonId, ServiceId, ServiceKind};
 use ledger::{Rejection, View};
 use std::collections::{BTreeMap, BTreeSet, HashMap, HashSet};
 use wire::v1::{ErrorReason, RowVerdict};
-use wire::{FieldError, Problem, names, time, v1};
+use wire::{FieldError, InputError, Problem, names, time, v1};
 
 /// A valid row. It has no `Debug`, so that it cannot be logged.
 pub(super) struct Row {
@@ -46,6 +45,9 @@ impl RowError {
         let verdict = if is_skipped { RowVerdict::Skipped } else { RowVerdict::Rejected };
         let remark = match self {
             Self::Skipped(it) | Self::Rejected(it) => it.into_language(language).to_owned(),
+            Self::Failed(ApiError::InvalidInput(InputError::Field(error))) => {
+                format!("{}: {}", error.field, error.problem.texts().into_language(language))
+            }
             Self::Failed(error) => match error.reason() {
                 ErrorReason::NeedsPermission => t!(language, "import-visit-needs-consent").into(),
                 // The usual texts name a booking, which may exist only in the plan.
@@ -124,13 +126,6 @@ fn parse_row(
 
     let details = input.details.as_ref().ok_or_else(|| missing("details"))?;
     let patient = NewPatient::parse(&import.gateway, &input.curp, details)?;
-    if let Ok(curp) = Curp::parse(input.curp.trim())
-        && !details.birth_date.is_empty()
-        && curp.birth_date().to_string() != patient.details.birth_date
-    {
-        return Err(RowError::Rejected(t!("import-visit-curp-other-birth-date")));
-    }
-
     let name = Name::new(&patient.details.full_name);
     let person = patient.curp.as_ref().and_then(|curp| curp.find(viewer.view));
     Ok(Row { index, start, service, practitioner, patient, name, person })

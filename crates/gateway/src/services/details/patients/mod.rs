@@ -12,7 +12,6 @@ mod update;
 pub(in crate::services) use directory::Directory;
 pub(in crate::services) use enrolment::{Enrolment, NewPatient, check_supported, plan};
 pub(super) use profile::profile;
-pub(in crate::services) use query::differ;
 pub(super) use register::register;
 pub(super) use search::search;
 pub(super) use update::update;

@@ -1,5 +1,7 @@
 //! Tables for holds and bookings.
 
+pub mod imports;
+
 use super::cells::{nonzero_cell, optional_label, texts};
 use super::schedules::{modality, practitioner};
 use super::{labels, times};

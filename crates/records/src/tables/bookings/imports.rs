@@ -1,10 +1,10 @@
 //! Imports of appointments, and the verdicts on their rows.
 
-use super::cells::nonzero_cell;
-use super::labels::enum_labels;
-use super::times::time;
 use crate::formats::Cell;
 use crate::sheet;
+use crate::tables::cells::nonzero_cell;
+use crate::tables::labels::enum_labels;
+use crate::tables::times::time;
 use i18n::t;
 use wire::names::last_segment;
 use wire::v1;
