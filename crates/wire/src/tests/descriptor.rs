@@ -67,7 +67,7 @@ fn mutating_requests_have_request_id_and_author() {
         // It runs under the ID of the request that it resolves, and changes no record.
         .filter(|m| m.name() != "ResolveRequest")
         .collect();
-    assert_eq!(mutating.len(), 130);
+    assert_eq!(mutating.len(), 135);
     for method in mutating {
         let request = method.input();
         let field = request.get_field_by_name("request_id");
@@ -95,7 +95,7 @@ fn every_method_has_an_http_path() {
 #[test]
 fn every_list_method_is_paginated() {
     let lists: Vec<_> = methods().into_iter().filter(|m| m.name().starts_with("List")).collect();
-    assert_eq!(lists.len(), 25);
+    assert_eq!(lists.len(), 26);
     for list in lists {
         let kind = |message: &MessageDescriptor, field: &str| {
             message.get_field_by_name(field).map(|field| field.kind())
@@ -115,7 +115,7 @@ fn every_list_method_is_paginated() {
 fn every_read_response_has_a_revision() {
     let reads: Vec<_> =
         methods().into_iter().filter(|m| is_read(m) && !is_stateless_method(m)).collect();
-    assert_eq!(reads.len(), 84);
+    assert_eq!(reads.len(), 88);
     for read in reads {
         let revision = read.output().get_field_by_name("revision").map(|field| field.kind());
         assert_eq!(revision, Some(Kind::Uint64), "{}", read.full_name());
