@@ -127,9 +127,10 @@ pub fn status(commitment: &v1::Commitment) -> &'static str {
 pub fn resource(commitment: &v1::Commitment, facility: &v1::Facility, language: Language) -> Value {
     let instant = |time| time::instant(time, &commitment.time_zone);
     let parts = slots(commitment);
+    let service = service::find(facility, &commitment.service);
     let slot = v1::Slot {
         service: commitment.service.clone(),
-        kind: service::find(facility, &commitment.service).and_then(|service| service.kind),
+        kind: service.and_then(|service| service.kind),
         start_time: parts[0].start_time,
         end_time: parts.last().and_then(|last| last.end_time),
         time_zone: commitment.time_zone.clone(),
@@ -160,6 +161,8 @@ pub fn resource(commitment: &v1::Commitment, facility: &v1::Facility, language: 
         json!([expiry.map(|time| json!({ "url": HOLD_EXPIRY, "valueInstant": time }))]);
     resource["basedOn"] = json!([reference("ServiceRequest", last_segment(&commitment.referral))]);
     resource["supportingInformation"] = json!([related(&commitment.transferred_to)]);
+    let preparation = service.map(|it| it.preparation.as_str()).filter(|it| !it.is_empty());
+    resource["patientInstruction"] = preparation.filter(|_| commitment.end_time.is_none()).into();
     if status == "cancelled" {
         resource["cancelationReason"] = BOOKING_STATUS.concept(commitment.status, language);
     }
