@@ -34,13 +34,16 @@ const DOCTORS: [(u32, &str, [u32; 2]); 4] = [
 ];
 
 /// The same for a clinic that never closes, so that a demo is busy at any hour of any day.
-const DOCTORS_AROUND_THE_CLOCK: [(u32, &str, [u32; 2]); 5] = [
-    (101, "Dra. Ana Ejemplo", [7, 15]),
-    (102, "Dr. Luis Muestra", [9, 17]),
-    (103, "Dra. Sofía Prueba", [13, 21]),
+const DOCTORS_AROUND_THE_CLOCK: [(u32, &str, [u32; 2]); 6] = [
+    (101, "Dra. Ana Ejemplo", [7, 19]),
+    (102, "Dr. Luis Muestra", [8, 20]),
+    (103, "Dra. Sofía Prueba", [12, 24]),
     (104, "Dr. Pablo Ejemplo", [16, 24]),
-    (105, "Dra. Nora Muestra", [0, 8]),
+    (105, "Dra. Nora Muestra", [0, 12]),
+    (106, "Dr. Iván Prueba", [0, 8]),
 ];
+
+const REASONS: [&str; 5] = ["Seguimiento", "Primera vez", "Resultados", "Seguimiento", "Receta"];
 
 /// The code and the kind of each study service.
 const STUDIES: [(&str, v1::Specialty); 3] = [
@@ -219,6 +222,8 @@ pub(super) async fn book_family(
 pub(super) async fn book(session: &Session, author: v1::Author, person: Bytes, slot: u64) {
     let candidates = vec![v1::Place { place: Some(v1::place::Place::Number(slot)) }];
     let legs = vec![v1::Leg { candidates }];
+    let reason = REASONS[(slot % REASONS.len() as u64) as usize].to_owned();
+    let summary = Some(v1::CaseSummary { reason, ..Default::default() });
     // A visitor may have taken the slot since it was listed.
-    drop(send!(session, author, BookingServiceClient::book, BookRequest { legs, person }));
+    drop(send!(session, author, BookingServiceClient::book, BookRequest { legs, person, summary }));
 }

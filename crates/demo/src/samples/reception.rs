@@ -18,7 +18,7 @@ use wire::v1::{self, CommitmentStatus as Status, Job};
 /// The percentage of slots to book in each of the next periods of 24 hours.
 const BOOKED_PERCENT: [u32; 7] = [70, 70, 60, 55, 45, 35, 25];
 
-/// The bookings of the first round, which reach into tomorrow, and of each later one.
+/// The bookings of the first round, which fill about a day, and of each later one.
 const FIRST_ROUND_BOOKINGS: usize = 80;
 const ROUND_BOOKINGS: usize = 20;
 
