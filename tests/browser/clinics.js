@@ -1,6 +1,7 @@
 // Tasks of the staff who manage clinic schedules.
 
 import assert from "node:assert/strict";
+import { agendaTasks } from "./agenda.js";
 import { receptionTasks } from "./reception.js";
 import { cancelBooking, getBooking, openNewSchedule } from "./steps.js";
 
@@ -80,18 +81,19 @@ export const clinicTasks = {
     const [first, last] = [booked[0], booked.at(-1)].map((item) => item.booking.split("/")[1]);
     const date = new Date(slot.startTime).toLocaleDateString("sv", { timeZone: slot.timeZone });
 
-    await ward.open("/web/ward/day");
+    await ward.open("/web/ward/day?view=list");
+    await ward.activate("Ir a otra fecha");
     await ward.page.fill("#date", date);
     await ward.page.selectOption("select[name=practitioner]", "4712");
-    await ward.activate("Filtrar");
+    await ward.activate("Filtrar", ".drawer");
     await ward.expectText(`03:00Folio ${first} Matrícula 4712`, "ward-practitioner");
     await ward.open(`/web/ward/practitioner?practitioner=4712&date=${date}`);
     await ward.activate(`Folio ${first}`);
-    await ward.activate("Cancelar la reserva");
+    await ward.expand("Cancelar la cita");
     await ward.activate("Cancelar esta y las siguientes");
-    await ward.expectText("Se canceló por error", "ward-cancelled");
+    await ward.expectText("Cita cancelada", "ward-cancelled");
     assert.equal((await getBooking(demo, last)).status, "COMMITMENT_STATUS_CANCELLED");
-    await ward.activate("restablecerla");
+    await ward.activate("Deshacer");
     assert.equal((await getBooking(demo, last)).status, "COMMITMENT_STATUS_BOOKED");
     await demo.call("desk", `bookings/${first}:cancelSeries`, {});
 
@@ -123,8 +125,9 @@ export const clinicTasks = {
         ...(await demo.call("desk", "bookings", { legs: [{ candidates: [{ name }] }] })).grants,
       );
     await ward.open("/web/ward/day");
-    await ward.page.fill("#id", grants[0].id);
-    await ward.submit();
+    await ward.page.fill("#card", grants[0].id);
+    await ward.activate("Buscar cita");
+    await ward.activate("Ver el comprobante");
     await ward.expectText("Intercambiar con", "ward-booking");
     await ward.page.fill("#other", grants[1].id);
     await ward.submit();
@@ -306,5 +309,6 @@ export const clinicTasks = {
     assert.ok((await lastFreeDay(demo, service)) >= date);
   },
 
+  ...agendaTasks,
   ...receptionTasks,
 };

@@ -2,7 +2,6 @@
 
 import assert from "node:assert/strict";
 import { fill, register, shownLinks } from "./accounts.js";
-import { cancelBooking, HOUR, LAST_DAY } from "./steps.js";
 
 /** @typedef {import("./steps.js").Visitor} Visitor @typedef {import("./steps.js").Fixture} Fixture */
 
@@ -60,7 +59,7 @@ export const jobTasks = {
     await staff.activate("Activar un permiso temporal");
     await staff.expectText("Dura 8 horas", "take-permission");
     await staff.activate("Cubrir a un colega");
-    await staff.expectText("Agendar una cita");
+    await staff.expectText("Llegó sin cita");
 
     await manager.open("/web/ward/day");
     await manager.activate("Permisos temporales");
@@ -80,43 +79,13 @@ export const jobTasks = {
     await staff.expectText(/Llamadas.*Tu puesto: dirección/);
   },
 
-  async "a receptionist books, moves and cancels"({ demo, visit }) {
-    const services = "facilities/CHIMB999979/services";
-    const user = await visit();
-    await openClinic(demo, user, "CHIMB999979", { job: "JOB_RECEPTIONIST" });
-    const service = { code: "piel", kind: { outpatient: "SPECIALTY_DERMATOLOGY" } };
-    await demo.call("operator", services, { service });
-    const shifts = [{ weekdays: [1, 2, 3, 4, 5], slotMinutes: 60 }];
-    await demo.call("operator", `${services}/piel/schedule:publish`, { shifts, horizonDays: 14 });
-
-    await user.activate("Agendar una cita");
-    await user.reloadUntil(/Dermatología/, "reception-services");
-    await user.activate("Dermatología");
-    await user.activate(/lugar/, LAST_DAY);
-    await user.activate(HOUR);
-    await user.submit("XEXA71");
-    await user.expectText("CURP", "reception-patient");
-    assert.equal(await user.page.inputValue("#card[aria-invalid]"), "XEXA71");
-    await user.page.fill("[name=card]", "XEXA710521MCHXXX01");
-    await user.activate("Apartar");
-    await user.expectText("Confirmar", "reception-hold");
-    await user.activate("Confirmar");
-    const first = user.id();
-
-    await user.activate("Cambiar el día o la hora");
-    await user.activate(/lugar/, LAST_DAY);
-    await user.activate(HOUR);
-    assert.notEqual(user.id(), first);
-    await cancelBooking(user);
-  },
-
   async "a login without a job chooses one for its session"({ ward }) {
     await ward.open("/web/ward/menu");
     await ward.expectText("Elige tu puesto", "ward-menu");
     await ward.page.selectOption("[name=job]", { label: "Laboratorio" });
     await ward.activate("Guardar el puesto");
     assert.match(ward.page.url(), /\/ward\/studies$/);
-    assert.deepEqual(await tabs(ward), ["Estudios", "Citas de hoy", "Documentos", "Menú"]);
+    assert.deepEqual(await tabs(ward), ["Estudios", "Agenda", "Documentos", "Menú"]);
   },
 
   async "a manager imports wards, and an operator confirms them"({ demo, visit, operator }) {

@@ -170,7 +170,7 @@ export const messageTasks = {
 
     const { slotStartTime, timeZone } = await getBooking(demo, id);
     const date = new Date(slotStartTime).toLocaleDateString("sv", { timeZone });
-    await ward.open(`/web/ward/day?service=video&date=${date}`);
+    await ward.open(`/web/ward/day?view=list&service=video&date=${date}`);
     await ward.expectUpdate(/Paciente en espera.*Conectar/, "ward-video");
     const href = await ward.page.getAttribute(`#visit-${id} a[href^=connect]`, "href");
     const url = new URL(href ?? "", ward.page.url()).href;

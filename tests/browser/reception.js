@@ -66,7 +66,7 @@ export const receptionTasks = {
     const status = async (/** @type {string} */ booking) =>
       (await getBooking(demo, booking)).status.replace("COMMITMENT_STATUS_", "");
 
-    await ward.open("/web/ward/day");
+    await ward.open(`/web/ward/day?service=${code}`);
     await scan(ward, stranger.curp);
     await ward.expectText("no tiene citas en esta unidad", "clinic-no-appointment");
     await scan(ward, "999999999");
@@ -75,17 +75,18 @@ export const receptionTasks = {
     await ward.expectText("Su cita es otro día");
     await scan(ward, double.curp);
     await ward.expectText(/varias citas hoy.*Noé Ejemplo/, "clinic-several");
-    await ward.activate(/^Llegó/, `#visit-${twice[1]}`);
+    await ward.activate(/^Llegó/, `.drawer li:has([name=id][value="${twice[1]}"])`);
     assert.deepEqual(await Promise.all([...twice, later].map(status)), [
       "BOOKED",
       "ARRIVED",
       "BOOKED",
     ]);
     await scan(ward, single.curp.toLowerCase());
-    await ward.expectText(/Llegada registrada.*sin nombre registrado/, "clinic-checked-in");
+    await ward.expectText(new RegExp(`Folio ${id}.*Llegada registrada`), "clinic-checked-in");
     await scan(ward, id);
     await ward.expectText("Su llegada ya estaba registrada");
 
+    await ward.activate(`Folio ${id}`, ".drawer");
     await ward.activate("Capturar o corregir datos");
     await ward.page.fill("[name=full_name]", `Inés <b>${surname}`);
     await ward.page.fill("[name=phone]", "555");
@@ -103,8 +104,9 @@ export const receptionTasks = {
     await ward.open("/web/ward/check-in");
     await scan(ward, `ines ${surname}`);
     await ward.expectText(new RegExp(`elige su cita.*Inés ${surname}.*En sala`));
-    await ward.open(`/web/ward/day?service=${code}`);
+    await ward.open(`/web/ward/day?view=list&service=${code}`);
     await ward.expectText("3 citas, 0 atendidas, 2 en sala", "clinic-day");
+    await ward.activate("Ir a otra fecha");
     await ward.page.fill("[name=name]", "muestra ines");
     await ward.submit();
     await ward.expectText(new RegExp(`1 cita, .*Inés ${surname}`));
@@ -116,7 +118,8 @@ export const receptionTasks = {
     assert.equal(await status(id), "BOOKED");
     await sleep(Math.max(0, start - Date.now()));
     await ward.open(`/web/ward/day?service=${code}`);
-    await ward.activate("No llegó", `#visit-${id}`);
+    await ward.activate(surname, "#day");
+    await ward.activate("No llegó");
     await scan(ward, single.curp);
     await ward.expectText("Se registró que no llegó");
     await ward.activate("Deshacer");
@@ -136,7 +139,7 @@ export const receptionTasks = {
     const id = await book(demo, (await openSlotsNow(demo, service)).slots[1], person);
     await citizen.open("/web/citizen/credential");
     const credential = (await citizen.page.locator("pre").textContent()) ?? "";
-    await ward.open("/web/ward/week");
+    await ward.open("/web/ward/day");
     await scan(ward, credential.slice(0, -8));
     await ward.page.locator("main [role=alert]").waitFor();
     assert.equal((await getBooking(demo, id)).status, "COMMITMENT_STATUS_BOOKED");
@@ -206,8 +209,8 @@ export const receptionTasks = {
     await ward.expectText(new RegExp(`${doctor}.*3 libres1 de 4 citas`), "clinic-week");
     await ward.activate("1 de 4 citas", row);
     await ward.expectText("Olga Ejemplo");
-    await ward.activate("Cerrar este día");
-    await ward.activate("Guardar");
+    await ward.activate("Falta un médico");
+    await ward.activate("Cerrar sus horarios");
     await ward.expectText(/perderían su horario.*Olga Ejemplo .*5550000102/, "clinic-closing");
     await ward.activate("Sí, hacer el cambio");
     await ward.open(week);

@@ -176,7 +176,7 @@ async function haveStudy({ desk, ward }, patient, curp) {
   await writeOrder(desk);
   await desk.activate("Agendar estos horarios");
   const title = `estudio n.º ${desk.id()}`;
-  await ward.open("/web/ward/day");
+  await ward.open("/web/ward/day?view=list");
   // Late in the evening, the first slot is tomorrow's.
   if (!(await ward.page.locator("#day .list").count())) await ward.activate("Día siguiente");
   await ward.activate("Llegó", "#day .list");

@@ -68,6 +68,7 @@ export async function visitSamples({ citizen, demo, visit }) {
   await user.reloadUntil(new RegExp(`${SAMPLE_NAME}.*\\d+ años`, "u"));
   await user.open("/web/ward/day");
   await user.activate("Día siguiente");
+  await user.activate(/^Lista$/);
   await user.expectText(new RegExp(`${SAMPLE_NAME}.*Dra?\\. ${SAMPLE_NAME} Consultorio`, "u"));
   await user.open("/web/ward/inbox");
   await user.reloadUntil(/Por responder 5.*Probable artritis/, "samples-inbox");

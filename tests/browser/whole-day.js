@@ -164,7 +164,7 @@ async function book(day, spareMs = 20_000) {
 /** @param {Day} day @param {string} folio */
 async function confirmFromReminder({ demo, phone, reception }, folio) {
   const row = `#visit-${folio}`;
-  await reception.open("/web/ward/day");
+  await reception.open("/web/ward/day?view=list");
   assert.doesNotMatch(await reception.page.innerText(row), /Confirmó/);
   const reminder = await readMessage(demo, new RegExp(` tiene cita el.*folio ${folio}\\)`));
   assert.match(reminder, /Lugar: Clinica de Ejemplo/);
@@ -182,10 +182,10 @@ async function confirmFromReminder({ demo, phone, reception }, folio) {
 async function checkIn({ demo, reception }, folio) {
   await reception.open("/web/ward/check-in");
   await reception.submit(CURP);
-  await reception.expectText(new RegExp(`Llegada registrada.*${NAME}.*${AGE} · hombre`));
+  await reception.expectText(new RegExp(`${NAME}.*Llegada registrada.*${AGE} Sexo Hombre`));
   await expectNoTrace(reception);
   assert.equal((await getBooking(demo, folio)).status, "COMMITMENT_STATUS_ARRIVED");
-  await reception.activate("Atendido", `#visit-${folio}`);
+  await reception.activate("Atendido", "#visit");
   assert.equal((await getBooking(demo, folio)).status, "COMMITMENT_STATUS_FULFILLED");
 }
 

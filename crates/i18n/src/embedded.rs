@@ -25,8 +25,8 @@ const FLUENT_SOURCES: &[(&str, Texts<&str>)] = areas! {
     "help-schedule" "icalendar" "identity" "import" "incident" "input" "member" "message" "node"
     "note" "notice" "occupancy" "output" "pathway" "problem" "reason" "reminder" "report" "roads"
     "settings" "setup" "staff" "system" "toml"
-    "triage" "usage" "web" "web-account" "web-auditor" "web-booking" "web-care" "web-citizen"
-    "web-clinic" "web-desk" "web-front" "web-hospital" "web-import" "web-inbox"
+    "triage" "usage" "web" "web-account" "web-agenda" "web-auditor" "web-booking" "web-care"
+    "web-citizen" "web-clinic" "web-desk" "web-front" "web-hospital" "web-import" "web-inbox"
     "web-message" "web-operator" "web-patient" "web-referral"
     "web-report" "web-ward" "word"
 };

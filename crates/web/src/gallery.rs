@@ -214,10 +214,10 @@ fn forms() -> Markup {
         (specimen("Drawer, Choices, checkbox", drawer.render(SPANISH)))
         (specimen("Field, disclosure", disclosure("identity", "Identificación", true, field)))
         (specimen("Slot, Attachment", panel(html! {
-            (Slot::Free.render(HERE, "Libre", None))
-            (Slot::Booked.render(HERE, "Noé Modelo", Some("Primera vez")))
-            (Slot::Arrived.render(HERE, "Ian Ejemplo", Some("En sala, 4 min")))
-            (Slot::Late.render(HERE, "Eva Prueba", Some("30 min tarde")))
+            (Slot::new(SlotState::Free, html! { (Icon::Plus) "Libre" }).link(HERE))
+            (Slot::new(SlotState::Booked, "Noé Modelo").note(None, "Primera vez").link(HERE))
+            (Slot::new(SlotState::Arrived, "Ian Ejemplo").note(Some(Icon::Time), "En sala, 4 min"))
+            (Slot::new(SlotState::Late, "Eva Prueba").note(Some(Icon::Warning), "30 min tarde"))
             (file.render(SPANISH))
         })))
     }

@@ -41,7 +41,6 @@ mod operator;
 mod patient;
 mod referrals;
 mod report;
-mod reschedule;
 mod routes;
 mod settings;
 mod start_page;

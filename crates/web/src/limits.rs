@@ -103,9 +103,15 @@ pub const ACCESS_PAGES_MAX: usize = 4;
 /// in the 200 bytes that the service accepts.
 pub const REASON_CHARACTERS_MAX: usize = 160;
 
-/// The number of upcoming appointments shown beside the clinic's weekly overview: as many as fit on
-/// a laptop's screen.
-pub const NEXT_APPOINTMENTS_SHOWN: usize = 8;
+/// Maximum number of practitioners and services on one page of a day's agenda. Each live update
+/// reads all their patients.
+pub const AGENDA_COLUMNS_MAX: usize = 24;
+
+/// Maximum number of consecutive slots that the agenda offers for one visit.
+pub const VISIT_SLOTS_MAX: usize = 4;
+
+/// The number of free slots offered in place of a full one: as many as fit in the agenda's panel.
+pub const OTHER_SLOTS_SHOWN: usize = 3;
 
 /// How far ahead appointments are searched, in days.
 pub const SEARCH_AHEAD_DAYS: u64 = 180;

@@ -54,27 +54,37 @@ async function book(demo, service, details, minutes = 1) {
   return { curp, date, id: grants[0].id ?? "0" };
 }
 
-/** @param {Visitor} user */
-async function openDoctorsDay(user) {
-  await user.activate("Citas de hoy", "header");
-  await user.page.selectOption("select[name=practitioner]", { label: DOCTOR });
-  await user.activate("Filtrar");
-}
-
 /** @param {Visitor} user @param {Demo} demo @param {string} service */
 async function checkIn(user, demo, service) {
   const phone = "5500000001";
   const { curp } = await book(demo, service, { fullName: "Inés Muestra Peña", phone });
   await book(demo, service, { fullName: "Noé Ejemplo Ríos", phone });
-  await user.activate("Citas de hoy", "header");
+  await user.activate("Agenda", "header");
   await user.page.fill("#card", curp);
   await user.activate("Registrar llegada");
   await user.expectText("Llegada registrada");
-  await user.page.locator("main").evaluate((main) => main.style.setProperty("flex", "none"));
-  await photographControl(user, "main", "clinic-check-in", "Capturar o corregir datos");
-  await openDoctorsDay(user);
-  await photographControl(user, "#day .card", "clinic-day", "Atendido");
-  await user.activate("Atendido", "#day");
+  await photographControl(user, ".drawer", "clinic-check-in", "Capturar o corregir datos");
+  await user.activate("Atendido", "#visit");
+}
+
+/** @param {Visitor} user */
+async function bookFreeSlot(user) {
+  await user.open("/web/ward/day?service=vascular");
+  await user.activate("Día siguiente");
+  await user.activate("Libre: 08:20");
+  await user.submit("ines muestra");
+  await user.page.getByLabel("Seguimiento").check();
+  await photographControl(user, "main", "clinic-day", "Confirmar cita");
+  await user.activate("Confirmar cita");
+  await user.expectText("Cita agendada");
+
+  await user.activate("Deshacer");
+  await user.activate("Llegó sin cita");
+  await user.submit("ines muestra");
+  await user.activate("Pasar a sala de espera");
+  await user.expectText("Sin cita, ");
+  await user.activate("Deshacer");
+  await user.expectText("Cita cancelada");
 }
 
 /** @param {Visitor} user */
@@ -86,11 +96,11 @@ async function callPatient(user) {
 
 /** @param {Visitor} user @param {string} date */
 async function reschedule(user, date) {
-  await openDoctorsDay(user);
-  await user.page.fill("#date", date);
-  await user.activate("Filtrar");
-  await user.activate("Cerrar este día");
-  await user.activate("Guardar");
+  await user.activate("Agenda", "header");
+  await user.activate("Falta un médico");
+  await user.page.selectOption("#absent", { label: DOCTOR });
+  await user.page.fill("#first_date", date);
+  await user.activate("Cerrar sus horarios");
   await user.activate("Sí, hacer el cambio");
   await user.activate("Reprogramar para el");
   await user.expectText("ahora es el");
@@ -109,7 +119,7 @@ async function acceptRequest(doctor, demo) {
   const need = { outpatient: { specialty: SPECIALTY } };
   const request = { origin: await addOrigin(demo), triage: "TRIAGE_GREEN", need };
   await refer(demo, "Teresa Prueba Luna", "Insuficiencia venosa", request);
-  await doctor.activate("Citas de hoy", "header");
+  await doctor.activate("Agenda", "header");
   await doctor.reloadUntil("Ver 1 referencia por responder");
   await doctor.activate("Ver 1 referencia por responder");
   await doctor.reloadUntil("Insuficiencia venosa");
@@ -141,7 +151,8 @@ async function attendVideoVisit(doctor, demo) {
   const schedule = { shifts: [EVERY_DAY], horizonDays: 3, videoLink };
   await demo.call("ward", `${service}/schedule:publish`, schedule);
   const { id } = await book(demo, service, { fullName: "Eva Muestra Soto" });
-  await doctor.activate("Citas de hoy", "header");
+  await doctor.activate("Agenda", "header");
+  await doctor.activate(/^Lista$/);
   await doctor.activate(/^Llegó/, `#visit-${id}`);
   await doctor.expectText("Paciente en espera");
   await doctor.activate("Atendido", `#visit-${id}`);
@@ -155,11 +166,12 @@ export async function takePictures(browser) {
     const { timeZone } = (await demo.call("ward", facility)).facility;
     await avoidEndOfDay(timeZone);
     const user = await signIn(browser, demo, "ward");
-    await user.page.setViewportSize({ width: 1280, height: 800 });
+    await user.page.setViewportSize({ width: 1280, height: 720 });
     await chooseJob(user, /recepción/i);
     await viewWeek(user);
     const service = await openClinic(demo, timeZone);
     await checkIn(user, demo, service);
+    await bookFreeSlot(user);
     const { date } = await book(demo, service, { fullName: "Tomás Prueba Luna" }, 5 * 24 * 60);
     await callPatient(user);
     await reschedule(user, date);

@@ -71,7 +71,7 @@ async function openStudy(user, title) {
 async function checkIn(user) {
   await user.activate("Abrir la cita del estudio");
   const number = user.id();
-  await user.activate("Citas de hoy", "nav");
+  await user.activate("Agenda", "nav");
   await user.page.fill("[name=card]", number);
   await user.activate("Registrar llegada");
   // In a day's last hour, the appointment is tomorrow, so the arrival is not recorded by itself.

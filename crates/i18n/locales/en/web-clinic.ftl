@@ -29,15 +29,10 @@ web-clinic-no-session = No session
 web-clinic-past-appointments = Past appointments
 web-clinic-week-hint = Choose a day to see its appointments.
 web-clinic-percent-booked = Percentage booked
-web-clinic-nobody-expected = No patients are waiting or expected.
-web-clinic-see-today = See all of today's appointments
 
 web-clinic-previous-day = Previous day
 web-clinic-next-day = Next day
-web-clinic-other-day = Appointments on another day
 web-clinic-go-today = Go to today
-web-clinic-see-week = See the week
-web-clinic-close-day = Close this day: { $service }
 web-clinic-print = Print
 web-clinic-practitioner = Practitioner
 web-clinic-service = Service
@@ -65,9 +60,7 @@ web-clinic-status-stranded = To reschedule
 web-clinic-undo = Undo
 web-clinic-undo-reason = Recorded by mistake at reception
 
-web-clinic-reception = Reception
 web-clinic-check-in = Check a patient in
-web-clinic-check-in-hint = Scan the credential or the appointment's QR code, or type the CURP, booking number or name.
 web-clinic-check-in-hint-short = QR, CURP, number or name
 web-clinic-check-in-button = Check in
 web-clinic-checked-in = The patient is checked in.

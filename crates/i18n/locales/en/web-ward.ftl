@@ -1,6 +1,5 @@
 ### Web UI: ward pages.
 
-web-ward-find-appointment = Find an appointment
 web-ward-booking-number-27 = The booking number, such as 27.
 web-ward-show = Show
 web-ward-exchange-another-appointment = Exchange with another appointment of the service
@@ -221,7 +220,6 @@ web-ward-record-again = Record { $what } again
 web-ward-undo-again = Undo { $what } again
 
 web-ward-patients-booking-2 = Patients with a booking
-web-ward-today-appointments = Today's visits
 web-ward-expected-time = expected by { $time }
 web-ward-overdue = Arrival overdue
 web-ward-emergency = Emergency

@@ -38,15 +38,10 @@ web-clinic-no-session = Sin consulta
 web-clinic-past-appointments = Citas pasadas
 web-clinic-week-hint = Elige un día para ver sus citas.
 web-clinic-percent-booked = Porcentaje agendado
-web-clinic-nobody-expected = No hay pacientes en sala ni por llegar.
-web-clinic-see-today = Ver todas las citas de hoy
 
 web-clinic-previous-day = Día anterior
 web-clinic-next-day = Día siguiente
-web-clinic-other-day = Citas de otro día
 web-clinic-go-today = Ir a hoy
-web-clinic-see-week = Ver la semana
-web-clinic-close-day = Cerrar este día: { $service }
 web-clinic-print = Imprimir
 web-clinic-practitioner = Profesional
 web-clinic-service = Servicio
@@ -76,9 +71,7 @@ web-clinic-status-stranded = Por reprogramar
 web-clinic-undo = Deshacer
 web-clinic-undo-reason = Se registró por error en la recepción
 
-web-clinic-reception = Recepción
 web-clinic-check-in = Registrar una llegada
-web-clinic-check-in-hint = Escanea la credencial o el QR de la cita, o escribe la CURP, el folio o el nombre.
 web-clinic-check-in-hint-short = QR, CURP, folio o nombre
 web-clinic-check-in-button = Registrar llegada
 web-clinic-checked-in = Llegada registrada.

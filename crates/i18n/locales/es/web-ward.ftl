@@ -1,6 +1,5 @@
 ### Web UI: ward pages.
 
-web-ward-find-appointment = Buscar una cita
 web-ward-booking-number-27 = El folio, por ejemplo 27.
 web-ward-show = Ver
 web-ward-exchange-another-appointment = Intercambiar con otra cita del servicio
@@ -215,7 +214,6 @@ web-ward-record-again = Registrar { $what } otra vez
 web-ward-undo-again = Deshacer { $what } otra vez
 
 web-ward-patients-booking-2 = Pacientes con reserva
-web-ward-today-appointments = Citas de hoy
 web-ward-expected-time = llegada a más tardar: { $time }
 web-ward-overdue = Llegada atrasada
 web-ward-emergency = Urgencia

@@ -22,6 +22,7 @@ pub struct Page<'a> {
     header: Markup,
     back_url: Option<String>,
     stream: Option<&'a str>,
+    script: Option<&'static str>,
     layout: &'static str,
     is_wide: bool,
     has_own_heading: bool,
@@ -89,6 +90,11 @@ impl<'a> Page<'a> {
         Self { stream: Some(stream), ..self }
     }
 
+    /// Loads a script that only this page needs.
+    pub fn script(self, name: &'static str) -> Self {
+        Self { script: Some(name), ..self }
+    }
+
     /// Renders the page as a handler's result. It stacks the top-level elements of `body`.
     pub fn render(self, context: &RequestContext<'_>, body: impl Render) -> PageResult {
         Ok(self.response(context, &body.render()))
@@ -112,7 +118,7 @@ impl<'a> Page<'a> {
             Some(Portal::Ward) => Some("ward.js"),
             _ => None,
         };
-        let scripts = [Some("cupo.js"), self.stream.map(|_| "live.js"), portal_script];
+        let scripts = [Some("cupo.js"), self.stream.map(|_| "live.js"), portal_script, self.script];
 
         let document = html! {
             (DOCTYPE)

@@ -103,10 +103,7 @@ impl Tab {
                 t!("web-referral-all"),
                 &["referrals", "referral", "referral-note", "referral-return", "referral-print"],
             ),
-            Self::Day => (
-                t!("web-ward-today-appointments"),
-                &["day", "check-in", "booking", "exchange", "book", "hours", "keep"],
-            ),
+            Self::Day => (t!("web-agenda-title"), &["day", "check-in", "booking", "exchange"]),
             Self::Week => (t!("web-ward-tab-week"), &["week"]),
             Self::Calls => (t!("web-ward-tab-calls"), &["calls"]),
             Self::Hospital => (

@@ -19,6 +19,7 @@ mod pathways;
 mod patient;
 pub mod referral;
 mod representatives;
+mod reschedule;
 mod reservation;
 mod results;
 mod search;
@@ -46,7 +47,7 @@ routes! {
     GET "agreed" => agreed::page;
     POST "agreed" => agreed::submit;
     GET "downtime" => crate::downtime::page;
-    POST "move" => crate::reschedule::move_to;
+    POST "move" => reschedule::move_to;
     GET "several" => multi_booking::page;
     POST "series" => multi_booking::submit_series;
     POST "series-consent" => multi_booking::submit_consent;

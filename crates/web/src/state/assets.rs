@@ -46,6 +46,7 @@ impl Assets {
             ("cupo.js", script(asset!("cupo.js"))),
             ("live.js", script(asset!("live.js"))),
             ("desk.js", script(asset!("desk.js"))),
+            ("agenda.js", script(asset!("agenda.js"))),
             ("ward.js", script(asset!("ward.js"))),
             ("logo.svg", Asset { media_type: "image/svg+xml", text: logo }),
         ]);

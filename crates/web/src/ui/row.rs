@@ -1,6 +1,6 @@
-//! The rows of lists, and the tiles that open a file or a slot.
+//! The rows of lists, and the tiles that open a file.
 
-use crate::ui::{Icon, disc, meta, optional};
+use crate::ui::{Icon, disc, meta};
 use i18n::{Localize, t};
 use maud::{Markup, Render, html};
 
@@ -147,30 +147,4 @@ impl Attachment<'_> {
 /// Renders a list item that is one large target for `control`, a quiet button.
 pub fn entry_card(icon: Icon, control: impl Render, purpose: &str) -> Markup {
     html! { li.card.door { div.row { (disc(icon)) (control) } small { (purpose) } } }
-}
-
-/// The state of a slot in an agenda.
-#[derive(Clone, Copy)]
-pub enum Slot {
-    Free,
-    Booked,
-    Arrived,
-    Late,
-}
-
-impl Slot {
-    /// Renders the slot as a link. `status` names the state of a slot that has a patient.
-    pub fn render(self, url: &str, title: &str, status: Option<&str>) -> Markup {
-        let (class, icon) = match self {
-            Self::Free => ("slot open", Some(Icon::Plus)),
-            Self::Booked => ("slot", None),
-            Self::Arrived => ("slot arrived", Some(Icon::Time)),
-            Self::Late => ("slot late", Some(Icon::Warning)),
-        };
-
-        html! { a class=(class) href=(url) {
-            @if let Some(status) = status { b { (title) } small { (optional(icon)) (status) } }
-            @else { (optional(icon)) (title) }
-        } }
-    }
 }

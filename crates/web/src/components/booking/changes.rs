@@ -100,7 +100,12 @@ async fn undo_cancellation(context: &RequestContext<'_>, name: String) -> PageRe
     if response.still_cancelled.is_empty() {
         return redirect_to_booking(context);
     }
-    let numbers: Vec<_> = response.still_cancelled.iter().map(|name| last_segment(name)).collect();
+    report_still_cancelled(context, &response.still_cancelled)
+}
+
+/// Says which visits of a series were not restored with the booking in the `id` field.
+pub fn report_still_cancelled(context: &RequestContext<'_>, names: &[String]) -> PageResult {
+    let numbers: Vec<_> = names.iter().map(|name| last_segment(name)).collect();
     let text = t!(context, "web-booking-visits-series-remain", numbers = numbers.join(", "));
     let label = t!(context, "web-booking-view-appointment");
     let body =

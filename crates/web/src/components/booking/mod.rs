@@ -4,7 +4,10 @@ mod changes;
 mod slip;
 pub mod waiting;
 
-pub use changes::{cancel, confirm, confirm_cancellation, move_to, redirect_to_booking, release};
+pub use changes::{
+    cancel, confirm, confirm_cancellation, move_to, redirect_to_booking, release,
+    report_still_cancelled,
+};
 pub use slip::{facility_lines, preparation_notice, slip_lines, with_basis};
 
 use crate::components::patients::PatientsByCase;

@@ -1,67 +1,19 @@
-//! One appointment at this facility: booking it, showing it, and swapping it with another.
+//! One appointment at this facility: its slip, and swapping it with another.
 
-use super::period::Clinic;
-use super::{details, services, stranded};
+use super::{details, stranded};
 use crate::components::booking::{self, BookingView};
 use crate::components::page::Page;
-use crate::components::{card, consent, hours, layout, teleconsultation};
-use crate::request::calls::{facility_prefix, single_candidate};
+use crate::components::{consent, teleconsultation};
+use crate::request::calls::facility_prefix;
 use crate::request::context::RequestContext;
 use crate::request::error::{PageResult, Required};
-use crate::request::fields::{Fields, with};
+use crate::request::fields::with;
 use crate::ui::{self, Button, Card, Field, Item, Notice};
-use i18n::{Message, t};
-use maud::{Render, html};
+use i18n::t;
+use maud::html;
 use serde::Deserialize;
 use wire::names::last_segment;
 use wire::v1::{self, CommitmentStatus as Status};
-
-/// Lists the services in which to book.
-pub async fn choose_service(context: &RequestContext<'_>) -> PageResult {
-    let clinic = Clinic::fetch(context).await?;
-    context.page(t!(context, "web-front-book"), services::links(&clinic, "hours"))
-}
-
-/// Renders a service's free days and times, for a new appointment or the one in the `move` field.
-pub async fn choose_time(context: &RequestContext<'_>) -> PageResult {
-    let offer = |slot: Fields, hour: &str| match slot.has("move") {
-        true => Button::submit(hour).post("reschedule", slot),
-        false => Button::link(hour, slot.to_url("keep")).render(),
-    };
-    hours::page(context, offer).await
-}
-
-/// Asks for the patient of the chosen slot, and holds it. The hold's page confirms it.
-pub async fn hold(context: &RequestContext<'_>) -> PageResult {
-    let slot = hours::require_slot(context).await?;
-    let typed = context.fields.text("card").trim();
-    let failure = card::identify(context, typed).err().filter(|_| context.is_post());
-    if !context.is_post() || failure.is_some() {
-        let field = Field::text("card", t!(context, "web-care-patient-box"))
-            .hint(context.date_time(slot.start_time.required("start_time")?, &slot.time_zone))
-            .error(failure.map(|failure| failure.message(context)))
-            .button(Button::submit(t!(context, "web-desk-hold")).main());
-        let field = field.value(typed).required().autofocus(true);
-        let form = ui::form("keep", context.fields.only(&["service", "start", "by"]), field);
-        return context.page(t!(context, "web-front-book"), ui::panel(form));
-    }
-
-    let (person, _) = card::register(context).await?;
-    let legs = vec![v1::Leg { candidates: single_candidate(&slot.name) }];
-    let request_id = context.request_id(1)?;
-    let granted = rpc!(
-        context,
-        Bookings.create_hold(CreateHoldRequest { legs, person, ask_person: true, request_id })
-    )?;
-    layout::redirect(&booking::url(granted.grants.first().required("grants")?.id))
-}
-
-/// Returns a field for a booking's number.
-pub fn number_field(context: &RequestContext<'_>, name: &str, label: Message) -> Field {
-    let field = Field::input("number", name, context.translate(label)).min(0).required();
-    let button = Button::submit(t!(context, "web-ward-show"));
-    field.hint(t!(context, "web-ward-booking-number-27")).button(button)
-}
 
 /// Renders the booking in the `id` field.
 pub async fn page(context: &RequestContext<'_>) -> PageResult {
@@ -80,7 +32,7 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
         commitment.status() == Status::Held && commitment.author == context.caller.author;
 
     let id = with("id", commitment.id);
-    let hours = with("service", &commitment.service).with("move", commitment.id).to_url("hours");
+    let hours = with("move", commitment.id).to_url("day");
     let cancel = Button::link(t!(context, "web-booking-cancel-booking"), id.to_url("cancel"));
     let actions = html! {
         @if is_changeable { (Button::link(t!(context, "web-desk-change-day-time"), hours)) }
@@ -89,7 +41,12 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
         }))
     };
     let saved = Notice::success(t!(context, "web-clinic-details-saved"));
-    let other = number_field(context, "other", t!("web-ward-exchange-another-appointment"));
+    let other =
+        Field::input("number", "other", t!(context, "web-ward-exchange-another-appointment"))
+            .hint(t!(context, "web-ward-booking-number-27"))
+            .button(Button::submit(t!(context, "web-ward-show")))
+            .min(0)
+            .required();
     let body = html! {
         @if context.fields.has("saved") { (saved) }
         @if is_own_hold { (consent::request_card(context, &booking)) }

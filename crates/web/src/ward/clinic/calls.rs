@@ -47,8 +47,7 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
     for Call { delivery, booking } in lists.iter().flat_map(|(_, all)| all.iter().take(ROWS_MAX)) {
         records.push(booking.as_ref().map_or(&delivery.name, |booking| &booking.name));
     }
-    let patients = context.fetch_patients(records).await;
-    let contacts = Contacts { clinic, patients, deliveries: None };
+    let contacts = Contacts::fetch_names(clinic, records).await;
 
     let body = html! { div.column id="calls" data-live {
         @if care.is_empty() && visits.is_empty() {

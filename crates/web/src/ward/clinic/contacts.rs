@@ -56,7 +56,12 @@ impl<'a> Contacts<'a> {
             _ => fetch_deliveries(clinic.context, Subject::Booking, false).await.ok(),
         };
         let names = bookings.iter().map(|booking| &booking.name).collect();
-        Self { clinic, patients: clinic.context.fetch_patients(names).await, deliveries }
+        Self { deliveries, ..Self::fetch_names(clinic, names).await }
+    }
+
+    /// Fetches only the patients of these records.
+    pub async fn fetch_names(clinic: &'a Clinic<'a>, records: Vec<&String>) -> Self {
+        Self { clinic, patients: clinic.context.fetch_patients(records).await, deliveries: None }
     }
 
     /// Returns the latest message about a booking.

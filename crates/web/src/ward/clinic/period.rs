@@ -109,6 +109,14 @@ impl<'a> Clinic<'a> {
         }
     }
 
+    /// Names the practitioner of a slot or booking or, if it has none, its service.
+    pub fn host_label(&self, practitioner: u32, service: &str) -> String {
+        match practitioner {
+            0 => self.service_label(service),
+            number => self.practitioner_label(number),
+        }
+    }
+
     /// Fetches the schedules of the open services.
     pub async fn schedules(&self) -> Result<Vec<v1::Schedule>, PageError> {
         let consistency = self.context.read_consistency();
@@ -209,11 +217,14 @@ impl<'a> Clinic<'a> {
         let outcomes = [Status::Fulfilled, Status::NoShow, Status::Unreported];
         ended.retain(|booking| booking.number == 0 && outcomes.contains(&booking.status()));
 
-        // Events do not name the practitioner, but the slot does.
+        // Events lack the practitioner and the end, which the slot has.
         let slots = self.slots(ended.iter().map(|it| &it.service).collect(), period).await?;
-        let owners: BTreeMap<_, _> = slots.iter().map(|it| (&it.name, it.practitioner)).collect();
+        let slots: BTreeMap<_, _> = slots.iter().map(|slot| (&slot.name, slot)).collect();
         for booking in &mut ended {
-            booking.practitioner = *owners.get(&booking.place).unwrap_or(&booking.practitioner);
+            if let Some(slot) = slots.get(&booking.place) {
+                booking.practitioner = slot.practitioner;
+                booking.slot_end_time = slot.end_time;
+            }
         }
         Ok(ended)
     }

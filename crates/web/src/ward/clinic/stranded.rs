@@ -25,6 +25,15 @@ type MoveResult = Result<Option<v1::Commitment>, PageError>;
 
 /// Fetches and renders the facility's stranded bookings, each with its best alternative.
 pub async fn list(clinic: &Clinic<'_>) -> Result<Option<Card>, PageError> {
+    proposals(clinic, "move", &clinic.context.fields.only(&["service"])).await
+}
+
+/// Like [`list`], with buttons that post `fields` to `action`, which calls [`apply_moves`].
+pub async fn proposals(
+    clinic: &Clinic<'_>,
+    action: &str,
+    fields: &Fields,
+) -> Result<Option<Card>, PageError> {
     let context = clinic.context;
     let parent = clinic.facility.name.clone();
     let consistency = context.read_consistency();
@@ -37,18 +46,20 @@ pub async fn list(clinic: &Clinic<'_>) -> Result<Option<Card>, PageError> {
     let directory = context.fetch_directory(best).await?;
     let bookings = all.bookings.iter().filter_map(|entry| entry.booking.as_ref()).collect();
     let contacts = Contacts::fetch(clinic, bookings).await;
-    (all.total > 0).then(|| card(&contacts, &directory, &all)).transpose()
+    (all.total > 0).then(|| card(&contacts, &directory, &all, action, fields)).transpose()
 }
 
 fn card(
     contacts: &Contacts<'_>,
     directory: &FacilityDirectory,
     all: &v1::GetStrandedBookingsResponse,
+    action: &str,
+    fields: &Fields,
 ) -> Result<Card, PageError> {
     let context = contacts.clinic.context;
     let mut rows = Vec::new();
     // Another facility may be hours away, so each patient must agree to such a move first.
-    let mut local_moves = Fields::default();
+    let mut local_moves = fields.clone();
     for entry in &all.bookings {
         let booking = entry.booking.as_ref().required("booking")?;
         let mut item = contacts.call_item(booking).status(contacts.change_notice_tag(booking));
@@ -66,15 +77,16 @@ fn card(
                 time = format!("{time}, {}", directory.get(&to.service).display_name);
             }
             let button = Button::submit(t!(context, "web-ward-move-time", time));
-            let fields = context.fields.only(&["service"]).with("id", booking.id);
-            item = item.end(button.post("move", fields.with("place", &to.name)));
+            let fields = fields.clone().with("id", booking.id);
+            item = item.end(button.post(action, fields.with("place", &to.name)));
         }
-        rows.push(item);
+        let agenda = with("move", booking.id).to_url("day");
+        rows.push(item.end(Button::link(t!(context, "web-agenda-other-time"), agenda).quiet()));
     }
 
-    let count = local_moves.iter().count();
+    let count = local_moves.iter().count() - fields.iter().count();
     let move_all = Button::submit(t!(context, "web-ward-reschedule-slot-facility", count))
-        .post("move-all", local_moves.with("service", context.fields.text("service")));
+        .post(action, local_moves);
     Ok(Card::new(t!(context, "web-ward-appointments-reschedule"))
         .aside(html! { small { (t!(context, "web-ward-remaining-total", total = all.total)) } })
         .list(rows)
@@ -90,13 +102,22 @@ struct MoveForm {
     place: Option<String>,
 }
 
-/// Moves the form's bookings, if they are still stranded or disputed, and shows each outcome.
+/// Moves the form's bookings, and shows each outcome.
 pub async fn move_bookings(context: &RequestContext<'_>) -> PageResult {
+    let outcomes = apply_moves(&Clinic::fetch(context).await?).await?;
+
+    let back = Button::link(t!(context, "web-ward-back-schedule"), url(context)).main();
+    let body = html! { (outcomes) (ui::action_bar(back)) };
+    context.page(t!(context, "web-ward-appointments-rescheduled"), body)
+}
+
+/// Moves the form's bookings, if they are still stranded or disputed, and lists the outcomes.
+pub async fn apply_moves(clinic: &Clinic<'_>) -> Result<Card, PageError> {
+    let context = clinic.context;
     let form: MoveForm = context.form()?;
-    let clinic = Clinic::fetch(context).await?;
     let mut outcomes = Vec::new();
     if let (Some(id), Some(to)) = (form.id.as_deref(), &form.place) {
-        outcomes.push((id, Ok(move_booking(context, id, to, 0).await?)));
+        outcomes.push((id, move_booking(context, id, to, 0).await));
     }
     for (name, to) in context.fields.iter() {
         let Some(id) = name.strip_prefix(DESTINATION_PREFIX) else { continue };
@@ -104,10 +125,13 @@ pub async fn move_bookings(context: &RequestContext<'_>) -> PageResult {
     }
 
     let moved = outcomes.iter().filter_map(|(_, one)| one.as_ref().ok()?.as_ref()).collect();
-    render_outcomes(&Contacts::fetch(&clinic, moved).await, &outcomes)
+    render_outcomes(&Contacts::fetch(clinic, moved).await, &outcomes)
 }
 
-fn render_outcomes(contacts: &Contacts<'_>, outcomes: &[(&str, MoveResult)]) -> PageResult {
+fn render_outcomes(
+    contacts: &Contacts<'_>,
+    outcomes: &[(&str, MoveResult)],
+) -> Result<Card, PageError> {
     let context = contacts.clinic.context;
     let mut rows = Vec::new();
     for (id, outcome) in outcomes {
@@ -125,10 +149,7 @@ fn render_outcomes(contacts: &Contacts<'_>, outcomes: &[(&str, MoveResult)]) -> 
             Err(failure) => Item::new(old).detail(Notice::error(failure.message(context))),
         });
     }
-
-    let back = Button::link(t!(context, "web-ward-back-schedule"), url(context)).main();
-    let body = html! { (Card::default().list(rows)) (ui::action_bar(back)) };
-    context.page(t!(context, "web-ward-appointments-rescheduled"), body)
+    Ok(Card::default().list(rows))
 }
 
 async fn move_booking(context: &RequestContext<'_>, id: &str, to: &str, step: u32) -> MoveResult {

@@ -1,24 +1,27 @@
-//! The clinic's weekly overview, with one row per practitioner, next to today's upcoming
-//! appointments.
+//! The clinic's weekly overview, with one row per practitioner.
 
 use super::load::{self, Row, RowKey, Rows, SlotCounts};
 use super::period::{Clinic, add_days};
-use super::visits::{self, RowStyle, VisitList};
-use super::{check_in, day, services, timetable};
+use super::{agenda, timetable};
 use crate::components::page::Page;
 use crate::components::{hours, layout};
-use crate::limits::NEXT_APPOINTMENTS_SHOWN;
 use crate::request::context::RequestContext;
 use crate::request::error::PageResult;
-use crate::request::fields::with;
+use crate::request::fields::Fields;
 use crate::translation::capitalize;
-use crate::ui::{self, Button, Card, Icon, Tag};
+use crate::ui::{self, Button, Card, Icon, Notice, Tag};
 use crate::ward::disputes;
 use calendar::{LocalDate, Weekday};
 use i18n::{Message, t};
 use maud::{Markup, html};
+use serde::Deserialize;
 use wire::names::last_segment;
-use wire::v1::{self, CommitmentStatus as Status};
+use wire::v1;
+
+#[derive(Deserialize)]
+struct Query {
+    date: Option<String>,
+}
 
 struct Week<'a> {
     clinic: &'a Clinic<'a>,
@@ -27,10 +30,9 @@ struct Week<'a> {
     rows: Rows,
 }
 
-/// Renders the week that contains `date`; by default this week or, once it is over, the next. The
-/// page does not update itself, because each update would be an audited read of all its patients.
+/// Renders the week that contains `date`; by default this week or, once it is over, the next.
 pub async fn page(context: &RequestContext<'_>) -> PageResult {
-    let query: day::Query = context.form()?;
+    let query: Query = context.form()?;
     let clinic = &Clinic::fetch(context).await?;
     let date = clinic.parse_date(query.date.as_deref())?;
     let monday = add_days(date, -(date.weekday() as i16));
@@ -38,7 +40,7 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
 
     let active = clinic.active_bookings().await?;
     let disputes = disputes::render_alert(context, &active);
-    let mut found = clinic.with_ended(active.clone(), period.clone()).await?;
+    let found = clinic.with_ended(active, period.clone()).await?;
     let schedules = clinic.schedules().await?;
     let mut slots = clinic.slots(clinic.services().map(|it| &it.name).collect(), &period).await?;
     // A schedule lists its own closures. Its other blocked slots are left over from removed shifts.
@@ -52,35 +54,21 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
         return layout::redirect(&next.to_url("week"));
     }
 
-    if !period.contains(&clinic.today) {
-        let current = clinic.with_ended(active, clinic.today..=clinic.today).await?;
-        found.all = current.all;
-        found.lacks_ended |= current.lacks_ended;
-    }
-    found.all.retain(|it| it.date == clinic.today && it.booking.status() != Status::Held);
-    let mut next: Vec<_> = found.all.iter().collect();
-    let totals = visits::totals(context, &next);
-    next.retain(|it| it.booking.end_time.is_none());
-    next.truncate(NEXT_APPOINTMENTS_SHOWN);
-    let list = VisitList::fetch(clinic, &found, next, query.changed).await;
-
-    let cards = html! { (week.grid(context)) (today_card(context, &list, &totals)) };
+    let views = agenda::view_switch(context, &date_fields(context, date), false);
+    let body = html! {
+        (disputes)
+        @if found.lacks_ended { (Notice::warning(t!(context, "web-clinic-ended-unavailable"))) }
+        (week.grid(context))
+    };
     Page::new(t!(context, "web-clinic-week"))
-        .layout("reception weekly")
+        .layout("reception")
         .subtitle(ui::meta(&[&clinic.facility.display_name]))
-        .actions(week.totals(context))
-        .render(context, html! { (disputes) (list.notices()) div.split { (cards) } })
+        .actions(html! { (week.totals(context)) (views) })
+        .render(context, body)
 }
 
-/// Returns the check-in box, the patients who are waiting, and those expected next.
-fn today_card(context: &RequestContext<'_>, list: &VisitList<'_>, totals: &str) -> Card {
-    let nobody = ui::empty_state(Icon::Ok, t!(context, "web-clinic-nobody-expected"), "");
-    Card::new(t!(context, "web-ward-today-appointments"))
-        .aside(html! { small { (totals) } })
-        .body(check_in::form(context, None, true))
-        .list(list.shown.iter().map(|it| list.row(it, RowStyle::Brief)))
-        .part(ui::optional(list.shown.is_empty().then_some(nobody)))
-        .foot(html! { a href="day" { (t!(context, "web-clinic-see-today")) } })
+fn date_fields(context: &RequestContext<'_>, date: LocalDate) -> Fields {
+    agenda::search_fields(context).with("date", date)
 }
 
 impl Week<'_> {
@@ -123,12 +111,13 @@ impl Week<'_> {
 
     fn grid(&self, context: &RequestContext<'_>) -> Card {
         if self.rows.is_empty() {
-            return services::links(self.clinic, "schedule");
+            let title = t!(context, "web-clinic-no-services");
+            return Card::default().part(ui::empty_state(Icon::Time, title, ""));
         }
 
         let title = t!(context, "web-clinic-week-of", monday = context.format_day(self.monday));
         let card = Card::default().id("week").part(html! { div.head.row {
-            (day::navigation(self.clinic, &title, self.monday, 7))
+            (self.navigation(context, &title))
             (Button::link(t!(context, "web-clinic-close-or-open"), "services"))
         } });
         let headings = html! {
@@ -153,12 +142,32 @@ impl Week<'_> {
         })
     }
 
+    /// Renders the title between the links to the neighbouring weeks.
+    fn navigation(&self, context: &RequestContext<'_>, title: &str) -> Markup {
+        let today = self.clinic.today;
+        let url = |date| date_fields(context, date).to_url("week");
+        let arrow = |label, days| {
+            Button::link(html! { span.sr { (label) } }, url(add_days(self.monday, days)))
+        };
+
+        html! {
+            div.row.grow {
+                (arrow(t!(context, "web-clinic-previous-week"), -7).icon(Icon::Back))
+                h2 { (title) }
+                (arrow(t!(context, "web-clinic-next-week"), 7).icon(Icon::Next))
+            }
+            @if !(self.monday..add_days(self.monday, 7)).contains(&today) {
+                (Button::link(t!(context, "web-clinic-go-today"), url(today)).quiet())
+            }
+        }
+    }
+
     fn heading(&self, context: &RequestContext<'_>, date: LocalDate) -> Markup {
         let free: u32 = self.rows.values().filter_map(|row| Some(row.days.get(&date)?.free)).sum();
         let tile = hours::date_tile(context, date);
 
         html! { th.today[date == self.clinic.today] scope="col" {
-            a.b href=(with("date", date).to_url("day")) {
+            a.b href=(date_fields(context, date).to_url("day")) {
                 @if let Some(tile) = tile { (capitalize(&tile.weekday)) " " (tile.day) }
                 @if date == self.clinic.today { ", " (t!(context, "web-clinic-today-short")) }
             }
@@ -197,11 +206,12 @@ impl Week<'_> {
             @if places > 0 { small { (t!(context, "web-clinic-booked-of", booked, places)) } }
             @if stranded > 0 { (Tag::warning(t!(context, "web-clinic-to-reschedule", stranded))) }
         };
+        let day = date_fields(context, date);
         let filter = match owner {
-            RowKey::Practitioner(number) => with("practitioner", number),
-            RowKey::Service(name) => with("service", last_segment(name)),
+            RowKey::Practitioner(number) => day.with("practitioner", number),
+            RowKey::Service(name) => day.with("service", last_segment(name)),
         };
-        ui::day_cell(&filter.with("date", date).to_url("day"), &title, percent, note)
+        ui::day_cell(&filter.to_url("day"), &title, percent, note)
     }
 
     /// Returns why a practitioner or service has no places on `date`, if there is a special reason.

@@ -1,4 +1,4 @@
-//! Moves an appointment, at a desk or at a clinic's reception.
+//! Moves an appointment.
 
 use crate::components::booking::{self, BookingView};
 use crate::components::{hours, layout};

@@ -1,18 +1,17 @@
-//! Check-in at the counter, by credential, CURP, booking number or name.
+//! Finding a patient's appointments at the counter, and checking them in.
 
-use super::details;
-use super::period::{Appointment, Appointments, Clinic};
-use super::visits::{RowStyle, VisitList};
-use crate::components::page::Page;
-use crate::components::{card, layout, places, tabs};
+use super::visits::{self, Visits};
+use super::{Agenda, Panel, columns};
+use crate::components::{card, places, tabs};
 use crate::limits::ROWS_MAX;
 use crate::request::calls::{facility_prefix, linearizable, person_reference};
-use crate::request::context::RequestContext;
-use crate::request::error::{PageError, PageResult};
-use crate::request::fields::{Fields, with};
-use crate::ui::{self, Button, Card, Field, Icon, Notice};
+use crate::request::error::PageError;
+use crate::request::fields::{Fields, Flag};
+use crate::ui::{self, Button, Card, Facts, Field, Icon, Notice};
+use crate::ward::clinic::period::{Appointment, Appointments, Clinic};
 use calendar::LocalDate;
 use i18n::{Message, t};
+use input::values::parse_curp;
 use maud::{Markup, html};
 use serde::Deserialize;
 use wire::convert::service::is_study;
@@ -20,11 +19,15 @@ use wire::v1::ErrorReason::{Forgotten, PersonErased, UnknownPerson};
 use wire::v1::service_kind::Kind;
 use wire::v1::{self, CommitmentStatus as Status};
 
+/// The length of a Mexican phone number, which a folio can have too.
+const PHONE_DIGITS: usize = 10;
+
 /// What the clerk typed or scanned.
 #[derive(Debug, PartialEq, Eq)]
 enum Query {
     Folio(u64),
-    Name,
+    /// A name, a date of birth or a phone.
+    Details,
     Identifier,
 }
 
@@ -33,76 +36,96 @@ impl Query {
         let lower_case = text.to_lowercase();
         match lower_case.strip_prefix("folio").unwrap_or(&lower_case).trim().parse() {
             Ok(id) => Self::Folio(id),
-            Err(_) if text.contains(|letter: char| letter.is_ascii_digit()) => Self::Identifier,
-            Err(_) => Self::Name,
+            Err(_) if card::resembles_identifier(text) || parse_curp(text).is_ok() => {
+                Self::Identifier
+            }
+            Err(_) => Self::Details,
         }
     }
 }
 
 #[derive(Deserialize)]
 struct CheckInForm {
-    card: Option<String>,
-    /// The appointment that was just checked in.
-    id: Option<u64>,
+    card: String,
+    /// Whether to show the appointments without recording an arrival.
+    find: Flag,
 }
 
-/// Renders the check-in box.
-pub fn form(context: &RequestContext<'_>, error: Option<String>, has_focus: bool) -> Markup {
+/// Returns the filters that a scan keeps. It always returns to today.
+fn kept_filters(agenda: &Agenda<'_>) -> Fields {
+    agenda.filters().with("date", "").with("skip", "")
+}
+
+/// Renders the scanner's box.
+pub(super) fn form(agenda: &Agenda<'_>, panel: &Panel) -> Markup {
+    let Agenda { context, query, .. } = agenda;
+    let error = if let Panel::ScanError(error) = panel { Some(error) } else { None };
+    // After a button in a list's row, the focus must not take the browser away from that row.
+    let has_focus = !query.is_list() || query.changed.is_none();
+    let button = Button::submit(t!(context, "web-clinic-check-in-button"));
     let field = Field::text("card", t!(context, "web-clinic-check-in"))
         .hide_label()
         .placeholder(t!(context, "web-clinic-check-in-hint-short"))
         .value(if error.is_some() { context.fields.text("card") } else { "" })
-        .button(Button::submit(t!(context, "web-clinic-check-in-button")).main());
-    let field = field.error(error).required().autofocus(has_focus);
-    html! { div.scanner.screen { (ui::form("check-in", Fields::default(), field)) } }
+        .button(button.main_if(!matches!(panel, Panel::Details(_))));
+
+    let content = html! {
+        (field.error(error).required().autofocus(has_focus))
+        (Button::submit(t!(context, "web-agenda-find")).icon(Icon::Find).value("find", 1))
+    };
+    let filters = kept_filters(agenda);
+    html! { div.scanner.screen { (ui::form(&filters.to_url("check-in"), filters, content)) } }
 }
 
-/// Checks a patient in, or shows the appointment that was just checked in.
-pub async fn page(context: &RequestContext<'_>) -> PageResult {
-    let CheckInForm { card, id } = context.form()?;
-    let clinic = Clinic::fetch(context).await?;
-
-    let mut error = None;
-    if let Some(typed) = card.filter(|_| context.is_post()) {
-        match Box::pin(check_in(&clinic, typed.trim())).await {
-            Err(failure) if !failure.is_retryable() => error = Some(failure.message(context)),
-            result => return result,
-        }
-    } else if let Some(id) = id {
-        let found = find_by_number(&clinic, id).await?;
-        let has_arrived = found.all.iter().any(|it| it.booking.status() == Status::Arrived);
-        let verdict = has_arrived.then(|| Notice::success(t!(context, "web-clinic-checked-in")));
-        return show(&clinic, verdict, &found).await;
+/// Handles what the clerk typed or scanned.
+pub(super) async fn panel(agenda: &Agenda<'_>) -> Result<Panel, PageError> {
+    match Box::pin(check_in(agenda)).await {
+        Err(error) if !error.is_retryable() => Ok(Panel::ScanError(error.message(agenda.context))),
+        result => result,
     }
-
-    let hint = ui::empty_state(Icon::Card, t!(context, "web-clinic-check-in-hint"), "");
-    render(context, error, ui::panel(hint))
 }
 
 /// Finds the patient's appointments, and records the arrival if exactly one qualifies.
-async fn check_in(clinic: &Clinic<'_>, typed: &str) -> PageResult {
-    let context = clinic.context;
-    let query = Query::parse(typed);
+async fn check_in(agenda: &Agenda<'_>) -> Result<Panel, PageError> {
+    let Agenda { context, clinic, .. } = agenda;
+    let form: CheckInForm = context.form()?;
+    let typed = form.card.trim();
+    let mut query = Query::parse(typed);
     let mut found = match query {
-        Query::Folio(id) => find_by_number(clinic, context.current_booking_id(id).await?).await?,
-        Query::Name => find_by_name(clinic, typed.to_owned()).await?,
+        Query::Folio(id) => {
+            let id = context.current_booking_id(id).await?;
+            match find_by_number(clinic, id, linearizable()).await {
+                Err(error) if !error.is_retryable() && typed.len() == PHONE_DIGITS => {
+                    query = Query::Details;
+                    find_by_details(clinic, typed.to_owned()).await.map_err(|_| error)?
+                }
+                booking => clinic.appointments([booking?]),
+            }
+        }
+        Query::Details => find_by_details(clinic, typed.to_owned()).await?,
         Query::Identifier => find_by_identifier(clinic, typed).await?,
     };
+    columns::join_long_visits(&mut found.all);
     found.all.sort_by_key(|it| it.date != clinic.today);
     found.all.truncate(ROWS_MAX);
 
-    let chosen = match query {
-        // Several people can share a name, so let the clerk choose the patient.
-        Query::Name => Err(t!("web-clinic-choose-patient")),
-        _ => choose(tabs::current_job(context), &clinic.facility, &found.all, clinic.today),
-    };
-    match chosen {
+    let filters = kept_filters(agenda);
+    if let [only] = &found.all[..]
+        && form.find.is_set()
+    {
+        return Ok(Panel::Redirect(filters.with("visit", only.booking.id).to_url("day")));
+    }
+    // Several people can share a name or a phone, so let the clerk choose the patient.
+    if query == Query::Details || form.find.is_set() {
+        return Ok(show(agenda, t!("web-clinic-choose-patient"), &found).await);
+    }
+
+    match choose(tabs::current_job(context), &clinic.facility, &found.all, clinic.today) {
         Ok(id) => {
-            let name = format!("bookings/{id}");
-            let done = rpc_write!(context, Bookings.record_arrival(RecordArrivalRequest { name }))?;
-            layout::redirect(&with("id", id).with("at", done.revision).to_url("check-in"))
+            visits::record_step(context, id, "arrived").await?;
+            Ok(Panel::Redirect(filters.with("id", id).to_url("check-in")))
         }
-        Err(reason) => show(clinic, Some(Notice::warning(context.translate(reason))), &found).await,
+        Err(reason) => Ok(show(agenda, reason, &found).await),
     }
 }
 
@@ -139,9 +162,14 @@ fn choose(
     })
 }
 
-async fn find_by_number(clinic: &Clinic<'_>, id: u64) -> Result<Appointments, PageError> {
+/// Fetches a booking, which must be one of this facility's appointments.
+pub(super) async fn find_by_number(
+    clinic: &Clinic<'_>,
+    id: u64,
+    consistency: Option<v1::Consistency>,
+) -> Result<v1::Commitment, PageError> {
     let context = clinic.context;
-    let booking = match context.fetch_booking(&format!("bookings/{id}"), linearizable()).await {
+    let booking = match context.fetch_booking(&format!("bookings/{id}"), consistency).await {
         Ok(response) => response.commitment,
         Err(failure) if failure.is_retryable() => return Err(failure),
         Err(failure) if failure.reason() == Some(Forgotten) => return Err(failure),
@@ -149,13 +177,13 @@ async fn find_by_number(clinic: &Clinic<'_>, id: u64) -> Result<Appointments, Pa
     };
 
     match booking.filter(|booking| facility_prefix(&booking.service) == context.caller.facility) {
-        Some(booking) if booking.number == 0 => Ok(clinic.appointments([booking])),
+        Some(booking) if booking.number == 0 => Ok(booking),
         Some(_) => Err(PageError::InvalidInput(t!(context, "web-clinic-folio-is-bed", id))),
         None => Err(PageError::InvalidInput(t!(context, "web-clinic-folio-unknown", id))),
     }
 }
 
-async fn find_by_name(clinic: &Clinic<'_>, query: String) -> Result<Appointments, PageError> {
+async fn find_by_details(clinic: &Clinic<'_>, query: String) -> Result<Appointments, PageError> {
     let context = clinic.context;
     let response = rpc!(
         context,
@@ -206,26 +234,16 @@ async fn find_by_identifier(clinic: &Clinic<'_>, typed: &str) -> Result<Appointm
     }
 }
 
-async fn show(clinic: &Clinic<'_>, verdict: Option<Notice>, found: &Appointments) -> PageResult {
-    let list = VisitList::fetch(clinic, found, found.all.iter().collect(), None).await;
-    let mut bookings = found.all.iter().map(|it| &it.booking);
-    let is_one_person = bookings.clone().all(|it| it.person == found.all[0].booking.person);
-    let contact =
-        bookings.find_map(|it| details::card(clinic.context, &list.contacts.patients, it));
+async fn show(agenda: &Agenda<'_>, verdict: Message, found: &Appointments) -> Panel {
+    let context = agenda.context;
+    let bookings = found.all.iter().map(|it| &it.booking).collect();
+    let visits = Visits::fetch(agenda, bookings).await;
 
-    let body = html! {
-        (ui::optional(verdict))
-        (list.notices())
-        (Card::default().list(found.all.iter().map(|it| list.row(it, RowStyle::Dated))))
-        @if is_one_person { (ui::optional(contact)) }
+    let content = html! {
+        (Notice::warning(context.translate(verdict)))
+        (Card::default().list(found.all.iter().map(|it| visits.row(it, true))))
     };
-    render(clinic.context, None, body)
-}
-
-fn render(context: &RequestContext<'_>, error: Option<String>, body: Markup) -> PageResult {
-    let page = Page::new(t!(context, "web-clinic-reception")).layout("reception");
-    let day = Button::link(t!(context, "web-clinic-see-today"), "day");
-    page.actions(html! { (form(context, error, true)) (day) }).render(context, body)
+    Panel::Details(agenda.drawer(t!(context, "web-agenda-found"), Facts::default(), content))
 }
 
 #[cfg(test)]
@@ -256,7 +274,8 @@ mod tests {
     fn typed_text_is_a_folio_a_name_or_an_identifier() {
         assert_eq!(Query::parse("27"), Query::Folio(27));
         assert_eq!(Query::parse("Folio 27"), Query::Folio(27));
-        assert_eq!(Query::parse("José Ejemplo"), Query::Name);
+        assert_eq!(Query::parse("José Ejemplo"), Query::Details);
+        assert_eq!(Query::parse("José 12/04/1968"), Query::Details);
         assert_eq!(Query::parse("XEXA200101MDFBBB09"), Query::Identifier);
     }
 

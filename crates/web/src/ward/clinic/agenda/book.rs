@@ -1,0 +1,377 @@
+//! Booking a slot, and taking in a patient who has no appointment.
+
+use super::{Agenda, Panel, absence, panel_form};
+use crate::components::datetime;
+use crate::limits::{OTHER_SLOTS_SHOWN, VISIT_SLOTS_MAX};
+use crate::patient::PatientPicker;
+use crate::request::calls::{linearizable, single_candidate};
+use crate::request::error::{PageError, Required};
+use crate::request::fields::{Fields, Flag};
+use crate::ui::{self, Button, Choices, Facts, Field, Icon, Notice};
+use i18n::{Message, t};
+use ledger::limits::CANDIDATES_MAX;
+use maud::{Markup, html};
+use serde::Deserialize;
+use std::collections::BTreeMap;
+use wire::names::last_segment;
+use wire::v1::{self, ErrorReason};
+
+const REASONS: [Message; 3] = [
+    t!("web-agenda-reason-first"),
+    t!("web-agenda-reason-follow-up"),
+    t!("web-agenda-reason-results"),
+];
+
+/// The fields that wait, hidden, while the user registers a patient.
+const KEPT_FIELDS: [&str; 6] = ["reason", "note", "sms", "length", "instead", "host"];
+
+#[derive(Deserialize)]
+struct BookingForm {
+    reason: Option<String>,
+    note: Option<String>,
+    sms: Flag,
+    /// The number of consecutive slots.
+    length: Option<usize>,
+    /// If the slot is full: the number of another slot, or its own to overbook it.
+    instead: Option<u64>,
+    /// For a walk-in: a key of [`walk_in_slots`].
+    host: Option<String>,
+    /// Whether the user has seen the warning about a second visit.
+    second: Flag,
+}
+
+/// The parts in which the panels of a slot and of a walk-in differ.
+struct Layout {
+    title: &'static str,
+    facts: Facts,
+    fields: Fields,
+    /// The choice of a slot or practitioner.
+    place: Markup,
+    /// A field beside the note.
+    length: Markup,
+    has_message: bool,
+    confirm: &'static str,
+}
+
+fn is_confirmed(agenda: &Agenda<'_>) -> bool {
+    agenda.context.is_post() && !PatientPicker::is_step(agenda.context)
+}
+
+fn hour(slot: &v1::Slot) -> Markup {
+    ui::optional(slot.start_time.map(|start| datetime::format_hour(start, &slot.time_zone)))
+}
+
+/// Asks for the patient of the chosen slot, and books it.
+pub(super) async fn slot_panel(agenda: &Agenda<'_>) -> Result<Panel, PageError> {
+    let Agenda { context, clinic, .. } = agenda;
+    let title = t!(context, "web-agenda-new-visit");
+    let Some(slot) = agenda.slot() else {
+        return Ok(agenda.dead_end(title, t!(context, "web-agenda-slot-gone")));
+    };
+    let mut failure = None;
+    if is_confirmed(agenda) {
+        match Box::pin(book_slot(agenda, slot)).await {
+            Err(error) if !error.is_retryable() => failure = Some(error),
+            result => return result,
+        }
+    }
+
+    let layout = Layout {
+        title,
+        facts: Facts::default()
+            .with(t!(context, "web-agenda-time"), hour(slot))
+            .with(
+                t!(context, "web-agenda-with"),
+                clinic.host_label(slot.practitioner, &slot.service),
+            )
+            .with(t!(context, "web-agenda-length"), duration(slot, slot)?),
+        fields: agenda.fields().with("slot", slot.number),
+        place: ui::optional((slot.available == 0).then(|| alternatives(agenda, slot))),
+        length: length_field(agenda, slot)?,
+        has_message: true,
+        confirm: t!(context, "web-agenda-confirm"),
+    };
+    Box::pin(render(agenda, layout, failure)).await
+}
+
+fn duration(first: &v1::Slot, last: &v1::Slot) -> Result<String, PageError> {
+    let start = datetime::moment(first.start_time.required("start_time")?);
+    let end = datetime::moment(last.end_time.required("end_time")?);
+    Ok(datetime::format_duration((end.seconds_since(start) / 60) as u32))
+}
+
+/// Returns a slot and those of its practitioner that follow it without a gap.
+fn consecutive<'a>(agenda: &'a Agenda<'_>, first: &'a v1::Slot) -> Vec<&'a v1::Slot> {
+    let all = std::iter::successors(Some(first), |last| {
+        agenda.slots.iter().find(|slot| {
+            slot.start_time == last.end_time
+                && slot.service == last.service
+                && slot.practitioner == last.practitioner
+        })
+    });
+    all.take(VISIT_SLOTS_MAX).collect()
+}
+
+/// Offers a longer visit, if the following slots are free.
+fn length_field(agenda: &Agenda<'_>, first: &v1::Slot) -> Result<Markup, PageError> {
+    let context = agenda.context;
+    let mut options = Vec::new();
+    for last in consecutive(agenda, first).into_iter().take_while(|slot| slot.available > 0) {
+        options.push((options.len() + 1, duration(first, last)?));
+    }
+
+    Ok(html! { @if options.len() > 1 {
+        (Field::select("length", t!(context, "web-agenda-length"), options)
+            .value(context.fields.text("length")))
+    } })
+}
+
+/// Offers the next free slots in place of a full one, or to overbook it.
+fn alternatives(agenda: &Agenda<'_>, full: &v1::Slot) -> Choices {
+    let Agenda { context, clinic, .. } = agenda;
+    let later = agenda.slots.iter().skip_while(|slot| slot.start_time != full.start_time);
+    let free = later.filter(|slot| slot.service == full.service && slot.available > 0);
+    let free = free.take(OTHER_SLOTS_SHOWN).map(|slot| {
+        let host = clinic.host_label(slot.practitioner, &slot.service);
+        (slot.number, html! { b { (hour(slot)) } " " (host) })
+    });
+
+    let overbook = html! { b { (hour(full)) } " " (t!(context, "web-agenda-overbook")) };
+    let options = free.chain([(full.number, overbook)]);
+    let choices = Choices::new("instead", t!(context, "web-agenda-slot-full"), options);
+    choices.value(context.fields.text("instead")).rows()
+}
+
+async fn book_slot(agenda: &Agenda<'_>, slot: &v1::Slot) -> Result<Panel, PageError> {
+    let context = agenda.context;
+    let form: BookingForm = context.form()?;
+    let gone = || context.input_error(t!("web-agenda-slot-gone"));
+    let number = form.instead.unwrap_or(slot.number);
+    let first = agenda.slots.iter().find(|slot| slot.number == number).ok_or_else(gone)?;
+    let slots = consecutive(agenda, first);
+    let slots = slots.get(..form.length.unwrap_or(1)).ok_or_else(gone)?;
+
+    let legs = slots.iter().map(|it| v1::Leg { candidates: single_candidate(&it.name) }).collect();
+    let visit = v1::VisitOptions { silent: !form.sms.is_set(), ..Default::default() };
+    let grant = book(agenda, &form, legs, visit, form.instead == Some(slot.number)).await?;
+    Ok(show_grant(agenda, &grant))
+}
+
+async fn book(
+    agenda: &Agenda<'_>,
+    form: &BookingForm,
+    legs: Vec<v1::Leg>,
+    visit: v1::VisitOptions,
+    overbook: bool,
+) -> Result<v1::Grant, PageError> {
+    let context = agenda.context;
+    let person = PatientPicker::chosen(context)?;
+    let mut parts: Vec<_> = form.reason.iter().chain(&form.note).map(|it| it.trim()).collect();
+    parts.retain(|part| !part.is_empty());
+    let summary = v1::CaseSummary { reason: parts.join(": "), ..Default::default() };
+    let summary = Some(summary).filter(|summary| !summary.reason.is_empty());
+    let excess = if overbook { t!(context, "web-agenda-overbook-reason") } else { "" };
+
+    let response = rpc!(
+        context,
+        Bookings.book(BookRequest {
+            legs,
+            person,
+            summary: summary.clone(),
+            visit: Some(v1::VisitOptions { reject_second_visit: !form.second.is_set(), ..visit }),
+            overcapacity_reason: excess.to_owned(),
+            ask_person: true,
+            // A walk-in may be tried twice.
+            request_id: context.request_id(visit.walk_in.into())?,
+        })
+    )?;
+    let grant = response.grants.into_iter().next().required("grants")?;
+    if response.summary_omitted {
+        let name = grant.name.clone();
+        let request_id = context.request_id(2)?;
+        rpc!(
+            context,
+            Details.put_case_summary(PutCaseSummaryRequest { name, summary, request_id })
+        )?;
+    }
+    Ok(grant)
+}
+
+fn awaits_consent(grant: &v1::Grant) -> bool {
+    grant.name.starts_with("holds/")
+}
+
+fn show_grant(agenda: &Agenda<'_>, grant: &v1::Grant) -> Panel {
+    let fields = match awaits_consent(grant) {
+        true => agenda.filters().with("visit", grant.id),
+        false => agenda.filters().with("changed", grant.id).with("done", "booked"),
+    };
+    Panel::Redirect(fields.to_url("day"))
+}
+
+/// Returns, for each practitioner and service, the slots from the current one on, or else the last.
+fn walk_in_slots<'a>(agenda: &'a Agenda<'_>) -> BTreeMap<String, Vec<&'a v1::Slot>> {
+    let closed = absence::ClosedHours::new(agenda);
+    let mut hosts = BTreeMap::<_, Vec<&v1::Slot>>::new();
+    for slot in agenda.slots.iter().filter(|slot| !closed.has_slot(slot)) {
+        let key = format!("{}/{}", last_segment(&slot.service), slot.practitioner);
+        let slots = hosts.entry(key).or_default();
+        slots.retain(|slot| !agenda.has_ended(slot));
+        if slots.len() < CANDIDATES_MAX {
+            slots.push(slot);
+        }
+    }
+    hosts
+}
+
+/// Asks for the patient and the practitioner, and puts the patient in the waiting room.
+pub(super) async fn walk_in_panel(agenda: &Agenda<'_>) -> Result<Panel, PageError> {
+    let context = agenda.context;
+    let title = t!(context, "web-agenda-walk-in");
+    let hosts = walk_in_slots(agenda);
+    if hosts.is_empty() || agenda.date != agenda.clinic.today {
+        return Ok(agenda.dead_end(title, t!(context, "web-agenda-no-session")));
+    }
+    let mut failure = None;
+    if is_confirmed(agenda) {
+        match Box::pin(book_walk_in(agenda, &hosts)).await {
+            Err(error) if !error.is_retryable() => failure = Some(error),
+            result => return result,
+        }
+    }
+
+    let layout = Layout {
+        title,
+        facts: Facts::default(),
+        fields: agenda.fields().with("panel", "walk-in"),
+        place: host_field(agenda, &hosts),
+        length: html! {},
+        has_message: false,
+        confirm: t!(context, "web-agenda-admit"),
+    };
+    Box::pin(render(agenda, layout, failure)).await
+}
+
+/// Lists the practitioners by their first free slot. The first is preselected unless the facility
+/// has several services, because then only the clerk knows which one the patient needs.
+fn host_field(agenda: &Agenda<'_>, hosts: &BTreeMap<String, Vec<&v1::Slot>>) -> Markup {
+    let Agenda { context, clinic, .. } = agenda;
+    let is_one_service = agenda.slots.windows(2).all(|pair| pair[0].service == pair[1].service);
+    let mut options = Vec::new();
+    for (key, slots) in hosts {
+        let v1::Slot { practitioner, service, .. } = slots[0];
+        let free = slots.iter().find(|slot| slot.available > 0 && !agenda.has_ended(slot));
+        let label = html! {
+            (clinic.host_label(*practitioner, service))
+            @if *practitioner > 0 && !is_one_service { ", " (clinic.service_label(service)) }
+            ": "
+            @if let Some(slot) = free { (hour(slot)) }
+            @else if agenda.has_ended(slots[0]) { (t!(context, "web-agenda-shift-over")) }
+            @else { (t!(context, "web-ward-overbooked")) }
+        };
+        let start = free.and_then(|slot| slot.start_time).map_or(i64::MAX, |start| start.seconds);
+        options.push(((start, agenda.has_ended(slots[0])), key.as_str(), label));
+    }
+    options.sort_by_key(|(order, ..)| *order);
+
+    let prompt = ("", html! { (t!(context, "web-clinic-absences-choose")) });
+    let options = options.into_iter().map(|(_, key, label)| (key, label));
+    let options = (!is_one_service).then_some(prompt).into_iter().chain(options);
+    let field = Field::select("host", t!(context, "web-agenda-with"), options);
+    html! { (field.value(context.fields.text("host"))) }
+}
+
+async fn book_walk_in(
+    agenda: &Agenda<'_>,
+    hosts: &BTreeMap<String, Vec<&v1::Slot>>,
+) -> Result<Panel, PageError> {
+    let context = agenda.context;
+    let form: BookingForm = context.form()?;
+    let slots = form.host.as_ref().and_then(|key| hosts.get(key));
+    let slots = slots.ok_or_else(|| context.input_error(t!("web-agenda-choose-host")))?;
+    let candidates = slots.iter().flat_map(|slot| single_candidate(&slot.name)).collect();
+    let legs = vec![v1::Leg { candidates }];
+
+    let visit = v1::VisitOptions { walk_in: true, ..Default::default() };
+    match book(agenda, &form, legs.clone(), visit, false).await {
+        Err(error) if error.reason() == Some(ErrorReason::UpgradeUnfinished) => {}
+        grant => return Ok(show_grant(agenda, &grant?)),
+    }
+
+    // Before feature level 11, the booking and the arrival are two commands.
+    let is_full = slots.iter().all(|slot| slot.available == 0);
+    let grant = book(agenda, &form, legs, v1::VisitOptions::default(), is_full).await?;
+    if !awaits_consent(&grant) {
+        let name = grant.name.clone();
+        let request_id = context.request_id(3)?;
+        rpc!(context, Bookings.record_arrival(RecordArrivalRequest { name, request_id }))?;
+    }
+    Ok(show_grant(agenda, &grant))
+}
+
+/// Says why the booking was rejected. If the patient has another visit, offers to use that one.
+async fn explain(agenda: &Agenda<'_>, failure: &PageError) -> Result<Notice, PageError> {
+    let Agenda { context, clinic, .. } = agenda;
+    if failure.reason() != Some(ErrorReason::SecondVisit) {
+        let label = t!(context, "web-agenda-note");
+        return Ok(Notice::error(failure.message_with_label(context, label)));
+    }
+
+    let name = failure.metadata("booking").required("booking")?;
+    let name = format!("bookings/{}", last_segment(&name));
+    let other = context.fetch_booking(&name, linearizable()).await?;
+    let other = other.commitment.required("commitment")?;
+    let start = other.slot_start_time.required("slot_start_time")?;
+    let when = context.date_time(start, &other.time_zone);
+    let host = clinic.host_label(other.practitioner, &other.service);
+
+    let link = match agenda.query.slot {
+        Some(slot) => {
+            let fields = agenda.filters().with("date", agenda.date).with("slot", slot);
+            let url = fields.with("move", other.id).to_url("day");
+            Button::link(t!(context, "web-agenda-move-here"), url)
+        }
+        None => {
+            let url = agenda.filters().with("visit", other.id).to_url("day");
+            Button::link(t!(context, "web-booking-view-appointment"), url)
+        }
+    };
+    Ok(Notice::warning(t!(context, "web-agenda-second-visit", when, host)).action(link.quiet()))
+}
+
+async fn render(
+    agenda: &Agenda<'_>,
+    layout: Layout,
+    failure: Option<PageError>,
+) -> Result<Panel, PageError> {
+    let context = agenda.context;
+    let picker = PatientPicker::load(context).await?;
+    let mut notice = None;
+    let mut confirm = Button::submit(layout.confirm).icon(Icon::Ok);
+    if let Some(failure) = &failure {
+        notice = Some(explain(agenda, failure).await?);
+        if failure.reason() == Some(ErrorReason::SecondVisit) {
+            confirm = Button::submit(t!(context, "web-agenda-book-anyway")).value("second", 1);
+        }
+    }
+
+    let typed = &context.fields;
+    let reasons = REASONS.map(|reason| (context.translate(reason), context.translate(reason)));
+    let reasons = Choices::new("reason", t!(context, "web-patient-reason-label"), reasons);
+    let note = Field::text("note", t!(context, "web-agenda-note")).value(typed.text("note"));
+    let sends_message = typed.has("sms") || !context.is_post();
+    let message = ui::checkbox("sms", t!(context, "web-agenda-send-message"), sends_message);
+
+    let content = html! {
+        (ui::optional(notice))
+        (picker.render(context))
+        @if picker.is_registering() { (ui::hidden_inputs(&typed.only(&KEPT_FIELDS))) }
+        @else {
+            (layout.place)
+            (reasons.value(typed.text("reason")))
+            (ui::field_grid(html! { (note) (layout.length) }))
+            (ui::action_bar(html! { @if layout.has_message { (message) } (confirm.main().large()) }))
+        }
+    };
+    Ok(Panel::Form(agenda.drawer(layout.title, layout.facts, panel_form(layout.fields, content))))
+}
