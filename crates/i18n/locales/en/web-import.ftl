@@ -120,3 +120,4 @@ web-import-undo-keeps = Registered patients stay, and so do appointments that ha
 web-import-undone = The import was undone.
 ### Imports of services, hours, appointments and stock from a sheet.
 
+web-import-appointments-link = Import appointments

@@ -132,3 +132,4 @@ web-import-undo-keeps = Se conservan los pacientes registrados y las citas pasad
 web-import-undone = Se deshizo la importación.
 ### Imports of services, hours, appointments and stock from a sheet.
 
+web-import-appointments-link = Importar citas

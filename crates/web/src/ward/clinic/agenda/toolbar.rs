@@ -64,6 +64,8 @@ fn menu(agenda: &Agenda<'_>) -> Markup {
         (Button::link(t!(context, "web-agenda-filter"), filter).icon(Icon::Calendar))
         (next_free_link(agenda).icon(Icon::Find))
         (open(t!(context, "web-agenda-absence"), "absence").icon(Icon::Pause))
+        (Button::link(t!(context, "web-import-appointments-link"), "import?sheet=appointments")
+            .icon(Icon::Document))
         @if agenda.query.is_list() { (Button::print(t!(context, "web-clinic-print"))) }
     };
     ui::action_menu(context, "day-menu", actions)
