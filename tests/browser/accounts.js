@@ -35,12 +35,12 @@ const shownKey = async (user) => (await user.page.innerText("#key")).replaceAll(
 export const shownLinks = (user) => user.page.locator("main code").allInnerTexts();
 
 /** Accepts an invitation, and returns the app's key. @param {Visitor} user @param {string} link */
-export async function register(user, link, startPage = "") {
+export async function register(user, link, startPage = "", portal = "ward") {
   await user.open(link);
   assert.doesNotMatch(user.page.url(), /secret/);
   const key = await shownKey(user);
   await fill(user, { password: PASSWORD, again: PASSWORD, code: appCode(key) });
-  assert.equal(new URL(user.page.url()).pathname, `/web/ward/${startPage}`);
+  assert.equal(new URL(user.page.url()).pathname, `/web/${portal}/${startPage}`);
   return key;
 }
 

@@ -29,7 +29,7 @@ export async function openClinic(demo, manager, clues, duties = { manager: true 
 }
 
 /** @param {Visitor} user @param {string[]} lines */
-async function preview(user, ...lines) {
+export async function preview(user, ...lines) {
   const file = { name: "a.csv", mimeType: "text/csv", buffer: Buffer.from(lines.join("\n")) };
   await user.page.setInputFiles("[name=file]", file);
   await user.activate("Revisar los cambios");

@@ -11,6 +11,7 @@ import { bedBoardTasks } from "./bed-board.js";
 import { bookingRuleTasks } from "./booking-rules.js";
 import { careTasks, exchangeSealed } from "./care.js";
 import { citizenTasks } from "./citizen.js";
+import { runClinicDay } from "./clinic-day.js";
 import { clinicTasks } from "./clinics.js";
 import { consentTasks } from "./consents.js";
 import { startBrowser, startDemo, startQuietDemo } from "./demo.js";
@@ -98,6 +99,8 @@ describe("tasks", { concurrency: 2 }, () => {
   const referrals = "referrals on a new cluster";
   if (referrals.match(only))
     test(referrals, (context) => followReferrals(context, browser, script));
+  const firstDay = "a clinic's first day";
+  if (firstDay.match(only)) test(firstDay, (context) => runClinicDay(context, browser, script));
   if (!script) return;
 
   const options = { script, keepCitizen: true };
