@@ -93,6 +93,7 @@ fn delivery_status(
     }
     let is_cancelled = booking.cancelled_visit().is_some();
     let is_silent = booking.visit_flags().silent;
+    let is_moved = visit.replaced_booking().is_some();
     let carrier = series::carrier(view, &visit, now);
     let carrier = carrier.as_ref().unwrap_or(&visit);
     let revoked = carrier.links_revoked(view, now);
@@ -126,7 +127,7 @@ fn delivery_status(
             };
             (status, Some(delivery.message.topic), delivery.updated)
         }
-        None if is_silent && !is_cancelled && !is_stranded(view, id) => return None,
+        None if is_silent && !is_cancelled && !is_moved && !is_stranded(view, id) => return None,
         None if is_silent || media() == 0 => (
             DeliveryStatus::NoContact,
             is_cancelled.then_some(Topic::Cancelled),

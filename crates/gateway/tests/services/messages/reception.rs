@@ -5,7 +5,7 @@ use super::dependents::call_list;
 use super::{clinic_with_patient, close_slot};
 use ledger::Operation;
 use ledger::model::{AddedField, CommitmentId, PersonId, VisitFlags, VisitOptions};
-use ledger::operations::{CancelImported, Hold, HoldOrBook};
+use ledger::operations::{CancelImported, Hold, HoldOrBook, Transfer};
 use std::sync::Arc;
 use wire::v1;
 
@@ -31,6 +31,23 @@ async fn silent_visit_gets_no_message_but_a_call_if_closed() {
         assert_eq!(call_list(&clinic).await.len(), calls);
     }
     assert!(clinic.inbox().is_empty(), "{:?}", clinic.inbox());
+}
+
+#[tokio::test]
+async fn moved_silent_visit_needs_a_call_without_any_channel() {
+    let (clinic, patient) = clinic_with_patient().await;
+    clinic.messenger.send_replace(None);
+    let flags = VisitFlags { silent: true, ..VisitFlags::default() };
+    let transfer = Transfer {
+        commitment: book(&clinic, patient, flags).await,
+        candidates: vec![slot(2)],
+        arrival_seconds: 0,
+        routes: AddedField(None),
+        options: AddedField(None),
+    };
+
+    clinic.apply(Operation::Transfer(transfer)).await;
+    assert_eq!(call_list(&clinic).await.len(), 1);
 }
 
 #[tokio::test]
