@@ -154,7 +154,7 @@ async function workCounter(clerk) {
   assert.match(await cellOf(clerk, "Noé"), /Primera vez/);
 }
 
-/** Moves a sick doctor's patients: two who are expected, and one who waits. @param {Visitor} clerk */
+/** Moves two expected patients and a waiting one. @param {Visitor} clerk */
 async function coverAbsence(clerk) {
   await clerk.open("/web/ward/");
   await clerk.activate("Falta un médico");

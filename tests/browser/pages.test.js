@@ -100,7 +100,9 @@ describe("tasks", { concurrency: 2 }, () => {
   if (referrals.match(only))
     test(referrals, (context) => followReferrals(context, browser, script));
   const firstDay = "a clinic's first day";
-  if (firstDay.match(only)) test(firstDay, (context) => runClinicDay(context, browser, script));
+  // It is slow, so it runs only in the nightly pass or when it is selected.
+  if (only ? firstDay.match(only) : !script)
+    test(firstDay, (context) => runClinicDay(context, browser, script));
   if (!script) return;
 
   const options = { script, keepCitizen: true };
