@@ -62,6 +62,7 @@ web-agenda-slip = Show the slip
 web-agenda-cancel = Cancel the appointment
 web-agenda-move = Move the appointment
 web-agenda-choose-new-slot = Choose the new slot for { $name }, on this day or another.
+web-agenda-already-changed = This appointment has already been moved or cancelled, or has ended.
 web-agenda-before = Current time
 web-agenda-after = New time
 web-agenda-move-overbooks = That slot is taken, so the visit will be overbooked.

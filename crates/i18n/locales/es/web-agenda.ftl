@@ -62,6 +62,7 @@ web-agenda-slip = Ver el comprobante
 web-agenda-cancel = Cancelar la cita
 web-agenda-move = Cambiar la cita
 web-agenda-choose-new-slot = Elige el nuevo horario de { $name }, en este día o en otro.
+web-agenda-already-changed = Esta cita ya se cambió, se canceló o terminó.
 web-agenda-before = Horario actual
 web-agenda-after = Horario nuevo
 web-agenda-move-overbooks = Ese horario está ocupado: la cita quedará como sobrecupo.

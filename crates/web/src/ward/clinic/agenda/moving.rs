@@ -4,9 +4,9 @@ use super::{Agenda, Panel, panel_form};
 use crate::patient::PatientPicker;
 use crate::request::calls::single_candidate;
 use crate::request::error::{PageError, Required};
-use crate::request::fields::{Fields, Flag};
+use crate::request::fields::{Fields, Flag, with};
 use crate::translation::capitalize;
-use crate::ui::{self, Button, Facts, Icon, Notice};
+use crate::ui::{self, Button, Drawer, Facts, Icon, Notice};
 use i18n::t;
 use maud::{Markup, html};
 use serde::Deserialize;
@@ -58,14 +58,18 @@ pub(super) async fn panel(agenda: &Agenda<'_>) -> Result<Panel, PageError> {
             result => return result,
         }
     }
-    // A colleague may have moved or cancelled it meanwhile.
-    if booking.end_time.is_some() {
-        let id = context.current_booking_id(booking.id).await?;
-        let fields = agenda.filters().with("date", "").with("visit", id);
-        return Ok(Panel::Redirect(fields.to_url("day")));
-    }
 
     let title = t!(context, "web-agenda-move");
+    // A redirect here would let a live update interrupt the user's own move.
+    if booking.end_time.is_some() {
+        let url = with("visit", context.current_booking_id(booking.id).await?).to_url("day");
+        let notice = Notice::warning(t!(context, "web-agenda-already-changed"))
+            .action(Button::link(t!(context, "web-booking-view-appointment"), url));
+        let close_url = &agenda.filters().to_url("day");
+        let drawer =
+            Drawer { title, close_url, facts: Facts::default(), content: html! { (notice) } };
+        return Ok(Panel::Details(drawer.render(agenda.context)));
+    }
     let slot = match (agenda.slot(), error) {
         (_, Some(error)) => return Ok(agenda.dead_end(title, &error)),
         (Some(slot), None) => slot,
