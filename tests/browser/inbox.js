@@ -72,5 +72,5 @@ export async function answerInInbox(pilot, desk, doctor, curp) {
 
   await doctor.activate("Corregir");
   await doctor.activate("Cambiar o cancelar la cita");
-  await doctor.expectText(/Teresa.*Cancelar/);
+  await doctor.expectText(/Cambiar el día o la hora.*Cancelar.*Teresa/);
 }

@@ -41,7 +41,11 @@ pub(super) async fn render(
             let hold = hold.ok().and_then(|response| response.commitment);
             let warnings = render_warnings(context, hold.as_ref());
             let actions = render_actions(context, entry, &view)?;
-            html! { div.notes { (warnings) (view.render_notes(context)) (files) } (actions) }
+            let mut notes = view.render_notes(context);
+            if notes.0.is_empty() {
+                notes = ui::empty_state(Icon::Document, t!(context, "web-inbox-no-note"), "");
+            }
+            html! { div.notes { (warnings) (notes) (files) } (actions) }
         }
     };
     Ok(html! { article.card id="selected" { (render_header(context, entry, &view)) (content) } })

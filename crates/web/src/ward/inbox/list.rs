@@ -5,6 +5,7 @@ use crate::components::datetime;
 use crate::limits::ROWS_MAX;
 use crate::request::context::RequestContext;
 use crate::request::error::{PageError, Required};
+use crate::translation::capitalize;
 use crate::ui::{self, Button, Field, Icon, Item, TabLink, Tag};
 use crate::ward::patient::headline;
 use i18n::t;
@@ -116,7 +117,7 @@ pub(super) fn title(
     summary: Option<&v1::CaseSummary>,
 ) -> String {
     match summary {
-        Some(summary) if !summary.reason.is_empty() => summary.reason.clone(),
+        Some(summary) if !summary.reason.is_empty() => capitalize(&summary.reason),
         _ => t!(context, "web-ward-referral-id", id = entry.id),
     }
 }
