@@ -334,8 +334,11 @@ async function orderStudy({ citizen, ward }) {
   await ward.page.selectOption("[name=visit]", { label: "Medicina familiar" });
   await ward.activate("Buscar horarios");
   await ward.expectText("Qué estudiar", "ward-study-search");
+  // The first slot may have been taken, or have begun, during the audit.
+  await avoidEndOfHour();
+  await ward.page.reload();
   await writeOrder(ward);
-  await ward.activate("Agendar estos horarios", "main li:last-child");
+  await ward.activate("Agendar estos horarios");
   await ward.expand("Corregir la orden");
   await ward.page.fill("[name=examination]", "Abdomen");
   await ward.submit();

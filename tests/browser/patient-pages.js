@@ -28,7 +28,7 @@ export const patientTasks = {
     await user.expectText("«Celular (10 dígitos)»", "patient-registration");
     await user.page.fill("[name=phone]", "5550000141");
     await user.submit();
-    await user.expectText(/María Ejemplo López.*Sin CURP.*12 abr 1968.*5550000141/);
+    await user.expectText(/María Ejemplo López.*Sin CURP.*12 abr 1968.*555 000 0141/);
     assert.doesNotMatch(await user.page.innerText("main"), /Medicamentos|Documentos|permiso/);
 
     await startRegistration(user, "Lopez Ejemplo Maria");
@@ -41,7 +41,7 @@ export const patientTasks = {
 
     await user.activate("Pacientes", "header");
     await user.submit("lopes maria");
-    await user.expectText(/María Ejemplo López.*5550000142/, "patient-search");
+    await user.expectText(/María Ejemplo López.*555 000 0142/, "patient-search");
     await user.activate("Abrir");
     await user.activate("Anotar en lista de espera");
     await user.page.getByLabel("Jueves").check();

@@ -102,7 +102,7 @@ fn document_row(context: &RequestContext<'_>, document: &v1::Document) -> Item {
     let date = ui::optional(context.format_iso_day(&document.date));
     let custodian = ui::optional(document.custodian.as_ref().map(|it| &it.display_name));
     let kind = context.cell_title(labels::document_kind(document.kind));
-    Item::new(kind).lead(Icon::Document).meta(&[&date, &custodian])
+    Item::new(kind).lead(Icon::Document).meta(&[&date]).meta(&[&custodian])
 }
 
 fn next_step(context: &RequestContext<'_>, study: &v1::Study) -> Option<NextStep<'static>> {

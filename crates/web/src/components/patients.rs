@@ -6,7 +6,7 @@ use crate::request::error::PageError;
 use crate::request::portal::Portal;
 use crate::translation::capitalize;
 use crate::ui::{self, Facts, PatientBanner, Tag};
-use calendar::{LocalDate, Zone};
+use calendar::Zone;
 use i18n::t;
 use ledger::limits::DISCLOSURES_MAX;
 use maud::{Markup, html};
@@ -139,8 +139,20 @@ pub fn name<'a>(context: &RequestContext<'_>, patient: &'a v1::PatientMatch) -> 
 
 /// Formats a date of birth as `12 abr 1968`.
 pub fn birth_date(context: &RequestContext<'_>, details: &v1::PersonDetails) -> Option<String> {
-    let date = super::hours::date_tile(context, LocalDate::parse(&details.birth_date).ok()?)?;
-    Some(format!("{} {} {}", date.day, date.month, details.birth_date.get(..4)?))
+    let (year, month, day) = identity::Day::parse(&details.birth_date)?.year_month_day();
+    let mut months = t!(context, "web-january-february-march").split(' ');
+    let month: String = months.nth(usize::from(month) - 1)?.chars().take(3).collect();
+    Some(format!("{day} {month} {year}"))
+}
+
+/// Formats a patient's phone as it is read aloud, `222 000 0141`, or says that they have none.
+pub fn phone(context: &RequestContext<'_>, patient: &v1::PatientMatch) -> String {
+    let number = patient.details.as_ref().map_or("", |it| &it.phone);
+    match number.strip_prefix("+52").filter(|it| it.len() == 10 && it.is_ascii()) {
+        Some(digits) => format!("{} {} {}", &digits[..3], &digits[3..6], &digits[6..]),
+        None if number.is_empty() => t!(context, "web-clinic-no-phone").to_owned(),
+        None => number.to_owned(),
+    }
 }
 
 pub fn death_tag(context: &RequestContext<'_>, patient: &v1::PatientMatch) -> Markup {

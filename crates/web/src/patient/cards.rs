@@ -1,7 +1,7 @@
 //! The cards of a patient's page, other than those that `care` provides.
 
 use crate::components::booking::{self, BookingView, waiting};
-use crate::components::{consent, datetime, hours, places, representatives};
+use crate::components::{consent, datetime, hours, patients, places, representatives};
 use crate::referrals;
 use crate::request::calls::facility_prefix;
 use crate::request::cases::Case;
@@ -155,13 +155,10 @@ pub fn contact(
     patient: Option<&v1::PatientMatch>,
     person: Option<&v1::Person>,
 ) -> Markup {
-    if patient.is_none() || !context.caller.details_enabled {
-        return html! {};
-    }
+    let Some(patient) = patient.filter(|_| context.caller.details_enabled) else { return html! {} };
 
-    let details = patient.and_then(|it| it.details.as_ref());
-    let phone = details.map(|it| it.phone.as_str()).filter(|phone| !phone.is_empty());
-    let phone = ui::telephone(phone.unwrap_or(t!(context, "web-clinic-no-phone")));
+    let details = patient.details.as_ref();
+    let phone = ui::telephone(&patients::phone(context, patient));
     let facts = Facts::default()
         .with(t!(context, "web-desk-mobile"), phone)
         .with_some(t!(context, "web-clinic-details-email"), details.map(|it| &it.email))

@@ -223,10 +223,7 @@ fn identity(context: &RequestContext<'_>, patient: &PatientMatch) -> Markup {
     let Some(details) = &patient.details else { return html! {} };
     let born =
         patients::birth_date(context, details).map(|date| t!(context, "web-patient-born", date));
-    let phone = match details.phone.as_str() {
-        "" => t!(context, "web-clinic-no-phone"),
-        phone => phone,
-    };
+    let phone = patients::phone(context, patient);
 
     ui::meta(&[&ui::optional(born), &phone, &patients::death_tag(context, patient)])
 }
