@@ -54,8 +54,12 @@ fn row(context: &RequestContext<'_>, facility: &v1::Facility, ward: &v1::Capacit
     } };
 
     let url = with("clues", last_segment(&facility.name)).to_url("services");
-    Item::new(html! { a href=(url) { (places::facility_label(facility)) } })
-        .meta(&[&context.service_label(facility, &ward.name), &ui::telephone(&facility.telephone)])
+    Item::new(html! { a href=(url) { (facility.display_name) } })
+        .meta(&[
+            &places::institution_label(&facility.institution),
+            &context.service_label(facility, &ward.name),
+            &ui::telephone(&facility.telephone),
+        ])
         .status(actions)
 }
 

@@ -175,7 +175,7 @@ pub(super) fn reports_card(hospital: &Hospital<'_>) -> Markup {
         due.map(|it| Item::new(&it.label).status(it.report_age(context))).collect();
     if rows.is_empty() {
         let tag = Tag::good(t!(context, "web-hospital-up-to-date")).icon(Icon::Ok);
-        rows.push(Item::new(t!(context, "web-hospital-all-wards")).status(tag));
+        rows.push(Item::new(t!(context, "web-hospital-all-wards")).end(tag));
     }
 
     let card = Card::new(t!(context, "web-hospital-reports")).list(rows);
