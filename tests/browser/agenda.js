@@ -115,7 +115,7 @@ export const agendaTasks = {
     const shape = { ...row, startTime: new Date(Date.now() + 60_000), rowSeconds: 86400, rows: 1 };
     await demo.call("ward", `${service}/agendas`, { shape });
     await citizen.open("/web/citizen/credential");
-    const credential = await citizen.page.innerText("pre");
+    const credential = (await citizen.page.textContent("pre")) ?? "";
 
     await ward.open("/web/ward/day?service=z-walk-in");
     if (script) {

@@ -123,7 +123,7 @@ export const receptionTasks = {
     await scan(ward, single.curp);
     await ward.expectText("Se registró que no llegó");
     await ward.activate("Deshacer");
-    await ward.activate(/^Llegó/);
+    await ward.activate(/^Llegó:/);
     assert.equal(await status(id), "ARRIVED");
   },
 

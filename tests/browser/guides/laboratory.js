@@ -75,7 +75,7 @@ async function checkIn(user) {
   await user.page.fill("[name=card]", number);
   await user.activate("Registrar llegada");
   // In a day's last hour, the appointment is tomorrow, so the arrival is not recorded by itself.
-  if (await button(user, /^Llegó/).isVisible()) await user.activate(/^Llegó/);
+  if (await button(user, /^Llegó ?:/).isVisible()) await user.activate(/^Llegó ?:/);
   await user.activate("Atendido");
 }
 
