@@ -41,6 +41,12 @@ addEventListener(
       if (box instanceof HTMLInputElement) box.select();
     }
 
+    // Enter would press the form's first button, which searches for another patient.
+    if (key === "Enter" && target.matches(".drawer :is(#note, [type=radio], [type=checkbox])")) {
+      event.preventDefault();
+      if (!event.repeat) all(".drawer .btn.main")[0]?.click();
+    }
+
     const direction = DIRECTIONS[key];
     if (direction && target.matches(".slot")) neighbour(target, direction)?.focus();
     else if (key === "ArrowDown" && target.matches("#card, body")) currentSlot()?.focus();
