@@ -72,7 +72,7 @@ export const agendaTasks = {
     await colleague.expectText("Este horario está ocupado", "agenda-taken");
     await colleague.page.getByLabel("Como sobrecupo").check();
     await colleague.activate("Confirmar cita");
-    await user.expectUpdate("Noé Prueba Lara Trae estudios, sobrecupo");
+    await user.expectUpdate("Noé Prueba Lara 08:00, Trae estudios, sobrecupo");
 
     await user.activate("Libre: 09:00, Matrícula 1");
     await user.submit("solis rita");
@@ -96,7 +96,10 @@ export const agendaTasks = {
     await user.expectText("Quién falta", "agenda-absence");
     await user.activate("Cerrar sus horarios");
     await user.activate("Sí, hacer el cambio");
-    await user.expectText("2 por reprogramar", "agenda-stranded");
+    await user.expectText(
+      /Faltan 2 citas.*08:00, Matrícula 2.*2 por reprogramar/,
+      "agenda-stranded",
+    );
     await user.activate("Reprogramar para el", '.drawer li:has-text("Noé")');
     await user.expectText(/ahora es el \d+.*1 por reprogramar/);
     await user.activate("Reabrir");

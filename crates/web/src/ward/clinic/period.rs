@@ -236,6 +236,15 @@ impl<'a> Clinic<'a> {
     }
 }
 
+/// Returns whether `next` is the part of a long visit that follows `booking`.
+pub fn continues(booking: &v1::Commitment, next: &v1::Commitment) -> bool {
+    let group = |it: &v1::Commitment| it.id - u64::from(it.joint_index);
+    group(booking) == group(next)
+        && booking.service == next.service
+        && booking.practitioner == next.practitioner
+        && booking.slot_end_time == next.slot_start_time
+}
+
 /// Returns whether a service has beds instead of appointments.
 pub fn is_ward(service: &v1::Service) -> bool {
     matches!(service.kind.and_then(|kind| kind.kind), Some(Kind::Bed(_)))

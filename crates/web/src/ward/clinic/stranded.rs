@@ -1,7 +1,7 @@
 //! Bookings stranded by a closure, a new schedule or a time zone change, and their rescheduling.
 
 use super::contacts::{Contacts, format_number};
-use super::period::Clinic;
+use super::period::{Clinic, continues};
 use super::schedule::url;
 use crate::components::layout;
 use crate::limits::ROWS_MAX;
@@ -60,8 +60,20 @@ fn card(
     let mut rows = Vec::new();
     // Another facility may be hours away, so each patient must agree to such a move first.
     let mut local_moves = fields.clone();
+    let mut total = all.total;
     for entry in &all.bookings {
         let booking = entry.booking.as_ref().required("booking")?;
+        // The first part of a long visit moves the others with it.
+        if all
+            .bookings
+            .iter()
+            .flat_map(|it| &it.booking)
+            .any(|other| other.id < booking.id && continues(other, booking))
+        {
+            total -= 1;
+            continue;
+        }
+
         let mut item = contacts.call_item(booking).status(contacts.change_notice_tag(booking));
         if booking.study_needs_rebooking {
             let study = with("id", last_segment(&booking.study)).to_url("study");
@@ -73,6 +85,10 @@ fn card(
             if calls::facility_prefix(&to.service) == contacts.clinic.facility.name {
                 let field = format!("{DESTINATION_PREFIX}{}", booking.id);
                 local_moves = local_moves.with(&field, &to.name);
+                if ![0, booking.practitioner].contains(&to.practitioner) {
+                    time =
+                        format!("{time}, {}", contacts.clinic.practitioner_label(to.practitioner));
+                }
             } else {
                 time = format!("{time}, {}", directory.get(&to.service).display_name);
             }
@@ -88,7 +104,7 @@ fn card(
     let move_all = Button::submit(t!(context, "web-ward-reschedule-slot-facility", count))
         .post(action, local_moves);
     Ok(Card::new(t!(context, "web-ward-appointments-reschedule"))
-        .aside(html! { small { (t!(context, "web-ward-remaining-total", total = all.total)) } })
+        .aside(html! { small { (t!(context, "web-ward-remaining-total", total)) } })
         .list(rows)
         .foot(html! {
             @if count > 1 { (move_all) }

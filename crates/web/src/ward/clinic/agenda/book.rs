@@ -325,7 +325,7 @@ async fn explain(agenda: &Agenda<'_>, failure: &PageError) -> Result<Notice, Pag
     let when = context.date_time(start, &other.time_zone);
     let host = clinic.host_label(other.practitioner, &other.service);
 
-    let link = match agenda.query.slot {
+    let link = match agenda.query.slot.filter(|_| other.status() == v1::CommitmentStatus::Booked) {
         Some(slot) => {
             let fields = agenda.filters().with("date", agenda.date).with("slot", slot);
             let url = fields.with("move", other.id).to_url("day");
@@ -364,10 +364,10 @@ async fn render(
 
     let content = html! {
         (ui::optional(notice))
+        @if !picker.is_registering() { (layout.place) }
         (picker.render(context))
         @if picker.is_registering() { (ui::hidden_inputs(&typed.only(&KEPT_FIELDS))) }
         @else {
-            (layout.place)
             (reasons.value(typed.text("reason")))
             (ui::field_grid(html! { (note) (layout.length) }))
             (ui::action_bar(html! { @if layout.has_message { (message) } (confirm.main().large()) }))

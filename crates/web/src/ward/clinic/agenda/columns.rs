@@ -1,7 +1,7 @@
 //! Arranges a day in rows and columns. There is a row for each time at which something starts, so
 //! slots of any length and visits at any time fit.
 
-use crate::ward::clinic::period::Appointment;
+use crate::ward::clinic::period::{Appointment, continues};
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 use wire::v1;
@@ -59,13 +59,6 @@ impl<'a> Column<'a> {
     }
 }
 
-/// Returns whether the next booking of a group is the next part of the same visit.
-pub fn continues(booking: &v1::Commitment, next: &v1::Commitment) -> bool {
-    booking.service == next.service
-        && booking.practitioner == next.practitioner
-        && booking.slot_end_time == next.slot_start_time
-}
-
 /// Replaces the parts of each long visit with its first part, which then ends with the last.
 /// `all` must be sorted by time.
 pub fn join_long_visits(all: &mut Vec<Appointment>) {
@@ -73,7 +66,7 @@ pub fn join_long_visits(all: &mut Vec<Appointment>) {
     let mut positions = BTreeMap::<u64, usize>::new();
     for part in std::mem::take(all) {
         let booking = &part.booking;
-        let previous = booking.id.checked_sub(1).filter(|_| booking.joint_index > 0);
+        let previous = booking.id.checked_sub(1);
         let position = previous.and_then(|id| positions.get(&id).copied()).filter(|position| {
             let first = &all[*position].booking;
             continues(first, booking)

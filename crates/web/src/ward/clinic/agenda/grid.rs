@@ -174,13 +174,16 @@ impl Grid<'_> {
 
     fn cell(&self, column: &Column<'_>, cell: &Cell<'_>, time: &str) -> Markup {
         let context = self.agenda.context;
+        // An entry may then stand beside the time of a later row.
+        let is_ambiguous = cell.rows > 1 && cell.entries.len() > 1;
+
         html! { td rowspan=[(cell.rows > 1).then_some(cell.rows)] { div.slots {
             @if cell.is_closed {
                 @let url = self.agenda.panel_url("stranded");
                 (Slot::new(SlotState::Closed, t!(context, "web-ward-closed")).link(url))
             }
             @for entry in &cell.entries { @match entry {
-                Entry::Visit(visit) => { (self.visit(visit)) }
+                Entry::Visit(visit) => { (self.visit(visit, is_ambiguous)) }
                 Entry::Free(slot) => { (self.free_slot(column, slot, time)) }
                 Entry::Reserved(slot) => {
                     (Slot::new(SlotState::Ended, t!(context, "web-agenda-reserved"))
@@ -208,12 +211,14 @@ impl Grid<'_> {
         Slot::new(SlotState::Free, title).note(None, note).link(url).selected(is_selected)
     }
 
-    fn visit(&self, visit: &Appointment) -> Slot {
+    fn visit(&self, visit: &Appointment, has_time: bool) -> Slot {
         let Agenda { context, query, .. } = self.agenda;
         let booking = &visit.booking;
         let (state, icon, status) = self.status(visit);
         let note = html! {
-            @if booking.off_grid { (datetime::format_hour(visit.start, &booking.time_zone)) ", " }
+            @if has_time || booking.off_grid {
+                (datetime::format_hour(visit.start, &booking.time_zone)) ", "
+            }
             (status)
             @if !booking.overcapacity_reason.is_empty() && !booking.walk_in {
                 ", " (t!(context, "web-ward-overbooked"))

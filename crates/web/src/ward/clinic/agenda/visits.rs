@@ -1,7 +1,7 @@
 //! The status of visits, and the buttons that record or undo each step.
 
 use super::query::{Done, FILTER_FIELDS};
-use super::{Agenda, columns, fetch_visit, moving};
+use super::{Agenda, fetch_visit, moving};
 use crate::components::{booking, datetime, layout};
 use crate::request::calls::min_revision;
 use crate::request::context::RequestContext;
@@ -11,7 +11,7 @@ use crate::translation::capitalize;
 use crate::ui::{self, Button, Icon, Item, Notice, Tag};
 use crate::ward::cases::case_link;
 use crate::ward::clinic::contacts::Contacts;
-use crate::ward::clinic::period::{Appointment, Appointments};
+use crate::ward::clinic::period::{Appointment, Appointments, continues};
 use i18n::{Message, t};
 use ledger::limits::{ARRIVAL_EARLY_SECONDS_MAX, CORRECTION_WINDOW_SECONDS};
 use maud::{Markup, Render, html};
@@ -284,7 +284,7 @@ pub(super) async fn record_step(
     let mut last = fetch(id).await?;
     while last.joint_slots.len() > 1 && last.joint_index + 1 < last.joint_count {
         let next = none_if_forbidden(fetch(last.id + 1).await)?;
-        let Some(next) = next.filter(|next| columns::continues(&last, next)) else { break };
+        let Some(next) = next.filter(|next| continues(&last, next)) else { break };
         match record_part(context, next.id, step, next.joint_index).await {
             Err(error) if error.is_retryable() => return Err(error),
             // A part that rejects the step appears in the agenda by itself, with its own status.
