@@ -72,5 +72,5 @@ export async function exportStatement({ visit }) {
   await user.page.selectOption("#counterpart", "IST");
   const csv = await user.download("Descargar CSV");
   assert.match(csv, /Folio,Atención,Institución que atendió/);
-  assert.match(csv, /^\d+,consulta,IST,IM[BS],[\d-]+,[\d-]+,0$/m);
+  assert.match(csv, /^\d+,consulta,IST,[A-Z]{3},[\d-]+,[\d-]+,0$/m);
 }

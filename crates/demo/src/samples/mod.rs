@@ -70,7 +70,7 @@ pub(crate) async fn run_sample_cases(
         neighbours.iter().copied().find(|it| it.record.profile.institution == institution);
     // A distant incident leaves the nearby beds to the visitor.
     let distant = neighbours.get(neighbours.len() / 2).copied();
-    let farthest = statements::farthest_hospitals(&neighbours);
+    let farthest = statements::farthest_hospitals(&neighbours, institution.as_str());
     neighbours.truncate(NEIGHBOURS);
 
     let session = &*session;

@@ -17,19 +17,23 @@ use wire::v1::booking_service_client::BookingServiceClient as Bookings;
 use wire::v1::capacity_service_client::CapacityServiceClient as Capacities;
 use wire::v1::person_reference::Person as Identifier;
 
-const INSTITUTIONS: [&str; 3] = ["IMB", "IMS", "IST"];
+const INSTITUTIONS: [&str; 3] = ["IST", "IMS", "IMB"];
 const SERVICE_CODE: &str = "continuous-care";
 const SLOT_SECONDS: u32 = 600;
 
 /// The patients whom each of those institutions sends to each hospital.
 const PATIENTS: [[usize; 3]; 3] = [[0, 4, 2], [7, 0, 3], [3, 1, 0]];
 
-/// Picks each institution's last hospital, which is out of the visitor's way.
-pub(super) fn farthest_hospitals<'a>(by_distance: &[&'a Establishment]) -> Vec<&'a Establishment> {
+/// Picks the last hospital, out of the visitor's way, of their own institution and of two others.
+pub(super) fn farthest_hospitals<'a>(
+    by_distance: &[&'a Establishment],
+    own: &str,
+) -> Vec<&'a Establishment> {
     let last_of = |code: &str| {
         by_distance.iter().copied().rfind(|it| it.record.profile.institution.as_str() == code)
     };
-    INSTITUTIONS.into_iter().filter_map(last_of).collect()
+    let others = INSTITUTIONS.into_iter().filter(|code| *code != own).filter_map(last_of);
+    last_of(own).into_iter().chain(others).take(PATIENTS.len()).collect()
 }
 
 /// Has each hospital see patients of the other hospitals' institutions.
