@@ -82,20 +82,22 @@ fn unaffiliated_patient_belongs_to_the_policys_institution() {
 }
 
 #[test]
-fn stay_keeps_its_insurer_after_a_suspension_or_an_erasure() {
-    for change in ["2 - feed IST 2 1:suspended:0:never => fed 1 unknown 0", "2 o1 erase 1 => ok"] {
-        assert_eq!(recorded(&[AT_IST, ADMISSION, change, DISCHARGE]), "IMS for IST", "{change}");
-    }
+fn stay_keeps_its_insurer_after_a_suspension() {
+    let suspension = "2 - feed IST 2 1:suspended:0:never => fed 1 unknown 0";
+    assert_eq!(recorded(&[AT_IST, ADMISSION, suspension, DISCHARGE]), "IMS for IST");
 }
 
 #[test]
-fn patient_erased_before_arriving_has_no_known_insurer() {
-    let rest = "
-        3600 o1 erase 1 => ok
-        3601 f3 arrive 0 => ok
-        3602 f3 fulfil 0 => ok
+fn erasure_loses_the_insurer_only_before_the_arrival() {
+    // A booking that depends on a consent would prevent the erasure.
+    let emergency = "
+        1 - feed IST 1 2:active:0:never => fed 1 unknown 0
+        1 d1 book OCIMS000015/icu person=2 triage=red => granted 0 at 0
     ";
-    assert_eq!(recorded(&[AT_IST, VISIT, rest]), "IMB for unknown");
+    let arrival = "2 f2 arrive 0 => ok";
+    let erasure = "2 o1 erase 2 => ok";
+    assert_eq!(recorded(&[emergency, arrival, erasure, DISCHARGE]), "IMS for IST");
+    assert_eq!(recorded(&[emergency, erasure, arrival, DISCHARGE]), "IMS for unknown");
 }
 
 #[test]
