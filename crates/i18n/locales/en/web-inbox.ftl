@@ -51,3 +51,4 @@ web-inbox-note-sent = { $case }: your note was sent.
 web-inbox-late = It had already been answered, so nothing changed.
 web-inbox-correct = Correct
 web-inbox-no-note = This referral has no medical note yet
+web-inbox-next = Open the next referral

@@ -51,3 +51,4 @@ web-inbox-note-sent = { $case }: se envió tu nota.
 web-inbox-late = Ya tenía respuesta, así que no se cambió nada.
 web-inbox-correct = Corregir
 web-inbox-no-note = Esta referencia aún no tiene nota médica
+web-inbox-next = Abrir la siguiente referencia

@@ -44,7 +44,7 @@ struct Answer {
     slot: String,
 }
 
-/// Records an answer, and goes on to the next referral.
+/// Records an answer, and returns to the list.
 pub async fn submit(context: &RequestContext<'_>) -> PageResult {
     let Answer { id, offer, accept, reopen, refusal, slot } = context.form()?;
     let answered = rpc_write!(

@@ -8,6 +8,7 @@ use crate::components::page::Page;
 use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult, Required};
 use crate::request::fields::{Fields, Flag};
+use crate::ui::Button;
 use i18n::t;
 use maud::html;
 use serde::Deserialize;
@@ -127,17 +128,19 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
     let named = entries.iter().filter(|it| Some(it.id) == query.id);
     let chosen = named.min_by_key(|it| Some(it.tray()) != tray);
     let tray = chosen.map(Entry::tray).or(tray).unwrap_or(Tray::Open);
-    // Another patient must never take the place of one whose referral has just left the inbox.
-    let selected = match query.id {
-        Some(_) => chosen,
-        None => entries.iter().find(|it| it.tray() == tray),
-    };
+    // Another patient must not appear under the button of one who was just answered, or a double
+    // click would accept both.
+    let first = entries.iter().find(|it| it.tray() == tray);
+    let selected = if query.id.or(query.done).is_some() { chosen } else { first };
 
     let list = list::List { facility: &facility, entries: &entries, tray, selected, services };
     let list = Box::pin(list.render(context)).await?;
     let detail = match selected {
         Some(entry) => Box::pin(detail::render(context, entry, query.step.as_deref())).await?,
-        None => html! {},
+        None => html! { @if let Some(next) = first {
+            @let url = filter(context).with("id", next.id).to_url(PAGE);
+            div id="selected" { p { (Button::link(t!(context, "web-inbox-next"), url).main()) } }
+        } },
     };
 
     let layout = if chosen.is_some() { "inbox opened" } else { "inbox" };
