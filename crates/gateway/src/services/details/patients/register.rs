@@ -10,7 +10,7 @@ use crate::limits::PATIENT_MATCHES_MAX;
 use crate::state::GatewayState;
 use i18n::t;
 use ledger::model::{Channel, DetailField, PersonId, RequestId};
-use ledger::{Command, Operation, Outcome, View};
+use ledger::{Command, Operation, Outcome, Rejection, View};
 use std::sync::Arc;
 use wire::convert::{details, request};
 use wire::v1::ErrorReason;
@@ -165,7 +165,10 @@ pub(super) async fn apply_all(
     let mut revision = gateway.replica.view().revision();
     for applied in gateway.propose(&call.caller, commands, call.deadline).await? {
         let applied = applied?;
-        if let Outcome::Rejected(rejection) = applied.outcome {
+        // A new person's ID comes from the request, so only a concurrent retry can have taken it.
+        if let Outcome::Rejected(rejection) = applied.outcome
+            && rejection != Rejection::PersonTaken
+        {
             return Err(rejection.into());
         }
         revision = revision.max(applied.revision);
