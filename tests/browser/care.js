@@ -334,9 +334,10 @@ async function orderStudy({ citizen, ward }) {
   await ward.page.selectOption("[name=visit]", { label: "Medicina familiar" });
   await ward.activate("Buscar horarios");
   await ward.expectText("Qué estudiar", "ward-study-search");
-  // The first slot may have been taken, or have begun, during the audit.
-  await avoidEndOfHour();
-  await ward.page.reload();
+  // A later slot cannot begin meanwhile, and avoids the days of the patient's other visits.
+  const later = new Date(Date.now() + 3 * 86_400_000).toISOString().slice(0, 10);
+  await ward.page.fill("[name=date]", later);
+  await ward.activate("Buscar horarios");
   await writeOrder(ward);
   await ward.activate("Agendar estos horarios");
   await ward.expand("Corregir la orden");
