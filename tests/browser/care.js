@@ -153,18 +153,18 @@ async function bookStudy({ citizen, desk, ward, demo }) {
   await citizen.activate("Buscar horarios");
   await citizen.expectText("Horarios con tiempo para el resultado", "citizen-study-search");
   const search = citizen.page.url();
-  await citizen.page.fill("[name=date]", `${new Date().getFullYear() + 2}-01-15`);
+  await citizen.page.fill("#date", `${new Date().getFullYear() + 2}-01-15`);
   await citizen.activate("Buscar horarios");
   await citizen.expectText(/Estas opciones son anteriores.*Agendar estos horarios/);
   await citizen.page.fill("[name=time]", "25:99");
   await citizen.activate("Buscar horarios");
   assert.equal(await citizen.page.inputValue("[name=time]"), "25:99");
   const nextWeek = new Date(Date.now() + 7 * 86_400_000).toISOString().slice(0, 10);
-  await citizen.page.fill("[name=date]", nextWeek);
+  await citizen.page.fill("#date", nextWeek);
   await citizen.page.fill("[name=time]", "2:30 p.m.");
   await citizen.activate("Buscar horarios");
   await citizen.expectText(/laboratorio [^:]*(1[5-9]|2[0-3]):00/);
-  await citizen.page.fill("[name=date]", "");
+  await citizen.page.fill("#date", "");
   await citizen.activate("Buscar horarios");
   await citizen.expectText("Agendar estos horarios");
   // The demo's own patients may have taken the first slot during the audit.
