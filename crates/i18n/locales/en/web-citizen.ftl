@@ -177,7 +177,7 @@ web-citizen-see-older-entries = See older entries
 
 web-citizen-waiting-list-want-join = Which waiting list do you want to join?
 web-citizen-my-waiting-lists = My waiting lists
-web-citizen-when-slot-frees-up = When a slot frees up, on any day, we hold it for you for an hour. It appears in “My appointments”, where you can confirm it.
+web-citizen-when-slot-frees-up = When a slot frees up within your days and hours, we hold it for you for an hour. It appears in “My appointments”, where you can confirm it.
 web-citizen-no-facility-institution = No facility of your institution offers this service in { $state }. Your clinic can refer you.
 web-citizen-book-another-appointment = Book another appointment
 web-citizen-not-waiting-list = You are not on any waiting list.

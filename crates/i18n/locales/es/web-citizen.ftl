@@ -173,7 +173,7 @@ web-citizen-see-older-entries = Ver anteriores
 
 web-citizen-waiting-list-want-join = ¿En qué lista de espera quieres anotarte?
 web-citizen-my-waiting-lists = Mis listas de espera
-web-citizen-when-slot-frees-up = Cuando se libere un lugar, en cualquier fecha, te lo apartamos por una hora. Aparecerá en «Mis citas», donde podrás confirmarlo.
+web-citizen-when-slot-frees-up = Cuando se libere un lugar en tus días y horas, te lo apartamos por una hora. Aparecerá en «Mis citas», donde podrás confirmarlo.
 web-citizen-no-facility-institution = Ninguna unidad de tu institución ofrece este servicio en { $state }. Tu clínica puede referirte.
 web-citizen-book-another-appointment = Agendar otra cita
 web-citizen-not-waiting-list = No estás en ninguna lista de espera.
