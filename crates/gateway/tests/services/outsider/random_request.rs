@@ -92,6 +92,8 @@ impl<'a> RequestGenerator<'a> {
     ) -> Option<DynamicMessage> {
         let bytes = match descriptor.name() {
             "Author" | "ConsentTerm" | "Consistency" | "Duration" | "Findings" => return None,
+            // All places here are beds, which reject these options.
+            "VisitOptions" => return None,
             "Timestamp" if field == "until_time" => from_now(30 * 86_400).encode_to_vec(),
             "Timestamp" => return None,
             "Need" => need().encode_to_vec(),
