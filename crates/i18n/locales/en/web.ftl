@@ -25,7 +25,6 @@ web-consent-record-only = The patient consents: record the consent
 web-consent-patient-declines = The patient declines
 web-consent-without-consent-place = Without consent the place is released. An earlier consent stays valid until it is withdrawn.
 
-web-hospital-staff = Hospital staff
 web-service-operator = Service operator
 web-staff-account = { $role }, account { $number }
 web-auditor = Auditor

@@ -25,7 +25,6 @@ web-consent-record-only = El paciente acepta: registrar su consentimiento
 web-consent-patient-declines = El paciente no acepta
 web-consent-without-consent-place = Sin consentimiento, el lugar se libera. Un consentimiento anterior sigue vigente hasta que se revoque.
 
-web-hospital-staff = Personal del hospital
 web-service-operator = Operador del servicio
 web-staff-account = { $role }, cuenta { $number }
 web-auditor = Auditoría

@@ -172,6 +172,7 @@ fn no_field_is_named_after_personal_data() {
         "cupo.v1.ChangeCredentialRequest.birth_year",
         "cupo.v1.AppointmentRow.curp",
         "cupo.v1.Facility.telephone",
+        "cupo.v1.EditFacilityRequest.telephone",
         "cupo.v1.FacilityRecord.telephone",
         "cupo.v1.FacilitySummary.telephone",
         "cupo.v1.RegionOccupancy.telephone",
