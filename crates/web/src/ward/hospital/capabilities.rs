@@ -11,7 +11,6 @@ use crate::ui::{self, Button, Card, Field, Icon, Notice, Table, Tag};
 use i18n::t;
 use input::values::capabilities::parse_hours;
 use maud::{Markup, html};
-use output::Cell;
 use output::tables::{self, diversion};
 use serde::Deserialize;
 use wire::v1;
@@ -82,21 +81,23 @@ fn hours_cells(context: &RequestContext<'_>, hours: &[v1::CapabilityHours]) -> M
     };
     let runs: Vec<_> = hours.chunk_by(is_alike).collect();
     html! {
-        td { @for run in &runs { p { (days_text(context, run)) } } }
+        td { @for run in &runs { p.weekdays { (days_text(context, run)) } } }
         td { @for run in &runs { (times(run[0].start_minute, run[0].end_minute)) } }
     }
 }
 
 fn days_text(context: &RequestContext<'_>, run: &[v1::CapabilityHours]) -> String {
-    let day = |hours: &v1::CapabilityHours| tables::weekday(hours.weekday.cast_signed());
+    let day = |hours: &v1::CapabilityHours| -> String {
+        context.cell_title(tables::weekday(hours.weekday.cast_signed())).chars().take(3).collect()
+    };
     let is_range = run.windows(2).all(|pair| pair[0].weekday + 1 == pair[1].weekday);
 
     match run {
         _ if is_range && run.len() == 7 => t!(context, "web-hospital-daily").to_owned(),
         [first, _, .., last] if is_range => {
-            format!("{}–{}", context.cell_title(day(first)), context.cell_text(day(last)))
+            format!("{}–{}", day(first), day(last))
         }
-        _ => context.cell_title(Cell::List(run.iter().map(day).collect())),
+        _ => run.iter().map(day).collect::<Vec<_>>().join(", "),
     }
 }
 

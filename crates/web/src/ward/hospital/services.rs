@@ -41,7 +41,9 @@ pub(super) fn card(hospital: &Hospital<'_>) -> Card {
         t!(context, "web-hospital-doctors"),
         t!(context, "web-hospital-weekly-visits"),
     ];
-    let rows = html! { @for service in hospital.clinic.services() { (row(hospital, service)) } };
+    let mut all: Vec<_> = hospital.clinic.services().collect();
+    all.sort_by_cached_key(|service| hospital.clinic.service_label(&service.name));
+    let rows = html! { @for service in all { (row(hospital, service)) } };
     let doctors = Button::link(t!(context, "web-clinic-practitioners"), "practitioners");
     let table = Table::new(t!(context, "web-ward-consultation-schedule"), &headings, rows);
     card.part(table).foot(doctors.quiet()).part(closed)
@@ -53,9 +55,10 @@ fn row(hospital: &Hospital<'_>, service: &v1::Service) -> Markup {
     let today = clinic.today.to_string();
     let schedule = hospital.schedules.iter().find(|it| it.service == service.name);
     let shifts = schedule.into_iter().flat_map(|schedule| &schedule.shifts);
-    let current = shifts.filter(|shift| {
-        shift.first_date <= today && (shift.last_date.is_empty() || shift.last_date >= today)
-    });
+    let unfinished = shifts.filter(|shift| shift.last_date.is_empty() || shift.last_date >= today);
+    // A schedule that has yet to start is counted as of its first day.
+    let day = unfinished.clone().map(|shift| (&shift.first_date).max(&today)).min();
+    let current = unfinished.filter(|shift| Some(&shift.first_date) <= day);
     let visits: u32 = current.map(weekly_visits).sum();
 
     html! { tr {
@@ -63,7 +66,8 @@ fn row(hospital: &Hospital<'_>, service: &v1::Service) -> Markup {
             a href=(schedule_url(&service.name)) { (clinic.service_label(&service.name)) }
         }
         @if let Some(schedule) = schedule {
-            td { (practitioners::scheduled(std::slice::from_ref(schedule)).len()) }
+            @let doctors = practitioners::scheduled(std::slice::from_ref(schedule)).len();
+            td { @if doctors > 0 { (doctors) } @else { "–" } }
             td { (context.format_count(visits)) }
         } @else {
             td.soft colspan="2" { (t!(context, "web-hospital-no-schedule")) }
