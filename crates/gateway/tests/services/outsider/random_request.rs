@@ -76,6 +76,8 @@ impl<'a> RequestGenerator<'a> {
             }
             (Kind::String, name) => Value::String(self.text(name)?),
             (Kind::Bytes, "person") => Value::Bytes(self.person()),
+            // A bed cannot be moved with these options.
+            (Kind::Bool, "overbook" | "keep_arrival") => return None,
             (Kind::Bool, _) => Value::Bool(self.rng.random_ratio(3, 4)),
             (Kind::Uint64, "fencing") => Value::U64(self.fencing),
             (Kind::Uint64, "id" | "witness") => Value::U64(self.rng.random_range(0..3)),

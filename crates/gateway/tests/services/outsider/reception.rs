@@ -5,13 +5,18 @@ use super::{PATIENT_HOSPITAL, Scenario, outcome};
 use crate::callers::{Connection, HOSPITAL};
 use crate::people::consent::{from_now, policy};
 use crate::schedules::eventually;
-use crate::world::{book, clock, leg, request_id};
+use crate::tokens::token_claims;
+use crate::world::{book, clock, hospital, leg, request_id};
+use auth::TokenClaims;
 use ledger::limits::CORRECTION_WINDOW_SECONDS;
-use ledger::model::Role;
+use ledger::model::{Clues, Role};
+use std::time::Duration;
 use wire::v1;
 use wire::v1::booking_service_client::BookingServiceClient as Bookings;
 use wire::v1::capacity_service_client::CapacityServiceClient as Capacities;
 
+/// Another hospital of the patient's institution.
+const SISTER: &str = "OCIMS000020";
 const WALK_IN: v1::VisitOptions =
     v1::VisitOptions { silent: true, walk_in: true, reject_second_visit: true };
 
@@ -116,8 +121,18 @@ async fn evicted_visit_gives_its_name_only_to_its_facility() {
     };
     bookings.record_fulfilment(fulfil()).await.expect("end the visit");
 
+    let sister = v1::FacilityRecord { institution_code: "IMS".into(), ..hospital(SISTER, 1) };
+    scenario.node.world.import(vec![sister]).await;
+    let staff_at = |clues| {
+        scenario.node.connect_with_claims(&TokenClaims {
+            facility: Clues::parse(clues).ok(),
+            lifetime: Duration::from_secs(2 * CORRECTION_WINDOW_SECONDS),
+            ..token_claims(31, Role::Facility)
+        })
+    };
+    let reception = staff_at(PATIENT_HOSPITAL);
+
     clock::advance(CORRECTION_WINDOW_SECONDS + 60);
-    let reception = scenario.staff(30, Role::Facility, PATIENT_HOSPITAL);
     eventually(async || {
         let repeated = Bookings::new(reception.clone()).record_fulfilment(fulfil()).await;
         (outcome(repeated) == "FORGOTTEN").then_some(())
@@ -126,5 +141,5 @@ async fn evicted_visit_gives_its_name_only_to_its_facility() {
 
     let shown = eventually(async || read_case_patient(&reception, &name).await.0).await;
     assert_eq!(shown, "Ana Ejemplo");
-    assert_eq!(read_case_patient(&scenario.outsider(), &name).await, (None, None));
+    assert_eq!(read_case_patient(&staff_at(SISTER), &name).await, (None, None));
 }
