@@ -7,6 +7,8 @@ pub enum CallKind {
     Read,
     /// A change with a request ID, which makes retries safe.
     Change,
+    /// A change that takes long, so that trying another server meanwhile would only repeat it.
+    SlowChange,
     /// A membership change, which may take long and has no request ID.
     Membership,
 }

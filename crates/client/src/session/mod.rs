@@ -300,7 +300,8 @@ impl Session {
 
     /// Returns the timeout of one attempt, after which the next server is tried.
     fn attempt_timeout(&self, purpose: CallKind, turn: usize) -> Duration {
-        if self.servers.len() < 2 || purpose == CallKind::Membership {
+        if self.servers.len() < 2 || matches!(purpose, CallKind::SlowChange | CallKind::Membership)
+        {
             return self.timeout;
         }
         let round = u32::try_from(turn / self.servers.len()).unwrap_or(u32::MAX);

@@ -3,7 +3,7 @@
 use crate::commands::table_files::{read_table, with_file_name};
 use crate::commands::{CommandError, Context};
 use clap::{Args, Subcommand};
-use client::LATEST;
+use client::{CallKind, LATEST};
 use errors::{Exit, LocalError};
 use i18n::{localize, t};
 use input::appointments::{AppointmentSheet, Clinic};
@@ -129,8 +129,8 @@ async fn import(context: &Context, args: &ImportArgs) -> Result<Exit, CommandErr
         request_id,
     };
     let session = context.session.with_min_timeout(IMPORT_TIMEOUT);
-    let response =
-        session.send(client::call!(BookingServiceClient::import_appointments, request)).await?;
+    let attempt = client::call!(BookingServiceClient::import_appointments, request);
+    let response = session.send_with_kind(CallKind::SlowChange, attempt).await?;
     let report = sheet.into_report(response.results, context.language);
     let report = report.ok_or_else(incomplete_response)?;
 
@@ -186,8 +186,8 @@ async fn undo(
         request_id,
     };
     let session = context.session.with_min_timeout(IMPORT_TIMEOUT);
-    let response =
-        session.send(client::call!(BookingServiceClient::undo_appointment_import, request)).await?;
+    let attempt = client::call!(BookingServiceClient::undo_appointment_import, request);
+    let response = session.send_with_kind(CallKind::SlowChange, attempt).await?;
 
     if response.cancelled == 0 {
         context.print_notice(t!("import-visit-nothing-to-undo", clues = facility.clues));

@@ -26,7 +26,7 @@ use ledger::model::{CommitmentId, FacilityId, Moment};
 use ledger::{Command, Done, Operation, Outcome, Rejection, View};
 use plan::Plan;
 use replica::{Consistency, Instant};
-use std::sync::Arc;
+use std::sync::{Arc, Weak};
 use tokio::sync::OwnedSemaphorePermit;
 use wire::convert::request;
 use wire::limits::IMPORTED_APPOINTMENTS_MAX;
@@ -43,6 +43,8 @@ struct Import {
     zone: Zone,
     /// The fields that all commands share.
     template: Command,
+    /// It dangles once the caller has disconnected.
+    waiter: Weak<()>,
     _permit: OwnedSemaphorePermit,
 }
 
@@ -51,7 +53,8 @@ pub(super) async fn run(
     call: &CallContext,
     input: v1::ImportAppointmentsRequest,
 ) -> Result<v1::ImportAppointmentsResponse, ApiError> {
-    let import = Arc::new(Import::begin(gateway, call, input).await?);
+    let waiter = Arc::new(());
+    let import = Arc::new(Import::begin(gateway, call, input, Arc::downgrade(&waiter)).await?);
 
     for _ in 0..IMPORT_ATTEMPTS_MAX {
         let view = gateway.replica.read(Consistency::Linearizable, call.deadline).await?;
@@ -77,6 +80,7 @@ impl Import {
         gateway: &Arc<GatewayState>,
         call: &CallContext,
         input: v1::ImportAppointmentsRequest,
+        waiter: Weak<()>,
     ) -> Result<Self, ApiError> {
         if input.rows.len() > IMPORTED_APPOINTMENTS_MAX {
             return Err(ApiError::batch_too_large(input.rows.len(), IMPORTED_APPOINTMENTS_MAX));
@@ -98,7 +102,17 @@ impl Import {
             return Err(ErrorReason::Overloaded.into());
         };
         let gateway = Arc::clone(gateway);
-        Ok(Self { gateway, call, input, request, facility, zone, template, _permit: permit })
+        Ok(Self {
+            gateway,
+            call,
+            input,
+            request,
+            facility,
+            zone,
+            template,
+            waiter,
+            _permit: permit,
+        })
     }
 
     /// Returns the number that marks this import's bookings. A retry has the same one.
@@ -112,7 +126,8 @@ impl Import {
 
     /// Stops work on a blocking thread that the caller no longer waits for.
     fn check_deadline(&self) -> Result<(), Rejection> {
-        if Instant::now() < self.call.deadline { Ok(()) } else { Err(Rejection::TooLate) }
+        let is_awaited = self.waiter.strong_count() > 0 && Instant::now() < self.call.deadline;
+        if is_awaited { Ok(()) } else { Err(Rejection::TooLate) }
     }
 
     /// Whether to yield to another node that imports into this facility. Of two that start at
