@@ -50,6 +50,16 @@ pub async fn submit(
     )
 }
 
+/// Asks how the patient consents. The field `consent` is a [`Channel`].
+pub fn consent_choices(context: &RequestContext<'_>, question: &str, values: &Fields) -> Choices {
+    let answers = [
+        (Channel::Counter as i32, t!(context, "web-patient-consent-counter")),
+        (Channel::Telephone as i32, t!(context, "web-patient-consent-telephone")),
+        (Channel::Unspecified as i32, t!(context, "web-patient-consent-none")),
+    ];
+    Choices::new("consent", question, answers).value(values.text("consent"))
+}
+
 impl Registration {
     /// Starts with the CURP or the name that the user searched for.
     pub fn from_query(query: &str) -> Self {
@@ -81,6 +91,8 @@ impl Registration {
             name = name.autofocus(self.values.has("curp"));
         }
 
+        let institution = places::institution_label(&context.caller.institution_code);
+        let question = t!(context, "web-patient-consent-question", institution);
         let register =
             Button::submit(t!(context, "web-patient-register")).value("pick", "register");
         let cancel = step_button(t!(context, "web-patient-search-again"), "cancel");
@@ -91,21 +103,9 @@ impl Registration {
             } @else { (details::other_error(context, error)) }
             (curp) (name)
             (ui::field_grid(html! { (input("phone")) (input("birth_date")) }))
-            (self.consent(context))
+            (consent_choices(context, &question, &self.values))
             (ui::action_bar(html! { (register.main()) (cancel) }))
         }
-    }
-
-    fn consent(&self, context: &RequestContext<'_>) -> Choices {
-        let institution = places::institution_label(&context.caller.institution_code);
-        let answers = [
-            (Channel::Counter as i32, t!(context, "web-patient-consent-counter")),
-            (Channel::Telephone as i32, t!(context, "web-patient-consent-telephone")),
-            (Channel::Unspecified as i32, t!(context, "web-patient-consent-none")),
-        ];
-
-        let question = t!(context, "web-patient-consent-question", institution);
-        Choices::new("consent", question, answers).value(self.values.text("consent"))
     }
 
     fn render_duplicates(&self, context: &RequestContext<'_>) -> Markup {
