@@ -4,6 +4,7 @@ pub mod attachments;
 mod documents;
 mod medicines;
 pub mod network;
+mod pages;
 mod referrals;
 mod stock;
 mod studies;

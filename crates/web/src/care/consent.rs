@@ -12,12 +12,15 @@ use wire::convert::consent_term::CARE_DAYS;
 use wire::names::last_segment;
 use wire::v1::{self, Purpose};
 
+/// The fields of the page to which the form returns: its patient, and a study's search.
+const KEPT: &[&str] = &["case", "id", "kind", "visit"];
+
 /// Returns the purposes of a list's consent, and their description.
 fn terms(page: &str) -> Option<(&'static [Purpose], Message)> {
     match page {
         "medicines" => Some((&[Purpose::Prescription], t!("web-care-consent-medicines"))),
         "documents" => Some((&[Purpose::Records], t!("web-care-consent-documents"))),
-        "studies" => {
+        "studies" | "study-search" => {
             Some((&[Purpose::Booking, Purpose::ReferralDocuments], t!("web-care-consent-studies")))
         }
         _ => None,
@@ -36,6 +39,10 @@ pub async fn form(
     let codes = all.institutions.iter().map(|it| last_segment(&it.name));
     let options = codes.map(|code| (code.into(), places::institution_label(code).into()));
     let purpose = context.translate(purpose);
+    let evidence = match page {
+        "studies" | "study-search" => t!(context, "web-care-consent-study-evidence"),
+        _ => t!(context, "web-care-consent-evidence"),
+    };
 
     let fields = html! {
         p { (t!(context, "web-care-consent-terms", purpose, days = CARE_DAYS)) }
@@ -44,12 +51,11 @@ pub async fn form(
         @if frame::is_citizen(context) {
             (ui::action_bar(Button::submit(t!(context, "web-consent-yes-i-consent"))))
         } @else {
-            (Field::text("code", t!(context, "web-desk-credential-code"))
-                .hint(t!(context, "web-care-consent-evidence")))
+            (Field::text("code", t!(context, "web-desk-credential-code")).hint(evidence))
             (ui::action_bar(Button::submit(t!(context, "web-consent-patient-consents"))))
         }
     };
-    let form = ui::form("care-consent", frame::query(context).with("to", page), fields);
+    let form = ui::form("care-consent", context.fields.only(KEPT).with("to", page), fields);
     Ok(html! {
         @if let Some(id) = context.fields.parsed::<u64>("consent") {
             (Notice::success(t!(context, "web-care-consent-recorded", id)))
@@ -88,5 +94,5 @@ pub async fn grant(context: &RequestContext<'_>) -> PageResult {
             credential_code: form.code.trim().to_owned(),
         })
     )?;
-    layout::redirect(&frame::query(context).with("consent", granted.id).to_url(&form.to))
+    layout::redirect(&context.fields.only(KEPT).with("consent", granted.id).to_url(&form.to))
 }

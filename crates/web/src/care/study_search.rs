@@ -1,7 +1,7 @@
 //! The search for a pair of slots: a study, and the consultation that needs its result.
 
 use super::frame::{self, Frame};
-use super::{parts, study_order};
+use super::{consent, parts, study_order};
 use crate::components::{datetime, places};
 use crate::request::calls::{linearizable, reference_by_id};
 use crate::request::context::RequestContext;
@@ -40,9 +40,15 @@ pub async fn form(
     person: &Bytes,
     is_open: bool,
 ) -> Result<Markup, PageError> {
-    // A user who cannot read the patient's bookings can still book a new consultation.
+    // Staff who cannot read the patient's record still see the visits at their own facility.
     let found = context.fetch_permissions(person).await;
     let mut visits: Vec<_> = found.into_iter().flat_map(|it| it.commitments).collect();
+    if visits.is_empty()
+        && !frame::is_citizen(context)
+        && let Ok(Some(profile)) = context.fetch_profile(person, true).await
+    {
+        visits = profile.visits;
+    }
     visits.retain(|it| it.status() == v1::CommitmentStatus::Booked && it.slot_start_time.is_some());
     let directory = context.fetch_directory(visits.iter().map(|it| &it.service).collect()).await?;
 
@@ -138,10 +144,32 @@ pub async fn search(
         Ok(found) => {
             let first = found.options.first().and_then(|it| it.visit.as_ref());
             search.zone = first.map_or(search.zone, |it| it.time_zone.clone());
-            options(context, &found, is_earlier, rejection)?
+            let consent = Box::pin(consent_form(context, &found)).await?;
+            html! {
+                @if consent.is_some() && found.options.is_empty() {
+                    (Notice::warning(t!(context, "web-care-pairs-need-consent")))
+                } @else { (options(context, &found, is_earlier, rejection)?) }
+                (ui::optional(consent))
+            }
         }
     };
     Ok([options, search.later_form(context, None)])
+}
+
+/// Renders the consent form, if the user's own institution may have been left out for lack of one.
+async fn consent_form(
+    context: &RequestContext<'_>,
+    found: &v1::SearchStudySlotsResponse,
+) -> Result<Option<Markup>, PageError> {
+    let person = frame::patient(context)?.filter(|_| !frame::is_citizen(context));
+    let is_missing = !context.fields.has("consent")
+        && found.exclusions.iter().any(|it| it.reason() == ExclusionReason::NeedsPermission);
+    let Some(person) = person.filter(|_| is_missing) else { return Ok(None) };
+    if context.fetch_patient(&person).await?.is_some_and(|it| it.covered) {
+        return Ok(None);
+    }
+
+    consent::form(context, "study-search", found.options.is_empty()).await.map(Some)
 }
 
 impl Search {
