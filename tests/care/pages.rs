@@ -75,6 +75,7 @@ async fn study_and_waiting_list_ask_for_the_consent_that_they_need() {
     user.open(&format!("study-search?{search}"));
     user.assert_shows("action=\"care-consent\"");
     user.submit("care-consent", &format!("{search}&to=study-search&institution=IMS"));
+    user.assert_shows("Usar esa consulta");
     user.book_first_pair(&search);
 
     let entry = format!("{case}&service={services}/family&join=1");

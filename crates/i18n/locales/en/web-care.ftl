@@ -130,6 +130,7 @@ web-care-order = Study order
 web-care-order-edit = Write the order
 web-care-order-correct = Correct the order
 web-care-order-withheld = It has an order that you cannot see. The patient and the clinical staff who request or perform the study can read it.
+web-care-use-visit = Use that consultation instead of booking another
 web-care-book-pair = Book these
 web-care-to-send = Requested from this facility
 web-care-to-receive = Requested from others

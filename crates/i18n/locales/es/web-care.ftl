@@ -130,6 +130,7 @@ web-care-order = Orden del estudio
 web-care-order-edit = Escribir la orden
 web-care-order-correct = Corregir la orden
 web-care-order-withheld = Tiene una orden que no puedes ver. La leen el paciente y el personal clínico que pide o realiza el estudio.
+web-care-use-visit = Usar esa consulta en vez de agendar otra
 web-care-book-pair = Agendar estos horarios
 web-care-to-send = Solicitados a esta unidad
 web-care-to-receive = Solicitados a otras unidades

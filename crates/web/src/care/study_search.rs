@@ -40,6 +40,19 @@ pub async fn form(
     person: &Bytes,
     is_open: bool,
 ) -> Result<Markup, PageError> {
+    let visits = booked_visits(context, person, None).await?;
+    let kind = parts::select(context, "kind", t!("care-column-study"), kinds(context, is_study));
+    let inputs = html! { (kind) (visit_field(context, visits)) };
+    let form = search_form(context, &frame::query(context), inputs, true);
+    Ok(ui::disclosure("book", t!(context, "web-care-book-study"), is_open, form))
+}
+
+/// Returns the names and labels of a patient's consultations, or of those in one specialty.
+async fn booked_visits(
+    context: &RequestContext<'_>,
+    person: &Bytes,
+    specialty: Option<i32>,
+) -> Result<Vec<(String, String)>, PageError> {
     // Staff who cannot read the patient's record still see the visits at their own facility.
     let found = context.fetch_permissions(person).await;
     let mut visits: Vec<_> = found.into_iter().flat_map(|it| it.commitments).collect();
@@ -57,12 +70,27 @@ pub async fn form(
         let time = context.date_time(it.slot_start_time?, &it.time_zone);
         let label = format!("{}, {time}", context.kind_label(Some(kind)));
         let is_study = matches!(kind.kind?, Kind::Outpatient(number) if is_study(number));
-        (!is_study).then(|| (it.name.clone(), t!(context, "web-care-booked-visit", label)))
+        let is_wanted = specialty.is_none_or(|it| kind.kind == Some(Kind::Outpatient(it)));
+        (is_wanted && !is_study)
+            .then(|| (it.name.clone(), t!(context, "web-care-booked-visit", label)))
     });
-    let kind = parts::select(context, "kind", t!("care-column-study"), kinds(context, is_study));
-    let inputs = html! { (kind) (visit_field(context, visits.collect())) };
-    let form = search_form(context, &frame::query(context), inputs, true);
-    Ok(ui::disclosure("book", t!(context, "web-care-book-study"), is_open, form))
+    Ok(visits.collect())
+}
+
+/// Warns staff who are about to book a second consultation in a specialty, and offers the first.
+async fn second_visit_warning(context: &RequestContext<'_>) -> Result<Markup, PageError> {
+    let is_new = !frame::is_citizen(context) && !context.fields.has("id");
+    let specialty = context.fields.parsed("visit").filter(|_| is_new);
+    let Some(person) = frame::patient(context)?.filter(|_| specialty.is_some()) else {
+        return Ok(html! {});
+    };
+    let visits = booked_visits(context, &person, specialty).await?;
+
+    Ok(ui::optional(visits.first().map(|(name, label)| {
+        let url = context.fields.only(&["case", "kind"]).with("visit", name).to_url("study-search");
+        Notice::warning(label)
+            .advice(html! { a href=(url) { (t!(context, "web-care-use-visit")) } })
+    })))
 }
 
 /// Returns the numbers and labels of some specialties or kinds of study.
@@ -153,7 +181,8 @@ pub async fn search(
             }
         }
     };
-    Ok([options, search.later_form(context, None)])
+    let warning = Box::pin(second_visit_warning(context)).await?;
+    Ok([options, html! { (warning) (search.later_form(context, None)) }])
 }
 
 /// Renders the consent form, if the user's own institution may have been left out for lack of one.
