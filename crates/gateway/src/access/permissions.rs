@@ -26,6 +26,9 @@ pub(super) const REFERRAL_RECORDS: Needs = Needs::AllOf(&[Clinical, Referring]);
 /// Reading or replacing a study's order. Reception may copy one from paper when it books.
 pub(crate) const STUDY_ORDERS: Needs = Needs::AnyOf(&[Clinical]);
 
+/// The reason for a referral, which is often a diagnosis. Reception books the visit without it.
+pub(crate) const REFERRAL_REASONS: Needs = Needs::AnyOf(&[Clinical, Referring, Beds]);
+
 /// Taking, refusing or giving up a bed.
 pub(super) const BED_DECISIONS: Needs = Needs::AnyOf(&[Beds, Referring]);
 

@@ -3,6 +3,7 @@
 use super::encryption::{age_years, decrypt_summary, details_for_viewer};
 use super::past_visits::{self, PastVisit};
 use super::registration::{known_patient, own_copy, with_own_copy};
+use crate::access::permissions::{self, REFERRAL_REASONS};
 use crate::access::{Grant, Journal, Resource, Scope, Viewer};
 use crate::admission::CallContext;
 use crate::errors::ApiError;
@@ -310,6 +311,9 @@ fn patient_message(
     let stored =
         stored_summary(viewer.view, case).and_then(|stored| decrypt_summary(&keys, stored));
     let mut summary = stored.unwrap_or_default();
+    if !may_read_reason(viewer, case) {
+        summary.reason.clear();
+    }
     if let Some(details) = &details {
         summary.age_years = summary.age_years.or(age_years(&details.birth_date, viewer.now));
         if summary.sex() == v1::Sex::Unspecified {
@@ -321,6 +325,18 @@ fn patient_message(
         summary: Some(summary).filter(|summary| *summary != v1::CaseSummary::default()),
     };
     (patient != v1::Patient::default()).then_some(patient)
+}
+
+fn may_read_reason(viewer: &Viewer<'_>, case: Case) -> bool {
+    let is_referred = match case {
+        Case::OfReferral { .. } => true,
+        Case::OfCommitment { commitment } => {
+            viewer.view.commitment(commitment).is_some_and(|it| it.referral().is_some())
+        }
+    };
+    !is_referred
+        || permissions::check(viewer.view, Some(viewer.author), viewer.now, REFERRAL_REASONS)
+            .is_ok()
 }
 
 /// Returns the summary stored for a case, or else the summary of the linked referral or booking.

@@ -73,6 +73,10 @@ struct Cluster {
 
 impl Cluster {
     async fn start() -> Self {
+        Self::with_settings(Settings::default()).await
+    }
+
+    async fn with_settings(settings: Settings) -> Self {
         let folder = tempfile::tempdir().expect("a temporary directory");
         let [issuer, keys] = [(); 2].map(|()| BuiltInIssuer::generate("three").expect("an issuer"));
         let [public, secret, callers] = ["a", "b", "c"].map(|name| folder.path().join(name));
@@ -89,7 +93,7 @@ impl Cluster {
         let authenticator = Authenticator::open(&callers, "three").expect("a valid callers file");
         let accounts = authenticator.staff_accounts().expect("the file configures accounts");
         let authenticator = Some(Arc::new(authenticator));
-        let settings = Settings { authenticator, runs_dispatcher: false, ..Settings::default() };
+        let settings = Settings { authenticator, runs_dispatcher: false, ..settings };
         let world = World::with_settings(3, settings).await;
         world.upgrade_to_newest().await;
         for clues in [HOSPITAL, NEIGHBOUR] {

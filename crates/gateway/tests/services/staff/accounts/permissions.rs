@@ -145,6 +145,37 @@ async fn each_job_does_only_its_own_tasks() {
 }
 
 #[tokio::test]
+async fn receptionist_does_not_read_a_referrals_reason() {
+    let cluster = Cluster::with_settings(crate::people::registry::keys(1)).await;
+    let policy = Some(v1::Policy { person_required_time: None, ..input::policy::default_policy() });
+    send!(cluster, &cluster.operator, PolicyServiceClient.put_policy(PutPolicyRequest { policy }))
+        .expect("a valid policy");
+    let doctor = cluster.hire("ana", Job::ClinicDoctor).await;
+    let receptionist = cluster.hire("eva", Job::Receptionist).await;
+
+    let origin = format!("facilities/{HOSPITAL}");
+    let need = crate::referrals::create().need;
+    let summary =
+        Some(v1::CaseSummary { reason: "VIH".into(), age_years: Some(40), ..Default::default() });
+    let created = send!(
+        cluster,
+        &doctor,
+        ReferralServiceClient.create_referral(CreateReferralRequest { origin, need, summary })
+    );
+    let created = created.expect("create the referral");
+    cluster.callers(&doctor, created.revision).await;
+
+    let mut details = DetailsServiceClient::new(cluster.world.channel(0).await);
+    for (token, reason) in [(&doctor, "VIH"), (&receptionist, "")] {
+        let request =
+            v1::GetPatientsRequest { names: vec![created.name.clone()], ..Default::default() };
+        let found = reply(details.get_patients(with_token(token, request)).await).expect("a read");
+        let summary = found.patients[&created.name].summary.as_ref().expect("a summary");
+        assert_eq!((summary.reason.as_str(), summary.age_years), (reason, Some(40)));
+    }
+}
+
+#[tokio::test]
 async fn policy_without_the_switch_keeps_its_value() {
     let cluster = Cluster::start().await;
     let ana = cluster.hire("ana", Job::Pharmacist).await;
