@@ -127,10 +127,11 @@ impl PatientFacts {
         Some(pending?.need.as_ref()?.pathway)
     }
 
-    /// Returns the age and sex in the details or else, for a bed, those in the CURP.
+    /// Returns the age and sex in the details or else, for a bed or a referral, those in the CURP.
     fn recorded(&self, typed: &ParsedNeed) -> v1::CaseSummary {
         let mut recorded = v1::CaseSummary::default();
-        for known in self.stored.iter().chain(self.curp.iter().filter(|_| typed.bed.area != 0)) {
+        let uses_curp = typed.bed.area != 0 || typed.triage != 0;
+        for known in self.stored.iter().chain(self.curp.iter().filter(|_| uses_curp)) {
             fill_age_and_sex(&mut recorded, known);
         }
         recorded
