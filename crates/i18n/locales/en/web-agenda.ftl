@@ -30,7 +30,8 @@ web-agenda-show-all = Show all
 web-agenda-next-free = Next day with a free slot
 web-agenda-no-free-day = No later day has a free slot. Try another practitioner, or put the patient on the waiting list.
 web-agenda-find = Find appointment
-web-agenda-found = Appointments found
+web-agenda-found = Search results
+web-agenda-no-visit = There is no pending appointment at this facility.
 
 web-agenda-new-visit = New appointment
 web-agenda-choose-slot = Choose a free slot for { $name }.

@@ -30,7 +30,8 @@ web-agenda-show-all = Ver todo
 web-agenda-next-free = Próximo día con lugar
 web-agenda-no-free-day = No hay lugar en los días siguientes. Prueba con otro profesional, o anota al paciente en la lista de espera.
 web-agenda-find = Buscar cita
-web-agenda-found = Citas encontradas
+web-agenda-found = Resultado de la búsqueda
+web-agenda-no-visit = No tiene citas pendientes en esta unidad.
 
 web-agenda-new-visit = Nueva cita
 web-agenda-choose-slot = Elige un horario libre para { $name }.

@@ -317,8 +317,8 @@ async fn explain(agenda: &Agenda<'_>, failure: &PageError) -> Result<Notice, Pag
         return Ok(Notice::error(failure.message_with_label(context, label)));
     }
 
-    let name = failure.metadata("booking").required("booking")?;
-    let name = format!("bookings/{}", last_segment(&name));
+    let numbers = failure.metadata("booking").required("booking")?;
+    let name = format!("bookings/{}", numbers.split(',').next().required("booking")?);
     let other = context.fetch_booking(&name, linearizable()).await?;
     let other = other.commitment.required("commitment")?;
     let start = other.slot_start_time.required("slot_start_time")?;
@@ -370,7 +370,10 @@ async fn render(
         @else {
             (reasons.value(typed.text("reason")))
             (ui::field_grid(html! { (note) (layout.length) }))
-            (ui::action_bar(html! { @if layout.has_message { (message) } (confirm.main().large()) }))
+            (ui::action_bar(html! {
+                @if layout.has_message { (message) }
+                (confirm.main().large())
+            }))
         }
     };
     Ok(Panel::Form(agenda.drawer(layout.title, layout.facts, panel_form(layout.fields, content))))

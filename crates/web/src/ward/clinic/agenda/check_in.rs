@@ -1,13 +1,13 @@
 //! Finding a patient's appointments at the counter, and checking them in.
 
 use super::visits::{self, Visits};
-use super::{Agenda, Panel, columns};
-use crate::components::{card, places, tabs};
+use super::{Agenda, Panel, columns, visit};
+use crate::components::{card, patients, places, tabs};
 use crate::limits::ROWS_MAX;
 use crate::request::calls::{facility_prefix, linearizable, person_reference};
 use crate::request::error::PageError;
 use crate::request::fields::{Fields, Flag};
-use crate::ui::{self, Button, Card, Facts, Field, Icon, Notice};
+use crate::ui::{self, Button, Card, Facts, Field, Icon, Item, Notice};
 use crate::ward::clinic::period::{Appointment, Appointments, Clinic};
 use calendar::LocalDate;
 use i18n::{Message, t};
@@ -51,6 +51,14 @@ struct CheckInForm {
     find: Flag,
 }
 
+struct Found {
+    visits: Vec<Appointment>,
+    /// The matching patients who have none of `visits`.
+    others: Vec<v1::PatientMatch>,
+    /// Whether the text identifies one person. Several can share a name or a phone.
+    is_exact: bool,
+}
+
 /// Returns the filters that a scan keeps. It always returns to today.
 fn kept_filters(agenda: &Agenda<'_>) -> Fields {
     agenda.filters().with("date", "").with("skip", "")
@@ -90,42 +98,55 @@ async fn check_in(agenda: &Agenda<'_>) -> Result<Panel, PageError> {
     let Agenda { context, clinic, .. } = agenda;
     let form: CheckInForm = context.form()?;
     let typed = form.card.trim();
-    let mut query = Query::parse(typed);
-    let mut found = match query {
-        Query::Folio(id) => {
-            let id = context.current_booking_id(id).await?;
-            match find_by_number(clinic, id, linearizable()).await {
-                Err(error) if !error.is_retryable() && typed.len() == PHONE_DIGITS => {
-                    query = Query::Details;
-                    find_by_details(clinic, typed.to_owned()).await.map_err(|_| error)?
-                }
-                booking => clinic.appointments([booking?]),
-            }
-        }
-        Query::Details => find_by_details(clinic, typed.to_owned()).await?,
-        Query::Identifier => find_by_identifier(clinic, typed).await?,
-    };
-    columns::join_long_visits(&mut found.all);
-    found.all.sort_by_key(|it| it.date != clinic.today);
-    found.all.truncate(ROWS_MAX);
+    let mut found = Box::pin(find(clinic, typed)).await?;
+    columns::join_long_visits(&mut found.visits);
+    found.visits.sort_by_key(|it| it.date != clinic.today);
+    found.visits.truncate(ROWS_MAX);
 
     let filters = kept_filters(agenda);
-    if let [only] = &found.all[..]
-        && form.find.is_set()
-    {
-        return Ok(Panel::Redirect(filters.with("visit", only.booking.id).to_url("day")));
-    }
-    // Several people can share a name or a phone, so let the clerk choose the patient.
-    if query == Query::Details || form.find.is_set() {
-        return Ok(show(agenda, t!("web-clinic-choose-patient"), &found).await);
-    }
-
-    match choose(tabs::current_job(context), &clinic.facility, &found.all, clinic.today) {
+    let chosen = match &found.visits[..] {
+        [] => Err(t!("web-agenda-no-visit")),
+        [only] if form.find.is_set() && found.others.is_empty() => {
+            return Ok(Panel::Redirect(filters.with("visit", only.booking.id).to_url("day")));
+        }
+        _ if !found.is_exact || form.find.is_set() => Err(t!("web-clinic-choose-patient")),
+        all => choose(tabs::current_job(context), &clinic.facility, all, clinic.today),
+    };
+    match chosen {
         Ok(id) => {
             visits::record_step(context, id, "arrived").await?;
             Ok(Panel::Redirect(filters.with("id", id).to_url("check-in")))
         }
         Err(reason) => Ok(show(agenda, reason, &found).await),
+    }
+}
+
+async fn find(clinic: &Clinic<'_>, typed: &str) -> Result<Found, PageError> {
+    let context = clinic.context;
+    let exact = match Query::parse(typed) {
+        Query::Folio(id) => {
+            let id = context.current_booking_id(id).await?;
+            find_by_number(clinic, id, linearizable()).await.map(|it| clinic.appointments([it]))
+        }
+        Query::Identifier => find_by_identifier(clinic, typed).await,
+        Query::Details => {
+            let found = search(clinic, typed.to_owned(), false).await?;
+            return found.ok_or_else(|| context.input_error(t!("web-clinic-name-unknown")));
+        }
+    };
+    let error = match exact {
+        Ok(found) => return Ok(Found { visits: found.all, others: Vec::new(), is_exact: true }),
+        Err(error) if error.is_retryable() => return Err(error),
+        Err(error) => error,
+    };
+
+    // The facility also knows its patients who have no visit, or whose consent is used up.
+    match parse_curp(typed).ok() {
+        Some(curp) => search(clinic, curp, true).await?.ok_or(error),
+        None if typed.len() == PHONE_DIGITS => {
+            search(clinic, typed.to_owned(), false).await?.ok_or(error)
+        }
+        None => Err(error),
     }
 }
 
@@ -183,7 +204,12 @@ pub(super) async fn find_by_number(
     }
 }
 
-async fn find_by_details(clinic: &Clinic<'_>, query: String) -> Result<Appointments, PageError> {
+/// Searches the facility's patients, with their pending visits and those of today.
+async fn search(
+    clinic: &Clinic<'_>,
+    query: String,
+    is_exact: bool,
+) -> Result<Option<Found>, PageError> {
     let context = clinic.context;
     let response = rpc!(
         context,
@@ -192,14 +218,19 @@ async fn find_by_details(clinic: &Clinic<'_>, query: String) -> Result<Appointme
     if response.truncated {
         return Err(context.input_error(t!("web-clinic-name-too-common")));
     }
-
-    let cases: Vec<_> = response.matches.into_iter().flat_map(|patient| patient.names).collect();
-    let mut found = clinic.appointments(clinic.active_bookings().await?);
-    found.all.retain(|it| cases.contains(&format!("bookings/{}", it.booking.id)));
-    match found.all[..] {
-        [] => Err(context.input_error(t!("web-clinic-name-unknown"))),
-        _ => Ok(found),
+    let mut others = response.matches;
+    if others.is_empty() {
+        return Ok(None);
     }
+
+    let is_own = |patient: &v1::PatientMatch, visit: &Appointment| {
+        patient.person == visit.booking.person || patient.names.contains(&visit.booking.name)
+    };
+    let active = clinic.active_bookings().await?;
+    let mut visits = clinic.with_ended(active, clinic.today..=clinic.today).await?.all;
+    visits.retain(|visit| others.iter().any(|patient| is_own(patient, visit)));
+    others.retain(|patient| !visits.iter().any(|visit| is_own(patient, visit)));
+    Ok(Some(Found { visits, others, is_exact }))
 }
 
 async fn find_by_identifier(clinic: &Clinic<'_>, typed: &str) -> Result<Appointments, PageError> {
@@ -234,14 +265,22 @@ async fn find_by_identifier(clinic: &Clinic<'_>, typed: &str) -> Result<Appointm
     }
 }
 
-async fn show(agenda: &Agenda<'_>, verdict: Message, found: &Appointments) -> Panel {
+async fn show(agenda: &Agenda<'_>, verdict: Message, found: &Found) -> Panel {
     let context = agenda.context;
-    let bookings = found.all.iter().map(|it| &it.booking).collect();
+    let bookings = found.visits.iter().map(|it| &it.booking).collect();
     let visits = Visits::fetch(agenda, bookings).await;
 
+    let rows = found.visits.iter().map(|it| visits.row(it, true));
+    let others = found.others.iter().map(|patient| {
+        let born = patient.details.as_ref().and_then(|it| patients::birth_date(context, it));
+        let born = ui::optional(born.map(|date| t!(context, "web-patient-born", date)));
+        Item::new(patients::name(context, patient))
+            .meta(&[&born, &patients::death_tag(context, patient)])
+            .end(visit::patient_buttons(context, &patient.person))
+    });
     let content = html! {
         (Notice::warning(context.translate(verdict)))
-        (Card::default().list(found.all.iter().map(|it| visits.row(it, true))))
+        (Card::default().list(rows.chain(others)))
     };
     Panel::Details(agenda.drawer(t!(context, "web-agenda-found"), Facts::default(), content))
 }

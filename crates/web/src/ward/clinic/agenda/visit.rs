@@ -4,6 +4,7 @@ use super::visits::{self, Visits};
 use super::{Agenda, Panel};
 use crate::components::booking::{self, BookingView};
 use crate::components::{consent, layout};
+use crate::patient::PatientPicker;
 use crate::request::calls::{facility_prefix, linearizable};
 use crate::request::cases::Case;
 use crate::request::context::RequestContext;
@@ -16,6 +17,7 @@ use crate::ward::clinic::details;
 use crate::ward::clinic::period::Appointment;
 use i18n::t;
 use maud::{Markup, html};
+use uuid::Uuid;
 use wire::names::last_segment;
 use wire::v1::{self, CommitmentStatus as Status};
 
@@ -75,7 +77,9 @@ fn content(agenda: &Agenda<'_>, visits: &Visits<'_>, visit: &Appointment) -> Mar
             (Notice::warning(t!(context, "web-patient-name-withheld"))
                 .advice(t!(context, "web-clinic-details-withheld")))
         }
-        @if !booking.referral.is_empty() { p { (case_link(context, &booking.referral, booking.id)) } }
+        @if !booking.referral.is_empty() {
+            p { (case_link(context, &booking.referral, booking.id)) }
+        }
         div.commands { (commands(agenda, booking)) }
         @if booking.status() == Status::Booked { (cancellation(agenda, booking)) }
     } }
@@ -84,8 +88,6 @@ fn content(agenda: &Agenda<'_>, visits: &Visits<'_>, visit: &Appointment) -> Mar
 fn commands(agenda: &Agenda<'_>, booking: &v1::Commitment) -> Markup {
     let context = agenda.context;
     let link = |label, url: String, icon| Button::link(label, url).icon(icon).quiet();
-    let again = Button::submit(t!(context, "web-agenda-book-again")).icon(Icon::Plus).quiet();
-    let record = Button::submit(t!(context, "web-agenda-open-patient")).icon(Icon::User).quiet();
     // A visit of several slots moves only after its arrival is undone.
     let is_waiting = booking.status() == Status::Arrived && booking.joint_count == 1;
 
@@ -102,8 +104,7 @@ fn commands(agenda: &Agenda<'_>, booking: &v1::Commitment) -> Markup {
             (link(t!(context, "web-agenda-answer-referral"), url, Icon::Document))
         }
         @if !booking.person.is_empty() && booking.status() != Status::Held {
-            @if agenda.visit.is_some() { (again.post("book-again", with("id", booking.id))) }
-            (crate::patient::open_button(record, &booking.person))
+            (patient_buttons(context, &booking.person))
         }
         @if context.caller.details_enabled && details::is_editable(booking) {
             (details::edit_link(context, booking).icon(Icon::Pen).quiet())
@@ -116,6 +117,17 @@ fn commands(agenda: &Agenda<'_>, booking: &v1::Commitment) -> Markup {
             (link(t!(context, "web-agenda-overbook-here"), fields.to_url("day"), Icon::People))
         }
     }
+}
+
+/// Renders the buttons that book a patient and open their page.
+pub(super) fn patient_buttons(context: &RequestContext<'_>, person: &[u8]) -> Markup {
+    let again = Button::submit(t!(context, "web-agenda-book-again")).icon(Icon::Plus).quiet();
+    let record = Button::submit(t!(context, "web-agenda-open-patient")).icon(Icon::User).quiet();
+
+    html! { @if let Ok(id) = Uuid::from_slice(person) {
+        (again.post("book-again", with("person", id)))
+        (crate::patient::open_button(record, person))
+    } }
 }
 
 /// Asks before cancelling, because the waiting list may take the slot at once.
@@ -135,15 +147,9 @@ fn cancellation(agenda: &Agenda<'_>, booking: &v1::Commitment) -> Markup {
     ui::disclosure("cancel", t!(context, "web-agenda-cancel"), false, content)
 }
 
-async fn fetch_requested(context: &RequestContext<'_>) -> Result<v1::Commitment, PageError> {
-    let name = booking::requested_booking_name(context)?;
-    context.fetch_booking(&name, linearizable()).await?.commitment.required("commitment")
-}
-
-/// Opens the agenda with a visit's patient chosen.
+/// Opens the agenda with a patient chosen.
 pub async fn book_again(context: &RequestContext<'_>) -> PageResult {
-    let booking = fetch_requested(context).await?;
-    let case = Case::new(context, &booking.person);
+    let case = Case::new(context, &PatientPicker::chosen(context)?);
     case.save(context);
     layout::redirect(&case.query().to_url("day"))
 }
@@ -166,7 +172,9 @@ pub async fn release_hold(context: &RequestContext<'_>) -> PageResult {
 
 /// Shows what became of a hold. A walk-in patient is at the counter, and so has arrived.
 async fn return_from_hold(context: &RequestContext<'_>) -> PageResult {
-    let booking = fetch_requested(context).await?;
+    let name = booking::requested_booking_name(context)?;
+    let response = context.fetch_booking(&name, linearizable()).await?;
+    let booking = response.commitment.required("commitment")?;
     if booking.slot_start_time.is_none()
         || facility_prefix(&booking.service) != context.caller.facility
     {
