@@ -46,6 +46,7 @@ async function bookTogether(user, colleague) {
   await user.activate("Libre: 08:00, Matrícula 1");
   await colleague.open(user.page.url());
   await register(colleague, "Noé Prueba Lara", "1980-02-03");
+  await colleague.page.uncheck("[name=sms]");
   await colleague.page.fill("#note", "Trae estudios");
 
   await register(user, PATIENT);
@@ -72,7 +73,7 @@ export const agendaTasks = {
     await colleague.expectText("Este horario está ocupado", "agenda-taken");
     await colleague.page.getByLabel("Como sobrecupo").check();
     await colleague.activate("Confirmar cita");
-    await user.expectUpdate("Noé Prueba Lara 08:00, Trae estudios, sobrecupo");
+    await user.expectUpdate("Noé Prueba Lara 08:00, Por llegar, sobrecupo");
 
     await user.activate("Libre: 09:00, Matrícula 1");
     await user.submit("solis rita");
@@ -83,6 +84,7 @@ export const agendaTasks = {
     await user.expectText(/Cita cambiada.*, 09:00\. Folio nuevo/);
 
     await user.activate("Noé Prueba", "#day");
+    await user.expectText("Motivo Trae estudios");
     await user.activate("Cambiar el día o la hora");
     await user.activate("Día siguiente");
     await user.activate("Libre: 08:30, Matrícula 2");
@@ -100,6 +102,7 @@ export const agendaTasks = {
       /Faltan 2 citas.*08:00, Matrícula 2.*2 por reprogramar/,
       "agenda-stranded",
     );
+    await user.expectUpdate("Sin SMS");
     await user.activate("Reprogramar para el", '.drawer li:has-text("Noé")');
     await user.expectText(/ahora es el \d+.*1 por reprogramar/);
     await user.activate("Reabrir");
@@ -108,6 +111,32 @@ export const agendaTasks = {
     await user.expand("Cancelar la cita");
     await user.activate("Sí, cancelar");
     await user.expectText(`${PATIENT}: Cita cancelada`);
+    await user.submit("rita solis");
+    await user.expectText("No tiene citas pendientes");
+    await user.activate("Agendarle otra cita");
+    await user.expectText(`Elige un horario libre para ${PATIENT}`);
+  },
+
+  async "the agenda lists an absent doctor's waiting patient"({ ward, demo }) {
+    const service = await addService(demo, "z-ill", "SPECIALTY_NEPHROLOGY");
+    const shifts = [{ ...EVERY_DAY, slotMinutes: 240, practitioner: 4803 }];
+    await demo.call("ward", `${service}/schedule:publish`, { shifts, horizonDays: 3 });
+    const { slots } = await demo.call("ward", `${service}/slots?consistency.linearizable=true`);
+    const legs = [{ candidates: [{ name: slots[2].name }] }];
+    const [{ id = 0 }] = (await demo.call("ward", "bookings", { legs })).grants;
+
+    await ward.open(`/web/ward/day?practitioner=4803&visit=${id}`);
+    await ward.activate(/^Llegó:/);
+    await ward.activate("Falta un médico");
+    await ward.activate("Cerrar sus horarios");
+    await ward.expectText(new RegExp(`En sala o con retraso.*Folio ${id} `));
+    await demo.call("ward", `bookings/${id}:correct`, {
+      recorded: "COMMITMENT_STATUS_ARRIVED",
+      reason: "error",
+    });
+    await demo.call("ward", `bookings/${id}:cancel`, {});
+    await ward.page.reload();
+    assert.equal(await ward.page.locator(".slot.open").count(), 0);
   },
 
   async "the agenda takes a walk-in who must consent"({ ward, citizen, demo, script }) {

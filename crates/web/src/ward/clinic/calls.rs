@@ -117,7 +117,11 @@ fn row(contacts: &Contacts<'_>, Call { delivery, booking }: &Call) -> Item {
 
     let editable = booking.as_ref().filter(|booking| details::is_editable(booking));
     let reached = Button::submit(t!(context, "web-clinic-calls-reached")).icon(Icon::Ok);
-    item.end(context.delivery_tag(delivery.status()))
+    let status = match booking {
+        Some(booking) => contacts.delivery_tag(booking, delivery),
+        None => context.delivery_tag(delivery.status()),
+    };
+    item.end(status)
         .end(ui::optional(editable.map(|booking| details::edit_link(context, booking).quiet())))
         .end(reached.post("calls", fields.with("reached", 1)))
 }

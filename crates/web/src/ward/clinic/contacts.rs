@@ -109,14 +109,26 @@ impl<'a> Contacts<'a> {
         self.item(booking).meta(&[&self.phone(name), &self.number(name), &service, &start])
     }
 
+    /// Renders a message's status. A silent visit is "without contact" even if it has a phone.
+    pub fn delivery_tag(&self, booking: &v1::Commitment, delivery: &v1::Delivery) -> Markup {
+        let context = self.clinic.context;
+        if booking.silent && delivery.status() == DeliveryStatus::NoContact {
+            return Tag::warning(t!(context, "web-agenda-silent")).render();
+        }
+        context.delivery_tag(delivery.status())
+    }
+
     /// Renders the delivery status of a change notice. A delivered confirmation or reminder does
     /// not count, because it still gives the old time.
     pub fn change_notice_tag(&self, booking: &v1::Commitment) -> Markup {
+        // No message tells a patient that their study is too late.
+        let is_announced = booking.stranded || !booking.study_needs_rebooking;
         let relevant = self.delivery(booking).filter(|delivery| {
-            delivery.kind() == MessageKind::Change || delivery.status() == DeliveryStatus::NoContact
+            (is_announced && delivery.kind() == MessageKind::Change)
+                || delivery.status() == DeliveryStatus::NoContact
         });
         match relevant {
-            Some(delivery) => self.clinic.context.delivery_tag(delivery.status()),
+            Some(delivery) => self.delivery_tag(booking, delivery),
             None => Tag::pending(t!(self.clinic.context, "web-clinic-not-told")).render(),
         }
     }

@@ -211,12 +211,12 @@ pub async fn confirmation(
 
     let rows = affected.iter().map(|entry| {
         let booking = entry.booking.as_ref()?;
-        let status = contacts.delivery(booking).map(v1::Delivery::status);
-        let no_contact = status.filter(|status| *status == v1::DeliveryStatus::NoContact);
+        let no_contact =
+            contacts.delivery(booking).filter(|it| it.status() == v1::DeliveryStatus::NoContact);
         let when = entry.same_clock_time.map(|time| context.date_time(time, &booking.time_zone));
         Some(contacts.call_item(booking).detail(html! {
             @if let Some(when) = when { p { (t!(context, "web-ward-time-given-now", when)) } }
-            @if let Some(status) = no_contact { (context.delivery_tag(status)) }
+            @if let Some(delivery) = no_contact { (contacts.delivery_tag(booking, delivery)) }
         }))
     });
     let patients = Card::new(t!(context, "web-ward-patients-notify"));

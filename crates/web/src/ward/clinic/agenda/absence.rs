@@ -42,8 +42,8 @@ fn minutes(from: u32, until: u32) -> Range<u32> {
     from..end
 }
 
-/// The closed parts of the day's shifts. The ledger leaves a slot open if it had already begun when
-/// its hours were closed, but the practitioner is no longer there.
+/// The closed parts of the day's shifts. The ledger may leave a slot open that had begun, or whose
+/// patient had arrived, when its hours were closed.
 pub(super) struct ClosedHours<'a> {
     /// Each part with its practitioner and service.
     pub spans: Vec<(u32, &'a str, Span)>,
@@ -61,15 +61,16 @@ impl<'a> ClosedHours<'a> {
         Self { spans, now: agenda.context.now.seconds() as i64 }
     }
 
-    /// Returns whether a slot or visit has begun, and its practitioner is away now.
-    fn is_unattended(&self, practitioner: u32, service: &str, start: Option<Timestamp>) -> bool {
-        let mut current = self.spans.iter().filter(|(.., span)| span.contains(&self.now));
-        start.is_some_and(|start| start.seconds <= self.now)
-            && current.any(|(number, name, _)| *number == practitioner && *name == service)
-    }
-
-    pub fn has_slot(&self, slot: &v1::Slot) -> bool {
-        slot.blocked || self.is_unattended(slot.practitioner, &slot.service, slot.start_time)
+    /// Returns whether the practitioner is away when a slot starts or, if it has begun, now.
+    pub fn is_unattended(
+        &self,
+        practitioner: u32,
+        service: &str,
+        start: Option<Timestamp>,
+    ) -> bool {
+        let Some(time) = start.map(|start| start.seconds.max(self.now)) else { return false };
+        let mut current = self.spans.iter().filter(|(.., span)| span.contains(&time));
+        current.any(|(number, name, _)| *number == practitioner && *name == service)
     }
 }
 

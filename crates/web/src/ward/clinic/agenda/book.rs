@@ -1,14 +1,15 @@
 //! Booking a slot, and taking in a patient who has no appointment.
 
-use super::{Agenda, Panel, absence, panel_form};
+use super::{Agenda, Panel, panel_form};
 use crate::components::datetime;
 use crate::limits::{OTHER_SLOTS_SHOWN, VISIT_SLOTS_MAX};
 use crate::patient::PatientPicker;
 use crate::request::calls::{linearizable, single_candidate};
+use crate::request::context::RequestContext;
 use crate::request::error::{PageError, Required};
 use crate::request::fields::{Fields, Flag};
 use crate::ui::{self, Button, Choices, Facts, Field, Icon, Notice};
-use i18n::{Message, t};
+use i18n::{Language, Localize, Message, t};
 use ledger::limits::CANDIDATES_MAX;
 use maud::{Markup, html};
 use serde::Deserialize;
@@ -51,6 +52,16 @@ struct Layout {
     length: Markup,
     has_message: bool,
     confirm: &'static str,
+}
+
+/// Returns the one of the [`REASONS`] with which a visit's reason starts.
+pub(super) fn standard_reason(context: &RequestContext<'_>, reason: &str) -> Option<&'static str> {
+    let found = REASONS.into_iter().find(|it| {
+        let labels =
+            [context.translate(*it), Language::Es.localize(*it), Language::En.localize(*it)];
+        labels.into_iter().any(|label| reason.starts_with(label))
+    });
+    found.map(|it| context.translate(it))
 }
 
 fn is_confirmed(agenda: &Agenda<'_>) -> bool {
@@ -211,9 +222,8 @@ fn show_grant(agenda: &Agenda<'_>, grant: &v1::Grant) -> Panel {
 
 /// Returns, for each practitioner and service, the slots from the current one on, or else the last.
 fn walk_in_slots<'a>(agenda: &'a Agenda<'_>) -> BTreeMap<String, Vec<&'a v1::Slot>> {
-    let closed = absence::ClosedHours::new(agenda);
     let mut hosts = BTreeMap::<_, Vec<&v1::Slot>>::new();
-    for slot in agenda.slots.iter().filter(|slot| !closed.has_slot(slot)) {
+    for slot in &agenda.slots {
         let key = format!("{}/{}", last_segment(&slot.service), slot.practitioner);
         let slots = hosts.entry(key).or_default();
         slots.retain(|slot| !agenda.has_ended(slot));

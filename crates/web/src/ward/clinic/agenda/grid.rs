@@ -1,7 +1,7 @@
 //! The day as a grid, with a column for each practitioner.
 
 use super::columns::{Cell, Column, Entry, Span};
-use super::{Agenda, absence, toolbar, visits};
+use super::{Agenda, absence, book, toolbar, visits};
 use crate::components::{datetime, hours};
 use crate::limits::AGENDA_COLUMNS_MAX;
 use crate::request::error::{PageError, Required};
@@ -93,10 +93,9 @@ fn build_columns<'a>(
         taken.extend(booking.joint_slots.iter().map(|slot| &slot.name));
     }
 
-    let closed = absence::ClosedHours::new(agenda);
     for slot in &agenda.slots {
         let span = span_of(slot)?;
-        if span.end <= now || closed.has_slot(slot) || slot.practitioner_busy {
+        if span.end <= now || slot.practitioner_busy {
             continue;
         }
         let entry = match slot.available {
@@ -107,7 +106,7 @@ fn build_columns<'a>(
         column_for(&mut columns, slot.practitioner, &slot.service).entries.push((span, entry));
     }
 
-    for (practitioner, service, span) in closed.spans {
+    for (practitioner, service, span) in absence::ClosedHours::new(agenda).spans {
         column_for(&mut columns, practitioner, service).closures.push(span);
     }
 
@@ -244,7 +243,8 @@ impl Grid<'_> {
         let booking = &visit.booking;
         let status = visits::describe_status(context, visit);
         let summary = self.contacts.patients.summary(&booking.name);
-        let reason = summary.map(|it| &it.reason).filter(|reason| !reason.is_empty());
+        // Patients at the counter may see the grid, so free text appears only in the panel.
+        let reason = summary.and_then(|it| book::standard_reason(context, &it.reason));
 
         match booking.status() {
             _ if visits::needs_attention(context, visit) => {

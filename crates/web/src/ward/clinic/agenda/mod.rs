@@ -42,7 +42,7 @@ struct Agenda<'a> {
     query: Query,
     date: LocalDate,
     schedules: Vec<v1::Schedule>,
-    /// The day's slots that pass the filters, sorted by time.
+    /// The day's open slots that pass the filters, sorted by time.
     slots: Vec<v1::Slot>,
     /// The booking in the `visit` field, unless the cluster no longer has it.
     visit: Option<v1::Commitment>,
@@ -109,6 +109,10 @@ impl<'a> Agenda<'a> {
 
         let mut slots = agenda.clinic.slots(agenda.services(), &(date..=date)).await?;
         slots.retain(|slot| agenda.includes(slot.practitioner, &slot.service));
+        let closed = absence::ClosedHours::new(&agenda);
+        slots.retain(|it| {
+            !it.blocked && !closed.is_unattended(it.practitioner, &it.service, it.start_time)
+        });
         Ok(Self { slots, ..agenda })
     }
 
@@ -157,7 +161,7 @@ impl<'a> Agenda<'a> {
     /// Returns a booking's slot, if another patient could get it only by overbooking.
     fn full_slot_of(&self, booking: &v1::Commitment) -> Option<&v1::Slot> {
         let slot = self.slots.iter().find(|slot| slot.name == booking.place)?;
-        (slot.available == 0 && !slot.blocked && !self.has_ended(slot)).then_some(slot)
+        (slot.available == 0 && !self.has_ended(slot)).then_some(slot)
     }
 
     /// Fetches the name of a booking's patient or, without one, returns its number.

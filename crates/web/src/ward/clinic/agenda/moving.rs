@@ -54,6 +54,12 @@ pub(super) async fn panel(agenda: &Agenda<'_>) -> Result<Panel, PageError> {
             return Ok(Panel::Redirect(agenda.fields().to_url("day")));
         }
         match Box::pin(apply(agenda, booking)).await {
+            Err(failure)
+                if failure.reason() == Some(v1::ErrorReason::SideCannotFollow)
+                    && booking.joint_slots.len() > 1 =>
+            {
+                error = Some(t!(context, "web-agenda-long-visit-does-not-fit").to_owned());
+            }
             Err(failure) if !failure.is_retryable() => error = Some(failure.message(context)),
             result => return result,
         }

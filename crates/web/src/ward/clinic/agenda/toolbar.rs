@@ -81,7 +81,8 @@ pub(super) fn next_free_link(agenda: &Agenda<'_>) -> Button {
 /// Renders the scanner's box, the filters in use, and the work that is left over.
 pub(super) fn render(agenda: &Agenda<'_>, panel: &Panel, all: &[Appointment]) -> Markup {
     let Agenda { context, clinic, query, .. } = agenda;
-    let stranded = all.iter().filter(|it| it.booking.stranded).count();
+    let stranded =
+        all.iter().filter(|it| it.booking.stranded || it.booking.study_needs_rebooking).count();
     let is_overdue = |it: &&Appointment| it.date < clinic.today && it.booking.end_time.is_none();
     let count = all.iter().filter(is_overdue).count();
     let overdue = agenda.filters().with("view", "list").to_url("day") + "#earlier";

@@ -47,6 +47,11 @@ pub(super) async fn panel(agenda: &Agenda<'_>) -> Result<Panel, PageError> {
         && booking.referral.is_empty()
         && booking.author == context.caller.author
     {
+        let deadline =
+            booking.deadline_time.map(|it| context.format_short_time(it, &booking.time_zone));
+        let facts = facts
+            .with(t!(context, "web-desk-mobile"), visits.contacts.phone(&booking.name))
+            .with_some(t!(context, "web-booking-hold-expires"), deadline);
         let hold = Box::pin(BookingView::fetch_with_group(context, booking.id)).await?;
         let content =
             html! { (consent::request_card(context, &hold)) (hold.hold_buttons(context)) };

@@ -175,7 +175,7 @@ impl<'a> Visits<'a> {
                 @if booking.attending_time.is_some() {
                     (Tag::good(capitalize(t!(context, "web-ward-attendance-confirmed"))))
                 } @else if let Some(delivery) = self.contacts.delivery(booking) {
-                    (context.delivery_tag(delivery.status()))
+                    (self.contacts.delivery_tag(booking, delivery))
                 } @else if booking.silent {
                     (Tag::plain(t!(context, "web-agenda-silent")))
                 }
