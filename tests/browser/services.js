@@ -64,6 +64,9 @@ export const serviceTasks = {
     await operator.activate("Dejar en 6");
     await manager.activate(/./, "#wards tbody th");
     assert.equal(await manager.page.getByLabel(/^Camas en/).inputValue(), "6");
+    await enter(/^Camas en/, "1");
+    await manager.expectText("más pacientes (2) que camas (1)");
+    await manager.activate(/./, "#wards tbody th");
     await manager.activate("Dar de baja");
     await manager.expectText(/no tiene camas.*Reabrir/);
   },

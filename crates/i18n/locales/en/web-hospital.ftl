@@ -94,3 +94,4 @@ web-hospital-open-agenda = Open the agenda
 web-hospital-bed-step = Requests arrive on the bed board.
 web-hospital-open-board = Open the board
 web-hospital-import = Import existing appointments
+web-hospital-overflow = { $ward } has more patients ({ $occupied }) than beds ({ $beds }), so it offers none. If that is a mistake, correct the number.

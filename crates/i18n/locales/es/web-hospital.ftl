@@ -97,3 +97,4 @@ web-hospital-open-agenda = Abrir la agenda
 web-hospital-bed-step = Las solicitudes llegan al tablero de camas.
 web-hospital-open-board = Abrir el tablero
 web-hospital-import = Importar las citas ya dadas
+web-hospital-overflow = { $ward } tiene más pacientes ({ $occupied }) que camas ({ $beds }), así que no ofrece ninguna. Si es un error, corrige el número.

@@ -137,7 +137,7 @@ pub(super) fn card(hospital: &Hospital<'_>) -> Markup {
 
 fn row(context: &RequestContext<'_>, ward: &Ward) -> Markup {
     let [_, occupied, _, _, blocked, broken] = ward.count.by_state;
-    let usable = ward.count.total() - blocked - broken;
+    let usable = ward.count.total().min(ward.capacity.registered).saturating_sub(blocked + broken);
     let confirmed = if is_confirmed(ward) { ward.capacity.registered } else { 0 };
     // Changing an expired count would present the rest of it as current.
     let can_block = ward.is_reporting() && ward.capacity.board.is_empty();
@@ -162,6 +162,20 @@ fn row(context: &RequestContext<'_>, ward: &Ward) -> Markup {
             @if !ward.is_reporting() || ward.count.total() != ward.capacity.registered {
                 a href=(count_url(ward)) { (t!(context, "web-hospital-count")) }
             }
+        }
+    } }
+}
+
+/// Warns of each ward that has more patients than beds. That can be true, so it is not rejected.
+pub(super) fn overflow_warnings(hospital: &Hospital<'_>) -> Markup {
+    let context = hospital.clinic.context;
+
+    html! { @for entry in hospital.wards.iter().filter(|ward| ward.is_reporting()) {
+        @let occupied = entry.count.by_state[BedState::Occupied as usize];
+        @let beds = entry.capacity.registered;
+        @if occupied > beds {
+            @let ward = &entry.label;
+            (Notice::warning(t!(context, "web-hospital-overflow", ward, occupied, beds)))
         }
     } }
 }

@@ -45,6 +45,7 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
 async fn overview(context: &RequestContext<'_>, notice: Markup) -> PageResult {
     let hospital = Box::pin(Hospital::fetch(context)).await?;
     let checklist = Box::pin(checklist::card(&hospital)).await?;
+    let notice = html! { (notice) (beds::overflow_warnings(&hospital)) };
 
     hospital.render(&notice, &html! { div.column { (checklist) (beds::reports_card(&hospital)) } })
 }
