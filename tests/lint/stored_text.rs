@@ -26,7 +26,8 @@ const IMPERSONAL: &str = "
 const FOLIOS: &str = "EnterLine.folio Line.folio";
 
 /// Fields with these names hold validated codes.
-const CODES: [&str; 6] = ["clues", "code", "institution", "institutions", "username", "zone"];
+const CODES: [&str; 8] =
+    ["clues", "code", "institution", "institutions", "insurer", "provider", "username", "zone"];
 
 #[test]
 fn every_stored_string_is_classified() {

@@ -32,9 +32,9 @@ impl Recipient {
         Self::ignoring_opt_out(gateway, view, patient, None, now)
     }
 
-    /// Returns who gets the messages about a visit, as if `phone` had not opted out. The last resort
-    /// is the phone that the visit's facility entered. It may be a clerk's own, so it learns only
-    /// what that facility knows.
+    /// Returns who gets the messages about a visit, as if `phone` had not opted out. The last
+    /// resort is the phone that the visit's facility entered. It may be a clerk's own, so it learns
+    /// only what that facility knows.
     pub fn for_visit(
         gateway: &GatewayState,
         view: &View,
