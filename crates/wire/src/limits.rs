@@ -11,7 +11,7 @@ pub const DEADLINE_MAX: Duration = Duration::from_secs(120);
 pub const IMPORTED_APPOINTMENTS_MAX: usize = 5_000;
 
 /// The timeout that clients give an import of appointments.
-pub const IMPORT_TIMEOUT: Duration = Duration::from_secs(60);
+pub const IMPORT_TIMEOUT: Duration = DEADLINE_MAX;
 
 /// The largest accepted timestamp, in seconds since the Unix epoch (year 9999). It keeps
 /// microsecond arithmetic from overflowing.

@@ -26,6 +26,9 @@ use wire::v1::{AppointmentRow, AppointmentRowResult, CaseSummary, RowVerdict};
 /// The starts of the words that mark an appointment as cancelled.
 const CANCELLED_PREFIXES: [&str; 2] = ["CANCEL", "ANULAD"];
 
+/// The same for a moved one. Such a row may have the old time or the new one.
+const MOVED_PREFIXES: [&str; 4] = ["REPROGRAM", "REAGEND", "DIFERID", "RESCHEDUL"];
+
 /// The rows of a sheet. It has no `Debug`, so that it cannot be logged.
 pub struct AppointmentSheet {
     rows: Vec<SheetRow>,
@@ -120,6 +123,11 @@ fn survey(bytes: &[u8]) -> Result<DateOrder, TableError> {
     errors.into_result(order)
 }
 
+fn has_status(row: &Row<'_>, prefixes: &[&str]) -> bool {
+    let status = normalize(row.get(Column::Status));
+    prefixes.iter().any(|prefix| status.trim_start_matches("CITA ").starts_with(prefix))
+}
+
 struct RowReader<'a> {
     clinic: &'a Clinic,
     order: DateOrder,
@@ -145,16 +153,8 @@ impl RowReader<'_> {
     }
 
     fn reason_to_skip(&self, row: &Row<'_>, name: &str) -> Option<Texts<String>> {
-        let is_cancelled = |column| {
-            let text = normalize(row.get(column));
-            let text = text.trim_start_matches("CITA ");
-            CANCELLED_PREFIXES.iter().any(|prefix| text.starts_with(prefix))
-        };
-
         let message = if patient::is_absent(row, name) {
             t!("import-visit-no-patient")
-        } else if is_cancelled(Column::Status) {
-            t!("import-visit-marked-cancelled")
         } else if self.clinic.is_other_facility(row.get(Column::Clues)) {
             t!("import-visit-other-facility")
         } else {
@@ -174,6 +174,9 @@ impl RowReader<'_> {
         let curp = patient::curp(row)?;
         let details = patient::details(row, &curp, self.order, self.today, remarks)?;
         let consented = row.parse(Column::Consent, parse_bool)?;
+        if has_status(row, &MOVED_PREFIXES) {
+            remarks.push(t!("import-visit-marked-moved").into());
+        }
 
         let mut reason = row.get(Column::Reason).to_owned();
         let summary = CaseSummary { reason: reason.clone(), ..Default::default() };
@@ -190,6 +193,7 @@ impl RowReader<'_> {
             details: Some(details),
             reason,
             consented,
+            cancelled: has_status(row, &CANCELLED_PREFIXES),
         })
     }
 }

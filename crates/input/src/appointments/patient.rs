@@ -13,8 +13,19 @@ use wire::convert::details::{canonical, normalize_phone};
 use wire::v1::PersonDetails;
 
 /// What clerks write in place of a name in an unused slot.
-const FREE_SLOT_WORDS: [&str; 7] =
-    ["", "LIBRE", "DISPONIBLE", "BLOQUEADO", "CANCELADA", "CANCELADO", "FREE"];
+const FREE_SLOT_WORDS: [&str; 11] = [
+    "",
+    "LIBRE",
+    "DISPONIBLE",
+    "BLOQUEADO",
+    "CANCELADA",
+    "CANCELADO",
+    "COMIDA",
+    "DESCANSO",
+    "JUNTA",
+    "VACACIONES",
+    "FREE",
+];
 
 /// The starts of the generic CURPs, which other systems give to everyone who has none.
 const GENERIC_CURP_PREFIXES: [&str; 3] = ["XXXX", "XEXX010101", "XAXX010101"];
@@ -64,6 +75,10 @@ pub(super) fn details(
     let name = canonical(&details, DetailField::FullName);
     if name.map_err(|error| row.error(Column::Name, error.problem.texts()))?.is_none() {
         return Err(t!("import-visit-name-missing").into());
+    }
+
+    if !details.full_name.contains(' ') {
+        remarks.push(t!("import-visit-one-word").into());
     }
 
     let text = row.get(Column::BirthDate);

@@ -114,7 +114,7 @@ fn every_row_gets_a_verdict_under_its_line() {
         "Agenda de enero\n\
          Fecha,Hora,Nombre,Apellidos,Teléfono,Estatus\n\
          15/01/2027,8:00,LIBRE,,,\n\
-         15/01/2027,8:20,Eva,Muestra,,Cancelada\n\
+         15/01/2027,8:20,COMIDA,,,\n\
          15/01/2027,8:40,Muestra,Luis,,,,9\n\
          15/01/2027,9:00,Ana,Muestra,555,\n\
          15/01/2027,9:20,,,9515550101,\n",
@@ -134,6 +134,15 @@ fn every_row_gets_a_verdict_under_its_line() {
     assert_eq!(verdicts, expected);
     assert_eq!(report[3].name, "Ana Muestra");
     assert!(report.iter().all(|row| row.result.remarks.len() == 1));
+}
+
+#[test]
+fn status_cancels_a_row_or_adds_a_remark() {
+    assert!(with_cell("Estatus", "Cita cancelada").expect("a valid row").cancelled);
+
+    let sheet = read("Fecha;Hora;Nombre;Estatus\n15/01/2027;9;Ana Muestra;reprogramada");
+    assert!(!sheet.appointments()[0].cancelled);
+    assert_eq!(sheet.rows[0].remarks.len(), 1);
 }
 
 #[test]

@@ -219,6 +219,23 @@ async fn rows_without_curp_share_a_record_only_with_a_birth_date() {
 }
 
 #[tokio::test]
+async fn cancelled_or_respelled_row_names_its_booking() {
+    let clinic = start("IMB").await;
+    let typed = [row("08:00", "Luis Bega"), row("09:00", "Eva Muestra")];
+    let first = import(&clinic, &typed, &[Booked; 2]).await.results;
+
+    let corrected = [
+        row("08:00", "Luis Vega"),
+        AppointmentRow { cancelled: true, ..row("09:00", "Eva Muestra") },
+        AppointmentRow { cancelled: true, ..row("10:00", "Ana Muestra") },
+    ];
+    let second = import(&clinic, &corrected, &[Existing, Conflict, Skipped]).await.results;
+
+    assert!(second.iter().all(|it| it.remarks.len() == 1));
+    assert_eq!(second[1].booking, first[1].booking);
+}
+
+#[tokio::test]
 async fn relatives_curp_is_rejected() {
     let clinic = start("IMB").await;
     let rows = [row("08:00", "María Muestra"), row("09:00", "Mario Muestra")].map(with_curp);

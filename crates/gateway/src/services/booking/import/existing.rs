@@ -92,7 +92,7 @@ impl Existing {
 
         // A row that names its practitioner has fewer visits to choose from, so it goes first.
         let mut rows = Vec::from_iter(rows);
-        rows.sort_by_key(|row| row.practitioner.is_none());
+        rows.sort_by_key(|row| (row.is_cancelled, row.practitioner.is_none()));
         for relation in
             [Relation::Same, Relation::Abbreviated, Relation::Rescheduled, Relation::OtherPatient]
         {
@@ -144,6 +144,7 @@ impl Existing {
                 _ if visit.state == VisitState::Undone => false,
                 Relation::Same => visit.is_at(row) && visit.is_for(row, Name::eq),
                 Relation::Abbreviated => visit.is_at(row) && visit.is_for(row, Name::fits),
+                _ if row.is_cancelled => false,
                 Relation::Rescheduled => {
                     visit.state == VisitState::Live
                         && visit.is_for(row, Name::eq)

@@ -4,7 +4,7 @@ use super::existing::{Existing, Relation, Visit, VisitState};
 use super::rows::{self, Row, RowError};
 use super::{Import, slots};
 use crate::errors::ApiError;
-use crate::services::details::patients::{self, Directory, Enrolment};
+use crate::services::details::patients::{self, Directory, Enrolment, name_key};
 use crate::services::details::{initial_summary, known_patient};
 use i18n::t;
 use ledger::model::{
@@ -124,6 +124,10 @@ impl Planner<'_> {
     }
 
     fn places(&self, row: &Row) -> Places {
+        if row.is_cancelled {
+            return Err(RowError::Skipped(t!("import-visit-marked-cancelled")));
+        }
+
         let service = self.ledger.service(row.service).ok_or(Rejection::UnknownService)?;
         slots::candidates(&self.ledger, service, row.practitioner, self.import.zone, row.start)
             .map_err(RowError::Rejected)
@@ -222,7 +226,9 @@ impl Planner<'_> {
     ) -> Result<v1::AppointmentRowResult, ApiError> {
         let language = self.import.call.language;
         let booking = names::booking_name(visit.id);
-        let remark = match (relation, visit.state) {
+        let must_cancel = row.is_cancelled && visit.state == VisitState::Live;
+        let remark: Option<String> = match (relation, visit.state) {
+            _ if must_cancel => Some(t!(language, "import-visit-still-booked").to_owned()),
             (Relation::Rescheduled, _) => {
                 Some(t!(language, "import-visit-rescheduled", when = self.local_time(visit.start)))
             }
@@ -238,6 +244,7 @@ impl Planner<'_> {
         };
 
         let verdict = match relation {
+            _ if must_cancel => RowVerdict::Conflict,
             Relation::Same | Relation::Abbreviated => RowVerdict::Existing,
             Relation::Rescheduled | Relation::OtherPatient => RowVerdict::Conflict,
         };
@@ -255,7 +262,10 @@ impl Planner<'_> {
 
         let given = &row.patient.details;
         let is_new = |given: &str, stored: &str| !given.is_empty() && given != stored;
-        let differs = is_new(&given.phone, &stored.phone)
+        let is_respelled = given.full_name != stored.full_name
+            && name_key(&given.full_name) != name_key(&stored.full_name);
+        let differs = is_respelled
+            || is_new(&given.phone, &stored.phone)
             || is_new(&given.birth_date, &stored.birth_date)
             || row.patient.curp.as_ref().is_some_and(|it| it.find(&self.ledger) != Some(person));
         Ok(differs.then(|| t!(self.import.call.language, "import-visit-details-kept").to_owned()))

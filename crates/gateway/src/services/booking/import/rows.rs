@@ -22,6 +22,8 @@ pub(super) struct Row {
     pub practitioner: Option<u32>,
     pub patient: NewPatient,
     pub name: Name,
+    /// Whether the sheet marks it as cancelled.
+    pub is_cancelled: bool,
     /// The person who has the row's CURP.
     pub person: Option<PersonId>,
 }
@@ -128,7 +130,16 @@ fn parse_row(
     let patient = NewPatient::parse(&import.gateway, &input.curp, details)?;
     let name = Name::new(&patient.details.full_name);
     let person = patient.curp.as_ref().and_then(|curp| curp.find(viewer.view));
-    Ok(Row { index, start, service, practitioner, patient, name, person })
+    Ok(Row {
+        index,
+        start,
+        service,
+        practitioner,
+        patient,
+        name,
+        is_cancelled: input.cancelled,
+        person,
+    })
 }
 
 /// Rejects the rows whose CURP may be another person's, such as a child with their mother's.
@@ -169,6 +180,7 @@ pub(super) fn skip_repetitions(rows: &mut [Result<Row, RowError>]) {
     let mut seen = BTreeSet::new();
     for entry in rows {
         if let Ok(row) = entry
+            && !row.is_cancelled
             && !seen.insert((row.start, row.service, row.practitioner, row.patient.key()))
         {
             *entry = Err(RowError::Skipped(t!("import-visit-repeated")));

@@ -72,7 +72,7 @@ impl NewPatient {
 }
 
 /// Returns a name without its case, accents and word order.
-pub(super) fn name_key(name: &str) -> String {
+pub(in crate::services) fn name_key(name: &str) -> String {
     let mut words = normalized_words(name);
     words.sort_unstable();
     words.join(" ")

@@ -10,7 +10,7 @@ mod search;
 mod update;
 
 pub(in crate::services) use directory::Directory;
-pub(in crate::services) use enrolment::{Enrolment, NewPatient, check_supported, plan};
+pub(in crate::services) use enrolment::{Enrolment, NewPatient, check_supported, name_key, plan};
 pub(super) use profile::profile;
 pub(super) use register::register;
 pub(super) use search::search;
