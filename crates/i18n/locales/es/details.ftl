@@ -20,8 +20,10 @@ details-invalid-email = debe ser una sola dirección de correo, como nombre@exam
 details-invalid-language = debe ser es o en
 details-invalid-postcode = debe tener cinco dígitos, como 06700
 details-consent-needs-witness = debe ser en ventanilla, por teléfono o en papel
-details-curp-other-birth-date = tiene otra fecha de nacimiento; revise que sea la del paciente y no la de un familiar, o corrija la fecha
-details-has-identifier = no se puede agregar, porque el paciente ya tiene otro identificador; regístrelo de nuevo con esta CURP y quite el registro equivocado
+details-curp-other-birth-date = tiene otra fecha de nacimiento; revisa que sea la del paciente y no la de un familiar, o corrige la fecha
+details-curp-other-name = está registrada con otro nombre; revisa que sea la del paciente y no la de un familiar, o corrige primero ese nombre
+details-curp-needs-birth-date = ya tiene un registro, y unir los dos no se puede deshacer; pregunta al paciente su fecha de nacimiento y captúrala también
+details-has-identifier = no se puede agregar, porque el paciente ya tiene otro identificador; regístralo de nuevo con esta CURP y quita el registro equivocado
 
 details-event-changed = datos personales modificados
 details-event-phone-verified = teléfono verificado
@@ -45,7 +47,7 @@ details-help-summary-sex = Sexo del paciente
 details-help-summary-reason = Motivo breve, sin nombres ni identificadores
 details-help-list = Lista los pacientes de varios casos, con los datos que tienes permiso de ver
 details-help-case = Un caso, como referrals/7, holds/12 o bookings/12
-details-help-search = Busca pacientes de su unidad por nombre, fecha de nacimiento, celular, CURP o folio
+details-help-search = Busca pacientes de tu unidad por nombre, fecha de nacimiento, celular, CURP o folio
 details-help-search-file = Archivo con parte del nombre; - para stdin
 
 details-column-name = nombre

@@ -37,6 +37,10 @@ async fn register(caller: &Connection, form: v1::RegisterPatientRequest) -> v1::
     submit(caller, form).await.expect("register").patient.expect("no duplicate")
 }
 
+fn curps_birth_date() -> v1::PersonDetails {
+    v1::PersonDetails { birth_date: "1940-04-13".into(), ..Default::default() }
+}
+
 fn change(person: &Bytes) -> v1::UpdatePatientRequest {
     v1::UpdatePatientRequest {
         person: person.clone(),
@@ -166,11 +170,14 @@ async fn duplicate_is_reported_and_merged_by_its_curp() {
         let warning = submit(&clerk, second.clone()).await.expect("a warning");
         assert_eq!((warning.patient, warning.duplicates), (None, vec![again]));
         register(&clerk, v1::RegisterPatientRequest { allow_duplicate: true, ..second }).await;
-        let repeated = submit(&clerk, form(&curp(CURP_PREFIX), "Otro Nombre")).await;
+        let repeated = submit(&clerk, form(&curp(CURP_PREFIX), "Luis Peña")).await;
         assert_eq!(repeated.expect("the same patient").kept_fields, ["full_name"]);
 
-        let identify =
+        let undated =
             || v1::UpdatePatientRequest { curp: curp(CURP_PREFIX), ..change(&patient.person) };
+        assert_eq!(update(&clerk, undated()).await, "INVALID_ARGUMENT");
+        let identify =
+            || v1::UpdatePatientRequest { details: Some(curps_birth_date()), ..undated() };
         assert_eq!(update(&clerk, identify()).await, "COLLEAGUE_NEEDED");
         assert_eq!(update(&colleague, identify()).await, "");
         assert_eq!(search(&clerk, "luis").await, [NAME]);
@@ -239,6 +246,23 @@ async fn latest_copy_names_a_person_without_details() {
     let covering = scenario.staff(30, Role::Desk, PATIENT_HOSPITAL);
     let seen = get_details(&covering).await.expect("its own patient");
     assert_eq!([seen.full_name, seen.phone], ["Ana Ejemplo", ""]);
+}
+
+#[tokio::test]
+async fn curp_of_another_name_is_neither_registered_nor_merged() {
+    for clues in [HOSPITAL, PATIENT_HOSPITAL] {
+        let scenario = Scenario::with_name().await;
+        let clerk = scenario.staff(20, Role::Facility, clues);
+        register(&clerk, form(&curp(CURP_PREFIX), NAME)).await;
+        let relative = form(&curp(CURP_PREFIX), "Rosa Peña Muestra");
+        assert_eq!(submit(&clerk, relative).await, Err("INVALID_ARGUMENT".into()));
+
+        let person = register(&clerk, form("", "Rosa Peña Muestra")).await.person;
+        let details = Some(curps_birth_date());
+        let merge =
+            v1::UpdatePatientRequest { curp: curp(CURP_PREFIX), details, ..change(&person) };
+        assert_eq!(update(&clerk, merge).await, "INVALID_ARGUMENT");
+    }
 }
 
 fn as_receptionist<T>(clues: &str, message: T) -> tonic::Request<T> {

@@ -177,15 +177,18 @@ fn with_value(signature: Signature, text: &str) -> Signature {
     signature.with_value(suffix(text, PHONE_DIGITS_MIN))
 }
 
-/// Whether two patients are probably one: one's name contains the other's, and they share a phone
-/// or their dates of birth do not differ.
+/// Whether two patients are probably one: their names agree, and they share a phone or their dates
+/// of birth do not differ.
 pub(super) fn are_alike(one: &v1::PersonDetails, other: &v1::PersonDetails) -> bool {
-    let contains = |name: &str, part: &str| Query::for_name(part).name_distance(name).is_some();
     let shares_phone = !one.phone.is_empty() && one.phone == other.phone;
-
     (shares_phone || !differ(&one.birth_date, &other.birth_date))
-        && (contains(&one.full_name, &other.full_name)
-            || contains(&other.full_name, &one.full_name))
+        && names_agree(&one.full_name, &other.full_name)
+}
+
+/// Whether one name contains the other, despite abbreviations and typos.
+pub(super) fn names_agree(one: &str, other: &str) -> bool {
+    let contains = |name: &str, part: &str| Query::for_name(part).name_distance(name).is_some();
+    contains(one, other) || contains(other, one)
 }
 
 /// Parses "2423", "#2423" or "Folio 2423".

@@ -1,12 +1,13 @@
 //! Registers a patient in one step, unless they seem to be registered already.
 
 use super::enrolment::{Enrolment, FIELDS, NewPatient, check_supported, plan};
-use super::query::{Query, are_alike};
+use super::query::{Query, are_alike, names_agree};
 use super::roster::{Found, Roster};
 use crate::access::Viewer;
 use crate::admission::CallContext;
 use crate::errors::ApiError;
 use crate::limits::PATIENT_MATCHES_MAX;
+use crate::services::details::registration::{known_patient, own_copy};
 use crate::state::GatewayState;
 use i18n::t;
 use ledger::model::{Channel, DetailField, PersonId, RequestId};
@@ -50,6 +51,9 @@ async fn register_patient(
         request,
     };
     let person = enrolment.person(gateway, &view)?;
+    if patient.curp.is_some() {
+        check_holder_name(gateway, call, &viewer, person, &details.full_name).await?;
+    }
     let mut response =
         v1::RegisterPatientResponse { revision: view.revision().0, ..Default::default() };
 
@@ -81,6 +85,32 @@ async fn register_patient(
     }
     response.patient = Some(registered);
     Ok(response)
+}
+
+/// Rejects a CURP whose holder the caller knows by another name. A hidden name is not compared,
+/// because it could then be guessed letter by letter. Nor is another facility's copy, whose mistake
+/// must not lock the holder out.
+pub(super) async fn check_holder_name(
+    gateway: &GatewayState,
+    call: &CallContext,
+    viewer: &Viewer<'_>,
+    holder: PersonId,
+    name: &str,
+) -> Result<(), ApiError> {
+    let has_name =
+        viewer.view.details(holder).is_some_and(|it| it.get(DetailField::FullName).is_some());
+    let known = if has_name {
+        known_patient(gateway, viewer, holder)
+    } else {
+        own_copy(gateway, viewer, holder)
+    };
+    let Some((access, stored)) = known else { return Ok(()) };
+
+    gateway.record_details_reads(call, viewer, [access]).await?;
+    if !names_agree(&stored.full_name, name) {
+        return Err(FieldError::inconsistent("curp", t!("details-curp-other-name")).into());
+    }
+    Ok(())
 }
 
 fn parse_consent(input: i32) -> Result<Option<Channel>, FieldError> {

@@ -4,7 +4,7 @@ use super::enrolment::{
     FIELDS, check_birth_date, check_identified, check_supported, only_fields, parse_curp,
     parse_details, registration,
 };
-use super::register::apply_all;
+use super::register::{apply_all, check_holder_name};
 use super::roster::Roster;
 use crate::access::{Resource, Viewer};
 use crate::admission::CallContext;
@@ -117,6 +117,9 @@ async fn update_patient(
         Some(curp) => identification(gateway, call, &viewer, person, curp)?,
         None => None,
     };
+    if let Some(Operation::MergePersons(merge)) = &identification {
+        check_same_person(gateway, call, &viewer, merge.into, known.as_ref()).await?;
+    }
 
     let mut operations = Vec::new();
     if input.remove {
@@ -145,6 +148,24 @@ async fn update_patient(
         Outcome::Done(_) => Err(ErrorReason::ColleagueNeeded.into()),
         Outcome::Rejected(rejection) => Err(rejection.into()),
     }
+}
+
+/// A merge cannot be undone, so it needs the holder's name and a date of birth, which the CURP has
+/// confirmed. A parent and a child may share a name.
+async fn check_same_person(
+    gateway: &GatewayState,
+    call: &CallContext,
+    viewer: &Viewer<'_>,
+    holder: PersonId,
+    patient: Option<&v1::PersonDetails>,
+) -> Result<(), ApiError> {
+    if let Some(patient) = patient {
+        check_holder_name(gateway, call, viewer, holder, &patient.full_name).await?;
+    }
+    if patient.is_none_or(|it| it.birth_date.is_empty()) {
+        return Err(FieldError::inconsistent("curp", t!("details-curp-needs-birth-date")).into());
+    }
+    Ok(())
 }
 
 fn response(person: PersonId, revision: Revision) -> v1::PersonResponse {
