@@ -175,7 +175,7 @@ pub enum Rejection {
         1 many booking: CommitmentId,
     },
     /// The patient already has a pending visit to this service.
-    490 SecondVisit {
+    104 SecondVisit {
         /// Those visits.
         1 many booking: CommitmentId,
     },

@@ -147,7 +147,7 @@ rows! {
         t!("reason-too-many-visits"),
         t!("reason-too-many-visits-hint"),
         "cupo booking transfer BOOKING, cupo booking create --another";
-    490 SECOND_VISIT: FailedPrecondition, Conflict,
+    104 SECOND_VISIT: FailedPrecondition, Conflict,
         t!("reason-second-visit"),
         t!("reason-second-visit-hint"),
         "cupo booking transfer BOOKING";
