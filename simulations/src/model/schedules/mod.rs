@@ -182,7 +182,17 @@ impl Model {
                 .any(|item| item.status.is_live() && item.place == Place::Slot(*id))
         };
         let arrived = self.commitments.values().filter(|item| item.status == Status::Arrived);
-        let arrived: Vec<Place> = arrived.map(|item| item.place).collect();
+        let mut arrived: Vec<Place> = arrived.map(|item| item.place).collect();
+        if self.level.0 >= 11 {
+            for (id, slot) in &slots {
+                let place = Place::Slot(*id);
+                if arrived.contains(&place)
+                    && !has_hours(&required, self.practitioner(place), *slot)
+                {
+                    arrived.retain(|other| *other != place);
+                }
+            }
+        }
         let stays = |(id, slot): &(SlotId, PlannedSlot)| {
             let attended = arrived.contains(&Place::Slot(*id)) && !dropped(id);
             slot.start <= self.moment || slot.start >= replaced || attended
@@ -380,4 +390,11 @@ fn group_into_rows(shapes: &[AgendaShape], slots: &[PlannedSlot]) -> Vec<AgendaS
 
 fn slots_overlap(item: PlannedSlot, other: PlannedSlot) -> bool {
     item.start < other.end && other.start < item.end
+}
+
+/// Whether a practitioner's required slots overlap `slot`.
+fn has_hours(required: &SlotsByPractitioner, own: Option<u32>, slot: PlannedSlot) -> bool {
+    let lanes =
+        required.iter().filter(|(owner, _)| own.is_none() || owner.is_none() || **owner == own);
+    lanes.flat_map(|(_, (wanted, _))| wanted).any(|wanted| slots_overlap(*wanted, slot))
 }

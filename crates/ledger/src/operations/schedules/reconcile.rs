@@ -151,7 +151,11 @@ impl ReconcilePlan {
     ) {
         let mut replaceable = Vec::new();
         for (id, agenda) in agendas {
-            let attended = slots_with_arrived_patient(context.state, agenda);
+            let mut attended = slots_with_arrived_patient(context.state, agenda);
+            if context.state.level.supports(Feature::Reception) {
+                // An absent practitioner's slot must not become free when its patient is moved.
+                attended.retain(|index| self.is_working_during(agenda, *index));
+            }
             let mut still_closed = Vec::new();
             for index in agenda.slot_range() {
                 let slot = agenda.shape.planned_slot(index);
@@ -191,6 +195,16 @@ impl ReconcilePlan {
                 slots.sort_unstable();
             }
         }
+    }
+
+    /// Whether the schedule still has hours for a slot's practitioner that overlap the slot.
+    fn is_working_during(&mut self, agenda: &Agenda, index: u16) -> bool {
+        let own = agenda.practitioner(index);
+        let slot = agenda.shape.planned_slot(index);
+        self.lanes.iter_mut().any(|lane| {
+            own.zip(lane.practitioner).is_none_or(|(a, b)| a == b)
+                && lane.overlapping_slots(slot).next().is_some()
+        })
     }
 
     /// Determines how far each agenda can shrink. An ended booking that can still be corrected
@@ -368,7 +382,7 @@ impl ReconcilePlan {
 }
 
 /// Returns the slots whose patient has arrived. A schedule change treats them as already started
-/// and leaves them alone.
+/// and leaves them alone, unless it removes their hours.
 fn slots_with_arrived_patient(state: &State, agenda: &Agenda) -> BTreeSet<u16> {
     let arrived = agenda.taken.live().iter().filter(|(id, _)| {
         state.commitments.get(id.0).is_some_and(|item| item.status == Status::Arrived)

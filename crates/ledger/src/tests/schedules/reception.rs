@@ -135,3 +135,18 @@ fn level_ten_keeps_its_rules_for_visits() {
     );
     assert_eq!(booking(&script, 1).arrived(), None);
 }
+
+#[test]
+fn closure_includes_an_arrived_patients_slot_from_level_eleven() {
+    for (level, outcome) in [(10, "granted 2 at 0"), (11, "Blocked")] {
+        super::practitioners::check(&format!(
+            "0 o1 level {level} => ok
+            1 f3 hours CARD 10 11 => ok
+            2 f3 book 1-0 person=1 => granted 0 at 0
+            3 f3 arrive 0 => ok
+            4 f3 hours CARD 11 => ok
+            5 f3 transfer 0 1-1 => granted 1 at 0
+            6 d1 book 1-0 person=2 => {outcome}"
+        ));
+    }
+}
