@@ -2966,7 +2966,7 @@ pub enum ErrorReason {
     NotRemote = 74,
     PractitionerBusy = 75,
     TooManyVisits = 76,
-    SecondVisit = 490,
+    SecondVisit = 104,
     OrderRequired = 109,
     NotInSeries = 77,
     CannotReplace = 78,
@@ -9375,6 +9375,8 @@ pub struct AppointmentRow {
     pub reason: ::prost::alloc::string::String,
     #[prost(bool, tag = "7")]
     pub consented: bool,
+    #[prost(bool, tag = "8")]
+    pub cancelled: bool,
 }
 #[derive(Clone, PartialEq, ::prost::Message)]
 pub struct ImportAppointmentsResponse {
