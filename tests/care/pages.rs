@@ -41,10 +41,14 @@ impl User {
         assert!(self.page.contains(text), "no {text} in {}", self.page);
     }
 
+    fn first_value(&self, name: &str) -> String {
+        let (_, rest) = self.page.split_once(&format!("name=\"{name}\" value=\"")).expect(name);
+        rest.chars().take_while(|it| *it != '"').collect()
+    }
+
     fn book_first_pair(&mut self, search: &str) {
         self.assert_shows("Agendar estos horarios");
-        let (_, rest) = self.page.split_once("name=\"pair\" value=\"").expect("a pair");
-        let (pair, _) = rest.split_once('"').expect("a quoted value");
+        let pair = self.first_value("pair");
         self.submit("study", &format!("{search}&do=book&pair={pair}&examination=Abdomen"));
         self.assert_shows("Orden del estudio");
     }
@@ -64,6 +68,12 @@ async fn study_and_waiting_list_ask_for_the_consent_that_they_need() {
 
     user.submit("find", "pick=register&full_name=Ana+Ejemplo&birth_date=1960-01-02&consent=2");
     user.assert_shows("Agendar cita");
+
+    let again = "full_name=Ana+Ejemplo&birth_date=1960-01-02&phone=2220000141&consent=2";
+    user.submit("find", &format!("pick=register&{again}"));
+    user.submit("find", &format!("pick={}&{again}", user.first_value("pick")));
+    user.assert_shows("222 000 0141");
+
     let case = user.url.replace("patient?", "");
     let search = format!("{case}&kind=53&visit=2");
     user.open(&format!("study-search?{search}"));

@@ -61,6 +61,9 @@ impl PatientPicker {
                 None if context.is_post() && !query.is_empty() => {
                     Box::pin(Self::search(context, query)).await
                 }
+                Some(person) if !step.is_empty() && context.fields.has("full_name") => {
+                    Box::pin(Self::with_duplicate(context, person)).await
+                }
                 person => Self::with_person(context, person.or_else(case)).await,
             },
         }
@@ -120,6 +123,16 @@ impl PatientPicker {
             }
         }
         Ok(Self::registering(form))
+    }
+
+    /// Selects the patient whom a registration would have duplicated.
+    async fn with_duplicate(
+        context: &RequestContext<'_>,
+        person: Bytes,
+    ) -> Result<Self, PageError> {
+        let is_complete = registration::add_missing_details(context, &person).await?;
+        let picker = Self::with_person(context, Some(person)).await?;
+        Ok(Self { kept_details: !is_complete, ..picker })
     }
 
     /// Selects an identified person, even one whose details the user may not read.

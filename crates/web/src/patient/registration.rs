@@ -10,6 +10,7 @@ use crate::request::fields::{Fields, with};
 use crate::ui::{self, Button, Choices, Notice};
 use i18n::t;
 use maud::{Markup, html};
+use prost::bytes::Bytes;
 use wire::v1::{self, Channel, ErrorReason};
 
 const FIELDS: [&str; 5] = ["curp", "full_name", "phone", "birth_date", "consent"];
@@ -48,6 +49,40 @@ pub async fn submit(
             allow_duplicate
         })
     )
+}
+
+/// Gives a known patient the form's phone and date of birth, where they have none. Returns whether
+/// their record now has all that was typed. A CURP is never added here, as it may merge records.
+pub async fn add_missing_details(
+    context: &RequestContext<'_>,
+    person: &Bytes,
+) -> Result<bool, PageError> {
+    let patient = context.fetch_patient(person).await?;
+    let Some(stored) = patient.and_then(|it| it.details) else { return Ok(false) };
+
+    let digits = |text: &str| text.replace(|it: char| !it.is_ascii_digit(), "");
+    let mut is_complete = !context.fields.has("curp");
+    let mut missing = Fields::default();
+    for (name, value) in [("phone", &stored.phone), ("birth_date", &stored.birth_date)] {
+        let typed = context.fields.text(name);
+        if value.is_empty() {
+            missing = missing.with(name, typed);
+        } else {
+            is_complete &= digits(value).ends_with(digits(typed).as_str());
+        }
+    }
+
+    let details = details_form::from_fields(&missing).map_err(|it| context.input_error(it))?;
+    if details == v1::PersonDetails::default() {
+        return Ok(is_complete);
+    }
+
+    let person = person.clone();
+    let details = Some(details);
+    match rpc_write!(context, Details.update_patient(UpdatePatientRequest { person, details })) {
+        Err(error) if error.is_retryable() => Err(error),
+        saved => Ok(is_complete && saved.is_ok()),
+    }
 }
 
 /// Asks how the patient consents. The field `consent` is a [`Channel`].
