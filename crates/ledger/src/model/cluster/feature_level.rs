@@ -257,8 +257,8 @@ features! {
     /// An arrival at a bed can be recorded afterwards, with its time.
     ArrivalTimes = 11,
     /// Walk-ins, visits without messages, promised times and overbooked moves. A visit records its
-    /// arrival time, and an earlier overbooking of its slot does not prevent a correction. A closure
-    /// also closes the slots of patients who have arrived.
+    /// arrival time, and an earlier overbooking of its slot does not prevent a correction. A
+    /// closure also closes the slots of patients who have arrived.
     Reception = 11,
     /// An identification can be undone, and so can a death through the referral that it closed. An
     /// identified casualty's bed does not replace another sender's.
