@@ -171,6 +171,8 @@ fn no_field_is_named_after_personal_data() {
         "cupo.v1.PersonReference.curp",
         "cupo.v1.ChangeCredentialRequest.birth_year",
         "cupo.v1.AppointmentRow.curp",
+        "cupo.v1.RegisterPatientRequest.curp",
+        "cupo.v1.UpdatePatientRequest.curp",
         "cupo.v1.Facility.telephone",
         "cupo.v1.EditFacilityRequest.telephone",
         "cupo.v1.FacilityRecord.telephone",
@@ -181,7 +183,8 @@ fn no_field_is_named_after_personal_data() {
         "cupo.v1.PersonDetails.phone_verified",
         "cupo.v1.PersonDetails.email",
         "cupo.v1.NoteContent.diagnosis",
-        // A flag.
+        // Flags.
+        "cupo.v1.PatientMatch.has_curp",
         "cupo.v1.AcknowledgeReferralRequest.by_telephone",
         // The following fields hold a service's telephone number, not a patient's.
         "cupo.v1.PublishScheduleRequest.telephone",
