@@ -85,7 +85,7 @@ export const jobTasks = {
     await ward.page.selectOption("[name=job]", { label: "Laboratorio" });
     await ward.activate("Guardar el puesto");
     assert.match(ward.page.url(), /\/ward\/studies$/);
-    assert.deepEqual(await tabs(ward), ["Estudios", "Agenda", "Documentos", "Menú"]);
+    assert.deepEqual(await tabs(ward), ["Estudios", "Agenda", "Documentos", "Pacientes", "Menú"]);
   },
 
   async "a manager imports wards, and an operator confirms them"({ demo, visit, operator }) {
