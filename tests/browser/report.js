@@ -48,7 +48,7 @@ export async function compareHospitals({ visit }) {
   const longestFirst = await days();
   await user.activate("Tiempo hasta la cita");
   assert.ok(longestFirst[0] > (await days())[0]);
-  assert.deepEqual(await days(), longestFirst.toReversed());
+  assert.deepEqual(await days(), [...longestFirst].reverse());
 
   const [headings, first] = (await user.download("Exportar a CSV")).split("\n");
   assert.match(headings, /Días hasta la cita \(mediana\),Siguen esperando/);
