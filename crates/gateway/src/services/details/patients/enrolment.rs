@@ -240,7 +240,7 @@ fn has_basis(
     view.basis_for_hold(&requester, &target).is_ok()
 }
 
-/// Rejects a copy for an unidentified patient, because it would pass to whoever they are taken for.
+/// Rejects a copy for an unidentified patient, because it would pass to the person they match.
 pub(super) fn check_identified(view: &View, person: PersonId) -> Result<(), Rejection> {
     match view.person(person) {
         Ok((_, record)) if record.status == PersonStatus::Unidentified => {
