@@ -4,6 +4,7 @@ use super::hospital::{CLUES, FACILITY, Hospital, bed_status, http_get, patient};
 use crate::support::program::{isolated_command, root, run};
 use crate::support::wait::wait_until;
 use serde_json::Value;
+use std::time::Duration;
 use wire::v1::CommitmentStatus::{self, Arrived, Booked, Fulfilled};
 
 /// Starts a hospital whose first ward has three free beds, and returns that ward's name.
@@ -24,6 +25,29 @@ async fn expect(hospital: &Hospital, id: u64, expected: (CommitmentStatus, u32, 
         (hospital.booking(id).await.status(), occupied, ward.available) == expected
     })
     .await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "suite: stress"]
+async fn cut_link_shows_within_a_minute() {
+    let (hospital, ward) = with_three_free_beds().await;
+    let is_offline = async || {
+        let facility = hospital.cli(&format!("facility show {CLUES} -o json")).await.json();
+        !facility["offline_since_time"].is_null()
+    };
+
+    tokio::time::sleep(Duration::from_secs(60)).await;
+    assert!(!is_offline().await, "an idle agent stays online");
+
+    hospital.link.send_replace(false);
+    tokio::time::sleep(Duration::from_secs(60)).await;
+    assert!(is_offline().await);
+    let id = hospital.book(&ward, &[]).await;
+    assert!(hospital.booking(id).await.unreceived);
+
+    hospital.link.send_replace(true);
+    wait_until("the hospital is online", async || !is_offline().await).await;
+    assert!(!hospital.booking(id).await.unreceived);
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]

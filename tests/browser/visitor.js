@@ -184,7 +184,11 @@ export async function createVisitor(browser, address, options = {}) {
     },
     /** Returns the `id` in the URL. */
     id: () => new URL(page.url()).searchParams.get("id") ?? assert.fail(page.url()),
-    close: () => context.close(),
+    /** Leaves each page first, as a person does: a ward's page that vanishes is an outage. */
+    async close() {
+      await Promise.allSettled(context.pages().map((open) => open.goto("about:blank")));
+      await context.close();
+    },
   };
   return self;
 }

@@ -1,10 +1,11 @@
 //! Starts the background tasks of a node's gateway.
 
 use crate::limits::READINESS_INTERVAL;
-use crate::read_audit;
 use crate::services::{CareHandler, HealthHandler, Messages};
 use crate::state::GatewayState;
-use replica::Instant;
+use crate::{presence, read_audit};
+use ledger::Operation;
+use replica::{Instant, Role};
 use std::sync::Arc;
 use tokio::task::JoinSet;
 use workers::restart_on_panic;
@@ -13,6 +14,7 @@ use workers::restart_on_panic;
 pub(crate) fn start(gateway: &Arc<GatewayState>) -> JoinSet<()> {
     let mut tasks = JoinSet::new();
     tasks.spawn(run_supervised(gateway, read_audit::TASK_NAME, flush_read_audit));
+    tasks.spawn(run_supervised(gateway, presence::TASK_NAME, commit_presence));
     tasks.spawn(run_supervised(gateway, HealthHandler::TASK_NAME, HealthHandler::run_checks));
     tasks.spawn(run_supervised(gateway, Messages::TASK_NAME, Messages::run_worker));
     tasks.spawn(run_supervised(gateway, CareHandler::TASK_NAME, CareHandler::maintain_store));
@@ -43,6 +45,26 @@ where
 {
     let gateway = Arc::clone(gateway);
     restart_on_panic(gateway.replica.failures().clone(), name, move || task(Arc::clone(&gateway)))
+}
+
+/// Commits the facilities' presence reports. The leader also advances the ledger's time when a
+/// facility goes silent in an idle cluster.
+async fn commit_presence(gateway: Arc<GatewayState>) {
+    loop {
+        tokio::time::sleep(presence::COMMIT_INTERVAL).await;
+        let mut operations = gateway.presence.take();
+        if !gateway.accepts_requests() {
+            continue;
+        }
+
+        if operations.is_empty()
+            && gateway.replica.status().role == Role::Leader
+            && presence::is_view_outdated(&gateway.replica.view(), gateway.clock.now())
+        {
+            operations.push(Operation::Tick);
+        }
+        gateway.propose_for_worker(presence::TASK_NAME, operations).await;
+    }
 }
 
 /// Writes the queued audit records of reads to the journal whenever the cluster has a quorum.

@@ -3,9 +3,10 @@
 //! subscribers, and runs only while there are any.
 
 use crate::limits::{BED_ALERT_INTERVAL, READINESS_INTERVAL};
+use crate::live::live_commitments;
 use crate::state::GatewayState;
 use futures::stream::{self, BoxStream, StreamExt};
-use ledger::model::{AttachmentId, AttachmentParent, CommitmentId, Moment, Prehashed};
+use ledger::model::{AttachmentId, AttachmentParent, CommitmentId, FacilityId, Moment, Prehashed};
 use ledger::{CareChange, Event, EventKind, View};
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
@@ -88,6 +89,7 @@ impl ChangeNotifier {
         let mut wards = WardVersions::new();
         let mut next_alert_check = Instant::now();
         let mut alerts = BTreeSet::new();
+        let mut offline = BTreeSet::new();
         let is_open = || !*self.gateway.closing.borrow() && !self.gateway.replica.is_drained();
         while let Some(watch) = watch.as_mut()
             && is_open()
@@ -108,6 +110,7 @@ impl ChangeNotifier {
             if Instant::now() >= next_alert_check {
                 next_alert_check = Instant::now() + BED_ALERT_INTERVAL;
                 changed.extend(self.changed_alerts(&mut alerts));
+                changed.extend(self.changed_destinations(&mut offline));
             }
             let mut subscribers = self.subscribers();
             changed
@@ -143,6 +146,26 @@ impl ChangeNotifier {
             changed.extend(
                 self.subscribers().keys().filter(|name| name.ends_with("/referrals")).cloned(),
             );
+        }
+        changed
+    }
+
+    /// Returns the referrals, and their desks, whose destination has gone offline or come back, and
+    /// updates `offline`.
+    fn changed_destinations(&self, offline: &mut BTreeSet<FacilityId>) -> Vec<String> {
+        let view = self.gateway.replica.view();
+        let all = view.presences().map(|(id, _)| id);
+        let current = all.filter(|id| view.offline_since(*id).is_some()).collect();
+        let previous = std::mem::replace(offline, current);
+
+        let facilities = offline.symmetric_difference(&previous);
+        let bookings = facilities.flat_map(|facility| live_commitments(&view, *facility));
+        let mut changed = Vec::new();
+        for id in bookings.filter_map(|booking| view.commitment(booking)?.referral()) {
+            let origin = view.referral(id).and_then(|referral| referral.origin);
+            let origin = origin.map(|it| names::facility_name(&view, view.surviving_facility(it)));
+            changed.extend(origin.map(|name| format!("{name}/referrals")));
+            changed.push(names::referral_name(id));
         }
         changed
     }

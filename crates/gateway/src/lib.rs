@@ -40,6 +40,7 @@ mod message_sweeps;
 mod monitoring;
 mod node_metrics;
 mod pagination;
+mod presence;
 mod read_audit;
 mod read_journal;
 mod search;

@@ -538,8 +538,8 @@ pub(crate) const REPORT_TREND_PARTS_MAX: u16 = 31;
 /// The days for which a prescription is valid, unless its line says otherwise.
 pub(crate) const LINE_DAYS_DEFAULT: u16 = 30;
 
-/// How often open desk pages are checked for alerts about beds without a referral. The check scans
-/// all services.
+/// How often open desk pages are checked for alerts about beds without a referral, and for offline
+/// destinations. The check scans all services.
 pub(crate) const BED_ALERT_INTERVAL: Duration = Duration::from_secs(15);
 
 /// Maximum suspensions in a response about a region: about 200 kB.

@@ -125,6 +125,7 @@ impl Gateway {
             figures: crate::figure_feed::FigureFeed::default(),
             monitor: Monitor::new(),
             integrity_scan: IntegrityScan::default(),
+            presence: crate::presence::PendingPresence::default(),
             read_audit: ReadAudit::default(),
             signatures: Arc::default(),
             closing: closing.subscribe(),

@@ -53,6 +53,8 @@ pub(crate) struct GatewayState {
     pub monitor: Monitor,
     /// The integrity check of this node's data.
     pub integrity_scan: IntegrityScan,
+    /// The facilities' presence reports that await their commit.
+    pub presence: crate::presence::PendingPresence,
     /// The asynchronous audit log of reads.
     pub read_audit: ReadAudit,
     /// The cache that speeds up searches for patients.

@@ -89,6 +89,11 @@ const _: () = assert!(FREE_PLACES_COUNTED_MAX <= SLOTS_SCANNED_MAX);
 /// without a limit some distant hospital would always count as an alternative.
 pub const SATURATION_DETOUR_SECONDS_MAX: u32 = 3_600;
 
+/// The penalty for a ward whose facility is offline: its beds may be gone, and it cannot prepare
+/// for the patient. It is about the time that being turned away at the door costs, and has no
+/// source.
+pub const OFFLINE_PENALTY_SECONDS: u32 = 20 * 60;
+
 /// Maximum extra delay to reach a facility that has declared a capability, instead of one for
 /// which it is unknown. It keeps patients in their region while only other regions have data.
 pub const DECLARED_DETOUR_SECONDS_MAX: u32 = 2 * 3_600;

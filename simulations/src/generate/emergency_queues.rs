@@ -2,8 +2,8 @@
 
 use super::draft::CommandDraft;
 use ledger::Operation;
-use ledger::model::{AddedField, Feature, Place, QueueRule};
-use ledger::operations::{OfferMode, Offering, SetEmergencyRate};
+use ledger::model::{AddedField, Feature, Place, PresenceReport, PresenceSignal, QueueRule};
+use ledger::operations::{OfferMode, Offering, RecordPresence, SetEmergencyRate};
 use std::sync::Arc;
 
 impl CommandDraft<'_> {
@@ -11,6 +11,16 @@ impl CommandDraft<'_> {
         let facility = self.pick_facility();
         let rate = self.rng.one_of([0, 1, 2, 7, u8::MAX]);
         Operation::SetEmergencyRate(SetEmergencyRate { facility, rate })
+    }
+
+    pub fn record_presence(&mut self) -> Operation {
+        use PresenceSignal::{Agent, Screen, ScreenClosed};
+
+        let report = |_| PresenceReport {
+            facility: self.pick_facility(),
+            signal: self.rng.one_of([Agent, Screen, ScreenClosed]),
+        };
+        Operation::RecordPresence(RecordPresence { reports: (0..3).map(report).collect() })
     }
 
     pub fn queue_rule(&mut self) -> AddedField<QueueRule> {

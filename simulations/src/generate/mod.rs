@@ -179,6 +179,7 @@ const WEIGHTED_GENERATORS: &[(u32, GenerateFn)] = &[
     (20, |draft| draft.set_intake()),
     (12, |draft| draft.diversion()),
     (8, |draft| draft.set_emergency_rate()),
+    (4, |draft| draft.record_presence()),
     (40, |draft| draft.request_referral()),
     (24, |draft| draft.triage_referral()),
     (50, |draft| draft.make_offers()),

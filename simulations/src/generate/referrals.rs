@@ -537,6 +537,7 @@ pub(super) fn routing_decision(rows: usize) -> Decision {
         metres: 1_000,
         travel_seconds: 600,
         travel_measured: AddedField(None),
+        offline_seconds: AddedField(None),
         wait_seconds: 0,
         load_permille: 500,
         report_age_seconds: 60,

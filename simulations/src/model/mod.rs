@@ -100,6 +100,8 @@ pub struct Model {
     pub codes: BTreeMap<PersonId, ledger::model::OneTimeCode>,
     /// The retained sign-in codes, by number.
     pub sign_in_codes: BTreeMap<u64, ledger::model::SignInCode>,
+    /// The latest signals of each facility that has sent one.
+    pub presence: BTreeMap<FacilityId, ledger::model::Presence>,
     /// The phone numbers that have opted out of messages.
     pub opt_outs: BTreeSet<ledger::model::Encrypted>,
     /// The patients' recent replies, by subject and ID.
@@ -265,7 +267,7 @@ impl Model {
             PutInstitution put_institution, PutFacility put_facility, CloseFacility close_facility,
             MergeFacility merge_facility, CloseService close_service,
             ReopenFacility reopen_facility, ReopenService reopen_service,
-            EditFacility edit_facility, SetBeds set_beds,
+            EditFacility edit_facility, SetBeds set_beds, RecordPresence record_presence,
             AddService add_service, PutDisplayName put_display_name, ReviewFinding review_finding,
             InviteAccount invite_account, ReinviteAccount reinvite_account,
             RevokeAccount revoke_account, AcceptInvitation accept_account_invitation,
@@ -393,7 +395,7 @@ fn required_level(operation: &Operation) -> u16 {
         Operation::SetIntake(it) if it.expected.0.is_some() => 11,
         Operation::EditFacility(_) | Operation::SetBeds(_) => 11,
         Operation::BookStudy(it) if it.order.0.is_some() => 11,
-        Operation::SetPreparation(_) => 11,
+        Operation::SetPreparation(_) | Operation::RecordPresence(_) => 11,
         Operation::JoinWaiting(it) if it.hours.0.is_some() => 11,
         Operation::PutInstitution(it) if it.expected.0.is_some() => 11,
         Operation::Hold(it) if it.agreed.0.is_some() || it.visit.0.is_some() => 11,

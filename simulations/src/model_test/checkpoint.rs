@@ -19,6 +19,9 @@ pub fn restored_ledger(ledger: &Ledger) -> Result<Ledger, RestoreError> {
     for (id, facility) in ledger.facilities_from(FacilityId(0)) {
         restorer.load_facility(id, facility.clone())?;
     }
+    for (id, presence) in ledger.presences() {
+        restorer.load_presence(id, *presence)?;
+    }
     for (id, service) in ledger.services_from(ServiceId(0)) {
         restorer.load_service(id, service.clone())?;
     }

@@ -185,6 +185,7 @@ const OUTCOMES_BY_OPERATION: &[(&str, &[&str])] = &[
     ("QueueMessage", &["Empty UnknownCommitment UpgradeUnfinished"]),
     ("RecordDelivery", &["Empty UnknownCommitment UpgradeUnfinished"]),
     ("RecordReceipt", &["Empty UnknownCommitment UpgradeUnfinished"]),
+    ("RecordPresence", &["Empty UpgradeUnfinished"]),
     ("PutOptOut", &["Empty UpgradeUnfinished"]),
     ("RecordCall", &["Empty RoleMissing AlreadyEnded WrongKind UpgradeUnfinished"]),
     ("AnswerLink", &["Empty UnknownCommitment NotYours UpgradeUnfinished"]),

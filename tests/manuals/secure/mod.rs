@@ -32,6 +32,7 @@ pages! {
     install_guide_works: "install.md";
     keys_guide_works: "keys.md";
     logs_guide_works: "logs.md";
+    lost_link_runbook_works: "runbook/lost-link.md";
     maintenance_guide_works: "maintenance.md";
     monitoring_guide_works: "monitoring.md";
     settings_guide_works: "settings.md";

@@ -8,6 +8,7 @@ mod appointments;
 mod beds;
 mod mirror;
 mod notices;
+mod presence;
 mod review;
 mod slots;
 mod stream;
@@ -97,6 +98,7 @@ async fn connect_and_sync(
         Err(error) = link.read_missed_blocks() => Err(error),
         ended = link.sync_beds(stream) => ended,
         ended = link.sync_appointments() => ended,
+        never = link.report_presence() => match never {},
     }
 }
 

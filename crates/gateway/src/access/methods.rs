@@ -190,6 +190,7 @@ pub(super) const ACCESS_TABLE: &[(&str, &[Row])] = &[
         (PUBLIC, &["GetCapacity", "ListCapacities", "ListSlots"]),
         (AUTHENTICATED, &["WatchCapacity"]),
         (FACILITY_REPORTS.needing(BEDS), &["StreamCapacity", "ReportCapacity"]),
+        (FACILITY_REPORTS, &["ReportPresence"]),
         (FACILITY_REPORTS.needing(ADMINISTRATION), &["PublishAgenda", "WithdrawAgenda"]),
         (FACILITY_REPORTS.needing(CLOSURES), &["BlockSlots"]),
         (FACILITY_REPORTS.needing(ADMINISTRATION), &["PublishSchedule", "RecomputeSchedule"]),

@@ -38,7 +38,7 @@ macro_rules! unowned_operation {
         | Operation::PutPolicy(_) | Operation::RaiseLevel(_) | Operation::RecordExport(_)
         | Operation::RecordRead(_) | Operation::OfferPlace(_) | Operation::CloseConsentDispute(_)
         | Operation::RewrapDetail(_) | Operation::ReviewFinding(_) | Operation::PutMedicines(_)
-        | Operation::RecordResultNotice(_)
+        | Operation::RecordResultNotice(_) | Operation::RecordPresence(_)
         | Operation::RecordLineNotice(_) | Operation::RewrapAttachment(_) | Operation::Tick
     };
 }

@@ -316,6 +316,7 @@ fn basic_candidate(view: &View, matched: &Candidate) -> v1::Candidate {
         free: matched.free_places,
         saturated: matched.caveats.saturated,
         capability_unknown: matched.caveats.capability_unknown,
+        offline: view.offline_since(matched.facility).is_some(),
         start_time: start.and_then(time::timestamp),
         cost: Some(v1::Cost { total_seconds: matched.cost.total(), ..v1::Cost::default() }),
         basis: matched.basis.map_or(0, |basis| basis as i32),
@@ -330,6 +331,7 @@ fn detailed_candidate(view: &View, matched: &Candidate, now: Moment) -> v1::Cand
         free: matched.free_places,
         saturated: matched.caveats.saturated,
         capability_unknown: matched.caveats.capability_unknown,
+        offline: view.offline_since(matched.facility).is_some(),
         heard_time: matched.last_report.and_then(time::timestamp),
         freshness: ward.map_or(0, |ward| capacity::freshness(ward, now).into()),
         cost: Some(cost_message(&matched.cost)),
@@ -396,6 +398,7 @@ pub(crate) fn cost_message(cost: &Cost) -> v1::Cost {
         divergence_seconds: cost.bed_discrepancies,
         crossing_seconds: cost.crossing,
         newcomer_seconds: cost.new_to_facility,
+        offline_seconds: cost.offline,
     }
 }
 

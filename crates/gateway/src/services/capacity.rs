@@ -4,6 +4,7 @@
 use super::booking::stranded;
 use super::catalogue::{encode_page_token, read_institution};
 use super::{counts, schedules};
+use crate::access::Resource;
 use crate::admission::CallContext;
 use crate::errors::ApiError;
 use crate::limits::{PAGE_BYTES_MAX, PAGE_SIZE_MAX, SCANNED_PER_PAGE_MAX};
@@ -13,7 +14,9 @@ use crate::streams::facility::{self, FacilityStream};
 use crate::streams::watch::{self, CapacityWatch};
 use crate::{pagination, streams};
 use calendar::Hours;
-use ledger::model::{Agenda, AgendaId, Booker, Moment, Place, ServiceId, SlotId};
+use ledger::model::{
+    Agenda, AgendaId, Booker, Feature, Moment, Place, PresenceSignal, ServiceId, SlotId,
+};
 use ledger::operations::{PublishAgenda, WithdrawAgenda};
 use ledger::{Done, Operation, Rejection, View};
 use router::TimePreference;
@@ -21,7 +24,7 @@ use std::sync::Arc;
 use tonic::{Request, Response, Status, Streaming};
 use v1::capacity_service_server::CapacityService;
 use wire::convert::{agenda, capacity, place};
-use wire::{InputError, names, time, v1};
+use wire::{FieldError, InputError, Problem, names, time, v1};
 
 /// The capacity service.
 pub(crate) struct CapacityHandler(pub Arc<GatewayState>);
@@ -32,6 +35,7 @@ impl CapacityService for CapacityHandler {
 
     unary! {
         report_capacity(&ReportCapacityRequest) -> ReportCapacityResponse = counts::report;
+        report_presence(&ReportPresenceRequest) -> ReportPresenceResponse = report_presence;
         list_capacities(ListCapacitiesRequest) -> ListCapacitiesResponse = list_capacities;
         publish_schedule(&PublishScheduleRequest) -> ScheduleResponse = schedules::publish;
         except_schedule(&ExceptScheduleRequest) -> ScheduleResponse = schedules::change_exception;
@@ -70,6 +74,31 @@ impl CapacityService for CapacityHandler {
         let (call, input) = self.0.begin(request)?;
         call.respond(watch::open_capacity(&self.0, &call, &input).await)
     }
+}
+
+async fn report_presence(
+    gateway: &GatewayState,
+    call: &CallContext,
+    input: &v1::ReportPresenceRequest,
+) -> Result<v1::ReportPresenceResponse, ApiError> {
+    let signal = match input.signal() {
+        v1::PresenceSignal::Agent => PresenceSignal::Agent,
+        v1::PresenceSignal::Screen => PresenceSignal::Screen,
+        v1::PresenceSignal::ScreenClosed => PresenceSignal::ScreenClosed,
+        v1::PresenceSignal::Unspecified => {
+            let problem = Problem::UndefinedEnumValue { actual: input.signal };
+            return Err(FieldError::new("signal", problem).into());
+        }
+    };
+
+    gateway.replica.with_latest_view(|view| {
+        let facility = names::facility(view, "name", &input.name)?;
+        gateway.check_access(call, view, &Resource::Facility(facility))?;
+        if view.level().supports(Feature::FacilityPresence) {
+            gateway.presence.add(facility, signal);
+        }
+        Ok(v1::ReportPresenceResponse {})
+    })
 }
 
 async fn get_capacity(

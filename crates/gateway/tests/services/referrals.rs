@@ -149,6 +149,7 @@ async fn propose_offer(
         metres: 1_200,
         travel_seconds: 195,
         travel_measured: AddedField(None),
+        offline_seconds: AddedField(None),
         wait_seconds: 0,
         load_permille: 250,
         report_age_seconds: 4,

@@ -32,5 +32,7 @@ document-accepted = Accepted by
 document-legal-basis = Legal basis
 # Column of the blank transfer log, marked once the transfer is entered in cupo.
 document-entered = Entered as booking
+document-capabilities = Capabilities
+document-capabilities-unknown = not declared
 document-all-hospitals = All hospitals, with or without free beds
 document-patient-identifier = CURP, file or wristband

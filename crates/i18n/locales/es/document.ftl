@@ -24,5 +24,7 @@ document-clues-ward = A (CLUES y servicio)
 document-accepted = Aceptó
 document-legal-basis = Fundamento
 document-entered = Folio al capturarlo
+document-capabilities = Capacidades
+document-capabilities-unknown = sin declarar
 document-all-hospitals = Todos los hospitales, con o sin camas libres
 document-patient-identifier = CURP, expediente o pulsera

@@ -7,11 +7,13 @@ mod exchange;
 mod incidents;
 mod national;
 mod notes;
+mod presence;
 mod sign_in;
 mod staff;
 
 pub use beds::*;
 pub use notes::*;
+pub use presence::*;
 pub use {care::*, diversion::*, exchange::*, incidents::*, national::*, sign_in::*, staff::*};
 
 /// Maximum bytes of a name. The longest name in the published catalogue has 164.

@@ -22,6 +22,7 @@ pub use beds::acknowledge::Acknowledge;
 pub use beds::confirm_capacity::ConfirmCapacity;
 pub use beds::count_beds::CountBeds;
 pub use beds::heartbeat::Heartbeat;
+pub use beds::record_presence::RecordPresence;
 pub use beds::report::Report;
 pub use beds::set_beds::SetBeds;
 pub use bookings::arrive::Arrive;

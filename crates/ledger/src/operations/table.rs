@@ -48,6 +48,8 @@ macro_rules! each_operation {
     20 Report: ANY, Base;
     /// Confirm that a facility's last reports are still accurate.
     21 Heartbeat: ANY, Base;
+    /// Record that facilities' agents and screens can reach the cluster.
+    740 RecordPresence: ANY, FacilityPresence;
     /// Acknowledge that an ended commitment's bed is free again.
     22 Acknowledge: ANY, Base;
     /// Record a manual bed count.

@@ -10,6 +10,7 @@ mod messages;
 mod notes;
 pub(crate) mod people;
 pub(crate) mod places;
+mod presence;
 mod reads;
 pub(crate) mod referrals;
 pub(crate) mod staff;

@@ -51,7 +51,7 @@ use crate::events::{Event, EventKind};
 use crate::model::{
     AddedField, Agenda, AgendaId, Author, CallerContext, Clues, Commitment, CommitmentId, Envelope,
     Facility, FacilityId, FeatureLevel, Institution, InstitutionCode, Moment, PersonId,
-    PolicyVersion, Restoration, Revision, Service, ServiceId,
+    PolicyVersion, Presence, Restoration, Revision, Service, ServiceId,
 };
 use alloc::sync::Arc;
 use alloc::vec::Vec;
@@ -76,6 +76,8 @@ pub(crate) struct State {
     pub display_names: display_names::DisplayNames,
     pub accounts: accounts::Accounts,
     pub facilities: PersistentArray<Facility>,
+    /// Presence by facility ID. It changes too often to be part of a facility's record.
+    pub presence: PersistentArray<Presence, 64>,
     pub services: PersistentArray<Service, 1>,
     pub agendas: PersistentArray<Agenda, 1>,
     pub next_agenda: u32,
@@ -179,6 +181,7 @@ impl State {
             self.referrals.records.digest(),
         ])
         .plus_if_nonempty(self.display_names.digest())
+        .plus_if_nonempty(self.presence.digest())
         .plus_if_nonempty(self.codes.digest())
         .plus_if_nonempty(self.sign_in_codes.digest())
         .plus_if_nonempty(self.revocations.digest())
@@ -205,6 +208,7 @@ impl State {
             self.referrals.records.recomputed_digest(),
         ])
         .plus_if_nonempty(self.display_names.recomputed_digest())
+        .plus_if_nonempty(self.presence.recomputed_digest())
         .plus_if_nonempty(self.codes.recomputed_digest())
         .plus_if_nonempty(self.sign_in_codes.recomputed_digest())
         .plus_if_nonempty(self.revocations.recomputed_digest())

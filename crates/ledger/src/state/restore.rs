@@ -8,7 +8,7 @@ use crate::model::{
     CommitmentId, Consent, ConsentId, ConsentRequest, ConsentRequestId, Day, Envelope, Facility,
     FacilityId, Institution, InstitutionCode, JudicialOrder, Justification, JustificationId,
     Moment, Occupancy, OrderId, Person, PersonDetails, PersonId, Place, Policy, PolicyVersion,
-    Referral, ReferralId, Service, ServiceId, Status,
+    Presence, Referral, ReferralId, Service, ServiceId, Status,
 };
 use alloc::collections::{BTreeMap, BTreeSet};
 use alloc::sync::Arc;
@@ -133,6 +133,21 @@ impl Restorer {
             self.state.deadlines.insert((due, Timer::Suspension(id)));
         }
         self.state.facilities.insert(number, facility);
+        Ok(())
+    }
+
+    /// Loads a facility's presence.
+    ///
+    /// # Errors
+    /// Fails on a duplicate ID.
+    pub fn load_presence(
+        &mut self,
+        id: FacilityId,
+        presence: Presence,
+    ) -> Result<(), RestoreError> {
+        let number = u64::from(id.0);
+        ensure_valid("presence", number, self.state.presence.get(number).is_none())?;
+        self.state.presence.insert(number, presence);
         Ok(())
     }
 

@@ -2190,6 +2190,8 @@ pub struct Commitment {
     pub off_grid: bool,
     #[prost(uint32, tag = "76")]
     pub import_number: u32,
+    #[prost(bool, tag = "77")]
+    pub unreceived: bool,
 }
 #[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
 pub struct Grant {
@@ -2748,6 +2750,8 @@ pub struct Facility {
     pub suspensions: ::prost::alloc::vec::Vec<Suspension>,
     #[prost(string, repeated, tag = "25")]
     pub edited_fields: ::prost::alloc::vec::Vec<::prost::alloc::string::String>,
+    #[prost(message, optional, tag = "26")]
+    pub offline_since_time: ::core::option::Option<::prost_types::Timestamp>,
 }
 #[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
 pub struct EnvelopeKey {
@@ -10483,6 +10487,8 @@ pub struct Candidate {
     pub saturated: bool,
     #[prost(bool, tag = "46")]
     pub capability_unknown: bool,
+    #[prost(bool, tag = "47")]
+    pub offline: bool,
     #[prost(bool, tag = "35")]
     pub travel_measured: bool,
     #[prost(message, optional, tag = "50")]
@@ -10510,6 +10516,8 @@ pub struct Cost {
     pub crossing_seconds: u32,
     #[prost(uint32, tag = "9")]
     pub newcomer_seconds: u32,
+    #[prost(uint32, tag = "10")]
+    pub offline_seconds: u32,
 }
 #[derive(Clone, PartialEq, ::prost::Message)]
 pub struct Remedies {
@@ -10865,6 +10873,8 @@ pub struct DecisionRow {
     pub way_seconds: u32,
     #[prost(bool, tag = "20")]
     pub travel_measured: bool,
+    #[prost(uint32, tag = "25")]
+    pub offline_seconds: u32,
     #[prost(uint32, tag = "5")]
     pub wait_seconds: u32,
     #[prost(uint32, tag = "6")]
@@ -19158,6 +19168,15 @@ pub struct StreamCapacityRequest {
     #[prost(message, optional, tag = "14")]
     pub author: ::core::option::Option<Author>,
 }
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct ReportPresenceRequest {
+    #[prost(string, tag = "1")]
+    pub name: ::prost::alloc::string::String,
+    #[prost(enumeration = "PresenceSignal", tag = "2")]
+    pub signal: i32,
+}
+#[derive(Clone, Copy, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct ReportPresenceResponse {}
 #[derive(Clone, PartialEq, ::prost::Message)]
 pub struct CapacityItem {
     #[prost(uint64, tag = "1")]
@@ -19469,6 +19488,38 @@ pub struct CurrentCapacities {
     #[prost(bool, tag = "3")]
     pub complete: bool,
 }
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, PartialOrd, Ord, ::prost::Enumeration)]
+#[repr(i32)]
+pub enum PresenceSignal {
+    Unspecified = 0,
+    Agent = 1,
+    Screen = 2,
+    ScreenClosed = 3,
+}
+impl PresenceSignal {
+    /// String value of the enum field names used in the ProtoBuf definition.
+    ///
+    /// The values are not transformed in any way and thus are considered stable
+    /// (if the ProtoBuf definition does not change) and safe for programmatic use.
+    pub fn as_str_name(&self) -> &'static str {
+        match self {
+            Self::Unspecified => "PRESENCE_SIGNAL_UNSPECIFIED",
+            Self::Agent => "PRESENCE_SIGNAL_AGENT",
+            Self::Screen => "PRESENCE_SIGNAL_SCREEN",
+            Self::ScreenClosed => "PRESENCE_SIGNAL_SCREEN_CLOSED",
+        }
+    }
+    /// Creates an enum from field names used in the ProtoBuf definition.
+    pub fn from_str_name(value: &str) -> ::core::option::Option<Self> {
+        match value {
+            "PRESENCE_SIGNAL_UNSPECIFIED" => Some(Self::Unspecified),
+            "PRESENCE_SIGNAL_AGENT" => Some(Self::Agent),
+            "PRESENCE_SIGNAL_SCREEN" => Some(Self::Screen),
+            "PRESENCE_SIGNAL_SCREEN_CLOSED" => Some(Self::ScreenClosed),
+            _ => None,
+        }
+    }
+}
 /// Generated client implementations.
 pub mod capacity_service_client {
     #![allow(
@@ -19608,6 +19659,30 @@ pub mod capacity_service_client {
             let mut req = request.into_request();
             req.extensions_mut()
                 .insert(GrpcMethod::new("cupo.v1.CapacityService", "ReportCapacity"));
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
+        }
+        pub async fn report_presence(
+            &mut self,
+            request: impl tonic::IntoRequest<super::ReportPresenceRequest>,
+        ) -> std::result::Result<
+            tonic::Response<super::ReportPresenceResponse>,
+            tonic::Status,
+        > {
+            self.inner
+                .ready()
+                .await
+                .map_err(|e| {
+                    tonic::Status::unknown(
+                        format!("Service was not ready: {}", e.into()),
+                    )
+                })?;
+            let codec = crate::unary::RawCodec;
+            let path = http::uri::PathAndQuery::from_static(
+                "/cupo.v1.CapacityService/ReportPresence",
+            );
+            let mut req = request.into_request();
+            req.extensions_mut()
+                .insert(GrpcMethod::new("cupo.v1.CapacityService", "ReportPresence"));
             crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
         }
         pub async fn get_capacity(
@@ -19926,6 +20001,13 @@ pub mod capacity_service_server {
             tonic::Response<super::ReportCapacityResponse>,
             tonic::Status,
         >> + Send;
+        fn report_presence(
+            &self,
+            request: tonic::Request<super::ReportPresenceRequest>,
+        ) -> impl Future<Output = std::result::Result<
+            tonic::Response<super::ReportPresenceResponse>,
+            tonic::Status,
+        >> + Send;
         fn get_capacity(
             &self,
             request: tonic::Request<super::GetCapacityRequest>,
@@ -20167,6 +20249,52 @@ pub mod capacity_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = ReportCapacitySvc(inner);
+                        let codec = crate::unary::RawCodec;
+                        let mut grpc = tonic::server::Grpc::new(codec)
+                            .apply_compression_config(
+                                accept_compression_encodings,
+                                send_compression_encodings,
+                            )
+                            .apply_max_message_size_config(
+                                max_decoding_message_size,
+                                max_encoding_message_size,
+                            );
+                        let res = grpc.unary(crate::unary::method(method), req).await;
+                        Ok(res)
+                    };
+                    Box::pin(fut)
+                }
+                "/cupo.v1.CapacityService/ReportPresence" => {
+                    #[allow(non_camel_case_types)]
+                    struct ReportPresenceSvc<T: CapacityService>(pub Arc<T>);
+                    impl<
+                        T: CapacityService,
+                    > tonic::server::UnaryService<super::ReportPresenceRequest>
+                    for ReportPresenceSvc<T> {
+                        type Response = super::ReportPresenceResponse;
+                        type Future = BoxFuture<
+                            tonic::Response<Self::Response>,
+                            tonic::Status,
+                        >;
+                        fn call(
+                            &mut self,
+                            request: tonic::Request<super::ReportPresenceRequest>,
+                        ) -> Self::Future {
+                            let inner = Arc::clone(&self.0);
+                            let fut = async move {
+                                <T as CapacityService>::report_presence(&inner, request)
+                                    .await
+                            };
+                            Box::pin(fut)
+                        }
+                    }
+                    let accept_compression_encodings = self.accept_compression_encodings;
+                    let send_compression_encodings = self.send_compression_encodings;
+                    let max_decoding_message_size = self.max_decoding_message_size;
+                    let max_encoding_message_size = self.max_encoding_message_size;
+                    let inner = self.inner.clone();
+                    let fut = async move {
+                        let method = ReportPresenceSvc(inner);
                         let codec = crate::unary::RawCodec;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(

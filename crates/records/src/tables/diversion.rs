@@ -100,9 +100,19 @@ pub fn target(suspension: &v1::Suspension) -> Cell {
     }
 }
 
-/// Returns the more serious drawback of a search result, if it has one.
+/// Returns the most serious drawback of a search result, if it has one.
 #[must_use]
 pub const fn caveat(candidate: &v1::Candidate) -> Cell {
+    if candidate.offline && !candidate.capability_unknown {
+        Cell::Label { code: "offline", names: t!("presence-offline") }
+    } else {
+        treatment_caveat(candidate)
+    }
+}
+
+/// Returns the more serious drawback of a search result for the patient's treatment.
+#[must_use]
+pub const fn treatment_caveat(candidate: &v1::Candidate) -> Cell {
     if candidate.capability_unknown {
         Cell::Label {
             code: "capability_unknown",

@@ -31,6 +31,8 @@ sheet! {
         "envelope_key" t!("column-facility-envelope-key") =>
             Cell::text(facility.envelope_keys.first().map_or("", |newest| &newest.fingerprint));
         "address" t!("column-facility-address") => Cell::text(&facility.address);
+        "offline_since_time" t!("presence-column-offline-since") =>
+            times::time(facility.offline_since_time.as_ref(), &facility.time_zone);
     }
 }
 

@@ -26,6 +26,7 @@ sheet! {
             minutes(cost.divergence_seconds);
         "crossing_minutes" t!("column-cost-crossing-minutes") => minutes(cost.crossing_seconds);
         "newcomer_minutes" t!("column-cost-newcomer-minutes") => minutes(cost.newcomer_seconds);
+        "offline_minutes" t!("presence-column-penalty") => minutes(cost.offline_seconds);
     }
 }
 

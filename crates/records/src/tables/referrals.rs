@@ -248,6 +248,7 @@ sheet! {
         "crossing" t!("column-decision-row-crossing") => Cell::Flag(row.crossing);
         "known" t!("column-decision-row-known") => Cell::Flag(row.known);
         "travel" t!("roads-column-travel") => travel_source(row.way_seconds, row.travel_measured);
+        "offline_minutes" t!("presence-column-penalty") => minutes(row.offline_seconds);
     }
 }
 

@@ -30,6 +30,8 @@ use ledger::{Ledger, Meta, RestoreError, Restorer};
 
 /// Facilities per chunk, about 200 bytes each.
 const FACILITIES_PER_CHUNK: u64 = 1_024;
+/// Facilities' presences per chunk, about 30 bytes each.
+const PRESENCES_PER_CHUNK: u64 = 8_192;
 /// Services per checkpoint chunk. A service with a ward takes about 80 bytes. Smaller chunks would
 /// save no writes: between two checkpoints, bed reports change wards all over the country, so
 /// nearly every chunk would still have to be rewritten.
@@ -95,6 +97,10 @@ fn write_catalogue<E, F: FnMut(&str, &[u8]) -> Result<(), E>>(
     for (number, facility) in ledger.facilities_from(FacilityId(0)) {
         let region = u64::from(number.0) / FACILITIES_PER_CHUNK;
         chunker.put(region.into(), &Record::Facility { number, facility: facility.clone() })?;
+    }
+    for (number, presence) in ledger.presences() {
+        let region = u64::from(number.0) / PRESENCES_PER_CHUNK;
+        chunker.put(region.into(), &Record::FacilityPresence { number, presence: *presence })?;
     }
     for (number, service) in ledger.services_from(ServiceId(0)) {
         let region = u64::from(number.0) / SERVICES_PER_CHUNK;
@@ -228,6 +234,7 @@ const fn table_name(record: &Record) -> &'static str {
     match record {
         Record::Institution { .. } => "institutions",
         Record::Facility { .. } => "facilities",
+        Record::FacilityPresence { .. } => "presence",
         Record::Service { .. } => "services",
         Record::Agenda { .. } => "agendas",
         Record::Commitment { .. } => "commitments",
@@ -308,6 +315,7 @@ fn chunk_name_of(record: &Record) -> String {
         | Record::Envelope { number: CommitmentId(number), .. }
         | Record::Referral { number: ReferralId(number), .. } => dense(*number),
         Record::Facility { number: FacilityId(number), .. }
+        | Record::FacilityPresence { number: FacilityId(number), .. }
         | Record::Service { number: ServiceId(number), .. }
         | Record::Agenda { number: AgendaId(number), .. } => dense(u64::from(*number)),
         Record::Commitment { number: CommitmentId(number), .. } | Record::Ended { number, .. } => {
@@ -372,6 +380,9 @@ impl CheckpointRestorer {
                 restorer.load_institution(code, institution)
             }
             Record::Facility { number, facility } => restorer.load_facility(number, facility)?,
+            Record::FacilityPresence { number, presence } => {
+                restorer.load_presence(number, presence)?
+            }
             Record::Service { number, service } => restorer.load_service(number, service)?,
             Record::Agenda { number, agenda } => restorer.load_agenda(number, agenda)?,
             Record::Commitment { number, commitment } => {

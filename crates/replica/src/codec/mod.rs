@@ -27,6 +27,7 @@ mod operation;
 mod outcome;
 mod patient_messages;
 mod people;
+mod presence;
 mod read_event;
 mod record;
 mod referral;

@@ -27,6 +27,7 @@ const TABLE_FIELDS: RangeInclusive<u32> = 2..=255;
 pub(crate) enum Record {
     Institution { code: InstitutionCode, institution: Institution },
     Facility { number: FacilityId, facility: Facility },
+    FacilityPresence { number: FacilityId, presence: ledger::model::Presence },
     Service { number: ServiceId, service: Service },
     Agenda { number: AgendaId, agenda: Agenda },
     Commitment { number: CommitmentId, commitment: Commitment },
@@ -68,6 +69,7 @@ choices! {
     Record {
         2 Institution { 1 one code, 2 one institution },
         3 Facility { 1 one number, 2 one facility },
+        130 FacilityPresence { 1 one number, 2 one presence },
         4 Service { 1 one number, 2 one service },
         5 Agenda { 1 one number, 2 one agenda },
         6 Commitment { 1 one number, 2 one commitment },

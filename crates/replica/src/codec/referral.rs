@@ -59,7 +59,7 @@ messages! {
         1 one service, 2 one metres, 3 one travel_seconds, 4 one wait_seconds, 5 one load_permille,
         6 one report_age_seconds, 7 one unreliability, 8 one divergence, 9 one crossing,
         10 one patient_known,
-        11 one cost, 15 added travel_measured
+        11 one cost, 15 added travel_measured, 16 added offline_seconds
     }
     Excluded { 1 one reason, 2 one count }
     ExcludedWards { 1 many nearest }

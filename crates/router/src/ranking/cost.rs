@@ -27,6 +27,8 @@ pub struct CostInputs {
     pub crossing: bool,
     /// Whether the patient would be new to this facility, while already being known at another one.
     pub new_to_facility: bool,
+    /// The penalty for a ward whose facility is offline, in seconds; 0 if it is online.
+    pub offline_seconds: u32,
 }
 
 /// The components of a candidate's cost, in seconds.
@@ -49,17 +51,21 @@ pub struct Cost {
     pub crossing: u32,
     /// The penalty for a facility where the patient is not known yet.
     pub new_to_facility: u32,
+    /// The penalty for a facility that is offline.
+    pub offline: u32,
 }
 
 impl Cost {
     /// Computes the cost. An emergency has no penalty for institution or load (LGS art. 55): its
-    /// cost is the travel time and, if the policy ranks by queues, the wait.
+    /// cost is the travel time, the penalty for being offline and, if the policy ranks by queues,
+    /// the wait.
     #[must_use]
     pub fn compute(inputs: &CostInputs, routing: &Routing, emergency: bool) -> Self {
         let travel = inputs.travel_seconds;
+        let offline = inputs.offline_seconds;
         if emergency {
             let wait = if routing.queues.0.is_some() { inputs.wait_seconds } else { 0 };
-            return Self { travel, wait, ..Self::default() };
+            return Self { travel, wait, offline, ..Self::default() };
         }
         let permille = |number: u32, permille: u16| {
             saturating_u32(u64::from(number) * u64::from(permille) / 1_000)
@@ -75,6 +81,7 @@ impl Cost {
             bed_discrepancies: times(inputs.bed_discrepancies, routing.divergence_seconds),
             crossing: times(inputs.crossing.into(), routing.crossing_seconds),
             new_to_facility: times(inputs.new_to_facility.into(), routing.newcomer_seconds),
+            offline,
         }
     }
 
@@ -90,6 +97,7 @@ impl Cost {
             bed_discrepancies,
             crossing,
             new_to_facility,
+            offline,
         } = *self;
         let parts = [
             travel,
@@ -100,6 +108,7 @@ impl Cost {
             bed_discrepancies,
             crossing,
             new_to_facility,
+            offline,
         ];
         parts.into_iter().fold(0, u32::saturating_add)
     }
@@ -123,6 +132,7 @@ mod tests {
         bed_discrepancies: 3,
         crossing: true,
         new_to_facility: true,
+        offline_seconds: 0,
     };
 
     #[test]
@@ -137,6 +147,7 @@ mod tests {
             bed_discrepancies: 360,
             crossing: 300,
             new_to_facility: 300,
+            offline: 0,
         };
         assert_eq!(cost, expected);
         assert_eq!(cost.total(), 5_298);

@@ -2,7 +2,7 @@
 
 use crate::geo::service_index::IndexedService;
 use crate::geo::travel_time::{TravelEstimator, Trip, bed_reservation_seconds};
-use crate::limits::{NEAR_WINDOW_SECONDS, SLOTS_SCANNED_MAX};
+use crate::limits::{NEAR_WINDOW_SECONDS, OFFLINE_PENALTY_SECONDS, SLOTS_SCANNED_MAX};
 use crate::ranking::candidate::Candidate;
 use crate::ranking::cost::{Cost, CostInputs};
 use crate::ranking::diversion::Caveats;
@@ -318,6 +318,7 @@ impl<'a> Evaluator<'a> {
     ) -> CostInputs {
         let ward = service.ward.as_ref();
         let known_at = self.query.known_at_facility;
+        let is_offline = ward.is_some() && self.view.offline_since(indexed.facility).is_some();
         CostInputs {
             metres: metres.unwrap_or_default(),
             travel_seconds,
@@ -332,6 +333,7 @@ impl<'a> Evaluator<'a> {
             bed_discrepancies: ward.map_or(0, count_discrepancies),
             crossing: false,
             new_to_facility: known_at.is_some_and(|known| known != indexed.facility),
+            offline_seconds: if is_offline { OFFLINE_PENALTY_SECONDS } else { 0 },
         }
     }
 

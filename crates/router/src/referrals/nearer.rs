@@ -103,7 +103,8 @@ pub(crate) fn retain_nearer_candidates(
     let has_free_beds = offering.overcapacity.is_none();
     let usable_bed = own_bed.filter(|bed| travel_time(*bed).is_some());
     let is_improvement = |row: &&RankedCandidate| {
-        let seconds = row.travel_seconds.saturating_add(row.wait_seconds);
+        let offline = row.offline_seconds.0.unwrap_or(0);
+        let seconds = row.travel_seconds.saturating_add(row.wait_seconds).saturating_add(offline);
         match usable_bed.and_then(|bed| compare_care(index, view, referral, row, bed, now)) {
             Some(Ordering::Less) => false,
             Some(Ordering::Greater) if referral.is_casualty() && has_free_beds => true,

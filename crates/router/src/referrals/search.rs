@@ -325,12 +325,14 @@ pub(crate) fn to_ranked_candidate(view: &View, candidate: &Candidate) -> RankedC
         bed_discrepancies,
         crossing,
         new_to_facility,
+        offline_seconds,
     } = candidate.cost_inputs;
     RankedCandidate {
         service: candidate.service,
         metres,
         travel_seconds,
         travel_measured: AddedField(is_measured.then_some(true)),
+        offline_seconds: AddedField((offline_seconds > 0).then_some(offline_seconds)),
         wait_seconds,
         load_permille,
         report_age_seconds,

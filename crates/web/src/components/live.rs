@@ -12,6 +12,7 @@ use std::convert::Infallible;
 use std::sync::Arc;
 use std::time::Duration;
 use tokio::time::{sleep, timeout};
+use wire::v1::PresenceSignal;
 
 const CHANGED_EVENT: &str = "retry: 1000\ndata: changed\n\n";
 const KEEP_ALIVE_EVENT: &str = "data: alive\n\n";
@@ -27,6 +28,19 @@ pub fn resource_stream(context: &RequestContext<'_>, name: String) -> PageResult
 /// changed. It is for pages that show the whole country.
 pub fn periodic_stream(context: &RequestContext<'_>) -> PageResult {
     event_stream(context, String::new(), Duration::ZERO, CHANGED_EVENT)
+}
+
+/// Passes on a ward page's report that it is open, or was closed.
+pub async fn report_presence(context: &RequestContext<'_>) -> PageResult {
+    let name = context.caller.facility.clone();
+    let is_open: bool = context.required_field("open")?;
+    let signal = if is_open { PresenceSignal::Screen } else { PresenceSignal::ScreenClosed };
+
+    rpc!(
+        context,
+        Capacities.report_presence(ReportPresenceRequest { name, signal: signal.into() })
+    )?;
+    Ok(layout::content_response("text/plain", String::new()))
 }
 
 fn event_stream(

@@ -114,7 +114,13 @@ impl Comparison<'_> {
             t!(context, "pathway-alternative-undeclared", name)
         });
 
-        let all = lesser.into_iter().chain(late).chain(undeclared).chain(hospital.caveats.clone());
+        let offline = hospital.facility.offline_since_time.map(|since| {
+            let time = context.format_short_time(since, self.zone);
+            t!(context, "presence-offline-since", time)
+        });
+
+        let all = offline.into_iter().chain(lesser).chain(late).chain(undeclared);
+        let all = all.chain(hospital.caveats.clone());
         html! { @for text in all { (Tag::warning(text)) } }
     }
 

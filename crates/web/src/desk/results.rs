@@ -302,7 +302,7 @@ impl<'a> Results<'a> {
             caveats.push(t!(context, "web-desk-loses-bed").to_owned());
         }
         if place.saturated || (place.capability_unknown && !is_checked) {
-            caveats.push(context.cell_title(diversion::caveat(place)));
+            caveats.push(context.cell_title(diversion::treatment_caveat(place)));
         }
 
         Ok(Hospital {

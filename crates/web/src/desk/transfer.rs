@@ -119,7 +119,7 @@ fn sender_parts(context: &RequestContext<'_>, view: &ReferralView, alerts: Marku
     let exit = Button::link(t!(context, "web-desk-next-patient"), HOME).autofocus(true);
 
     PortalParts {
-        alerts,
+        alerts: html! { (alerts) (ui::optional(ward_call::offline_notice(context, view))) },
         needs_decision: item.alternative.is_some(),
         task: urgent_call.or_else(|| next_task(context, view)),
         exit: ui::optional(view.is_due().then_some(exit)),

@@ -6,7 +6,7 @@ use crate::referrals::next_step::Task;
 use crate::referrals::page::ReferralView;
 use crate::request::context::RequestContext;
 use crate::request::error::PageResult;
-use crate::ui::{self, Button, Icon, Tag};
+use crate::ui::{self, Button, Icon, Notice, Tag};
 use i18n::t;
 use maud::html;
 use output::tables::labels;
@@ -43,6 +43,20 @@ pub fn task(context: &RequestContext<'_>, view: &ReferralView) -> Option<Task> {
     let button = Button::submit(t!(context, "web-desk-telephoned")).main_if(is_urgent);
     let action = button.post("telephoned", acknowledgement::fields(item, current));
     Some(Task { title: t!("web-desk-telephone-now"), detail, action, is_urgent })
+}
+
+/// Warns that a patient's destination is offline, unless it already knows of the patient.
+pub fn offline_notice(context: &RequestContext<'_>, view: &ReferralView) -> Option<Notice> {
+    let item = &view.item;
+    let is_acknowledged = item.acknowledgement.as_ref().is_some_and(|it| it.author.is_some());
+    if !view.is_due() || is_acknowledged {
+        return None;
+    }
+
+    let facility = view.directory.get(view.receiver());
+    let time = context.format_short_time(facility.offline_since_time?, &item.time_zone);
+    let notice = Notice::warning(t!(context, "presence-destination-offline", time));
+    Some(notice.action(ui::optional(Button::call(&facility.telephone))))
 }
 
 /// Records that the desk has spoken to the ward.

@@ -113,6 +113,7 @@ routes! {
     GET "menu" => menu::page;
     POST "menu" => menu::choose_job;
     GET "live" => stream;
+    POST "presence" => live::report_presence;
     GET "status" => board::status_page;
     GET "status-live" => facility_status::stream;
     GET "suspend" => facility_status::form;

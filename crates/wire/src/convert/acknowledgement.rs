@@ -27,12 +27,13 @@ pub fn parse(
 /// Converts a referral's acknowledgement, if it needs one.
 pub(crate) fn message(view: &View, referral: &Referral) -> Option<v1::WardAcknowledgement> {
     let acknowledgement = referral.acknowledgement.0?;
-    let (ward, _) = view.service_of(view.commitment(referral.commitment?)?.place)?;
+    let (ward, service) = view.service_of(view.commitment(referral.commitment?)?.place)?;
     let receipt = acknowledgement.receipt;
     let status = match receipt {
         Some(receipt) if receipt.by_telephone => Status::Telephoned,
         Some(_) => Status::Acknowledged,
         None if acknowledgement.overdue => Status::Overdue,
+        None if view.offline_since(service.facility).is_some() => Status::Overdue,
         None => Status::Pending,
     };
     Some(v1::WardAcknowledgement {

@@ -126,6 +126,7 @@ pub fn message(
         replaces: replaced_booking(view, id, commitment)
             .map_or_else(String::new, names::booking_name),
         stranded: view.is_stranded(id),
+        unreceived: service.is_some_and(|(_, it)| view.is_unreceived(commitment, it.facility)),
         alert: view.bed_alert(id).map_or(0, |alert| alert as i32),
         study: study.map_or_else(String::new, |(id, _)| names::numbered_name(id)),
         study_needs_rebooking: study.is_some_and(|(_, flagged)| flagged),

@@ -355,6 +355,7 @@ pub fn decision_row(view: &View, row: &RankedCandidate) -> v1::DecisionRow {
         distance_metres: row.metres,
         way_seconds: row.travel_seconds,
         travel_measured: row.travel_measured.0.unwrap_or_default(),
+        offline_seconds: row.offline_seconds.0.unwrap_or(0),
         wait_seconds: row.wait_seconds,
         load_permille: row.load_permille.into(),
         heard_seconds: row.report_age_seconds,

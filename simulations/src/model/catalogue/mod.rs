@@ -4,6 +4,7 @@
 mod edits;
 pub(crate) mod facilities;
 pub(crate) mod intakes;
+mod presence;
 mod suspensions;
 
 use super::{Facility, Model, ModelMutant, Service};

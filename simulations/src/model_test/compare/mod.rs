@@ -104,6 +104,9 @@ fn compare_counters(ledger: &Ledger, model: &Model) -> Result<(), Difference> {
 }
 
 fn compare_facilities(ledger: &Ledger, model: &Model) -> Result<(), Difference> {
+    let presence = ledger.presences().map(|(id, presence)| (id, *presence)).collect();
+    expect_equal("presence", &presence, &model.presence)?;
+
     for (id, facility) in ledger.facilities_from(FacilityId(0)) {
         let Some(expected) = model.facilities.get(&id) else {
             return Err(format!("facility {id}: missing from the model"));

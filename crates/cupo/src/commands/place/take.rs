@@ -258,6 +258,9 @@ async fn print_grants(
     }
     print_conflicts(context, &response.in_the_way).await;
     print_flagged_studies(context, &commitments);
+    if commitments.iter().any(|entry| entry.unreceived) {
+        context.print_notice(t!("presence-unreceived").into());
+    }
     if commitments.iter().any(|entry| entry.modality != 0) {
         for Commitment { name, .. } in commitments.iter().filter(|entry| entry.modality == 0) {
             context.print_notice(t!("cli-warning-not", name));

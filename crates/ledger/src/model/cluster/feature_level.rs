@@ -220,6 +220,8 @@ features! {
     /// A facility's staff edit its contact details and capabilities, and set plausible numbers of
     /// beds.
     FacilityEdits = 11,
+    /// Agents and screens report their presence, and searches prefer a facility that is online.
+    FacilityPresence = 11,
     /// A visit of several slots cannot be moved in part after the patient has arrived, and
     /// changes its modality as a whole.
     WholeVisits = 11,

@@ -65,6 +65,9 @@ pub struct RankedCandidate {
     /// Set if the travel time was measured, not estimated.
     #[level(RoadTimes)]
     pub travel_measured: AddedField<bool>,
+    /// The penalty in seconds, if the facility was offline.
+    #[level(FacilityPresence)]
+    pub offline_seconds: AddedField<u32>,
 }
 
 /// The number of services that a search excluded for one particular reason.

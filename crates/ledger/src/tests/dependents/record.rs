@@ -63,7 +63,7 @@ columns!(State {
     people details calendars legal_bases institutions directory facilities => [],
     agendas next_agenda agendas_by_practitioner availability clinic_work_due called_off_beds => [],
     // These concern no patient.
-    moment revision incarnation level journal restorations catalogue_revision => [],
+    moment revision incarnation level journal restorations catalogue_revision presence => [],
     display_names accounts revocations deadlines requests opt_outs replies => [],
 });
 

@@ -238,6 +238,7 @@ pub fn decision(rows: usize) -> Decision {
         metres: 12_000,
         travel_seconds: 900,
         travel_measured: AddedField(None),
+        offline_seconds: AddedField(None),
         wait_seconds: 0,
         load_permille: 500,
         report_age_seconds: 60,

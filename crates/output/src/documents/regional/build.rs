@@ -86,6 +86,7 @@ impl Region {
             level: tables::level(facility.level).to_display_text(language),
             kilometres: self.near.zip(position).map(|(from, to)| distance_km(from, to)),
             suspensions: facility.suspensions.iter().map(describe).collect(),
+            capabilities: describe_capabilities(facility, language),
         }
     }
 
@@ -107,6 +108,22 @@ impl Region {
             is_stale: beds.freshness() != v1::Freshness::Fresh,
         }
     }
+}
+
+/// Describes what a facility can do. Without declarations, it says that this is unknown.
+fn describe_capabilities(facility: &v1::Facility, language: Language) -> Vec<String> {
+    if facility.capabilities.is_empty() {
+        return vec![t!(language, "document-capabilities-unknown").to_owned()];
+    }
+
+    let is_suspended = |code: &str| facility.suspensions.iter().any(|it| it.capability == code);
+    let usable = facility.capabilities.iter().filter(|it| !it.absent && !is_suspended(&it.code));
+    let describe = |capability: &v1::FacilityCapability| {
+        let name = diversion::capability(&capability.code).to_display_text(language);
+        let hours = diversion::hours_text(facility, &capability.code, language);
+        if hours.is_empty() { name } else { format!("{name} ({hours})") }
+    };
+    usable.map(describe).collect()
 }
 
 fn is_silent(beds: &v1::Capacity) -> bool {
@@ -198,6 +215,31 @@ mod tests {
             assert!(page.contains("951 555 0100") && page.contains("En suspensión"), "{page}");
             assert_eq!(page.contains("No hay camas disponibles."), listed == 0);
         }
+    }
+
+    #[test]
+    fn hospitals_list_their_usable_capabilities() {
+        let mut region = region();
+        let listed = |region: &Region| {
+            region.bed_list(NOW, Language::En).hospitals[0].capabilities.join("; ")
+        };
+        assert_eq!(listed(&region), "not declared");
+
+        let hours = vec![v1::CapabilityHours { weekday: 1, start_minute: 480, end_minute: 840 }];
+        let declare = |code: &str, absent| v1::FacilityCapability {
+            code: code.to_owned(),
+            absent,
+            hours: hours.clone(),
+        };
+        let facility = &mut region.facilities[0];
+        facility.capabilities =
+            vec![declare("lacking", true), declare("broken", false), declare("scanner", false)];
+        facility.suspensions =
+            vec![v1::Suspension { capability: "broken".to_owned(), ..Default::default() }];
+
+        let text = listed(&region);
+        assert!(text.starts_with("scanner (") && text.ends_with(" 08:00-14:00)"), "{text}");
+        assert!(region.bed_list(NOW, Language::En).html(Language::En).contains(&text));
     }
 
     #[test]

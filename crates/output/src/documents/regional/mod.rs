@@ -42,6 +42,8 @@ struct Hospital {
     /// The straight-line distance, if an origin was given.
     kilometres: Option<u32>,
     suspensions: Vec<String>,
+    /// The declared capabilities that are not suspended, with their hours.
+    capabilities: Vec<String>,
 }
 
 impl Hospital {
@@ -104,8 +106,14 @@ impl RegionalBedList {
             }
             h2 { (t!(language, "document-all-hospitals")) }
             table {
-                thead { tr { (hospital_headings(has_distance, language)) } }
-                tbody { @for it in &self.hospitals { tr { (hospital_cells(it, has_distance)) } } }
+                thead { tr {
+                    (hospital_headings(has_distance, language))
+                    th { (t!(language, "document-capabilities")) }
+                } }
+                tbody { @for hospital in &self.hospitals { tr {
+                    (hospital_cells(hospital, has_distance))
+                    td { (hospital.capabilities.join("; ")) }
+                } } }
             }
             h2.sheet { (t!(language, "document-patients-sent-phone")) }
             (blank_table(language))

@@ -76,6 +76,7 @@ sheet! {
         "transferred_to" t!("column-commitment-transferred-to") =>
             Cell::text(&commitment.transferred_to);
         "alert" t!("column-bed-alert") => optional_label(commitment.alert, labels::bed_alert);
+        "unreceived" t!("presence-column-unreceived") => Cell::Flag(commitment.unreceived);
     }
 }
 

@@ -75,6 +75,7 @@ fn record_digest(record: Record) -> Digest {
     match record {
         Record::Institution { code, institution } => digest!((code, institution)),
         Record::Facility { facility, .. } => digest!(facility),
+        Record::FacilityPresence { presence, .. } => digest!(presence),
         Record::Service { service, .. } => digest!(service),
         Record::Agenda { agenda, .. } => digest!(agenda),
         Record::Commitment { commitment, .. } => digest!(commitment),

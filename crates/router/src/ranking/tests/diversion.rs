@@ -7,9 +7,10 @@ use ledger::Operation;
 use ledger::model::SuspensionReason::{Equipment, Saturation};
 use ledger::model::{
     Capability, CapabilityHours, CapabilitySet, DeclaredCapability, FacilityCapabilities,
-    FeatureLevel, ServiceId, SuspensionReason, SuspensionTarget,
+    FeatureLevel, PresenceReport, PresenceSignal, ServiceId, SuspensionReason, SuspensionTarget,
+    Triage,
 };
-use ledger::operations::{PutFacility, RaiseLevel, Suspend};
+use ledger::operations::{PutFacility, RaiseLevel, RecordPresence, Suspend};
 use proptest::prelude::*;
 use std::sync::Arc;
 
@@ -83,6 +84,32 @@ fn saturation_gives_way_but_a_failure_does_not() {
     }
     world.now = world.now.plus_seconds(61);
     assert_eq!(best(&world, &bed_query()), Some(near));
+}
+
+#[test]
+fn emergency_prefers_an_online_hospital_unless_it_is_far() {
+    let mut world = upgraded_world();
+    let [near, next, distant] = [1, 5, 200].map(|kilometres| world.add_ward(kilometres, 5));
+    let mut query = bed_query();
+    query.requester.triage = Some(Triage::Red);
+
+    for (online, expected) in [
+        (&[near, next, distant][..], [near, next, distant]),
+        (&[next, distant], [next, near, distant]),
+        (&[distant], [near, next, distant]),
+        (&[near], [near, next, distant]),
+    ] {
+        let report = |ward: &ServiceId| PresenceReport {
+            facility: world.ledger.service(*ward).unwrap().facility,
+            signal: PresenceSignal::Agent,
+        };
+        let reports = online.iter().map(report).collect();
+        world.now = world.now.plus_seconds(60);
+        world.apply_ok(Operation::RecordPresence(RecordPresence { reports }));
+
+        let ranked: Vec<_> = world.rank(&query).candidates.iter().map(|it| it.service).collect();
+        assert_eq!(ranked, expected, "online: {online:?}");
+    }
 }
 
 #[test]

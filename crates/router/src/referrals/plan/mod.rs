@@ -96,7 +96,7 @@ fn routing_weights(view: &View, version: PolicyVersion) -> Option<&Routing> {
     entry.map(|(_, policy)| &policy.routing)
 }
 
-const fn cost_inputs(row: &RankedCandidate) -> CostInputs {
+fn cost_inputs(row: &RankedCandidate) -> CostInputs {
     CostInputs {
         metres: row.metres,
         travel_seconds: row.travel_seconds,
@@ -107,6 +107,7 @@ const fn cost_inputs(row: &RankedCandidate) -> CostInputs {
         bed_discrepancies: row.divergence,
         crossing: row.crossing,
         new_to_facility: !row.patient_known,
+        offline_seconds: row.offline_seconds.0.unwrap_or(0),
     }
 }
 

@@ -107,9 +107,16 @@ impl BookingView {
             _ => t!(context, "web-desk-age-mismatch"),
         };
 
+        let is_staff = matches!(context.portal, Some(Portal::Desk | Portal::Ward));
+        let is_elsewhere = is_staff && context.caller.facility != self.facility.name;
+
         html! {
             @if commitment.end_time.is_none() && ward_excludes_age(self.kind(), age_years) {
                 (Notice::error(mismatch))
+            }
+            @if commitment.unreceived && is_elsewhere {
+                (Notice::warning(t!(context, "presence-unreceived"))
+                    .action(ui::optional(ui::Button::call(&self.facility.telephone))))
             }
             @if commitment.stranded {
                 (Notice::error(t!(context, "web-booking-facility-closed-slot")))

@@ -1,0 +1,36 @@
+//! Record that facilities can reach the cluster.
+
+use crate::limits::PRESENCE_REPORTS_MAX;
+use crate::model::{Presence, PresenceReport};
+use crate::outcome::Done;
+use crate::rejection::Rejection;
+use crate::state::ApplyContext;
+use alloc::vec::Vec;
+
+/// Records the signals that one node has received. It emits no event, because every connected
+/// facility sends several a minute.
+#[derive(Clone, Debug, PartialEq, Eq, Digestible, RequiredLevel)]
+pub struct RecordPresence {
+    /// The signals, oldest first. Those of unknown facilities are ignored.
+    pub reports: Vec<PresenceReport>,
+}
+
+impl RecordPresence {
+    /// Rejections: [`Rejection::Internal`] for too many reports, which no caller can cause.
+    pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
+        if self.reports.len() > PRESENCE_REPORTS_MAX {
+            return Err(Rejection::Internal);
+        }
+
+        let now = context.moment;
+        let state = &mut *context.state;
+        for PresenceReport { facility, signal } in &self.reports {
+            let id = u64::from(facility.0);
+            let record = |presence: &mut Presence| *presence = presence.with_signal(*signal, now);
+            if state.presence.update(id, record).is_none() && state.facilities.get(id).is_some() {
+                state.presence.insert(id, Presence::default().with_signal(*signal, now));
+            }
+        }
+        Ok(Done::Empty)
+    }
+}
