@@ -340,6 +340,54 @@ tests:
         exp_samples:
           - {labels: '{alertname="CupoCertificateExpiring", instance="a"}', value: 1}
 
+  - name: a site holds the quorum for longer than a restart
+    interval: 1m
+    input_series:
+      - series: 'cupo_site_spare_voters{job="cupo", instance="a", site="cdmx"}'
+        values: 0x10 -1x30
+    promql_expr_test:
+      - {expr: *firing, eval_time: 20m, exp_samples: []}
+      - expr: *firing
+        eval_time: 21m
+        exp_samples:
+          - {labels: '{alertname="CupoSiteHoldsQuorum"}', value: 1}
+
+  - name: the documents are left in one site
+    interval: 1m
+    input_series:
+      - series: 'cupo_document_sites{job="cupo", instance="a"}'
+        values: 2x10 1x30
+    promql_expr_test:
+      - {expr: *firing, eval_time: 10m, exp_samples: []}
+      - expr: *firing
+        eval_time: 11m
+        exp_samples:
+          - {labels: '{alertname="CupoDocumentsInOneSite"}', value: 1}
+
+  - name: a hospital uses a certificate that is about to expire
+    interval: 1m
+    input_series:
+      - series: 'cupo_caller_certificates_expiring{job="cupo", instance="a"}'
+        values: 0x10 1x30
+    promql_expr_test:
+      - {expr: *firing, eval_time: 10m, exp_samples: []}
+      - expr: *firing
+        eval_time: 11m
+        exp_samples:
+          - {labels: '{alertname="CupoCallerCertificateExpiring", instance="a"}', value: 1}
+
+  - name: a setting differs for longer than a rolling restart
+    interval: 1m
+    input_series:
+      - series: 'cupo_config_variants{job="cupo", instance="a", setting="measured_ways"}'
+        values: _x11 2x30
+    promql_expr_test:
+      - {expr: *firing, eval_time: 25m, exp_samples: []}
+      - expr: *firing
+        eval_time: 26m
+        exp_samples:
+          - {labels: '{alertname="CupoSettingsDiffer"}', value: 1}
+
   - name: a reload fails
     interval: 1m
     input_series:

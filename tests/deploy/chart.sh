@@ -31,6 +31,11 @@ prints 'NetworkPolicy PodDisruptionBudget Service Service ServiceMonitor Statefu
 render >"$work/manifests"
 grep -q "image: \"cupo:$("$binary" --version | awk '{ print $2 }')\"" "$work/manifests"
 
+step 'the pods are spread over sites only on request'
+render --set siteLabel=example.mx/city >"$work/spread"
+prints 1 grep -c 'topologyKey: "example.mx/city"' "$work/spread"
+! grep -q topologySpreadConstraints "$work/manifests" || fail 'the default chart needs sites'
+
 step 'a national pod reserves all the memory that it may use'
 render --values cluster/helm/cupo/values-national.yaml >"$work/national"
 prints 2 grep -c 'memory: 256Gi' "$work/national"

@@ -33,6 +33,9 @@ resources:
 
 # "required" never puts two pods on one machine. "preferred" allows it, for a trial.
 antiAffinity: required
+# A label of the machines that names their site, such as topology.kubernetes.io/zone. If set, the
+# pods must be spread evenly over at least three sites.
+siteLabel: ""
 # Limits the pods to some machines, for example to those in the allowed jurisdictions.
 nodeSelector: {}
 tolerations: []

@@ -20,6 +20,7 @@ mod error;
 pub mod limits;
 mod objects;
 mod retention;
+mod road_table;
 #[cfg(test)]
 mod tests;
 mod upload;

@@ -104,6 +104,15 @@ object_names! {
         newest_micros,
     }
 
+    /// The name of one part of the table of road times.
+    pub(crate) RoadsName in "roads" {
+        /// The first eight bytes of the whole table's SHA-256.
+        digest,
+        /// How many parts the table has.
+        parts,
+        part,
+    }
+
     /// A position in the journal's hash chain. It also names an empty marker object, which records
     /// that the journal before this position expired or was never available. A restore then does
     /// not report that part as lost.

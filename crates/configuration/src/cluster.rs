@@ -29,6 +29,8 @@ pub struct Cluster {
     /// The countries where the data may be stored, as two-letter ISO 3166-1 codes in alphabetical
     /// order.
     pub jurisdictions: Vec<String>,
+    /// The site whose nodes lead whenever they are healthy; empty for no preference.
+    pub leader_site: String,
     /// The consensus timing.
     pub consensus: Consensus,
     /// The messages to patients.
@@ -39,8 +41,8 @@ pub struct Cluster {
     pub backup: Backup,
     /// The document store.
     pub documents: Documents,
-    /// The initial members, used for bootstrap and by clients. Not part of the fingerprint, because
-    /// the cluster tracks its own membership afterwards.
+    /// The members, each with its `node`, its `address` and optionally its `site`. The cluster
+    /// tracks its own membership after bootstrap, so they are not part of the fingerprint.
     pub members: Vec<InitialMember>,
 }
 
@@ -67,6 +69,9 @@ pub struct InitialMember {
     pub node: u64,
     /// The node's client address: a host name or IP address, and a port.
     pub address: Address,
+    /// The node's data centre or city. Either all members have one, or none has.
+    #[serde(default, skip_serializing_if = "String::is_empty")]
+    pub site: String,
 }
 
 impl Default for Cluster {
@@ -76,6 +81,7 @@ impl Default for Cluster {
             incarnation: 1,
             peer_port_offset: 100,
             jurisdictions: vec![Jurisdiction::MEXICO.to_string()],
+            leader_site: String::new(),
             consensus: Consensus::default(),
             messages: Messages::default(),
             video: Video::default(),
@@ -107,6 +113,7 @@ impl Cluster {
             peer_port_offset,
             jurisdictions,
             consensus,
+            leader_site: _,
             members: _,
             messages: _,
             video: _,
@@ -170,6 +177,7 @@ impl Cluster {
         self.backup.check(&self.jurisdictions)?;
         self.documents.check(&self.jurisdictions)?;
         self.video.check()?;
+        self.check_sites()?;
         if !is_cluster_name(&self.name) {
             return Err(ConfigurationError::OutOfRange {
                 key: "name",

@@ -16,6 +16,9 @@ pub struct Documents {
     pub to: String,
     /// The country where the destination stores its data. It must be one of `jurisdictions`.
     pub jurisdiction: String,
+    /// The sites in which the store keeps a full copy of the files. cupo cannot verify them. If the
+    /// members have sites, the health check warns unless there are two.
+    pub sites: Vec<String>,
     /// The URL of the S3-compatible store, such as `https://s3.example.mx`.
     pub endpoint: String,
     /// The region of the S3-compatible store.
@@ -39,6 +42,7 @@ impl Default for Documents {
         Self {
             to: String::new(),
             jurisdiction: Jurisdiction::MEXICO.to_string(),
+            sites: Vec::new(),
             endpoint: String::new(),
             region: String::new(),
             credentials_source: String::from("file"),

@@ -5,6 +5,7 @@
 mod address;
 mod backup;
 mod cluster;
+mod comparison;
 mod documents;
 mod error;
 mod explain;
@@ -14,6 +15,7 @@ mod messages;
 mod node;
 mod origin;
 mod rates;
+mod sites;
 mod variables;
 mod video;
 
@@ -25,6 +27,7 @@ pub use error::ConfigurationError;
 pub use load::{CLUSTER_FILE, Configuration, read};
 pub use node::{Admission, Fhir, Node, NodeFlags, Tls};
 pub use origin::SourcedValue;
+pub use sites::is_site_name;
 pub use variables::{
     EXIT_WITH_STDIN_VARIABLE, UnknownVariable, known_variables, reject_unknown,
     unknown_in_environment,

@@ -5,6 +5,9 @@ use std::time::Duration;
 /// The maximum length of a cluster name in bytes. It appears in prompts and log lines.
 pub const CLUSTER_NAME_BYTES_MAX: usize = 32;
 
+/// The maximum length of a site name in bytes. It appears in tables and in the labels of metrics.
+pub const SITE_NAME_BYTES_MAX: usize = 32;
+
 /// The maximum number of initial members. More voters slow down every write without adding safety.
 pub const MEMBERS_MAX: usize = 9;
 

@@ -322,3 +322,58 @@ fn publishing_slots_needs_a_valid_fhir_url() {
         assert_eq!(names_url, (!is_valid).then_some(true), "{fhir}");
     }
 }
+
+#[test]
+fn sites_are_complete_and_outside_the_fingerprint() {
+    let load = |top: &str, sites: [&str; 2]| {
+        let member = |node: usize| {
+            let site = sites[node - 1];
+            format!(
+                "[[members]]\nnode = {node}\naddress = '127.0.0.1:740{node}'\nsite = '{site}'\n"
+            )
+        };
+        let files =
+            Files::new(&format!("{CLUSTER_TOML}{top}\n{}{}", member(1), member(2)), NODE_TOML);
+        read(&files.node(), None, &NodeFlags::default()).map(|config| config.cluster)
+    };
+
+    let plain = load("", ["", ""]).expect("sites are optional");
+    let placed = load("leader_site = 'mty'", ["cdmx", "mty"]).expect("valid sites");
+    assert_eq!(placed.fingerprint(), plain.fingerprint());
+    assert_eq!([1, 2, 3].map(|node| placed.is_in_leader_site(node)), [false, true, false]);
+    assert!(!plain.is_in_leader_site(1));
+
+    for (top, sites, expected) in [
+        ("", ["cdmx", ""], "node 2"),
+        ("", ["cdmx", "Nuevo León"], "members.site"),
+        ("leader_site = 'gdl'", ["cdmx", "mty"], "cdmx, mty"),
+        ("documents.sites = ['']", ["cdmx", "mty"], "documents.sites"),
+    ] {
+        let message = load(top, sites).expect_err(expected).to_string();
+        assert!(message.contains(expected), "{message}");
+    }
+}
+
+#[test]
+fn digests_cover_shared_settings_and_file_contents() {
+    let digests = |settings: &str, roads: &str| {
+        let files = Files::new(CLUSTER_TOML, "");
+        let table = files.0.path().join("roads.csv");
+        std::fs::write(&table, roads).expect("written");
+        let text = format!("{NODE_TOML}measured_ways = {table:?}\n{settings}");
+        std::fs::write(files.node(), text).expect("written");
+        read(&files.node(), None, &NodeFlags::default()).expect("valid").setting_digests(|_| true)
+    };
+    let usual = digests("", "1,2,60");
+    let differing = |settings: &str, roads: &str| -> Vec<String> {
+        let others = digests(settings, roads).into_iter();
+        others.filter(|(key, digest)| usual[key] != *digest).map(|(key, _)| key).collect()
+    };
+
+    assert_eq!(differing("log = 'warn'\noccupancy.high_percent = 70", "1,2,60"), [""; 0]);
+    assert_eq!(differing("", "1,2,61"), ["measured_ways"]);
+    assert_eq!(differing("occupancy.high_percent = 71", "1,2,60"), ["occupancy.high_percent"]);
+
+    let keys: std::collections::BTreeSet<u64> = usual.values().map(|it| it >> 32).collect();
+    assert_eq!(keys.len(), usual.len(), "two keys have the same hash");
+}

@@ -52,3 +52,6 @@ pub const OSRM_TIMEOUT: Duration = Duration::from_secs(30);
 
 /// The pauses before a failed request to OSRM is repeated. They are few, because a run can resume.
 pub const OSRM_RETRY_DELAYS: [Duration; 2] = [Duration::from_millis(200), Duration::from_secs(2)];
+
+/// How often the agent repeats that its certificate is about to expire: once in each shift.
+pub const CERTIFICATE_WARNING_INTERVAL: Duration = Duration::from_secs(8 * 3_600);

@@ -4,6 +4,7 @@
 use futures::future::BoxFuture;
 use i18n::Language;
 use replica::Instant;
+use std::collections::{BTreeMap, BTreeSet};
 use std::time::SystemTime;
 use wire::v1;
 
@@ -63,4 +64,16 @@ pub struct ReloadStatus {
     pub restart_needed: Vec<String>,
     /// Whether a change of the shared settings has started but not finished.
     pub change_unfinished: bool,
+}
+
+/// What a node's settings say about the cluster as a whole, for status and health checks.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Deployment {
+    /// Each member's site, by node ID; empty if the members have no sites.
+    pub sites: BTreeMap<u64, String>,
+    /// The sites that hold a copy of the document store; `None` without a store.
+    pub document_sites: Option<BTreeSet<String>>,
+    /// A digest of each setting in force that must be equal on all nodes, by key. Its high half
+    /// identifies the key, and its low half the value.
+    pub setting_digests: BTreeMap<String, u64>,
 }

@@ -58,7 +58,9 @@ pub use backup_listing::BackupListing;
 pub use backup_progress::BackupProgress;
 pub use changes::ChangeNotifier;
 pub use connections::{Connection, ConnectionInfo, accept_connections};
-pub use control::{ControlCall, ControlError, ControlResult, NodeControl, ReloadStatus};
+pub use control::{
+    ControlCall, ControlError, ControlResult, Deployment, NodeControl, ReloadStatus,
+};
 pub use diagnostics::{Diagnostics, LogLevel};
 pub use document_store::DocumentStore;
 pub use json::{Facade, FacadeCall, RequestIds, parse_json};

@@ -427,6 +427,16 @@ pub const INDEX_LAG_RESOLUTION: Duration = Duration::from_secs(10);
 /// The most samples of the history index's lag: a day's worth. A longer lag may be understated.
 pub const INDEX_LAG_SAMPLES_MAX: usize = 8_640;
 
+/// How long a caller's expiring certificate is reported after its last use. It spans a night, so
+/// that the alert for a clinic that closes does not end and start again every day.
+pub const EXPIRING_CERTIFICATE_MEMORY_SECONDS: u64 = 86_400;
+
+/// The most expiring certificates that a node tracks, in about a megabyte.
+pub const EXPIRING_CERTIFICATES_MAX: usize = 8_192;
+
+/// The most expiring certificates that a health problem names: as many as fit its description.
+pub const EXPIRING_CERTIFICATES_NAMED_MAX: usize = 6;
+
 /// The maximum characters in the description of a health problem. It is short because nodes send it
 /// to their peers twice a second.
 pub const HEALTH_DETAIL_CHARS_MAX: usize = 240;

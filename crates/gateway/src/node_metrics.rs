@@ -1,11 +1,14 @@
 //! Collects the current values of a node's metrics from its components.
 
 use crate::limits::OCCUPANCY_STALENESS_MAX;
+use crate::monitoring::deployment::{self, SettingDigests};
 use crate::monitoring::samples::Samples;
 use crate::monitoring::{catalogue as metric, process, service};
 use crate::state::GatewayState;
 use ledger::model::Moment;
+use prost::Message;
 use replica::{Role, Status};
+use std::collections::BTreeMap;
 use std::sync::atomic::Ordering::Relaxed;
 use std::time::{Duration, UNIX_EPOCH};
 
@@ -25,6 +28,7 @@ pub(crate) async fn samples(gateway: &GatewayState) -> Samples {
     add_time_metrics(&mut samples, gateway);
     add_backup_metrics(&mut samples, gateway);
     add_node_metrics(&mut samples, gateway, &status);
+    add_deployment_metrics(&mut samples, gateway, &status);
     add_task_metrics(&mut samples, gateway, &status);
     gateway.monitor.requests.collect_failures(&mut samples);
     let load = gateway.admission.load();
@@ -141,6 +145,9 @@ fn add_node_metrics(samples: &mut Samples, gateway: &GatewayState, status: &Stat
     for (certificate, expires_at) in expiries {
         samples.add(metric::CERTIFICATE_EXPIRY, &[certificate], expires_at);
     }
+    let (count, names) =
+        gateway.admission.expiring_certificates.summary(gateway.replica.clock().now());
+    samples.add(metric::CALLER_CERTIFICATES_EXPIRING, &[], count).detail = names;
     if let Some(reload) = gateway.settings.reload.as_ref().map(|status| status.borrow().clone()) {
         samples.set(metric::RELOAD_FAILED, reload.failed);
         samples.set_if_known(metric::LOADED_AT, reload.loaded_at.duration_since(UNIX_EPOCH).ok());
@@ -148,6 +155,22 @@ fn add_node_metrics(samples: &mut Samples, gateway: &GatewayState, status: &Stat
         let series = samples.add(metric::RESTART_NEEDED, &[], !reload.restart_needed.is_empty());
         series.detail = reload.restart_needed.join(", ");
     }
+}
+
+fn add_deployment_metrics(samples: &mut Samples, gateway: &GatewayState, status: &Status) {
+    let deployment = gateway.settings.deployment.borrow().clone();
+    // A node that is cut off would count every other site as down.
+    if status.has_working_leader() {
+        deployment::add_sites(samples, &deployment, &status.members);
+    }
+
+    let mut nodes = BTreeMap::new();
+    for entry in status.members.iter().filter(|entry| !entry.is_silent) {
+        let report = gateway.replica.health_report(entry.member.id);
+        nodes.insert(entry.member.id.0, SettingDigests::decode(report).unwrap_or_default());
+    }
+    nodes.insert(status.node.0, SettingDigests::new(&deployment));
+    deployment::add_differing_settings(samples, &deployment, &nodes);
 }
 
 fn add_task_metrics(samples: &mut Samples, gateway: &GatewayState, status: &Status) {

@@ -2,7 +2,7 @@
 
 use crate::backup_listing::BackupListing;
 use crate::backup_progress::BackupProgress;
-use crate::control::ReloadStatus;
+use crate::control::{Deployment, ReloadStatus};
 use crate::diagnostics::Diagnostics;
 use crate::document_store::DocumentStore;
 use crate::key_ring::KeyRing;
@@ -76,6 +76,8 @@ pub struct Settings {
     pub jitsi: Option<auth::JitsiServer>,
     /// The outcome of the last reload; `None` if the gateway runs without configuration files.
     pub reload: Option<watch::Receiver<ReloadStatus>>,
+    /// The members' sites, and the settings that this node compares with its peers'.
+    pub deployment: watch::Receiver<Deployment>,
     /// The server process's log and files. Without them, the debug service rejects all calls.
     pub diagnostics: Option<Arc<dyn Diagnostics>>,
     /// The node's signing identity. Without it, nothing is signed or exported.
@@ -196,6 +198,7 @@ impl Default for Settings {
             messenger: watch::channel(None).1,
             jitsi: None,
             reload: None,
+            deployment: watch::channel(Deployment::default()).1,
             diagnostics: None,
             attestation: None,
             backup: None,

@@ -8,9 +8,11 @@ use backup::{
 use blobstore::{Folder, S3Bucket, S3Settings};
 use configuration::Configuration;
 use gateway::{BackupListing, BackupProgress};
-use i18n::t;
+use i18n::{Texts, t};
 use ledger::model::Moment;
 use replica::Replica;
+use std::fs;
+use std::path::PathBuf;
 use std::sync::Arc;
 use tokio::runtime::Handle;
 use tokio::sync::watch;
@@ -88,11 +90,40 @@ pub(crate) fn start(
             last_error,
         });
     };
+    let roads = &config.node.measured_ways;
     Uploader::new(Arc::clone(&archive), replica.clone(), Handle::current(), schedule, publish)
+        .with_road_table((!roads.as_os_str().is_empty()).then(|| roads.clone()))
         .start()
         .map_err(StartError::ThreadSpawnFailed)?;
     let backup_listing = Some(Arc::new(ArchiveListing(archive)) as Arc<dyn BackupListing>);
     Ok(gateway::Settings { backup: Some(progress), backup_listing, ..settings })
+}
+
+/// Saves the backup's table of road times beside the data directory, unless `measured_ways` already
+/// names that table. Returns what the operator must do about it. A failure does not stop a restore,
+/// because the cluster can estimate travel times meanwhile.
+#[must_use]
+pub fn restore_road_table(config: &Configuration) -> Option<Texts<String>> {
+    match save_road_table(config) {
+        Ok(file) => file.map(|file| {
+            t!("backup-roads-restored", file = file.display(), name = config.cluster.name)
+        }),
+        Err(error) => Some(t!("backup-roads-not-restored", problem = error.to_string())),
+    }
+}
+
+fn save_road_table(config: &Configuration) -> Result<Option<PathBuf>, ArchiveError> {
+    let Some(archive) = open(config)? else { return Ok(None) };
+    let Some(table) = archive.with_read_retries().road_table()? else { return Ok(None) };
+    if fs::read(&config.node.measured_ways).is_ok_and(|configured| configured == table) {
+        return Ok(None);
+    }
+
+    let file = config.node.data.with_file_name("restored-roads.csv");
+    let file = std::path::absolute(&file).unwrap_or(file);
+    let unwritable = |error| ArchiveError::Local(format!("{}: {error}", file.display()));
+    fs::write(&file, table).map_err(unwritable)?;
+    Ok(Some(file))
 }
 
 /// Lists the snapshots at the configured destination, newest first, without a running node.

@@ -13,6 +13,9 @@ pub const PEER_WINDOW_BYTES: u32 = 8 << 20;
 /// as much as a slow link can send in one heartbeat interval.
 pub const BYTES_AHEAD_OF_HEARTBEAT_MAX: usize = 256 << 10;
 
+/// How often a node hashes the files that it reloads by itself, to compare them with its peers'.
+pub const WATCHED_FILES_INTERVAL: Duration = Duration::from_secs(10);
+
 /// The maximum number of peers with cached connections; more than a cluster has members.
 pub const PEERS_MAX: usize = 64;
 

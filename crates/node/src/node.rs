@@ -67,11 +67,13 @@ pub(super) async fn serve(loaded: &Configuration) -> Result<Exit, StartError> {
     tokio::spawn(crate::cluster_events::log_changes(replica.clone(), stop_clients.clone()));
     let peer_server = peer_server(config, &replica, tls.as_ref(), stop_peers.clone());
     let reload_status = settings::initial_status();
+    let deployment = watch::Sender::default();
     let gateway_settings = gateway::Settings {
         credential_verifier: web_settings.verifier(),
         identity_keys: identity_keys.clone(),
         messenger: messenger.subscribe(),
         reload: Some(reload_status.subscribe()),
+        deployment: deployment.subscribe(),
         travel_times,
         jitsi,
         documents,
@@ -95,6 +97,7 @@ pub(super) async fn serve(loaded: &Configuration) -> Result<Exit, StartError> {
         rate_limiters: gateway.rate_limiters(),
         messenger,
         reload_status,
+        deployment,
     };
     let controller = Controller::start(parts, loaded, shared).await;
     gateway.set_control(controller.clone());

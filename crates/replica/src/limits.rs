@@ -182,6 +182,13 @@ pub const PEER_UNREACHABLE_AFTER: Duration = Duration::from_secs(2);
 /// heartbeats at the default settings.
 pub const QUORUM_CONFIRMATION_AGE_MAX: Duration = Duration::from_secs(2);
 
+/// How long a preferred node must have been ready before it is handed the leadership. A handover
+/// pauses bookings for one lease, so a site that has just returned must first prove stable.
+pub const PREFERRED_LEADER_DELAY: Duration = Duration::from_secs(30);
+
+/// The longest that repeated handovers make that delay: six doublings.
+pub const PREFERRED_LEADER_DELAY_MAX: Duration = Duration::from_secs(32 * 60);
+
 /// The interval between checks of the free disk space.
 pub const DISK_CHECK_INTERVAL: Duration = Duration::from_millis(500);
 

@@ -1,6 +1,8 @@
 //! Runs each node in its own network namespace and injects faults: links that are down, one-way or
 //! throttled.
 
+mod sites;
+
 use crate::support::machine::reserve_all_cores;
 use crate::support::program::root;
 use crate::support::scenario::random_node_pair;

@@ -40,14 +40,26 @@ pages! {
     upgrade_guide_works: "upgrade.md";
 }
 
-/// The pilot guide sets up its own cluster, so it starts in an empty shell.
 #[tokio::test]
 #[ignore = "suite: manuals"]
 async fn pilot_guide_works() {
-    let steps = read_steps("pilot.md");
-    assert!(!steps.is_empty(), "pilot.md has no steps");
+    run_in_empty_shell(&["pilot.md"]).await;
+}
+
+#[tokio::test]
+#[ignore = "suite: manuals"]
+async fn sites_guide_and_runbook_work() {
+    run_in_empty_shell(&["sites.md", "runbook/lost-site.md"]).await;
+}
+
+/// Runs pages of which the first sets up its own cluster.
+async fn run_in_empty_shell(pages: &[&str]) {
     let mut shell = Shell::open().await;
-    steps.iter().for_each(|step| step.run(&mut shell));
+    for page in pages {
+        let steps = read_steps(page);
+        assert!(!steps.is_empty(), "{page} has no steps");
+        steps.iter().for_each(|step| step.run(&mut shell));
+    }
 }
 
 async fn run_page(page: &str, headings: &[&str]) {

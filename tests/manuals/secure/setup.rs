@@ -79,6 +79,64 @@ async fn added_machine_gets_a_new_id_and_the_current_files() {
 }
 
 #[tokio::test]
+async fn new_and_rebuilt_nodes_keep_their_settings() {
+    let mut shell = Shell::open().await;
+    shell.run_ok("echo from_municipality,to_municipality,seconds | tee roads.csv > wrong.csv");
+    shell.run_ok("echo 20067,20324,14400 >> roads.csv && echo 20067,20324,0 >> wrong.csv");
+    shell.run_expecting_error(&format!("{SETUP_COMMAND} --road-times wrong.csv"), "line 2");
+    shell.run_ok(&format!("test ! -e pilot && {SETUP_COMMAND} --road-times roads.csv"));
+    shell.run_ok(
+        r#"for n in 1 2 3; do
+          echo "name = 'Citas'" > pilot/node-$n/pages.toml && echo $n > pilot/node-$n/sign.key
+          sed -i -e '1a pages = "pages.toml"' -e '1a signing_key = "sign.key"' \
+            -e '$a public_certificate = "/etc/a.pem"' -e '$a public_key = "/etc/a.key"' \
+            -e 's/^metrics_listen = .*/metrics_listen = "0.0.0.0:9000"/' pilot/node-$n/node.toml
+        done && sed -i 's/^log = .*/log = "debug"/' pilot/node-1/node.toml"#,
+    );
+
+    let notices = shell.run("cupo setup pilot --machine 10.0.0.4").err;
+    for expected in ["files of node 2", "needs: /etc/a.key, /etc/a.pem", "signing_key was not"] {
+        assert!(notices.contains(expected), "{notices}");
+    }
+    let changed = "diff pilot/node-{2,4}/node.toml | grep '^<' | cut -d' ' -f2 | xargs";
+    assert_eq!(shell.run_ok(changed), "signing_key node listen\n");
+    shell.run_ok("cmp pilot/node-{2,4}/pages.toml && cmp {.,pilot/node-4}/roads.csv");
+    shell.run_ok("test ! -e pilot/node-4/sign.key && ! cmp pilot/node-{2,4}/host");
+
+    // After a disaster, only the saved copy of the operator's folder is left.
+    let before = shell.run_ok(CHECKSUM_COMMAND);
+    shell.run_ok("rm -r pilot/node-* pilot/{on,deploy} && cupo setup pilot");
+    assert_eq!(shell.run_ok(CHECKSUM_COMMAND), before);
+    shell.run_ok("rm -r pilot/node-* && cupo setup pilot --remove={1..4} --machine 10.0.0.5");
+    shell.run_ok("grep -q /etc/a.pem pilot/node-5/node.toml && cd pilot/node-5 && ls pages.toml");
+}
+
+#[tokio::test]
+async fn sites_are_complete_and_their_risks_are_named() {
+    let mut shell = Shell::open().await;
+    shell.run_expecting_error("cupo setup pilot --site 10.0.0.1", "cdmx=10.0.0.1");
+    shell.run_expecting_error("cupo setup pilot --site CDMX=10.0.0.1", "lower-case");
+    shell.run_expecting_error("cupo setup pilot --site={a,b}=10.0.0.1", "is given twice");
+
+    // An existing cluster gets sites, but keeps its fingerprint.
+    shell.run_ok(SETUP_COMMAND);
+    shell.run_expecting_error("cupo setup pilot --site a=10.0.0.1", "has no site");
+    let advice = shell.run("cupo setup pilot --site a=10.0.0.1,10.0.0.2 --site b=10.0.0.3").err;
+    assert!(advice.contains("site a would stop") && advice.contains("settings apply"), "{advice}");
+    assert!(!advice.contains("cluster init") && !advice.contains("cluster join"), "{advice}");
+    shell.run_ok("! grep -e consensus -e leader_site pilot/operator/cluster.toml");
+
+    let five =
+        "cupo setup five --site a=10.0.0.1,10.0.0.2 --site b=10.0.0.3,10.0.0.4 --site c=10.0.0.5";
+    let advice = shell.run(five).err;
+    assert!(advice.contains("cluster init") && !advice.contains("would stop"), "{advice}");
+    let settings = shell.run_ok(&format!("{five} >&2 && cat five/node-5/cluster.toml"));
+    assert!(settings.contains("leader_site = \"a\"") && settings.contains("= 800"), "{settings}");
+    shell.run_expecting_error("cupo setup five --machine 10.0.0.6", "has no site");
+    shell.run_expecting_error("cupo setup five --remove 1 --remove 2", "--leader-site");
+}
+
+#[tokio::test]
 async fn backup_destination_is_set_once_and_reaches_the_machines() {
     let mut shell = Shell::open().await;
     shell.run_expecting_error(

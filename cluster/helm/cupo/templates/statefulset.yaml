@@ -44,6 +44,15 @@ spec:
                 labelSelector:
                   matchLabels: {{- include "cupo.nodeSelector" $ | nindent 20 }}
             {{- end }}
+      {{- with .Values.siteLabel }}
+      topologySpreadConstraints:
+        - topologyKey: {{ quote . }}
+          maxSkew: 1
+          minDomains: 3
+          whenUnsatisfiable: DoNotSchedule
+          labelSelector:
+            matchLabels: {{- include "cupo.nodeSelector" $ | nindent 14 }}
+      {{- end }}
       containers:
         - name: cupo
           {{- include "cupo.container" . | nindent 10 }}

@@ -1,5 +1,6 @@
 //! Certificate parsing, and the reasons for rejecting a certificate.
 
+use crate::tls::DAY_SECONDS;
 use crate::tls::files::{self, FileError, FileProblem};
 use crate::{Certificate, Subject};
 use i18n::{Message, t};
@@ -147,7 +148,17 @@ impl Subject {
     }
 }
 
+/// How many days before a caller's certificate expires the caller and the operator are warned. A
+/// hospital needs longer than a node, because its new file passes through several hands.
+const RENEWAL_DAYS: u64 = 30;
+
 impl Certificate {
+    /// Returns whether a caller should have renewed this certificate by `now`, in Unix seconds.
+    #[must_use]
+    pub const fn is_due_for_renewal(&self, now: u64) -> bool {
+        self.expires_at.saturating_sub(now) < RENEWAL_DAYS * DAY_SECONDS
+    }
+
     /// Reads the first certificate in a file.
     ///
     /// # Errors

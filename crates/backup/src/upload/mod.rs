@@ -17,6 +17,7 @@ use ledger::model::Moment;
 use replica::checkpoint::identity_keys::Fingerprints;
 use replica::{Replica, Role};
 use snapshot::UnfinishedSnapshot;
+use std::path::PathBuf;
 use std::sync::{Arc, Mutex, PoisonError};
 use std::time::{Duration, Instant};
 use std::{io, thread};
@@ -119,6 +120,7 @@ pub struct Uploader {
     replica: Replica,
     runtime: Handle,
     schedule: Schedule,
+    road_table: Option<PathBuf>,
     state: Mutex<UploadState>,
     publish: Box<dyn Fn(Progress) + Send + Sync>,
 }
@@ -134,7 +136,13 @@ impl Uploader {
     ) -> Self {
         let state = Mutex::default();
         let publish = Box::new(publish);
-        Self { archive, replica, runtime, schedule, state, publish }
+        Self { archive, replica, runtime, schedule, road_table: None, state, publish }
+    }
+
+    /// Also backs up the table of road times in this file.
+    #[must_use]
+    pub fn with_road_table(self, road_table: Option<PathBuf>) -> Self {
+        Self { road_table, ..self }
     }
 
     /// Starts the threads, which end when the replica stops.

@@ -96,6 +96,13 @@ impl Uploader {
             });
             retention::delete_expired(&self.archive, now, cutoff, journal_cutoff)?;
         }
+        // Reading the table is costly, so do it only in a new term and after a snapshot.
+        if let Some(file) = &self.road_table
+            && (state.checked.is_none() || state.needs_cleanup)
+        {
+            let unreadable = |error| ArchiveError::local(format!("{}: {error}", file.display()));
+            self.archive.put_road_table(&std::fs::read(file).map_err(unreadable)?)?;
+        }
         self.update_in_term(term, |shared| {
             (shared.checked, shared.needs_cleanup) = (Some(now), false)
         });

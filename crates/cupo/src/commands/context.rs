@@ -2,13 +2,14 @@
 
 use super::CommandError;
 use crate::contexts::{Contexts, SavedContext};
+use auth::Certificate;
 use clap::{ArgAction, Args};
 use client::Session;
 use client::limits::PAGE_SIZE_MAX;
 use errors::Exit;
 use i18n::{Language, Texts, localize, process, t};
 use input::values::{self, choices};
-use ledger::model::Clues;
+use ledger::model::{Clues, Moment};
 use output::{Cell, Format, Printer, Row, Rows, TableSchema, sheet, tables, terminal_width};
 use std::io;
 use std::io::{BufWriter, Stdout};
@@ -142,6 +143,8 @@ pub struct Context {
     pub format: Format,
     /// The language of messages.
     pub language: Language,
+    /// The file of the certificate that the session presents, if any.
+    certificate: Option<PathBuf>,
 }
 
 impl Context {
@@ -179,6 +182,7 @@ impl Context {
             None => saved.on_behalf_of()?.unwrap_or_default(),
         };
         let identity = common.certificate.as_deref().or(saved.certificate.as_deref());
+        let certificate = identity.map(PathBuf::from);
         let identity = identity.map(|file| (file, file.with_extension("key")));
         let identity = identity.as_ref().map(|(file, key)| (*file, key.as_path()));
         let authority = common.authority.as_deref().or(saved.authority.as_deref());
@@ -193,7 +197,17 @@ impl Context {
         if can_send_token && let Some(token) = saved.token {
             session = session.with_token(token.reveal())?;
         }
-        Ok(Self { session, format: common.output, language: process::current() })
+        Ok(Self { session, format: common.output, language: process::current(), certificate })
+    }
+
+    /// Prints a warning if the caller's certificate is due for renewal.
+    pub fn warn_if_certificate_expires(&self) {
+        let Some(file) = &self.certificate else { return };
+        let Ok(certificate) = Certificate::read(file) else { return };
+        if certificate.is_due_for_renewal(tables::now().seconds()) {
+            let time = wire::time::text(Moment::from_seconds(certificate.expires_at));
+            self.print_notice(t!("health-own-certificate-expiring", file = file.display(), time));
+        }
     }
 
     /// Returns the author and request ID that every write request carries.

@@ -285,6 +285,7 @@ pub fn run(
 
 /// Runs a command that calls a cluster.
 async fn run_online(context: &Context, command: OnlineCommand) -> Result<Exit, CommandError> {
+    context.warn_if_certificate_expires();
     match command {
         OnlineCommand::Whoami => whoami::whoami(context).await,
         OnlineCommand::Access(subcommand) => whoami::run(context, subcommand).await,

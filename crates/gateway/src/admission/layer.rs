@@ -1,6 +1,7 @@
 //! The admission layer that wraps all services.
 
 use super::admitted::{AdmissionDelay, Admitted};
+use super::expiring_certificates::ExpiringCertificates;
 use super::low_priority::LowPriorityQueue;
 use super::origin::Origin;
 use super::queue::{CallPermit, CallQueue};
@@ -35,6 +36,8 @@ pub(crate) struct Admission {
     pub quotas: Quotas,
     /// The searches and pages that wait for the CPU.
     pub low_priority: LowPriorityQueue,
+    /// The callers whose certificates are due for renewal.
+    pub expiring_certificates: ExpiringCertificates,
     queue: CallQueue,
     stream_permits: Arc<Semaphore>,
     settings: Settings,
@@ -58,6 +61,7 @@ impl Admission {
             rate_limiters: ReloadableLimiters::new(settings),
             quotas: Quotas::new(settings),
             low_priority: LowPriorityQueue::new(),
+            expiring_certificates: ExpiringCertificates::default(),
             queue: CallQueue::new(settings.calls_max),
             stream_permits: Arc::new(Semaphore::new(
                 settings.streams_max.min(Semaphore::MAX_PERMITS),
@@ -100,6 +104,9 @@ impl Admission {
             Some(authentication) => Ok(*authentication),
             None => {
                 let now = self.clock.now();
+                if let Some(certificate) = connection.and_then(|it| it.certificate.as_deref()) {
+                    self.expiring_certificates.record_use(certificate, now);
+                }
                 Authentication::authenticate(settings, headers, connection, &origin, target, now)
                     .await
             }

@@ -10,6 +10,7 @@ mod admitted;
 mod authentication;
 mod bucket;
 mod deadline;
+mod expiring_certificates;
 mod layer;
 mod low_priority;
 mod origin;

@@ -69,6 +69,8 @@ metrics! {
             "Voting members.";
         VOTERS_REACHABLE: Gauge "cupo_raft_voters_reachable" []
             "Voting members that the node is in contact with, itself included.";
+        SITE_SPARE_VOTERS: Gauge "cupo_site_spare_voters" [site]
+            "Running voters beyond a quorum if this site were lost. Absent without a leader.";
         PEER_REACHABLE: Gauge "cupo_raft_peer_reachable" [peer]
             "1 if the node has recently heard from this member, and can call it.";
         LEADER_REACHABLE: Gauge "cupo_raft_leader_reachable" []
@@ -111,6 +113,8 @@ metrics! {
             "The last revision that history and audit queries can see.";
         INDEX_LAG: Gauge "cupo_journal_index_lag_seconds" []
             "How long the oldest change that the index lacks has waited, since the node started.";
+        DOCUMENT_SITES: Gauge "cupo_document_sites" []
+            "The sites in documents.sites. Absent without sites, a document store or a leader.";
         BACKUP_CONFIGURED: Gauge "cupo_backup_configured" []
             "1 if continuous backups are configured.";
         BACKUP_FAILING: Gauge "cupo_backup_failing" []
@@ -129,6 +133,10 @@ metrics! {
             "The cluster's feature level.";
         CERTIFICATE_EXPIRY: Gauge "cupo_certificate_expiry_timestamp_seconds" [certificate]
             "When a loaded certificate expires: node, public, or the first authority to expire.";
+        CALLER_CERTIFICATES_EXPIRING: Gauge "cupo_caller_certificates_expiring" []
+            "Callers' certificates that were used here in the last day and expire within 30 days.";
+        SETTING_VARIANTS: Gauge "cupo_config_variants" [setting]
+            "How many values the running nodes have for a setting. Absent while they agree.";
         RELOAD_FAILED: Gauge "cupo_config_reload_failed" []
             "1 if the last reload of the settings failed.";
         LOADED_AT: Gauge "cupo_config_loaded_timestamp_seconds" []

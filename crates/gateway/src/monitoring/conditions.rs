@@ -206,6 +206,17 @@ pub(crate) const CONDITIONS: &[Condition] = &[
         ..WARNING
     },
     Condition {
+        name: "CupoSiteHoldsQuorum",
+        needs_log_line: true,
+        is_cluster_wide: true,
+        measure: Value(metric::SITE_SPARE_VOTERS),
+        threshold: Below(0.0),
+        pending_seconds: INSTALL_SECONDS,
+        cause: |site, _| t!("health-site-holds-quorum", site),
+        remedy: t!("health-site-holds-quorum-remedy"),
+        ..WARNING
+    },
+    Condition {
         name: "CupoFrequentElections",
         needs_log_line: true,
         measure: Increase(metric::LEADER_CHANGES),
@@ -355,12 +366,41 @@ pub(crate) const CONDITIONS: &[Condition] = &[
         ..WARNING
     },
     Condition {
+        name: "CupoDocumentsInOneSite",
+        is_cluster_wide: true,
+        measure: Value(metric::DOCUMENT_SITES),
+        threshold: Below(2.0),
+        cause: |_, _| t!("health-documents-in-one-site").into(),
+        remedy: t!("health-documents-in-one-site-remedy"),
+        ..WARNING
+    },
+    Condition {
         name: "CupoCertificateExpiring",
         measure: TimeUntil(metric::CERTIFICATE_EXPIRY),
         threshold: Below((auth::EXPIRY_WARNING_DAYS * 86_400) as f64),
         unit: Unit::Seconds,
         cause: |certificate, left| t!("health-certificate-expiring", certificate, left),
         remedy: t!("health-certificate-expiring-remedy"),
+        ..WARNING
+    },
+    Condition {
+        name: "CupoCallerCertificateExpiring",
+        needs_log_line: true,
+        measure: Value(metric::CALLER_CERTIFICATES_EXPIRING),
+        cause: |_, count| t!("health-caller-certificate-expiring", count),
+        remedy: t!("health-caller-certificate-expiring-remedy"),
+        ..WARNING
+    },
+    Condition {
+        name: "CupoSettingsDiffer",
+        needs_log_line: true,
+        is_cluster_wide: true,
+        measure: Value(metric::SETTING_VARIANTS),
+        threshold: Above(1.0),
+        // Allow time for a rolling restart of five nodes.
+        pending_seconds: 5 * RESTART_SECONDS,
+        cause: |setting, _| t!("health-settings-differ", setting),
+        remedy: t!("health-settings-differ-remedy"),
         ..WARNING
     },
     Condition {

@@ -9,6 +9,7 @@
 pub(crate) mod catalogue;
 pub(crate) mod check;
 pub(crate) mod conditions;
+pub(crate) mod deployment;
 #[cfg(target_os = "linux")]
 mod memory_limit;
 pub(crate) mod problem_log;

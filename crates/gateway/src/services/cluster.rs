@@ -258,7 +258,7 @@ impl ClusterHandler {
         drop(self.0.replica.read(Consistency::Linearizable, deadline).await);
         let status = self.0.replica.status();
         Ok(v1::MembershipResponse {
-            members: status.members.iter().map(member_message).collect(),
+            members: status.members.iter().map(|it| member_message(&self.0, it)).collect(),
             leader_id: status.leader.map(|leader| leader.id.0),
         })
     }
@@ -309,7 +309,7 @@ fn read_member(member_input: Option<&v1::Member>) -> Result<Member, FieldError> 
     Ok(Member { id, address: member_input.address.clone() })
 }
 
-pub(super) fn member_message(entry: &MemberStatus) -> v1::Member {
+pub(super) fn member_message(gateway: &GatewayState, entry: &MemberStatus) -> v1::Member {
     let Member { id, address } = &entry.member;
     v1::Member {
         id: id.0,
@@ -317,6 +317,7 @@ pub(super) fn member_message(entry: &MemberStatus) -> v1::Member {
         voter: entry.is_voter,
         read_replica: entry.is_read_replica,
         drained: entry.is_drained,
+        site: gateway.settings.deployment.borrow().sites.get(&id.0).cloned().unwrap_or_default(),
     }
 }
 
@@ -346,7 +347,7 @@ fn list_members(
     let from = token.map_or(0, |token| usize::try_from(token.key).unwrap_or(usize::MAX));
     let size = pagination::page_size(input.page_size, PAGE_SIZE_MAX)?;
     let mut rest = status.members.iter().skip(from);
-    let members: Vec<_> = rest.by_ref().take(size).map(member_message).collect();
+    let members: Vec<_> = rest.by_ref().take(size).map(|it| member_message(gateway, it)).collect();
     let next = rest.next().map(|_| (from + members.len()) as u64);
     let token = next.map(|from| pagination::PageToken::new(status.revision, from, 0).text());
     Ok(v1::ListMembersResponse {
@@ -397,7 +398,7 @@ pub(super) fn status_response(gateway: &GatewayState) -> v1::GetStatusResponse {
         leader_id: leader.map(|leader| leader.id.0),
         leader_address: leader.map_or_else(String::new, |leader| leader.address.clone()),
         term: status.term,
-        members: status.members.iter().map(member_message).collect(),
+        members: status.members.iter().map(|it| member_message(gateway, it)).collect(),
         silent_member_ids: status
             .members
             .iter()

@@ -5,6 +5,7 @@ use crate::admission::CallContext;
 use crate::errors::ApiError;
 use crate::limits::HEALTH_CHECK_INTERVAL;
 use crate::monitoring::check::Report;
+use crate::monitoring::deployment::SettingDigests;
 use crate::monitoring::problem_log::ProblemLog;
 use crate::monitoring::samples::Samples;
 use crate::node_metrics;
@@ -32,7 +33,9 @@ impl HealthHandler {
             gateway.monitor.timeline().record_counters(&samples);
             let report = evaluate(&gateway, &samples);
             problem_log.update(&report);
-            gateway.replica.set_health_report(report.to_peer_report().encode_to_vec().into());
+            let digests = SettingDigests::new(&gateway.settings.deployment.borrow());
+            let parts = [report.to_peer_report().encode_to_vec(), digests.encode_to_vec()];
+            gateway.replica.set_health_report(parts.concat().into());
             tokio::time::sleep(HEALTH_CHECK_INTERVAL).await;
         }
     }
@@ -55,7 +58,7 @@ impl HealthHandler {
             problems,
             node_id: status.node.0,
             has_leader: status.has_working_leader(),
-            members: status.members.iter().map(member_message).collect(),
+            members: status.members.iter().map(|it| member_message(gateway, it)).collect(),
             revision: status.revision.0,
         }
     }

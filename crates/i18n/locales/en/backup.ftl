@@ -57,6 +57,8 @@ backup-withdrawals-unknown = the data erasures and withdrawals (such as of conse
 backup-withdrawals-unknown-hint = add a node's data directory with --from, so that its journal can be read, or choose a later time
 backup-member-still-running = warning: { $address } is running but does not report its status; stop every node of the old cluster before you start the restored one
 backup-history-deferred = the nodes download the old journal while they take bookings, and answer no history query until then; keep [backup] as it is, and follow the progress with cupo snapshot status
+backup-roads-restored = Warning: the lost cluster had a table of road times that this node's settings lack. It is now in { $file }. Before you start the nodes, copy it to your computer, run `cupo setup { $name } --road-times FILE`, and deploy.
+backup-roads-not-restored = Warning: the backup's table of road times could not be restored, so check that measured_ways names your own copy: { $problem }
 backup-drill-not-compared = warning: the backup was not compared with the cluster: { $problem }
 
 # After a restore to an earlier time; $kind is one of the kinds of later change below.

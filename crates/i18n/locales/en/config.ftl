@@ -4,6 +4,9 @@
 config-mx-iso-3166 = a list of upper-case ISO 3166-1 country codes, sorted and without duplicates, such as ["MX"]
 # Follows "allowed values:" in an error about a setting.
 config-node-1-each-once = node IDs of 1 or more, without duplicates
+config-site-name = 1 to { $most } lower-case letters, digits and hyphens, such as cdmx
+config-site-missing = a site for node { $node } too, because other members have one
+config-leader-site = empty, or the site of a member ({ $sites })
 # Follows "allowed values:" in an error about a setting.
 config-address-other-nodes-reach = an address at which the other nodes can reach this member
 

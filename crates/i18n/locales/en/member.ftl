@@ -11,6 +11,7 @@ member-help-transfer-leader = Make another node the leader
 member-help-next-leader = ID of the next leader; by default, a healthy voter that is up to date
 
 member-column-state = state
+member-column-site = site
 member-state-active = active
 member-state-drained = drained
 member-state-joining = joining

@@ -27,6 +27,23 @@ setup-other-cluster = { $folder } belongs to the cluster { $name }; use that nam
 setup-original-missing = { $file } is missing, and a new one would not fit the existing cluster; put it back from your saved copy, or from a node's folder
 setup-cluster-file-malformed = write each member as its own [[members]] table, with node and address
 setup-not-toml = line { $line } is not valid TOML
+setup-cannot-edit = { $key } cannot be changed; check that the file is valid TOML, and write that setting on one line under its table's heading
+
+setup-help-site = A site and its machines; repeat it for each site. A new cluster is led from the first
+setup-help-leader-site = The site whose nodes lead whenever they are healthy
+setup-site-invalid = write the site's name and its machines: cdmx=10.0.0.1,10.0.0.2
+setup-site-missing = { $address } has no site, but other nodes have one; add --site NAME={ $address }
+setup-leader-site-unknown = the leader's site, { $site }, would have no node; choose one that has with --leader-site
+setup-site-holds-quorum = Warning: losing the site { $site } would stop the cluster. Use three sites, such as with two, two and one voters.
+setup-site-timeouts = The default timeouts suit one data centre. For distant sites, add this to cluster.toml, and run cupo settings apply before you deploy it:{ $settings }
+
+setup-help-public-certificate = Give every node this certificate chain for browsers, or renew it
+setup-help-public-key = The private key of that certificate
+setup-help-road-times = Give every node this table of road times
+setup-files-restart = A running node loads road times, or its first public certificate, after a restart. Restart one node at a time.
+setup-settings-copied = Node { $node } has the settings and files of node { $peer }.
+setup-settings-need-files = Before you deploy node { $node }, its machine needs: { $paths }. A file in the operator's folder would be installed for you.
+setup-settings-own-signing-key = signing_key was not copied. Node { $node } generates its own key, unless you give it one.
 
 setup-help-backup-to = Back up continuously to a folder that every machine mounts, or to an S3-compatible store
 setup-help-backup-endpoint = The URL of the S3-compatible store
@@ -35,7 +52,7 @@ setup-backup-destination = write s3://BUCKET/PREFIX, or a folder's absolute path
 setup-backup-already-set = --backup-to: the cluster already has another destination; change [backup] in { $file }
 setup-backup-store-options = an s3:// destination needs --backup-endpoint and --backup-region, and a folder takes neither
 setup-backup-off = Warning: backups are off. To turn them on, repeat this command with --backup-to.
-setup-backup-mount = Mount { $folder } on every machine, and let the user cupo write to it.
+setup-backup-mount = Mount { $folder } on every machine. Once the deployment has created the user cupo, let it write there.
 setup-backup-credentials = Before you deploy, write the store's ACCESS_KEY_ID:SECRET_ACCESS_KEY to { $file }.
 setup-backup-restart = A running node starts its backups after a restart. Restart one node at a time.
 

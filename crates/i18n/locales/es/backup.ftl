@@ -51,6 +51,8 @@ backup-withdrawals-unknown = las supresiones de datos y las revocaciones (como l
 backup-withdrawals-unknown-hint = agrega el directorio de datos de un nodo con --from, para poder leer su bitácora, o elige una hora posterior
 backup-member-still-running = aviso: { $address } está en ejecución pero no informa su estado; detén todos los nodos del clúster anterior antes de iniciar el restaurado
 backup-history-deferred = los nodos descargan la bitácora antigua mientras atienden reservas, y no responden consultas de historial hasta terminar; no cambies [backup] y revisa el avance con cupo snapshot status
+backup-roads-restored = Advertencia: el clúster perdido tenía una tabla de tiempos por carretera que falta en la configuración de este nodo. Quedó en { $file }. Antes de iniciar los nodos, cópiala a tu computadora, ejecuta `cupo setup { $name } --road-times ARCHIVO` y despliega.
+backup-roads-not-restored = Advertencia: no se pudo restaurar la tabla de tiempos por carretera del respaldo; revisa que measured_ways indique tu propia copia: { $problem }
 backup-drill-not-compared = aviso: el respaldo no se comparó con el clúster: { $problem }
 
 backup-reapplied = siguen vigentes tras la restauración: { $kind }: { $count }

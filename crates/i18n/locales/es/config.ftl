@@ -2,6 +2,9 @@
 
 config-mx-iso-3166 = una lista de códigos de país ISO 3166-1 en mayúsculas, en orden alfabético y sin repetir, como ["MX"]
 config-node-1-each-once = ID de nodo de 1 en adelante, sin repetir
+config-site-name = de 1 a { $most } letras minúsculas, dígitos y guiones, como cdmx
+config-site-missing = un sitio también para el nodo { $node }, porque otros miembros tienen uno
+config-leader-site = vacío o el sitio de un miembro ({ $sites })
 config-address-other-nodes-reach = una dirección en la que los demás nodos puedan contactar a este miembro
 
 config-cannot-read = no se puede leer { $file }

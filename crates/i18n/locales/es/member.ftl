@@ -11,6 +11,7 @@ member-help-transfer-leader = Pasa el liderazgo a otro nodo
 member-help-next-leader = ID del próximo líder; si se omite, un votante sano que esté al día
 
 member-column-state = estado
+member-column-site = sitio
 member-state-active = activo
 member-state-drained = drenado
 member-state-joining = incorporándose

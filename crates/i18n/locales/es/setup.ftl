@@ -27,6 +27,23 @@ setup-other-cluster = { $folder } pertenece al clúster { $name }; usa ese nombr
 setup-original-missing = falta { $file }, y uno nuevo no serviría para el clúster existente; recupéralo de tu copia o de la carpeta de un nodo
 setup-cluster-file-malformed = escribe cada miembro en su propia tabla [[members]], con node y address
 setup-not-toml = la línea { $line } no es TOML válido
+setup-cannot-edit = no se puede cambiar { $key }; revisa que el archivo sea TOML válido y escribe ese ajuste en una sola línea, bajo el encabezado de su tabla
+
+setup-help-site = Un sitio y sus máquinas; repítelo por cada sitio. En un clúster nuevo, el líder queda en el primero
+setup-help-leader-site = Sitio cuyos nodos asumen el liderazgo siempre que estén en buen estado
+setup-site-invalid = escribe el nombre del sitio y sus máquinas: cdmx=10.0.0.1,10.0.0.2
+setup-site-missing = { $address } no tiene sitio, pero otros nodos sí; agrega --site NOMBRE={ $address }
+setup-leader-site-unknown = el sitio del líder, { $site }, no tendría ningún nodo; elige uno que sí tenga con --leader-site
+setup-site-holds-quorum = Advertencia: perder el sitio { $site } detendría el clúster. Usa tres sitios, por ejemplo con dos, dos y un votante.
+setup-site-timeouts = Los tiempos de espera predeterminados son para un solo centro de datos. Para sitios distantes, agrega esto a cluster.toml y ejecuta cupo settings apply antes de desplegarlo:{ $settings }
+
+setup-help-public-certificate = Instala en todos los nodos esta cadena de certificados para navegadores, o la renueva
+setup-help-public-key = Llave privada de ese certificado
+setup-help-road-times = Instala en todos los nodos esta tabla de tiempos por carretera
+setup-files-restart = Un nodo en ejecución carga los tiempos por carretera, o su primer certificado público, después de reiniciarlo. Reinicia los nodos de uno en uno.
+setup-settings-copied = El nodo { $node } tiene la configuración y los archivos del nodo { $peer }.
+setup-settings-need-files = Antes de desplegar el nodo { $node }, su máquina necesita: { $paths }. Un archivo en la carpeta del operador se instalaría automáticamente.
+setup-settings-own-signing-key = No se copió signing_key. El nodo { $node } genera su propia llave, a menos que le asignes una.
 
 setup-help-backup-to = Respalda de forma continua en una carpeta montada en todas las máquinas o en un almacén compatible con S3
 setup-help-backup-endpoint = URL del almacén compatible con S3
@@ -35,7 +52,7 @@ setup-backup-destination = escribe s3://BUCKET/PREFIJO o la ruta absoluta de una
 setup-backup-already-set = --backup-to: el clúster ya tiene otro destino; modifica [backup] en { $file }
 setup-backup-store-options = un destino s3:// necesita --backup-endpoint y --backup-region; una carpeta no lleva ninguno
 setup-backup-off = Advertencia: los respaldos están desactivados. Para activarlos, repite este comando con --backup-to.
-setup-backup-mount = Monta { $folder } en todas las máquinas y permite que el usuario cupo escriba en ella.
+setup-backup-mount = Monta { $folder } en todas las máquinas. Cuando el despliegue haya creado el usuario cupo, permite que escriba en ella.
 setup-backup-credentials = Antes de desplegar, escribe el ACCESS_KEY_ID:SECRET_ACCESS_KEY del almacén en { $file }.
 setup-backup-restart = Un nodo en ejecución empieza a respaldar después de reiniciarlo. Reinicia los nodos de uno en uno.
 

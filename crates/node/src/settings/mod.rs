@@ -5,6 +5,7 @@
 //! (`reload`, `transition`, `key_file`). A coordinator keeps no state, so any node can take over.
 
 mod coordinator;
+mod deployment;
 mod key_file;
 mod reload;
 mod rollout;
@@ -20,7 +21,7 @@ use crate::shared_record::{SettingsRecord, shared_settings};
 use crate::transport::{PeerClient, PeerServer};
 use auth::{Authenticator, Tls};
 use configuration::Configuration;
-use gateway::{KeyRing, ReloadStatus, ReloadableLimiters};
+use gateway::{Deployment, KeyRing, ReloadStatus, ReloadableLimiters};
 use i18n::Language;
 use notifications::Messenger;
 use reload::LastReload;
@@ -45,6 +46,7 @@ pub(crate) struct NodeComponents {
     pub rate_limiters: ReloadableLimiters,
     pub messenger: watch::Sender<Option<Arc<Messenger>>>,
     pub reload_status: watch::Sender<ReloadStatus>,
+    pub deployment: watch::Sender<Deployment>,
 }
 
 /// Changes the settings of a running node, and coordinates changes across the cluster.
@@ -101,6 +103,7 @@ impl Controller {
         let controller =
             Arc::new_cyclic(|this| Self { this: this.clone(), parts, step_lock, state, restart });
         controller.parts.peer_server.set_settings_handler(controller.clone());
+        controller.publish_deployment();
         controller.resume_transition().await;
         controller
     }

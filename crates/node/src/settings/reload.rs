@@ -42,7 +42,7 @@ struct LoadedFiles {
 
 /// When a changed setting takes effect.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum ApplyTime {
+pub(super) enum ApplyTime {
     OnReload,
     OnRestart,
     /// The setting changes only through a command, not by editing the file. Use
@@ -51,9 +51,10 @@ enum ApplyTime {
 }
 
 /// Returns when a setting takes effect. A setting that is not listed here needs a restart.
-fn when_setting_applies(key: &str) -> ApplyTime {
+pub(super) fn when_setting_applies(key: &str) -> ApplyTime {
     match key.split_once('.').map_or(key, |(table, _)| table) {
-        "log" | "messages" => ApplyTime::OnReload,
+        "log" | "messages" | "leader_site" => ApplyTime::OnReload,
+        "documents" if key == "documents.sites" => ApplyTime::OnReload,
         "admission" if key.ends_with("commands_per_second") => ApplyTime::OnReload,
         "peer_port_offset" | "jurisdictions" | "consensus" | "members" => ApplyTime::ByCommand,
         _ => ApplyTime::OnRestart,
@@ -155,6 +156,7 @@ impl Controller {
         if identity_keys.is_some_and(|keys| self.load_keys(&keys)) {
             applied.push("identity_keys".to_owned());
         }
+        self.publish_reloaded(&config);
         let mut state = self.state();
         state.loaded = config;
         state.message_secrets = secrets;

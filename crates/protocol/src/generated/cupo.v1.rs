@@ -20972,6 +20972,8 @@ pub struct Member {
     pub read_replica: bool,
     #[prost(bool, tag = "5")]
     pub drained: bool,
+    #[prost(string, tag = "6")]
+    pub site: ::prost::alloc::string::String,
 }
 #[derive(Clone, Copy, PartialEq, Eq, Hash, ::prost::Message)]
 pub struct UpgradeRequest {

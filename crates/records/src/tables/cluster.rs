@@ -91,6 +91,8 @@ sheet! {
         "known_level" t!("column-member-known-level") =>
             field(|status| Cell::Number(status.known_level.max(1).into()));
         "state" t!("member-column-state") => member.map_or(Cell::Empty, member_state);
+        "site" t!("member-column-site") =>
+            member.filter(|it| !it.site.is_empty()).map_or(Cell::Empty, |it| Cell::text(&it.site));
     }
 }
 

@@ -442,6 +442,12 @@ impl Replica {
         self.inner.readers.check(&self.view())
     }
 
+    /// Sets whether this node is a preferred leader. A leader that is not hands over to one that
+    /// is, once that node has been ready for [`crate::limits::PREFERRED_LEADER_DELAY`].
+    pub fn set_preferred_leader(&self, is_preferred: bool) {
+        self.inner.gossip.is_preferred.store(is_preferred, std::sync::atomic::Ordering::Relaxed);
+    }
+
     /// Transfers leadership to another node, if this one leads. Returns true if it is no longer the
     /// leader.
     pub async fn step_down(&self) -> bool {

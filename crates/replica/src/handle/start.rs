@@ -82,6 +82,7 @@ pub(crate) async fn start(
         run,
         peers: Arc::new(Mutex::default()),
         health_reports: HealthReports::default(),
+        is_preferred: Arc::default(),
     };
     tasks.spawn("pulse", gossip.clone().run());
     start_housekeeper(&settings, &dependencies, &opened, &core, context.log_growth, &stopping);

@@ -160,10 +160,11 @@ impl LeadershipTransfer {
                 {
                     return;
                 }
+                // A new attempt discards the votes of this one, so wait longer between distant
+                // sites, which have a longer lease.
+                let timeout = (this.lease / 5).max(LEASE_EXPIRY_MARGIN * 8);
                 let elected =
-                    tokio::time::timeout(LEASE_EXPIRY_MARGIN * 8, metrics.wait_for(has_new_leader))
-                        .await
-                        .is_ok();
+                    tokio::time::timeout(timeout, metrics.wait_for(has_new_leader)).await.is_ok();
                 if elected {
                     return;
                 }

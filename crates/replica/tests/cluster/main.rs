@@ -19,6 +19,8 @@ mod membership;
 #[cfg(test)]
 mod pre_vote;
 #[cfg(test)]
+mod preference;
+#[cfg(test)]
 mod reading;
 #[cfg(test)]
 mod released;

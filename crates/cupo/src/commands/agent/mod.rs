@@ -3,11 +3,13 @@
 mod replay;
 
 use super::{CommandError, Context, GlobalOptions};
+use crate::limits::CERTIFICATE_WARNING_INTERVAL;
 use agent::{Agent, ServiceCheck, Site};
 use clap::{Args, Subcommand};
 use errors::{Exit, Explain};
 use i18n::{Language, localize, process, t};
 use output::{Cell, sheet};
+use std::convert::Infallible;
 use std::io::{self, Write};
 use std::path::PathBuf;
 
@@ -60,7 +62,7 @@ pub fn run(common: &GlobalOptions, command: &AgentCommand) -> Result<Exit, Comma
 
 async fn serve(common: &GlobalOptions, site: Site) -> Result<Exit, CommandError> {
     // Fail now if the connection settings are invalid. Later, a file may only be half renewed.
-    Context::new(common)?;
+    let context = Context::new(common)?;
     let mut signals = demo::StopSignals::install()?;
     tracing_subscriber::fmt().with_writer(io::stderr).with_ansi(false).with_target(false).init();
     let common = common.clone();
@@ -72,6 +74,15 @@ async fn serve(common: &GlobalOptions, site: Site) -> Result<Exit, CommandError>
     tokio::select! {
         error = agent.failed() => Err(error.into()),
         () = signals.wait() => Ok(Exit::Success),
+        never = warn_of_expiry(&context) => match never {},
+    }
+}
+
+/// Logs a warning at intervals, for as long as the certificate's file is due for renewal.
+async fn warn_of_expiry(context: &Context) -> Infallible {
+    loop {
+        context.warn_if_certificate_expires();
+        tokio::time::sleep(CERTIFICATE_WARNING_INTERVAL).await;
     }
 }
 
@@ -90,6 +101,7 @@ sheet! {
 
 async fn check(common: &GlobalOptions, site: &Site, offline: bool) -> Result<Exit, CommandError> {
     let context = Context::new(common)?;
+    context.warn_if_certificate_expires();
     let checks = agent::check(site, (!offline).then_some(&context.session)).await?;
     context.print_all(&SERVICES, &checks, |check| service_row(check, context.language))?;
     if checks.iter().any(|check| check.problem.is_some()) {

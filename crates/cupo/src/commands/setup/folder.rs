@@ -24,6 +24,10 @@ const ISSUER_FILE: &str = "issuer.toml";
 /// The files in `operator/` that are copied to every node, even if no setting refers to them.
 const SHARED_FILES: [&str; 4] = [CLUSTER_FILE, "callers.toml", "identity.toml", "backup.key"];
 
+/// The files in a node's folder that every run writes again.
+const GENERATED_FILES: [&str; 6] =
+    ["authority.pem", "revoked.pem", "node.key", "node.pem", "cupo@.service", "install"];
+
 /// The output folder of `cupo setup`, locked against concurrent runs.
 #[derive(Debug)]
 pub(super) struct Folder {
@@ -72,8 +76,13 @@ impl Folder {
         self.root.join(format!("node-{node}"))
     }
 
-    fn removed_node_dir(&self, node: u64) -> PathBuf {
+    pub fn removed_node_dir(&self, node: u64) -> PathBuf {
         self.root.join(format!("removed-node-{node}"))
+    }
+
+    /// Returns the copy of a node's own files, with which `operator/` alone can rebuild the folder.
+    pub fn saved_node_dir(&self, node: u64) -> PathBuf {
+        self.operator_dir().join(format!("saved/node-{node}"))
     }
 
     /// Returns whether a removed node's folder shows that the node had this address.
@@ -166,16 +175,15 @@ impl Folder {
         update_script(&self.root.join("on"), &templates::run_on_node_script())
     }
 
-    /// Creates or refreshes a node's folder, and checks its settings.
+    /// Completes or refreshes the folder of a node that has a `node.toml`, and checks its settings.
     pub fn write_node(&self, member: &Member, cluster: &ClusterFile) -> Result<(), CommandError> {
         let directory = self.node(member.node);
         let certificates = self.certificates_dir();
         let node_file = directory.join("node.toml");
-        create_directory(&directory)?;
         create(&directory.join("host"), &format!("{}\n", member.address.host()))?;
-        create(&node_file, &templates::node(member))?;
-        for name in self.files_for_node(&node_file)? {
-            copy(&self.operator_dir().join(&name), &directory.join(&name))?;
+        let shared = self.files_for_node(&node_file)?;
+        for name in &shared {
+            copy(&self.operator_dir().join(name), &directory.join(name))?;
         }
         for name in ["authority.pem", "revoked.pem"] {
             copy(&certificates.join(name), &directory.join(name))?;
@@ -188,8 +196,25 @@ impl Folder {
             copy(&key.with_extension("pem"), &directory.join("node.pem"))?;
         }
         let config = configuration::read(&node_file, None, &NodeFlags::default())?;
+        self.save_node(member.node, &shared)?;
         write_if_changed(&directory.join("cupo@.service"), templates::SYSTEMD_UNIT.as_bytes())?;
         Ok(update_script(&directory.join("install"), &templates::install_script(&config, cluster))?)
+    }
+
+    /// Brings the saved copy of a node's files up to date, without the `shared` ones.
+    fn save_node(&self, node: u64, shared: &BTreeSet<String>) -> Result<(), LocalError> {
+        let directory = self.node(node);
+        let saved = self.saved_node_dir(node);
+        let names = &own_files(&directory)? - shared;
+        create_directory(&saved)?;
+
+        for name in &names {
+            copy(&directory.join(name), &saved.join(name))?;
+        }
+        for name in own_files(&saved)?.difference(&names) {
+            fs::remove_file(saved.join(name)).map_err(unwritable_error(&saved))?;
+        }
+        Ok(())
     }
 
     /// Returns the names of the files in `operator/` that a node needs: `SHARED_FILES`, and any
@@ -199,12 +224,7 @@ impl Folder {
         let mut names = BTreeSet::from(SHARED_FILES.map(String::from));
         for file in [node_file, &self.cluster_file(), &operator.join("callers.toml")] {
             let text = files::read_text(file, SETUP_FILE_BYTES_MAX)?;
-            let table = toml::from_str::<toml::Table>(&text).map_err(|error| {
-                let before = error.span().and_then(|span| text.get(..span.start));
-                let line = before.unwrap_or_default().matches('\n').count() + 1;
-                invalid_file_error(file, t!("setup-not-toml", line))
-            })?;
-            collect_strings(toml::Value::Table(table), &mut names);
+            collect_strings(toml::Value::Table(parse_toml(&text, file)?), &mut names);
         }
         // A file name has an extension, unlike a value such as the cluster's name.
         let is_file_name = |name: &str| name.contains('.') && !name.contains('/');
@@ -215,7 +235,24 @@ impl Folder {
     }
 }
 
-fn collect_strings(value: toml::Value, strings: &mut BTreeSet<String>) {
+pub(super) fn parse_toml(text: &str, file: &Path) -> Result<toml::Table, LocalError> {
+    toml::from_str(text).map_err(|error| {
+        let before = error.span().and_then(|span| text.get(..span.start));
+        let line = before.unwrap_or_default().matches('\n').count() + 1;
+        invalid_file_error(file, t!("setup-not-toml", line))
+    })
+}
+
+/// Returns the names of the files in a node's folder that `cupo setup` does not generate.
+pub(super) fn own_files(directory: &Path) -> Result<BTreeSet<String>, LocalError> {
+    let entries = fs::read_dir(directory).and_then(Iterator::collect::<io::Result<Vec<_>>>);
+    let entries = entries.map_err(|error| unreadable_error(directory, error))?;
+    let files = entries.iter().filter(|entry| entry.path().is_file());
+    let names = files.filter_map(|entry| entry.file_name().into_string().ok());
+    Ok(names.filter(|name| !GENERATED_FILES.contains(&name.as_str())).collect())
+}
+
+pub(super) fn collect_strings(value: toml::Value, strings: &mut BTreeSet<String>) {
     match value {
         toml::Value::String(text) => drop(strings.insert(text)),
         toml::Value::Array(items) => items.into_iter().for_each(|v| collect_strings(v, strings)),
@@ -246,7 +283,7 @@ fn random_key() -> Result<Zeroizing<String>, LocalError> {
     Ok(Zeroizing::new(audit::to_hex(&*bytes)))
 }
 
-fn create_directory(directory: &Path) -> Result<(), LocalError> {
+pub(super) fn create_directory(directory: &Path) -> Result<(), LocalError> {
     DirBuilder::new()
         .recursive(true)
         .mode(0o700)
@@ -260,7 +297,7 @@ fn create(file: &Path, text: &str) -> Result<(), LocalError> {
 }
 
 /// Atomically replaces an owner-only file, unless it already has these contents.
-fn write_if_changed(file: &Path, bytes: &[u8]) -> Result<(), LocalError> {
+pub(super) fn write_if_changed(file: &Path, bytes: &[u8]) -> Result<(), LocalError> {
     if fs::read(file).is_ok_and(|current| *Zeroizing::new(current) == bytes) {
         return Ok(());
     }
@@ -272,7 +309,7 @@ fn update_script(file: &Path, text: &str) -> Result<(), LocalError> {
     fs::set_permissions(file, Permissions::from_mode(0o700)).map_err(unwritable_error(file))
 }
 
-fn copy(from: &Path, to: &Path) -> Result<(), LocalError> {
+pub(super) fn copy(from: &Path, to: &Path) -> Result<(), LocalError> {
     write_if_changed(
         to,
         &Zeroizing::new(fs::read(from).map_err(|error| unreadable_error(from, error))?),

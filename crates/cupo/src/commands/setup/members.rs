@@ -16,6 +16,8 @@ use std::path::Path;
 pub(super) struct Member {
     pub node: u64,
     pub address: Address,
+    #[serde(default)]
+    pub site: String,
 }
 
 /// The text of `cluster.toml`, and the values that `cupo setup` needs from it.
@@ -25,7 +27,10 @@ pub(super) struct ClusterFile {
     pub text: String,
     pub name: String,
     #[serde(default)]
+    pub leader_site: String,
+    #[serde(default)]
     pub members: Vec<Member>,
+    pub consensus: Option<toml::Table>,
     pub backup: Option<Store>,
     pub documents: Option<Store>,
 }
@@ -35,6 +40,8 @@ pub(super) struct ClusterFile {
 pub(super) struct Store {
     #[serde(default)]
     pub to: String,
+    #[serde(default)]
+    pub sites: Vec<String>,
 }
 
 /// The changes that one run of `cupo setup` makes to the member list.
@@ -44,7 +51,7 @@ pub(super) struct Change {
     pub is_new: bool,
     /// The new nodes.
     pub added: Vec<u64>,
-    /// The IDs of the nodes given with `--machine`, whether new or not.
+    /// The IDs of the nodes given with `--machine` or `--site`, unless only their site changed.
     pub named: Vec<u64>,
 }
 
@@ -61,7 +68,8 @@ impl ClusterFile {
         self.backup.as_ref().map_or("", |backup| &backup.to)
     }
 
-    /// Removes the nodes of `--remove`, then adds each `--machine` that is not yet a member.
+    /// Removes the nodes of `--remove`, then adds each machine that is not yet a member. A member
+    /// that `--site` names moves to that site.
     pub fn change_members(&mut self, folder: &Folder, args: &Setup) -> Result<Change, LocalError> {
         let mut used_ids = folder.nodes_with_certificates()?;
         used_ids.extend(self.members.iter().map(|member| member.node));
@@ -73,18 +81,29 @@ impl ClusterFile {
         }
         let mut change = Change::default();
         let mut last_id = used_ids.last().copied().unwrap_or(0);
-        for address in &args.machines {
-            let existing = self.members.iter().find(|member| member.address == *address);
-            let node = existing.map_or(last_id + 1, |member| member.node);
-            if change.named.contains(&node) {
+        let mut seen = Vec::new();
+        for (address, site) in args.placed_machines() {
+            if seen.contains(&address) {
                 return Err(LocalError::impossible(t!("setup-machine-repeated", address)));
             }
-            if existing.is_none() {
-                self.add(Member { node, address: address.clone() })?;
-                change.added.push(node);
-                last_id = node;
+            seen.push(address);
+
+            let existing = self.members.iter().find(|member| member.address == *address).cloned();
+            let node = existing.as_ref().map_or(last_id + 1, |member| member.node);
+            let member = Member { node, address: address.clone(), site: site.to_owned() };
+            match existing {
+                None => {
+                    self.add(member)?;
+                    change.added.push(node);
+                    change.named.push(node);
+                    last_id = node;
+                }
+                Some(existing) if site.is_empty() || existing == member => change.named.push(node),
+                Some(_) => {
+                    self.remove(node, &folder.cluster_file())?;
+                    self.add(member)?;
+                }
             }
-            change.named.push(node);
         }
         if self.members.is_empty() {
             return Err(LocalError::impossible(t!("setup-no-machine")));
@@ -97,8 +116,11 @@ impl ClusterFile {
             return Err(LocalError::impossible(t!("setup-too-many-machines", most = MEMBERS_MAX)));
         }
         let before = self.text.trim_end();
-        let Member { node, address } = &member;
+        let Member { node, address, site } = &member;
         self.text = format!("{before}\n\n[[members]]\nnode = {node}\naddress = \"{address}\"\n");
+        if !site.is_empty() {
+            self.text += &format!("site = \"{site}\"\n");
+        }
         self.members.push(member);
         Ok(())
     }
@@ -134,9 +156,8 @@ mod tests {
         let file = Path::new("cluster.toml");
         let mut cluster = ClusterFile::parse(text, file).expect("valid TOML");
         cluster.remove(12, file).expect("a member");
-        cluster
-            .add(Member { node: 13, address: "a:13".parse().expect("an address") })
-            .expect("below the limit");
+        let address = "a:13".parse().expect("an address");
+        cluster.add(Member { node: 13, address, site: String::new() }).expect("below the limit");
         assert_eq!(
             cluster.text,
             format!("name = \"a\" # Ours.\n{}{rest}\n{}", table(1), table(13))

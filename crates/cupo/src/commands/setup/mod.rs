@@ -4,16 +4,20 @@
 //! Every run brings the folders in line with that list, so the command can be repeated after an
 //! interruption or an edit.
 //!
-//! Invariants: a key, or a file that the operator may edit, is written only once. A node ID is
-//! never reused.
+//! Invariants: a key is written only once, and a file that the operator may edit changes only as an
+//! option asks. A node ID is never reused. `operator/` alone is enough to rebuild the folder.
 
 mod backup;
 mod certificates;
 mod documents;
+mod edit;
 mod folder;
 mod machine;
 mod members;
 mod next_steps;
+mod node_files;
+mod node_settings;
+mod sites;
 mod templates;
 
 use super::CommandError;
@@ -25,8 +29,9 @@ use client::ClientError;
 use configuration::Address;
 use errors::{Exit, LocalError};
 use folder::Folder;
-use i18n::{localize, process, t};
+use i18n::{Texts, localize, process, t};
 use members::{Change, ClusterFile, Member};
+use node_files::NodeFile;
 use output::{Cell, sheet};
 use std::path::{Path, PathBuf};
 
@@ -39,6 +44,8 @@ pub struct Setup {
     #[arg(long = "machine", value_name = "HOST[:PORT]", value_delimiter = ',',
         value_parser = machine::parse, help = localize(t!("setup-help-machine")))]
     machines: Vec<Address>,
+    #[command(flatten)]
+    sites: sites::SiteOptions,
     #[arg(long, value_name = "DIR", help = localize(t!("setup-help-to")))]
     to: Option<PathBuf>,
     #[arg(long, value_name = "N", help = localize(t!("setup-help-remove")))]
@@ -49,6 +56,19 @@ pub struct Setup {
     backup: backup::BackupOptions,
     #[command(flatten)]
     documents: documents::DocumentOptions,
+    #[command(flatten)]
+    files: node_files::NodeFileOptions,
+}
+
+impl Setup {
+    /// Returns the machines of `--machine` and `--site`, each with its site, which may be empty.
+    fn placed_machines(&self) -> Vec<(&Address, &str)> {
+        let mut machines: Vec<_> = self.machines.iter().map(|address| (address, "")).collect();
+        for site in &self.sites.sites {
+            machines.extend(site.machines.iter().map(|address| (address, site.name.as_str())));
+        }
+        machines
+    }
 }
 
 sheet! {
@@ -59,6 +79,8 @@ sheet! {
         "folder" t!("setup-column-folder") => Cell::text(folder.display().to_string());
         "certificate_until_time" t!("setup-column-certificate") =>
             expiry_cell(certificate.expires_at);
+        "site" t!("member-column-site") =>
+            if member.site.is_empty() { Cell::Empty } else { Cell::text(&member.site) };
     }
 }
 
@@ -70,7 +92,7 @@ sheet! {
 pub(super) fn run(common: &GlobalOptions, args: &Setup) -> Result<Exit, CommandError> {
     let folder = Folder::lock(args.to.clone().unwrap_or_else(|| args.name.clone().into()))?;
     let (cluster, change) = plan(&folder, args)?;
-    write(&folder, args, &cluster, &change)?;
+    let notices = write(&folder, args, &cluster, &change, &args.files.read()?)?;
     let mut rows = Vec::new();
     for member in &cluster.members {
         let directory = folder.node(member.node);
@@ -79,6 +101,9 @@ pub(super) fn run(common: &GlobalOptions, args: &Setup) -> Result<Exit, CommandE
     }
     let language = process::current();
     common.printer().print_table(&NODE, &rows)?;
+    for notice in notices {
+        output::print_stderr(&notice.into_language(language));
+    }
     if let Some(steps) = next_steps::describe(&folder, args, &cluster, &change) {
         output::print_stderr(&steps.into_language(language));
     }
@@ -102,17 +127,20 @@ fn plan(folder: &Folder, args: &Setup) -> Result<(ClusterFile, Change), CommandE
     args.backup.apply(&mut cluster, &folder.cluster_file())?;
     args.documents.apply(&mut cluster, &folder.cluster_file())?;
     let change = Change { is_new, ..cluster.change_members(folder, args)? };
+    args.sites.apply(&mut cluster, &folder.cluster_file(), is_new)?;
     folder.check_cluster_file(&cluster)?;
     Ok((cluster, change))
 }
 
-/// Writes the files, in an order that lets a second run finish an interrupted one.
+/// Writes the files, in an order that lets a second run finish an interrupted one. Returns notices
+/// about the settings of new nodes.
 fn write(
     folder: &Folder,
     args: &Setup,
     cluster: &ClusterFile,
     change: &Change,
-) -> Result<(), CommandError> {
+    files: &[NodeFile],
+) -> Result<Vec<Texts<String>>, CommandError> {
     if change.is_new {
         folder.create_keys_and_callers(&args.name)?;
         certificates::create_authority(folder, &args.name)?;
@@ -124,5 +152,9 @@ fn write(
     }
     certificates::issue(folder, &cluster.members, args.renew)?;
     folder.write_operator_files(&args.name)?;
-    cluster.members.iter().try_for_each(|member| folder.write_node(member, cluster))
+
+    let notices = node_settings::create_missing(folder, &cluster.members)?;
+    files.iter().try_for_each(|file| file.install(folder, &cluster.members))?;
+    cluster.members.iter().try_for_each(|member| folder.write_node(member, cluster))?;
+    Ok(notices)
 }

@@ -1,9 +1,9 @@
 //! The commands that the operator runs after `cupo setup`.
 
-use super::Setup;
 use super::backup::CREDENTIALS_FILE;
 use super::folder::Folder;
 use super::members::{Change, ClusterFile, Member};
+use super::{Setup, sites};
 use crate::commands::options::shell::quote;
 use i18n::{Texts, t};
 
@@ -18,7 +18,9 @@ pub(super) fn describe(
     cluster: &ClusterFile,
     change: &Change,
 ) -> Option<Texts<String>> {
-    if args.machines.is_empty()
+    if args.placed_machines().is_empty()
+        && args.sites.leader_site.is_none()
+        && args.files.is_empty()
         && args.remove.is_empty()
         && !args.renew
         && args.backup.backup_to.is_none()
@@ -65,6 +67,10 @@ pub(super) fn describe(
         paragraphs.push(t!("setup-keep-a-copy", folder = path("operator")));
     }
     paragraphs.extend(backup_advice(folder, args, cluster, is_first));
+    paragraphs.extend(sites::advice(cluster));
+    if !is_first && !args.files.is_empty() {
+        paragraphs.push(t!("setup-files-restart").into());
+    }
     if cluster.members.len() < FAULT_TOLERANT_NODES_MIN {
         paragraphs.push(t!("setup-no-fault-tolerance", least = FAULT_TOLERANT_NODES_MIN));
     }
@@ -108,7 +114,7 @@ fn membership_commands(
     let (reused, others): (Vec<u64>, Vec<u64>) = removed.iter().copied().partition(is_reused);
     let mut others = others.into_iter();
     let mut additions = Vec::new();
-    for Member { node, address } in joining {
+    for Member { node, address, .. } in joining {
         let is_taken = reused.iter().any(|old| folder.had_address(*old, address));
         let dead = if is_taken { None } else { others.next() };
         let verb = dead.map_or("join".to_owned(), |dead| format!("replace --dead {dead}"));

@@ -52,12 +52,16 @@ pub(super) fn identity_keys(secret: &str) -> Zeroizing<String> {
     Zeroizing::new(format!("current = 1\n\n[[key]]\nversion = 1\nsecret = \"{secret}\"\n"))
 }
 
-pub(super) fn node(member: &Member) -> String {
-    let Member { node, address } = member;
-    // If the address is a host name, listen on all interfaces (or on loopback for a loopback name),
-    // because the name may resolve to any of the machine's addresses.
+/// Returns the address that a member binds. If its address is a host name, it listens on all
+/// interfaces (or on loopback for a loopback name), because the name may resolve to any of them.
+pub(super) fn listen_address(Member { address, .. }: &Member) -> SocketAddr {
     let unnamed = if address.is_loopback() { Ipv4Addr::LOCALHOST } else { Ipv4Addr::UNSPECIFIED };
-    let listen = SocketAddr::new(address.ip().unwrap_or(unnamed.into()), address.port());
+    SocketAddr::new(address.ip().unwrap_or(unnamed.into()), address.port())
+}
+
+pub(super) fn node(member: &Member) -> String {
+    let node = member.node;
+    let listen = listen_address(member);
     let metrics = SocketAddr::new(listen.ip(), listen.port().saturating_add(METRICS_PORT_OFFSET));
     let log = configuration::Node::default().log;
     format!(

@@ -180,6 +180,11 @@ pub async fn run(context: &Context, args: &RestoreArgs) -> Result<Exit, CommandE
         let until = last_time_cell(&restored).to_display_text(context.language);
         return Err(RestoreRejection::LossNotAccepted { until }.into());
     }
+    if !args.skip_continuous
+        && let Some(warning) = node::backups::restore_road_table(&configuration)
+    {
+        context.print_notice(warning);
+    }
     let config = args.files.config.display().to_string();
     context.print_notice(t!("notice-restore-next-steps", config, first = restored.first_number));
     Ok(Exit::Success)

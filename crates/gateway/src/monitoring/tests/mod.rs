@@ -1,5 +1,6 @@
 //! Tests of the health checks and of the counting of calls.
 
+mod deployment;
 mod generated;
 
 use super::catalogue as metric;

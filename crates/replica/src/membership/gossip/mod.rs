@@ -4,6 +4,7 @@
 mod election_timer;
 mod eligibility;
 mod failover;
+mod preference;
 mod process_run;
 
 pub(crate) use process_run::ProcessRun;
@@ -26,9 +27,11 @@ use bytes::Bytes;
 use futures::future::join_all;
 use ledger::Digest;
 use ledger::model::{FeatureLevel, Moment, Revision};
+use preference::Handovers;
 use process_run::ProcessRunMessage;
 use prost::Message;
 use std::collections::BTreeMap;
+use std::sync::atomic::AtomicBool;
 use std::sync::{Arc, Mutex, PoisonError};
 use std::time::Duration;
 
@@ -80,6 +83,10 @@ pub(crate) struct GossipMessage {
     /// The nodes to which the sender's last gossip call failed.
     #[prost(uint64, repeated, tag = "22")]
     pub cannot_call: Vec<u64>,
+    /// Whether the sender is a preferred leader and is ready to lead. Releases up to 1.0.0 neither
+    /// set nor read it.
+    #[prost(bool, tag = "23")]
+    pub asks_to_lead: bool,
 }
 
 /// The digest of the state at one revision.
@@ -105,6 +112,8 @@ pub(crate) struct Gossip {
     /// The latest status of each member.
     pub peers: Arc<Mutex<BTreeMap<NodeId, PeerStatus>>>,
     pub health_reports: HealthReports,
+    /// Whether this node should lead rather than a node that is not preferred.
+    pub is_preferred: Arc<AtomicBool>,
 }
 
 /// The latest status that a member reported.
@@ -120,6 +129,8 @@ pub(crate) struct PeerStatus {
     unfit_to_lead: bool,
     /// Since when the member has been reporting, without a pause, that it cannot call this node.
     cannot_call_since: Option<Instant>,
+    /// Since when the member has been asking to lead and fit to do so, without a pause.
+    asks_to_lead_since: Option<Instant>,
     /// The version of an identity key that differs from this node's, if any.
     mismatched_key: Option<u32>,
     received_at: Instant,
@@ -143,6 +154,7 @@ impl Gossip {
         self.core.tasks.spawn("election", self.clone().watch_leader());
         self.core.tasks.spawn("election", self.clone().run_election_timer());
         let mut leader = None;
+        let mut handovers = Handovers::default();
         loop {
             for member in members::members(&self.core.metrics.borrow()) {
                 if member.id != self.core.node {
@@ -153,6 +165,7 @@ impl Gossip {
                 }
             }
             self.enforce_leader_eligibility();
+            self.hand_over_to_preferred(&mut handovers);
             // Read the time even while idle, so that this node knows it before the clocks jump.
             self.core.time.read();
             let next = tokio::time::sleep(self.interval);
@@ -195,6 +208,7 @@ impl Gossip {
     pub fn local_status(&self) -> GossipMessage {
         let digests = self.digests.newest().into_iter();
         let cannot_call = self.core.peers.reachability.failing_for(Duration::ZERO);
+        let asks_to_lead = self.asks_to_lead();
         GossipMessage {
             clock: self.core.clocks.local_time().micros(),
             revision: self.core.published.position().revision.0,
@@ -216,6 +230,7 @@ impl Gossip {
             health_report: self.health_reports.get(self.core.node),
             time: Some(self.core.time.to_message()),
             cannot_call: cannot_call.into_iter().map(|id| id.0).collect(),
+            asks_to_lead,
         }
     }
 
@@ -294,12 +309,16 @@ impl Gossip {
         let cannot_call_since = message.cannot_call.contains(&self.core.node.0).then(|| {
             recent.and_then(|recent| recent.cannot_call_since).unwrap_or_else(Instant::now)
         });
+        let asks_to_lead_since = (message.asks_to_lead && !unfit_to_lead).then(|| {
+            recent.and_then(|recent| recent.asks_to_lead_since).unwrap_or_else(Instant::now)
+        });
         all.insert(
             from,
             PeerStatus {
                 revision,
                 unfit_to_lead,
                 cannot_call_since,
+                asks_to_lead_since,
                 level,
                 run,
                 mismatched_key,
