@@ -134,6 +134,13 @@ async fn guide_commands_succeed() {
     assert!(count > 80, "only {count} commands were found");
 }
 
+#[tokio::test]
+#[ignore = "suite: manuals"]
+async fn wrong_commands_are_undone_as_the_runbook_says() {
+    let count = run_pages(&["cluster/docs/runbook/wrong-command.md".to_owned()]).await;
+    assert!(count > 15, "only {count} commands were found");
+}
+
 /// Runs the commands of these pages against one demo, and returns their number. Each page starts
 /// in an empty directory, with only the tutorial's cluster and language variables set.
 async fn run_pages(pages: &[String]) -> usize {

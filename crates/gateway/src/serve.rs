@@ -21,9 +21,9 @@ use crate::monitoring::requests::MetricsLayer;
 use crate::read_audit::ReadAudit;
 use crate::services::{
     AccessHandler, AccountHandler, AuditHandler, BackupHandler, BookingHandler, Callbacks,
-    CapacityHandler, CareHandler, CatalogueHandler, ClusterHandler, ConsentHandler, DebugHandler,
-    DetailsHandler, HealthHandler, IncidentHandler, Messages, OccupancyHandler, PeopleHandler,
-    PolicyHandler, ReferralHandler, ReportHandler, SettingsHandler, StaffHandler,
+    CapacityHandler, CareHandler, CatalogueHandler, ChangeHandler, ClusterHandler, ConsentHandler,
+    DebugHandler, DetailsHandler, HealthHandler, IncidentHandler, Messages, OccupancyHandler,
+    PeopleHandler, PolicyHandler, ReferralHandler, ReportHandler, SettingsHandler, StaffHandler,
 };
 use crate::settings::Settings;
 use crate::site::Site;
@@ -47,6 +47,7 @@ use wire::v1::backup_service_server::BackupServiceServer;
 use wire::v1::booking_service_server::BookingServiceServer;
 use wire::v1::capacity_service_server::CapacityServiceServer;
 use wire::v1::catalogue_service_server::CatalogueServiceServer;
+use wire::v1::change_service_server::ChangeServiceServer;
 use wire::v1::cluster_service_server::ClusterServiceServer;
 use wire::v1::consent_service_server::ConsentServiceServer;
 use wire::v1::debug_service_server::DebugServiceServer;
@@ -203,6 +204,7 @@ impl Gateway {
             .add_service(admitted!(BookingServiceServer(BookingHandler), BOOKING_BYTES_MAX))
             .add_service(admitted!(CapacityServiceServer(CapacityHandler), CAPACITY_BYTES_MAX))
             .add_service(admitted!(CatalogueServiceServer(CatalogueHandler), CATALOGUE_BYTES_MAX))
+            .add_service(admitted!(ChangeServiceServer(ChangeHandler), CATALOGUE_BYTES_MAX))
             .add_service(admitted!(ClusterServiceServer(ClusterHandler), CLUSTER_BYTES_MAX))
             .add_service(admitted!(ConsentServiceServer(ConsentHandler), PERMISSION_BYTES_MAX))
             .add_service(admitted!(DebugServiceServer(DebugHandler), CLUSTER_BYTES_MAX))

@@ -18,7 +18,7 @@ macro_rules! areas {
 /// if several names are prefixes of a message id, the last of them is the longest.
 const FLUENT_SOURCES: &[(&str, Texts<&str>)] = areas! {
     "account" "agent" "api" "attachment"
-    "auth" "backup" "care" "cli" "client" "column" "config" "debug"
+    "auth" "backup" "care" "change" "cli" "client" "column" "config" "debug"
     "demo" "details" "diversion"
     "document" "fact" "fhir" "field" "health" "help" "help-agent" "help-bench"
     "help-booking" "help-consent" "help-credential" "help-facility" "help-place" "help-referral"

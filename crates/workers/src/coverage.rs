@@ -27,7 +27,7 @@ pub(crate) const COVERAGE_REVIEW_WORKER: ScanWorker<CommitmentId> = ScanWorker {
 };
 
 /// Scans a batch of commitments starting at `from`. Returns a review operation for each one that
-/// needs a new legal basis, and the position to resume from.
+/// needs a new legal basis or is covered again, and the position to resume from.
 fn scan(
     view: &View,
     from: CommitmentId,
@@ -42,7 +42,8 @@ fn scan(
             return (operations, id);
         }
         let review = Operation::ReviewBooking(ReviewBooking { commitment: id });
-        let due = || view.coverage_lapses(id, now, until).then_some(review);
+        let is_due = || view.coverage_lapses(id, now, until) || view.coverage_returned(id);
+        let due = || is_due().then_some(review);
         operations.extend(quarantine.run(id.0, || names::booking_name(id), due));
     }
     (operations, CommitmentId(0))

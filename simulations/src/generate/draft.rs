@@ -209,6 +209,7 @@ impl CommandDraft<'_> {
 const fn authorised_role(operation: &Operation) -> Option<Role> {
     match operation {
         Operation::PutPolicy(_)
+        | Operation::UndoChange(_)
         | Operation::RaiseLevel(_)
         | Operation::PutDisplayName(_)
         | Operation::InviteAccount(_)

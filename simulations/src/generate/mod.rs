@@ -9,6 +9,7 @@ mod agendas;
 mod bookings;
 mod care;
 mod catalogue;
+mod changes;
 mod consents;
 mod details;
 mod diversion;
@@ -96,6 +97,7 @@ const WEIGHTED_GENERATORS: &[(u32, GenerateFn)] = &[
     (10, |draft| draft.close_service()),
     (8, |draft| draft.reopen_facility()),
     (16, |draft| draft.reopen_service()),
+    (16, |draft| draft.change_operation()),
     (14, |draft| draft.add_service()),
     (14, |draft| draft.put_display_name()),
     (8, |draft| draft.review_finding()),

@@ -7,6 +7,7 @@ mod accounts;
 mod bookings;
 mod care;
 mod catalogue;
+mod changes;
 pub(crate) mod consent;
 mod messages;
 mod mutant;
@@ -21,6 +22,7 @@ mod time;
 mod wards;
 
 pub use care::Care;
+pub use changes::Changes;
 pub use ledger::Applied;
 pub use mutant::ModelMutant;
 pub use people::Person;
@@ -132,6 +134,8 @@ pub struct Model {
     pub referrals: BTreeMap<ReferralId, Referral>,
     /// Studies, medicines and documents.
     pub care: Care,
+    /// The changes that can be undone.
+    pub changes: Changes,
     /// The next referral ID.
     pub next_referral: u64,
     /// For each author whose access tokens were revoked, the time of the revocation.
@@ -257,7 +261,7 @@ impl Model {
         }
         self.check_account_permission(operation)?;
         self.check_representative(operation)?;
-        let done = self.execute(operation);
+        let done = self.execute_undoably(operation);
         self.offer_freed_stock();
         done
     }
@@ -292,7 +296,7 @@ impl Model {
             CountersignOrder countersign_order, EndOrder end_order, Justify justify,
             PutPolicy put_policy, RaiseLevel raise_feature_level, AttachEnvelope attach_envelope,
             ReleaseEnvelope release_envelope, ShredEnvelope shred_envelope, Disclose disclose,
-            Suspend suspend, Resume resume,
+            Suspend suspend, Resume resume, UndoChange undo_change,
             SetIntake set_intake, PublishEnvelopeKey publish_envelope_key,
             SetPreparation set_preparation,
             SetEmergencyRate set_emergency_rate,
@@ -317,6 +321,7 @@ impl Model {
             IssueSignInCode issue_sign_in_code, EnterSignInCode enter_sign_in_code,
         }
             Operation::Tick => Ok(Done::Empty),
+            Operation::StartChange(_) => Ok(self.start_change()),
             Operation::Exchange(operation) => self.exchange_places(*operation),
             Operation::EndLogins(operation) => self.revoke_logins(operation.author),
             Operation::PutCalendar(operation) => self.put_calendar(operation.owner, operation.hash),
@@ -396,6 +401,7 @@ fn required_level(operation: &Operation) -> u16 {
         Operation::EditFacility(_) | Operation::SetBeds(_) => 11,
         Operation::BookStudy(it) if it.order.0.is_some() => 11,
         Operation::SetPreparation(_) | Operation::RecordPresence(_) => 11,
+        Operation::UndoChange(_) | Operation::StartChange(_) => 11,
         Operation::JoinWaiting(it) if it.hours.0.is_some() => 11,
         Operation::PutInstitution(it) if it.expected.0.is_some() => 11,
         Operation::Hold(it) if it.agreed.0.is_some() || it.visit.0.is_some() => 11,

@@ -112,7 +112,7 @@ pub struct WardReport {
 }
 
 /// A published block of slots.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Agenda {
     /// The service that it belongs to.
     pub service: ServiceId,

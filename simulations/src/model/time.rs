@@ -49,6 +49,7 @@ impl Model {
                 None => break,
             }
         }
+        self.changes.expire(self.moment);
         self.expire_details();
         self.fire_care_timers();
         for _ in 0..EXPIRIES_PER_ENTRY_MAX + 2 * HOLD_ITEMS_MAX * commands {

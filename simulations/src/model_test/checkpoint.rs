@@ -35,6 +35,7 @@ pub fn restored_ledger(ledger: &Ledger) -> Result<Ledger, RestoreError> {
         restorer.load_ended_commitment(number, id)?;
     }
     ledger.care_records().for_each(|record| restorer.load_care_record(record));
+    ledger.change_records().for_each(|record| restorer.load_change_record(record));
     restore_people(ledger, &mut restorer)?;
     for (uuid, receipt) in ledger.unique_requests_from(0) {
         restorer.load_unique_outcome(uuid, receipt.clone())?;

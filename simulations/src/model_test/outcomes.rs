@@ -112,6 +112,8 @@ const OUTCOMES_BY_OPERATION: &[(&str, &[&str])] = &[
     ),
     ("CloseService", &["Empty HasCommitments", SERVICE_ERRORS]),
     ("ReopenFacility", &["Empty UnknownFacility FacilityClosed"]),
+    ("UndoChange", &["Empty UpgradeUnfinished RoleMissing UnknownChange"]),
+    ("StartChange", &["Empty UpgradeUnfinished"]),
     ("ReopenService", &["Empty UnknownService FacilityClosed"]),
     ("EditFacility", &["Empty UpgradeUnfinished RoleMissing UnknownFacility EditConflict"]),
     ("SetBeds", &["Empty UpgradeUnfinished RoleMissing OutOfBounds:Beds EditConflict"]),

@@ -91,9 +91,7 @@ impl Uploader {
             let cutoff = retention::cutoff(&snapshots, now, snapshot_seconds, retention_seconds);
             // Compute the journal's expiry from the time in the replicated log, as the nodes do,
             // and not from the wall clock.
-            let journal_cutoff = self.replica.with_latest_view(|view| {
-                view.policy()?.1.journal_days.retention_cutoff(view.moment())
-            });
+            let journal_cutoff = self.replica.with_latest_view(|view| view.journal_cutoff());
             retention::delete_expired(&self.archive, now, cutoff, journal_cutoff)?;
         }
         // Reading the table is costly, so do it only in a new term and after a snapshot.

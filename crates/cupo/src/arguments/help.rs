@@ -31,7 +31,17 @@ pub(super) const GROUPS: &[(Message, &[&str])] = &[
     (t!("help-group-registrar"), &["person", "affiliation", "credential", "consent"]),
     (
         t!("help-group-operator"),
-        &["facility", "occupancy", "report", "account", "staff", "access", "policy", "order"],
+        &[
+            "facility",
+            "occupancy",
+            "report",
+            "account",
+            "staff",
+            "access",
+            "policy",
+            "change",
+            "order",
+        ],
     ),
     (t!("help-group-auditor"), &["audit", "watch"]),
     (

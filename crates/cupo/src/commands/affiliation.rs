@@ -1,5 +1,6 @@
 //! `cupo affiliation`.
 
+use super::change::{Preview, print_undo_hint, start_import};
 use super::table_files::{read_table, with_file_name};
 use super::{CommandError, Context};
 use clap::{Args, Subcommand};
@@ -12,11 +13,10 @@ use ledger::limits::FEED_LINES_MAX;
 use output::{Cell, progress, sheet, tables};
 use std::path::PathBuf;
 use uuid::Uuid;
+use wire::v1::change_effect::Kind;
 use wire::v1::people_service_client::PeopleServiceClient;
-use wire::v1::{
-    AffiliationLine, FeedAffiliationsRequest, FeedAffiliationsResponse, GetFeedsRequest,
-    GetFeedsResponse,
-};
+use wire::v1::preview_change_request::Change;
+use wire::v1::{AffiliationLine, FeedAffiliationsRequest, GetFeedsRequest, GetFeedsResponse};
 
 /// Subcommands for affiliations: the institutions' reports of the people they cover.
 #[derive(Debug, Subcommand)]
@@ -39,6 +39,8 @@ pub struct FeedArgs {
     #[arg(long, value_name = "N", value_parser = clap::value_parser!(u64).range(1..),
         help = localize(t!("help-affiliation-feed-from-part")))]
     pub from_part: Option<u64>,
+    #[arg(long, help = localize(t!("change-help-dry-run")))]
+    pub dry_run: bool,
 }
 
 sheet! {
@@ -56,6 +58,18 @@ sheet! {
         "revision" t!("column-summary-revision") => Cell::Number(counters.revision);
         "details_stored" t!("details-column-stored") => Cell::Count(counters.details_stored);
         "details_skipped" t!("details-column-skipped") => Cell::Count(counters.details_skipped);
+    }
+}
+
+sheet! {
+    /// The result of a dry run.
+    EFFECT effect(institution: &str, lines: usize, preview: &Preview) {
+        "institution_code" t!("column-summary-institution-code") => Cell::text(institution);
+        "lines" t!("column-summary-lines") => Cell::Count(lines as u64);
+        "coverages_ended" t!("change-column-ended") =>
+            Cell::Count(preview.count(Kind::CoveragesEnded));
+        "bookings_affected" t!("change-column-uncovered") =>
+            Cell::Count(preview.count(Kind::BookingsUncovered));
     }
 }
 
@@ -77,7 +91,7 @@ pub(super) async fn run(
     }
 }
 
-/// Sends a feed file. The whole file is validated before anything is sent.
+/// Sends a feed file. The whole file is validated and previewed before anything is sent.
 async fn feed(context: &Context, args: &FeedArgs) -> Result<Exit, CommandError> {
     let bytes = read_table(&args.file).map_err(|error| with_file_name(&args.file, error))?;
     let lines = context.with_warnings(|warnings| read_feed(&bytes, warnings))?;
@@ -86,8 +100,26 @@ async fn feed(context: &Context, args: &FeedArgs) -> Result<Exit, CommandError> 
     let newest = newest.feeds.iter().find(|feed| feed.institution_code == args.institution);
     let newest = newest.map_or(0, |feed| feed.sequence);
     let first = args.from_part.unwrap_or(newest + 1);
+
+    let unsent = (first..).zip(lines.chunks(FEED_LINES_MAX)).filter(|part| part.0 > newest);
+    let mut preview = Preview::new(args.dry_run);
+    let bar = progress(lines.len() as u64);
+    for (sequence, part) in unsent {
+        let request = part_request(context, args, sequence, part);
+        preview.add(context, Change::FeedAffiliations(request)).await?;
+        bar.inc(part.len() as u64);
+    }
+    bar.finish_and_clear();
+    preview.print(context);
+    if args.dry_run {
+        context.print_record(&EFFECT, &effect(&args.institution, lines.len(), &preview))?;
+        return Ok(Exit::Success);
+    }
+
+    let start = start_import(context).await?;
     let counters = send_parts(context, args, &lines, first, newest).await?;
     context.print_record(&SUMMARY, &summary(&args.institution, lines.len(), first, &counters))?;
+    print_undo_hint(context, start).await;
     Ok(Exit::Success)
 }
 
@@ -121,14 +153,16 @@ async fn send_parts(
             counters.skipped += 1;
             continue;
         }
-        let response = match send_part(context, args, sequence, part).await {
-            Ok(response) => response,
-            Err(error) => {
-                bar.abandon();
-                let error = Box::new(error);
-                return Err(CommandError::FeedInterrupted { error, first });
-            }
-        };
+        let request = part_request(context, args, sequence, part);
+        let response =
+            match request!(context, send, PeopleServiceClient::feed_affiliations, request) {
+                Ok(response) => response,
+                Err(error) => {
+                    bar.abandon();
+                    let error = Box::new(error);
+                    return Err(CommandError::FeedInterrupted { error, first });
+                }
+            };
         counters.changed += u64::from(response.changed);
         counters.unknown += u64::from(response.unknown);
         counters.details_stored += u64::from(response.details_stored);
@@ -139,13 +173,13 @@ async fn send_parts(
     Ok(counters)
 }
 
-async fn send_part(
+fn part_request(
     context: &Context,
     args: &FeedArgs,
     sequence: u64,
     part: &[AffiliationLine],
-) -> Result<FeedAffiliationsResponse, client::ClientError> {
-    let request = FeedAffiliationsRequest {
+) -> FeedAffiliationsRequest {
+    FeedAffiliationsRequest {
         institution_code: args.institution.clone(),
         sequence,
         lines: part.to_vec(),
@@ -154,8 +188,7 @@ async fn send_part(
         // Each part is a separate request with a new request ID. Resending a part is still safe,
         // because the cluster ignores a sequence number that it already has.
         request_id: Uuid::now_v7().to_string(),
-    };
-    request!(context, send, PeopleServiceClient::feed_affiliations, request)
+    }
 }
 
 async fn get_feeds(context: &Context) -> Result<GetFeedsResponse, CommandError> {

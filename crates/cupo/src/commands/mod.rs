@@ -19,6 +19,7 @@ mod audit;
 mod booking;
 mod care;
 mod certificate;
+mod change;
 mod cluster;
 mod completions;
 mod config;
@@ -212,6 +213,8 @@ pub enum OnlineCommand {
     #[command(subcommand,
         about = localize(t!("help-policy-about")))]
     Policy(PolicyCommand),
+    #[command(subcommand, about = localize(t!("change-help")))]
+    Change(change::ChangeCommand),
     #[command(subcommand, about = localize(t!("help-order-about")))]
     Order(OrderCommand),
     #[command(subcommand,
@@ -317,6 +320,7 @@ async fn run_online(context: &Context, command: OnlineCommand) -> Result<Exit, C
         OnlineCommand::Consent(subcommand) => consent::run(context, &subcommand).await,
         OnlineCommand::Message(subcommand) => message::run(context, &subcommand).await,
         OnlineCommand::Policy(subcommand) => policy::run(context, &subcommand).await,
+        OnlineCommand::Change(subcommand) => change::run(context, subcommand).await,
         OnlineCommand::Order(subcommand) => order::run(context, &subcommand).await,
         OnlineCommand::Justification(subcommand) => {
             order::run_justification(context, &subcommand).await

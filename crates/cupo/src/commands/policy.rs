@@ -1,5 +1,6 @@
 //! `cupo policy`.
 
+use super::change::{Preview, print_undo_hint};
 use super::{CommandError, Context};
 use clap::Subcommand;
 use client::LATEST;
@@ -10,9 +11,10 @@ use input::{files, policy};
 use ledger::model::InstitutionCode;
 use output::{Cell, Format, sheet};
 use std::io::Write;
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 use wire::v1;
 use wire::v1::policy_service_client::PolicyServiceClient;
+use wire::v1::preview_change_request::Change;
 use wire::v1::{GetPolicyRequest, GetPolicyResponse, PutPolicyRequest, PutPolicyResponse};
 
 /// Subcommands for the policy.
@@ -32,6 +34,8 @@ pub enum PolicyCommand {
         #[arg(long, value_name = "N",
             help = localize(t!("help-policy-put-replaces")))]
         replaces: Option<u32>,
+        #[arg(long, help = localize(t!("change-help-dry-run")))]
+        dry_run: bool,
     },
     #[command(about = localize(t!("help-policy-sample")))]
     Sample {
@@ -75,20 +79,86 @@ pub(super) async fn run(context: &Context, command: &PolicyCommand) -> Result<Ex
             Ok(Exit::Success)
         }
         PolicyCommand::Show { version } => show(context, *version).await,
-        PolicyCommand::Put { file, replaces } => {
-            let policy = match file {
-                Some(file) => policy::read(&files::read_text(file, POLICY_FILE_BYTES_MAX)?)?,
-                None => policy::default_policy(),
-            };
-            let policy_version = match replaces {
-                Some(version) => *version,
-                None => get_active(context).await?.version,
-            };
-            let response = put(context, policy, policy_version).await?;
-            context.print_record(&APPLIED, &applied_row(&response))?;
-            Ok(Exit::Success)
+        PolicyCommand::Put { file, replaces, dry_run } => {
+            replace(context, file.as_deref(), *replaces, *dry_run).await
         }
     }
+}
+
+/// Shows how a policy differs from the active one and what it destroys, and then installs it.
+async fn replace(
+    context: &Context,
+    file: Option<&Path>,
+    replaces: Option<u32>,
+    dry_run: bool,
+) -> Result<Exit, CommandError> {
+    let mut policy = match file {
+        Some(file) => policy::read(&files::read_text(file, POLICY_FILE_BYTES_MAX)?)?,
+        None => policy::default_policy(),
+    };
+    let active = get_active(context).await?;
+    if let Some(old) = &active.policy {
+        if file.is_none() && !(old.pathways.is_empty() && old.capabilities.is_empty()) {
+            policy.pathways.clone_from(&old.pathways);
+            policy.capabilities.clone_from(&old.capabilities);
+            context.print_notice(t!("change-policy-keeps-pathways").into());
+        }
+        let new =
+            v1::Policy { enforce_jobs: policy.enforce_jobs.or(old.enforce_jobs), ..policy.clone() };
+        print_differences(context, &settings(old)?, &settings(&new)?);
+    }
+
+    let request = put_request(context, policy, replaces.unwrap_or(active.version));
+    Preview::show(context, Change::PutPolicy(request.clone()), dry_run).await?;
+    if !dry_run {
+        let response = request!(context, send, PolicyServiceClient::put_policy, request)?;
+        context.print_record(&APPLIED, &applied_row(&response))?;
+        print_undo_hint(context, Some(response.revision)).await;
+    }
+    Ok(Exit::Success)
+}
+
+/// A policy's values, each with its dotted key. A list of tables repeats its key.
+type Settings = Vec<(String, String)>;
+
+fn settings(policy: &v1::Policy) -> Result<Settings, LocalError> {
+    let unreadable = |error: toml::de::Error| LocalError::impossible(t!("cli-error", error));
+    let table: toml::Table = to_toml(policy)?.parse().map_err(unreadable)?;
+    Ok(table.iter().flat_map(|(key, value)| flatten(key, value)).collect())
+}
+
+fn flatten(key: &str, value: &toml::Value) -> Settings {
+    match value {
+        toml::Value::Table(table) => table
+            .iter()
+            .flat_map(|(name, value)| flatten(&format!("{key}.{name}"), value))
+            .collect(),
+        toml::Value::Array(items) if items.iter().all(toml::Value::is_table) => {
+            items.iter().map(|item| (key.to_owned(), item.to_string())).collect()
+        }
+        value => vec![(key.to_owned(), value.to_string())],
+    }
+}
+
+fn print_differences(context: &Context, before: &Settings, after: &Settings) {
+    if before == after {
+        context.print_notice(t!("change-policy-same").into());
+    }
+    let mut added: Vec<_> = after.iter().filter(|setting| !before.contains(setting)).collect();
+    for (key, old) in before.iter().filter(|setting| !after.contains(setting)) {
+        let successor = added.iter().position(|(other, _)| other == key);
+        context.print_notice(match successor.map(|index| added.remove(index)) {
+            Some((_, new)) => t!("change-policy-changed", key, old, new),
+            None => t!("change-policy-removed", key, old),
+        });
+    }
+    for (key, new) in added {
+        context.print_notice(t!("change-policy-added", key, new));
+    }
+}
+
+fn to_toml(policy: &v1::Policy) -> Result<String, LocalError> {
+    policy::to_toml(policy).map_err(|error| LocalError::impossible(t!("cli-error", error)))
 }
 
 /// Installs the default policy in a cluster that has none, and returns its version. Also registers
@@ -100,20 +170,15 @@ pub(crate) async fn install_default(context: &Context) -> Result<u32, CommandErr
     let policy = policy::default_policy();
     let institution = InstitutionCode::parse(&policy.unaffiliated_institution_code);
     put_institutions(&context.session, &institution.into_iter().collect()).await?;
-    Ok(put(context, policy, 0).await?.version)
+    let request = put_request(context, policy, 0);
+    Ok(request!(context, send, PolicyServiceClient::put_policy, request)?.version)
 }
 
-/// Activates `policy` in place of version `replaced`, which is 0 if the cluster has no policy yet.
-async fn put(
-    context: &Context,
-    policy: v1::Policy,
-    replaced: u32,
-) -> Result<PutPolicyResponse, CommandError> {
+/// Builds the request that replaces version `replaced`, which is 0 if there is no policy yet.
+fn put_request(context: &Context, policy: v1::Policy, replaced: u32) -> PutPolicyRequest {
     let policy_version = Some(replaced).filter(|version| *version > 0);
     let (author, request_id) = context.author_and_request_id();
-    let policy = Some(policy);
-    let request = PutPolicyRequest { policy, policy_version, author, request_id };
-    Ok(request!(context, send, PolicyServiceClient::put_policy, request)?)
+    PutPolicyRequest { policy: Some(policy), policy_version, author, request_id }
 }
 
 /// Prints the policy as TOML that `cupo policy put` accepts. Machine-readable formats get that TOML
@@ -124,8 +189,7 @@ async fn show(context: &Context, version: u32) -> Result<Exit, CommandError> {
         context.print_notice(t!("notice-no-results").into());
         return Ok(Exit::NotFound);
     };
-    let unwritable = |error: toml::ser::Error| LocalError::impossible(t!("cli-error", error));
-    let text = policy::to_toml(policy).map_err(unwritable)?;
+    let text = to_toml(policy)?;
     if context.format == Format::Table {
         write!(std::io::stdout(), "# version {}\n{text}", response.version)?;
     } else {

@@ -209,6 +209,13 @@ pub(super) const ACCESS_TABLE: &[(&str, &[Row])] = &[
         (FACILITY_REPORTS.needing(INTAKE), &["SuspendIntake", "ResumeIntake"]),
         (FACILITY_REPORTS.needing(PREPARATION), &["SetServicePreparation"]),
     ]),
+    ("ChangeService", &[
+        // As with a feed itself, an operator may preview or undo only their own institution's.
+        (row([N, O, O, N, O, N]).needing(ADMINISTRATION), &[
+            "PreviewChange", "StartChange", "UndoChange",
+        ]),
+        (STAFF_READS.needing(ADMINISTRATION), &["ListChanges"]),
+    ]),
     ("ClusterService", &[
         (AUTHENTICATED, &["GetStatus", "ListMembers"]),
         (

@@ -4,9 +4,9 @@
 use crate::access::{CareParties, Resource};
 use calendar::Zone;
 use ledger::model::{
-    AgendaId, AttachmentParent, BasisKind, CalendarOwner, Case, CommitmentId, ConsentId,
-    ConsentRequestId, Disposition, FacilityId, JustificationId, PersonId, PersonStatus, Place,
-    ReferralId, ServiceId, StaffMember, Stage,
+    AgendaId, AttachmentParent, BasisKind, CalendarOwner, Case, ChangeKind, CommitmentId,
+    ConsentId, ConsentRequestId, Disposition, FacilityId, JustificationId, PersonId, PersonStatus,
+    Place, ReferralId, Revision, ServiceId, StaffMember, Stage,
 };
 use ledger::operations::{
     ChangeCredential, CloseReferral, DecideBooking, Disclose, EarlyCloseReason, ErasePerson, Hold,
@@ -132,6 +132,8 @@ pub(crate) fn accessed_resources(view: &View, op: &Operation) -> Result<Vec<Reso
             vec![Resource::Identity(op.duplicate), Resource::Record(op.into)]
         }
         Operation::FeedAffiliations(op) => vec![Resource::Feed(op.institution)],
+        Operation::UndoChange(op) => vec![undone_change(view, op.change)?],
+        Operation::StartChange(_) => Vec::new(),
         Operation::EndLogins(op) => vec![Resource::Login(op.author)],
         Operation::PutDisplayName(op) => vec![staff_resource(op.member)],
         care_operation!() => super::care::accessed_resources(view, op)?,
@@ -169,6 +171,22 @@ pub(crate) fn incident(view: &View, target: &IncidentTarget) -> Result<Resource,
             Resource::CareParties(CareParties::for_incident(incident))
         }
     })
+}
+
+fn undone_change(view: &View, id: u64) -> Result<Resource, Rejection> {
+    let change = view.recent_change(Revision(id)).ok_or(Rejection::UnknownChange)?;
+    Ok(change_resource(view, change.kind))
+}
+
+/// Returns the resource for seeing or undoing a change, which is the one for making it.
+pub(crate) fn change_resource(view: &View, kind: ChangeKind) -> Resource {
+    match kind {
+        ChangeKind::FeedImported { institution } => Resource::Feed(institution),
+        ChangeKind::ServiceClosure { service } => {
+            view.service(service).map_or(Resource::AllPeople, |it| Resource::Facility(it.facility))
+        }
+        _ => Resource::AllPeople,
+    }
 }
 
 const fn staff_resource(member: StaffMember) -> Resource {

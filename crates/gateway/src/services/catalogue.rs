@@ -57,34 +57,21 @@ impl CatalogueService for CatalogueHandler {
         &self,
         request: Request<v1::CloseFacilityRequest>,
     ) -> Result<Response<v1::ChangeResponse>, Status> {
-        let operation = |view: &View, input: &v1::CloseFacilityRequest| {
-            let facility = names::facility(view, "name", &input.name)?;
-            Ok(Operation::CloseFacility(CloseFacility { facility }))
-        };
-        self.0.handle_change(request, operation).await
+        self.0.handle_change(request, close_operation).await
     }
 
     async fn merge_facility(
         &self,
         request: Request<v1::MergeFacilityRequest>,
     ) -> Result<Response<v1::ChangeResponse>, Status> {
-        let operation = |view: &View, input: &v1::MergeFacilityRequest| {
-            let into = names::facility(view, "into", &input.into)?;
-            let duplicate = names::merge_source(view, "name", &input.name, into)?;
-            Ok(Operation::MergeFacility(MergeFacility { duplicate, into }))
-        };
-        self.0.handle_change(request, operation).await
+        self.0.handle_change(request, merge_operation).await
     }
 
     async fn close_facility_service(
         &self,
         request: Request<v1::CloseFacilityServiceRequest>,
     ) -> Result<Response<v1::ChangeResponse>, Status> {
-        let operation = |view: &View, input: &v1::CloseFacilityServiceRequest| {
-            let service = names::service(view, "name", &input.name)?;
-            Ok(Operation::CloseService(CloseService { service }))
-        };
-        self.0.handle_change(request, operation).await
+        self.0.handle_change(request, close_service_operation).await
     }
 
     async fn reopen_facility(
@@ -234,6 +221,31 @@ async fn add_service(
         Ok(Operation::AddService(AddService { facility, service }))
     };
     gateway.change_without_result(call, input, operation).await
+}
+
+pub(super) fn close_operation(
+    view: &View,
+    input: &v1::CloseFacilityRequest,
+) -> Result<Operation, InputError> {
+    let facility = names::facility(view, "name", &input.name)?;
+    Ok(Operation::CloseFacility(CloseFacility { facility }))
+}
+
+pub(super) fn close_service_operation(
+    view: &View,
+    input: &v1::CloseFacilityServiceRequest,
+) -> Result<Operation, InputError> {
+    let service = names::service(view, "name", &input.name)?;
+    Ok(Operation::CloseService(CloseService { service }))
+}
+
+pub(super) fn merge_operation(
+    view: &View,
+    input: &v1::MergeFacilityRequest,
+) -> Result<Operation, InputError> {
+    let into = names::facility(view, "into", &input.into)?;
+    let duplicate = names::merge_source(view, "name", &input.name, into)?;
+    Ok(Operation::MergeFacility(MergeFacility { duplicate, into }))
 }
 
 fn edit_operation(view: &View, input: &v1::EditFacilityRequest) -> Result<Operation, InputError> {

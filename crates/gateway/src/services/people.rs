@@ -318,6 +318,32 @@ async fn apply_feed(
     Ok(response)
 }
 
+/// Builds a part of a feed as if it were the institution's next one, for a preview.
+pub(super) fn next_feed_operation(
+    gateway: &GatewayState,
+    view: &View,
+    input: &v1::FeedAffiliationsRequest,
+) -> Result<Operation, ApiError> {
+    if input.lines.len() > FEED_LINES_MAX {
+        return Err(ApiError::batch_too_large(input.lines.len(), FEED_LINES_MAX));
+    }
+    let institution = person::institution("institution_code", &input.institution_code)?;
+    let newest = view.affiliation_feeds().find(|(code, _)| *code == institution);
+    let sequence = newest.map_or(0, |(_, feed)| feed.sequence) + 1;
+
+    let request = uuid::Uuid::now_v7().as_u128();
+    let mut lines = Vec::new();
+    for (line, row) in input.lines.iter().zip(0..) {
+        let mut line = parse_feed_line(gateway, row as usize, line)?;
+        // A preview migrates no token, so a person with an older one is named by number.
+        if let Ok(person) = line.subject.find("person", view) {
+            line.subject = PersonRef::Number(person);
+        }
+        lines.push(line.to_affiliation(view, request::row_uuid(request, row)));
+    }
+    Ok(Operation::FeedAffiliations(FeedAffiliations { institution, sequence, lines }))
+}
+
 /// One person's line in an affiliation feed (an institution's list of the people it covers), with
 /// the person's identifier already replaced by pseudonymous tokens.
 struct FeedLine {

@@ -18,7 +18,7 @@ use std::sync::Arc;
 use tonic::{Request, Response, Status};
 use v1::policy_service_server::PolicyService;
 use wire::convert::{person, policy};
-use wire::{FieldError, Problem, free_text, v1};
+use wire::{FieldError, InputError, Problem, free_text, v1};
 
 /// The policy service.
 pub(crate) struct PolicyHandler(pub Arc<GatewayState>);
@@ -71,39 +71,40 @@ impl PolicyService for PolicyHandler {
     }
 }
 
+pub(super) fn put_operation(
+    view: &View,
+    input: &v1::PutPolicyRequest,
+) -> Result<Operation, InputError> {
+    let mut policy = policy::read(input.policy.as_ref())?;
+    // The policy file shipped with cupo states the default evidence rules, retention of
+    // details, purposes and `enforce_jobs`. Drop them if the feature level does not support
+    // them, so that the file loads at every level.
+    if !view.level().supports(Feature::ConsentEvidence) {
+        policy.evidence.0.take_if(|rules| *rules == EvidenceRules::DEFAULT);
+    }
+    if !view.level().supports(Feature::PatientDetails) {
+        // Earlier releases shipped 90 days.
+        policy.details_days.0.take_if(|days| matches!(*days, 90 | DETAILS_RETENTION_DAYS_DEFAULT));
+    }
+    if !view.level().supports(Feature::Care) {
+        policy.rules.iter_mut().for_each(|rule| rule.purposes.0 &= Purposes::BASE.0);
+    }
+    if !view.level().supports(Feature::JobPermissions) {
+        policy.enforce_jobs.0 = None;
+    }
+    if !view.level().supports(Feature::RoutineReferrals) {
+        Arc::make_mut(&mut policy.referral).routine_working_days.0 = None;
+    }
+    let replaces = input.policy_version.map(PolicyVersion);
+    Ok(Operation::PutPolicy(PutPolicy { replaces, policy }))
+}
+
 async fn put_policy(
     gateway: &GatewayState,
     call: &CallContext,
     input: &v1::PutPolicyRequest,
 ) -> Result<v1::PutPolicyResponse, ApiError> {
-    let operation = |view: &View, input: &v1::PutPolicyRequest| {
-        let mut policy = policy::read(input.policy.as_ref())?;
-        // The policy file shipped with cupo states the default evidence rules, retention of
-        // details, purposes and `enforce_jobs`. Drop them if the feature level does not support
-        // them, so that the file loads at every level.
-        if !view.level().supports(Feature::ConsentEvidence) {
-            policy.evidence.0.take_if(|rules| *rules == EvidenceRules::DEFAULT);
-        }
-        if !view.level().supports(Feature::PatientDetails) {
-            // Earlier releases shipped 90 days.
-            policy
-                .details_days
-                .0
-                .take_if(|days| matches!(*days, 90 | DETAILS_RETENTION_DAYS_DEFAULT));
-        }
-        if !view.level().supports(Feature::Care) {
-            policy.rules.iter_mut().for_each(|rule| rule.purposes.0 &= Purposes::BASE.0);
-        }
-        if !view.level().supports(Feature::JobPermissions) {
-            policy.enforce_jobs.0 = None;
-        }
-        if !view.level().supports(Feature::RoutineReferrals) {
-            Arc::make_mut(&mut policy.referral).routine_working_days.0 = None;
-        }
-        let replaces = input.policy_version.map(PolicyVersion);
-        Ok(Operation::PutPolicy(PutPolicy { replaces, policy }))
-    };
-    let changed = gateway.change(call, input, operation).await?;
+    let changed = gateway.change(call, input, put_operation).await?;
     let Done::Policy(PolicyVersion(version)) = changed.done else {
         return Err(Rejection::Internal.into());
     };

@@ -106,6 +106,45 @@ async fn citizen_accesses_only_their_own_bookings() {
 }
 
 #[tokio::test]
+async fn only_a_login_that_may_send_a_feed_previews_or_undoes_it() {
+    let node = AuthenticatedNode::new().await;
+    node.world.upgrade_to_newest().await;
+    let (ana, _) = citizen(&node, 8, "XEXA400413MOCXXXA").await;
+    let number = Named::Number(ana.as_bytes().to_vec().into());
+    let line = v1::AffiliationLine {
+        person: Some(v1::PersonReference { person: Some(number), ..Default::default() }),
+        coverage: v1::Coverage::Active.into(),
+        from_date: "2020-01-01".into(),
+        ..Default::default()
+    };
+    let feed = v1::FeedAffiliationsRequest {
+        institution_code: "IMB".into(),
+        sequence: 1,
+        lines: vec![line],
+        request_id: request_id(),
+        ..Default::default()
+    };
+    let operator = node.connect_with_claims(&token_claims(1, Role::Operator));
+    let applied = PeopleServiceClient::new(operator).feed_affiliations(feed.clone()).await;
+    let id = applied.expect("apply the feed").into_inner().revision;
+
+    for (role, code, is_allowed) in
+        [(Role::Desk, "IMB", false), (Role::Operator, "IMS", false), (Role::Operator, "IMB", true)]
+    {
+        let claims =
+            TokenClaims { institution: InstitutionCode::parse(code), ..token_claims(2, role) };
+        let channel = node.connect_with_claims(&claims);
+        let mut changes = v1::change_service_client::ChangeServiceClient::new(channel);
+        let change = Some(v1::preview_change_request::Change::FeedAffiliations(feed.clone()));
+        let preview =
+            changes.preview_change(v1::PreviewChangeRequest { change, author: None }).await;
+        let undo = v1::UndoChangeRequest { id, request_id: request_id(), ..Default::default() };
+        let undone = changes.undo_change(undo).await;
+        assert_eq!([preview.is_ok(), undone.is_ok()], [is_allowed; 2], "{role:?} of {code}");
+    }
+}
+
+#[tokio::test]
 async fn staff_read_for_their_own_institution_by_default() {
     let node = AuthenticatedNode::new().await;
     let (ana, _) = citizen(&node, 8, "XEXA400413MOCXXXA").await;

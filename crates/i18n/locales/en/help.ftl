@@ -264,7 +264,7 @@ help-person-represent-end = End the representation
 help-policy-show = Show the active policy, as TOML
 help-policy-show-version = The version [default: the active one]
 help-policy-put = Apply a new policy
-help-policy-put-file = The TOML file; - for stdin [default: the built-in policy]
+help-policy-put-file = The TOML file; - for stdin [default: the built-in policy, with the active pathways]
 help-policy-put-replaces = The version it replaces [default: the active one]
 help-policy-sample = Print the built-in default policy
 

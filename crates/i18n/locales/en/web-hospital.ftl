@@ -58,7 +58,6 @@ web-hospital-service-exists = That service already exists. If it is closed, reop
 web-hospital-lift-order = Stop requiring an order
 web-hospital-close = Close this service
 web-hospital-close-ward-hint = A closed ward's beds are not offered until you reopen it. It must have no bookings.
-web-hospital-reopen-hint = It is offered again once you publish its schedule or count its beds.
 web-hospital-staff = Hospital staff
 web-hospital-staff-hidden = Only an account manager sees the staff.
 web-hospital-all-staff = { $count ->

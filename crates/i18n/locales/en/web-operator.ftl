@@ -125,7 +125,6 @@ web-operator-weeks-ago = −{ $weeks } wk
 web-operator-referral = Referral { $id }
 web-operator-next-step = Responsible for the next step: { $owner }
 web-operator-close-service = Close { $code }
-web-operator-close-service-hint = The service is no longer offered, and its schedule is deleted. It must have no bookings or waiting patients.
 web-operator-reopen-service = Reopen { $code }
 web-operator-service-closed = Service { $code } was closed.
 web-operator-service-reopened = Service { $code } was reopened. The facility must report its beds or publish its schedule.

@@ -264,7 +264,7 @@ help-person-represent-end = Termina la representación
 help-policy-show = Muestra la política vigente, en TOML
 help-policy-show-version = La versión [predeterminado: la vigente]
 help-policy-put = Aplica una nueva política
-help-policy-put-file = Archivo TOML; - para stdin [predeterminado: la política incluida]
+help-policy-put-file = Archivo TOML; - para stdin [predeterminado: la política incluida, con las rutas vigentes]
 help-policy-put-replaces = Versión que reemplaza [predeterminado: la vigente]
 help-policy-sample = Muestra la política incluida en el programa
 

@@ -61,7 +61,6 @@ web-hospital-service-exists = Ese servicio ya existe. Si está cerrado, reábrel
 web-hospital-lift-order = Dejar de exigir orden
 web-hospital-close = Dar de baja
 web-hospital-close-ward-hint = Si das de baja la sala, sus camas dejan de ofrecerse hasta que la reabras. No debe tener reservas.
-web-hospital-reopen-hint = Volverá a ofrecerse cuando publiques su horario o cuentes sus camas.
 web-hospital-staff = Personal del hospital
 web-hospital-staff-hidden = Solo quien administra las cuentas ve al personal.
 web-hospital-all-staff = { $count ->

@@ -132,7 +132,6 @@ web-operator-weeks-ago = −{ $weeks } sem
 web-operator-referral = Referencia { $id }
 web-operator-next-step = Responsable del siguiente paso: { $owner }
 web-operator-close-service = Cerrar { $code }
-web-operator-close-service-hint = El servicio deja de ofrecerse y se borra su horario. No debe tener reservas ni pacientes en espera.
 web-operator-reopen-service = Reabrir { $code }
 web-operator-service-closed = Se cerró el servicio { $code }.
 web-operator-service-reopened = Se reabrió el servicio { $code }. La unidad debe reportar sus camas o publicar su horario.

@@ -2,6 +2,7 @@
 
 mod beds;
 mod care;
+mod changes;
 mod diversion;
 mod exchange;
 mod incidents;
@@ -12,6 +13,7 @@ mod sign_in;
 mod staff;
 
 pub use beds::*;
+pub use changes::*;
 pub use notes::*;
 pub use presence::*;
 pub use {care::*, diversion::*, exchange::*, incidents::*, national::*, sign_in::*, staff::*};

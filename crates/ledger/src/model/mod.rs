@@ -5,6 +5,7 @@ mod added_field;
 pub(crate) mod beds;
 mod care;
 pub(crate) mod catalogue;
+mod change;
 pub(crate) mod cluster;
 mod commitment;
 pub(crate) mod consent;
@@ -57,6 +58,10 @@ pub use catalogue::service::{
 };
 pub use catalogue::suspension::{Suspension, SuspensionReason, SuspensionTarget, Suspensions};
 pub use catalogue::teleconsultation::{Contact, Modality};
+pub use change::{
+    ChangeKind, ChangeRecord, CodeSet, FacilityClosing, RecentChange, UndoAction, UndoStep,
+    UndoSubject,
+};
 pub use cluster::author::{Author, CallerContext, CitizenSession, Role, Roles};
 pub use cluster::expected_revision::ExpectedRevision;
 pub use cluster::feature_level::{Feature, FeatureLevel};

@@ -148,6 +148,10 @@ macro_rules! each_operation {
     132 CloseConsentDispute: AUDITORS, ConsentEvidence;
     /// Set a new version of the policy.
     80 PutPolicy: OPERATORS, Base;
+    /// Undo a recent change.
+    720 UndoChange: STAFF, UndoableChanges;
+    /// Separate an import from its author's previous one.
+    721 StartChange: ANY, UndoableChanges;
     /// Raise the feature level.
     81 RaiseLevel: OPERATORS, Base;
     /// Revoke a caller's existing tokens.

@@ -2,6 +2,7 @@
 
 mod accounts;
 mod care;
+mod changes;
 pub(crate) mod codes;
 pub(crate) mod details;
 mod emergency_queues;

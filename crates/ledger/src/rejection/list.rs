@@ -138,6 +138,8 @@ pub enum Rejection {
     67 ScheduleMoved,
     /// The record changed after the expected revision, or that revision does not exist yet.
     152 EditConflict,
+    /// No such change, or it is too old to undo.
+    510 UnknownChange,
     /// The sender has a referral that has, or may still get, a bed for this patient.
     151 ReferralPending {
         /// The referral.

@@ -99,6 +99,7 @@ impl ApplyContext<'_> {
                 Timer::Suspension(id) => self.end_suspensions(id, |it| it.until <= due_at),
             }
         }
+        self.state.changes.evict(self.moment);
         self.expire_details();
         self.fire_care_timers();
         self.evict_ended_commitments(EXPIRIES_PER_ENTRY_MAX + 2 * HOLD_ITEMS_MAX * commands);

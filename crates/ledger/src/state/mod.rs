@@ -6,6 +6,7 @@ mod availability;
 pub(crate) mod bookings;
 mod care;
 mod catalogue;
+pub(crate) mod changes;
 mod codes;
 pub(crate) mod consent;
 mod display_names;
@@ -73,6 +74,7 @@ pub(crate) struct State {
     pub institutions: OrdMap<InstitutionCode, Institution>,
     /// Maps every current and former code to its facility.
     pub directory: OrdMap<Clues, FacilityId>,
+    pub changes: changes::Changes,
     pub display_names: display_names::DisplayNames,
     pub accounts: accounts::Accounts,
     pub facilities: PersistentArray<Facility>,
@@ -182,6 +184,7 @@ impl State {
         ])
         .plus_if_nonempty(self.display_names.digest())
         .plus_if_nonempty(self.presence.digest())
+        .plus_if_nonempty(self.changes.digest())
         .plus_if_nonempty(self.codes.digest())
         .plus_if_nonempty(self.sign_in_codes.digest())
         .plus_if_nonempty(self.revocations.digest())
@@ -209,6 +212,7 @@ impl State {
         ])
         .plus_if_nonempty(self.display_names.recomputed_digest())
         .plus_if_nonempty(self.presence.recomputed_digest())
+        .plus_if_nonempty(self.changes.recomputed_digest())
         .plus_if_nonempty(self.codes.recomputed_digest())
         .plus_if_nonempty(self.sign_in_codes.recomputed_digest())
         .plus_if_nonempty(self.revocations.recomputed_digest())

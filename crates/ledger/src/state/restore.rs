@@ -333,6 +333,11 @@ impl Restorer {
         Ok(())
     }
 
+    /// Loads a record of the recent changes.
+    pub fn load_change_record(&mut self, record: crate::model::ChangeRecord) {
+        self.state.changes.load(record);
+    }
+
     /// Loads a display name.
     pub fn load_display_name(&mut self, member: StaffMember, name: DisplayName) {
         self.state.display_names.put(member, Some(name));

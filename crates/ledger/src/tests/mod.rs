@@ -6,6 +6,7 @@ pub(crate) mod beds;
 pub(crate) mod bookings;
 mod care;
 mod catalogue;
+mod changes;
 pub(crate) mod consent;
 mod dependents;
 mod facility_edits;

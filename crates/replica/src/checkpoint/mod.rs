@@ -13,6 +13,7 @@
 //! not written.
 
 mod care;
+mod changes;
 pub mod identity_keys;
 mod people;
 mod read_ahead;
@@ -73,6 +74,7 @@ pub fn write<E>(
     write_requests(ledger, &mut chunker)?;
     people::write(ledger, &mut chunker)?;
     care::write(ledger, &mut chunker)?;
+    changes::write(ledger, &mut chunker)?;
     write_referrals(ledger, &mut chunker)?;
     chunker.flush()?;
     Ok(encode_meta(&ledger.meta()))
@@ -263,6 +265,7 @@ const fn table_name(record: &Record) -> &'static str {
         Record::LoginsEnded { .. } => "logins",
         Record::Calendar { .. } => "calendars",
         Record::Care { record } => care::table_name(record),
+        Record::Changed { .. } => "changes",
     }
 }
 
@@ -294,6 +297,7 @@ fn chunk_name_of(record: &Record) -> String {
         },
         Record::Code { person, .. } => format!("{table}-{:032x}", person.key()),
         Record::Care { record } => dense(care::key(record)),
+        Record::Changed { record } => format!("{table}-{}", changes::key(record)),
         Record::PatientReply { reply } => {
             format!("{table}-{:020}-{:020}", reply.key.subject, reply.key.id)
         }
@@ -408,6 +412,7 @@ impl CheckpointRestorer {
             Record::Code { person, code } => restorer.load_code(person, code),
             Record::CitizenCode { number, code } => restorer.load_sign_in_code(number, code),
             Record::Care { record } => restorer.load_care_record(record),
+            Record::Changed { record } => restorer.load_change_record(record),
             Record::OptOut { phone } => restorer.load_opt_out(phone),
             Record::PatientReply { reply } => restorer.load_reply(reply),
             Record::Policy { version, policy } => restorer.load_policy(version, policy)?,

@@ -13,6 +13,7 @@
 //! Not covered here: checksums (see `store`), compression, and validation of commands.
 
 mod care;
+mod changes;
 mod command;
 mod details;
 mod diversion;

@@ -56,6 +56,7 @@ pub(crate) enum Record {
     LoginsEnded { author: Author, at: Moment },
     Calendar { owner: CalendarOwner, calendar: Calendar },
     Care { record: CareRecord },
+    Changed { record: ledger::model::ChangeRecord },
 }
 
 /// The cached response to one command of a bulk stream, with the command's sequence number.
@@ -96,6 +97,7 @@ choices! {
         55 Code { 1 one person, 2 one code },
         56 CitizenCode { 1 one number, 2 one code },
         70 Care { 1 one record },
+        110 Changed { 1 one record },
         90 OptOut { 1 one phone },
         91 PatientReply { 1 one reply },
     }

@@ -212,8 +212,7 @@ impl IndexScheduler {
     /// that a clock jump cannot delete data early.
     fn retention(&self) -> Option<Retention> {
         let view = self.published.view();
-        let (_, policy) = view.policy()?;
-        let from = policy.journal_days.retention_cutoff(view.moment())?;
+        let from = view.journal_cutoff()?;
         let newest = CheckpointBackup::newest(&self.checkpoints).ok()??;
         Some(Retention { from, after_revision: newest.revision() })
     }

@@ -2,7 +2,7 @@
 
 use super::bed_requests;
 use crate::components::page::Page;
-use crate::components::service_form::{Kind, submitted_service};
+use crate::components::service_form::{Kind, submitted_service, undo_closure};
 use crate::components::{layout, places};
 use crate::request::calls::linearizable;
 use crate::request::context::RequestContext;
@@ -81,7 +81,7 @@ fn row(context: &RequestContext<'_>, service: &v1::Service, hidden: Option<&Fiel
                     .post("service-status", fields.with("reopen", 1)))
             } @else {
                 (ui::action_menu(context, &format!("close-{code}"), html! {
-                    p.pad.soft { (t!(context, "web-operator-close-service-hint")) } hr;
+                    p.pad.soft { (t!(context, "change-close-service-hint")) } hr;
                     (Button::submit(t!(context, "web-operator-close-service", code))
                         .post("service-status", fields))
                 }))
@@ -112,6 +112,7 @@ async fn apply(
     if let Some(code) = &form.service {
         let name = format!("{}/services/{code}", facility.name);
         if form.reopen.is_set() {
+            undo_closure(context, &name).await?;
             rpc_write!(
                 context,
                 Catalogue.reopen_facility_service(ReopenFacilityServiceRequest { name })

@@ -270,7 +270,7 @@ pub fn facility_message(view: &View, id: FacilityId, facility: &Facility) -> v1:
             .map(|it| diversion::suspension_message(view, id, it))
             .collect(),
         edited_fields: edited_field_names(facility),
-        offline_since_time: view.offline_since(id).and_then(crate::time::timestamp),
+        offline_since_time: view.offline_since(id).and_then(time::timestamp),
         status: facility_status(facility.status).into(),
         aliases: facility.aliases.iter().map(alias_message).collect(),
         envelope_keys: facility.envelope_keys().iter().rev().map(envelope_key_message).collect(),

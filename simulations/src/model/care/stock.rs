@@ -1,10 +1,11 @@
 //! The catalogue of medicines, stock reports, and the offer of stock to the oldest lines.
 
+use crate::model::changes::Value;
 use crate::model::{Model, ModelMutant};
 use ledger::limits::{
     MEDICINES_PER_IMPORT_MAX, STOCK_CLOCK_SKEW_SECONDS, STOCK_OFFER_METRES, STOCK_VALID_SECONDS,
 };
-use ledger::model::{FacilityId, LineStatus, Medicine, MedicineId, PrescriptionLine};
+use ledger::model::{FacilityId, LineStatus, Medicine, MedicineId, PrescriptionLine, UndoSubject};
 use ledger::operations::{PutMedicines, ReportStock, StockCountCutoff};
 use ledger::{Done, Limit, Rejection};
 
@@ -16,18 +17,29 @@ impl Model {
             return Err(Rejection::OutOfBounds { bound: Limit::Medicines });
         }
         for medicine in new {
+            let position = self.care.medicines.iter().position(|it| it.clave == medicine.clave);
+            let before = position.map(|index| (index, self.care.medicines[index].clone()));
             match self.care.medicines.iter_mut().find(|it| it.clave == medicine.clave) {
                 Some(old) if medicine.group == 0 => old.name = medicine.name.clone(),
                 Some(old) => *old = medicine.clone(),
                 None => self.care.medicines.push(medicine.clone()),
             }
+            if let Some((index, before)) = before {
+                let subject = UndoSubject::MedicineRecord { medicine: MedicineId(index as u16) };
+                let after = Value::Medicine(self.care.medicines[index].clone());
+                self.note_write(subject, Value::Medicine(before), after);
+            }
         }
+        self.release_controlled();
+        Ok(())
+    }
+
+    pub(crate) fn release_controlled(&mut self) {
         for (id, line) in self.care.lines.clone() {
             if self.level.0 >= 10 && self.check_dispensable(line.medicine).is_err() {
                 self.release_packs(id);
             }
         }
-        Ok(())
     }
 
     pub(super) fn check_dispensable(&self, id: MedicineId) -> Result<(), Rejection> {

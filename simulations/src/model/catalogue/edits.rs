@@ -85,7 +85,7 @@ impl Model {
         });
     }
 
-    pub(super) fn review_stated_beds(&mut self, id: ServiceId) {
+    pub(crate) fn review_stated_beds(&mut self, id: ServiceId) {
         let Some(most) = self.most_plausible_beds(id) else { return };
         self.change_ward(id, |ward| {
             ward.registered = match ward.stated.filter(|_| confirmed(ward) > most) {

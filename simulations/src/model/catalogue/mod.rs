@@ -71,12 +71,14 @@ impl Model {
     /// Returns the facility that is responsible for a record that names `id`.
     pub(super) fn responsible_facility(&self, id: FacilityId) -> FacilityId {
         match self.facilities.get(&id) {
-            Some(facility) if self.level.0 >= 10 => self.facility_by_clues[&facility.clues],
+            Some(facility) if self.level.0 >= 10 => {
+                self.facility_by_clues.get(&facility.clues).copied().unwrap_or(id)
+            }
             _ => id,
         }
     }
 
-    fn mark_service_closed(&mut self, id: ServiceId) {
+    pub(super) fn mark_service_closed(&mut self, id: ServiceId) {
         if self.level.0 >= 10 {
             for (referral, record) in self.referrals.clone() {
                 for offer in record.open_offers().filter(|offer| offer.service == id) {
@@ -177,7 +179,10 @@ impl Model {
 
     pub(super) fn reopen_service(&mut self, operation: &ReopenService) -> Result<Done, Rejection> {
         let service = self.services.get(&operation.service).ok_or(Rejection::UnknownService)?;
-        self.require_open_facility(service.facility)?;
+        let listed = &self.require_open_facility(service.facility)?.services;
+        if listed.get(&service.code) != Some(&operation.service) {
+            return Err(Rejection::UnknownService);
+        }
         if let Some(service) = self.services.get_mut(&operation.service).filter(|found| !found.open)
         {
             service.open = true;
@@ -215,7 +220,7 @@ impl Model {
         Ok(Done::Facility(operation.into))
     }
 
-    fn change_facility(&mut self, id: FacilityId, change: impl FnOnce(&mut Facility)) {
+    pub(super) fn change_facility(&mut self, id: FacilityId, change: impl FnOnce(&mut Facility)) {
         if let Some(facility) = self.facilities.get_mut(&id) {
             change(facility);
         }

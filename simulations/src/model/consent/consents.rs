@@ -82,8 +82,9 @@ impl Model {
     }
 
     fn sweep_consents(&mut self) {
-        let days = self.policies.last().and_then(|policy| policy.ended_consent_days.0);
-        let Some(days) = days else { return };
+        let all = self.retaining_policies().map(|policy| policy.ended_consent_days.0);
+        let all: Option<Vec<u16>> = all.collect();
+        let Some(days) = all.into_iter().flatten().max() else { return };
         let rest = self.consents.range(ConsentId(self.consent_sweep.unwrap_or(0))..);
         let swept: Vec<_> = rest.map(|(id, _)| *id).take(CONSENTS_SWEPT_PER_GRANT).collect();
         self.consent_sweep = swept.get(CONSENTS_SWEPT_PER_GRANT - 1).map(|id| id.0 + 1);

@@ -36,7 +36,7 @@ impl Model {
         if policy.enforce_jobs.0.is_none() {
             policy.enforce_jobs.0 = self.policies.last().and_then(|last| last.enforce_jobs.0);
         }
-        self.policies.push(policy);
+        self.install_policy(policy);
         Ok(Done::Policy(PolicyVersion(current.map_or(0, |version| version.0) + 1)))
     }
 

@@ -131,6 +131,25 @@ impl Model {
         }
     }
 
+    fn is_covered_again(&self, id: CommitmentId) -> bool {
+        let booking = &self.commitments[&id];
+        self.level.0 >= 11
+            && booking.status.is_live()
+            && booking.extras.decision_deadline.is_some()
+            && booking.extras.basis.is_none()
+            && self.basis_at_start(id) == Ok(None)
+    }
+
+    /// Stops asking a person about the bookings that their coverage includes again.
+    pub(crate) fn settle_covered_bookings(&mut self, person: ledger::model::PersonId) {
+        for id in Vec::from_iter(self.commitments.keys().copied()) {
+            let patient = self.commitments[&id].person.map(|it| self.resolve_person(it));
+            if patient == Some(Ok(person)) && self.is_covered_again(id) {
+                self.set_basis(id, None);
+            }
+        }
+    }
+
     pub(crate) fn start_time(&self, place: Place) -> Moment {
         match place {
             Place::Bed(_) => Moment::ZERO,
@@ -143,6 +162,10 @@ impl Model {
             return Err(Rejection::RoleMissing);
         }
         let booking = find_commitment(self, operation.commitment)?;
+        if self.is_covered_again(operation.commitment) {
+            self.set_basis(operation.commitment, None);
+            return Ok(Done::Empty);
+        }
         let is_appointment =
             matches!(booking.place, Place::Slot(_)) && booking.status == Status::Booked;
         let own = booking.extras.basis.is_none() && booking.extras.decision_deadline.is_none();

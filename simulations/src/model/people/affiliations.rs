@@ -2,9 +2,11 @@
 //! numbered parts, each applied once and in order.
 
 use crate::model::Model;
+use crate::model::changes::Value;
 use ledger::limits::{AFFILIATIONS_PER_PERSON_MAX, FEED_LINES_MAX};
 use ledger::model::{
     Affiliation, CommitmentId, Coverage, Day, InstitutionCode, Moment, PersonId, PersonStatus,
+    UndoSubject,
 };
 use ledger::operations::{AffiliationLine, FeedAffiliations};
 use ledger::{Done, Limit, Rejection};
@@ -76,15 +78,21 @@ impl Model {
             until: line.until,
         };
         let existing = &self.people[&id].affiliations;
-        if existing.get(&institution) == Some(&affiliation) {
-            return Some(false);
-        }
+        let before = existing.get(&institution).copied();
         if !existing.contains_key(&institution) && existing.len() == AFFILIATIONS_PER_PERSON_MAX {
             return None;
+        }
+
+        let subject = UndoSubject::PersonCoverage { person: id, institution };
+        let old = before.map_or(Value::Absent, Value::Coverage);
+        self.note_write(subject, old, Value::Coverage(affiliation));
+        if before == Some(affiliation) {
+            return Some(false);
         }
         self.change_person(id, |person| {
             person.affiliations.insert(institution, affiliation);
         });
+        self.settle_covered_bookings(id);
         Some(true)
     }
 

@@ -17,7 +17,7 @@ const STAFF_AND_PATIENTS: &[Role] = &[Role::Desk, Role::Facility, Role::Operator
 type DetailFields = BTreeMap<DetailField, Encrypted>;
 
 impl Model {
-    pub(super) fn check_role(&self, roles: &[Role]) -> Result<(), Rejection> {
+    pub(crate) fn check_role(&self, roles: &[Role]) -> Result<(), Rejection> {
         let is_allowed = self.author.is_some_and(|author| roles.contains(&author.role));
         if is_allowed { Ok(()) } else { Err(Rejection::RoleMissing) }
     }
@@ -218,6 +218,7 @@ impl Model {
         self.details.remove(&person);
         let ids = [self.merged_from(person), vec![person]].concat();
         self.destroy_notes(|_, referral| referral.person.is_some_and(|id| ids.contains(&id)));
+        self.changes.erase(&ids);
         self.sign_in_codes.retain(|_, code| !ids.contains(&code.person));
         self.summaries.retain(|_, summary| !summary.person.is_some_and(|id| ids.contains(&id)));
     }
@@ -240,11 +241,16 @@ impl Model {
     /// Returns the time at which details or summaries are next due to be destroyed.
     pub(crate) fn next_details_expiry(&self) -> Option<Moment> {
         let oldest = self.details.values().map(|details| details.last_used).min();
-        match self.retention_days() {
-            Ok(days) => oldest.map(|at| at.plus_seconds(u64::from(days) * 86_400)),
-            Err(_) if self.first_with_notes().is_some() => Some(self.moment),
-            Err(_) => (oldest.is_some() || !self.summaries.is_empty()).then_some(self.moment),
+        if oldest.is_none() && self.summaries.is_empty() && self.first_with_notes().is_none() {
+            return None;
         }
+        let Some(days) = self.retained_days() else { return Some(self.moment) };
+        let expiry = oldest.map(|at| at.plus_seconds(u64::from(days) * 86_400));
+        expiry.into_iter().chain(self.changes.next_grace_end()).min()
+    }
+
+    fn retained_days(&self) -> Option<u16> {
+        self.retaining_policies().filter_map(|policy| policy.details_days.0).max()
     }
 
     pub(crate) fn expire_details(&mut self) {
@@ -253,7 +259,7 @@ impl Model {
                 return;
             }
             match self.details.iter().map(|(id, details)| (details.last_used, *id)).min() {
-                Some((_, id)) if self.retention_days().is_ok() && self.needs_details(id) => {
+                Some((_, id)) if self.retained_days().is_some() && self.needs_details(id) => {
                     self.touch_details(Some(id));
                 }
                 Some((_, id)) => drop(self.details.remove(&id)),

@@ -83,7 +83,7 @@ impl Model {
         self.people[&id].merged_into.map_or(id, |into| self.merge_target(into))
     }
 
-    pub(super) fn change_person(&mut self, id: PersonId, change: impl FnOnce(&mut Person)) {
+    pub(crate) fn change_person(&mut self, id: PersonId, change: impl FnOnce(&mut Person)) {
         if let Some(person) = self.people.get_mut(&id) {
             change(person);
         }

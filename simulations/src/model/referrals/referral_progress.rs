@@ -290,7 +290,7 @@ impl Model {
     /// Returns the facility that `facility` was merged into, or `facility` itself if it was not
     /// merged.
     pub(super) fn resolve_facility(&self, facility: FacilityId) -> FacilityId {
-        self.facility_by_clues[&self.facilities[&facility].clues]
+        self.facility_by_clues.get(&self.facilities[&facility].clues).copied().unwrap_or(facility)
     }
 
     /// Returns whether the patient was referred from a facility other than the one where `booking`

@@ -2,6 +2,7 @@
 
 use super::OwnFacility;
 use super::line::{self, LineCommand};
+use crate::commands::change::{Preview, print_undo_hint, start_import};
 use crate::commands::context::PageArgs;
 use crate::commands::table_files::{read_table, with_file_name};
 use crate::commands::{CommandError, Context};
@@ -20,6 +21,7 @@ use uuid::Uuid;
 use wire::convert::request::row_uuid;
 use wire::v1;
 use wire::v1::medicine_service_client::MedicineServiceClient as Medicines;
+use wire::v1::preview_change_request::Change;
 
 /// Subcommands for medicines.
 #[derive(Debug, Subcommand)]
@@ -28,6 +30,8 @@ pub enum MedicineCommand {
     Import {
         #[arg(value_name = "FILE|-", help = localize(t!("care-help-catalogue-file")))]
         file: PathBuf,
+        #[arg(long, help = localize(t!("change-help-dry-run")))]
+        dry_run: bool,
     },
     #[command(about = localize(t!("care-help-medicine-list")))]
     List {
@@ -87,7 +91,7 @@ pub async fn run(context: &Context, command: MedicineCommand) -> Result<Exit, Co
     let author = context.session.author();
     let consistency = LATEST;
     match command {
-        MedicineCommand::Import { file } => import(context, &file).await,
+        MedicineCommand::Import { file, dry_run } => import(context, &file, dry_run).await,
         MedicineCommand::Report(args) => report(context, &args).await,
         MedicineCommand::Line(command) => line::run(context, command).await,
         MedicineCommand::List { words, page: PageArgs { page_size, page_token } } => {
@@ -121,9 +125,20 @@ pub async fn run(context: &Context, command: MedicineCommand) -> Result<Exit, Co
     }
 }
 
-async fn import(context: &Context, file: &Path) -> Result<Exit, CommandError> {
+async fn import(context: &Context, file: &Path, dry_run: bool) -> Result<Exit, CommandError> {
     let bytes = read_table(file).map_err(|error| with_file_name(file, error))?;
     let all = context.with_warnings(|warnings| medicines::read_catalogue(&bytes, warnings))?;
+    let mut preview = Preview::new(dry_run);
+    for part in all.chunks(MEDICINES_PER_IMPORT_MAX) {
+        let request = v1::ImportMedicinesRequest { medicines: part.to_vec(), ..Default::default() };
+        preview.add(context, Change::ImportMedicines(request)).await?;
+    }
+    preview.print(context);
+    if dry_run {
+        return Ok(Exit::Success);
+    }
+
+    let start = start_import(context).await?;
     let mut revision = 0;
     for (index, part) in (0..).zip(all.chunks(MEDICINES_PER_IMPORT_MAX)) {
         let id = row_uuid(context.session.request_id().as_u128(), index);
@@ -136,6 +151,7 @@ async fn import(context: &Context, file: &Path) -> Result<Exit, CommandError> {
         revision = request!(context, send, Medicines::import_medicines, request)?.revision;
     }
     context.print_record(&SENT, &sent(all.len(), revision))?;
+    print_undo_hint(context, start).await;
     Ok(Exit::Success)
 }
 

@@ -1,5 +1,6 @@
 //! The commands that change one facility, or one of its services.
 
+use crate::commands::change::{Preview, print_undo_hint, start_import};
 use crate::commands::{CommandError, Context};
 use clap::{ArgGroup, Args};
 use client::{ClientError, LATEST};
@@ -11,6 +12,7 @@ use ledger::limits::BEDS_PER_SERVICE_MAX;
 use ledger::model::Clues;
 use output::tables;
 use wire::v1::catalogue_service_client::CatalogueServiceClient;
+use wire::v1::preview_change_request::Change;
 use wire::v1::referral_service_client::ReferralServiceClient;
 use wire::v1::{
     AddFacilityServiceRequest, BedArea, BedType, CloseFacilityRequest, CloseFacilityServiceRequest,
@@ -154,32 +156,70 @@ async fn add_by_import(
 ///
 /// # Errors
 /// Fails if the call fails or is rejected.
-pub async fn merge(context: &Context, duplicate: Clues, into: Clues) -> Result<Exit, CommandError> {
+pub async fn merge(
+    context: &Context,
+    duplicate: Clues,
+    into: Clues,
+    dry_run: bool,
+) -> Result<Exit, CommandError> {
     let name = format!("facilities/{duplicate}");
     let into = format!("facilities/{into}");
     let (author, request_id) = context.author_and_request_id();
     let request = MergeFacilityRequest { name, into, policy_version: None, author, request_id };
+    Preview::show(context, Change::MergeFacility(request.clone()), dry_run).await?;
+    if dry_run {
+        return Ok(Exit::Success);
+    }
+
     let response = request!(context, send, CatalogueServiceClient::merge_facility, request)?;
-    context.print_changed(&request.into, response.revision)
+    print_undoable(context, &request.into, response.revision).await
 }
 
 /// Closes a facility or one of its services.
 ///
 /// # Errors
 /// Fails if the call fails or is rejected, for example because of conflicting bookings.
-pub async fn close(context: &Context, target: &FacilityOrService) -> Result<Exit, CommandError> {
+pub async fn close(
+    context: &Context,
+    target: &FacilityOrService,
+    dry_run: bool,
+) -> Result<Exit, CommandError> {
     let (author, request_id) = context.author_and_request_id();
     let name = resource_name(target);
     let policy_version = None;
-    if target.service.is_some() {
-        let request = CloseFacilityServiceRequest { name, policy_version, author, request_id };
-        let response =
-            request!(context, send, CatalogueServiceClient::close_facility_service, request)?;
-        return context.print_changed(&request.name, response.revision);
+    let facility = CloseFacilityRequest {
+        name: name.clone(),
+        policy_version,
+        author,
+        request_id: request_id.clone(),
+    };
+    let service = CloseFacilityServiceRequest { name, policy_version, author, request_id };
+    let change = match target.service {
+        Some(_) => Change::CloseFacilityService(service.clone()),
+        None => Change::CloseFacility(facility.clone()),
+    };
+    Preview::show(context, change, dry_run).await?;
+    if dry_run {
+        return Ok(Exit::Success);
     }
-    let request = CloseFacilityRequest { name, policy_version, author, request_id };
-    let response = request!(context, send, CatalogueServiceClient::close_facility, request)?;
-    context.print_changed(&request.name, response.revision)
+
+    let response = match target.service {
+        Some(_) => {
+            request!(context, send, CatalogueServiceClient::close_facility_service, service)?
+        }
+        None => request!(context, send, CatalogueServiceClient::close_facility, facility)?,
+    };
+    print_undoable(context, &facility.name, response.revision).await
+}
+
+async fn print_undoable(
+    context: &Context,
+    name: &str,
+    revision: u64,
+) -> Result<Exit, CommandError> {
+    let exit = context.print_changed(name, revision)?;
+    print_undo_hint(context, Some(revision)).await;
+    Ok(exit)
 }
 
 /// Reopens a facility or one of its services.
@@ -221,6 +261,7 @@ pub async fn confirm_beds(
     let name = resource_name(target);
     let policy_version = None;
     let request = ConfirmCapacityRequest { name, beds, policy_version, author, request_id };
+    start_import(context).await?;
     let response = request!(context, send, CatalogueServiceClient::confirm_capacity, request)?;
     context.print_changed(&request.name, response.revision)
 }

@@ -1,5 +1,6 @@
 //! `cupo facility import`.
 
+use crate::commands::change::{print_undo_hint, start_import};
 use crate::commands::{CommandError, Context};
 use clap::Args;
 use client::ClientError;
@@ -96,12 +97,14 @@ pub async fn run(context: &Context, args: &Import, today: Moment) -> Result<Exit
         return Err(LocalError::impossible(t!("import-no-rows-of-states", states)).into());
     }
     let mut sheet_summary = None;
+    let mut start = None;
     if catalogue.service_sheet.is_some() {
-        sheet_summary = Some(import_service_sheet(context, &mut catalogue, args).await?);
+        sheet_summary =
+            Some(import_service_sheet(context, &mut catalogue, args, &mut start).await?);
     } else if args.dry_run {
         preview_catalogue(context, &mut catalogue).await?;
     } else {
-        import_catalogue(context, &mut catalogue).await?;
+        start = import_catalogue(context, &mut catalogue).await?;
     }
     let shown_count = match context.format {
         Format::Table => LINES_SHOWN_MAX,
@@ -128,6 +131,7 @@ pub async fn run(context: &Context, args: &Import, today: Moment) -> Result<Exit
     if omitted > 0 {
         context.print_notice(t!("cli-report-more-lines", left = omitted));
     }
+    print_undo_hint(context, start).await;
     Ok(if catalogue.has_rejections() { Exit::Other } else { Exit::Success })
 }
 
@@ -149,14 +153,27 @@ async fn preview_catalogue(
     }
     catalogue.unchanged_count = catalogue.compare_with(&existing).len() as u64;
     catalogue.warn_of_differences(&existing);
+    print_effect(context, catalogue, &existing, catalogue.unchanged_count as usize);
     Ok(())
 }
 
-/// Imports the valid rows of a published catalogue.
+/// Prints how many facilities an import adds, and how many it changes.
+fn print_effect(
+    context: &Context,
+    catalogue: &Catalogue,
+    existing: &ExistingFacilities,
+    unchanged: usize,
+) {
+    let known = catalogue.facilities.iter().filter(|(_, row)| existing.find(row).is_some()).count();
+    let added = catalogue.facilities.len() - known;
+    context.print_notice(t!("change-catalogue", added, changed = known - unchanged));
+}
+
+/// Imports the valid rows of a published catalogue. Returns the result of [`send`].
 async fn import_catalogue(
     context: &Context,
     catalogue: &mut Catalogue,
-) -> Result<(), CommandError> {
+) -> Result<Option<u64>, CommandError> {
     if catalogue.lacks_types {
         preserve_existing_profiles(context, catalogue).await?;
     }
@@ -169,18 +186,20 @@ async fn import_catalogue(
     };
     let unchanged = catalogue.compare_with(&existing);
     catalogue.warn_of_differences(&existing);
-    send(context, catalogue, BATCH_ROWS).await?;
+    print_effect(context, catalogue, &existing, unchanged.len());
+    let start = send(context, catalogue, BATCH_ROWS).await?;
     let old = catalogue.facilities.iter().filter(|(line, _)| unchanged.contains(line));
     catalogue.unchanged_count = old.count() as u64;
-    Ok(())
+    Ok(start)
 }
 
 /// Imports a service sheet, unless any row is invalid or conflicts with the cluster. Returns a
-/// summary.
+/// summary, and sets `start` to the result of [`send`].
 async fn import_service_sheet(
     context: &Context,
     catalogue: &mut Catalogue,
     args: &Import,
+    start: &mut Option<u64>,
 ) -> Result<Texts<String>, CommandError> {
     let services = || catalogue.facilities.iter().flat_map(|(_, facility)| &facility.services);
     let contents = t!(
@@ -212,7 +231,7 @@ async fn import_service_sheet(
         return Ok(t!("setup-sheet-rejected").into());
     }
     if !args.dry_run && catalogue.unchanged_count < catalogue.accepted_count() {
-        send(context, catalogue, SHEET_BATCH_FACILITIES).await?;
+        *start = send(context, catalogue, SHEET_BATCH_FACILITIES).await?;
         confirm_beds(&context.session, new_beds.0).await?;
     }
     let ImportCounts { imported, unchanged, .. } = ImportCounts::from_catalogue(catalogue);
@@ -234,12 +253,14 @@ async fn plan_services(
 }
 
 /// Sends the catalogue's facilities to the cluster in batches. Each facility that the cluster
-/// rejects is removed from `catalogue` and gets a diagnostic.
+/// rejects is removed from `catalogue` and gets a diagnostic. Returns the first revision that the
+/// import can have, if it can be undone.
 async fn send(
     context: &Context,
     catalogue: &mut Catalogue,
     batch_size: usize,
-) -> Result<(), CommandError> {
+) -> Result<Option<u64>, CommandError> {
+    let start = start_import(context).await?;
     put_institutions(&context.session, &catalogue.institutions()).await?;
     let mut rejected: BTreeMap<u64, Diagnostic> = BTreeMap::new();
     let bar = progress(catalogue.accepted_count());
@@ -263,7 +284,7 @@ async fn send(
     catalogue.facilities.retain(|(line, _)| !rejected.contains_key(line));
     catalogue.diagnostics.extend(rejected.into_values());
     catalogue.diagnostics.sort_by_key(|remark| remark.line);
-    Ok(())
+    Ok(start)
 }
 
 /// Replaces each row's facility profile (name, level, position and so on) with the one that the

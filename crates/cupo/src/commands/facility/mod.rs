@@ -77,6 +77,8 @@ pub enum FacilityCommand {
         #[arg(long, value_parser = values::parse_clues, value_name = "CLUES",
             help = localize(t!("help-facility-merge-into")))]
         into: Clues,
+        #[arg(long, help = localize(t!("change-help-dry-run")))]
+        dry_run: bool,
     },
     #[command(about = localize(t!("diversion-help-capabilities")))]
     Capabilities {
@@ -95,7 +97,13 @@ pub enum FacilityCommand {
         state: Option<String>,
     },
     #[command(about = localize(t!("help-facility-close")))]
-    Close(FacilityOrService),
+    Close {
+        /// The facility or service.
+        #[command(flatten)]
+        target: FacilityOrService,
+        #[arg(long, help = localize(t!("change-help-dry-run")))]
+        dry_run: bool,
+    },
     #[command(about = localize(t!("help-facility-reopen")))]
     Reopen(FacilityOrService),
     #[command(about = localize(t!("help-facility-queue")))]
@@ -158,14 +166,18 @@ pub async fn run(context: &Context, command: FacilityCommand) -> Result<Exit, Co
             let target = FacilityOrService { clues, service: Some(service) };
             change::confirm_beds(context, &target, beds).await
         }
-        FacilityCommand::Merge { duplicate, into } => change::merge(context, duplicate, into).await,
+        FacilityCommand::Merge { duplicate, into, dry_run } => {
+            change::merge(context, duplicate, into, dry_run).await
+        }
         FacilityCommand::Capabilities { clues } => {
             diversion::list_capabilities(context, clues).await
         }
         FacilityCommand::Suspend(args) => diversion::suspend(context, args).await,
         FacilityCommand::Resume(target) => diversion::resume(context, target).await,
         FacilityCommand::Suspensions { state } => diversion::list_suspensions(context, state).await,
-        FacilityCommand::Close(target) => change::close(context, &target).await,
+        FacilityCommand::Close { target, dry_run } => {
+            change::close(context, &target, dry_run).await
+        }
         FacilityCommand::Reopen(target) => change::reopen(context, &target).await,
         FacilityCommand::Queue(args) => queue::run(context, &args).await,
         FacilityCommand::Preparation { clues, service, text } => {

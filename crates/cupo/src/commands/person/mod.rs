@@ -11,15 +11,15 @@ use calendar::LocalDate;
 use clap::{Args, Subcommand};
 use client::ClientError;
 use errors::Exit;
-use i18n::{localize, t};
+use i18n::{Message, localize, t};
 use input::values::{self, choices};
 use output::{Cell, sheet, tables};
 use uuid::Uuid;
 use wire::v1::people_service_client::PeopleServiceClient;
 use wire::v1::{
     AddRepresentativeRequest, ErasePersonRequest, GetPersonRequest, LinkPersonRequest,
-    MergePersonsRequest, Person, PersonResponse, RecordDeathRequest, RegisterPersonRequest,
-    RemoveRepresentativeRequest, UnlinkPersonRequest,
+    MergePersonsRequest, Person, PersonReference, PersonResponse, RecordDeathRequest,
+    RegisterPersonRequest, RemoveRepresentativeRequest, UnlinkPersonRequest,
 };
 
 /// Subcommands for the person registry.
@@ -57,9 +57,17 @@ pub enum PersonCommand {
         into: Uuid,
         #[command(flatten)]
         death: DeathArgs,
+        #[arg(long, help = localize(t!("change-help-dry-run")))]
+        dry_run: bool,
     },
     #[command(about = localize(t!("help-person-erase")))]
-    Erase(PersonArgs),
+    Erase {
+        /// The person.
+        #[command(flatten)]
+        person: PersonArgs,
+        #[arg(long, help = localize(t!("change-help-dry-run")))]
+        dry_run: bool,
+    },
     #[command(about = localize(t!("help-person-died")))]
     Died {
         /// The deceased person.
@@ -125,7 +133,15 @@ pub(super) async fn run(context: &Context, command: &PersonCommand) -> Result<Ex
         PersonCommand::Show(args) => return show(context, args).await,
         PersonCommand::Details(command) => return details::run(context, command).await,
         PersonCommand::Verify(args) => return verify::run(context, args).await,
-        PersonCommand::Erase(args) => return erase(context, args).await,
+        PersonCommand::Erase { person, dry_run: true } => {
+            let people = vec![person_reference(person)?];
+            return preview(context, people, t!("change-erase-person")).await;
+        }
+        PersonCommand::Merge { duplicate, into, dry_run: true, .. } => {
+            let people = vec![person_reference(duplicate)?, reference_by_id(*into)];
+            return preview(context, people, t!("change-merge-people")).await;
+        }
+        PersonCommand::Erase { person, .. } => return erase(context, person).await,
         PersonCommand::Represent(args) => Ok(add_or_remove_representative(context, args).await?),
         PersonCommand::Register(args) => {
             let person = Some(person_reference(args)?);
@@ -164,7 +180,7 @@ pub(super) async fn run(context: &Context, command: &PersonCommand) -> Result<Ex
             };
             request!(context, send, PeopleServiceClient::record_death, request)
         }
-        PersonCommand::Merge { duplicate, into, death } => {
+        PersonCommand::Merge { duplicate, into, death, .. } => {
             let request = MergePersonsRequest {
                 duplicate: Some(person_reference(duplicate)?),
                 into: Some(reference_by_id(*into)),
@@ -234,10 +250,30 @@ async fn show(context: &Context, args: &PersonArgs) -> Result<Exit, CommandError
 }
 
 pub async fn fetch_person(context: &Context, args: &PersonArgs) -> Result<Person, CommandError> {
+    fetch(context, person_reference(args)?).await
+}
+
+/// Shows the records that a change without an undo would affect, and what it does to them.
+async fn preview(
+    context: &Context,
+    people: Vec<PersonReference>,
+    effect: Message,
+) -> Result<Exit, CommandError> {
+    let mut rows = Vec::new();
+    for person in people {
+        rows.push(tables::person(&fetch(context, person).await?));
+    }
+
+    context.print_table(&tables::PERSON, &rows)?;
+    context.print_notice(effect.into());
+    context.print_notice(t!("change-dry-run").into());
+    Ok(Exit::Success)
+}
+
+async fn fetch(context: &Context, person: PersonReference) -> Result<Person, CommandError> {
     let author = context.session.author();
     let institution_code = context.session.institution();
-    let person = Some(person_reference(args)?);
-    let request = GetPersonRequest { person, institution_code, author };
+    let request = GetPersonRequest { person: Some(person), institution_code, author };
     let response = request!(context, read, PeopleServiceClient::get_person, request)?;
     Ok(response.person.unwrap_or_default())
 }

@@ -1,6 +1,7 @@
 //! `cupo schedule holidays` and `recompute`, and the explanation of why a day has no slots.
 
 use super::recurring::{self, ImpactOptions, ServiceSelection};
+use crate::commands::change::print_undo_hint;
 use crate::commands::{CommandError, Context};
 use calendar::LocalDate;
 use clap::Subcommand;
@@ -30,6 +31,8 @@ pub enum CalendarCommand {
         clear: bool,
         #[arg(long, value_name = "N", help = localize(t!("help-expected-revision")))]
         expected_revision: Option<u64>,
+        #[arg(long, help = localize(t!("change-help-dry-run")))]
+        dry_run: bool,
     },
     #[command(about = localize(t!("help-schedule-calendar-recompute")))]
     Recompute {
@@ -57,13 +60,14 @@ pub enum CalendarCommand {
 /// Fails if the file is invalid, or a call fails or is rejected.
 pub async fn run(context: &Context, command: &CalendarCommand) -> Result<Exit, CommandError> {
     match command {
-        CalendarCommand::Holidays { institution, file, clear, expected_revision } => {
+        CalendarCommand::Holidays { institution, file, clear, expected_revision, dry_run } => {
             let days = file.as_ref().map(|file| read_holidays(context, file)).transpose()?;
             show_or_set_holidays(
                 context,
                 institution,
                 days.or(clear.then(Vec::new)),
                 *expected_revision,
+                *dry_run,
             )
             .await
         }
@@ -183,6 +187,7 @@ async fn show_or_set_holidays(
     code: &str,
     days: Option<Vec<v1::Holiday>>,
     expected_revision: Option<u64>,
+    dry_run: bool,
 ) -> Result<Exit, CommandError> {
     let Some((existing, revision)) = find_institution(context, code).await? else {
         return Ok(Exit::NotFound);
@@ -194,6 +199,15 @@ async fn show_or_set_holidays(
         context.print_notice(t!("cli-read-at-revision", revision));
         return context.print_page(&schedules::HOLIDAY, rows, String::new());
     };
+    let old = existing.holidays.as_ref().map_or(&[][..], |holidays| &holidays.days);
+    let kept = days.iter().filter(|day| old.iter().any(|other| other.date == day.date)).count();
+    let removed = old.len().saturating_sub(kept);
+    context.print_notice(t!("change-holidays", added = days.len() - kept, removed));
+    if dry_run {
+        context.print_notice(t!("change-dry-run").into());
+        return Ok(Exit::Success);
+    }
+
     let count = days.len();
     let (author, request_id) = context.author_and_request_id();
     let policy_version = None;
@@ -208,6 +222,7 @@ async fn show_or_set_holidays(
     let response = request!(context, send, CatalogueServiceClient::put_institution, request)?;
     let command = format!("cupo schedule recompute --institution {code} --dry-run");
     context.print_notice(t!("cli-holidays-apply-days", count, command));
+    print_undo_hint(context, Some(response.revision)).await;
     context.print_changed(&name, response.revision)
 }
 

@@ -111,6 +111,10 @@ rows! {
     152 EDIT_CONFLICT: Aborted, Conflict,
         t!("reason-edit-conflict"),
         t!("reason-edit-conflict-hint");
+    510 UNKNOWN_CHANGE: NotFound, NotFound,
+        t!("change-unknown"),
+        t!("change-unknown-hint"),
+        "cupo change list";
     68 WOULD_STRAND: FailedPrecondition, Conflict,
         t!("reason-would-strand"),
         t!("reason-would-strand-hint"),

@@ -1,5 +1,6 @@
 //! People, their consents and their representatives through the services.
 
+mod changes;
 pub(crate) mod citizens;
 mod code_sign_in;
 pub(crate) mod consent;

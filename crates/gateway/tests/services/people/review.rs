@@ -13,7 +13,7 @@ const DAY: i64 = 86_400;
 const WORKER_TIMEOUT: Duration = Duration::from_secs(60);
 
 /// Publishes slots for a consulting room in three days, and returns the first.
-async fn publish_first_slot(scenario: &Scenario) -> String {
+pub(super) async fn publish_first_slot(scenario: &Scenario) -> String {
     let shape = v1::AgendaShape {
         start_time: Some(from_now(3 * DAY)),
         step_seconds: 1_200,

@@ -284,6 +284,9 @@ features! {
     /// A routine referral's offer can last for days. Its facility can accept it for another slot,
     /// and take back a refusal.
     RoutineReferrals = 11,
+    /// Changes to the policy, coverage and the catalogues can be undone for a week, and a shorter
+    /// retention destroys nothing meanwhile. A booking whose coverage returns awaits no decision.
+    UndoableChanges = 11,
     /// A text file may be in Windows-1252.
     Latin1Text = 11,
     /// A patient's reply acts once, and not after a later decision.

@@ -94,6 +94,24 @@ impl Policy {
         self.evidence.0.unwrap_or(EvidenceRules::DEFAULT)
     }
 
+    /// Whether it destroys details, ended consents or the journal sooner than another policy.
+    #[must_use]
+    pub fn retains_less_than(&self, other: &Self) -> bool {
+        self.retention().into_iter().zip(other.retention()).any(|(own, other)| own < other)
+    }
+
+    /// Returns the days for which it retains details, ended consents and the journal; `u32::MAX`
+    /// for ever.
+    #[must_use]
+    pub fn retention(&self) -> [u32; 3] {
+        let journal = Some(self.journal_days.0).filter(|days| *days > 0);
+        [
+            self.details_days.0.map_or(0, u32::from),
+            self.ended_consent_days.0.map_or(u32::MAX, u32::from),
+            journal.map_or(u32::MAX, u32::from),
+        ]
+    }
+
     /// The staff logins that may send affiliation feeds.
     #[must_use]
     pub fn feed_senders(&self) -> &[Author] {

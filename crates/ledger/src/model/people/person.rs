@@ -279,6 +279,16 @@ impl Person {
         self.extras = self.extras.take().filter(|extras| **extras != PersonExtras::default());
     }
 
+    /// Removes the affiliation with an institution.
+    pub(crate) fn remove_affiliation(&mut self, institution: InstitutionCode) {
+        let others = self.affiliations().filter(|it| it.institution != institution);
+        let others: Vec<Affiliation> = others.copied().collect();
+
+        self.affiliation = others.first().copied();
+        self.extras_mut().affiliations = others.into_iter().skip(1).collect();
+        self.extras = self.extras.take().filter(|extras| **extras != PersonExtras::default());
+    }
+
     /// Adds an affiliation, replacing any existing one with the same institution.
     pub fn put_affiliation(&mut self, affiliation: Affiliation) {
         let same = |existing: &Affiliation| existing.institution == affiliation.institution;

@@ -3,7 +3,7 @@
 use crate::events::EventKind;
 use crate::limit_kind::Limit;
 use crate::limits::BEDS_PER_SERVICE_MAX;
-use crate::model::ServiceId;
+use crate::model::{ChangeKind, Registered, ServiceId, UndoAction, UndoSubject};
 use crate::outcome::Done;
 use crate::rejection::Rejection;
 use crate::state::ApplyContext;
@@ -24,9 +24,7 @@ impl ConfirmCapacity {
     pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
         let service = context.state.require_open_service(self.service)?;
         let facility = service.facility;
-        if service.ward.is_none() {
-            return Err(Rejection::WrongKind);
-        }
+        let before = service.ward.as_ref().ok_or(Rejection::WrongKind)?.registered;
         if self.beds == 0 || self.beds > BEDS_PER_SERVICE_MAX {
             return Err(Rejection::OutOfBounds { bound: Limit::Beds });
         }
@@ -41,6 +39,12 @@ impl ConfirmCapacity {
         let service = self.service;
         let beds = self.beds;
         context.emit(Some(facility), EventKind::CapacityConfirmed { service, beds });
+
+        let after = Registered::Confirmed(beds);
+        let restore = UndoAction::RestoreBeds { before, after };
+        let action = if before == after { UndoAction::KeepValue } else { restore };
+        let steps = [(UndoSubject::WardBeds { service }, action)].into();
+        context.record_change(ChangeKind::BedsConfirmed, steps);
         Ok(Done::Empty)
     }
 }

@@ -43,7 +43,7 @@ impl ApplyContext<'_> {
     }
 
     /// Withdraws a pharmacy's stock and releases its reservations. Returns their lines.
-    fn empty_pharmacy(&mut self, id: FacilityId) -> Vec<LineId> {
+    pub(crate) fn empty_pharmacy(&mut self, id: FacilityId) -> Vec<LineId> {
         let lines = self.release_reservations_at(id);
         self.state.care_mut().pharmacies.update(id.0.into(), |stock| stock.shelf = Vec::new());
         lines

@@ -1,10 +1,14 @@
 //! Import the catalogue of medicines, and report a pharmacy's stock.
 
 use crate::limits::{MEDICINES_MAX, MEDICINES_PER_IMPORT_MAX, STOCK_CLOCK_SKEW_SECONDS};
-use crate::model::{FacilityId, Feature, Medicine, MedicineId, Moment, Pharmacy};
+use crate::model::{
+    ChangeKind, FacilityId, Feature, Medicine, MedicineId, Moment, Pharmacy, UndoAction,
+    UndoSubject,
+};
 use crate::state::ApplyContext;
 use crate::{CareChange, CareEvent, Done, Limit, Rejection};
 use alloc::collections::BTreeSet;
+use alloc::sync::Arc;
 use alloc::vec::Vec;
 
 /// Adds medicines to the catalogue, or replaces those with the same key. A row without a group
@@ -32,21 +36,37 @@ impl PutMedicines {
         }
 
         let care = context.state.care_mut();
+        let mut steps = Vec::new();
         for medicine in &self.medicines {
             let id = care.claves.get(&medicine.clave).copied();
             let id = id.unwrap_or(MedicineId(care.medicines.len() as u16));
-            let group = match care.medicines.get(id.0.into()) {
+            let stored = care.medicines.get(id.0.into());
+            let group = match stored {
                 Some(stored) if medicine.group == 0 => stored.group,
                 _ => medicine.group,
             };
-            care.put_medicine(id, Medicine { group, ..medicine.clone() });
+            let medicine = Medicine { group, ..medicine.clone() };
+            let action = match stored.filter(|stored| **stored != medicine) {
+                Some(stored) => UndoAction::RestoreMedicine { before: Arc::new(stored.clone()) },
+                None => UndoAction::KeepValue,
+            };
+            steps.push((UndoSubject::MedicineRecord { medicine: id }, action));
+            care.put_medicine(id, medicine);
         }
-        let event = CareEvent::new(CareChange::MedicinesImported, 0_u64, None);
-        context.emit_care(None, CareEvent { count: self.medicines.len() as u16, ..event });
-        if context.state.level.supports(Feature::DependentRecords) {
-            release_controlled(context);
-        }
+        context.record_change(ChangeKind::MedicinesReplaced, steps);
+        context.on_medicines_changed(self.medicines.len() as u16);
         Ok(Done::Empty)
+    }
+}
+
+impl ApplyContext<'_> {
+    /// Announces that this many medicines were written, and applies their controls.
+    pub(crate) fn on_medicines_changed(&mut self, count: u16) {
+        let event = CareEvent::new(CareChange::MedicinesImported, 0_u64, None);
+        self.emit_care(None, CareEvent { count, ..event });
+        if self.state.level.supports(Feature::DependentRecords) {
+            release_controlled(self);
+        }
     }
 }
 

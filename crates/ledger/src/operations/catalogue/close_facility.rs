@@ -1,7 +1,7 @@
 //! Close a facility.
 
 use crate::events::EventKind;
-use crate::model::{FacilityId, FacilityStatus};
+use crate::model::{ChangeKind, FacilityId, FacilityStatus};
 use crate::outcome::Done;
 use crate::rejection::Rejection;
 use crate::state::ApplyContext;
@@ -25,6 +25,8 @@ impl CloseFacility {
         let services: Vec<_> = facility.services.iter().map(|(_, id)| *id).collect();
         context.state.check_closable(&services)?;
 
+        let steps = context.state.steps_to_reopen_facility(self.facility, &services, None);
+        context.record_change(ChangeKind::FacilityClosure { facility: self.facility }, steps);
         services.into_iter().for_each(|service| context.close_service(service));
         context.state.facilities.update(u64::from(self.facility.0), |facility| {
             facility.status = FacilityStatus::Closed;

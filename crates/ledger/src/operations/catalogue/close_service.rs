@@ -1,7 +1,7 @@
 //! Close one service of a facility.
 
 use crate::events::EventKind;
-use crate::model::ServiceId;
+use crate::model::{ChangeKind, ServiceId};
 use crate::outcome::Done;
 use crate::rejection::Rejection;
 use crate::state::ApplyContext;
@@ -21,6 +21,8 @@ impl CloseService {
         let facility = context.state.require_open_service(self.service)?.facility;
         context.state.check_closable(&[self.service])?;
 
+        let steps = context.state.steps_to_reopen_service(self.service);
+        context.record_change(ChangeKind::ServiceClosure { service: self.service }, steps);
         context.close_service(self.service);
         context.state.catalogue_revision = context.revision;
         context.emit(Some(facility), EventKind::ServiceClosed { service: self.service });

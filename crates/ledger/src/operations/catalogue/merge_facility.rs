@@ -3,7 +3,7 @@
 use crate::events::EventKind;
 use crate::limit_kind::Limit;
 use crate::limits::ALIASES_PER_FACILITY_MAX;
-use crate::model::{Alias, FacilityId, FacilityStatus};
+use crate::model::{Alias, ChangeKind, FacilityId, FacilityStatus};
 use crate::outcome::Done;
 use crate::rejection::Rejection;
 use crate::state::ApplyContext;
@@ -39,6 +39,9 @@ impl MergeFacility {
         let services: Vec<_> = duplicate.services.iter().map(|(_, id)| *id).collect();
         context.state.check_closable(&services)?;
 
+        let facility = self.duplicate;
+        let steps = context.state.steps_to_reopen_facility(facility, &services, Some(self.into));
+        context.record_change(ChangeKind::FacilityMerger { facility }, steps);
         services.into_iter().for_each(|service| context.close_service(service));
         for alias in &codes {
             context.state.directory.insert(alias.clues, self.into);

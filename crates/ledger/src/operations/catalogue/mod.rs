@@ -5,6 +5,7 @@ pub(crate) mod close_facility;
 pub(crate) mod close_service;
 pub(crate) mod edit_facility;
 mod edits;
+mod import_steps;
 pub(crate) mod merge_facility;
 pub(crate) mod put_facility;
 pub(crate) mod put_institution;

@@ -1,5 +1,6 @@
 //! Register or update a facility.
 
+use super::import_steps::{ImportedRecord, undo_steps};
 use crate::collections::derived::Derived;
 use crate::events::EventKind;
 use crate::limit_kind::Limit;
@@ -7,7 +8,7 @@ use crate::limits::{
     ALIASES_PER_FACILITY_MAX, BEDS_PER_SERVICE_MAX, FACILITIES_MAX, SERVICES_PER_FACILITY_MAX,
 };
 use crate::model::{
-    AddedField, Alias, Clues, Facility, FacilityId, FacilityProfile, FacilityStatus,
+    AddedField, Alias, ChangeKind, Clues, Facility, FacilityId, FacilityProfile, FacilityStatus,
     InstitutionCode, Intake, Level, Moment, Position, Registered, Service, ServiceCode, ServiceId,
     ServiceKind, ServiceProfile, ServiceStatus, Text, Unreliability, Ward,
 };
@@ -106,7 +107,10 @@ impl PutFacility {
         }
 
         let id = existing.unwrap_or_else(|| next_facility_id(context.state));
+        let before = existing.map(|_| ImportedRecord::read(context.state, facility, self));
         self.write(context, id, existing.is_none(), renamed);
+        let steps = undo_steps(context.state, id, before, self);
+        context.record_change(ChangeKind::CatalogueImported, steps);
         Ok(Done::Facility(id))
     }
 

@@ -3,10 +3,13 @@
 use crate::events::EventKind;
 use crate::limit_kind::Limit;
 use crate::limits::{HOLIDAYS_MAX, INSTITUTIONS_MAX};
-use crate::model::{AddedField, ExpectedRevision, Institution, InstitutionCode};
+use crate::model::{
+    AddedField, ChangeKind, ExpectedRevision, Institution, InstitutionCode, UndoAction, UndoSubject,
+};
 use crate::outcome::Done;
 use crate::rejection::Rejection;
 use crate::state::ApplyContext;
+use alloc::sync::Arc;
 
 /// Registers an institution, or changes the one that has this code.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible, RequiredLevel)]
@@ -42,10 +45,26 @@ impl PutInstitution {
             return Err(Rejection::CatalogueFull { bound: Limit::Institutions });
         }
 
-        institution.changed = context.change_revision();
-        context.state.institutions.insert(code, institution.clone());
-        context.state.catalogue_revision = context.revision;
-        context.emit(None, EventKind::InstitutionPut { code, institution });
+        if let Some(before) = existing.cloned().map(Arc::new) {
+            let subject = UndoSubject::InstitutionRecord { institution: code };
+            let steps = [(subject, UndoAction::RestoreInstitution { before })].into();
+            context.record_change(ChangeKind::InstitutionEdited { institution: code }, steps);
+        }
+        context.write_institution(code, institution);
         Ok(Done::Empty)
+    }
+}
+
+impl ApplyContext<'_> {
+    /// Stores a valid institution.
+    pub(crate) fn write_institution(
+        &mut self,
+        code: InstitutionCode,
+        mut institution: Institution,
+    ) {
+        institution.changed = self.change_revision();
+        self.state.institutions.insert(code, institution.clone());
+        self.state.catalogue_revision = self.revision;
+        self.emit(None, EventKind::InstitutionPut { code, institution });
     }
 }

@@ -1,10 +1,10 @@
 //! Reopen a closed service.
 
 use crate::events::EventKind;
-use crate::model::{ServiceId, ServiceStatus};
+use crate::model::{Service, ServiceId, ServiceStatus};
 use crate::outcome::Done;
 use crate::rejection::Rejection;
-use crate::state::ApplyContext;
+use crate::state::{ApplyContext, State};
 
 /// Reopens a closed service. It cannot be booked until its ward sends a bed report or an agenda is
 /// published. An open service is unchanged.
@@ -22,6 +22,9 @@ impl ReopenService {
         let facility = service.facility;
         let status = service.status;
         context.state.require_open_facility(facility)?;
+        if !context.state.can_reopen(self.service, service) {
+            return Err(Rejection::UnknownService);
+        }
 
         if status == ServiceStatus::Closed {
             context.reopen_service(self.service);
@@ -29,5 +32,13 @@ impl ReopenService {
             context.emit(Some(facility), EventKind::ServiceReopened { service: self.service });
         }
         Ok(Done::Empty)
+    }
+}
+
+impl State {
+    /// Whether a service's facility is open and still lists it. An undone import withdraws it.
+    pub(crate) fn can_reopen(&self, id: ServiceId, service: &Service) -> bool {
+        let facility = self.require_open_facility(service.facility);
+        facility.is_ok_and(|facility| facility.service(&service.code) == Some(id))
     }
 }

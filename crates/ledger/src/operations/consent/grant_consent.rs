@@ -127,7 +127,7 @@ impl ApplyContext<'_> {
         self.state.legal_bases.next_consent += 1;
         self.state.legal_bases.by_person.insert(person, BasisRecord::Consent(id));
         self.state.legal_bases.consents.insert(id.0, consent);
-        self.state.legal_bases.sweep_consents(self.moment);
+        self.state.sweep_consents(self.moment);
         self.emit(None, granted);
         Ok(id)
     }

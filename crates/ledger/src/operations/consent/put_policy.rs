@@ -4,9 +4,11 @@ use crate::events::EventKind;
 use crate::limit_kind::Limit;
 use crate::limits::{
     COHORTS_MAX, DETAILS_RETENTION_DAYS_MAX, FEED_SENDERS_MAX, JOURNAL_DAYS_MIN, POLICIES_MAX,
-    POLICY_RULES_MAX, POLICY_TIMEOUT_SECONDS_MAX, POLICY_TIMEOUT_SECONDS_MIN,
+    POLICY_RULES_MAX, POLICY_TIMEOUT_SECONDS_MAX, POLICY_TIMEOUT_SECONDS_MIN, UNDO_SECONDS,
 };
-use crate::model::{Action, Actions, BasisKind, Feature, Policy, PolicyVersion};
+use crate::model::{
+    Action, Actions, BasisKind, ChangeKind, Feature, Policy, PolicyVersion, UndoAction, UndoSubject,
+};
 use crate::outcome::Done;
 use crate::rejection::Rejection;
 use crate::state::{ApplyContext, State};
@@ -46,11 +48,30 @@ impl PutPolicy {
             policy.enforce_jobs = policy.enforce_jobs.or(&previous.enforce_jobs);
         }
 
-        let version = next_version(context.state);
-        context.state.legal_bases.push_policy(version, policy);
-        context.policy = Some(version);
-        context.emit(None, EventKind::PolicyPut { version });
-        Ok(Done::Policy(version))
+        if let Some(before) = current {
+            let step = (UndoSubject::ActivePolicy, UndoAction::RestorePolicy { before });
+            context.record_change(ChangeKind::PolicyReplaced, [step].into());
+        }
+        Ok(Done::Policy(context.install_policy(policy)))
+    }
+}
+
+impl ApplyContext<'_> {
+    /// Puts a valid policy in force. If it retains less, its predecessor's retention still applies
+    /// for as long as the change can be undone.
+    pub(crate) fn install_policy(&mut self, policy: Policy) -> PolicyVersion {
+        if let Some((replaced, previous)) = self.state.legal_bases.policy()
+            && self.state.level.supports(Feature::UndoableChanges)
+            && policy.retains_less_than(previous)
+        {
+            self.state.changes.start_grace_period(replaced, self.moment.plus_seconds(UNDO_SECONDS));
+        }
+
+        let version = next_version(self.state);
+        self.state.legal_bases.push_policy(version, policy);
+        self.policy = Some(version);
+        self.emit(None, EventKind::PolicyPut { version });
+        version
     }
 }
 

@@ -64,6 +64,7 @@ impl ErasePerson {
         context.state.take_death_effects(id);
         context.state.erase_identifications(id);
         for id in context.state.people.ids_of(id) {
+            context.state.changes.erase(id);
             context.state.details.erase(id);
             context.state.referrals.erase_notes(id);
             context.state.sign_in_codes.erase(id);

@@ -3,7 +3,10 @@
 use crate::events::EventKind;
 use crate::limit_kind::Limit;
 use crate::limits::{AFFILIATIONS_PER_PERSON_MAX, FEED_LINES_MAX};
-use crate::model::{Affiliation, Coverage, Day, InstitutionCode, Link, PersonId, PersonStatus};
+use crate::model::{
+    Affiliation, ChangeKind, Coverage, Day, InstitutionCode, Link, PersonId, PersonStatus,
+    UndoAction, UndoSubject,
+};
 use crate::outcome::Done;
 use crate::rejection::Rejection;
 use crate::state::{ApplyContext, Feed};
@@ -63,13 +66,18 @@ impl FeedAffiliations {
 
         let mut changed = 0;
         let mut unknown = 0;
+        let mut steps = Vec::with_capacity(self.lines.len());
         for line in &self.lines {
-            match self.apply_line(context, line) {
-                Ok(true) => changed += 1,
-                Ok(false) => {}
-                Err(_) => unknown += 1,
-            }
+            let Ok((person, action)) = self.apply_line(context, line) else {
+                unknown += 1;
+                continue;
+            };
+            changed += u32::from(action != UndoAction::KeepValue);
+            let institution = self.institution;
+            steps.push((UndoSubject::PersonCoverage { person, institution }, action));
         }
+        context.record_change(ChangeKind::FeedImported { institution: self.institution }, steps);
+
         let before = feed.map_or(0, |feed| feed.changed);
         let changes = before + u64::from(changed);
         let feed = Feed { sequence: self.sequence, received_at: context.moment, changed: changes };
@@ -81,12 +89,12 @@ impl FeedAffiliations {
         Ok(Done::FeedApplied { changed, unknown })
     }
 
-    /// Applies one line. Returns whether it changed anything.
+    /// Applies one line. Returns its person, and how to undo it.
     fn apply_line(
         &self,
         context: &mut ApplyContext<'_>,
         line: &AffiliationLine,
-    ) -> Result<bool, Rejection> {
+    ) -> Result<(PersonId, UndoAction), Rejection> {
         let linked = line.link.and_then(|link| context.state.people.find(&link));
         let id = match (linked, line.link) {
             (Some(linked), _) => linked,
@@ -103,15 +111,16 @@ impl FeedAffiliations {
             from: line.from,
             until: line.until,
         };
-        let before = person.affiliations().find(|a| a.institution == self.institution);
-        if before == Some(&affiliation) {
-            return Ok(false);
+        let before = person.affiliations().find(|a| a.institution == self.institution).copied();
+        if before == Some(affiliation) {
+            return Ok((id, UndoAction::KeepValue));
         }
         if before.is_none() && person.affiliations().count() >= AFFILIATIONS_PER_PERSON_MAX {
             return Err(Rejection::OutOfBounds { bound: Limit::Affiliations });
         }
         context.state.people.update(id, |person| person.put_affiliation(affiliation));
         context.emit(None, EventKind::AffiliationChanged { person: id, affiliation });
-        Ok(true)
+        context.settle_covered_bookings(id);
+        Ok((id, UndoAction::RestoreCoverage { before, after: affiliation }))
     }
 }

@@ -5,6 +5,7 @@ use super::basis_index::BasisRecord;
 use super::permissions::LegalBases;
 use crate::limits::CONSENTS_SWEPT_PER_GRANT;
 use crate::model::{BasisKind, Consent, ConsentId, Moment};
+use crate::state::State;
 
 impl LegalBases {
     /// Returns whether no live commitment depends on a consent, and it has no open dispute.
@@ -20,10 +21,8 @@ impl LegalBases {
         }
     }
 
-    /// Examines the next few consents, and evicts those that the policy no longer retains.
-    pub fn sweep_consents(&mut self, now: Moment) {
-        let days = self.policy().and_then(|(_, policy)| policy.ended_consent_days.0);
-        let Some(days) = days else { return };
+    /// Examines the next few consents, and evicts those that ended this many days ago.
+    fn sweep_consents(&mut self, days: u16, now: Moment) {
         let is_old = |end: Moment| end.plus_seconds(u64::from(days) * 86_400) <= now;
         for _ in 0..CONSENTS_SWEPT_PER_GRANT {
             let from = self.consent_sweep.0.take().unwrap_or(0);
@@ -35,6 +34,16 @@ impl LegalBases {
                 self.evict_consent(id);
             }
             self.consent_sweep.0 = Some(number + 1);
+        }
+    }
+}
+
+impl State {
+    /// Evicts a few of the consents that no policy retains any longer.
+    pub fn sweep_consents(&mut self, now: Moment) {
+        let all = self.retaining_policies(now).map(|policy| policy.ended_consent_days.0);
+        if let Some(days) = all.reduce(|one, other| Some(one?.max(other?))).flatten() {
+            self.legal_bases.sweep_consents(days, now);
         }
     }
 }

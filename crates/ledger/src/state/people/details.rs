@@ -48,6 +48,11 @@ impl Details {
         self.people.len()
     }
 
+    /// Counts the people whose details were last used before a time.
+    pub fn count_unused_since(&self, time: Moment) -> u64 {
+        self.by_last_use.iter().take_while(|(last_used, _)| *last_used < time).count() as u64
+    }
+
     pub fn iter(&self) -> impl Iterator<Item = (PersonId, &PersonDetails)> {
         let records = self.people.iter_from(0);
         records.filter_map(|(key, details)| Some((PersonId(NonZeroU128::new(key)?), details)))
@@ -266,10 +271,16 @@ impl State {
         {
             return None;
         }
-        match self.details_retention() {
-            Ok(seconds) => oldest.map(|last_used| last_used.plus_seconds(seconds)),
-            Err(_) => Some(self.moment),
-        }
+        let Some(days) = self.retained_details_days() else { return Some(self.moment) };
+
+        let expiry = oldest.map(|last_used| last_used.plus_seconds(u64::from(days) * 86_400));
+        let grace_end = self.changes.grace_periods(self.moment).next().map(|(_, until)| until);
+        expiry.into_iter().chain(grace_end).min()
+    }
+
+    /// Returns the days for which details are kept, even if a new policy hides them.
+    fn retained_details_days(&self) -> Option<u16> {
+        self.retaining_policies(self.moment).filter_map(|policy| policy.details_days.0).max()
     }
 
     /// Whether the indexes of details match their records, and each record belongs to a current
@@ -287,14 +298,14 @@ impl State {
 
 impl ApplyContext<'_> {
     /// Destroys the details whose retention has ended, unless they are still needed. If the policy
-    /// does not allow details, destroys all details, notes and summaries. Handles at most
-    /// [`EXPIRIES_PER_ENTRY_MAX`] records; the rest wait for the next log entry.
+    /// does not allow details, destroys all details, notes and summaries after the grace period.
+    /// Handles at most [`EXPIRIES_PER_ENTRY_MAX`] records; the rest wait for the next log entry.
     pub fn expire_details(&mut self) {
         for _ in 0..EXPIRIES_PER_ENTRY_MAX {
             if self.state.next_details_due().is_none_or(|due| due > self.moment) {
                 return;
             }
-            let is_allowed = self.state.details_retention().is_ok();
+            let is_allowed = self.state.retained_details_days().is_some();
             match self.state.details.by_last_use.get_min().copied() {
                 Some((_, person))
                     if is_allowed && self.state.needs_details(person, self.moment) =>

@@ -60,7 +60,7 @@ columns!(State {
     // The gateway's sign-in tests cover these.
     sign_in_codes => [],
     // The changes themselves are made to these.
-    people details calendars legal_bases institutions directory facilities => [],
+    people details calendars legal_bases institutions directory facilities changes => [],
     agendas next_agenda agendas_by_practitioner availability clinic_work_due called_off_beds => [],
     // These concern no patient.
     moment revision incarnation level journal restorations catalogue_revision presence => [],

@@ -89,13 +89,37 @@ fn details_are_kept_while_active_and_for_the_retention_period() {
 }
 
 #[test]
-fn policy_without_details_hides_and_destroys_them() {
+fn policy_without_details_hides_them_and_destroys_them_in_a_week() {
     let (mut script, [person, _]) = script_with_stored_details();
     set_retention(&mut script, None);
     assert_eq!((script.ledger.details(person), script.ledger.case_summary(BOOKING)), (None, None));
-    assert_eq!(script.ledger.next_timer_deadline(), Some(script.ledger.moment()));
     assert_eq!(apply(&mut script, put_phone(person, 2)), Err(Rejection::DetailsDisabled));
+    script.lines("604799 - tick => ok");
+    assert_eq!((script.ledger.details_count(), script.ledger.all_case_summaries().count()), (1, 1));
+
+    let mut undone = Script { ledger: script.ledger.clone(), events: Vec::new() };
+    undone.lines("604799 o1 undo 0 => ok\n604800 - tick => ok");
+    assert!(
+        undone.ledger.details(person).is_some() && undone.ledger.case_summary(BOOKING).is_some()
+    );
+
+    assert_eq!(script.ledger.next_timer_deadline(), Some(script.ledger.moment().plus_seconds(1)));
+    script.lines("604800 - tick => ok");
     assert_eq!((script.ledger.details_count(), script.ledger.all_case_summaries().count()), (0, 0));
+}
+
+#[test]
+fn shorter_retention_of_details_waits_a_week_from_level_eleven() {
+    for (level, last_kept) in [(FeatureLevel(10), 86_399), (FeatureLevel::NEWEST, 604_799)] {
+        let (mut script, [_, inactive]) = script_with_stored_details();
+        script.ledger.set_level_for_test(level);
+        set_retention(&mut script, Some(400));
+        set_retention(&mut script, Some(1));
+        for seconds in [last_kept, last_kept + 1] {
+            script.line(&alloc::format!("{seconds} - tick"));
+            assert_eq!(script.ledger.details(inactive).is_some(), seconds == last_kept);
+        }
+    }
 }
 
 #[test]

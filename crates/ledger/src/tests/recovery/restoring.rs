@@ -54,6 +54,7 @@ pub fn rebuild_ledger(ledger: &Ledger) -> Ledger {
         );
     }
     ledger.care_records().for_each(|record| records.load_care_record(record));
+    ledger.change_records().for_each(|record| records.load_change_record(record));
     Ledger::from_restorer(records).expect("the restored digest must match")
 }
 

@@ -196,6 +196,13 @@ impl Script {
                 duplicate: self.facility(words[1]),
                 into: self.facility(words[2]),
             }),
+            "start-change" => Operation::StartChange(StartChange {}),
+            // The argument counts the changes from 0 for the newest.
+            "undo" => {
+                let mut all = self.ledger.recent_changes(self.ledger.revision(), Moment::ZERO);
+                let change = all.nth(number(words[1]) as usize).map_or(0, |(id, _)| id.0);
+                Operation::UndoChange(UndoChange { change })
+            }
             "close-service" => {
                 Operation::CloseService(CloseService { service: self.service(words[1]) })
             }

@@ -167,14 +167,14 @@ pub async fn status(context: &RequestContext<'_>) -> PageResult {
         (ui::optional(error))
         @if service.status() == v1::ServiceStatus::Closed {
             @let reopen = Button::submit(t!(context, "web-operator-reopen-service", code));
-            p { (t!(context, "web-hospital-reopen-hint")) }
+            p { (t!(context, "change-reopen-hint")) }
             (ui::action_bar(reopen.value("reopen", 1).main()))
         } @else {
             @if is_ward(service) {
                 p { (t!(context, "web-hospital-close-ward-hint")) }
                 a href="status" { (t!(context, "web-hospital-suspend-instead")) }
             } @else {
-                p { (t!(context, "web-operator-close-service-hint")) }
+                p { (t!(context, "change-close-service-hint")) }
             }
             (ui::action_bar(Button::submit(t!(context, "web-hospital-close")).danger()))
         }
@@ -191,6 +191,7 @@ async fn set_status(
 ) -> Result<v1::ChangeResponse, PageError> {
     let name = form.service.clone();
     if form.reopen.is_set() {
+        service_form::undo_closure(context, &name).await?;
         rpc_write!(
             context,
             Catalogue.reopen_facility_service(ReopenFacilityServiceRequest { name })

@@ -1,0 +1,94 @@
+//! Previews a change by applying its own operation to a copy of the ledger.
+
+use super::effects::Comparison;
+use crate::access::operations::accessed_resources;
+use crate::admission::{CallContext, SearchKind};
+use crate::errors::ApiError;
+use crate::services::{catalogue, people, policies};
+use crate::state::GatewayState;
+use ledger::model::{Moment, Revision, Role};
+use ledger::operations::{PutMedicines, UndoChange};
+use ledger::{Command, Event, Ledger, Operation, Outcome, Rejection, View};
+use replica::Consistency;
+use v1::preview_change_request::Change;
+use wire::convert::care::medicine;
+use wire::{FieldError, Problem, v1};
+
+/// The most batches of an undo that are previewed, so that the call ends within its deadline.
+const UNDO_BATCHES_MAX: usize = 200;
+
+pub(super) async fn run(
+    gateway: &GatewayState,
+    call: &CallContext,
+    input: &v1::PreviewChangeRequest,
+) -> Result<v1::PreviewChangeResponse, ApiError> {
+    let author = call.caller.resolve_author(input.author.as_ref())?;
+    let change = input.change.as_ref().ok_or(FieldError::new("change", Problem::Missing))?;
+    gateway.admission.low_priority.admit_search(SearchKind::Appointment).await?;
+    let view = gateway.replica.read(Consistency::Linearizable, call.deadline).await?;
+    let operation = parse(gateway, &view, change)?;
+    for resource in accessed_resources(&view, &operation)? {
+        gateway.check_access(call, &view, &resource)?;
+    }
+
+    let now = gateway.now(&view);
+    let command = Command { author, ..Command::without_request_id(operation) };
+    let task = tokio::task::spawn_blocking(move || preview(&view, command, now));
+    Ok(task.await.map_err(|_| Rejection::Internal)??)
+}
+
+fn parse(gateway: &GatewayState, view: &View, change: &Change) -> Result<Operation, ApiError> {
+    Ok(match change {
+        Change::PutPolicy(input) => policies::put_operation(view, input)?,
+        Change::FeedAffiliations(input) => people::next_feed_operation(gateway, view, input)?,
+        Change::CloseFacility(input) => catalogue::close_operation(view, input)?,
+        Change::CloseFacilityService(input) => catalogue::close_service_operation(view, input)?,
+        Change::MergeFacility(input) => catalogue::merge_operation(view, input)?,
+        Change::ImportMedicines(input) => {
+            let medicines = medicine::parse_medicines(&input.medicines)?;
+            Operation::PutMedicines(PutMedicines { medicines })
+        }
+        Change::UndoChange(input) => Operation::UndoChange(UndoChange { change: input.id }),
+    })
+}
+
+fn preview(
+    view: &View,
+    command: Command,
+    now: Moment,
+) -> Result<v1::PreviewChangeResponse, Rejection> {
+    // Fire the due timers first, so that their effects are not taken for the command's.
+    let mut before = view.clone();
+    apply(&mut before, &Command::without_request_id(Operation::Tick), now, &mut Vec::new())?;
+
+    let mut after = before.clone();
+    let mut events = Vec::new();
+    let mut undone = None;
+    for _ in 0..UNDO_BATCHES_MAX {
+        apply(&mut after, &command, now, &mut events)?;
+        if let Operation::UndoChange(undo) = &command.operation {
+            let id = Revision(undo.change);
+            undone =
+                after.recent_change(id).map(|it| super::message(&after, id, it, command.author));
+        }
+        if !undone.as_ref().is_some_and(|change| change.undoing) {
+            break;
+        }
+    }
+
+    let sees_all_bookings = command.author.is_some_and(|author| author.role == Role::Operator);
+    let effects = Comparison::new(&before, &after, sees_all_bookings).effects(&events);
+    Ok(v1::PreviewChangeResponse { effects, undone, revision: view.revision().0 })
+}
+
+fn apply(
+    ledger: &mut Ledger,
+    command: &Command,
+    now: Moment,
+    events: &mut Vec<Event>,
+) -> Result<(), Rejection> {
+    match ledger.apply(now, std::slice::from_ref(command), events).pop().map(|it| it.outcome) {
+        Some(Outcome::Rejected(rejection)) => Err(rejection),
+        _ => Ok(()),
+    }
+}

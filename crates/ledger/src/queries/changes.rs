@@ -1,0 +1,66 @@
+//! Queries about recent changes, and about what a change would destroy.
+
+use crate::ledger::Ledger;
+use crate::model::{
+    Action, ChangeRecord, CommitmentId, InstitutionCode, Moment, PersonId, RecentChange, Revision,
+    Status,
+};
+
+impl Ledger {
+    /// Returns a change, if it can still be undone.
+    #[must_use]
+    pub fn recent_change(&self, id: Revision) -> Option<&RecentChange> {
+        self.state().changes.get(id).filter(|change| self.moment() < change.deadline())
+    }
+
+    /// Iterates over the changes up to `last` that can be undone at `now`, newest first.
+    pub fn recent_changes(
+        &self,
+        last: Revision,
+        now: Moment,
+    ) -> impl Iterator<Item = (Revision, &RecentChange)> {
+        self.state().changes.newest_first(last).filter(move |(_, change)| now < change.deadline())
+    }
+
+    /// Iterates over the records of recent changes, for a checkpoint.
+    pub fn change_records(&self) -> impl Iterator<Item = ChangeRecord> {
+        self.state().changes.records()
+    }
+
+    /// Returns the time before which the journal may be pruned, or `None` if nothing may be. It
+    /// follows the log's time, so that a jump of a clock deletes nothing early.
+    #[must_use]
+    pub fn journal_cutoff(&self) -> Option<Moment> {
+        let policies = self.state().retaining_policies(self.moment());
+        policies.map(|policy| policy.journal_days.retention_cutoff(self.moment())).min()?
+    }
+
+    /// Counts the people whose details were last used before a time. It scans their index.
+    #[must_use]
+    pub fn details_unused_since(&self, time: Moment) -> u64 {
+        self.state().details.count_unused_since(time)
+    }
+
+    /// Whether a booking awaits its patient's decision although they are covered again.
+    #[must_use]
+    pub fn coverage_returned(&self, id: CommitmentId) -> bool {
+        self.state().coverage_returned(id)
+    }
+
+    /// Iterates over a person's bookings that their institution will not cover, and that have no
+    /// other legal basis. Each comes with that institution.
+    pub fn uncovered_bookings(
+        &self,
+        person: PersonId,
+    ) -> impl Iterator<Item = (CommitmentId, InstitutionCode)> {
+        let state = self.state();
+        state.live_commitments_of_person(person).filter_map(move |id| {
+            let booking = state.commitments.get(id.0)?;
+            let visit =
+                state.access_request(booking.place, Action::Receive, state.moment, 0).ok()?;
+            let patient = state.patient(Some(person), visit.starts_at).ok()??;
+            let is_pending = booking.status == Status::Booked && booking.basis().is_none();
+            (is_pending && patient.authorise(&visit).is_err()).then_some((id, visit.institution))
+        })
+    }
+}
