@@ -23,6 +23,7 @@ import { guards } from "./guards.js";
 import { incidentTasks } from "./incidents.js";
 import { jobTasks } from "./jobs.js";
 import { messageTasks } from "./messages.js";
+import { offlineTasks } from "./offline.js";
 import { operatorTasks } from "./operator.js";
 import { pathwayTasks } from "./pathways.js";
 import { patientTasks } from "./patient-pages.js";
@@ -103,6 +104,9 @@ describe("tasks", { concurrency: 2 }, () => {
   // It is slow, so it runs only in the nightly pass or when it is selected.
   if (only ? firstDay.match(only) : !script)
     test(firstDay, (context) => runClinicDay(context, browser, script));
+  // These wait for a link that hangs, so the same goes for them. They always need JavaScript.
+  if (only || !script)
+    group("without internet", Object.entries(offlineTasks), startQuietDemo, { script: true });
   if (!script) return;
 
   const options = { script, keepCitizen: true };

@@ -15,7 +15,7 @@ const listSlots = async (demo, service) =>
   (await demo.call("ward", `${service}/slots?consistency.linearizable=true`)).slots;
 
 /** @param {Demo} demo @param {any} slot @param {string} [person] @returns {Promise<string>} */
-async function book(demo, slot, person) {
+export async function book(demo, slot, person) {
   const legs = [{ candidates: [{ name: slot.name }] }];
   return (await demo.call("ward", "bookings", { legs, person, another: true })).grants[0].id;
 }
@@ -28,11 +28,11 @@ const dateOf = (slot) =>
  * Opens two slots that start now, and two more in three days.
  * @param {Demo} demo @param {string} service
  */
-async function openSlotsNow(demo, service) {
+export async function openSlotsNow(demo, service, seconds = 60) {
   const { timeZone } = (await demo.call("ward", service.split("/services/")[0])).facility;
   // Wait out the last minutes before midnight, so that the first slots stay on today's date.
   while (new Date().toLocaleTimeString("en-GB", { timeZone }) >= "23:56") await sleep(1000);
-  const row = { stepSeconds: 60, lengthSeconds: 60, columns: 2, capacity: 4 };
+  const row = { stepSeconds: seconds, lengthSeconds: seconds, columns: 2, capacity: 4 };
   const start = Date.now() + 3000;
   const shape = { ...row, startTime: new Date(start), rowSeconds: 3 * 86400, rows: 2 };
   await demo.call("ward", `${service}/agendas`, { shape });

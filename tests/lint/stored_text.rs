@@ -10,10 +10,12 @@ const ENCRYPTED: &str = "
     RecordDeath.mistake UndoReferralDeath.mistake PersonDied.mistake
     EnterOrder.issuer EnterOrder.case Order.issuer Order.case
     StudyOrder.examination StudyOrder.reason
+    RecordOfflineEntry.note OfflineRecord.note
     ReviewFinding.note FindingReviewed.note";
 
 /// Text about the catalogue, the policy, staff and incidents. An offer's reason is the policy's.
 const IMPERSONAL: &str = "
+    OfflineDevice.name PutOfflineDevice.name OfflineDevicePut.name
     ServiceProfile.preparation SetPreparation.text PreparationSet.text
     Bed.label Contact.link Contact.telephone FacilityProfile.name FacilityProfile.telephone
     FacilityProfile.address Holiday.name Holiday.source Institution.name Medicine.name

@@ -78,6 +78,8 @@ fn fields(operation: &mut Operation) -> Option<(Subject, Vec<&mut dyn Field>)> {
         Operation::EnterOrder(it) => (Subject::Nobody, vec![&mut it.issuer, &mut it.case]),
         // A finding is about a staff member, but the note may mention their patients.
         Operation::ReviewFinding(it) => (Subject::Nobody, vec![&mut it.note]),
+        // The note describes a walk-in who matches no record.
+        Operation::RecordOfflineEntry(it) => (Subject::Nobody, vec![&mut it.note]),
         _ => return None,
     })
 }

@@ -352,6 +352,9 @@ pub const RECENT_READS_MAX: usize = 1 << 18;
 /// browse patient records; they can instead type more of the name to narrow the search.
 pub const PATIENT_MATCHES_MAX: usize = 20;
 
+/// The most entries of the offline worklist in a response. Each may disclose a patient.
+pub(crate) const OFFLINE_CONFLICTS_LISTED_MAX: usize = 50;
+
 /// Maximum visits in a patient's profile: four years of monthly ones.
 pub const PROFILE_VISITS_MAX: usize = 50;
 

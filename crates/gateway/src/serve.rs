@@ -23,7 +23,8 @@ use crate::services::{
     AccessHandler, AccountHandler, AuditHandler, BackupHandler, BookingHandler, Callbacks,
     CapacityHandler, CareHandler, CatalogueHandler, ChangeHandler, ClusterHandler, ConsentHandler,
     DebugHandler, DetailsHandler, HealthHandler, IncidentHandler, Messages, OccupancyHandler,
-    PeopleHandler, PolicyHandler, ReferralHandler, ReportHandler, SettingsHandler, StaffHandler,
+    OfflineHandler, PeopleHandler, PolicyHandler, ReferralHandler, ReportHandler, SettingsHandler,
+    StaffHandler,
 };
 use crate::settings::Settings;
 use crate::site::Site;
@@ -58,6 +59,7 @@ use wire::v1::incident_service_server::IncidentServiceServer;
 use wire::v1::medicine_service_server::MedicineServiceServer;
 use wire::v1::message_service_server::MessageServiceServer;
 use wire::v1::occupancy_service_server::OccupancyServiceServer;
+use wire::v1::offline_service_server::OfflineServiceServer;
 use wire::v1::people_service_server::PeopleServiceServer;
 use wire::v1::policy_service_server::PolicyServiceServer;
 use wire::v1::referral_service_server::ReferralServiceServer;
@@ -220,6 +222,7 @@ impl Gateway {
             .add_service(admitted!(SettingsServiceServer(SettingsHandler), CLUSTER_BYTES_MAX))
             .add_service(admitted!(AccountServiceServer(AccountHandler), ACCOUNT_BYTES_MAX))
             .add_service(admitted!(StaffServiceServer(StaffHandler), PEOPLE_BYTES_MAX))
+            .add_service(admitted!(OfflineServiceServer(OfflineHandler), PEOPLE_BYTES_MAX))
             .add_service(admitted!(StudyServiceServer(CareHandler), REFERRAL_BYTES_MAX))
             .add_service(admitted!(MedicineServiceServer(CareHandler), CAPACITY_BYTES_MAX))
             .add_service(admitted!(DocumentServiceServer(CareHandler), DOCUMENT_BYTES_MAX))

@@ -23,11 +23,12 @@ const FLUENT_SOURCES: &[(&str, Texts<&str>)] = areas! {
     "document" "fact" "fhir" "field" "health" "help" "help-agent" "help-bench"
     "help-booking" "help-consent" "help-credential" "help-facility" "help-place" "help-referral"
     "help-schedule" "icalendar" "identity" "import" "incident" "input" "member" "message" "node"
-    "note" "notice" "occupancy" "output" "pathway" "presence" "problem" "reason" "reminder"
-    "report" "roads" "settings" "setup" "staff" "system" "toml"
+    "note" "notice" "occupancy" "offline"
+    "output" "pathway" "presence" "problem" "reason" "reminder" "report" "roads"
+    "settings" "setup" "staff" "system" "toml"
     "triage" "usage" "web" "web-account" "web-agenda" "web-auditor" "web-booking" "web-care"
     "web-citizen" "web-clinic" "web-desk" "web-front" "web-hospital" "web-import" "web-inbox"
-    "web-message" "web-operator" "web-patient" "web-referral"
+    "web-message" "web-offline" "web-operator" "web-patient" "web-referral"
     "web-report" "web-ward" "word"
 };
 

@@ -179,3 +179,6 @@ pub const RESULT_NOTICE_SECONDS: u64 = 30 * 86_400;
 
 /// The accounts that a facility's page shows, so that it fits one screen. A link leads to the rest.
 pub const STAFF_PREVIEW_ROWS: usize = 5;
+
+/// How long a browser keeps its device number after its last contact: the most that browsers allow.
+pub const DEVICE_COOKIE_SECONDS: u32 = 400 * 86_400;

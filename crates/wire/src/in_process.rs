@@ -16,6 +16,7 @@ pub use crate::v1::incident_service_client::IncidentServiceClient as Incidents;
 pub use crate::v1::medicine_service_client::MedicineServiceClient as Medicines;
 pub use crate::v1::message_service_client::MessageServiceClient as Messages;
 pub use crate::v1::occupancy_service_client::OccupancyServiceClient as Occupancy;
+pub use crate::v1::offline_service_client::OfflineServiceClient as Offline;
 pub use crate::v1::people_service_client::PeopleServiceClient as People;
 pub use crate::v1::policy_service_client::PolicyServiceClient as Policies;
 pub use crate::v1::referral_service_client::ReferralServiceClient as Referrals;

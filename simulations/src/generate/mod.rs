@@ -19,6 +19,7 @@ mod envelopes;
 mod incidents;
 mod lapses;
 mod messages;
+mod offline;
 mod people;
 mod policies;
 mod practices;
@@ -101,6 +102,8 @@ const WEIGHTED_GENERATORS: &[(u32, GenerateFn)] = &[
     (14, |draft| draft.add_service()),
     (14, |draft| draft.put_display_name()),
     (8, |draft| draft.review_finding()),
+    (20, |draft| draft.offline_entry()),
+    (8, |draft| draft.manage_offline_work()),
     (80, |draft| draft.account_operation()),
     (14, |draft| draft.confirm_capacity()),
     (8, |draft| draft.edit_facility()),

@@ -263,7 +263,7 @@ impl Model {
         caller.ok_or(Rejection::RoleMissing)
     }
 
-    fn account_for_login(&self, login: Author) -> Option<&Account> {
+    pub(super) fn account_for_login(&self, login: Author) -> Option<&Account> {
         let is_staff = matches!(login.role, Role::Desk | Role::Facility);
         if is_staff { self.accounts.get(&AccountId(login.principal)) } else { None }
     }

@@ -11,6 +11,7 @@ mod changes;
 pub(crate) mod consent;
 mod messages;
 mod mutant;
+mod offline;
 mod people;
 mod places;
 mod records;
@@ -106,6 +107,8 @@ pub struct Model {
     pub presence: BTreeMap<FacilityId, ledger::model::Presence>,
     /// The phone numbers that have opted out of messages.
     pub opt_outs: BTreeSet<ledger::model::Encrypted>,
+    pub offline_devices: BTreeMap<(FacilityId, u64), ledger::model::OfflineDevice>,
+    pub offline_records: BTreeMap<u64, ledger::model::OfflineRecord>,
     /// The patients' recent replies, by subject and ID.
     pub replies: BTreeMap<(u64, u64), ledger::model::HandledReply>,
     /// All policy versions, oldest first.
@@ -299,6 +302,8 @@ impl Model {
             Suspend suspend, Resume resume, UndoChange undo_change,
             SetIntake set_intake, PublishEnvelopeKey publish_envelope_key,
             SetPreparation set_preparation,
+            PutOfflineDevice put_offline_device, RecordOfflineEntry record_offline_entry,
+            SettleOfflineEntry settle_offline_entry,
             SetEmergencyRate set_emergency_rate,
             RequestReferral request_referral, TriageReferral triage_referral,
             MakeOffers make_offers, AnswerOffer answer_offer, AdvanceReferral advance_referral,
@@ -402,6 +407,8 @@ fn required_level(operation: &Operation) -> u16 {
         Operation::BookStudy(it) if it.order.0.is_some() => 11,
         Operation::SetPreparation(_) | Operation::RecordPresence(_) => 11,
         Operation::UndoChange(_) | Operation::StartChange(_) => 11,
+        Operation::PutOfflineDevice(_) | Operation::RecordOfflineEntry(_) => 11,
+        Operation::SettleOfflineEntry(_) => 11,
         Operation::JoinWaiting(it) if it.hours.0.is_some() => 11,
         Operation::PutInstitution(it) if it.expected.0.is_some() => 11,
         Operation::Hold(it) if it.agreed.0.is_some() || it.visit.0.is_some() => 11,

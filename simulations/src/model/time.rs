@@ -52,6 +52,7 @@ impl Model {
         self.changes.expire(self.moment);
         self.expire_details();
         self.fire_care_timers();
+        self.evict_offline_records();
         for _ in 0..EXPIRIES_PER_ENTRY_MAX + 2 * HOLD_ITEMS_MAX * commands {
             let Some(oldest) = self.ended_commitments.first().copied() else { break };
             let seconds =

@@ -58,6 +58,10 @@ fn restore_people(ledger: &Ledger, restorer: &mut Restorer) -> Result<(), Restor
         .try_for_each(|(id, details)| restorer.load_details(id, details.clone()))?;
     ledger.handled_replies().for_each(|reply| restorer.load_reply(reply));
     ledger.opt_outs().for_each(|phone| restorer.load_opt_out(phone.clone()));
+    for (facility, id, device) in ledger.offline_devices() {
+        restorer.load_offline_device(facility, id, device.clone());
+    }
+    ledger.offline_records().for_each(|record| restorer.load_offline_record(record.clone()));
     for (case, summary) in ledger.all_case_summaries() {
         restorer.load_summary(case, summary.clone());
     }

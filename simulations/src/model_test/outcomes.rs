@@ -86,6 +86,9 @@ const OUTCOMES_BY_OPERATION: &[(&str, &[&str])] = &[
     ),
     ("PutDisplayName", &["Empty UpgradeUnfinished RoleMissing UnknownFacility FacilityClosed"]),
     ("ReviewFinding", &["Empty UpgradeUnfinished RoleMissing"]),
+    ("PutOfflineDevice", &["Empty UpgradeUnfinished RoleMissing"]),
+    ("RecordOfflineEntry", &["Empty UpgradeUnfinished RoleMissing"]),
+    ("SettleOfflineEntry", &["Empty UpgradeUnfinished RoleMissing UnknownOfflineConflict"]),
     (
         "InviteAccount",
         &[
@@ -542,6 +545,8 @@ const RARE_OUTCOMES: &[(&str, &str)] = &[
     ("SetIntake", "EditConflict"),
     ("SetPreparation", "RoleMissing WrongKind"),
     ("SetPreparation", SERVICE_ERRORS),
+    ("PutOfflineDevice", "NotDeviceManager TooManyDevices UnknownFacility FacilityClosed"),
+    ("RecordOfflineEntry", "UnknownFacility TooManyOfflineEntries"),
     ("BookSeries", "OrderRequired"),
     ("TransferSeries", "OrderRequired"),
     ("BookStudy", "OrderRequired RoleMissing"),

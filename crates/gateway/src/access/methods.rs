@@ -115,6 +115,7 @@ const STUDIES: Needs = Needs::AnyOf(&[Booking, Clinical]);
 const PREPARATION: Needs = Needs::AnyOf(&[Administration, Clinical]);
 const BEDS: Needs = Needs::AnyOf(&[Beds]);
 const INTAKE: Needs = Needs::AnyOf(&[Beds, Administration]);
+const OFFLINE_STATUS: Needs = Needs::AnyOf(&[Booking, Beds, Referring, Administration]);
 const DOCUMENTS: Needs = Needs::AnyOf(&[Clinical]);
 const REFERRING: Needs = Needs::AnyOf(&[Referring]);
 const INCIDENTS: Needs = Needs::AnyOf(&[Referring, Evacuation]);
@@ -299,6 +300,14 @@ pub(super) const ACCESS_TABLE: &[(&str, &[Row])] = &[
         (ACCOUNT_CHANGES.needing(PLACES), &["ConfirmPhone"]),
     ]),
     ("OccupancyService", &[(PUBLIC, &["GetOccupancy", "GetOccupancyHistory"])]),
+    ("OfflineService", &[
+        (FACILITY_REPORTS.needing(ADMINISTRATION), &["PutOfflineDevice", "ListOfflineDevices"]),
+        (row([N, N, O, N, N, N]).needing(OFFLINE_STATUS), &["GetOfflineStatus"]),
+        (
+            row([N, N, O, N, N, N]).needing(PLACES),
+            &["SendOfflineEntry", "ListOfflineConflicts", "SettleOfflineConflict"]
+        ),
+    ]),
     ("PeopleService", &[
         (AUTHENTICATED, &["GetFeeds"]),
         (row([N, A, A, N, A, A]), &["ListVoidCredentials"]),

@@ -80,6 +80,7 @@ pub(crate) fn accessed_resources(view: &View, op: &Operation) -> Result<Vec<Reso
         facility facility: Heartbeat PublishEnvelopeKey ReadList AddService Suspend Resume;
         case case: PutSummary;
         facility facility: PutRegistration;
+        facility facility: PutOfflineDevice SettleOfflineEntry;
         facility facility: SetEmergencyRate EditFacility AddReferralNote;
         consenting_person consent: DisputeConsent;
         calendar owner: PutCalendar;
@@ -100,6 +101,7 @@ pub(crate) fn accessed_resources(view: &View, op: &Operation) -> Result<Vec<Reso
         Operation::CancelSeries(op) => read.series(op.commitment)?,
         Operation::TransferSeries(op) => read.series(op.commitment)?,
         Operation::Hold(op) => read.hold(op)?,
+        Operation::RecordOfflineEntry(op) => vec![read.facility(op.entry.facility)?],
         Operation::AddIncidentPatients(op) => vec![incident(view, &op.target)?],
         Operation::IdentifyPatient(op) => read.identification(op)?,
         Operation::UndoIdentification(op) => read.undone_identification(op.referral)?,

@@ -1,11 +1,11 @@
 //! Events about staff: display names, accounts, their changes to their facility, and
 //! auditors' reviews of unusual access by staff.
 
-use crate::limits::REASON_BYTES_MAX;
+use crate::limits::{OFFLINE_DEVICE_NAME_BYTES_MAX, REASON_BYTES_MAX};
 use crate::model::{
     AccountChange, AccountId, AccountProfile, Author, DisplayName, FacilityEdit, FacilityId,
-    FindingId, Permission, PermissionReason, Permissions, ServiceCode, ServiceId, ServiceProfile,
-    StaffMember, Text,
+    FindingId, OfflineEntry, OfflineProblem, Permission, PermissionReason, Permissions,
+    ServiceCode, ServiceId, ServiceProfile, StaffMember, Text,
 };
 
 /// A change to a display name, an account or the staff's facility, or an auditor's review.
@@ -85,5 +85,23 @@ pub enum StaffEvent {
         beds: u32,
         /// Whether it took effect. Otherwise it awaits an operator's confirmation.
         is_plausible: bool,
+    },
+    /// A manager enabled or disabled a device that works without a connection.
+    OfflineDevicePut {
+        /// The facility.
+        facility: FacilityId,
+        /// The device's number.
+        device: u64,
+        /// Its name; `None` if it was disabled.
+        name: Option<Text<OFFLINE_DEVICE_NAME_BYTES_MAX>>,
+    },
+    /// Such a device's entry was received, settled or reopened.
+    OfflineEntryPut {
+        /// The entry.
+        entry: OfflineEntry,
+        /// Why it was not applied; `None` if it was.
+        problem: Option<OfflineProblem>,
+        /// Whether it is on the worklist.
+        is_open: bool,
     },
 }

@@ -8,6 +8,7 @@ mod exchange;
 mod incidents;
 mod national;
 mod notes;
+mod offline;
 mod presence;
 mod sign_in;
 mod staff;
@@ -15,6 +16,7 @@ mod staff;
 pub use beds::*;
 pub use changes::*;
 pub use notes::*;
+pub use offline::*;
 pub use presence::*;
 pub use {care::*, diversion::*, exchange::*, incidents::*, national::*, sign_in::*, staff::*};
 

@@ -14,6 +14,7 @@ mod ids;
 mod messages;
 mod moment;
 pub(crate) mod numbered;
+mod offline;
 pub(crate) mod people;
 mod permission;
 mod prehashed;
@@ -89,6 +90,7 @@ pub use messages::{
     Provider, ReceiptStatus, Receipts, ReplyKey, ReplyOutcome, ReplySource, Topic,
 };
 pub use moment::{Moment, Revision};
+pub use offline::{OfflineDevice, OfflineEntry, OfflineKind, OfflineProblem, OfflineRecord};
 pub use people::death::{
     DeathEffects, EndedBooking, EndedLine, EndedReferral, EndedWait, UndoneDeath,
 };

@@ -82,6 +82,12 @@ macro_rules! each_operation {
     47 Fulfil: ANY, Base;
     /// Record a no-show.
     48 NoShow: ANY, Base;
+    /// Enable or disable a device that works without a connection.
+    730 PutOfflineDevice: FACILITIES_AND_OPERATORS, OfflineReception;
+    /// Apply an entry that was made without a connection, or put it on the worklist.
+    731 RecordOfflineEntry: FACILITY, OfflineReception;
+    /// Take such an entry off the worklist, or put it back.
+    732 SettleOfflineEntry: FACILITY, OfflineReception;
     /// Move a booking to another place in one commit.
     49 Transfer: ANY, Base;
     /// Record a facility's dispute of a commitment.

@@ -9,6 +9,7 @@ mod emergency_queues;
 mod incidents;
 mod messages;
 mod notes;
+mod offline;
 pub(crate) mod people;
 pub(crate) mod places;
 mod presence;

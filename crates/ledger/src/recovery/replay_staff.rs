@@ -46,6 +46,14 @@ impl ApplyContext<'_> {
             StaffEvent::PermissionEnded { login, permission } => {
                 self.end_permission(login, permission)
             }
+            StaffEvent::OfflineDevicePut { facility, device, name } => {
+                self.put_offline_device(facility, device, name);
+                true
+            }
+            StaffEvent::OfflineEntryPut { entry, problem, is_open } => {
+                self.put_offline_entry(entry, problem, is_open);
+                true
+            }
             // There is nothing to replay, because reviews are stored only in the journal.
             StaffEvent::FindingReviewed { .. } => true,
         }

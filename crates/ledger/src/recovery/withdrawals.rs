@@ -153,10 +153,13 @@ impl Withdrawal {
                 Some(Self::Login)
             }
             StaffEvent::NamePut { name: None, .. } => Some(Self::PersonalData),
+            StaffEvent::OfflineDevicePut { name: None, .. } => Some(Self::Login),
             StaffEvent::NamePut { name: Some(_), .. }
             | StaffEvent::ServiceAdded { .. }
             | StaffEvent::FacilityEdited { .. }
             | StaffEvent::BedsStated { .. }
+            | StaffEvent::OfflineDevicePut { name: Some(_), .. }
+            | StaffEvent::OfflineEntryPut { .. }
             | StaffEvent::PermissionTaken { .. }
             | StaffEvent::FindingReviewed { .. } => None,
         }
@@ -332,6 +335,9 @@ impl ApplyContext<'_> {
             }
             EventKind::EnvelopeShredded { commitment, .. } => {
                 self.destroy_envelope(*commitment);
+            }
+            EventKind::Staff(StaffEvent::OfflineDevicePut { facility, device, name: None }) => {
+                self.state.offline.put_device(*facility, *device, None);
             }
             EventKind::Staff(StaffEvent::NamePut { member, name: None }) => {
                 self.state.display_names.put(*member, None);

@@ -464,6 +464,19 @@ pub enum Rejection {
     /// The sign-in failed. The cause is withheld, because it would help an attacker.
     180 SignInRejected,
 
+    // Reception without internet.
+    /// Only a manager may enable, list or disable devices.
+    520 NotDeviceManager,
+    /// The facility has the maximum number of enabled devices.
+    521 TooManyDevices {
+        /// The limit.
+        1 one max: u32,
+    },
+    /// The facility or the cluster retains the maximum number of entries.
+    522 TooManyOfflineEntries,
+    /// The facility's worklist has no such entry.
+    523 UnknownOfflineConflict,
+
     // Studies, medicines and documents.
     /// No such study.
     181 UnknownStudy,

@@ -104,6 +104,7 @@ impl ApplyContext<'_> {
         self.fire_care_timers();
         self.evict_ended_commitments(EXPIRIES_PER_ENTRY_MAX + 2 * HOLD_ITEMS_MAX * commands);
         self.evict_past_cancellations();
+        self.state.offline.evict(self.moment);
     }
 
     fn on_commitment_timer(&mut self, id: CommitmentId) {

@@ -12,6 +12,7 @@ pub(crate) mod consent;
 mod display_names;
 mod expiry;
 mod meta;
+mod offline;
 mod opening_tree;
 pub(crate) mod opt_outs;
 mod people;
@@ -113,6 +114,7 @@ pub(crate) struct State {
     pub details: people::details::Details,
     pub opt_outs: opt_outs::OptOuts,
     pub replies: replies::Replies,
+    pub offline: offline::Offline,
     pub legal_bases: LegalBases,
     /// Envelopes by commitment ID.
     pub envelopes: PersistentArray<Envelope, 1>,
@@ -192,6 +194,7 @@ impl State {
         .plus_if_nonempty(self.details.digest())
         .plus_if_nonempty(self.opt_outs.digest())
         .plus_if_nonempty(self.replies.digest())
+        .plus_if_nonempty(self.offline.digest())
         .plus_if_nonempty(self.accounts.digest())
         .plus_if_nonempty(self.care.digest())
     }
@@ -220,6 +223,7 @@ impl State {
         .plus_if_nonempty(self.details.recomputed_digest())
         .plus_if_nonempty(self.opt_outs.recomputed_digest())
         .plus_if_nonempty(self.replies.recomputed_digest())
+        .plus_if_nonempty(self.offline.recomputed_digest())
         .plus_if_nonempty(self.accounts.recomputed_digest())
         .plus_if_nonempty(self.care.recomputed_digest())
     }

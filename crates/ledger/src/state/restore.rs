@@ -363,6 +363,21 @@ impl Restorer {
         self.state.opt_outs.insert(phone);
     }
 
+    /// Loads a device that may work without a connection.
+    pub fn load_offline_device(
+        &mut self,
+        facility: FacilityId,
+        id: u64,
+        device: crate::model::OfflineDevice,
+    ) {
+        self.state.offline.put_device(facility, id, Some(device));
+    }
+
+    /// Loads an entry that a device sent.
+    pub fn load_offline_record(&mut self, record: crate::model::OfflineRecord) {
+        self.state.offline.put_record(record);
+    }
+
     /// Loads a patient's reply.
     pub fn load_reply(&mut self, reply: crate::model::HandledReply) {
         self.state.replies.insert(reply);

@@ -381,3 +381,19 @@ fn permission_changes_are_replayed_and_survive_a_rollback() {
         assert_eq!(rolled_back.account(AccountId(10)) == expected, author == OPERATOR);
     }
 }
+
+#[test]
+fn only_a_managers_account_enables_a_device() {
+    let mut script = check("0 o1 level 11 => ok");
+    for (id, manager, expected) in
+        [(10, false, Err(Rejection::NotDeviceManager)), (11, true, Ok(()))]
+    {
+        script.send(OPERATOR, invitation(id, Role::Facility, 0, manager)).unwrap();
+        script.accept(id).unwrap();
+
+        let name = Text::new("Ventanilla").ok();
+        let put = crate::operations::PutOfflineDevice { facility: FacilityId(0), device: 7, name };
+        let login = Author { principal: id, role: Role::Facility };
+        assert_eq!(script.send(login, Operation::PutOfflineDevice(put)), expected);
+    }
+}

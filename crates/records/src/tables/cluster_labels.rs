@@ -29,6 +29,11 @@ enum_labels! {
         AccountPermissionsSet: "account_permissions_set", t!("account-event-permissions-set");
         AccountPermissionTaken: "account_permission_taken", t!("account-event-permission-taken");
         AccountPermissionEnded: "account_permission_ended", t!("account-event-permission-ended");
+        OfflineDeviceEnabled: "offline_device_enabled", t!("offline-event-device-enabled");
+        OfflineDeviceDisabled: "offline_device_disabled", t!("offline-event-device-disabled");
+        OfflineEntryApplied: "offline_entry_applied", t!("offline-event-entry-applied");
+        OfflineConflictOpened: "offline_conflict_opened", t!("offline-event-conflict-opened");
+        OfflineConflictSettled: "offline_conflict_settled", t!("offline-event-conflict-settled");
         ListRead: "list_read", t!("word-cluster-change-list-read");
         CalendarShared: "calendar_shared", t!("word-cluster-change-calendar-shared");
         CalendarEnded: "calendar_ended", t!("word-cluster-change-calendar-ended");

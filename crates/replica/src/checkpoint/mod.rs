@@ -256,6 +256,8 @@ const fn table_name(record: &Record) -> &'static str {
         Record::Order { .. } => "orders",
         Record::OptOut { .. } => "opt-outs",
         Record::PatientReply { .. } => "replies",
+        Record::EnabledDevice { .. } => "devices",
+        Record::ReceivedEntry { .. } => "offline",
         Record::ConsentRequest { .. } => "requests",
         Record::Justification { .. } => "justifications",
         Record::Envelope { .. } => "envelopes",
@@ -298,6 +300,10 @@ fn chunk_name_of(record: &Record) -> String {
         Record::Code { person, .. } => format!("{table}-{:032x}", person.key()),
         Record::Care { record } => dense(care::key(record)),
         Record::Changed { record } => format!("{table}-{}", changes::key(record)),
+        Record::EnabledDevice { facility, number, .. } => {
+            format!("{table}-{:010}-{number:020}", facility.0)
+        }
+        Record::ReceivedEntry { record } => dense(record.entry.id),
         Record::PatientReply { reply } => {
             format!("{table}-{:020}-{:020}", reply.key.subject, reply.key.id)
         }
@@ -414,6 +420,10 @@ impl CheckpointRestorer {
             Record::Care { record } => restorer.load_care_record(record),
             Record::Changed { record } => restorer.load_change_record(record),
             Record::OptOut { phone } => restorer.load_opt_out(phone),
+            Record::EnabledDevice { facility, number, device } => {
+                restorer.load_offline_device(facility, number, device);
+            }
+            Record::ReceivedEntry { record } => restorer.load_offline_record(record),
             Record::PatientReply { reply } => restorer.load_reply(reply),
             Record::Policy { version, policy } => restorer.load_policy(version, policy)?,
             Record::Consent { number, consent } => restorer.load_consent(number, consent)?,

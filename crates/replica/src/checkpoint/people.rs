@@ -75,6 +75,12 @@ fn write_person_records<E, F: FnMut(&str, &[u8]) -> Result<(), E>>(
     for reply in ledger.handled_replies() {
         chunker.put(0, &Record::PatientReply { reply })?;
     }
+    for (facility, number, device) in ledger.offline_devices() {
+        chunker.put(0, &Record::EnabledDevice { facility, number, device: device.clone() })?;
+    }
+    for record in ledger.offline_records() {
+        chunker.put(0, &Record::ReceivedEntry { record: record.clone() })?;
+    }
     for (owner, calendar) in ledger.calendars() {
         chunker.put(0, &Record::Calendar { owner, calendar })?;
     }

@@ -24,6 +24,7 @@ mod incident;
 pub mod limits;
 mod message;
 mod model;
+mod offline;
 mod operation;
 mod outcome;
 mod patient_messages;

@@ -57,6 +57,8 @@ pub(crate) enum Record {
     Calendar { owner: CalendarOwner, calendar: Calendar },
     Care { record: CareRecord },
     Changed { record: ledger::model::ChangeRecord },
+    EnabledDevice { facility: FacilityId, number: u64, device: ledger::model::OfflineDevice },
+    ReceivedEntry { record: ledger::model::OfflineRecord },
 }
 
 /// The cached response to one command of a bulk stream, with the command's sequence number.
@@ -98,6 +100,8 @@ choices! {
         56 CitizenCode { 1 one number, 2 one code },
         70 Care { 1 one record },
         110 Changed { 1 one record },
+        73 EnabledDevice { 1 one facility, 2 one number, 3 one device },
+        74 ReceivedEntry { 1 one record },
         90 OptOut { 1 one phone },
         91 PatientReply { 1 one reply },
     }

@@ -62,6 +62,8 @@ choices! {
         7 PermissionEnded { 1 one login, 2 one permission },
         8 FacilityEdited { 1 one facility, 2 one edit },
         9 BedsStated { 1 one service, 2 one beds, 3 one is_plausible },
+        320 OfflineDevicePut { 1 one facility, 2 one device, 3 maybe name },
+        321 OfflineEntryPut { 1 one entry, 2 maybe problem, 3 one is_open },
     }
 }
 

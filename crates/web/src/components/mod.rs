@@ -19,6 +19,7 @@ pub(crate) mod map;
 pub(crate) mod near;
 pub(crate) mod nearby_map;
 pub(crate) mod offers;
+pub mod offline;
 pub(crate) mod page;
 pub(crate) mod pathway;
 pub(crate) mod patients;

@@ -1,7 +1,7 @@
 //! The frame of every page: the document, the top bar, the heading and the phone's tabs.
 
 use crate::components::layout::content_response;
-use crate::components::{card, help_link, representatives, tabs};
+use crate::components::{card, help_link, offline, representatives, tabs};
 use crate::request::context::RequestContext;
 use crate::request::error::PageResult;
 use crate::request::fields::{Fields, with};
@@ -106,6 +106,7 @@ impl<'a> Page<'a> {
         let content = html! {
             (self.top_bar(context, &tabs))
             @if self.stream.is_some() { (outage_banner(context)) }
+            (offline::banner(context))
             (self.main(context, body))
             @if matches!(context.portal, None | Some(Portal::Citizen)) { (footer(context)) }
             @if !tabs.is_empty() { (ui::bottom_tabs(context, t!(context, "web-sections"), &tabs)) }
@@ -118,7 +119,9 @@ impl<'a> Page<'a> {
             Some(Portal::Ward) => Some("ward.js"),
             _ => None,
         };
-        let scripts = [Some("cupo.js"), self.stream.map(|_| "live.js"), portal_script, self.script];
+        let live_script = self.stream.map(|_| "live.js");
+        let offline_script = offline::is_active(context).then_some("offline.js");
+        let scripts = [Some("cupo.js"), live_script, portal_script, offline_script, self.script];
 
         let document = html! {
             (DOCTYPE)

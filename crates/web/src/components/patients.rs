@@ -24,6 +24,11 @@ pub struct PatientsByCase {
 }
 
 impl PatientsByCase {
+    /// Returns whether a call failed, so that a missing name may exist.
+    pub const fn is_incomplete(&self) -> bool {
+        self.is_incomplete
+    }
+
     /// Returns the details of the patient of `case`, which names a hold, booking or referral.
     pub fn details(&self, case: &str) -> Option<&v1::PersonDetails> {
         self.by_case.get(case)?.details.as_ref()

@@ -34,6 +34,7 @@ impl Assets {
             asset!("style/staff.css"),
             asset!("style/charts.css"),
             asset!("style/layouts.css"),
+            asset!("style/offline.css"),
         ]);
 
         let style = |text| Asset { media_type: "text/css; charset=utf-8", text };
@@ -48,6 +49,10 @@ impl Assets {
             ("desk.js", script(asset!("desk.js"))),
             ("agenda.js", script(asset!("agenda.js"))),
             ("ward.js", script(asset!("ward.js"))),
+            ("offline.js", script(asset!("offline.js"))),
+            ("offline-page.js", script(asset!("offline-page.js"))),
+            ("offline-store.js", script(asset!("offline-store.js"))),
+            ("offline-worker.js", script(asset!("offline-worker.js"))),
             ("logo.svg", Asset { media_type: "image/svg+xml", text: logo }),
         ]);
 

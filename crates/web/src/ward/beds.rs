@@ -145,10 +145,10 @@ pub async fn form(context: &RequestContext<'_>) -> PageResult {
 }
 
 /// The form's field for each [`BedState`].
-const COUNT_FIELDS: [&str; 6] = ["free", "occupied", "dirty", "cleaning", "blocked", "broken"];
+pub const COUNT_FIELDS: [&str; 6] = ["free", "occupied", "dirty", "cleaning", "blocked", "broken"];
 
 /// Returns the number typed for a state, if it is valid.
-fn typed_count(context: &RequestContext<'_>, state: BedState) -> Option<u32> {
+pub fn typed_count(context: &RequestContext<'_>, state: BedState) -> Option<u32> {
     context.fields.parsed(COUNT_FIELDS[state as usize]).filter(|beds| *beds <= BEDS_PER_SERVICE_MAX)
 }
 

@@ -2,7 +2,7 @@
 
 use super::cases::{self, Cases};
 use super::wards::{self, Ward};
-use super::{alerts, disputes, incoming, offers, record};
+use super::{alerts, disputes, incoming, offers, offline, record};
 use crate::components::page::Page;
 use crate::components::tabs::Tab;
 use crate::components::{datetime, facility_status, suspensions};
@@ -28,6 +28,7 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
     let incidents = alerts::fetch_incidents(context, &cases).await;
     let wards = Ward::fetch_all(context, &cases).await?;
     let follow_ups = referrals::worklist::render_links(context).await;
+    let conflicts = Box::pin(offline::conflicts::render_alert(context)).await;
     let answered = offers::fetch_notice(context).await?;
 
     let body = html! {
@@ -40,6 +41,7 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
         (render_call(context, &cases))
         (render_just_called_off(context, &cases))
         (disputes::render_alert(context, &cases.bookings))
+        (conflicts)
         (record::render_notice(context))
         (answered)
         div.offers {

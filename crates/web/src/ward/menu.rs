@@ -1,5 +1,6 @@
 //! The list of all sections, and the choice of a job for a login that has none.
 
+use super::offline::{conflicts, devices};
 use crate::components::{account_fields, layout, tabs};
 use crate::request::context::RequestContext;
 use crate::request::error::PageResult;
@@ -18,6 +19,9 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
         Item::link(label, url).lead(tab.icon())
     });
     let sheet = Item::link(t!(context, "web-downtime-sheet"), "downtime").lead(Icon::Print);
+    let review = Item::link(t!(context, "web-offline-conflicts"), conflicts::PAGE);
+    let downtime = [sheet, review.lead(Icon::Warning)].into_iter();
+    let downtime = downtime.chain(devices::menu_item(context).await);
     let job = i32::from(tabs::current_job(context));
 
     let account = ui::panel(html! {
@@ -29,7 +33,7 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
             (Button::link(t!(context, "web-account-take-permission"), "permission"))
         }
     });
-    let body = html! { (Card::default().list(sections.chain([sheet]))) (account) };
+    let body = html! { (Card::default().list(sections.chain(downtime))) (account) };
     context.page(t!(context, "web-account-menu"), body)
 }
 

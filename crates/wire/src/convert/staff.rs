@@ -177,6 +177,21 @@ pub(super) fn cluster_change(
             let text = permission_name(*permission).to_owned();
             (Kind::AccountPermissionEnded, login_name(*login), text)
         }
+        StaffEvent::OfflineDevicePut { facility, name: Some(name), .. } => {
+            (Kind::OfflineDeviceEnabled, names::facility_name(view, *facility), name.to_string())
+        }
+        StaffEvent::OfflineDevicePut { facility, device, name: None } => {
+            (Kind::OfflineDeviceDisabled, names::facility_name(view, *facility), device.to_string())
+        }
+        StaffEvent::OfflineEntryPut { entry, problem, is_open } => {
+            let kind = match problem {
+                None => Kind::OfflineEntryApplied,
+                Some(_) if *is_open => Kind::OfflineConflictOpened,
+                Some(_) => Kind::OfflineConflictSettled,
+            };
+            let text = format!("{}, {:?}, {}", entry.id, entry.kind, time::text(entry.time));
+            (kind, names::facility_name(view, entry.facility), text)
+        }
         StaffEvent::ServiceAdded { .. }
         | StaffEvent::FacilityEdited { .. }
         | StaffEvent::BedsStated { .. } => return None,

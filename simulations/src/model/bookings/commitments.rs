@@ -115,12 +115,19 @@ impl Model {
     }
 
     pub(crate) fn arrive(&mut self, operation: &Arrive) -> Result<Done, Rejection> {
+        self.arrive_at(operation, self.moment)
+    }
+
+    pub(crate) fn arrive_at(
+        &mut self,
+        operation: &Arrive,
+        mut arrived: Moment,
+    ) -> Result<Done, Rejection> {
         let booking = self.live_booking(operation.commitment)?;
         if booking.status == Status::Arrived {
             return Ok(Done::Empty);
         }
         self.check_not_too_early(booking.place)?;
-        let mut arrived = self.moment;
         if let Some(time) = operation.time.0 {
             let earliest = booking.granted_at.min(booking.extras.agreed.0.unwrap_or(Moment::MAX));
             arrived = time.clamp(earliest, self.moment);

@@ -110,6 +110,10 @@ fn compare_legal_records(ledger: &Ledger, model: &Model) -> Result<(), Differenc
     let accounts = ledger.accounts().map(|(id, account)| (id, account.clone())).collect();
     expect_equal("accounts", &accounts, &model.accounts)?;
     expect_equal("opt-outs", &ledger.opt_outs().cloned().collect(), &model.opt_outs)?;
+    let devices = ledger.offline_devices().map(|(facility, id, it)| ((facility, id), it.clone()));
+    expect_equal("offline devices", &devices.collect(), &model.offline_devices)?;
+    let records = ledger.offline_records().map(|record| (record.entry.id, record.clone()));
+    expect_equal("offline entries", &records.collect(), &model.offline_records)?;
     let replies = ledger.handled_replies().map(|it| ((it.key.subject, it.key.id), it)).collect();
     expect_equal("replies", &replies, &model.replies)?;
     let logins = ledger.token_revocations().collect();

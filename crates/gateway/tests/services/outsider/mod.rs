@@ -7,6 +7,7 @@ mod contacts;
 mod details;
 mod incidents;
 mod notes;
+mod offline;
 mod pathways;
 mod patients;
 mod property;

@@ -21,7 +21,7 @@ const WALK_IN: v1::VisitOptions =
     v1::VisitOptions { silent: true, walk_in: true, reject_second_visit: true };
 
 /// Publishes two slots that start in one and two hours, and returns them.
-async fn publish(reception: &Connection, clues: &str) -> Vec<v1::Slot> {
+pub(super) async fn publish(reception: &Connection, clues: &str) -> Vec<v1::Slot> {
     let service = format!("facilities/{clues}/services/room");
     let shape = v1::AgendaShape {
         start_time: Some(from_now(3_600)),

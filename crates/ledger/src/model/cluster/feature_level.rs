@@ -262,6 +262,8 @@ features! {
     /// arrival time, and an earlier overbooking of its slot does not prevent a correction. A
     /// closure also closes the slots of patients who have arrived.
     Reception = 11,
+    /// Enabled devices send what reception recorded without a connection.
+    OfflineReception = 11,
     /// An identification can be undone, and so can a death through the referral that it closed. An
     /// identified casualty's bed does not replace another sender's.
     IdentificationUndo = 11,

@@ -30,12 +30,21 @@ impl Arrive {
     /// basis if the booking's basis has expired. Idempotent, so a retry after a lost response
     /// succeeds.
     pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
+        self.apply_at(context, None)
+    }
+
+    /// Like [`Self::apply`], at a time that the caller has checked.
+    pub(super) fn apply_at(
+        &self,
+        context: &mut ApplyContext<'_>,
+        time: Option<Moment>,
+    ) -> Result<Done, Rejection> {
         let booking = context.active_booking(self.commitment)?;
         if booking.status == Status::Arrived {
             return Ok(Done::Empty);
         }
         context.check_not_too_early(booking.place)?;
-        let time = self.checked_time(&booking, context.moment)?;
+        let time = self.checked_time(&booking, context.moment)?.or(time);
         let basis = context.basis_for_arrival(self.commitment)?;
 
         context.set_basis(self.commitment, basis);

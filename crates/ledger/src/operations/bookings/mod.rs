@@ -14,6 +14,7 @@ pub(crate) mod fulfil;
 pub(crate) mod hold;
 pub(crate) mod move_group;
 pub(crate) mod no_show;
+pub(crate) mod offline;
 mod place_search;
 pub(crate) mod read_list;
 mod reception;

@@ -134,7 +134,7 @@ fn check_options<'a>(
 }
 
 /// Whether overbooking may help. A blocked candidate can hide another one's rejection.
-const fn lacks_room(rejection: &Rejection) -> bool {
+pub(super) const fn lacks_room(rejection: &Rejection) -> bool {
     matches!(
         rejection,
         Rejection::Taken

@@ -59,6 +59,8 @@ columns!(State {
     codes cancelled_visits => [],
     // The gateway's sign-in tests cover these.
     sign_in_codes => [],
+    // Readers resolve an entry's patient; the gateway's offline tests cover that.
+    offline => [],
     // The changes themselves are made to these.
     people details calendars legal_bases institutions directory facilities changes => [],
     agendas next_agenda agendas_by_practitioner availability clinic_work_due called_off_beds => [],

@@ -55,6 +55,10 @@ pub fn rebuild_ledger(ledger: &Ledger) -> Ledger {
     }
     ledger.care_records().for_each(|record| records.load_care_record(record));
     ledger.change_records().for_each(|record| records.load_change_record(record));
+    for (facility, id, device) in ledger.offline_devices() {
+        records.load_offline_device(facility, id, device.clone());
+    }
+    ledger.offline_records().for_each(|record| records.load_offline_record(record.clone()));
     Ledger::from_restorer(records).expect("the restored digest must match")
 }
 

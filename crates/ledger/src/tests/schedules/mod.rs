@@ -3,6 +3,7 @@
 pub(crate) mod appointments;
 mod closures;
 pub(crate) mod messages;
+mod offline;
 pub(crate) mod practitioners;
 pub(crate) mod publishing;
 pub(crate) mod quotas;

@@ -93,6 +93,8 @@ fn record_digest(record: Record) -> Digest {
         Record::Code { person, code } => digest!((person, code)),
         Record::CitizenCode { number, code } => digest!((number, code)),
         Record::Care { record } => digest!(record),
+        Record::EnabledDevice { facility, number, device } => digest!((facility, number, device)),
+        Record::ReceivedEntry { record } => digest!(record),
         Record::Feed { institution, feed } => digest!((institution, feed)),
         Record::Voided { until, person, generation } => digest!((until, person, generation)),
         Record::Policy { policy, .. } => digest!(policy),

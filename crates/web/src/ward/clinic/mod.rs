@@ -5,7 +5,7 @@ pub mod absences;
 pub mod agenda;
 pub mod appointments;
 pub mod calls;
-mod contacts;
+pub mod contacts;
 pub mod details;
 mod load;
 pub mod period;

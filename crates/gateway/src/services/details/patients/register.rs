@@ -23,15 +23,26 @@ pub(in crate::services::details) async fn register(
     input: &v1::RegisterPatientRequest,
 ) -> Result<v1::RegisterPatientResponse, ApiError> {
     let call = &call.with_author(input.author.as_ref())?;
-    gateway.while_key_is_stable(call, Box::pin(register_patient(gateway, call, input))).await
+    let request = request::parse_uuid("request_id", &input.request_id)?;
+    register_with_seed(gateway, call, input, request).await
+}
+
+/// Registers a patient. A new person's ID is derived from `seed`, which every retry must share.
+pub(in crate::services) async fn register_with_seed(
+    gateway: &GatewayState,
+    call: &CallContext,
+    input: &v1::RegisterPatientRequest,
+    seed: u128,
+) -> Result<v1::RegisterPatientResponse, ApiError> {
+    gateway.while_key_is_stable(call, Box::pin(register_patient(gateway, call, input, seed))).await
 }
 
 async fn register_patient(
     gateway: &GatewayState,
     call: &CallContext,
     input: &v1::RegisterPatientRequest,
+    request: u128,
 ) -> Result<v1::RegisterPatientResponse, ApiError> {
-    let request = request::parse_uuid("request_id", &input.request_id)?;
     let details =
         input.details.as_ref().ok_or_else(|| FieldError::new("details", Problem::Missing))?;
     let patient = &NewPatient::parse(gateway, &input.curp, details)?;
@@ -149,7 +160,7 @@ fn kept_fields(entered: &v1::PersonDetails, stored: &v1::PersonDetails) -> Vec<S
 }
 
 /// Journals a read of the facility's patients, and returns those whom the caller may still see.
-async fn disclose(
+pub(in crate::services) async fn disclose(
     gateway: &GatewayState,
     call: &CallContext,
     mut view: Arc<View>,

@@ -97,22 +97,8 @@ async fn patients_with_folio(
     folio: u64,
 ) -> Vec<PersonId> {
     let view = viewer.view;
-    let commitment = CommitmentId(folio);
     let referral = ReferralId(folio);
-    let mut people = Vec::new();
-
-    if let Some(booking) = view.commitment(commitment) {
-        let is_own = viewer.treats_patient_of(Case::OfCommitment { commitment });
-        people.extend(booking.person.filter(|_| is_own));
-    } else if view.missing_commitment_error(commitment) == Rejection::Forgotten
-        && let Ok(page) = read_history(gateway, view, HistorySubject::Commitment(commitment)).await
-    {
-        for entry in &page.entries {
-            let care = CareParties::from_events(&entry.events);
-            let is_own = care.facilities.iter().any(|at| viewer.works_at(*at));
-            people.extend(care.person.filter(|_| is_own));
-        }
-    }
+    let mut people = Vec::from_iter(patient_of_booking(gateway, viewer, CommitmentId(folio)).await);
     if viewer.treats_patient_of(Case::OfReferral { referral }) {
         people.extend(view.referral(referral).and_then(|it| it.person));
     }
@@ -121,4 +107,26 @@ async fn patients_with_folio(
         people.iter().filter_map(|id| Some(view.person(*id).ok()?.0)).collect();
     people.dedup();
     people
+}
+
+/// Returns the patient of the caller's own booking, even if it has been evicted.
+pub(in crate::services) async fn patient_of_booking(
+    gateway: &GatewayState,
+    viewer: &Viewer<'_>,
+    commitment: CommitmentId,
+) -> Option<PersonId> {
+    let view = viewer.view;
+    if let Some(booking) = view.commitment(commitment) {
+        let is_own = viewer.treats_patient_of(Case::OfCommitment { commitment });
+        return booking.person.filter(|_| is_own);
+    }
+    if view.missing_commitment_error(commitment) != Rejection::Forgotten {
+        return None;
+    }
+
+    let page = read_history(gateway, view, HistorySubject::Commitment(commitment)).await.ok()?;
+    page.entries.iter().find_map(|entry| {
+        let care = CareParties::from_events(&entry.events);
+        care.person.filter(|_| care.facilities.iter().any(|at| viewer.works_at(*at)))
+    })
 }

@@ -14,6 +14,7 @@ mod toolbar;
 pub mod visit;
 pub mod visits;
 
+pub use columns::join_long_visits;
 pub use query::search_fields;
 pub use toolbar::view_switch;
 
@@ -27,7 +28,7 @@ use crate::request::error::{PageError, PageResult, Required};
 use crate::request::fields::Fields;
 use crate::translation::capitalize;
 use crate::ui::{self, Card, Drawer, Facts, Notice};
-use crate::ward::{disputes, offers};
+use crate::ward::{disputes, offers, offline};
 use calendar::LocalDate;
 use i18n::t;
 use maud::{Markup, Render, html};
@@ -255,6 +256,7 @@ impl<'a> Agenda<'a> {
 
         let requests = Box::pin(offers::render_appointment_alert(context, &clinic.facility)).await;
         let follow_ups = Box::pin(worklist::render_links(context)).await;
+        let conflicts = Box::pin(offline::conflicts::render_alert(context)).await;
         let notice = Box::pin(visits::notice(self, &found)).await?;
         let search = Box::pin(moving::search_bar(self)).await?;
         let day = if query.is_list() {
@@ -266,7 +268,7 @@ impl<'a> Agenda<'a> {
         let card = Card::default().id("agenda").part(toolbar::render(self, panel, &found.all));
         let body = html! {
             (toolbar::heading(self, &capitalize(&context.format_day(*date)), &found.all))
-            div.reminders.screen { (disputes) (requests) (follow_ups) }
+            div.reminders.screen { (disputes) (requests) (follow_ups) (conflicts) }
             (notice)
             (search)
             div.split {

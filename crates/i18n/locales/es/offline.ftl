@@ -1,0 +1,13 @@
+offline-reason-not-manager = solo quien administra las cuentas puede activar, ver o desactivar equipos
+offline-reason-not-manager-hint = pídelo a quien administra las cuentas de tu unidad
+offline-reason-too-many-devices = la unidad ya tiene el máximo de equipos activados, { $max }
+offline-reason-too-many-devices-hint = desactiva uno que ya no se use
+offline-reason-too-many-entries = ya no caben más registros hechos sin internet
+offline-reason-too-many-entries-hint = captura el resto a mano y avisa a quienes operan el sistema
+offline-reason-unknown-conflict = ese registro no está entre los pendientes de revisar
+offline-reason-unknown-conflict-hint = vuelve a cargar la lista; un registro resuelto se puede reabrir durante una semana
+offline-event-device-enabled = equipo activado para trabajar sin internet
+offline-event-device-disabled = equipo desactivado para trabajar sin internet
+offline-event-entry-applied = registro hecho sin internet aplicado
+offline-event-conflict-opened = registro hecho sin internet por revisar
+offline-event-conflict-settled = registro hecho sin internet resuelto
