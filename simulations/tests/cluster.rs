@@ -1,7 +1,7 @@
 //! Cluster simulation tests: runs are deterministic, seeds have no violations, and every mutant is
 //! caught.
 
-use simulations::cluster::{Mutant, RunConfig, RunResult, run};
+use simulations::cluster::{Activity, Mutant, RunConfig, RunResult, run};
 
 fn simulate(seed: u64, nodes: u64, seconds: u64, mutant: Option<Mutant>) -> RunResult {
     run(RunConfig { seed, nodes, seconds, mutant, show_trace: false })
@@ -25,6 +25,7 @@ fn same_seed_gives_the_same_trace() {
     assert_eq!(first.hash, second.hash);
     assert_ne!(first.hash, simulate(2, 3, 20, None).hash);
     assert!(first.revisions > 100, "too few commands were committed: {first:?}");
+    assert!(first.activity.contains_key(&Activity::Restored), "no restore was checked");
 }
 
 #[test]

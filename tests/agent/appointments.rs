@@ -15,7 +15,7 @@ use wire::v1::{
 };
 
 /// Returns the clinic's first slots, of 15 minutes each.
-async fn slots(hospital: &Hospital) -> Vec<Slot> {
+pub(super) async fn slots(hospital: &Hospital) -> Vec<Slot> {
     let parent = format!("{FACILITY}/services/{CLINIC_SERVICE}");
     let request = ListSlotsRequest {
         parent,
@@ -29,7 +29,7 @@ async fn slots(hospital: &Hospital) -> Vec<Slot> {
 }
 
 /// Waits until each slot has this many bookings, or is blocked (`x`).
-async fn expect(hospital: &Hospital, expected: &str) {
+pub(super) async fn expect(hospital: &Hospital, expected: &str) {
     let letter = |slot: &Slot| match slot.blocked {
         true => "x".to_owned(),
         false => (SLOT_CAPACITY - slot.available).to_string(),
@@ -47,7 +47,7 @@ async fn set_blocked(hospital: &Hospital, first: u32, blocked: bool) {
 }
 
 /// Sends an SIU message about an appointment that starts with a slot. `ids` are SCH-1 and SCH-2.
-async fn send(hospital: &Hospital, event: &str, ids: &str, slot: usize, minutes: u64) {
+pub(super) async fn send(hospital: &Hospital, event: &str, ids: &str, slot: usize, minutes: u64) {
     let start = slots(hospital).await[slot].start_time.expect("a slot has a start");
     let start = SystemTime::try_from(start).expect("the time is valid");
     let [start, end] = [start, start + Duration::from_secs(minutes * 60)].map(hl7_time);

@@ -4,4 +4,5 @@ mod appointments;
 mod beds;
 mod hospital;
 mod input;
+mod restore;
 mod stress;

@@ -171,7 +171,7 @@ async fn restore_to_before_an_erasure(scenario: &mut Scenario, person: &str) {
     wait_until_backed_up(&scenario.terminal).await;
     (1..=3).for_each(|node| scenario.terminal.destroy_node(node));
 
-    let restored = scenario.restore(3, &format!("--at {}", at.trim())).await;
+    let restored = scenario.restore(3, &format!("--at {} --undo-bookings", at.trim())).await;
     assert_eq!(restored["reapplied"], serde_json::json!(["erasures=1"]), "{restored}");
     let undone = scenario.booked[5..].to_vec();
     scenario.assert_lost_bookings(&undone);
@@ -186,6 +186,11 @@ async fn restore_to_before_an_erasure(scenario: &mut Scenario, person: &str) {
         let history = scenario.terminal.run(&format!("cupo booking history {booking} -o json"));
         assert_eq!(history.out.contains("revision"), exists, "{history:?}");
     }
+
+    let listed = scenario.terminal.run("cupo snapshot worklist -o csv").expect_success();
+    assert!(undone.iter().all(|name| listed.contains(&format!("{name},undone"))), "{listed}");
+    scenario.terminal.run("cupo snapshot settle --enter --all").expect_success();
+    scenario.assert_lost_bookings(&[]);
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]

@@ -58,6 +58,9 @@ pub const RECONNECT_PAUSE: Duration = Duration::from_secs(1);
 /// How often changes are sent to the cluster. A burst of messages becomes one report per ward.
 pub const SYNC_INTERVAL: Duration = Duration::from_millis(200);
 
+/// How often the agent asks whether staff have settled the bookings that a restore lost.
+pub const LOST_BOOKING_INTERVAL: Duration = Duration::from_secs(15);
+
 /// How often the wards are evaluated if nothing happens, since cleaning times elapse.
 pub const WARD_RECHECK_INTERVAL: Duration = Duration::from_secs(5);
 

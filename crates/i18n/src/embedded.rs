@@ -24,7 +24,7 @@ const FLUENT_SOURCES: &[(&str, Texts<&str>)] = areas! {
     "help-booking" "help-consent" "help-credential" "help-facility" "help-place" "help-referral"
     "help-schedule" "icalendar" "identity" "import" "incident" "input" "member" "message" "node"
     "note" "notice" "occupancy" "offline"
-    "output" "pathway" "presence" "problem" "reason" "reminder" "report" "roads"
+    "output" "pathway" "presence" "problem" "reason" "recovery" "reminder" "report" "roads"
     "settings" "setup" "staff" "system" "toml"
     "triage" "usage" "web" "web-account" "web-agenda" "web-auditor" "web-booking" "web-care"
     "web-citizen" "web-clinic" "web-desk" "web-front" "web-hospital" "web-import" "web-inbox"

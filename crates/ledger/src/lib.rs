@@ -53,6 +53,7 @@ pub use limit_kind::Limit;
 pub use operations::command::{Command, Operation};
 pub use outcome::{Done, Granted, Outcome};
 pub use queries::people::{CoveringInstitution, HoldTarget, Requester};
+pub use recovery::bookings::{LaterChanges, Reconciliation};
 pub use recovery::withdrawals::Withdrawal;
 pub use rejection::{Denial, Rejection};
 pub use state::{

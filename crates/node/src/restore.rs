@@ -49,6 +49,8 @@ pub struct RestoreSources {
     pub defer_history: bool,
     /// The point in time to restore to; `None` for the latest state.
     pub at: Option<Moment>,
+    /// Whether to list the bookings and cancellations after `at` instead of repeating them.
+    pub undo_bookings: bool,
 }
 
 /// The actual or predicted result of a restore.
@@ -211,6 +213,9 @@ pub fn plan(
         return Err(RestoreError::ClockBehind { last, now });
     }
     recovery.discard_time_after(now)?;
+    if from.undo_bookings {
+        recovery.undo_bookings()?;
+    }
     let configured = config.cluster.incarnation;
     let found = recovery.report().incarnation;
     if configured <= found {

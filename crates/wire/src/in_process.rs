@@ -3,6 +3,7 @@
 pub use crate::v1::access_service_client::AccessServiceClient as Access;
 pub use crate::v1::account_service_client::AccountServiceClient as Accounts;
 pub use crate::v1::audit_service_client::AuditServiceClient as Audit;
+pub use crate::v1::backup_service_client::BackupServiceClient as Backups;
 pub use crate::v1::booking_service_client::BookingServiceClient as Bookings;
 pub use crate::v1::capacity_service_client::CapacityServiceClient as Capacities;
 pub use crate::v1::catalogue_service_client::CatalogueServiceClient as Catalogue;

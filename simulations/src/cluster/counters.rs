@@ -50,6 +50,8 @@ pub enum Activity {
     WeeksChanged,
     /// A patient received a message.
     MessageReceived,
+    /// The middle of the run was restored from disk images.
+    Restored,
 }
 
 /// The result of a client request or of a call between nodes.
@@ -296,6 +298,7 @@ impl Activity {
             Self::Overcapacity,
             Self::WeeksChanged,
             Self::MessageReceived,
+            Self::Restored,
             Self::Crossing(BasisKind::Consent),
             Self::Crossing(BasisKind::JudicialOrder),
             Self::Crossing(BasisKind::Emergency),
@@ -375,6 +378,7 @@ impl fmt::Display for Activity {
             Self::Denied => String::from("denied: no legal basis"),
             Self::Overcapacity => String::from("sent to a full ward"),
             Self::MessageReceived => String::from("message to a patient"),
+            Self::Restored => String::from("restore"),
             Self::WeeksChanged => String::from("weeks of an agenda changed"),
         };
         f.pad(&text.to_lowercase())

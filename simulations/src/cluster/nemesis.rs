@@ -70,7 +70,11 @@ impl Nemesis {
             // faults begin.
             self.raise_level(world).await;
         }
+        let middle = Instant::now() + until.saturating_duration_since(Instant::now()) / 2;
         while Instant::now() < until {
+            if Instant::now() >= middle && world.restore_point.is_none() {
+                world.restore_point = world.disk_image();
+            }
             let pause = Duration::from_millis(self.rng.random_range(100..=1_200));
             sleep_and_supervise(world, pause).await;
             let chosen = FAULT_WEIGHTS.choose_weighted(&mut self.rng, |(_, weight)| *weight);

@@ -1,6 +1,6 @@
 //! One simulation run, fully determined by its seed.
 
-use super::checkers::{Checker, RunEvidence, Violation, check};
+use super::checkers::{Checker, RunEvidence, Violation, check, restore};
 use super::clients::citizens::CITIZENS;
 use super::clients::clinic::CLINIC_STAFF;
 use super::clients::desk::{ClientContext, Desk};
@@ -169,6 +169,9 @@ async fn simulate(config: RunConfig, seed: Seed) -> RunResult {
         recovery_error = wait_for_recovery(&mut world, &desks).await;
     }
     let histories = read_histories(&world).await;
+    if recovery_error.is_none() {
+        result.violations.extend(check_restore(&world, &histories));
+    }
     world.machines.values().for_each(|machine| machine.scan_for_leaks(&world.mesh));
     let evidence = RunEvidence {
         histories,
@@ -197,6 +200,18 @@ async fn simulate(config: RunConfig, seed: Seed) -> RunResult {
     result.activity = context.mesh.counters.counts();
     world.shut_down();
     result
+}
+
+fn check_restore(world: &World, histories: &[NodeHistory]) -> Vec<Violation> {
+    let run_checker = || {
+        let history = histories.iter().find(|history| Some(history.node) == world.leader())?;
+        let last = world.disk_image()?.disk;
+        restore::check(world.restore_point.as_ref()?, &last, &history.view, &history.events)
+    };
+    let Some(problems) = run_checker() else { return Vec::new() };
+
+    world.mesh.counters.count(Activity::Restored);
+    problems.into_iter().map(|message| Checker::Restore.violation(message)).collect()
 }
 
 fn spawn_watchers(context: &ClientContext, seed: Seed) -> Vec<WatchLog> {

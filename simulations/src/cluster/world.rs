@@ -1,5 +1,6 @@
 //! The machines of a run, and the operations on them.
 
+use super::checkers::restore::DiskImage;
 use super::checkers::{Checker, Violation};
 use super::clients::operator::{Operator, member};
 use super::clock::NodeClock;
@@ -53,6 +54,8 @@ pub struct World {
     pub clocks_skewed: bool,
     /// Violations found while starting and supervising nodes.
     pub violations: Vec<Violation>,
+    /// A disk from the middle of the run, which the restore checker goes back to.
+    pub restore_point: Option<DiskImage>,
 }
 
 impl World {
@@ -78,6 +81,7 @@ impl World {
             had_plausible_jump: false,
             clocks_skewed: false,
             violations: Vec::new(),
+            restore_point: None,
         };
         (1..=nodes).for_each(|id| world.add_machine(id));
         // Start a third of the runs with only the newest binary. The others start with a mix of two
@@ -157,6 +161,13 @@ impl World {
             self.corrupted_machine = Some(id);
         }
         flipped
+    }
+
+    /// Copies the leader's disk, unless any disk is corrupt or loses what it has synced.
+    pub fn disk_image(&self) -> Option<DiskImage> {
+        let leader = self.leader().filter(|_| !self.has_corruption() && self.mutant.is_none())?;
+        let machine = self.machines.get(&leader)?;
+        Some(DiskImage { disk: machine.disk.fork(0), moment: machine.replica()?.view().moment() })
     }
 
     /// Returns whether any disk is corrupt. Its node may exit at any time.

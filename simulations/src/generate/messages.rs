@@ -59,6 +59,21 @@ impl CommandDraft<'_> {
                 let accepted = flag;
                 Operation::RecordDelivery(RecordDelivery { commitment, sequence, medium, accepted })
             }
+            2 if sequence == 1 && hash[0] == 0 && flag => {
+                Operation::SettleRecoveryItem(ledger::operations::SettleRecoveryItem {
+                    subject: ledger::model::RecoverySubject::AboutBooking { commitment },
+                    action: ledger::model::RecoveryAction::Enter,
+                })
+            }
+            2 if sequence == 1 && hash[0] == 0 => {
+                Operation::ReportLostBooking(ledger::operations::ReportLostBooking {
+                    commitment,
+                    service: ledger::model::ServiceId(0),
+                    start: None,
+                    practitioner: None,
+                    ended: false,
+                })
+            }
             2 => Operation::RecordCall(RecordCall { commitment, reached: flag }),
             3 if !flag && sequence == 1 => Operation::CancelVisit(CancelVisit { commitment }),
             3 => Operation::AnswerLink(AnswerLink {

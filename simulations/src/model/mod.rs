@@ -15,6 +15,7 @@ mod offline;
 mod people;
 mod places;
 mod records;
+mod recovery;
 mod referrals;
 mod requests;
 mod schedules;
@@ -314,6 +315,7 @@ impl Model {
             UndoIdentification undo_identification, UndoReferralDeath undo_referral_death,
             PutSchedule put_schedule, RollSchedule roll_schedule,
             RecordReceipt record_receipt, PutOptOut put_opt_out,
+            ReportLostBooking report_lost_booking, SettleRecoveryItem settle_recovery_item,
             QueueMessage queue_message, RecordDelivery record_delivery, RecordCall record_call,
             AnswerLink answer_via_link, IssueCode issue_code, EnterCode enter_code,
             Attend confirm_attendance, JoinWaiting join_waiting_list,
@@ -418,6 +420,7 @@ fn required_level(operation: &Operation) -> u16 {
         Operation::AddAttachment(it) if it.file.format == FileFormat::Latin1Text => 11,
         Operation::Transfer(it) if it.routes.0.is_some() || it.options.0.is_some() => 11,
         Operation::RecordLineCall(_) => 11,
+        Operation::ReportLostBooking(_) | Operation::SettleRecoveryItem(_) => 11,
         Operation::RecordLineNotice(it) if it.awaits_receipt.0.is_some() => 11,
         Operation::PutPolicy(it) if it.policy.enforce_jobs.0.is_some() => 11,
         Operation::SetAccountPermissions(_) => 11,

@@ -35,6 +35,7 @@ pages! {
     lost_link_runbook_works: "runbook/lost-link.md";
     maintenance_guide_works: "maintenance.md";
     monitoring_guide_works: "monitoring.md";
+    restore_runbook_works: "runbook/restore.md";
     settings_guide_works: "settings.md";
     security_guide_works: "security.md";
     upgrade_guide_works: "upgrade.md";

@@ -345,6 +345,6 @@ pub(super) fn next_step(claim: &Claim) -> Step {
     }
 }
 
-const fn forget(booking: u64) -> Record {
+pub(super) const fn forget(booking: u64) -> Record {
     Record::Known { booking, entry: None, change: None }
 }

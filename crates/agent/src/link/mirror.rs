@@ -18,6 +18,8 @@ pub struct Mirror {
     pub live: BTreeMap<u64, Commitment>,
     /// The IDs of those that changed since the hospital's notices were last queued.
     pub touched: BTreeSet<u64>,
+    /// The IDs of the bookings that the hospital knows and a restore lost. They have not ended.
+    pub lost: BTreeSet<u64>,
     /// The numbers of each bed service, by its code.
     pub wards: BTreeMap<String, WardNumbers>,
     /// The codes of the services whose slots may have opened since their last review.
@@ -65,6 +67,7 @@ impl Mirror {
         if commitment.status() == CommitmentStatus::Arrived {
             self.arrival_times.insert(commitment.id, now());
         }
+        self.lost.remove(&commitment.id);
         self.touched.insert(commitment.id);
         self.live.insert(commitment.id, commitment);
     }
@@ -96,6 +99,7 @@ impl Mirror {
                 }
             }
             Kind::Ended => {
+                self.lost.remove(&change.id);
                 self.live.remove(&change.id);
                 self.arrival_times.remove(&change.id);
             }

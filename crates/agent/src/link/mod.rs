@@ -9,6 +9,7 @@ mod beds;
 mod mirror;
 mod notices;
 mod presence;
+mod restore;
 mod review;
 mod slots;
 mod stream;
@@ -16,12 +17,13 @@ mod stream;
 use crate::check::compare;
 use crate::context::{Context, Interruption};
 use crate::error::AgentError;
-use crate::limits::{RECONNECT_PAUSE, SYNC_INTERVAL};
+use crate::limits::{LOST_BOOKING_INTERVAL, RECONNECT_PAUSE, SYNC_INTERVAL};
 use crate::store::lock;
 use client::Session;
 use mirror::Mirror;
 use std::sync::{Arc, Mutex};
 use stream::Stream;
+use tokio::time::Instant;
 use wire::v1::ErrorReason;
 
 /// One connection to the cluster.
@@ -93,6 +95,7 @@ async fn connect_and_sync(
     }
     *last_error = None;
     let link = Link { context, session, mirror: Mutex::new(mirror) };
+    link.recover_from_restore().await?;
     tokio::select! {
         biased;
         Err(error) = link.read_missed_blocks() => Err(error),
@@ -116,7 +119,12 @@ impl Link<'_> {
         lock(&self.mirror).touched.extend(known);
         let services = self.context.site.clinics.iter().map(|clinic| clinic.service.clone());
         lock(&self.mirror).changed_services.extend(services);
+        let mut reported = Instant::now();
         loop {
+            if reported.elapsed() >= LOST_BOOKING_INTERVAL {
+                self.report_lost_bookings().await?;
+                reported = Instant::now();
+            }
             self.settle_appointments().await?;
             self.queue_notices().await?;
             tokio::time::sleep(SYNC_INTERVAL).await;

@@ -24,6 +24,7 @@ impl Link<'_> {
                 return Ok(());
             }
             let touched = std::mem::take(&mut mirror.touched).into_iter();
+            let touched = touched.filter(|id| !mirror.lost.contains(id));
             let changed: Vec<_> = touched.map(|id| (id, mirror.live.get(&id).cloned())).collect();
             (changed, incarnation, revision)
         };

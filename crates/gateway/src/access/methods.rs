@@ -156,6 +156,9 @@ pub(super) const ACCESS_TABLE: &[(&str, &[Row])] = &[
         (cluster_admin_rule([N, N, N, N, A, A]), &[
             "GetBackupStatus", "ListBackups", "VerifyBackup",
         ]),
+        (STAFF_READS.needing(PLACES), &["ListRecoveryItems"]),
+        (STAFF_ACTIONS.needing(PLACES), &["SettleRecoveryItem"]),
+        (FACILITY_REPORTS.needing(PLACES), &["ReportLostBooking"]),
     ]),
     ("BookingService", &[
         (row([O, A, A, O, A, A]), &["SearchPlaces"]),

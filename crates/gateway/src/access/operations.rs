@@ -65,7 +65,7 @@ pub(crate) fn accessed_resources(view: &View, op: &Operation) -> Result<Vec<Reso
     let read = ResourceResolver(view);
     Ok(match_operation!(read, op, {
         service service: SetIntake ConfirmCapacity Report CountBeds Acknowledge PublishAgenda;
-        service service: SetPreparation;
+        service service: SetPreparation ReportLostBooking;
         service service: PutSchedule RollSchedule SetBeds CloseService ReopenService;
         agenda agenda: BlockSlots WithdrawAgenda;
         booking commitment: Confirm Release Extend Cancel CancelVisit Correct;
@@ -97,6 +97,11 @@ pub(crate) fn accessed_resources(view: &View, op: &Operation) -> Result<Vec<Reso
             vec![read.service(op.ward)?, read.referral(op.referral)?]
         }
         Operation::Transfer(op) => read.transfer_with_options(op)?,
+        Operation::SettleRecoveryItem(op) => {
+            let item = view.recovery_record(op.subject).filter(|item| item.reason.is_some());
+            let facility = view.facility_of_item(item.ok_or(Rejection::NotOnWorklist)?);
+            vec![facility.map_or(Resource::AllPeople, Resource::Facility)]
+        }
         Operation::Exchange(op) => read.exchange(op.one, op.other)?,
         Operation::CancelSeries(op) => read.series(op.commitment)?,
         Operation::TransferSeries(op) => read.series(op.commitment)?,

@@ -175,6 +175,10 @@ metrics! {
             "Wards without a report in the last 30 minutes, including those that never reported.";
         WARDS_STALE: Gauge "cupo_wards_stale" [state]
             "Wards whose last report is over 2 hours old, so that their beds are not offered.";
+        RESTORE_WARDS: Gauge "cupo_restore_wards_silent" []
+            "Wards that have not reported since the cluster was restored.";
+        RESTORE_ITEMS: Gauge "cupo_restore_items_open" []
+            "Bookings and referrals that a restore left for staff to settle.";
         REFERRALS_SEARCHING: Gauge "cupo_referrals_searching" []
             "Referrals that are waiting for a bed.";
         REFERRALS_OVERDUE: Gauge "cupo_referrals_overdue" [urgency]

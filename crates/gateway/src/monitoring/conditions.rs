@@ -506,6 +506,24 @@ pub(crate) const CONDITIONS: &[Condition] = &[
         ..WARNING
     },
     Condition {
+        name: "CupoRestoreWardsSilent",
+        needs_log_line: true,
+        is_cluster_wide: true,
+        measure: Value(metric::RESTORE_WARDS),
+        cause: |_, count| t!("recovery-health-wards", count),
+        remedy: t!("recovery-health-wards-remedy"),
+        ..WARNING
+    },
+    Condition {
+        name: "CupoRestoreUnsettled",
+        needs_log_line: true,
+        is_cluster_wide: true,
+        measure: Value(metric::RESTORE_ITEMS),
+        cause: |_, count| t!("recovery-health-bookings", count),
+        remedy: t!("recovery-health-bookings-remedy"),
+        ..WARNING
+    },
+    Condition {
         name: "CupoReferralsOverdue",
         needs_log_line: true,
         is_cluster_wide: true,

@@ -1,19 +1,19 @@
 //! Computes the metrics that count beds, wards and referrals.
 
 use super::catalogue::{
-    BEDS_FREE, BEDS_REPORTING, REFERRALS_OVERDUE, REFERRALS_SEARCHING, WARDS, WARDS_LATE,
-    WARDS_STALE,
+    BEDS_FREE, BEDS_REPORTING, REFERRALS_OVERDUE, REFERRALS_SEARCHING, RESTORE_ITEMS,
+    RESTORE_WARDS, WARDS, WARDS_LATE, WARDS_STALE,
 };
 use super::samples::Samples;
 use crate::bed_monitor::snapshot::{Snapshot, WardRow};
 use crate::limits::STALE_FACILITIES_NAMED_MAX;
 use ledger::View;
-use ledger::model::{Moment, Triage};
+use ledger::model::{Moment, RecoveryReason, Triage};
 use occupancy::Beds;
 use std::collections::{BTreeMap, BTreeSet};
 use wire::v1::BedArea;
 
-/// Scans the wards and the open referrals. It reads no bookings, slots or people.
+/// Scans the wards, the open referrals and the worklist of a restore.
 pub(crate) fn measure(view: &View, now: Moment) -> Samples {
     let mut samples = Samples::default();
     let snapshot = Snapshot::take(view, now);
@@ -33,6 +33,12 @@ pub(crate) fn measure(view: &View, now: Moment) -> Samples {
     for (urgency, count) in overdue {
         samples.add(REFERRALS_OVERDUE, &[urgency_label(urgency)], count);
     }
+
+    let open = view.recovery_items(None).into_iter().filter(|item| !item.dismissed);
+    let (wards, others): (Vec<_>, Vec<_>) =
+        open.partition(|item| item.reason == Some(RecoveryReason::ReportDue));
+    samples.set(RESTORE_WARDS, wards.len());
+    samples.set(RESTORE_ITEMS, others.len());
     samples
 }
 

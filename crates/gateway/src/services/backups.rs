@@ -1,5 +1,6 @@
-//! The backup service: the progress and the contents of continuous backups.
+//! The backup service: the progress and contents of continuous backups, and a restore's worklist.
 
+use super::recovery;
 use crate::admission::CallContext;
 use crate::errors::ApiError;
 use crate::limits::{BACKUP_LAG_SECONDS_MAX, PAGE_SIZE_MAX};
@@ -20,6 +21,11 @@ impl BackupService for BackupHandler {
         get_backup_status(&GetBackupStatusRequest) -> GetBackupStatusResponse = status;
         list_backups(&ListBackupsRequest) -> ListBackupsResponse = list;
         verify_backup(&VerifyBackupRequest) -> VerifyBackupResponse = verify;
+        list_recovery_items(&ListRecoveryItemsRequest) -> ListRecoveryItemsResponse =
+            recovery::list;
+        settle_recovery_item(&SettleRecoveryItemRequest) -> ChangeResponse = recovery::settle;
+        report_lost_booking(&ReportLostBookingRequest) -> ReportLostBookingResponse =
+            recovery::report;
     }
 }
 

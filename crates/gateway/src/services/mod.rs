@@ -55,6 +55,7 @@ mod offline;
 mod patient_zone;
 mod people;
 mod policies;
+mod recovery;
 mod referrals;
 mod reports;
 mod representatives;

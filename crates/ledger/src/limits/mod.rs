@@ -10,6 +10,7 @@ mod national;
 mod notes;
 mod offline;
 mod presence;
+mod recovery;
 mod sign_in;
 mod staff;
 
@@ -18,6 +19,7 @@ pub use changes::*;
 pub use notes::*;
 pub use offline::*;
 pub use presence::*;
+pub use recovery::*;
 pub use {care::*, diversion::*, exchange::*, incidents::*, national::*, sign_in::*, staff::*};
 
 /// Maximum bytes of a name. The longest name in the published catalogue has 164.

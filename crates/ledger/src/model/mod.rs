@@ -18,6 +18,7 @@ mod offline;
 pub(crate) mod people;
 mod permission;
 mod prehashed;
+mod recovery;
 pub(crate) mod referrals;
 pub(crate) mod schedules;
 mod sign_in_code;
@@ -112,6 +113,7 @@ pub use permission::{
     Permission, PermissionReason, Permissions, TakenPermission, TakenPermissions,
 };
 pub use prehashed::Prehashed;
+pub use recovery::{RecoveryAction, RecoveryItem, RecoveryReason, RecoverySubject};
 pub use referrals::acknowledgement::{Acknowledgement, WardReceipt};
 pub use referrals::alert::{BedAlert, DestinationWatch};
 pub use referrals::decision::{Decision, Excluded, ExcludedWard, ExcludedWards, RankedCandidate};

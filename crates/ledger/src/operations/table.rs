@@ -260,6 +260,10 @@ macro_rules! each_operation {
     573 RecordLineCall: STAFF, MedicineCalls;
     /// Record a telephone call to a patient.
     152 RecordCall: STAFF, Messages;
+    /// Report a booking, or its ending, that a restore lost.
+    710 ReportLostBooking: FACILITIES_AND_OPERATORS, RestoreWorklist;
+    /// Settle an item of the worklist of a restore.
+    711 SettleRecoveryItem: STAFF, RestoreWorklist;
     /// Apply the answer that a patient gave through the link in a message.
     153 AnswerLink: ANY, Messages;
     /// Issue a one-time code.

@@ -14,6 +14,7 @@ pub(crate) mod people;
 pub(crate) mod places;
 mod presence;
 mod reads;
+mod recovery;
 pub(crate) mod referrals;
 pub(crate) mod staff;
 mod urgency;

@@ -1,7 +1,9 @@
-//! Disaster recovery: replaying the journal, reapplying erasures and revocations after a restore to
-//! an earlier time, and starting a new incarnation of the cluster.
+//! Disaster recovery: replaying the journal, starting a new incarnation of the cluster, and
+//! repeating the later withdrawals and bookings.
 
+pub(crate) mod bookings;
 pub(crate) mod incarnation;
+mod later;
 pub(crate) mod replay;
 mod replay_care;
 mod replay_staff;

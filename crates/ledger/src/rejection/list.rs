@@ -214,6 +214,8 @@ pub enum Rejection {
     88 AlreadyArrived,
     /// The commitment has already ended in another way.
     89 AlreadyEnded,
+    /// The worklist of a restore has no such open item.
+    500 NotOnWorklist,
     /// The commitment is still a hold and must be confirmed first.
     90 NotBooked,
     /// The patient has not arrived.

@@ -46,7 +46,8 @@ impl State {
         let details = self.next_details_due();
         let care = self.next_care_due();
         let untold = self.cancelled_visits.retained.get_min().map(|(start, _)| *start);
-        [deadline, needs_deadline, evicted, untold, details, care].into_iter().flatten().min()
+        let due = [deadline, needs_deadline, evicted, untold, details, care];
+        due.into_iter().flatten().chain(self.worklist.next_expiry()).min()
     }
 
     /// Returns a booking that became overdue before the policy set a time limit, and that limit in
@@ -105,6 +106,7 @@ impl ApplyContext<'_> {
         self.evict_ended_commitments(EXPIRIES_PER_ENTRY_MAX + 2 * HOLD_ITEMS_MAX * commands);
         self.evict_past_cancellations();
         self.state.offline.evict(self.moment);
+        self.evict_recovery_items();
     }
 
     fn on_commitment_timer(&mut self, id: CommitmentId) {

@@ -17,6 +17,7 @@ mod opening_tree;
 pub(crate) mod opt_outs;
 mod people;
 mod places;
+pub(crate) mod reentry;
 mod referrals;
 mod replies;
 mod requests;
@@ -24,6 +25,7 @@ mod restore;
 pub(crate) mod schedules;
 mod stated_beds;
 mod suspensions;
+mod worklist;
 
 pub use availability::AgendaOpening;
 pub(crate) use availability::AvailabilityIndex;
@@ -70,6 +72,7 @@ pub(crate) struct State {
     pub journal: Journal,
     /// The cluster's restorations, oldest first.
     pub restorations: Vec<Restoration>,
+    pub worklist: worklist::Worklist,
     /// The revision at which institutions, facilities or services last changed.
     pub catalogue_revision: Revision,
     pub institutions: OrdMap<InstitutionCode, Institution>,
@@ -195,6 +198,7 @@ impl State {
         .plus_if_nonempty(self.opt_outs.digest())
         .plus_if_nonempty(self.replies.digest())
         .plus_if_nonempty(self.offline.digest())
+        .plus_if_nonempty(self.worklist.digest())
         .plus_if_nonempty(self.accounts.digest())
         .plus_if_nonempty(self.care.digest())
     }
@@ -224,6 +228,7 @@ impl State {
         .plus_if_nonempty(self.opt_outs.recomputed_digest())
         .plus_if_nonempty(self.replies.recomputed_digest())
         .plus_if_nonempty(self.offline.recomputed_digest())
+        .plus_if_nonempty(self.worklist.recomputed_digest())
         .plus_if_nonempty(self.accounts.recomputed_digest())
         .plus_if_nonempty(self.care.recomputed_digest())
     }

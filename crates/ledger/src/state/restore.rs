@@ -383,6 +383,11 @@ impl Restorer {
         self.state.replies.insert(reply);
     }
 
+    /// Loads an item of the worklist of a restore.
+    pub fn load_recovery_item(&mut self, item: crate::model::RecoveryItem) {
+        self.state.worklist.put(item);
+    }
+
     /// Loads a token revocation.
     pub fn load_revocation(&mut self, author: Author, at: Moment) {
         self.state.revocations.insert(author, at);

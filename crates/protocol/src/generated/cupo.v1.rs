@@ -2960,6 +2960,7 @@ pub enum ErrorReason {
     AgendaOverlaps = 66,
     ScheduleMoved = 67,
     EditConflict = 152,
+    UnknownChange = 510,
     ReferralPending = 151,
     WouldStrand = 68,
     NoSchedule = 69,
@@ -2973,6 +2974,7 @@ pub enum ErrorReason {
     SecondVisit = 104,
     OrderRequired = 109,
     NotInSeries = 77,
+    NotOnWorklist = 500,
     CannotReplace = 78,
     Rebooked = 79,
     UnknownCommitment = 80,
@@ -3067,6 +3069,10 @@ pub enum ErrorReason {
     NotAccountManager = 178,
     AccountLacksPermission = 481,
     TakenPermissionEnded = 59,
+    NotDeviceManager = 520,
+    TooManyDevices = 521,
+    TooManyOfflineEntries = 522,
+    UnknownOfflineConflict = 523,
     InvitationInvalid = 179,
     SignInRejected = 180,
     AccountsDisabled = 380,
@@ -3207,6 +3213,7 @@ impl ErrorReason {
             Self::AgendaOverlaps => "ERROR_REASON_AGENDA_OVERLAPS",
             Self::ScheduleMoved => "ERROR_REASON_SCHEDULE_MOVED",
             Self::EditConflict => "ERROR_REASON_EDIT_CONFLICT",
+            Self::UnknownChange => "ERROR_REASON_UNKNOWN_CHANGE",
             Self::ReferralPending => "ERROR_REASON_REFERRAL_PENDING",
             Self::WouldStrand => "ERROR_REASON_WOULD_STRAND",
             Self::NoSchedule => "ERROR_REASON_NO_SCHEDULE",
@@ -3220,6 +3227,7 @@ impl ErrorReason {
             Self::SecondVisit => "ERROR_REASON_SECOND_VISIT",
             Self::OrderRequired => "ERROR_REASON_ORDER_REQUIRED",
             Self::NotInSeries => "ERROR_REASON_NOT_IN_SERIES",
+            Self::NotOnWorklist => "ERROR_REASON_NOT_ON_WORKLIST",
             Self::CannotReplace => "ERROR_REASON_CANNOT_REPLACE",
             Self::Rebooked => "ERROR_REASON_REBOOKED",
             Self::UnknownCommitment => "ERROR_REASON_UNKNOWN_COMMITMENT",
@@ -3314,6 +3322,10 @@ impl ErrorReason {
             Self::NotAccountManager => "ERROR_REASON_NOT_ACCOUNT_MANAGER",
             Self::AccountLacksPermission => "ERROR_REASON_ACCOUNT_LACKS_PERMISSION",
             Self::TakenPermissionEnded => "ERROR_REASON_TAKEN_PERMISSION_ENDED",
+            Self::NotDeviceManager => "ERROR_REASON_NOT_DEVICE_MANAGER",
+            Self::TooManyDevices => "ERROR_REASON_TOO_MANY_DEVICES",
+            Self::TooManyOfflineEntries => "ERROR_REASON_TOO_MANY_OFFLINE_ENTRIES",
+            Self::UnknownOfflineConflict => "ERROR_REASON_UNKNOWN_OFFLINE_CONFLICT",
             Self::InvitationInvalid => "ERROR_REASON_INVITATION_INVALID",
             Self::SignInRejected => "ERROR_REASON_SIGN_IN_REJECTED",
             Self::AccountsDisabled => "ERROR_REASON_ACCOUNTS_DISABLED",
@@ -3451,6 +3463,7 @@ impl ErrorReason {
             "ERROR_REASON_AGENDA_OVERLAPS" => Some(Self::AgendaOverlaps),
             "ERROR_REASON_SCHEDULE_MOVED" => Some(Self::ScheduleMoved),
             "ERROR_REASON_EDIT_CONFLICT" => Some(Self::EditConflict),
+            "ERROR_REASON_UNKNOWN_CHANGE" => Some(Self::UnknownChange),
             "ERROR_REASON_REFERRAL_PENDING" => Some(Self::ReferralPending),
             "ERROR_REASON_WOULD_STRAND" => Some(Self::WouldStrand),
             "ERROR_REASON_NO_SCHEDULE" => Some(Self::NoSchedule),
@@ -3464,6 +3477,7 @@ impl ErrorReason {
             "ERROR_REASON_SECOND_VISIT" => Some(Self::SecondVisit),
             "ERROR_REASON_ORDER_REQUIRED" => Some(Self::OrderRequired),
             "ERROR_REASON_NOT_IN_SERIES" => Some(Self::NotInSeries),
+            "ERROR_REASON_NOT_ON_WORKLIST" => Some(Self::NotOnWorklist),
             "ERROR_REASON_CANNOT_REPLACE" => Some(Self::CannotReplace),
             "ERROR_REASON_REBOOKED" => Some(Self::Rebooked),
             "ERROR_REASON_UNKNOWN_COMMITMENT" => Some(Self::UnknownCommitment),
@@ -3558,6 +3572,10 @@ impl ErrorReason {
             "ERROR_REASON_NOT_ACCOUNT_MANAGER" => Some(Self::NotAccountManager),
             "ERROR_REASON_ACCOUNT_LACKS_PERMISSION" => Some(Self::AccountLacksPermission),
             "ERROR_REASON_TAKEN_PERMISSION_ENDED" => Some(Self::TakenPermissionEnded),
+            "ERROR_REASON_NOT_DEVICE_MANAGER" => Some(Self::NotDeviceManager),
+            "ERROR_REASON_TOO_MANY_DEVICES" => Some(Self::TooManyDevices),
+            "ERROR_REASON_TOO_MANY_OFFLINE_ENTRIES" => Some(Self::TooManyOfflineEntries),
+            "ERROR_REASON_UNKNOWN_OFFLINE_CONFLICT" => Some(Self::UnknownOfflineConflict),
             "ERROR_REASON_INVITATION_INVALID" => Some(Self::InvitationInvalid),
             "ERROR_REASON_SIGN_IN_REJECTED" => Some(Self::SignInRejected),
             "ERROR_REASON_ACCOUNTS_DISABLED" => Some(Self::AccountsDisabled),
@@ -11546,6 +11564,11 @@ pub mod cluster_change {
         AccountPermissionsSet = 691,
         AccountPermissionTaken = 692,
         AccountPermissionEnded = 693,
+        OfflineDeviceEnabled = 730,
+        OfflineDeviceDisabled = 731,
+        OfflineEntryApplied = 732,
+        OfflineConflictOpened = 733,
+        OfflineConflictSettled = 734,
     }
     impl Kind {
         /// String value of the enum field names used in the ProtoBuf definition.
@@ -11579,6 +11602,11 @@ pub mod cluster_change {
                 Self::AccountPermissionsSet => "KIND_ACCOUNT_PERMISSIONS_SET",
                 Self::AccountPermissionTaken => "KIND_ACCOUNT_PERMISSION_TAKEN",
                 Self::AccountPermissionEnded => "KIND_ACCOUNT_PERMISSION_ENDED",
+                Self::OfflineDeviceEnabled => "KIND_OFFLINE_DEVICE_ENABLED",
+                Self::OfflineDeviceDisabled => "KIND_OFFLINE_DEVICE_DISABLED",
+                Self::OfflineEntryApplied => "KIND_OFFLINE_ENTRY_APPLIED",
+                Self::OfflineConflictOpened => "KIND_OFFLINE_CONFLICT_OPENED",
+                Self::OfflineConflictSettled => "KIND_OFFLINE_CONFLICT_SETTLED",
             }
         }
         /// Creates an enum from field names used in the ProtoBuf definition.
@@ -11609,6 +11637,11 @@ pub mod cluster_change {
                 "KIND_ACCOUNT_PERMISSIONS_SET" => Some(Self::AccountPermissionsSet),
                 "KIND_ACCOUNT_PERMISSION_TAKEN" => Some(Self::AccountPermissionTaken),
                 "KIND_ACCOUNT_PERMISSION_ENDED" => Some(Self::AccountPermissionEnded),
+                "KIND_OFFLINE_DEVICE_ENABLED" => Some(Self::OfflineDeviceEnabled),
+                "KIND_OFFLINE_DEVICE_DISABLED" => Some(Self::OfflineDeviceDisabled),
+                "KIND_OFFLINE_ENTRY_APPLIED" => Some(Self::OfflineEntryApplied),
+                "KIND_OFFLINE_CONFLICT_OPENED" => Some(Self::OfflineConflictOpened),
+                "KIND_OFFLINE_CONFLICT_SETTLED" => Some(Self::OfflineConflictSettled),
                 _ => None,
             }
         }
@@ -13674,6 +13707,242 @@ pub mod audit_service_server {
         const NAME: &'static str = SERVICE_NAME;
     }
 }
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct RecoveryItem {
+    #[prost(string, tag = "1")]
+    pub name: ::prost::alloc::string::String,
+    #[prost(enumeration = "recovery_item::Reason", tag = "2")]
+    pub reason: i32,
+    #[prost(string, tag = "3")]
+    pub facility: ::prost::alloc::string::String,
+    #[prost(string, tag = "4")]
+    pub service: ::prost::alloc::string::String,
+    #[prost(message, optional, tag = "5")]
+    pub slot_start_time: ::core::option::Option<::prost_types::Timestamp>,
+    #[prost(string, tag = "6")]
+    pub time_zone: ::prost::alloc::string::String,
+    #[prost(bool, tag = "7")]
+    pub dismissed: bool,
+    #[prost(bool, tag = "8")]
+    pub booking_missing: bool,
+}
+/// Nested message and enum types in `RecoveryItem`.
+pub mod recovery_item {
+    #[derive(
+        Clone,
+        Copy,
+        Debug,
+        PartialEq,
+        Eq,
+        Hash,
+        PartialOrd,
+        Ord,
+        ::prost::Enumeration
+    )]
+    #[repr(i32)]
+    pub enum Reason {
+        Unspecified = 0,
+        ReportDue = 1,
+        NoPlace = 2,
+        PlaceTaken = 3,
+        NoBasis = 4,
+        Undone = 5,
+        PatientUnknown = 6,
+        Revived = 7,
+        ReferralLost = 8,
+    }
+    impl Reason {
+        /// String value of the enum field names used in the ProtoBuf definition.
+        ///
+        /// The values are not transformed in any way and thus are considered stable
+        /// (if the ProtoBuf definition does not change) and safe for programmatic use.
+        pub fn as_str_name(&self) -> &'static str {
+            match self {
+                Self::Unspecified => "REASON_UNSPECIFIED",
+                Self::ReportDue => "REPORT_DUE",
+                Self::NoPlace => "NO_PLACE",
+                Self::PlaceTaken => "PLACE_TAKEN",
+                Self::NoBasis => "NO_BASIS",
+                Self::Undone => "UNDONE",
+                Self::PatientUnknown => "PATIENT_UNKNOWN",
+                Self::Revived => "REVIVED",
+                Self::ReferralLost => "REFERRAL_LOST",
+            }
+        }
+        /// Creates an enum from field names used in the ProtoBuf definition.
+        pub fn from_str_name(value: &str) -> ::core::option::Option<Self> {
+            match value {
+                "REASON_UNSPECIFIED" => Some(Self::Unspecified),
+                "REPORT_DUE" => Some(Self::ReportDue),
+                "NO_PLACE" => Some(Self::NoPlace),
+                "PLACE_TAKEN" => Some(Self::PlaceTaken),
+                "NO_BASIS" => Some(Self::NoBasis),
+                "UNDONE" => Some(Self::Undone),
+                "PATIENT_UNKNOWN" => Some(Self::PatientUnknown),
+                "REVIVED" => Some(Self::Revived),
+                "REFERRAL_LOST" => Some(Self::ReferralLost),
+                _ => None,
+            }
+        }
+    }
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct ListRecoveryItemsRequest {
+    #[prost(string, tag = "1")]
+    pub parent: ::prost::alloc::string::String,
+    #[prost(bool, tag = "2")]
+    pub show_dismissed: bool,
+    #[prost(int32, tag = "3")]
+    pub page_size: i32,
+    #[prost(string, tag = "4")]
+    pub page_token: ::prost::alloc::string::String,
+    #[prost(message, optional, tag = "5")]
+    pub consistency: ::core::option::Option<Consistency>,
+}
+#[derive(Clone, PartialEq, ::prost::Message)]
+pub struct ListRecoveryItemsResponse {
+    #[prost(message, repeated, tag = "1")]
+    pub items: ::prost::alloc::vec::Vec<RecoveryItem>,
+    #[prost(string, tag = "2")]
+    pub next_page_token: ::prost::alloc::string::String,
+    #[prost(uint64, tag = "3")]
+    pub revision: u64,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct SettleRecoveryItemRequest {
+    #[prost(string, tag = "1")]
+    pub name: ::prost::alloc::string::String,
+    #[prost(enumeration = "settle_recovery_item_request::Action", tag = "2")]
+    pub action: i32,
+    #[prost(uint32, optional, tag = "13")]
+    pub policy_version: ::core::option::Option<u32>,
+    #[prost(message, optional, tag = "14")]
+    pub author: ::core::option::Option<Author>,
+    #[prost(string, tag = "15")]
+    pub request_id: ::prost::alloc::string::String,
+}
+/// Nested message and enum types in `SettleRecoveryItemRequest`.
+pub mod settle_recovery_item_request {
+    #[derive(
+        Clone,
+        Copy,
+        Debug,
+        PartialEq,
+        Eq,
+        Hash,
+        PartialOrd,
+        Ord,
+        ::prost::Enumeration
+    )]
+    #[repr(i32)]
+    pub enum Action {
+        Unspecified = 0,
+        Enter = 1,
+        Cancel = 2,
+        Dismiss = 3,
+        Reopen = 4,
+    }
+    impl Action {
+        /// String value of the enum field names used in the ProtoBuf definition.
+        ///
+        /// The values are not transformed in any way and thus are considered stable
+        /// (if the ProtoBuf definition does not change) and safe for programmatic use.
+        pub fn as_str_name(&self) -> &'static str {
+            match self {
+                Self::Unspecified => "ACTION_UNSPECIFIED",
+                Self::Enter => "ENTER",
+                Self::Cancel => "CANCEL",
+                Self::Dismiss => "DISMISS",
+                Self::Reopen => "REOPEN",
+            }
+        }
+        /// Creates an enum from field names used in the ProtoBuf definition.
+        pub fn from_str_name(value: &str) -> ::core::option::Option<Self> {
+            match value {
+                "ACTION_UNSPECIFIED" => Some(Self::Unspecified),
+                "ENTER" => Some(Self::Enter),
+                "CANCEL" => Some(Self::Cancel),
+                "DISMISS" => Some(Self::Dismiss),
+                "REOPEN" => Some(Self::Reopen),
+                _ => None,
+            }
+        }
+    }
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct ReportLostBookingRequest {
+    #[prost(string, tag = "1")]
+    pub name: ::prost::alloc::string::String,
+    #[prost(string, tag = "2")]
+    pub service: ::prost::alloc::string::String,
+    #[prost(message, optional, tag = "3")]
+    pub slot_start_time: ::core::option::Option<::prost_types::Timestamp>,
+    #[prost(uint32, optional, tag = "4")]
+    pub practitioner: ::core::option::Option<u32>,
+    #[prost(bool, tag = "5")]
+    pub ended: bool,
+    #[prost(uint32, optional, tag = "13")]
+    pub policy_version: ::core::option::Option<u32>,
+    #[prost(message, optional, tag = "14")]
+    pub author: ::core::option::Option<Author>,
+    #[prost(string, tag = "15")]
+    pub request_id: ::prost::alloc::string::String,
+}
+#[derive(Clone, Copy, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct ReportLostBookingResponse {
+    #[prost(enumeration = "report_lost_booking_response::Status", tag = "1")]
+    pub status: i32,
+    #[prost(uint64, tag = "2")]
+    pub revision: u64,
+}
+/// Nested message and enum types in `ReportLostBookingResponse`.
+pub mod report_lost_booking_response {
+    #[derive(
+        Clone,
+        Copy,
+        Debug,
+        PartialEq,
+        Eq,
+        Hash,
+        PartialOrd,
+        Ord,
+        ::prost::Enumeration
+    )]
+    #[repr(i32)]
+    pub enum Status {
+        Unspecified = 0,
+        InForce = 1,
+        Listed = 2,
+        Settled = 3,
+        Ended = 4,
+    }
+    impl Status {
+        /// String value of the enum field names used in the ProtoBuf definition.
+        ///
+        /// The values are not transformed in any way and thus are considered stable
+        /// (if the ProtoBuf definition does not change) and safe for programmatic use.
+        pub fn as_str_name(&self) -> &'static str {
+            match self {
+                Self::Unspecified => "STATUS_UNSPECIFIED",
+                Self::InForce => "IN_FORCE",
+                Self::Listed => "LISTED",
+                Self::Settled => "SETTLED",
+                Self::Ended => "ENDED",
+            }
+        }
+        /// Creates an enum from field names used in the ProtoBuf definition.
+        pub fn from_str_name(value: &str) -> ::core::option::Option<Self> {
+            match value {
+                "STATUS_UNSPECIFIED" => Some(Self::Unspecified),
+                "IN_FORCE" => Some(Self::InForce),
+                "LISTED" => Some(Self::Listed),
+                "SETTLED" => Some(Self::Settled),
+                "ENDED" => Some(Self::Ended),
+                _ => None,
+            }
+        }
+    }
+}
 #[derive(Clone, Copy, PartialEq, Eq, Hash, ::prost::Message)]
 pub struct GetBackupStatusRequest {}
 #[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
@@ -13901,6 +14170,75 @@ pub mod backup_service_client {
                 .insert(GrpcMethod::new("cupo.v1.BackupService", "VerifyBackup"));
             crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
         }
+        pub async fn list_recovery_items(
+            &mut self,
+            request: impl tonic::IntoRequest<super::ListRecoveryItemsRequest>,
+        ) -> std::result::Result<
+            tonic::Response<super::ListRecoveryItemsResponse>,
+            tonic::Status,
+        > {
+            self.inner
+                .ready()
+                .await
+                .map_err(|e| {
+                    tonic::Status::unknown(
+                        format!("Service was not ready: {}", e.into()),
+                    )
+                })?;
+            let codec = crate::unary::RawCodec;
+            let path = http::uri::PathAndQuery::from_static(
+                "/cupo.v1.BackupService/ListRecoveryItems",
+            );
+            let mut req = request.into_request();
+            req.extensions_mut()
+                .insert(GrpcMethod::new("cupo.v1.BackupService", "ListRecoveryItems"));
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
+        }
+        pub async fn settle_recovery_item(
+            &mut self,
+            request: impl tonic::IntoRequest<super::SettleRecoveryItemRequest>,
+        ) -> std::result::Result<tonic::Response<super::ChangeResponse>, tonic::Status> {
+            self.inner
+                .ready()
+                .await
+                .map_err(|e| {
+                    tonic::Status::unknown(
+                        format!("Service was not ready: {}", e.into()),
+                    )
+                })?;
+            let codec = crate::unary::RawCodec;
+            let path = http::uri::PathAndQuery::from_static(
+                "/cupo.v1.BackupService/SettleRecoveryItem",
+            );
+            let mut req = request.into_request();
+            req.extensions_mut()
+                .insert(GrpcMethod::new("cupo.v1.BackupService", "SettleRecoveryItem"));
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
+        }
+        pub async fn report_lost_booking(
+            &mut self,
+            request: impl tonic::IntoRequest<super::ReportLostBookingRequest>,
+        ) -> std::result::Result<
+            tonic::Response<super::ReportLostBookingResponse>,
+            tonic::Status,
+        > {
+            self.inner
+                .ready()
+                .await
+                .map_err(|e| {
+                    tonic::Status::unknown(
+                        format!("Service was not ready: {}", e.into()),
+                    )
+                })?;
+            let codec = crate::unary::RawCodec;
+            let path = http::uri::PathAndQuery::from_static(
+                "/cupo.v1.BackupService/ReportLostBooking",
+            );
+            let mut req = request.into_request();
+            req.extensions_mut()
+                .insert(GrpcMethod::new("cupo.v1.BackupService", "ReportLostBooking"));
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
+        }
     }
 }
 /// Generated server implementations.
@@ -13934,6 +14272,24 @@ pub mod backup_service_server {
             request: tonic::Request<super::VerifyBackupRequest>,
         ) -> impl Future<Output = std::result::Result<
             tonic::Response<super::VerifyBackupResponse>,
+            tonic::Status,
+        >> + Send;
+        fn list_recovery_items(
+            &self,
+            request: tonic::Request<super::ListRecoveryItemsRequest>,
+        ) -> impl Future<Output = std::result::Result<
+            tonic::Response<super::ListRecoveryItemsResponse>,
+            tonic::Status,
+        >> + Send;
+        fn settle_recovery_item(
+            &self,
+            request: tonic::Request<super::SettleRecoveryItemRequest>,
+        ) -> impl Future<Output = std::result::Result<tonic::Response<super::ChangeResponse>, tonic::Status>> + Send;
+        fn report_lost_booking(
+            &self,
+            request: tonic::Request<super::ReportLostBookingRequest>,
+        ) -> impl Future<Output = std::result::Result<
+            tonic::Response<super::ReportLostBookingResponse>,
             tonic::Status,
         >> + Send;
     }
@@ -14134,6 +14490,144 @@ pub mod backup_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = VerifyBackupSvc(inner);
+                        let codec = crate::unary::RawCodec;
+                        let mut grpc = tonic::server::Grpc::new(codec)
+                            .apply_compression_config(
+                                accept_compression_encodings,
+                                send_compression_encodings,
+                            )
+                            .apply_max_message_size_config(
+                                max_decoding_message_size,
+                                max_encoding_message_size,
+                            );
+                        let res = grpc.unary(crate::unary::method(method), req).await;
+                        Ok(res)
+                    };
+                    Box::pin(fut)
+                }
+                "/cupo.v1.BackupService/ListRecoveryItems" => {
+                    #[allow(non_camel_case_types)]
+                    struct ListRecoveryItemsSvc<T: BackupService>(pub Arc<T>);
+                    impl<
+                        T: BackupService,
+                    > tonic::server::UnaryService<super::ListRecoveryItemsRequest>
+                    for ListRecoveryItemsSvc<T> {
+                        type Response = super::ListRecoveryItemsResponse;
+                        type Future = BoxFuture<
+                            tonic::Response<Self::Response>,
+                            tonic::Status,
+                        >;
+                        fn call(
+                            &mut self,
+                            request: tonic::Request<super::ListRecoveryItemsRequest>,
+                        ) -> Self::Future {
+                            let inner = Arc::clone(&self.0);
+                            let fut = async move {
+                                <T as BackupService>::list_recovery_items(&inner, request)
+                                    .await
+                            };
+                            Box::pin(fut)
+                        }
+                    }
+                    let accept_compression_encodings = self.accept_compression_encodings;
+                    let send_compression_encodings = self.send_compression_encodings;
+                    let max_decoding_message_size = self.max_decoding_message_size;
+                    let max_encoding_message_size = self.max_encoding_message_size;
+                    let inner = self.inner.clone();
+                    let fut = async move {
+                        let method = ListRecoveryItemsSvc(inner);
+                        let codec = crate::unary::RawCodec;
+                        let mut grpc = tonic::server::Grpc::new(codec)
+                            .apply_compression_config(
+                                accept_compression_encodings,
+                                send_compression_encodings,
+                            )
+                            .apply_max_message_size_config(
+                                max_decoding_message_size,
+                                max_encoding_message_size,
+                            );
+                        let res = grpc.unary(crate::unary::method(method), req).await;
+                        Ok(res)
+                    };
+                    Box::pin(fut)
+                }
+                "/cupo.v1.BackupService/SettleRecoveryItem" => {
+                    #[allow(non_camel_case_types)]
+                    struct SettleRecoveryItemSvc<T: BackupService>(pub Arc<T>);
+                    impl<
+                        T: BackupService,
+                    > tonic::server::UnaryService<super::SettleRecoveryItemRequest>
+                    for SettleRecoveryItemSvc<T> {
+                        type Response = super::ChangeResponse;
+                        type Future = BoxFuture<
+                            tonic::Response<Self::Response>,
+                            tonic::Status,
+                        >;
+                        fn call(
+                            &mut self,
+                            request: tonic::Request<super::SettleRecoveryItemRequest>,
+                        ) -> Self::Future {
+                            let inner = Arc::clone(&self.0);
+                            let fut = async move {
+                                <T as BackupService>::settle_recovery_item(&inner, request)
+                                    .await
+                            };
+                            Box::pin(fut)
+                        }
+                    }
+                    let accept_compression_encodings = self.accept_compression_encodings;
+                    let send_compression_encodings = self.send_compression_encodings;
+                    let max_decoding_message_size = self.max_decoding_message_size;
+                    let max_encoding_message_size = self.max_encoding_message_size;
+                    let inner = self.inner.clone();
+                    let fut = async move {
+                        let method = SettleRecoveryItemSvc(inner);
+                        let codec = crate::unary::RawCodec;
+                        let mut grpc = tonic::server::Grpc::new(codec)
+                            .apply_compression_config(
+                                accept_compression_encodings,
+                                send_compression_encodings,
+                            )
+                            .apply_max_message_size_config(
+                                max_decoding_message_size,
+                                max_encoding_message_size,
+                            );
+                        let res = grpc.unary(crate::unary::method(method), req).await;
+                        Ok(res)
+                    };
+                    Box::pin(fut)
+                }
+                "/cupo.v1.BackupService/ReportLostBooking" => {
+                    #[allow(non_camel_case_types)]
+                    struct ReportLostBookingSvc<T: BackupService>(pub Arc<T>);
+                    impl<
+                        T: BackupService,
+                    > tonic::server::UnaryService<super::ReportLostBookingRequest>
+                    for ReportLostBookingSvc<T> {
+                        type Response = super::ReportLostBookingResponse;
+                        type Future = BoxFuture<
+                            tonic::Response<Self::Response>,
+                            tonic::Status,
+                        >;
+                        fn call(
+                            &mut self,
+                            request: tonic::Request<super::ReportLostBookingRequest>,
+                        ) -> Self::Future {
+                            let inner = Arc::clone(&self.0);
+                            let fut = async move {
+                                <T as BackupService>::report_lost_booking(&inner, request)
+                                    .await
+                            };
+                            Box::pin(fut)
+                        }
+                    }
+                    let accept_compression_encodings = self.accept_compression_encodings;
+                    let send_compression_encodings = self.send_compression_encodings;
+                    let max_decoding_message_size = self.max_decoding_message_size;
+                    let max_encoding_message_size = self.max_encoding_message_size;
+                    let inner = self.inner.clone();
+                    let fut = async move {
+                        let method = ReportLostBookingSvc(inner);
                         let codec = crate::unary::RawCodec;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
@@ -20896,6 +21390,3687 @@ pub mod capacity_service_server {
     /// Generated gRPC service name
     pub const SERVICE_NAME: &str = "cupo.v1.CapacityService";
     impl<T> tonic::server::NamedService for CapacityServiceServer<T> {
+        const NAME: &'static str = SERVICE_NAME;
+    }
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct Medicine {
+    #[prost(string, tag = "1")]
+    pub clave: ::prost::alloc::string::String,
+    #[prost(string, tag = "2")]
+    pub description: ::prost::alloc::string::String,
+    #[prost(uint32, tag = "3")]
+    pub group: u32,
+    #[prost(bool, tag = "4")]
+    pub controlled: bool,
+}
+#[derive(Clone, PartialEq, ::prost::Message)]
+pub struct ImportMedicinesRequest {
+    #[prost(message, repeated, tag = "1")]
+    pub medicines: ::prost::alloc::vec::Vec<Medicine>,
+    #[prost(uint32, optional, tag = "13")]
+    pub policy_version: ::core::option::Option<u32>,
+    #[prost(message, optional, tag = "14")]
+    pub author: ::core::option::Option<Author>,
+    #[prost(string, tag = "15")]
+    pub request_id: ::prost::alloc::string::String,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct ListMedicinesRequest {
+    #[prost(string, tag = "1")]
+    pub query: ::prost::alloc::string::String,
+    #[prost(int32, tag = "2")]
+    pub page_size: i32,
+    #[prost(string, tag = "3")]
+    pub page_token: ::prost::alloc::string::String,
+    #[prost(message, optional, tag = "4")]
+    pub consistency: ::core::option::Option<Consistency>,
+    #[prost(message, optional, tag = "14")]
+    pub author: ::core::option::Option<Author>,
+}
+#[derive(Clone, PartialEq, ::prost::Message)]
+pub struct ListMedicinesResponse {
+    #[prost(message, repeated, tag = "1")]
+    pub medicines: ::prost::alloc::vec::Vec<Medicine>,
+    #[prost(string, tag = "2")]
+    pub next_page_token: ::prost::alloc::string::String,
+    #[prost(uint64, tag = "3")]
+    pub revision: u64,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct StockCount {
+    #[prost(string, tag = "1")]
+    pub clave: ::prost::alloc::string::String,
+    #[prost(uint32, tag = "2")]
+    pub packs: u32,
+}
+#[derive(Clone, PartialEq, ::prost::Message)]
+pub struct ReportStockRequest {
+    #[prost(string, tag = "1")]
+    pub facility: ::prost::alloc::string::String,
+    #[prost(message, repeated, tag = "2")]
+    pub counts: ::prost::alloc::vec::Vec<StockCount>,
+    #[prost(bool, tag = "3")]
+    pub complete: bool,
+    #[prost(message, optional, tag = "4")]
+    pub count_time: ::core::option::Option<::prost_types::Timestamp>,
+    #[prost(uint64, tag = "5")]
+    pub sequence: u64,
+    #[prost(uint64, tag = "6")]
+    pub accounted_through: u64,
+    #[prost(uint64, repeated, tag = "7")]
+    pub exceptions: ::prost::alloc::vec::Vec<u64>,
+    #[prost(uint32, optional, tag = "13")]
+    pub policy_version: ::core::option::Option<u32>,
+    #[prost(message, optional, tag = "14")]
+    pub author: ::core::option::Option<Author>,
+    #[prost(string, tag = "15")]
+    pub request_id: ::prost::alloc::string::String,
+}
+#[derive(Clone, PartialEq, ::prost::Message)]
+pub struct ReportStockResponse {
+    #[prost(string, repeated, tag = "1")]
+    pub unknown_claves: ::prost::alloc::vec::Vec<::prost::alloc::string::String>,
+    #[prost(uint64, optional, tag = "2")]
+    pub newest_sequence: ::core::option::Option<u64>,
+    #[prost(message, repeated, tag = "3")]
+    pub unaccounted: ::prost::alloc::vec::Vec<Dispensing>,
+    #[prost(uint64, tag = "4")]
+    pub revision: u64,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct Dispensing {
+    #[prost(uint64, tag = "1")]
+    pub number: u64,
+    #[prost(string, tag = "2")]
+    pub clave: ::prost::alloc::string::String,
+    #[prost(uint32, tag = "3")]
+    pub packs: u32,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct ListStockRequest {
+    #[prost(string, tag = "1")]
+    pub facility: ::prost::alloc::string::String,
+    #[prost(int32, tag = "2")]
+    pub page_size: i32,
+    #[prost(string, tag = "3")]
+    pub page_token: ::prost::alloc::string::String,
+    #[prost(message, optional, tag = "4")]
+    pub consistency: ::core::option::Option<Consistency>,
+    #[prost(message, optional, tag = "14")]
+    pub author: ::core::option::Option<Author>,
+}
+#[derive(Clone, PartialEq, ::prost::Message)]
+pub struct ListStockResponse {
+    #[prost(message, repeated, tag = "1")]
+    pub stock: ::prost::alloc::vec::Vec<Stock>,
+    #[prost(string, tag = "2")]
+    pub next_page_token: ::prost::alloc::string::String,
+    #[prost(uint64, tag = "3")]
+    pub revision: u64,
+    #[prost(message, optional, tag = "4")]
+    pub report_time: ::core::option::Option<::prost_types::Timestamp>,
+    #[prost(bool, tag = "5")]
+    pub stale: bool,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct Stock {
+    #[prost(message, optional, tag = "1")]
+    pub medicine: ::core::option::Option<Medicine>,
+    #[prost(uint32, tag = "2")]
+    pub packs: u32,
+    #[prost(uint32, tag = "3")]
+    pub reserved_packs: u32,
+}
+#[derive(Clone, PartialEq, ::prost::Message)]
+pub struct Line {
+    #[prost(string, tag = "1")]
+    pub name: ::prost::alloc::string::String,
+    #[prost(bytes = "bytes", tag = "2")]
+    pub person: ::prost::bytes::Bytes,
+    #[prost(message, optional, tag = "3")]
+    pub medicine: ::core::option::Option<Medicine>,
+    #[prost(string, tag = "4")]
+    pub folio: ::prost::alloc::string::String,
+    #[prost(uint32, tag = "5")]
+    pub packs: u32,
+    #[prost(uint32, tag = "6")]
+    pub owed_packs: u32,
+    #[prost(enumeration = "LineStatus", tag = "7")]
+    pub status: i32,
+    #[prost(message, optional, tag = "8")]
+    pub issuer: ::core::option::Option<FacilitySummary>,
+    #[prost(message, optional, tag = "9")]
+    pub enter_time: ::core::option::Option<::prost_types::Timestamp>,
+    #[prost(message, optional, tag = "10")]
+    pub expire_time: ::core::option::Option<::prost_types::Timestamp>,
+    #[prost(message, optional, tag = "11")]
+    pub reservation: ::core::option::Option<Reservation>,
+    #[prost(message, repeated, tag = "12")]
+    pub supplies: ::prost::alloc::vec::Vec<Supply>,
+    #[prost(string, tag = "13")]
+    pub pickup_code: ::prost::alloc::string::String,
+    #[prost(message, optional, tag = "14")]
+    pub resume_time: ::core::option::Option<::prost_types::Timestamp>,
+    #[prost(bool, tag = "15")]
+    pub message_failed: bool,
+}
+#[derive(Clone, PartialEq, ::prost::Message)]
+pub struct Reservation {
+    #[prost(message, optional, tag = "1")]
+    pub pharmacy: ::core::option::Option<FacilitySummary>,
+    #[prost(uint32, tag = "2")]
+    pub packs: u32,
+    #[prost(message, optional, tag = "3")]
+    pub expire_time: ::core::option::Option<::prost_types::Timestamp>,
+    #[prost(message, optional, tag = "4")]
+    pub basis: ::core::option::Option<Basis>,
+}
+#[derive(Clone, PartialEq, ::prost::Message)]
+pub struct Supply {
+    #[prost(message, optional, tag = "1")]
+    pub pharmacy: ::core::option::Option<FacilitySummary>,
+    #[prost(uint64, tag = "2")]
+    pub number: u64,
+    #[prost(uint32, tag = "3")]
+    pub packs: u32,
+    #[prost(message, optional, tag = "4")]
+    pub time: ::core::option::Option<::prost_types::Timestamp>,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct EnterLineRequest {
+    #[prost(message, optional, tag = "1")]
+    pub person: ::core::option::Option<PersonReference>,
+    #[prost(string, tag = "2")]
+    pub facility: ::prost::alloc::string::String,
+    #[prost(string, tag = "3")]
+    pub folio: ::prost::alloc::string::String,
+    #[prost(string, tag = "4")]
+    pub clave: ::prost::alloc::string::String,
+    #[prost(uint32, tag = "5")]
+    pub packs: u32,
+    #[prost(string, tag = "6")]
+    pub last_date: ::prost::alloc::string::String,
+    #[prost(uint32, optional, tag = "13")]
+    pub policy_version: ::core::option::Option<u32>,
+    #[prost(message, optional, tag = "14")]
+    pub author: ::core::option::Option<Author>,
+    #[prost(string, tag = "15")]
+    pub request_id: ::prost::alloc::string::String,
+}
+#[derive(Clone, PartialEq, ::prost::Message)]
+pub struct LineResponse {
+    #[prost(message, optional, tag = "1")]
+    pub line: ::core::option::Option<Line>,
+    #[prost(uint64, tag = "2")]
+    pub revision: u64,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct GetLineRequest {
+    #[prost(string, tag = "1")]
+    pub name: ::prost::alloc::string::String,
+    #[prost(message, optional, tag = "2")]
+    pub consistency: ::core::option::Option<Consistency>,
+    #[prost(message, optional, tag = "14")]
+    pub author: ::core::option::Option<Author>,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct ListLinesRequest {
+    #[prost(message, optional, tag = "1")]
+    pub person: ::core::option::Option<PersonReference>,
+    #[prost(string, tag = "2")]
+    pub facility: ::prost::alloc::string::String,
+    #[prost(enumeration = "LineStatus", repeated, tag = "3")]
+    pub statuses: ::prost::alloc::vec::Vec<i32>,
+    #[prost(string, tag = "4")]
+    pub pickup_code: ::prost::alloc::string::String,
+    #[prost(int32, tag = "5")]
+    pub page_size: i32,
+    #[prost(string, tag = "6")]
+    pub page_token: ::prost::alloc::string::String,
+    #[prost(message, optional, tag = "7")]
+    pub consistency: ::core::option::Option<Consistency>,
+    #[prost(message, optional, tag = "14")]
+    pub author: ::core::option::Option<Author>,
+    #[prost(bool, tag = "8")]
+    pub include_unreached: bool,
+}
+#[derive(Clone, PartialEq, ::prost::Message)]
+pub struct ListLinesResponse {
+    #[prost(message, repeated, tag = "1")]
+    pub lines: ::prost::alloc::vec::Vec<Line>,
+    #[prost(string, tag = "2")]
+    pub next_page_token: ::prost::alloc::string::String,
+    #[prost(uint64, tag = "3")]
+    pub revision: u64,
+}
+#[derive(Clone, PartialEq, ::prost::Message)]
+pub struct SearchPharmaciesRequest {
+    #[prost(string, tag = "1")]
+    pub line: ::prost::alloc::string::String,
+    #[prost(string, tag = "2")]
+    pub clave: ::prost::alloc::string::String,
+    #[prost(message, optional, tag = "3")]
+    pub near: ::core::option::Option<Position>,
+    #[prost(uint32, tag = "4")]
+    pub radius_metres: u32,
+    #[prost(int32, tag = "5")]
+    pub limit: i32,
+    #[prost(message, optional, tag = "6")]
+    pub consistency: ::core::option::Option<Consistency>,
+    #[prost(message, optional, tag = "14")]
+    pub author: ::core::option::Option<Author>,
+}
+#[derive(Clone, PartialEq, ::prost::Message)]
+pub struct SearchPharmaciesResponse {
+    #[prost(message, repeated, tag = "1")]
+    pub pharmacies: ::prost::alloc::vec::Vec<PharmacyCandidate>,
+    #[prost(uint64, tag = "2")]
+    pub revision: u64,
+}
+#[derive(Clone, PartialEq, ::prost::Message)]
+pub struct PharmacyCandidate {
+    #[prost(message, optional, tag = "1")]
+    pub pharmacy: ::core::option::Option<FacilitySummary>,
+    #[prost(uint32, tag = "2")]
+    pub distance_metres: u32,
+    #[prost(uint32, tag = "3")]
+    pub available_packs: u32,
+    #[prost(message, optional, tag = "4")]
+    pub report_time: ::core::option::Option<::prost_types::Timestamp>,
+    #[prost(enumeration = "ErrorReason", tag = "5")]
+    pub denial: i32,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct ReserveLineRequest {
+    #[prost(string, tag = "1")]
+    pub name: ::prost::alloc::string::String,
+    #[prost(string, repeated, tag = "2")]
+    pub pharmacies: ::prost::alloc::vec::Vec<::prost::alloc::string::String>,
+    #[prost(uint32, optional, tag = "13")]
+    pub policy_version: ::core::option::Option<u32>,
+    #[prost(message, optional, tag = "14")]
+    pub author: ::core::option::Option<Author>,
+    #[prost(string, tag = "15")]
+    pub request_id: ::prost::alloc::string::String,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct ReleaseLineRequest {
+    #[prost(string, tag = "1")]
+    pub name: ::prost::alloc::string::String,
+    #[prost(string, tag = "2")]
+    pub out_of_stock: ::prost::alloc::string::String,
+    #[prost(uint32, optional, tag = "13")]
+    pub policy_version: ::core::option::Option<u32>,
+    #[prost(message, optional, tag = "14")]
+    pub author: ::core::option::Option<Author>,
+    #[prost(string, tag = "15")]
+    pub request_id: ::prost::alloc::string::String,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct DispenseLineRequest {
+    #[prost(string, tag = "1")]
+    pub name: ::prost::alloc::string::String,
+    #[prost(string, tag = "2")]
+    pub facility: ::prost::alloc::string::String,
+    #[prost(uint32, tag = "3")]
+    pub packs: u32,
+    #[prost(string, tag = "4")]
+    pub pickup_code: ::prost::alloc::string::String,
+    #[prost(message, optional, tag = "5")]
+    pub collector: ::core::option::Option<PersonReference>,
+    #[prost(uint32, optional, tag = "13")]
+    pub policy_version: ::core::option::Option<u32>,
+    #[prost(message, optional, tag = "14")]
+    pub author: ::core::option::Option<Author>,
+    #[prost(string, tag = "15")]
+    pub request_id: ::prost::alloc::string::String,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct UndoDispenseRequest {
+    #[prost(string, tag = "1")]
+    pub name: ::prost::alloc::string::String,
+    #[prost(string, tag = "2")]
+    pub facility: ::prost::alloc::string::String,
+    #[prost(uint64, tag = "3")]
+    pub number: u64,
+    #[prost(uint32, optional, tag = "13")]
+    pub policy_version: ::core::option::Option<u32>,
+    #[prost(message, optional, tag = "14")]
+    pub author: ::core::option::Option<Author>,
+    #[prost(string, tag = "15")]
+    pub request_id: ::prost::alloc::string::String,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct CancelLineRequest {
+    #[prost(string, tag = "1")]
+    pub name: ::prost::alloc::string::String,
+    #[prost(uint32, optional, tag = "13")]
+    pub policy_version: ::core::option::Option<u32>,
+    #[prost(message, optional, tag = "14")]
+    pub author: ::core::option::Option<Author>,
+    #[prost(string, tag = "15")]
+    pub request_id: ::prost::alloc::string::String,
+}
+#[derive(Clone, Copy, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct GetShortagesRequest {
+    #[prost(uint32, tag = "1")]
+    pub state: u32,
+    #[prost(int32, tag = "2")]
+    pub limit: i32,
+    #[prost(message, optional, tag = "3")]
+    pub consistency: ::core::option::Option<Consistency>,
+    #[prost(message, optional, tag = "14")]
+    pub author: ::core::option::Option<Author>,
+}
+#[derive(Clone, PartialEq, ::prost::Message)]
+pub struct GetShortagesResponse {
+    #[prost(message, repeated, tag = "1")]
+    pub shortages: ::prost::alloc::vec::Vec<Shortage>,
+    #[prost(uint32, tag = "2")]
+    pub min_lines: u32,
+    #[prost(uint64, tag = "3")]
+    pub revision: u64,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct Shortage {
+    #[prost(message, optional, tag = "1")]
+    pub medicine: ::core::option::Option<Medicine>,
+    #[prost(uint32, tag = "2")]
+    pub state: u32,
+    #[prost(uint32, tag = "3")]
+    pub lines: u32,
+    #[prost(uint32, tag = "4")]
+    pub packs: u32,
+}
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, PartialOrd, Ord, ::prost::Enumeration)]
+#[repr(i32)]
+pub enum LineStatus {
+    Unspecified = 0,
+    Waiting = 1,
+    Reserved = 2,
+    Supplied = 3,
+    Cancelled = 4,
+    Expired = 5,
+}
+impl LineStatus {
+    /// String value of the enum field names used in the ProtoBuf definition.
+    ///
+    /// The values are not transformed in any way and thus are considered stable
+    /// (if the ProtoBuf definition does not change) and safe for programmatic use.
+    pub fn as_str_name(&self) -> &'static str {
+        match self {
+            Self::Unspecified => "LINE_STATUS_UNSPECIFIED",
+            Self::Waiting => "LINE_STATUS_WAITING",
+            Self::Reserved => "LINE_STATUS_RESERVED",
+            Self::Supplied => "LINE_STATUS_SUPPLIED",
+            Self::Cancelled => "LINE_STATUS_CANCELLED",
+            Self::Expired => "LINE_STATUS_EXPIRED",
+        }
+    }
+    /// Creates an enum from field names used in the ProtoBuf definition.
+    pub fn from_str_name(value: &str) -> ::core::option::Option<Self> {
+        match value {
+            "LINE_STATUS_UNSPECIFIED" => Some(Self::Unspecified),
+            "LINE_STATUS_WAITING" => Some(Self::Waiting),
+            "LINE_STATUS_RESERVED" => Some(Self::Reserved),
+            "LINE_STATUS_SUPPLIED" => Some(Self::Supplied),
+            "LINE_STATUS_CANCELLED" => Some(Self::Cancelled),
+            "LINE_STATUS_EXPIRED" => Some(Self::Expired),
+            _ => None,
+        }
+    }
+}
+/// Generated client implementations.
+pub mod medicine_service_client {
+    #![allow(
+        unused_variables,
+        dead_code,
+        missing_docs,
+        clippy::wildcard_imports,
+        clippy::let_unit_value,
+    )]
+    use tonic::codegen::*;
+    use tonic::codegen::http::Uri;
+    #[derive(Debug, Clone)]
+    pub struct MedicineServiceClient<T> {
+        inner: tonic::client::Grpc<T>,
+    }
+    impl MedicineServiceClient<tonic::transport::Channel> {
+        /// Attempt to create a new client by connecting to a given endpoint.
+        pub async fn connect<D>(dst: D) -> Result<Self, tonic::transport::Error>
+        where
+            D: TryInto<tonic::transport::Endpoint>,
+            D::Error: Into<StdError>,
+        {
+            let conn = tonic::transport::Endpoint::new(dst)?.connect().await?;
+            Ok(Self::new(conn))
+        }
+    }
+    impl<T> MedicineServiceClient<T>
+    where
+        T: tonic::client::GrpcService<tonic::body::Body>,
+        T::Error: Into<StdError>,
+        T::ResponseBody: Body<Data = Bytes> + std::marker::Send + 'static,
+        <T::ResponseBody as Body>::Error: Into<StdError> + std::marker::Send,
+    {
+        pub fn new(inner: T) -> Self {
+            let inner = tonic::client::Grpc::new(inner);
+            Self { inner }
+        }
+        pub fn with_origin(inner: T, origin: Uri) -> Self {
+            let inner = tonic::client::Grpc::with_origin(inner, origin);
+            Self { inner }
+        }
+        pub fn with_interceptor<F>(
+            inner: T,
+            interceptor: F,
+        ) -> MedicineServiceClient<InterceptedService<T, F>>
+        where
+            F: tonic::service::Interceptor,
+            T::ResponseBody: Default,
+            T: tonic::codegen::Service<
+                http::Request<tonic::body::Body>,
+                Response = http::Response<
+                    <T as tonic::client::GrpcService<tonic::body::Body>>::ResponseBody,
+                >,
+            >,
+            <T as tonic::codegen::Service<
+                http::Request<tonic::body::Body>,
+            >>::Error: Into<StdError> + std::marker::Send + std::marker::Sync,
+        {
+            MedicineServiceClient::new(InterceptedService::new(inner, interceptor))
+        }
+        /// Compress requests with the given encoding.
+        ///
+        /// This requires the server to support it otherwise it might respond with an
+        /// error.
+        #[must_use]
+        pub fn send_compressed(mut self, encoding: CompressionEncoding) -> Self {
+            self.inner = self.inner.send_compressed(encoding);
+            self
+        }
+        /// Enable decompressing responses.
+        #[must_use]
+        pub fn accept_compressed(mut self, encoding: CompressionEncoding) -> Self {
+            self.inner = self.inner.accept_compressed(encoding);
+            self
+        }
+        /// Limits the maximum size of a decoded message.
+        ///
+        /// Default: `4MB`
+        #[must_use]
+        pub fn max_decoding_message_size(mut self, limit: usize) -> Self {
+            self.inner = self.inner.max_decoding_message_size(limit);
+            self
+        }
+        /// Limits the maximum size of an encoded message.
+        ///
+        /// Default: `usize::MAX`
+        #[must_use]
+        pub fn max_encoding_message_size(mut self, limit: usize) -> Self {
+            self.inner = self.inner.max_encoding_message_size(limit);
+            self
+        }
+        pub async fn import_medicines(
+            &mut self,
+            request: impl tonic::IntoRequest<super::ImportMedicinesRequest>,
+        ) -> std::result::Result<tonic::Response<super::ChangeResponse>, tonic::Status> {
+            self.inner
+                .ready()
+                .await
+                .map_err(|e| {
+                    tonic::Status::unknown(
+                        format!("Service was not ready: {}", e.into()),
+                    )
+                })?;
+            let codec = crate::unary::RawCodec;
+            let path = http::uri::PathAndQuery::from_static(
+                "/cupo.v1.MedicineService/ImportMedicines",
+            );
+            let mut req = request.into_request();
+            req.extensions_mut()
+                .insert(GrpcMethod::new("cupo.v1.MedicineService", "ImportMedicines"));
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
+        }
+        pub async fn list_medicines(
+            &mut self,
+            request: impl tonic::IntoRequest<super::ListMedicinesRequest>,
+        ) -> std::result::Result<
+            tonic::Response<super::ListMedicinesResponse>,
+            tonic::Status,
+        > {
+            self.inner
+                .ready()
+                .await
+                .map_err(|e| {
+                    tonic::Status::unknown(
+                        format!("Service was not ready: {}", e.into()),
+                    )
+                })?;
+            let codec = crate::unary::RawCodec;
+            let path = http::uri::PathAndQuery::from_static(
+                "/cupo.v1.MedicineService/ListMedicines",
+            );
+            let mut req = request.into_request();
+            req.extensions_mut()
+                .insert(GrpcMethod::new("cupo.v1.MedicineService", "ListMedicines"));
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
+        }
+        pub async fn report_stock(
+            &mut self,
+            request: impl tonic::IntoRequest<super::ReportStockRequest>,
+        ) -> std::result::Result<
+            tonic::Response<super::ReportStockResponse>,
+            tonic::Status,
+        > {
+            self.inner
+                .ready()
+                .await
+                .map_err(|e| {
+                    tonic::Status::unknown(
+                        format!("Service was not ready: {}", e.into()),
+                    )
+                })?;
+            let codec = crate::unary::RawCodec;
+            let path = http::uri::PathAndQuery::from_static(
+                "/cupo.v1.MedicineService/ReportStock",
+            );
+            let mut req = request.into_request();
+            req.extensions_mut()
+                .insert(GrpcMethod::new("cupo.v1.MedicineService", "ReportStock"));
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
+        }
+        pub async fn stream_stock(
+            &mut self,
+            request: impl tonic::IntoStreamingRequest<
+                Message = super::ReportStockRequest,
+            >,
+        ) -> std::result::Result<
+            tonic::Response<tonic::codec::Streaming<super::ReportStockResponse>>,
+            tonic::Status,
+        > {
+            self.inner
+                .ready()
+                .await
+                .map_err(|e| {
+                    tonic::Status::unknown(
+                        format!("Service was not ready: {}", e.into()),
+                    )
+                })?;
+            let codec = tonic_prost::ProstCodec::default();
+            let path = http::uri::PathAndQuery::from_static(
+                "/cupo.v1.MedicineService/StreamStock",
+            );
+            let mut req = request.into_streaming_request();
+            req.extensions_mut()
+                .insert(GrpcMethod::new("cupo.v1.MedicineService", "StreamStock"));
+            self.inner.streaming(req, path, codec).await
+        }
+        pub async fn list_stock(
+            &mut self,
+            request: impl tonic::IntoRequest<super::ListStockRequest>,
+        ) -> std::result::Result<
+            tonic::Response<super::ListStockResponse>,
+            tonic::Status,
+        > {
+            self.inner
+                .ready()
+                .await
+                .map_err(|e| {
+                    tonic::Status::unknown(
+                        format!("Service was not ready: {}", e.into()),
+                    )
+                })?;
+            let codec = crate::unary::RawCodec;
+            let path = http::uri::PathAndQuery::from_static(
+                "/cupo.v1.MedicineService/ListStock",
+            );
+            let mut req = request.into_request();
+            req.extensions_mut()
+                .insert(GrpcMethod::new("cupo.v1.MedicineService", "ListStock"));
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
+        }
+        pub async fn enter_line(
+            &mut self,
+            request: impl tonic::IntoRequest<super::EnterLineRequest>,
+        ) -> std::result::Result<tonic::Response<super::LineResponse>, tonic::Status> {
+            self.inner
+                .ready()
+                .await
+                .map_err(|e| {
+                    tonic::Status::unknown(
+                        format!("Service was not ready: {}", e.into()),
+                    )
+                })?;
+            let codec = crate::unary::RawCodec;
+            let path = http::uri::PathAndQuery::from_static(
+                "/cupo.v1.MedicineService/EnterLine",
+            );
+            let mut req = request.into_request();
+            req.extensions_mut()
+                .insert(GrpcMethod::new("cupo.v1.MedicineService", "EnterLine"));
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
+        }
+        pub async fn get_line(
+            &mut self,
+            request: impl tonic::IntoRequest<super::GetLineRequest>,
+        ) -> std::result::Result<tonic::Response<super::LineResponse>, tonic::Status> {
+            self.inner
+                .ready()
+                .await
+                .map_err(|e| {
+                    tonic::Status::unknown(
+                        format!("Service was not ready: {}", e.into()),
+                    )
+                })?;
+            let codec = crate::unary::RawCodec;
+            let path = http::uri::PathAndQuery::from_static(
+                "/cupo.v1.MedicineService/GetLine",
+            );
+            let mut req = request.into_request();
+            req.extensions_mut()
+                .insert(GrpcMethod::new("cupo.v1.MedicineService", "GetLine"));
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
+        }
+        pub async fn list_lines(
+            &mut self,
+            request: impl tonic::IntoRequest<super::ListLinesRequest>,
+        ) -> std::result::Result<
+            tonic::Response<super::ListLinesResponse>,
+            tonic::Status,
+        > {
+            self.inner
+                .ready()
+                .await
+                .map_err(|e| {
+                    tonic::Status::unknown(
+                        format!("Service was not ready: {}", e.into()),
+                    )
+                })?;
+            let codec = crate::unary::RawCodec;
+            let path = http::uri::PathAndQuery::from_static(
+                "/cupo.v1.MedicineService/ListLines",
+            );
+            let mut req = request.into_request();
+            req.extensions_mut()
+                .insert(GrpcMethod::new("cupo.v1.MedicineService", "ListLines"));
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
+        }
+        pub async fn search_pharmacies(
+            &mut self,
+            request: impl tonic::IntoRequest<super::SearchPharmaciesRequest>,
+        ) -> std::result::Result<
+            tonic::Response<super::SearchPharmaciesResponse>,
+            tonic::Status,
+        > {
+            self.inner
+                .ready()
+                .await
+                .map_err(|e| {
+                    tonic::Status::unknown(
+                        format!("Service was not ready: {}", e.into()),
+                    )
+                })?;
+            let codec = crate::unary::RawCodec;
+            let path = http::uri::PathAndQuery::from_static(
+                "/cupo.v1.MedicineService/SearchPharmacies",
+            );
+            let mut req = request.into_request();
+            req.extensions_mut()
+                .insert(GrpcMethod::new("cupo.v1.MedicineService", "SearchPharmacies"));
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
+        }
+        pub async fn reserve_line(
+            &mut self,
+            request: impl tonic::IntoRequest<super::ReserveLineRequest>,
+        ) -> std::result::Result<tonic::Response<super::LineResponse>, tonic::Status> {
+            self.inner
+                .ready()
+                .await
+                .map_err(|e| {
+                    tonic::Status::unknown(
+                        format!("Service was not ready: {}", e.into()),
+                    )
+                })?;
+            let codec = crate::unary::RawCodec;
+            let path = http::uri::PathAndQuery::from_static(
+                "/cupo.v1.MedicineService/ReserveLine",
+            );
+            let mut req = request.into_request();
+            req.extensions_mut()
+                .insert(GrpcMethod::new("cupo.v1.MedicineService", "ReserveLine"));
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
+        }
+        pub async fn release_line(
+            &mut self,
+            request: impl tonic::IntoRequest<super::ReleaseLineRequest>,
+        ) -> std::result::Result<tonic::Response<super::LineResponse>, tonic::Status> {
+            self.inner
+                .ready()
+                .await
+                .map_err(|e| {
+                    tonic::Status::unknown(
+                        format!("Service was not ready: {}", e.into()),
+                    )
+                })?;
+            let codec = crate::unary::RawCodec;
+            let path = http::uri::PathAndQuery::from_static(
+                "/cupo.v1.MedicineService/ReleaseLine",
+            );
+            let mut req = request.into_request();
+            req.extensions_mut()
+                .insert(GrpcMethod::new("cupo.v1.MedicineService", "ReleaseLine"));
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
+        }
+        pub async fn dispense_line(
+            &mut self,
+            request: impl tonic::IntoRequest<super::DispenseLineRequest>,
+        ) -> std::result::Result<tonic::Response<super::LineResponse>, tonic::Status> {
+            self.inner
+                .ready()
+                .await
+                .map_err(|e| {
+                    tonic::Status::unknown(
+                        format!("Service was not ready: {}", e.into()),
+                    )
+                })?;
+            let codec = crate::unary::RawCodec;
+            let path = http::uri::PathAndQuery::from_static(
+                "/cupo.v1.MedicineService/DispenseLine",
+            );
+            let mut req = request.into_request();
+            req.extensions_mut()
+                .insert(GrpcMethod::new("cupo.v1.MedicineService", "DispenseLine"));
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
+        }
+        pub async fn undo_dispense(
+            &mut self,
+            request: impl tonic::IntoRequest<super::UndoDispenseRequest>,
+        ) -> std::result::Result<tonic::Response<super::LineResponse>, tonic::Status> {
+            self.inner
+                .ready()
+                .await
+                .map_err(|e| {
+                    tonic::Status::unknown(
+                        format!("Service was not ready: {}", e.into()),
+                    )
+                })?;
+            let codec = crate::unary::RawCodec;
+            let path = http::uri::PathAndQuery::from_static(
+                "/cupo.v1.MedicineService/UndoDispense",
+            );
+            let mut req = request.into_request();
+            req.extensions_mut()
+                .insert(GrpcMethod::new("cupo.v1.MedicineService", "UndoDispense"));
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
+        }
+        pub async fn cancel_line(
+            &mut self,
+            request: impl tonic::IntoRequest<super::CancelLineRequest>,
+        ) -> std::result::Result<tonic::Response<super::LineResponse>, tonic::Status> {
+            self.inner
+                .ready()
+                .await
+                .map_err(|e| {
+                    tonic::Status::unknown(
+                        format!("Service was not ready: {}", e.into()),
+                    )
+                })?;
+            let codec = crate::unary::RawCodec;
+            let path = http::uri::PathAndQuery::from_static(
+                "/cupo.v1.MedicineService/CancelLine",
+            );
+            let mut req = request.into_request();
+            req.extensions_mut()
+                .insert(GrpcMethod::new("cupo.v1.MedicineService", "CancelLine"));
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
+        }
+        pub async fn get_shortages(
+            &mut self,
+            request: impl tonic::IntoRequest<super::GetShortagesRequest>,
+        ) -> std::result::Result<
+            tonic::Response<super::GetShortagesResponse>,
+            tonic::Status,
+        > {
+            self.inner
+                .ready()
+                .await
+                .map_err(|e| {
+                    tonic::Status::unknown(
+                        format!("Service was not ready: {}", e.into()),
+                    )
+                })?;
+            let codec = crate::unary::RawCodec;
+            let path = http::uri::PathAndQuery::from_static(
+                "/cupo.v1.MedicineService/GetShortages",
+            );
+            let mut req = request.into_request();
+            req.extensions_mut()
+                .insert(GrpcMethod::new("cupo.v1.MedicineService", "GetShortages"));
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
+        }
+    }
+}
+/// Generated server implementations.
+pub mod medicine_service_server {
+    #![allow(
+        unused_variables,
+        dead_code,
+        missing_docs,
+        clippy::wildcard_imports,
+        clippy::let_unit_value,
+    )]
+    use tonic::codegen::*;
+    /// Generated trait containing gRPC methods that should be implemented for use with MedicineServiceServer.
+    pub trait MedicineService: std::marker::Send + std::marker::Sync + 'static {
+        fn import_medicines(
+            &self,
+            request: tonic::Request<super::ImportMedicinesRequest>,
+        ) -> impl Future<Output = std::result::Result<tonic::Response<super::ChangeResponse>, tonic::Status>> + Send;
+        fn list_medicines(
+            &self,
+            request: tonic::Request<super::ListMedicinesRequest>,
+        ) -> impl Future<Output = std::result::Result<
+            tonic::Response<super::ListMedicinesResponse>,
+            tonic::Status,
+        >> + Send;
+        fn report_stock(
+            &self,
+            request: tonic::Request<super::ReportStockRequest>,
+        ) -> impl Future<Output = std::result::Result<
+            tonic::Response<super::ReportStockResponse>,
+            tonic::Status,
+        >> + Send;
+        /// Server streaming response type for the StreamStock method.
+        type StreamStockStream: tonic::codegen::tokio_stream::Stream<
+                Item = std::result::Result<super::ReportStockResponse, tonic::Status>,
+            >
+            + std::marker::Send
+            + 'static;
+        fn stream_stock(
+            &self,
+            request: tonic::Request<tonic::Streaming<super::ReportStockRequest>>,
+        ) -> impl Future<Output = std::result::Result<
+            tonic::Response<Self::StreamStockStream>,
+            tonic::Status,
+        >> + Send;
+        fn list_stock(
+            &self,
+            request: tonic::Request<super::ListStockRequest>,
+        ) -> impl Future<Output = std::result::Result<
+            tonic::Response<super::ListStockResponse>,
+            tonic::Status,
+        >> + Send;
+        fn enter_line(
+            &self,
+            request: tonic::Request<super::EnterLineRequest>,
+        ) -> impl Future<Output = std::result::Result<tonic::Response<super::LineResponse>, tonic::Status>> + Send;
+        fn get_line(
+            &self,
+            request: tonic::Request<super::GetLineRequest>,
+        ) -> impl Future<Output = std::result::Result<tonic::Response<super::LineResponse>, tonic::Status>> + Send;
+        fn list_lines(
+            &self,
+            request: tonic::Request<super::ListLinesRequest>,
+        ) -> impl Future<Output = std::result::Result<
+            tonic::Response<super::ListLinesResponse>,
+            tonic::Status,
+        >> + Send;
+        fn search_pharmacies(
+            &self,
+            request: tonic::Request<super::SearchPharmaciesRequest>,
+        ) -> impl Future<Output = std::result::Result<
+            tonic::Response<super::SearchPharmaciesResponse>,
+            tonic::Status,
+        >> + Send;
+        fn reserve_line(
+            &self,
+            request: tonic::Request<super::ReserveLineRequest>,
+        ) -> impl Future<Output = std::result::Result<tonic::Response<super::LineResponse>, tonic::Status>> + Send;
+        fn release_line(
+            &self,
+            request: tonic::Request<super::ReleaseLineRequest>,
+        ) -> impl Future<Output = std::result::Result<tonic::Response<super::LineResponse>, tonic::Status>> + Send;
+        fn dispense_line(
+            &self,
+            request: tonic::Request<super::DispenseLineRequest>,
+        ) -> impl Future<Output = std::result::Result<tonic::Response<super::LineResponse>, tonic::Status>> + Send;
+        fn undo_dispense(
+            &self,
+            request: tonic::Request<super::UndoDispenseRequest>,
+        ) -> impl Future<Output = std::result::Result<tonic::Response<super::LineResponse>, tonic::Status>> + Send;
+        fn cancel_line(
+            &self,
+            request: tonic::Request<super::CancelLineRequest>,
+        ) -> impl Future<Output = std::result::Result<tonic::Response<super::LineResponse>, tonic::Status>> + Send;
+        fn get_shortages(
+            &self,
+            request: tonic::Request<super::GetShortagesRequest>,
+        ) -> impl Future<Output = std::result::Result<
+            tonic::Response<super::GetShortagesResponse>,
+            tonic::Status,
+        >> + Send;
+    }
+    #[derive(Debug)]
+    pub struct MedicineServiceServer<T> {
+        inner: Arc<T>,
+        accept_compression_encodings: EnabledCompressionEncodings,
+        send_compression_encodings: EnabledCompressionEncodings,
+        max_decoding_message_size: Option<usize>,
+        max_encoding_message_size: Option<usize>,
+    }
+    impl<T> MedicineServiceServer<T> {
+        pub fn new(inner: T) -> Self {
+            Self::from_arc(Arc::new(inner))
+        }
+        pub fn from_arc(inner: Arc<T>) -> Self {
+            Self {
+                inner,
+                accept_compression_encodings: Default::default(),
+                send_compression_encodings: Default::default(),
+                max_decoding_message_size: None,
+                max_encoding_message_size: None,
+            }
+        }
+        pub fn with_interceptor<F>(
+            inner: T,
+            interceptor: F,
+        ) -> InterceptedService<Self, F>
+        where
+            F: tonic::service::Interceptor,
+        {
+            InterceptedService::new(Self::new(inner), interceptor)
+        }
+        /// Enable decompressing requests with the given encoding.
+        #[must_use]
+        pub fn accept_compressed(mut self, encoding: CompressionEncoding) -> Self {
+            self.accept_compression_encodings.enable(encoding);
+            self
+        }
+        /// Compress responses with the given encoding, if the client supports it.
+        #[must_use]
+        pub fn send_compressed(mut self, encoding: CompressionEncoding) -> Self {
+            self.send_compression_encodings.enable(encoding);
+            self
+        }
+        /// Limits the maximum size of a decoded message.
+        ///
+        /// Default: `4MB`
+        #[must_use]
+        pub fn max_decoding_message_size(mut self, limit: usize) -> Self {
+            self.max_decoding_message_size = Some(limit);
+            self
+        }
+        /// Limits the maximum size of an encoded message.
+        ///
+        /// Default: `usize::MAX`
+        #[must_use]
+        pub fn max_encoding_message_size(mut self, limit: usize) -> Self {
+            self.max_encoding_message_size = Some(limit);
+            self
+        }
+    }
+    impl<T, B> tonic::codegen::Service<http::Request<B>> for MedicineServiceServer<T>
+    where
+        T: MedicineService,
+        B: Body + std::marker::Send + 'static,
+        B::Error: Into<StdError> + std::marker::Send + 'static,
+    {
+        type Response = http::Response<tonic::body::Body>;
+        type Error = std::convert::Infallible;
+        type Future = BoxFuture<Self::Response, Self::Error>;
+        fn poll_ready(
+            &mut self,
+            _cx: &mut Context<'_>,
+        ) -> Poll<std::result::Result<(), Self::Error>> {
+            Poll::Ready(Ok(()))
+        }
+        fn call(&mut self, req: http::Request<B>) -> Self::Future {
+            match req.uri().path() {
+                "/cupo.v1.MedicineService/ImportMedicines" => {
+                    #[allow(non_camel_case_types)]
+                    struct ImportMedicinesSvc<T: MedicineService>(pub Arc<T>);
+                    impl<
+                        T: MedicineService,
+                    > tonic::server::UnaryService<super::ImportMedicinesRequest>
+                    for ImportMedicinesSvc<T> {
+                        type Response = super::ChangeResponse;
+                        type Future = BoxFuture<
+                            tonic::Response<Self::Response>,
+                            tonic::Status,
+                        >;
+                        fn call(
+                            &mut self,
+                            request: tonic::Request<super::ImportMedicinesRequest>,
+                        ) -> Self::Future {
+                            let inner = Arc::clone(&self.0);
+                            let fut = async move {
+                                <T as MedicineService>::import_medicines(&inner, request)
+                                    .await
+                            };
+                            Box::pin(fut)
+                        }
+                    }
+                    let accept_compression_encodings = self.accept_compression_encodings;
+                    let send_compression_encodings = self.send_compression_encodings;
+                    let max_decoding_message_size = self.max_decoding_message_size;
+                    let max_encoding_message_size = self.max_encoding_message_size;
+                    let inner = self.inner.clone();
+                    let fut = async move {
+                        let method = ImportMedicinesSvc(inner);
+                        let codec = crate::unary::RawCodec;
+                        let mut grpc = tonic::server::Grpc::new(codec)
+                            .apply_compression_config(
+                                accept_compression_encodings,
+                                send_compression_encodings,
+                            )
+                            .apply_max_message_size_config(
+                                max_decoding_message_size,
+                                max_encoding_message_size,
+                            );
+                        let res = grpc.unary(crate::unary::method(method), req).await;
+                        Ok(res)
+                    };
+                    Box::pin(fut)
+                }
+                "/cupo.v1.MedicineService/ListMedicines" => {
+                    #[allow(non_camel_case_types)]
+                    struct ListMedicinesSvc<T: MedicineService>(pub Arc<T>);
+                    impl<
+                        T: MedicineService,
+                    > tonic::server::UnaryService<super::ListMedicinesRequest>
+                    for ListMedicinesSvc<T> {
+                        type Response = super::ListMedicinesResponse;
+                        type Future = BoxFuture<
+                            tonic::Response<Self::Response>,
+                            tonic::Status,
+                        >;
+                        fn call(
+                            &mut self,
+                            request: tonic::Request<super::ListMedicinesRequest>,
+                        ) -> Self::Future {
+                            let inner = Arc::clone(&self.0);
+                            let fut = async move {
+                                <T as MedicineService>::list_medicines(&inner, request)
+                                    .await
+                            };
+                            Box::pin(fut)
+                        }
+                    }
+                    let accept_compression_encodings = self.accept_compression_encodings;
+                    let send_compression_encodings = self.send_compression_encodings;
+                    let max_decoding_message_size = self.max_decoding_message_size;
+                    let max_encoding_message_size = self.max_encoding_message_size;
+                    let inner = self.inner.clone();
+                    let fut = async move {
+                        let method = ListMedicinesSvc(inner);
+                        let codec = crate::unary::RawCodec;
+                        let mut grpc = tonic::server::Grpc::new(codec)
+                            .apply_compression_config(
+                                accept_compression_encodings,
+                                send_compression_encodings,
+                            )
+                            .apply_max_message_size_config(
+                                max_decoding_message_size,
+                                max_encoding_message_size,
+                            );
+                        let res = grpc.unary(crate::unary::method(method), req).await;
+                        Ok(res)
+                    };
+                    Box::pin(fut)
+                }
+                "/cupo.v1.MedicineService/ReportStock" => {
+                    #[allow(non_camel_case_types)]
+                    struct ReportStockSvc<T: MedicineService>(pub Arc<T>);
+                    impl<
+                        T: MedicineService,
+                    > tonic::server::UnaryService<super::ReportStockRequest>
+                    for ReportStockSvc<T> {
+                        type Response = super::ReportStockResponse;
+                        type Future = BoxFuture<
+                            tonic::Response<Self::Response>,
+                            tonic::Status,
+                        >;
+                        fn call(
+                            &mut self,
+                            request: tonic::Request<super::ReportStockRequest>,
+                        ) -> Self::Future {
+                            let inner = Arc::clone(&self.0);
+                            let fut = async move {
+                                <T as MedicineService>::report_stock(&inner, request).await
+                            };
+                            Box::pin(fut)
+                        }
+                    }
+                    let accept_compression_encodings = self.accept_compression_encodings;
+                    let send_compression_encodings = self.send_compression_encodings;
+                    let max_decoding_message_size = self.max_decoding_message_size;
+                    let max_encoding_message_size = self.max_encoding_message_size;
+                    let inner = self.inner.clone();
+                    let fut = async move {
+                        let method = ReportStockSvc(inner);
+                        let codec = crate::unary::RawCodec;
+                        let mut grpc = tonic::server::Grpc::new(codec)
+                            .apply_compression_config(
+                                accept_compression_encodings,
+                                send_compression_encodings,
+                            )
+                            .apply_max_message_size_config(
+                                max_decoding_message_size,
+                                max_encoding_message_size,
+                            );
+                        let res = grpc.unary(crate::unary::method(method), req).await;
+                        Ok(res)
+                    };
+                    Box::pin(fut)
+                }
+                "/cupo.v1.MedicineService/StreamStock" => {
+                    #[allow(non_camel_case_types)]
+                    struct StreamStockSvc<T: MedicineService>(pub Arc<T>);
+                    impl<
+                        T: MedicineService,
+                    > tonic::server::StreamingService<super::ReportStockRequest>
+                    for StreamStockSvc<T> {
+                        type Response = super::ReportStockResponse;
+                        type ResponseStream = T::StreamStockStream;
+                        type Future = BoxFuture<
+                            tonic::Response<Self::ResponseStream>,
+                            tonic::Status,
+                        >;
+                        fn call(
+                            &mut self,
+                            request: tonic::Request<
+                                tonic::Streaming<super::ReportStockRequest>,
+                            >,
+                        ) -> Self::Future {
+                            let inner = Arc::clone(&self.0);
+                            let fut = async move {
+                                <T as MedicineService>::stream_stock(&inner, request).await
+                            };
+                            Box::pin(fut)
+                        }
+                    }
+                    let accept_compression_encodings = self.accept_compression_encodings;
+                    let send_compression_encodings = self.send_compression_encodings;
+                    let max_decoding_message_size = self.max_decoding_message_size;
+                    let max_encoding_message_size = self.max_encoding_message_size;
+                    let inner = self.inner.clone();
+                    let fut = async move {
+                        let method = StreamStockSvc(inner);
+                        let codec = tonic_prost::ProstCodec::default();
+                        let mut grpc = tonic::server::Grpc::new(codec)
+                            .apply_compression_config(
+                                accept_compression_encodings,
+                                send_compression_encodings,
+                            )
+                            .apply_max_message_size_config(
+                                max_decoding_message_size,
+                                max_encoding_message_size,
+                            );
+                        let res = grpc.streaming(method, req).await;
+                        Ok(res)
+                    };
+                    Box::pin(fut)
+                }
+                "/cupo.v1.MedicineService/ListStock" => {
+                    #[allow(non_camel_case_types)]
+                    struct ListStockSvc<T: MedicineService>(pub Arc<T>);
+                    impl<
+                        T: MedicineService,
+                    > tonic::server::UnaryService<super::ListStockRequest>
+                    for ListStockSvc<T> {
+                        type Response = super::ListStockResponse;
+                        type Future = BoxFuture<
+                            tonic::Response<Self::Response>,
+                            tonic::Status,
+                        >;
+                        fn call(
+                            &mut self,
+                            request: tonic::Request<super::ListStockRequest>,
+                        ) -> Self::Future {
+                            let inner = Arc::clone(&self.0);
+                            let fut = async move {
+                                <T as MedicineService>::list_stock(&inner, request).await
+                            };
+                            Box::pin(fut)
+                        }
+                    }
+                    let accept_compression_encodings = self.accept_compression_encodings;
+                    let send_compression_encodings = self.send_compression_encodings;
+                    let max_decoding_message_size = self.max_decoding_message_size;
+                    let max_encoding_message_size = self.max_encoding_message_size;
+                    let inner = self.inner.clone();
+                    let fut = async move {
+                        let method = ListStockSvc(inner);
+                        let codec = crate::unary::RawCodec;
+                        let mut grpc = tonic::server::Grpc::new(codec)
+                            .apply_compression_config(
+                                accept_compression_encodings,
+                                send_compression_encodings,
+                            )
+                            .apply_max_message_size_config(
+                                max_decoding_message_size,
+                                max_encoding_message_size,
+                            );
+                        let res = grpc.unary(crate::unary::method(method), req).await;
+                        Ok(res)
+                    };
+                    Box::pin(fut)
+                }
+                "/cupo.v1.MedicineService/EnterLine" => {
+                    #[allow(non_camel_case_types)]
+                    struct EnterLineSvc<T: MedicineService>(pub Arc<T>);
+                    impl<
+                        T: MedicineService,
+                    > tonic::server::UnaryService<super::EnterLineRequest>
+                    for EnterLineSvc<T> {
+                        type Response = super::LineResponse;
+                        type Future = BoxFuture<
+                            tonic::Response<Self::Response>,
+                            tonic::Status,
+                        >;
+                        fn call(
+                            &mut self,
+                            request: tonic::Request<super::EnterLineRequest>,
+                        ) -> Self::Future {
+                            let inner = Arc::clone(&self.0);
+                            let fut = async move {
+                                <T as MedicineService>::enter_line(&inner, request).await
+                            };
+                            Box::pin(fut)
+                        }
+                    }
+                    let accept_compression_encodings = self.accept_compression_encodings;
+                    let send_compression_encodings = self.send_compression_encodings;
+                    let max_decoding_message_size = self.max_decoding_message_size;
+                    let max_encoding_message_size = self.max_encoding_message_size;
+                    let inner = self.inner.clone();
+                    let fut = async move {
+                        let method = EnterLineSvc(inner);
+                        let codec = crate::unary::RawCodec;
+                        let mut grpc = tonic::server::Grpc::new(codec)
+                            .apply_compression_config(
+                                accept_compression_encodings,
+                                send_compression_encodings,
+                            )
+                            .apply_max_message_size_config(
+                                max_decoding_message_size,
+                                max_encoding_message_size,
+                            );
+                        let res = grpc.unary(crate::unary::method(method), req).await;
+                        Ok(res)
+                    };
+                    Box::pin(fut)
+                }
+                "/cupo.v1.MedicineService/GetLine" => {
+                    #[allow(non_camel_case_types)]
+                    struct GetLineSvc<T: MedicineService>(pub Arc<T>);
+                    impl<
+                        T: MedicineService,
+                    > tonic::server::UnaryService<super::GetLineRequest>
+                    for GetLineSvc<T> {
+                        type Response = super::LineResponse;
+                        type Future = BoxFuture<
+                            tonic::Response<Self::Response>,
+                            tonic::Status,
+                        >;
+                        fn call(
+                            &mut self,
+                            request: tonic::Request<super::GetLineRequest>,
+                        ) -> Self::Future {
+                            let inner = Arc::clone(&self.0);
+                            let fut = async move {
+                                <T as MedicineService>::get_line(&inner, request).await
+                            };
+                            Box::pin(fut)
+                        }
+                    }
+                    let accept_compression_encodings = self.accept_compression_encodings;
+                    let send_compression_encodings = self.send_compression_encodings;
+                    let max_decoding_message_size = self.max_decoding_message_size;
+                    let max_encoding_message_size = self.max_encoding_message_size;
+                    let inner = self.inner.clone();
+                    let fut = async move {
+                        let method = GetLineSvc(inner);
+                        let codec = crate::unary::RawCodec;
+                        let mut grpc = tonic::server::Grpc::new(codec)
+                            .apply_compression_config(
+                                accept_compression_encodings,
+                                send_compression_encodings,
+                            )
+                            .apply_max_message_size_config(
+                                max_decoding_message_size,
+                                max_encoding_message_size,
+                            );
+                        let res = grpc.unary(crate::unary::method(method), req).await;
+                        Ok(res)
+                    };
+                    Box::pin(fut)
+                }
+                "/cupo.v1.MedicineService/ListLines" => {
+                    #[allow(non_camel_case_types)]
+                    struct ListLinesSvc<T: MedicineService>(pub Arc<T>);
+                    impl<
+                        T: MedicineService,
+                    > tonic::server::UnaryService<super::ListLinesRequest>
+                    for ListLinesSvc<T> {
+                        type Response = super::ListLinesResponse;
+                        type Future = BoxFuture<
+                            tonic::Response<Self::Response>,
+                            tonic::Status,
+                        >;
+                        fn call(
+                            &mut self,
+                            request: tonic::Request<super::ListLinesRequest>,
+                        ) -> Self::Future {
+                            let inner = Arc::clone(&self.0);
+                            let fut = async move {
+                                <T as MedicineService>::list_lines(&inner, request).await
+                            };
+                            Box::pin(fut)
+                        }
+                    }
+                    let accept_compression_encodings = self.accept_compression_encodings;
+                    let send_compression_encodings = self.send_compression_encodings;
+                    let max_decoding_message_size = self.max_decoding_message_size;
+                    let max_encoding_message_size = self.max_encoding_message_size;
+                    let inner = self.inner.clone();
+                    let fut = async move {
+                        let method = ListLinesSvc(inner);
+                        let codec = crate::unary::RawCodec;
+                        let mut grpc = tonic::server::Grpc::new(codec)
+                            .apply_compression_config(
+                                accept_compression_encodings,
+                                send_compression_encodings,
+                            )
+                            .apply_max_message_size_config(
+                                max_decoding_message_size,
+                                max_encoding_message_size,
+                            );
+                        let res = grpc.unary(crate::unary::method(method), req).await;
+                        Ok(res)
+                    };
+                    Box::pin(fut)
+                }
+                "/cupo.v1.MedicineService/SearchPharmacies" => {
+                    #[allow(non_camel_case_types)]
+                    struct SearchPharmaciesSvc<T: MedicineService>(pub Arc<T>);
+                    impl<
+                        T: MedicineService,
+                    > tonic::server::UnaryService<super::SearchPharmaciesRequest>
+                    for SearchPharmaciesSvc<T> {
+                        type Response = super::SearchPharmaciesResponse;
+                        type Future = BoxFuture<
+                            tonic::Response<Self::Response>,
+                            tonic::Status,
+                        >;
+                        fn call(
+                            &mut self,
+                            request: tonic::Request<super::SearchPharmaciesRequest>,
+                        ) -> Self::Future {
+                            let inner = Arc::clone(&self.0);
+                            let fut = async move {
+                                <T as MedicineService>::search_pharmacies(&inner, request)
+                                    .await
+                            };
+                            Box::pin(fut)
+                        }
+                    }
+                    let accept_compression_encodings = self.accept_compression_encodings;
+                    let send_compression_encodings = self.send_compression_encodings;
+                    let max_decoding_message_size = self.max_decoding_message_size;
+                    let max_encoding_message_size = self.max_encoding_message_size;
+                    let inner = self.inner.clone();
+                    let fut = async move {
+                        let method = SearchPharmaciesSvc(inner);
+                        let codec = crate::unary::RawCodec;
+                        let mut grpc = tonic::server::Grpc::new(codec)
+                            .apply_compression_config(
+                                accept_compression_encodings,
+                                send_compression_encodings,
+                            )
+                            .apply_max_message_size_config(
+                                max_decoding_message_size,
+                                max_encoding_message_size,
+                            );
+                        let res = grpc.unary(crate::unary::method(method), req).await;
+                        Ok(res)
+                    };
+                    Box::pin(fut)
+                }
+                "/cupo.v1.MedicineService/ReserveLine" => {
+                    #[allow(non_camel_case_types)]
+                    struct ReserveLineSvc<T: MedicineService>(pub Arc<T>);
+                    impl<
+                        T: MedicineService,
+                    > tonic::server::UnaryService<super::ReserveLineRequest>
+                    for ReserveLineSvc<T> {
+                        type Response = super::LineResponse;
+                        type Future = BoxFuture<
+                            tonic::Response<Self::Response>,
+                            tonic::Status,
+                        >;
+                        fn call(
+                            &mut self,
+                            request: tonic::Request<super::ReserveLineRequest>,
+                        ) -> Self::Future {
+                            let inner = Arc::clone(&self.0);
+                            let fut = async move {
+                                <T as MedicineService>::reserve_line(&inner, request).await
+                            };
+                            Box::pin(fut)
+                        }
+                    }
+                    let accept_compression_encodings = self.accept_compression_encodings;
+                    let send_compression_encodings = self.send_compression_encodings;
+                    let max_decoding_message_size = self.max_decoding_message_size;
+                    let max_encoding_message_size = self.max_encoding_message_size;
+                    let inner = self.inner.clone();
+                    let fut = async move {
+                        let method = ReserveLineSvc(inner);
+                        let codec = crate::unary::RawCodec;
+                        let mut grpc = tonic::server::Grpc::new(codec)
+                            .apply_compression_config(
+                                accept_compression_encodings,
+                                send_compression_encodings,
+                            )
+                            .apply_max_message_size_config(
+                                max_decoding_message_size,
+                                max_encoding_message_size,
+                            );
+                        let res = grpc.unary(crate::unary::method(method), req).await;
+                        Ok(res)
+                    };
+                    Box::pin(fut)
+                }
+                "/cupo.v1.MedicineService/ReleaseLine" => {
+                    #[allow(non_camel_case_types)]
+                    struct ReleaseLineSvc<T: MedicineService>(pub Arc<T>);
+                    impl<
+                        T: MedicineService,
+                    > tonic::server::UnaryService<super::ReleaseLineRequest>
+                    for ReleaseLineSvc<T> {
+                        type Response = super::LineResponse;
+                        type Future = BoxFuture<
+                            tonic::Response<Self::Response>,
+                            tonic::Status,
+                        >;
+                        fn call(
+                            &mut self,
+                            request: tonic::Request<super::ReleaseLineRequest>,
+                        ) -> Self::Future {
+                            let inner = Arc::clone(&self.0);
+                            let fut = async move {
+                                <T as MedicineService>::release_line(&inner, request).await
+                            };
+                            Box::pin(fut)
+                        }
+                    }
+                    let accept_compression_encodings = self.accept_compression_encodings;
+                    let send_compression_encodings = self.send_compression_encodings;
+                    let max_decoding_message_size = self.max_decoding_message_size;
+                    let max_encoding_message_size = self.max_encoding_message_size;
+                    let inner = self.inner.clone();
+                    let fut = async move {
+                        let method = ReleaseLineSvc(inner);
+                        let codec = crate::unary::RawCodec;
+                        let mut grpc = tonic::server::Grpc::new(codec)
+                            .apply_compression_config(
+                                accept_compression_encodings,
+                                send_compression_encodings,
+                            )
+                            .apply_max_message_size_config(
+                                max_decoding_message_size,
+                                max_encoding_message_size,
+                            );
+                        let res = grpc.unary(crate::unary::method(method), req).await;
+                        Ok(res)
+                    };
+                    Box::pin(fut)
+                }
+                "/cupo.v1.MedicineService/DispenseLine" => {
+                    #[allow(non_camel_case_types)]
+                    struct DispenseLineSvc<T: MedicineService>(pub Arc<T>);
+                    impl<
+                        T: MedicineService,
+                    > tonic::server::UnaryService<super::DispenseLineRequest>
+                    for DispenseLineSvc<T> {
+                        type Response = super::LineResponse;
+                        type Future = BoxFuture<
+                            tonic::Response<Self::Response>,
+                            tonic::Status,
+                        >;
+                        fn call(
+                            &mut self,
+                            request: tonic::Request<super::DispenseLineRequest>,
+                        ) -> Self::Future {
+                            let inner = Arc::clone(&self.0);
+                            let fut = async move {
+                                <T as MedicineService>::dispense_line(&inner, request).await
+                            };
+                            Box::pin(fut)
+                        }
+                    }
+                    let accept_compression_encodings = self.accept_compression_encodings;
+                    let send_compression_encodings = self.send_compression_encodings;
+                    let max_decoding_message_size = self.max_decoding_message_size;
+                    let max_encoding_message_size = self.max_encoding_message_size;
+                    let inner = self.inner.clone();
+                    let fut = async move {
+                        let method = DispenseLineSvc(inner);
+                        let codec = crate::unary::RawCodec;
+                        let mut grpc = tonic::server::Grpc::new(codec)
+                            .apply_compression_config(
+                                accept_compression_encodings,
+                                send_compression_encodings,
+                            )
+                            .apply_max_message_size_config(
+                                max_decoding_message_size,
+                                max_encoding_message_size,
+                            );
+                        let res = grpc.unary(crate::unary::method(method), req).await;
+                        Ok(res)
+                    };
+                    Box::pin(fut)
+                }
+                "/cupo.v1.MedicineService/UndoDispense" => {
+                    #[allow(non_camel_case_types)]
+                    struct UndoDispenseSvc<T: MedicineService>(pub Arc<T>);
+                    impl<
+                        T: MedicineService,
+                    > tonic::server::UnaryService<super::UndoDispenseRequest>
+                    for UndoDispenseSvc<T> {
+                        type Response = super::LineResponse;
+                        type Future = BoxFuture<
+                            tonic::Response<Self::Response>,
+                            tonic::Status,
+                        >;
+                        fn call(
+                            &mut self,
+                            request: tonic::Request<super::UndoDispenseRequest>,
+                        ) -> Self::Future {
+                            let inner = Arc::clone(&self.0);
+                            let fut = async move {
+                                <T as MedicineService>::undo_dispense(&inner, request).await
+                            };
+                            Box::pin(fut)
+                        }
+                    }
+                    let accept_compression_encodings = self.accept_compression_encodings;
+                    let send_compression_encodings = self.send_compression_encodings;
+                    let max_decoding_message_size = self.max_decoding_message_size;
+                    let max_encoding_message_size = self.max_encoding_message_size;
+                    let inner = self.inner.clone();
+                    let fut = async move {
+                        let method = UndoDispenseSvc(inner);
+                        let codec = crate::unary::RawCodec;
+                        let mut grpc = tonic::server::Grpc::new(codec)
+                            .apply_compression_config(
+                                accept_compression_encodings,
+                                send_compression_encodings,
+                            )
+                            .apply_max_message_size_config(
+                                max_decoding_message_size,
+                                max_encoding_message_size,
+                            );
+                        let res = grpc.unary(crate::unary::method(method), req).await;
+                        Ok(res)
+                    };
+                    Box::pin(fut)
+                }
+                "/cupo.v1.MedicineService/CancelLine" => {
+                    #[allow(non_camel_case_types)]
+                    struct CancelLineSvc<T: MedicineService>(pub Arc<T>);
+                    impl<
+                        T: MedicineService,
+                    > tonic::server::UnaryService<super::CancelLineRequest>
+                    for CancelLineSvc<T> {
+                        type Response = super::LineResponse;
+                        type Future = BoxFuture<
+                            tonic::Response<Self::Response>,
+                            tonic::Status,
+                        >;
+                        fn call(
+                            &mut self,
+                            request: tonic::Request<super::CancelLineRequest>,
+                        ) -> Self::Future {
+                            let inner = Arc::clone(&self.0);
+                            let fut = async move {
+                                <T as MedicineService>::cancel_line(&inner, request).await
+                            };
+                            Box::pin(fut)
+                        }
+                    }
+                    let accept_compression_encodings = self.accept_compression_encodings;
+                    let send_compression_encodings = self.send_compression_encodings;
+                    let max_decoding_message_size = self.max_decoding_message_size;
+                    let max_encoding_message_size = self.max_encoding_message_size;
+                    let inner = self.inner.clone();
+                    let fut = async move {
+                        let method = CancelLineSvc(inner);
+                        let codec = crate::unary::RawCodec;
+                        let mut grpc = tonic::server::Grpc::new(codec)
+                            .apply_compression_config(
+                                accept_compression_encodings,
+                                send_compression_encodings,
+                            )
+                            .apply_max_message_size_config(
+                                max_decoding_message_size,
+                                max_encoding_message_size,
+                            );
+                        let res = grpc.unary(crate::unary::method(method), req).await;
+                        Ok(res)
+                    };
+                    Box::pin(fut)
+                }
+                "/cupo.v1.MedicineService/GetShortages" => {
+                    #[allow(non_camel_case_types)]
+                    struct GetShortagesSvc<T: MedicineService>(pub Arc<T>);
+                    impl<
+                        T: MedicineService,
+                    > tonic::server::UnaryService<super::GetShortagesRequest>
+                    for GetShortagesSvc<T> {
+                        type Response = super::GetShortagesResponse;
+                        type Future = BoxFuture<
+                            tonic::Response<Self::Response>,
+                            tonic::Status,
+                        >;
+                        fn call(
+                            &mut self,
+                            request: tonic::Request<super::GetShortagesRequest>,
+                        ) -> Self::Future {
+                            let inner = Arc::clone(&self.0);
+                            let fut = async move {
+                                <T as MedicineService>::get_shortages(&inner, request).await
+                            };
+                            Box::pin(fut)
+                        }
+                    }
+                    let accept_compression_encodings = self.accept_compression_encodings;
+                    let send_compression_encodings = self.send_compression_encodings;
+                    let max_decoding_message_size = self.max_decoding_message_size;
+                    let max_encoding_message_size = self.max_encoding_message_size;
+                    let inner = self.inner.clone();
+                    let fut = async move {
+                        let method = GetShortagesSvc(inner);
+                        let codec = crate::unary::RawCodec;
+                        let mut grpc = tonic::server::Grpc::new(codec)
+                            .apply_compression_config(
+                                accept_compression_encodings,
+                                send_compression_encodings,
+                            )
+                            .apply_max_message_size_config(
+                                max_decoding_message_size,
+                                max_encoding_message_size,
+                            );
+                        let res = grpc.unary(crate::unary::method(method), req).await;
+                        Ok(res)
+                    };
+                    Box::pin(fut)
+                }
+                _ => {
+                    Box::pin(async move {
+                        let mut response = http::Response::new(
+                            tonic::body::Body::default(),
+                        );
+                        let headers = response.headers_mut();
+                        headers
+                            .insert(
+                                tonic::Status::GRPC_STATUS,
+                                (tonic::Code::Unimplemented as i32).into(),
+                            );
+                        headers
+                            .insert(
+                                http::header::CONTENT_TYPE,
+                                tonic::metadata::GRPC_CONTENT_TYPE,
+                            );
+                        Ok(response)
+                    })
+                }
+            }
+        }
+    }
+    impl<T> Clone for MedicineServiceServer<T> {
+        fn clone(&self) -> Self {
+            let inner = self.inner.clone();
+            Self {
+                inner,
+                accept_compression_encodings: self.accept_compression_encodings,
+                send_compression_encodings: self.send_compression_encodings,
+                max_decoding_message_size: self.max_decoding_message_size,
+                max_encoding_message_size: self.max_encoding_message_size,
+            }
+        }
+    }
+    /// Generated gRPC service name
+    pub const SERVICE_NAME: &str = "cupo.v1.MedicineService";
+    impl<T> tonic::server::NamedService for MedicineServiceServer<T> {
+        const NAME: &'static str = SERVICE_NAME;
+    }
+}
+#[derive(Clone, PartialEq, ::prost::Message)]
+pub struct Policy {
+    #[prost(string, tag = "1")]
+    pub source: ::prost::alloc::string::String,
+    #[prost(message, repeated, tag = "2")]
+    pub rules: ::prost::alloc::vec::Vec<Rule>,
+    #[prost(string, tag = "3")]
+    pub unaffiliated_institution_code: ::prost::alloc::string::String,
+    #[prost(message, optional, tag = "4")]
+    pub person_required_time: ::core::option::Option<::prost_types::Timestamp>,
+    #[prost(enumeration = "Triage", tag = "5")]
+    pub emergency_triage: i32,
+    #[prost(message, optional, tag = "6")]
+    pub answer_within: ::core::option::Option<::prost_types::Duration>,
+    #[prost(message, optional, tag = "7")]
+    pub decide_within: ::core::option::Option<::prost_types::Duration>,
+    #[prost(enumeration = "Disposal", tag = "8")]
+    pub undecided: i32,
+    #[prost(message, optional, tag = "9")]
+    pub justify_within: ::core::option::Option<::prost_types::Duration>,
+    #[prost(enumeration = "Role", repeated, tag = "10")]
+    pub order_roles: ::prost::alloc::vec::Vec<i32>,
+    #[prost(uint32, tag = "11")]
+    pub credential_days: u32,
+    #[prost(message, repeated, tag = "12")]
+    pub cohorts: ::prost::alloc::vec::Vec<Cohort>,
+    #[prost(uint32, tag = "13")]
+    pub journal_days: u32,
+    #[prost(message, optional, tag = "14")]
+    pub routing: ::core::option::Option<Routing>,
+    #[prost(message, optional, tag = "15")]
+    pub referral: ::core::option::Option<ReferralTimes>,
+    #[prost(message, optional, tag = "16")]
+    pub overdue_within: ::core::option::Option<::prost_types::Duration>,
+    #[prost(message, optional, tag = "17")]
+    pub evidence: ::core::option::Option<EvidenceRules>,
+    #[prost(message, repeated, tag = "18")]
+    pub affiliation_feeders: ::prost::alloc::vec::Vec<Author>,
+    #[prost(uint32, tag = "19")]
+    pub details_days: u32,
+    #[prost(string, repeated, tag = "30")]
+    pub capabilities: ::prost::alloc::vec::Vec<::prost::alloc::string::String>,
+    #[prost(message, repeated, tag = "31")]
+    pub pathways: ::prost::alloc::vec::Vec<PathwayRule>,
+    #[prost(uint32, tag = "53")]
+    pub ended_consent_days: u32,
+    #[prost(bool, optional, tag = "54")]
+    pub enforce_jobs: ::core::option::Option<bool>,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct EvidenceRules {
+    #[prost(enumeration = "Purpose", repeated, tag = "1")]
+    pub staff_statement: ::prost::alloc::vec::Vec<i32>,
+    #[prost(enumeration = "Purpose", repeated, tag = "2")]
+    pub countersigned: ::prost::alloc::vec::Vec<i32>,
+}
+#[derive(Clone, PartialEq, ::prost::Message)]
+pub struct ReferralTimes {
+    #[prost(message, optional, tag = "1")]
+    pub within: ::core::option::Option<TriageSeconds>,
+    #[prost(message, repeated, tag = "2")]
+    pub institutions: ::prost::alloc::vec::Vec<InstitutionTimes>,
+    #[prost(message, optional, tag = "3")]
+    pub answer: ::core::option::Option<TriageSeconds>,
+    #[prost(uint32, tag = "4")]
+    pub invitations: u32,
+    #[prost(uint32, tag = "5")]
+    pub triage_seconds: u32,
+    #[prost(uint32, tag = "6")]
+    pub return_seconds: u32,
+    #[prost(uint32, tag = "7")]
+    pub expire_seconds: u32,
+    #[prost(message, optional, tag = "8")]
+    pub reach: ::core::option::Option<Reach>,
+    #[prost(message, optional, tag = "9")]
+    pub overcapacity: ::core::option::Option<Overcapacity>,
+    #[prost(uint32, optional, tag = "10")]
+    pub routine_working_days: ::core::option::Option<u32>,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct Overcapacity {
+    #[prost(uint32, tag = "1")]
+    pub way_seconds: u32,
+    #[prost(string, tag = "2")]
+    pub reason: ::prost::alloc::string::String,
+    #[prost(uint32, tag = "3")]
+    pub beds: u32,
+}
+#[derive(Clone, Copy, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct Reach {
+    #[prost(message, optional, tag = "1")]
+    pub way: ::core::option::Option<TriageSeconds>,
+    #[prost(message, optional, tag = "2")]
+    pub stay: ::core::option::Option<TriageSeconds>,
+    #[prost(uint32, tag = "3")]
+    pub growth: u32,
+}
+#[derive(Clone, Copy, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct TriageSeconds {
+    #[prost(uint32, tag = "1")]
+    pub red_seconds: u32,
+    #[prost(uint32, tag = "2")]
+    pub orange_seconds: u32,
+    #[prost(uint32, tag = "3")]
+    pub yellow_seconds: u32,
+    #[prost(uint32, tag = "4")]
+    pub green_seconds: u32,
+    #[prost(uint32, tag = "5")]
+    pub blue_seconds: u32,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct InstitutionTimes {
+    #[prost(string, tag = "1")]
+    pub institution_code: ::prost::alloc::string::String,
+    #[prost(message, optional, tag = "2")]
+    pub within: ::core::option::Option<TriageSeconds>,
+}
+#[derive(Clone, PartialEq, ::prost::Message)]
+pub struct Routing {
+    #[prost(uint32, tag = "1")]
+    pub detour_permille: u32,
+    #[prost(message, repeated, tag = "2")]
+    pub detours: ::prost::alloc::vec::Vec<Detour>,
+    #[prost(uint32, tag = "3")]
+    pub town_kmh: u32,
+    #[prost(uint32, tag = "4")]
+    pub country_kmh: u32,
+    #[prost(uint32, tag = "5")]
+    pub highway_kmh: u32,
+    #[prost(uint32, tag = "6")]
+    pub night_permille: u32,
+    #[prost(uint32, tag = "7")]
+    pub wait_permille: u32,
+    #[prost(uint32, tag = "8")]
+    pub load_seconds: u32,
+    #[prost(uint32, tag = "9")]
+    pub age_permille: u32,
+    #[prost(uint32, tag = "10")]
+    pub refusal_seconds: u32,
+    #[prost(uint32, tag = "11")]
+    pub divergence_seconds: u32,
+    #[prost(uint32, tag = "12")]
+    pub crossing_seconds: u32,
+    #[prost(uint32, tag = "13")]
+    pub newcomer_seconds: u32,
+    #[prost(message, optional, tag = "30")]
+    pub queues: ::core::option::Option<QueueRule>,
+}
+#[derive(Clone, Copy, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct QueueRule {
+    #[prost(uint32, tag = "1")]
+    pub default_emergencies_per_hour: u32,
+}
+#[derive(Clone, Copy, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct Detour {
+    #[prost(uint32, tag = "1")]
+    pub state: u32,
+    #[prost(uint32, tag = "2")]
+    pub permille: u32,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct Rule {
+    #[prost(enumeration = "BasisKind", tag = "1")]
+    pub basis: i32,
+    #[prost(enumeration = "Deed", repeated, tag = "2")]
+    pub deeds: ::prost::alloc::vec::Vec<i32>,
+    #[prost(enumeration = "Purpose", repeated, tag = "3")]
+    pub purposes: ::prost::alloc::vec::Vec<i32>,
+    #[prost(message, optional, tag = "4")]
+    pub from_time: ::core::option::Option<::prost_types::Timestamp>,
+    #[prost(message, optional, tag = "5")]
+    pub until_time: ::core::option::Option<::prost_types::Timestamp>,
+}
+#[derive(Clone, Copy, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct Cohort {
+    #[prost(uint32, tag = "1")]
+    pub born_from: u32,
+    #[prost(uint32, tag = "2")]
+    pub born_through: u32,
+    #[prost(message, optional, tag = "3")]
+    pub open_time: ::core::option::Option<::prost_types::Timestamp>,
+}
+#[derive(Clone, PartialEq, ::prost::Message)]
+pub struct PutPolicyRequest {
+    #[prost(message, optional, tag = "1")]
+    pub policy: ::core::option::Option<Policy>,
+    #[prost(uint32, optional, tag = "13")]
+    pub policy_version: ::core::option::Option<u32>,
+    #[prost(message, optional, tag = "14")]
+    pub author: ::core::option::Option<Author>,
+    #[prost(string, tag = "15")]
+    pub request_id: ::prost::alloc::string::String,
+}
+#[derive(Clone, Copy, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct PutPolicyResponse {
+    #[prost(uint32, tag = "1")]
+    pub version: u32,
+    #[prost(uint64, tag = "2")]
+    pub revision: u64,
+}
+#[derive(Clone, Copy, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct GetPolicyRequest {
+    #[prost(uint32, tag = "1")]
+    pub version: u32,
+    #[prost(message, optional, tag = "2")]
+    pub consistency: ::core::option::Option<Consistency>,
+}
+#[derive(Clone, PartialEq, ::prost::Message)]
+pub struct GetPolicyResponse {
+    #[prost(message, optional, tag = "1")]
+    pub policy: ::core::option::Option<Policy>,
+    #[prost(uint32, tag = "2")]
+    pub version: u32,
+    #[prost(uint64, tag = "3")]
+    pub revision: u64,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct EnterOrderRequest {
+    #[prost(message, optional, tag = "1")]
+    pub person: ::core::option::Option<PersonReference>,
+    #[prost(message, optional, tag = "2")]
+    pub scope: ::core::option::Option<Scope>,
+    #[prost(string, tag = "3")]
+    pub issuer: ::prost::alloc::string::String,
+    #[prost(string, tag = "4")]
+    pub case_number: ::prost::alloc::string::String,
+    #[prost(uint32, optional, tag = "13")]
+    pub policy_version: ::core::option::Option<u32>,
+    #[prost(message, optional, tag = "14")]
+    pub author: ::core::option::Option<Author>,
+    #[prost(string, tag = "15")]
+    pub request_id: ::prost::alloc::string::String,
+}
+#[derive(Clone, Copy, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct EnterOrderResponse {
+    #[prost(uint64, tag = "1")]
+    pub id: u64,
+    #[prost(uint64, tag = "2")]
+    pub revision: u64,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct CountersignOrderRequest {
+    #[prost(uint64, tag = "1")]
+    pub id: u64,
+    #[prost(uint32, optional, tag = "13")]
+    pub policy_version: ::core::option::Option<u32>,
+    #[prost(message, optional, tag = "14")]
+    pub author: ::core::option::Option<Author>,
+    #[prost(string, tag = "15")]
+    pub request_id: ::prost::alloc::string::String,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct EndOrderRequest {
+    #[prost(uint64, tag = "1")]
+    pub id: u64,
+    #[prost(uint32, optional, tag = "13")]
+    pub policy_version: ::core::option::Option<u32>,
+    #[prost(message, optional, tag = "14")]
+    pub author: ::core::option::Option<Author>,
+    #[prost(string, tag = "15")]
+    pub request_id: ::prost::alloc::string::String,
+}
+#[derive(Clone, Copy, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct OrderChangeResponse {
+    #[prost(uint64, tag = "1")]
+    pub revision: u64,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct ListOrdersRequest {
+    #[prost(int32, tag = "1")]
+    pub page_size: i32,
+    #[prost(string, tag = "2")]
+    pub page_token: ::prost::alloc::string::String,
+    #[prost(message, optional, tag = "14")]
+    pub author: ::core::option::Option<Author>,
+}
+#[derive(Clone, PartialEq, ::prost::Message)]
+pub struct ListOrdersResponse {
+    #[prost(message, repeated, tag = "1")]
+    pub orders: ::prost::alloc::vec::Vec<Order>,
+    #[prost(string, tag = "2")]
+    pub next_page_token: ::prost::alloc::string::String,
+    #[prost(uint64, tag = "3")]
+    pub revision: u64,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct JustifyRequest {
+    #[prost(uint64, tag = "1")]
+    pub id: u64,
+    #[prost(enumeration = "JustificationReason", tag = "2")]
+    pub reason: i32,
+    #[prost(uint32, optional, tag = "13")]
+    pub policy_version: ::core::option::Option<u32>,
+    #[prost(message, optional, tag = "14")]
+    pub author: ::core::option::Option<Author>,
+    #[prost(string, tag = "15")]
+    pub request_id: ::prost::alloc::string::String,
+}
+#[derive(Clone, Copy, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct JustifyResponse {
+    #[prost(uint64, tag = "1")]
+    pub revision: u64,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct ListJustificationsRequest {
+    #[prost(int32, tag = "1")]
+    pub page_size: i32,
+    #[prost(string, tag = "2")]
+    pub page_token: ::prost::alloc::string::String,
+    #[prost(message, optional, tag = "14")]
+    pub author: ::core::option::Option<Author>,
+}
+#[derive(Clone, PartialEq, ::prost::Message)]
+pub struct ListJustificationsResponse {
+    #[prost(message, repeated, tag = "1")]
+    pub justifications: ::prost::alloc::vec::Vec<Justification>,
+    #[prost(string, tag = "2")]
+    pub next_page_token: ::prost::alloc::string::String,
+    #[prost(uint64, tag = "3")]
+    pub revision: u64,
+}
+/// Generated client implementations.
+pub mod policy_service_client {
+    #![allow(
+        unused_variables,
+        dead_code,
+        missing_docs,
+        clippy::wildcard_imports,
+        clippy::let_unit_value,
+    )]
+    use tonic::codegen::*;
+    use tonic::codegen::http::Uri;
+    #[derive(Debug, Clone)]
+    pub struct PolicyServiceClient<T> {
+        inner: tonic::client::Grpc<T>,
+    }
+    impl PolicyServiceClient<tonic::transport::Channel> {
+        /// Attempt to create a new client by connecting to a given endpoint.
+        pub async fn connect<D>(dst: D) -> Result<Self, tonic::transport::Error>
+        where
+            D: TryInto<tonic::transport::Endpoint>,
+            D::Error: Into<StdError>,
+        {
+            let conn = tonic::transport::Endpoint::new(dst)?.connect().await?;
+            Ok(Self::new(conn))
+        }
+    }
+    impl<T> PolicyServiceClient<T>
+    where
+        T: tonic::client::GrpcService<tonic::body::Body>,
+        T::Error: Into<StdError>,
+        T::ResponseBody: Body<Data = Bytes> + std::marker::Send + 'static,
+        <T::ResponseBody as Body>::Error: Into<StdError> + std::marker::Send,
+    {
+        pub fn new(inner: T) -> Self {
+            let inner = tonic::client::Grpc::new(inner);
+            Self { inner }
+        }
+        pub fn with_origin(inner: T, origin: Uri) -> Self {
+            let inner = tonic::client::Grpc::with_origin(inner, origin);
+            Self { inner }
+        }
+        pub fn with_interceptor<F>(
+            inner: T,
+            interceptor: F,
+        ) -> PolicyServiceClient<InterceptedService<T, F>>
+        where
+            F: tonic::service::Interceptor,
+            T::ResponseBody: Default,
+            T: tonic::codegen::Service<
+                http::Request<tonic::body::Body>,
+                Response = http::Response<
+                    <T as tonic::client::GrpcService<tonic::body::Body>>::ResponseBody,
+                >,
+            >,
+            <T as tonic::codegen::Service<
+                http::Request<tonic::body::Body>,
+            >>::Error: Into<StdError> + std::marker::Send + std::marker::Sync,
+        {
+            PolicyServiceClient::new(InterceptedService::new(inner, interceptor))
+        }
+        /// Compress requests with the given encoding.
+        ///
+        /// This requires the server to support it otherwise it might respond with an
+        /// error.
+        #[must_use]
+        pub fn send_compressed(mut self, encoding: CompressionEncoding) -> Self {
+            self.inner = self.inner.send_compressed(encoding);
+            self
+        }
+        /// Enable decompressing responses.
+        #[must_use]
+        pub fn accept_compressed(mut self, encoding: CompressionEncoding) -> Self {
+            self.inner = self.inner.accept_compressed(encoding);
+            self
+        }
+        /// Limits the maximum size of a decoded message.
+        ///
+        /// Default: `4MB`
+        #[must_use]
+        pub fn max_decoding_message_size(mut self, limit: usize) -> Self {
+            self.inner = self.inner.max_decoding_message_size(limit);
+            self
+        }
+        /// Limits the maximum size of an encoded message.
+        ///
+        /// Default: `usize::MAX`
+        #[must_use]
+        pub fn max_encoding_message_size(mut self, limit: usize) -> Self {
+            self.inner = self.inner.max_encoding_message_size(limit);
+            self
+        }
+        pub async fn put_policy(
+            &mut self,
+            request: impl tonic::IntoRequest<super::PutPolicyRequest>,
+        ) -> std::result::Result<
+            tonic::Response<super::PutPolicyResponse>,
+            tonic::Status,
+        > {
+            self.inner
+                .ready()
+                .await
+                .map_err(|e| {
+                    tonic::Status::unknown(
+                        format!("Service was not ready: {}", e.into()),
+                    )
+                })?;
+            let codec = crate::unary::RawCodec;
+            let path = http::uri::PathAndQuery::from_static(
+                "/cupo.v1.PolicyService/PutPolicy",
+            );
+            let mut req = request.into_request();
+            req.extensions_mut()
+                .insert(GrpcMethod::new("cupo.v1.PolicyService", "PutPolicy"));
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
+        }
+        pub async fn get_policy(
+            &mut self,
+            request: impl tonic::IntoRequest<super::GetPolicyRequest>,
+        ) -> std::result::Result<
+            tonic::Response<super::GetPolicyResponse>,
+            tonic::Status,
+        > {
+            self.inner
+                .ready()
+                .await
+                .map_err(|e| {
+                    tonic::Status::unknown(
+                        format!("Service was not ready: {}", e.into()),
+                    )
+                })?;
+            let codec = crate::unary::RawCodec;
+            let path = http::uri::PathAndQuery::from_static(
+                "/cupo.v1.PolicyService/GetPolicy",
+            );
+            let mut req = request.into_request();
+            req.extensions_mut()
+                .insert(GrpcMethod::new("cupo.v1.PolicyService", "GetPolicy"));
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
+        }
+        pub async fn enter_order(
+            &mut self,
+            request: impl tonic::IntoRequest<super::EnterOrderRequest>,
+        ) -> std::result::Result<
+            tonic::Response<super::EnterOrderResponse>,
+            tonic::Status,
+        > {
+            self.inner
+                .ready()
+                .await
+                .map_err(|e| {
+                    tonic::Status::unknown(
+                        format!("Service was not ready: {}", e.into()),
+                    )
+                })?;
+            let codec = crate::unary::RawCodec;
+            let path = http::uri::PathAndQuery::from_static(
+                "/cupo.v1.PolicyService/EnterOrder",
+            );
+            let mut req = request.into_request();
+            req.extensions_mut()
+                .insert(GrpcMethod::new("cupo.v1.PolicyService", "EnterOrder"));
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
+        }
+        pub async fn countersign_order(
+            &mut self,
+            request: impl tonic::IntoRequest<super::CountersignOrderRequest>,
+        ) -> std::result::Result<
+            tonic::Response<super::OrderChangeResponse>,
+            tonic::Status,
+        > {
+            self.inner
+                .ready()
+                .await
+                .map_err(|e| {
+                    tonic::Status::unknown(
+                        format!("Service was not ready: {}", e.into()),
+                    )
+                })?;
+            let codec = crate::unary::RawCodec;
+            let path = http::uri::PathAndQuery::from_static(
+                "/cupo.v1.PolicyService/CountersignOrder",
+            );
+            let mut req = request.into_request();
+            req.extensions_mut()
+                .insert(GrpcMethod::new("cupo.v1.PolicyService", "CountersignOrder"));
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
+        }
+        pub async fn end_order(
+            &mut self,
+            request: impl tonic::IntoRequest<super::EndOrderRequest>,
+        ) -> std::result::Result<
+            tonic::Response<super::OrderChangeResponse>,
+            tonic::Status,
+        > {
+            self.inner
+                .ready()
+                .await
+                .map_err(|e| {
+                    tonic::Status::unknown(
+                        format!("Service was not ready: {}", e.into()),
+                    )
+                })?;
+            let codec = crate::unary::RawCodec;
+            let path = http::uri::PathAndQuery::from_static(
+                "/cupo.v1.PolicyService/EndOrder",
+            );
+            let mut req = request.into_request();
+            req.extensions_mut()
+                .insert(GrpcMethod::new("cupo.v1.PolicyService", "EndOrder"));
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
+        }
+        pub async fn list_orders(
+            &mut self,
+            request: impl tonic::IntoRequest<super::ListOrdersRequest>,
+        ) -> std::result::Result<
+            tonic::Response<super::ListOrdersResponse>,
+            tonic::Status,
+        > {
+            self.inner
+                .ready()
+                .await
+                .map_err(|e| {
+                    tonic::Status::unknown(
+                        format!("Service was not ready: {}", e.into()),
+                    )
+                })?;
+            let codec = crate::unary::RawCodec;
+            let path = http::uri::PathAndQuery::from_static(
+                "/cupo.v1.PolicyService/ListOrders",
+            );
+            let mut req = request.into_request();
+            req.extensions_mut()
+                .insert(GrpcMethod::new("cupo.v1.PolicyService", "ListOrders"));
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
+        }
+        pub async fn justify(
+            &mut self,
+            request: impl tonic::IntoRequest<super::JustifyRequest>,
+        ) -> std::result::Result<
+            tonic::Response<super::JustifyResponse>,
+            tonic::Status,
+        > {
+            self.inner
+                .ready()
+                .await
+                .map_err(|e| {
+                    tonic::Status::unknown(
+                        format!("Service was not ready: {}", e.into()),
+                    )
+                })?;
+            let codec = crate::unary::RawCodec;
+            let path = http::uri::PathAndQuery::from_static(
+                "/cupo.v1.PolicyService/Justify",
+            );
+            let mut req = request.into_request();
+            req.extensions_mut()
+                .insert(GrpcMethod::new("cupo.v1.PolicyService", "Justify"));
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
+        }
+        pub async fn list_justifications(
+            &mut self,
+            request: impl tonic::IntoRequest<super::ListJustificationsRequest>,
+        ) -> std::result::Result<
+            tonic::Response<super::ListJustificationsResponse>,
+            tonic::Status,
+        > {
+            self.inner
+                .ready()
+                .await
+                .map_err(|e| {
+                    tonic::Status::unknown(
+                        format!("Service was not ready: {}", e.into()),
+                    )
+                })?;
+            let codec = crate::unary::RawCodec;
+            let path = http::uri::PathAndQuery::from_static(
+                "/cupo.v1.PolicyService/ListJustifications",
+            );
+            let mut req = request.into_request();
+            req.extensions_mut()
+                .insert(GrpcMethod::new("cupo.v1.PolicyService", "ListJustifications"));
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
+        }
+    }
+}
+/// Generated server implementations.
+pub mod policy_service_server {
+    #![allow(
+        unused_variables,
+        dead_code,
+        missing_docs,
+        clippy::wildcard_imports,
+        clippy::let_unit_value,
+    )]
+    use tonic::codegen::*;
+    /// Generated trait containing gRPC methods that should be implemented for use with PolicyServiceServer.
+    pub trait PolicyService: std::marker::Send + std::marker::Sync + 'static {
+        fn put_policy(
+            &self,
+            request: tonic::Request<super::PutPolicyRequest>,
+        ) -> impl Future<Output = std::result::Result<
+            tonic::Response<super::PutPolicyResponse>,
+            tonic::Status,
+        >> + Send;
+        fn get_policy(
+            &self,
+            request: tonic::Request<super::GetPolicyRequest>,
+        ) -> impl Future<Output = std::result::Result<
+            tonic::Response<super::GetPolicyResponse>,
+            tonic::Status,
+        >> + Send;
+        fn enter_order(
+            &self,
+            request: tonic::Request<super::EnterOrderRequest>,
+        ) -> impl Future<Output = std::result::Result<
+            tonic::Response<super::EnterOrderResponse>,
+            tonic::Status,
+        >> + Send;
+        fn countersign_order(
+            &self,
+            request: tonic::Request<super::CountersignOrderRequest>,
+        ) -> impl Future<Output = std::result::Result<
+            tonic::Response<super::OrderChangeResponse>,
+            tonic::Status,
+        >> + Send;
+        fn end_order(
+            &self,
+            request: tonic::Request<super::EndOrderRequest>,
+        ) -> impl Future<Output = std::result::Result<
+            tonic::Response<super::OrderChangeResponse>,
+            tonic::Status,
+        >> + Send;
+        fn list_orders(
+            &self,
+            request: tonic::Request<super::ListOrdersRequest>,
+        ) -> impl Future<Output = std::result::Result<
+            tonic::Response<super::ListOrdersResponse>,
+            tonic::Status,
+        >> + Send;
+        fn justify(
+            &self,
+            request: tonic::Request<super::JustifyRequest>,
+        ) -> impl Future<Output = std::result::Result<tonic::Response<super::JustifyResponse>, tonic::Status>> + Send;
+        fn list_justifications(
+            &self,
+            request: tonic::Request<super::ListJustificationsRequest>,
+        ) -> impl Future<Output = std::result::Result<
+            tonic::Response<super::ListJustificationsResponse>,
+            tonic::Status,
+        >> + Send;
+    }
+    #[derive(Debug)]
+    pub struct PolicyServiceServer<T> {
+        inner: Arc<T>,
+        accept_compression_encodings: EnabledCompressionEncodings,
+        send_compression_encodings: EnabledCompressionEncodings,
+        max_decoding_message_size: Option<usize>,
+        max_encoding_message_size: Option<usize>,
+    }
+    impl<T> PolicyServiceServer<T> {
+        pub fn new(inner: T) -> Self {
+            Self::from_arc(Arc::new(inner))
+        }
+        pub fn from_arc(inner: Arc<T>) -> Self {
+            Self {
+                inner,
+                accept_compression_encodings: Default::default(),
+                send_compression_encodings: Default::default(),
+                max_decoding_message_size: None,
+                max_encoding_message_size: None,
+            }
+        }
+        pub fn with_interceptor<F>(
+            inner: T,
+            interceptor: F,
+        ) -> InterceptedService<Self, F>
+        where
+            F: tonic::service::Interceptor,
+        {
+            InterceptedService::new(Self::new(inner), interceptor)
+        }
+        /// Enable decompressing requests with the given encoding.
+        #[must_use]
+        pub fn accept_compressed(mut self, encoding: CompressionEncoding) -> Self {
+            self.accept_compression_encodings.enable(encoding);
+            self
+        }
+        /// Compress responses with the given encoding, if the client supports it.
+        #[must_use]
+        pub fn send_compressed(mut self, encoding: CompressionEncoding) -> Self {
+            self.send_compression_encodings.enable(encoding);
+            self
+        }
+        /// Limits the maximum size of a decoded message.
+        ///
+        /// Default: `4MB`
+        #[must_use]
+        pub fn max_decoding_message_size(mut self, limit: usize) -> Self {
+            self.max_decoding_message_size = Some(limit);
+            self
+        }
+        /// Limits the maximum size of an encoded message.
+        ///
+        /// Default: `usize::MAX`
+        #[must_use]
+        pub fn max_encoding_message_size(mut self, limit: usize) -> Self {
+            self.max_encoding_message_size = Some(limit);
+            self
+        }
+    }
+    impl<T, B> tonic::codegen::Service<http::Request<B>> for PolicyServiceServer<T>
+    where
+        T: PolicyService,
+        B: Body + std::marker::Send + 'static,
+        B::Error: Into<StdError> + std::marker::Send + 'static,
+    {
+        type Response = http::Response<tonic::body::Body>;
+        type Error = std::convert::Infallible;
+        type Future = BoxFuture<Self::Response, Self::Error>;
+        fn poll_ready(
+            &mut self,
+            _cx: &mut Context<'_>,
+        ) -> Poll<std::result::Result<(), Self::Error>> {
+            Poll::Ready(Ok(()))
+        }
+        fn call(&mut self, req: http::Request<B>) -> Self::Future {
+            match req.uri().path() {
+                "/cupo.v1.PolicyService/PutPolicy" => {
+                    #[allow(non_camel_case_types)]
+                    struct PutPolicySvc<T: PolicyService>(pub Arc<T>);
+                    impl<
+                        T: PolicyService,
+                    > tonic::server::UnaryService<super::PutPolicyRequest>
+                    for PutPolicySvc<T> {
+                        type Response = super::PutPolicyResponse;
+                        type Future = BoxFuture<
+                            tonic::Response<Self::Response>,
+                            tonic::Status,
+                        >;
+                        fn call(
+                            &mut self,
+                            request: tonic::Request<super::PutPolicyRequest>,
+                        ) -> Self::Future {
+                            let inner = Arc::clone(&self.0);
+                            let fut = async move {
+                                <T as PolicyService>::put_policy(&inner, request).await
+                            };
+                            Box::pin(fut)
+                        }
+                    }
+                    let accept_compression_encodings = self.accept_compression_encodings;
+                    let send_compression_encodings = self.send_compression_encodings;
+                    let max_decoding_message_size = self.max_decoding_message_size;
+                    let max_encoding_message_size = self.max_encoding_message_size;
+                    let inner = self.inner.clone();
+                    let fut = async move {
+                        let method = PutPolicySvc(inner);
+                        let codec = crate::unary::RawCodec;
+                        let mut grpc = tonic::server::Grpc::new(codec)
+                            .apply_compression_config(
+                                accept_compression_encodings,
+                                send_compression_encodings,
+                            )
+                            .apply_max_message_size_config(
+                                max_decoding_message_size,
+                                max_encoding_message_size,
+                            );
+                        let res = grpc.unary(crate::unary::method(method), req).await;
+                        Ok(res)
+                    };
+                    Box::pin(fut)
+                }
+                "/cupo.v1.PolicyService/GetPolicy" => {
+                    #[allow(non_camel_case_types)]
+                    struct GetPolicySvc<T: PolicyService>(pub Arc<T>);
+                    impl<
+                        T: PolicyService,
+                    > tonic::server::UnaryService<super::GetPolicyRequest>
+                    for GetPolicySvc<T> {
+                        type Response = super::GetPolicyResponse;
+                        type Future = BoxFuture<
+                            tonic::Response<Self::Response>,
+                            tonic::Status,
+                        >;
+                        fn call(
+                            &mut self,
+                            request: tonic::Request<super::GetPolicyRequest>,
+                        ) -> Self::Future {
+                            let inner = Arc::clone(&self.0);
+                            let fut = async move {
+                                <T as PolicyService>::get_policy(&inner, request).await
+                            };
+                            Box::pin(fut)
+                        }
+                    }
+                    let accept_compression_encodings = self.accept_compression_encodings;
+                    let send_compression_encodings = self.send_compression_encodings;
+                    let max_decoding_message_size = self.max_decoding_message_size;
+                    let max_encoding_message_size = self.max_encoding_message_size;
+                    let inner = self.inner.clone();
+                    let fut = async move {
+                        let method = GetPolicySvc(inner);
+                        let codec = crate::unary::RawCodec;
+                        let mut grpc = tonic::server::Grpc::new(codec)
+                            .apply_compression_config(
+                                accept_compression_encodings,
+                                send_compression_encodings,
+                            )
+                            .apply_max_message_size_config(
+                                max_decoding_message_size,
+                                max_encoding_message_size,
+                            );
+                        let res = grpc.unary(crate::unary::method(method), req).await;
+                        Ok(res)
+                    };
+                    Box::pin(fut)
+                }
+                "/cupo.v1.PolicyService/EnterOrder" => {
+                    #[allow(non_camel_case_types)]
+                    struct EnterOrderSvc<T: PolicyService>(pub Arc<T>);
+                    impl<
+                        T: PolicyService,
+                    > tonic::server::UnaryService<super::EnterOrderRequest>
+                    for EnterOrderSvc<T> {
+                        type Response = super::EnterOrderResponse;
+                        type Future = BoxFuture<
+                            tonic::Response<Self::Response>,
+                            tonic::Status,
+                        >;
+                        fn call(
+                            &mut self,
+                            request: tonic::Request<super::EnterOrderRequest>,
+                        ) -> Self::Future {
+                            let inner = Arc::clone(&self.0);
+                            let fut = async move {
+                                <T as PolicyService>::enter_order(&inner, request).await
+                            };
+                            Box::pin(fut)
+                        }
+                    }
+                    let accept_compression_encodings = self.accept_compression_encodings;
+                    let send_compression_encodings = self.send_compression_encodings;
+                    let max_decoding_message_size = self.max_decoding_message_size;
+                    let max_encoding_message_size = self.max_encoding_message_size;
+                    let inner = self.inner.clone();
+                    let fut = async move {
+                        let method = EnterOrderSvc(inner);
+                        let codec = crate::unary::RawCodec;
+                        let mut grpc = tonic::server::Grpc::new(codec)
+                            .apply_compression_config(
+                                accept_compression_encodings,
+                                send_compression_encodings,
+                            )
+                            .apply_max_message_size_config(
+                                max_decoding_message_size,
+                                max_encoding_message_size,
+                            );
+                        let res = grpc.unary(crate::unary::method(method), req).await;
+                        Ok(res)
+                    };
+                    Box::pin(fut)
+                }
+                "/cupo.v1.PolicyService/CountersignOrder" => {
+                    #[allow(non_camel_case_types)]
+                    struct CountersignOrderSvc<T: PolicyService>(pub Arc<T>);
+                    impl<
+                        T: PolicyService,
+                    > tonic::server::UnaryService<super::CountersignOrderRequest>
+                    for CountersignOrderSvc<T> {
+                        type Response = super::OrderChangeResponse;
+                        type Future = BoxFuture<
+                            tonic::Response<Self::Response>,
+                            tonic::Status,
+                        >;
+                        fn call(
+                            &mut self,
+                            request: tonic::Request<super::CountersignOrderRequest>,
+                        ) -> Self::Future {
+                            let inner = Arc::clone(&self.0);
+                            let fut = async move {
+                                <T as PolicyService>::countersign_order(&inner, request)
+                                    .await
+                            };
+                            Box::pin(fut)
+                        }
+                    }
+                    let accept_compression_encodings = self.accept_compression_encodings;
+                    let send_compression_encodings = self.send_compression_encodings;
+                    let max_decoding_message_size = self.max_decoding_message_size;
+                    let max_encoding_message_size = self.max_encoding_message_size;
+                    let inner = self.inner.clone();
+                    let fut = async move {
+                        let method = CountersignOrderSvc(inner);
+                        let codec = crate::unary::RawCodec;
+                        let mut grpc = tonic::server::Grpc::new(codec)
+                            .apply_compression_config(
+                                accept_compression_encodings,
+                                send_compression_encodings,
+                            )
+                            .apply_max_message_size_config(
+                                max_decoding_message_size,
+                                max_encoding_message_size,
+                            );
+                        let res = grpc.unary(crate::unary::method(method), req).await;
+                        Ok(res)
+                    };
+                    Box::pin(fut)
+                }
+                "/cupo.v1.PolicyService/EndOrder" => {
+                    #[allow(non_camel_case_types)]
+                    struct EndOrderSvc<T: PolicyService>(pub Arc<T>);
+                    impl<
+                        T: PolicyService,
+                    > tonic::server::UnaryService<super::EndOrderRequest>
+                    for EndOrderSvc<T> {
+                        type Response = super::OrderChangeResponse;
+                        type Future = BoxFuture<
+                            tonic::Response<Self::Response>,
+                            tonic::Status,
+                        >;
+                        fn call(
+                            &mut self,
+                            request: tonic::Request<super::EndOrderRequest>,
+                        ) -> Self::Future {
+                            let inner = Arc::clone(&self.0);
+                            let fut = async move {
+                                <T as PolicyService>::end_order(&inner, request).await
+                            };
+                            Box::pin(fut)
+                        }
+                    }
+                    let accept_compression_encodings = self.accept_compression_encodings;
+                    let send_compression_encodings = self.send_compression_encodings;
+                    let max_decoding_message_size = self.max_decoding_message_size;
+                    let max_encoding_message_size = self.max_encoding_message_size;
+                    let inner = self.inner.clone();
+                    let fut = async move {
+                        let method = EndOrderSvc(inner);
+                        let codec = crate::unary::RawCodec;
+                        let mut grpc = tonic::server::Grpc::new(codec)
+                            .apply_compression_config(
+                                accept_compression_encodings,
+                                send_compression_encodings,
+                            )
+                            .apply_max_message_size_config(
+                                max_decoding_message_size,
+                                max_encoding_message_size,
+                            );
+                        let res = grpc.unary(crate::unary::method(method), req).await;
+                        Ok(res)
+                    };
+                    Box::pin(fut)
+                }
+                "/cupo.v1.PolicyService/ListOrders" => {
+                    #[allow(non_camel_case_types)]
+                    struct ListOrdersSvc<T: PolicyService>(pub Arc<T>);
+                    impl<
+                        T: PolicyService,
+                    > tonic::server::UnaryService<super::ListOrdersRequest>
+                    for ListOrdersSvc<T> {
+                        type Response = super::ListOrdersResponse;
+                        type Future = BoxFuture<
+                            tonic::Response<Self::Response>,
+                            tonic::Status,
+                        >;
+                        fn call(
+                            &mut self,
+                            request: tonic::Request<super::ListOrdersRequest>,
+                        ) -> Self::Future {
+                            let inner = Arc::clone(&self.0);
+                            let fut = async move {
+                                <T as PolicyService>::list_orders(&inner, request).await
+                            };
+                            Box::pin(fut)
+                        }
+                    }
+                    let accept_compression_encodings = self.accept_compression_encodings;
+                    let send_compression_encodings = self.send_compression_encodings;
+                    let max_decoding_message_size = self.max_decoding_message_size;
+                    let max_encoding_message_size = self.max_encoding_message_size;
+                    let inner = self.inner.clone();
+                    let fut = async move {
+                        let method = ListOrdersSvc(inner);
+                        let codec = crate::unary::RawCodec;
+                        let mut grpc = tonic::server::Grpc::new(codec)
+                            .apply_compression_config(
+                                accept_compression_encodings,
+                                send_compression_encodings,
+                            )
+                            .apply_max_message_size_config(
+                                max_decoding_message_size,
+                                max_encoding_message_size,
+                            );
+                        let res = grpc.unary(crate::unary::method(method), req).await;
+                        Ok(res)
+                    };
+                    Box::pin(fut)
+                }
+                "/cupo.v1.PolicyService/Justify" => {
+                    #[allow(non_camel_case_types)]
+                    struct JustifySvc<T: PolicyService>(pub Arc<T>);
+                    impl<
+                        T: PolicyService,
+                    > tonic::server::UnaryService<super::JustifyRequest>
+                    for JustifySvc<T> {
+                        type Response = super::JustifyResponse;
+                        type Future = BoxFuture<
+                            tonic::Response<Self::Response>,
+                            tonic::Status,
+                        >;
+                        fn call(
+                            &mut self,
+                            request: tonic::Request<super::JustifyRequest>,
+                        ) -> Self::Future {
+                            let inner = Arc::clone(&self.0);
+                            let fut = async move {
+                                <T as PolicyService>::justify(&inner, request).await
+                            };
+                            Box::pin(fut)
+                        }
+                    }
+                    let accept_compression_encodings = self.accept_compression_encodings;
+                    let send_compression_encodings = self.send_compression_encodings;
+                    let max_decoding_message_size = self.max_decoding_message_size;
+                    let max_encoding_message_size = self.max_encoding_message_size;
+                    let inner = self.inner.clone();
+                    let fut = async move {
+                        let method = JustifySvc(inner);
+                        let codec = crate::unary::RawCodec;
+                        let mut grpc = tonic::server::Grpc::new(codec)
+                            .apply_compression_config(
+                                accept_compression_encodings,
+                                send_compression_encodings,
+                            )
+                            .apply_max_message_size_config(
+                                max_decoding_message_size,
+                                max_encoding_message_size,
+                            );
+                        let res = grpc.unary(crate::unary::method(method), req).await;
+                        Ok(res)
+                    };
+                    Box::pin(fut)
+                }
+                "/cupo.v1.PolicyService/ListJustifications" => {
+                    #[allow(non_camel_case_types)]
+                    struct ListJustificationsSvc<T: PolicyService>(pub Arc<T>);
+                    impl<
+                        T: PolicyService,
+                    > tonic::server::UnaryService<super::ListJustificationsRequest>
+                    for ListJustificationsSvc<T> {
+                        type Response = super::ListJustificationsResponse;
+                        type Future = BoxFuture<
+                            tonic::Response<Self::Response>,
+                            tonic::Status,
+                        >;
+                        fn call(
+                            &mut self,
+                            request: tonic::Request<super::ListJustificationsRequest>,
+                        ) -> Self::Future {
+                            let inner = Arc::clone(&self.0);
+                            let fut = async move {
+                                <T as PolicyService>::list_justifications(&inner, request)
+                                    .await
+                            };
+                            Box::pin(fut)
+                        }
+                    }
+                    let accept_compression_encodings = self.accept_compression_encodings;
+                    let send_compression_encodings = self.send_compression_encodings;
+                    let max_decoding_message_size = self.max_decoding_message_size;
+                    let max_encoding_message_size = self.max_encoding_message_size;
+                    let inner = self.inner.clone();
+                    let fut = async move {
+                        let method = ListJustificationsSvc(inner);
+                        let codec = crate::unary::RawCodec;
+                        let mut grpc = tonic::server::Grpc::new(codec)
+                            .apply_compression_config(
+                                accept_compression_encodings,
+                                send_compression_encodings,
+                            )
+                            .apply_max_message_size_config(
+                                max_decoding_message_size,
+                                max_encoding_message_size,
+                            );
+                        let res = grpc.unary(crate::unary::method(method), req).await;
+                        Ok(res)
+                    };
+                    Box::pin(fut)
+                }
+                _ => {
+                    Box::pin(async move {
+                        let mut response = http::Response::new(
+                            tonic::body::Body::default(),
+                        );
+                        let headers = response.headers_mut();
+                        headers
+                            .insert(
+                                tonic::Status::GRPC_STATUS,
+                                (tonic::Code::Unimplemented as i32).into(),
+                            );
+                        headers
+                            .insert(
+                                http::header::CONTENT_TYPE,
+                                tonic::metadata::GRPC_CONTENT_TYPE,
+                            );
+                        Ok(response)
+                    })
+                }
+            }
+        }
+    }
+    impl<T> Clone for PolicyServiceServer<T> {
+        fn clone(&self) -> Self {
+            let inner = self.inner.clone();
+            Self {
+                inner,
+                accept_compression_encodings: self.accept_compression_encodings,
+                send_compression_encodings: self.send_compression_encodings,
+                max_decoding_message_size: self.max_decoding_message_size,
+                max_encoding_message_size: self.max_encoding_message_size,
+            }
+        }
+    }
+    /// Generated gRPC service name
+    pub const SERVICE_NAME: &str = "cupo.v1.PolicyService";
+    impl<T> tonic::server::NamedService for PolicyServiceServer<T> {
+        const NAME: &'static str = SERVICE_NAME;
+    }
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct RecentChange {
+    #[prost(uint64, tag = "1")]
+    pub id: u64,
+    #[prost(enumeration = "recent_change::Kind", tag = "2")]
+    pub kind: i32,
+    #[prost(string, tag = "3")]
+    pub subject: ::prost::alloc::string::String,
+    #[prost(message, optional, tag = "4")]
+    pub author: ::core::option::Option<Author>,
+    #[prost(bool, tag = "5")]
+    pub own: bool,
+    #[prost(message, optional, tag = "6")]
+    pub create_time: ::core::option::Option<::prost_types::Timestamp>,
+    #[prost(message, optional, tag = "7")]
+    pub expire_time: ::core::option::Option<::prost_types::Timestamp>,
+    #[prost(uint32, tag = "8")]
+    pub remaining: u32,
+    #[prost(uint32, tag = "9")]
+    pub restored: u32,
+    #[prost(uint32, tag = "10")]
+    pub lost: u32,
+    #[prost(bool, tag = "11")]
+    pub undoing: bool,
+}
+/// Nested message and enum types in `RecentChange`.
+pub mod recent_change {
+    #[derive(
+        Clone,
+        Copy,
+        Debug,
+        PartialEq,
+        Eq,
+        Hash,
+        PartialOrd,
+        Ord,
+        ::prost::Enumeration
+    )]
+    #[repr(i32)]
+    pub enum Kind {
+        Unspecified = 0,
+        Policy = 1,
+        Institution = 2,
+        Feed = 3,
+        Catalogue = 4,
+        Beds = 5,
+        Medicines = 6,
+        Closure = 7,
+        Merge = 8,
+    }
+    impl Kind {
+        /// String value of the enum field names used in the ProtoBuf definition.
+        ///
+        /// The values are not transformed in any way and thus are considered stable
+        /// (if the ProtoBuf definition does not change) and safe for programmatic use.
+        pub fn as_str_name(&self) -> &'static str {
+            match self {
+                Self::Unspecified => "KIND_UNSPECIFIED",
+                Self::Policy => "KIND_POLICY",
+                Self::Institution => "KIND_INSTITUTION",
+                Self::Feed => "KIND_FEED",
+                Self::Catalogue => "KIND_CATALOGUE",
+                Self::Beds => "KIND_BEDS",
+                Self::Medicines => "KIND_MEDICINES",
+                Self::Closure => "KIND_CLOSURE",
+                Self::Merge => "KIND_MERGE",
+            }
+        }
+        /// Creates an enum from field names used in the ProtoBuf definition.
+        pub fn from_str_name(value: &str) -> ::core::option::Option<Self> {
+            match value {
+                "KIND_UNSPECIFIED" => Some(Self::Unspecified),
+                "KIND_POLICY" => Some(Self::Policy),
+                "KIND_INSTITUTION" => Some(Self::Institution),
+                "KIND_FEED" => Some(Self::Feed),
+                "KIND_CATALOGUE" => Some(Self::Catalogue),
+                "KIND_BEDS" => Some(Self::Beds),
+                "KIND_MEDICINES" => Some(Self::Medicines),
+                "KIND_CLOSURE" => Some(Self::Closure),
+                "KIND_MERGE" => Some(Self::Merge),
+                _ => None,
+            }
+        }
+    }
+}
+#[derive(Clone, Copy, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct ChangeEffect {
+    #[prost(enumeration = "change_effect::Kind", tag = "1")]
+    pub kind: i32,
+    #[prost(uint64, tag = "2")]
+    pub count: u64,
+    #[prost(message, optional, tag = "3")]
+    pub time: ::core::option::Option<::prost_types::Timestamp>,
+}
+/// Nested message and enum types in `ChangeEffect`.
+pub mod change_effect {
+    #[derive(
+        Clone,
+        Copy,
+        Debug,
+        PartialEq,
+        Eq,
+        Hash,
+        PartialOrd,
+        Ord,
+        ::prost::Enumeration
+    )]
+    #[repr(i32)]
+    pub enum Kind {
+        Unspecified = 0,
+        CoveragesEnded = 1,
+        CoveragesStarted = 2,
+        BookingsUncovered = 3,
+        DetailsDestroyed = 4,
+        DetailsExpired = 5,
+        ConsentsEvicted = 6,
+        JournalPruned = 7,
+        FacilitiesClosed = 8,
+        ServicesClosed = 9,
+        SchedulesRemoved = 10,
+        ReservationsReleased = 11,
+        DocumentsDeclined = 12,
+        MedicinesChanged = 13,
+        ControlsLifted = 14,
+    }
+    impl Kind {
+        /// String value of the enum field names used in the ProtoBuf definition.
+        ///
+        /// The values are not transformed in any way and thus are considered stable
+        /// (if the ProtoBuf definition does not change) and safe for programmatic use.
+        pub fn as_str_name(&self) -> &'static str {
+            match self {
+                Self::Unspecified => "KIND_UNSPECIFIED",
+                Self::CoveragesEnded => "KIND_COVERAGES_ENDED",
+                Self::CoveragesStarted => "KIND_COVERAGES_STARTED",
+                Self::BookingsUncovered => "KIND_BOOKINGS_UNCOVERED",
+                Self::DetailsDestroyed => "KIND_DETAILS_DESTROYED",
+                Self::DetailsExpired => "KIND_DETAILS_EXPIRED",
+                Self::ConsentsEvicted => "KIND_CONSENTS_EVICTED",
+                Self::JournalPruned => "KIND_JOURNAL_PRUNED",
+                Self::FacilitiesClosed => "KIND_FACILITIES_CLOSED",
+                Self::ServicesClosed => "KIND_SERVICES_CLOSED",
+                Self::SchedulesRemoved => "KIND_SCHEDULES_REMOVED",
+                Self::ReservationsReleased => "KIND_RESERVATIONS_RELEASED",
+                Self::DocumentsDeclined => "KIND_DOCUMENTS_DECLINED",
+                Self::MedicinesChanged => "KIND_MEDICINES_CHANGED",
+                Self::ControlsLifted => "KIND_CONTROLS_LIFTED",
+            }
+        }
+        /// Creates an enum from field names used in the ProtoBuf definition.
+        pub fn from_str_name(value: &str) -> ::core::option::Option<Self> {
+            match value {
+                "KIND_UNSPECIFIED" => Some(Self::Unspecified),
+                "KIND_COVERAGES_ENDED" => Some(Self::CoveragesEnded),
+                "KIND_COVERAGES_STARTED" => Some(Self::CoveragesStarted),
+                "KIND_BOOKINGS_UNCOVERED" => Some(Self::BookingsUncovered),
+                "KIND_DETAILS_DESTROYED" => Some(Self::DetailsDestroyed),
+                "KIND_DETAILS_EXPIRED" => Some(Self::DetailsExpired),
+                "KIND_CONSENTS_EVICTED" => Some(Self::ConsentsEvicted),
+                "KIND_JOURNAL_PRUNED" => Some(Self::JournalPruned),
+                "KIND_FACILITIES_CLOSED" => Some(Self::FacilitiesClosed),
+                "KIND_SERVICES_CLOSED" => Some(Self::ServicesClosed),
+                "KIND_SCHEDULES_REMOVED" => Some(Self::SchedulesRemoved),
+                "KIND_RESERVATIONS_RELEASED" => Some(Self::ReservationsReleased),
+                "KIND_DOCUMENTS_DECLINED" => Some(Self::DocumentsDeclined),
+                "KIND_MEDICINES_CHANGED" => Some(Self::MedicinesChanged),
+                "KIND_CONTROLS_LIFTED" => Some(Self::ControlsLifted),
+                _ => None,
+            }
+        }
+    }
+}
+#[derive(Clone, PartialEq, ::prost::Message)]
+pub struct PreviewChangeRequest {
+    #[prost(message, optional, tag = "14")]
+    pub author: ::core::option::Option<Author>,
+    #[prost(oneof = "preview_change_request::Change", tags = "1, 2, 3, 4, 5, 6, 7")]
+    pub change: ::core::option::Option<preview_change_request::Change>,
+}
+/// Nested message and enum types in `PreviewChangeRequest`.
+pub mod preview_change_request {
+    #[derive(Clone, PartialEq, ::prost::Oneof)]
+    pub enum Change {
+        #[prost(message, tag = "1")]
+        PutPolicy(super::PutPolicyRequest),
+        #[prost(message, tag = "2")]
+        FeedAffiliations(super::FeedAffiliationsRequest),
+        #[prost(message, tag = "3")]
+        CloseFacility(super::CloseFacilityRequest),
+        #[prost(message, tag = "4")]
+        CloseFacilityService(super::CloseFacilityServiceRequest),
+        #[prost(message, tag = "5")]
+        MergeFacility(super::MergeFacilityRequest),
+        #[prost(message, tag = "6")]
+        ImportMedicines(super::ImportMedicinesRequest),
+        #[prost(message, tag = "7")]
+        UndoChange(super::UndoChangeRequest),
+    }
+}
+#[derive(Clone, PartialEq, ::prost::Message)]
+pub struct PreviewChangeResponse {
+    #[prost(message, repeated, tag = "1")]
+    pub effects: ::prost::alloc::vec::Vec<ChangeEffect>,
+    #[prost(message, optional, tag = "2")]
+    pub undone: ::core::option::Option<RecentChange>,
+    #[prost(uint64, tag = "3")]
+    pub revision: u64,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct StartChangeRequest {
+    #[prost(uint32, optional, tag = "13")]
+    pub policy_version: ::core::option::Option<u32>,
+    #[prost(message, optional, tag = "14")]
+    pub author: ::core::option::Option<Author>,
+    #[prost(string, tag = "15")]
+    pub request_id: ::prost::alloc::string::String,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct ListChangesRequest {
+    #[prost(int32, tag = "1")]
+    pub page_size: i32,
+    #[prost(string, tag = "2")]
+    pub page_token: ::prost::alloc::string::String,
+    #[prost(message, optional, tag = "3")]
+    pub consistency: ::core::option::Option<Consistency>,
+    #[prost(message, optional, tag = "14")]
+    pub author: ::core::option::Option<Author>,
+}
+#[derive(Clone, PartialEq, ::prost::Message)]
+pub struct ListChangesResponse {
+    #[prost(message, repeated, tag = "1")]
+    pub changes: ::prost::alloc::vec::Vec<RecentChange>,
+    #[prost(string, tag = "2")]
+    pub next_page_token: ::prost::alloc::string::String,
+    #[prost(uint64, tag = "3")]
+    pub revision: u64,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct UndoChangeRequest {
+    #[prost(uint64, tag = "1")]
+    pub id: u64,
+    #[prost(uint32, optional, tag = "13")]
+    pub policy_version: ::core::option::Option<u32>,
+    #[prost(message, optional, tag = "14")]
+    pub author: ::core::option::Option<Author>,
+    #[prost(string, tag = "15")]
+    pub request_id: ::prost::alloc::string::String,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct UndoChangeResponse {
+    #[prost(message, optional, tag = "1")]
+    pub change: ::core::option::Option<RecentChange>,
+    #[prost(uint64, tag = "2")]
+    pub revision: u64,
+}
+/// Generated client implementations.
+pub mod change_service_client {
+    #![allow(
+        unused_variables,
+        dead_code,
+        missing_docs,
+        clippy::wildcard_imports,
+        clippy::let_unit_value,
+    )]
+    use tonic::codegen::*;
+    use tonic::codegen::http::Uri;
+    #[derive(Debug, Clone)]
+    pub struct ChangeServiceClient<T> {
+        inner: tonic::client::Grpc<T>,
+    }
+    impl ChangeServiceClient<tonic::transport::Channel> {
+        /// Attempt to create a new client by connecting to a given endpoint.
+        pub async fn connect<D>(dst: D) -> Result<Self, tonic::transport::Error>
+        where
+            D: TryInto<tonic::transport::Endpoint>,
+            D::Error: Into<StdError>,
+        {
+            let conn = tonic::transport::Endpoint::new(dst)?.connect().await?;
+            Ok(Self::new(conn))
+        }
+    }
+    impl<T> ChangeServiceClient<T>
+    where
+        T: tonic::client::GrpcService<tonic::body::Body>,
+        T::Error: Into<StdError>,
+        T::ResponseBody: Body<Data = Bytes> + std::marker::Send + 'static,
+        <T::ResponseBody as Body>::Error: Into<StdError> + std::marker::Send,
+    {
+        pub fn new(inner: T) -> Self {
+            let inner = tonic::client::Grpc::new(inner);
+            Self { inner }
+        }
+        pub fn with_origin(inner: T, origin: Uri) -> Self {
+            let inner = tonic::client::Grpc::with_origin(inner, origin);
+            Self { inner }
+        }
+        pub fn with_interceptor<F>(
+            inner: T,
+            interceptor: F,
+        ) -> ChangeServiceClient<InterceptedService<T, F>>
+        where
+            F: tonic::service::Interceptor,
+            T::ResponseBody: Default,
+            T: tonic::codegen::Service<
+                http::Request<tonic::body::Body>,
+                Response = http::Response<
+                    <T as tonic::client::GrpcService<tonic::body::Body>>::ResponseBody,
+                >,
+            >,
+            <T as tonic::codegen::Service<
+                http::Request<tonic::body::Body>,
+            >>::Error: Into<StdError> + std::marker::Send + std::marker::Sync,
+        {
+            ChangeServiceClient::new(InterceptedService::new(inner, interceptor))
+        }
+        /// Compress requests with the given encoding.
+        ///
+        /// This requires the server to support it otherwise it might respond with an
+        /// error.
+        #[must_use]
+        pub fn send_compressed(mut self, encoding: CompressionEncoding) -> Self {
+            self.inner = self.inner.send_compressed(encoding);
+            self
+        }
+        /// Enable decompressing responses.
+        #[must_use]
+        pub fn accept_compressed(mut self, encoding: CompressionEncoding) -> Self {
+            self.inner = self.inner.accept_compressed(encoding);
+            self
+        }
+        /// Limits the maximum size of a decoded message.
+        ///
+        /// Default: `4MB`
+        #[must_use]
+        pub fn max_decoding_message_size(mut self, limit: usize) -> Self {
+            self.inner = self.inner.max_decoding_message_size(limit);
+            self
+        }
+        /// Limits the maximum size of an encoded message.
+        ///
+        /// Default: `usize::MAX`
+        #[must_use]
+        pub fn max_encoding_message_size(mut self, limit: usize) -> Self {
+            self.inner = self.inner.max_encoding_message_size(limit);
+            self
+        }
+        pub async fn preview_change(
+            &mut self,
+            request: impl tonic::IntoRequest<super::PreviewChangeRequest>,
+        ) -> std::result::Result<
+            tonic::Response<super::PreviewChangeResponse>,
+            tonic::Status,
+        > {
+            self.inner
+                .ready()
+                .await
+                .map_err(|e| {
+                    tonic::Status::unknown(
+                        format!("Service was not ready: {}", e.into()),
+                    )
+                })?;
+            let codec = crate::unary::RawCodec;
+            let path = http::uri::PathAndQuery::from_static(
+                "/cupo.v1.ChangeService/PreviewChange",
+            );
+            let mut req = request.into_request();
+            req.extensions_mut()
+                .insert(GrpcMethod::new("cupo.v1.ChangeService", "PreviewChange"));
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
+        }
+        pub async fn start_change(
+            &mut self,
+            request: impl tonic::IntoRequest<super::StartChangeRequest>,
+        ) -> std::result::Result<tonic::Response<super::ChangeResponse>, tonic::Status> {
+            self.inner
+                .ready()
+                .await
+                .map_err(|e| {
+                    tonic::Status::unknown(
+                        format!("Service was not ready: {}", e.into()),
+                    )
+                })?;
+            let codec = crate::unary::RawCodec;
+            let path = http::uri::PathAndQuery::from_static(
+                "/cupo.v1.ChangeService/StartChange",
+            );
+            let mut req = request.into_request();
+            req.extensions_mut()
+                .insert(GrpcMethod::new("cupo.v1.ChangeService", "StartChange"));
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
+        }
+        pub async fn list_changes(
+            &mut self,
+            request: impl tonic::IntoRequest<super::ListChangesRequest>,
+        ) -> std::result::Result<
+            tonic::Response<super::ListChangesResponse>,
+            tonic::Status,
+        > {
+            self.inner
+                .ready()
+                .await
+                .map_err(|e| {
+                    tonic::Status::unknown(
+                        format!("Service was not ready: {}", e.into()),
+                    )
+                })?;
+            let codec = crate::unary::RawCodec;
+            let path = http::uri::PathAndQuery::from_static(
+                "/cupo.v1.ChangeService/ListChanges",
+            );
+            let mut req = request.into_request();
+            req.extensions_mut()
+                .insert(GrpcMethod::new("cupo.v1.ChangeService", "ListChanges"));
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
+        }
+        pub async fn undo_change(
+            &mut self,
+            request: impl tonic::IntoRequest<super::UndoChangeRequest>,
+        ) -> std::result::Result<
+            tonic::Response<super::UndoChangeResponse>,
+            tonic::Status,
+        > {
+            self.inner
+                .ready()
+                .await
+                .map_err(|e| {
+                    tonic::Status::unknown(
+                        format!("Service was not ready: {}", e.into()),
+                    )
+                })?;
+            let codec = crate::unary::RawCodec;
+            let path = http::uri::PathAndQuery::from_static(
+                "/cupo.v1.ChangeService/UndoChange",
+            );
+            let mut req = request.into_request();
+            req.extensions_mut()
+                .insert(GrpcMethod::new("cupo.v1.ChangeService", "UndoChange"));
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
+        }
+    }
+}
+/// Generated server implementations.
+pub mod change_service_server {
+    #![allow(
+        unused_variables,
+        dead_code,
+        missing_docs,
+        clippy::wildcard_imports,
+        clippy::let_unit_value,
+    )]
+    use tonic::codegen::*;
+    /// Generated trait containing gRPC methods that should be implemented for use with ChangeServiceServer.
+    pub trait ChangeService: std::marker::Send + std::marker::Sync + 'static {
+        fn preview_change(
+            &self,
+            request: tonic::Request<super::PreviewChangeRequest>,
+        ) -> impl Future<Output = std::result::Result<
+            tonic::Response<super::PreviewChangeResponse>,
+            tonic::Status,
+        >> + Send;
+        fn start_change(
+            &self,
+            request: tonic::Request<super::StartChangeRequest>,
+        ) -> impl Future<Output = std::result::Result<tonic::Response<super::ChangeResponse>, tonic::Status>> + Send;
+        fn list_changes(
+            &self,
+            request: tonic::Request<super::ListChangesRequest>,
+        ) -> impl Future<Output = std::result::Result<
+            tonic::Response<super::ListChangesResponse>,
+            tonic::Status,
+        >> + Send;
+        fn undo_change(
+            &self,
+            request: tonic::Request<super::UndoChangeRequest>,
+        ) -> impl Future<Output = std::result::Result<
+            tonic::Response<super::UndoChangeResponse>,
+            tonic::Status,
+        >> + Send;
+    }
+    #[derive(Debug)]
+    pub struct ChangeServiceServer<T> {
+        inner: Arc<T>,
+        accept_compression_encodings: EnabledCompressionEncodings,
+        send_compression_encodings: EnabledCompressionEncodings,
+        max_decoding_message_size: Option<usize>,
+        max_encoding_message_size: Option<usize>,
+    }
+    impl<T> ChangeServiceServer<T> {
+        pub fn new(inner: T) -> Self {
+            Self::from_arc(Arc::new(inner))
+        }
+        pub fn from_arc(inner: Arc<T>) -> Self {
+            Self {
+                inner,
+                accept_compression_encodings: Default::default(),
+                send_compression_encodings: Default::default(),
+                max_decoding_message_size: None,
+                max_encoding_message_size: None,
+            }
+        }
+        pub fn with_interceptor<F>(
+            inner: T,
+            interceptor: F,
+        ) -> InterceptedService<Self, F>
+        where
+            F: tonic::service::Interceptor,
+        {
+            InterceptedService::new(Self::new(inner), interceptor)
+        }
+        /// Enable decompressing requests with the given encoding.
+        #[must_use]
+        pub fn accept_compressed(mut self, encoding: CompressionEncoding) -> Self {
+            self.accept_compression_encodings.enable(encoding);
+            self
+        }
+        /// Compress responses with the given encoding, if the client supports it.
+        #[must_use]
+        pub fn send_compressed(mut self, encoding: CompressionEncoding) -> Self {
+            self.send_compression_encodings.enable(encoding);
+            self
+        }
+        /// Limits the maximum size of a decoded message.
+        ///
+        /// Default: `4MB`
+        #[must_use]
+        pub fn max_decoding_message_size(mut self, limit: usize) -> Self {
+            self.max_decoding_message_size = Some(limit);
+            self
+        }
+        /// Limits the maximum size of an encoded message.
+        ///
+        /// Default: `usize::MAX`
+        #[must_use]
+        pub fn max_encoding_message_size(mut self, limit: usize) -> Self {
+            self.max_encoding_message_size = Some(limit);
+            self
+        }
+    }
+    impl<T, B> tonic::codegen::Service<http::Request<B>> for ChangeServiceServer<T>
+    where
+        T: ChangeService,
+        B: Body + std::marker::Send + 'static,
+        B::Error: Into<StdError> + std::marker::Send + 'static,
+    {
+        type Response = http::Response<tonic::body::Body>;
+        type Error = std::convert::Infallible;
+        type Future = BoxFuture<Self::Response, Self::Error>;
+        fn poll_ready(
+            &mut self,
+            _cx: &mut Context<'_>,
+        ) -> Poll<std::result::Result<(), Self::Error>> {
+            Poll::Ready(Ok(()))
+        }
+        fn call(&mut self, req: http::Request<B>) -> Self::Future {
+            match req.uri().path() {
+                "/cupo.v1.ChangeService/PreviewChange" => {
+                    #[allow(non_camel_case_types)]
+                    struct PreviewChangeSvc<T: ChangeService>(pub Arc<T>);
+                    impl<
+                        T: ChangeService,
+                    > tonic::server::UnaryService<super::PreviewChangeRequest>
+                    for PreviewChangeSvc<T> {
+                        type Response = super::PreviewChangeResponse;
+                        type Future = BoxFuture<
+                            tonic::Response<Self::Response>,
+                            tonic::Status,
+                        >;
+                        fn call(
+                            &mut self,
+                            request: tonic::Request<super::PreviewChangeRequest>,
+                        ) -> Self::Future {
+                            let inner = Arc::clone(&self.0);
+                            let fut = async move {
+                                <T as ChangeService>::preview_change(&inner, request).await
+                            };
+                            Box::pin(fut)
+                        }
+                    }
+                    let accept_compression_encodings = self.accept_compression_encodings;
+                    let send_compression_encodings = self.send_compression_encodings;
+                    let max_decoding_message_size = self.max_decoding_message_size;
+                    let max_encoding_message_size = self.max_encoding_message_size;
+                    let inner = self.inner.clone();
+                    let fut = async move {
+                        let method = PreviewChangeSvc(inner);
+                        let codec = crate::unary::RawCodec;
+                        let mut grpc = tonic::server::Grpc::new(codec)
+                            .apply_compression_config(
+                                accept_compression_encodings,
+                                send_compression_encodings,
+                            )
+                            .apply_max_message_size_config(
+                                max_decoding_message_size,
+                                max_encoding_message_size,
+                            );
+                        let res = grpc.unary(crate::unary::method(method), req).await;
+                        Ok(res)
+                    };
+                    Box::pin(fut)
+                }
+                "/cupo.v1.ChangeService/StartChange" => {
+                    #[allow(non_camel_case_types)]
+                    struct StartChangeSvc<T: ChangeService>(pub Arc<T>);
+                    impl<
+                        T: ChangeService,
+                    > tonic::server::UnaryService<super::StartChangeRequest>
+                    for StartChangeSvc<T> {
+                        type Response = super::ChangeResponse;
+                        type Future = BoxFuture<
+                            tonic::Response<Self::Response>,
+                            tonic::Status,
+                        >;
+                        fn call(
+                            &mut self,
+                            request: tonic::Request<super::StartChangeRequest>,
+                        ) -> Self::Future {
+                            let inner = Arc::clone(&self.0);
+                            let fut = async move {
+                                <T as ChangeService>::start_change(&inner, request).await
+                            };
+                            Box::pin(fut)
+                        }
+                    }
+                    let accept_compression_encodings = self.accept_compression_encodings;
+                    let send_compression_encodings = self.send_compression_encodings;
+                    let max_decoding_message_size = self.max_decoding_message_size;
+                    let max_encoding_message_size = self.max_encoding_message_size;
+                    let inner = self.inner.clone();
+                    let fut = async move {
+                        let method = StartChangeSvc(inner);
+                        let codec = crate::unary::RawCodec;
+                        let mut grpc = tonic::server::Grpc::new(codec)
+                            .apply_compression_config(
+                                accept_compression_encodings,
+                                send_compression_encodings,
+                            )
+                            .apply_max_message_size_config(
+                                max_decoding_message_size,
+                                max_encoding_message_size,
+                            );
+                        let res = grpc.unary(crate::unary::method(method), req).await;
+                        Ok(res)
+                    };
+                    Box::pin(fut)
+                }
+                "/cupo.v1.ChangeService/ListChanges" => {
+                    #[allow(non_camel_case_types)]
+                    struct ListChangesSvc<T: ChangeService>(pub Arc<T>);
+                    impl<
+                        T: ChangeService,
+                    > tonic::server::UnaryService<super::ListChangesRequest>
+                    for ListChangesSvc<T> {
+                        type Response = super::ListChangesResponse;
+                        type Future = BoxFuture<
+                            tonic::Response<Self::Response>,
+                            tonic::Status,
+                        >;
+                        fn call(
+                            &mut self,
+                            request: tonic::Request<super::ListChangesRequest>,
+                        ) -> Self::Future {
+                            let inner = Arc::clone(&self.0);
+                            let fut = async move {
+                                <T as ChangeService>::list_changes(&inner, request).await
+                            };
+                            Box::pin(fut)
+                        }
+                    }
+                    let accept_compression_encodings = self.accept_compression_encodings;
+                    let send_compression_encodings = self.send_compression_encodings;
+                    let max_decoding_message_size = self.max_decoding_message_size;
+                    let max_encoding_message_size = self.max_encoding_message_size;
+                    let inner = self.inner.clone();
+                    let fut = async move {
+                        let method = ListChangesSvc(inner);
+                        let codec = crate::unary::RawCodec;
+                        let mut grpc = tonic::server::Grpc::new(codec)
+                            .apply_compression_config(
+                                accept_compression_encodings,
+                                send_compression_encodings,
+                            )
+                            .apply_max_message_size_config(
+                                max_decoding_message_size,
+                                max_encoding_message_size,
+                            );
+                        let res = grpc.unary(crate::unary::method(method), req).await;
+                        Ok(res)
+                    };
+                    Box::pin(fut)
+                }
+                "/cupo.v1.ChangeService/UndoChange" => {
+                    #[allow(non_camel_case_types)]
+                    struct UndoChangeSvc<T: ChangeService>(pub Arc<T>);
+                    impl<
+                        T: ChangeService,
+                    > tonic::server::UnaryService<super::UndoChangeRequest>
+                    for UndoChangeSvc<T> {
+                        type Response = super::UndoChangeResponse;
+                        type Future = BoxFuture<
+                            tonic::Response<Self::Response>,
+                            tonic::Status,
+                        >;
+                        fn call(
+                            &mut self,
+                            request: tonic::Request<super::UndoChangeRequest>,
+                        ) -> Self::Future {
+                            let inner = Arc::clone(&self.0);
+                            let fut = async move {
+                                <T as ChangeService>::undo_change(&inner, request).await
+                            };
+                            Box::pin(fut)
+                        }
+                    }
+                    let accept_compression_encodings = self.accept_compression_encodings;
+                    let send_compression_encodings = self.send_compression_encodings;
+                    let max_decoding_message_size = self.max_decoding_message_size;
+                    let max_encoding_message_size = self.max_encoding_message_size;
+                    let inner = self.inner.clone();
+                    let fut = async move {
+                        let method = UndoChangeSvc(inner);
+                        let codec = crate::unary::RawCodec;
+                        let mut grpc = tonic::server::Grpc::new(codec)
+                            .apply_compression_config(
+                                accept_compression_encodings,
+                                send_compression_encodings,
+                            )
+                            .apply_max_message_size_config(
+                                max_decoding_message_size,
+                                max_encoding_message_size,
+                            );
+                        let res = grpc.unary(crate::unary::method(method), req).await;
+                        Ok(res)
+                    };
+                    Box::pin(fut)
+                }
+                _ => {
+                    Box::pin(async move {
+                        let mut response = http::Response::new(
+                            tonic::body::Body::default(),
+                        );
+                        let headers = response.headers_mut();
+                        headers
+                            .insert(
+                                tonic::Status::GRPC_STATUS,
+                                (tonic::Code::Unimplemented as i32).into(),
+                            );
+                        headers
+                            .insert(
+                                http::header::CONTENT_TYPE,
+                                tonic::metadata::GRPC_CONTENT_TYPE,
+                            );
+                        Ok(response)
+                    })
+                }
+            }
+        }
+    }
+    impl<T> Clone for ChangeServiceServer<T> {
+        fn clone(&self) -> Self {
+            let inner = self.inner.clone();
+            Self {
+                inner,
+                accept_compression_encodings: self.accept_compression_encodings,
+                send_compression_encodings: self.send_compression_encodings,
+                max_decoding_message_size: self.max_decoding_message_size,
+                max_encoding_message_size: self.max_encoding_message_size,
+            }
+        }
+    }
+    /// Generated gRPC service name
+    pub const SERVICE_NAME: &str = "cupo.v1.ChangeService";
+    impl<T> tonic::server::NamedService for ChangeServiceServer<T> {
         const NAME: &'static str = SERVICE_NAME;
     }
 }
@@ -27811,1762 +31986,6 @@ pub mod incident_service_server {
         const NAME: &'static str = SERVICE_NAME;
     }
 }
-#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
-pub struct Medicine {
-    #[prost(string, tag = "1")]
-    pub clave: ::prost::alloc::string::String,
-    #[prost(string, tag = "2")]
-    pub description: ::prost::alloc::string::String,
-    #[prost(uint32, tag = "3")]
-    pub group: u32,
-    #[prost(bool, tag = "4")]
-    pub controlled: bool,
-}
-#[derive(Clone, PartialEq, ::prost::Message)]
-pub struct ImportMedicinesRequest {
-    #[prost(message, repeated, tag = "1")]
-    pub medicines: ::prost::alloc::vec::Vec<Medicine>,
-    #[prost(uint32, optional, tag = "13")]
-    pub policy_version: ::core::option::Option<u32>,
-    #[prost(message, optional, tag = "14")]
-    pub author: ::core::option::Option<Author>,
-    #[prost(string, tag = "15")]
-    pub request_id: ::prost::alloc::string::String,
-}
-#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
-pub struct ListMedicinesRequest {
-    #[prost(string, tag = "1")]
-    pub query: ::prost::alloc::string::String,
-    #[prost(int32, tag = "2")]
-    pub page_size: i32,
-    #[prost(string, tag = "3")]
-    pub page_token: ::prost::alloc::string::String,
-    #[prost(message, optional, tag = "4")]
-    pub consistency: ::core::option::Option<Consistency>,
-    #[prost(message, optional, tag = "14")]
-    pub author: ::core::option::Option<Author>,
-}
-#[derive(Clone, PartialEq, ::prost::Message)]
-pub struct ListMedicinesResponse {
-    #[prost(message, repeated, tag = "1")]
-    pub medicines: ::prost::alloc::vec::Vec<Medicine>,
-    #[prost(string, tag = "2")]
-    pub next_page_token: ::prost::alloc::string::String,
-    #[prost(uint64, tag = "3")]
-    pub revision: u64,
-}
-#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
-pub struct StockCount {
-    #[prost(string, tag = "1")]
-    pub clave: ::prost::alloc::string::String,
-    #[prost(uint32, tag = "2")]
-    pub packs: u32,
-}
-#[derive(Clone, PartialEq, ::prost::Message)]
-pub struct ReportStockRequest {
-    #[prost(string, tag = "1")]
-    pub facility: ::prost::alloc::string::String,
-    #[prost(message, repeated, tag = "2")]
-    pub counts: ::prost::alloc::vec::Vec<StockCount>,
-    #[prost(bool, tag = "3")]
-    pub complete: bool,
-    #[prost(message, optional, tag = "4")]
-    pub count_time: ::core::option::Option<::prost_types::Timestamp>,
-    #[prost(uint64, tag = "5")]
-    pub sequence: u64,
-    #[prost(uint64, tag = "6")]
-    pub accounted_through: u64,
-    #[prost(uint64, repeated, tag = "7")]
-    pub exceptions: ::prost::alloc::vec::Vec<u64>,
-    #[prost(uint32, optional, tag = "13")]
-    pub policy_version: ::core::option::Option<u32>,
-    #[prost(message, optional, tag = "14")]
-    pub author: ::core::option::Option<Author>,
-    #[prost(string, tag = "15")]
-    pub request_id: ::prost::alloc::string::String,
-}
-#[derive(Clone, PartialEq, ::prost::Message)]
-pub struct ReportStockResponse {
-    #[prost(string, repeated, tag = "1")]
-    pub unknown_claves: ::prost::alloc::vec::Vec<::prost::alloc::string::String>,
-    #[prost(uint64, optional, tag = "2")]
-    pub newest_sequence: ::core::option::Option<u64>,
-    #[prost(message, repeated, tag = "3")]
-    pub unaccounted: ::prost::alloc::vec::Vec<Dispensing>,
-    #[prost(uint64, tag = "4")]
-    pub revision: u64,
-}
-#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
-pub struct Dispensing {
-    #[prost(uint64, tag = "1")]
-    pub number: u64,
-    #[prost(string, tag = "2")]
-    pub clave: ::prost::alloc::string::String,
-    #[prost(uint32, tag = "3")]
-    pub packs: u32,
-}
-#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
-pub struct ListStockRequest {
-    #[prost(string, tag = "1")]
-    pub facility: ::prost::alloc::string::String,
-    #[prost(int32, tag = "2")]
-    pub page_size: i32,
-    #[prost(string, tag = "3")]
-    pub page_token: ::prost::alloc::string::String,
-    #[prost(message, optional, tag = "4")]
-    pub consistency: ::core::option::Option<Consistency>,
-    #[prost(message, optional, tag = "14")]
-    pub author: ::core::option::Option<Author>,
-}
-#[derive(Clone, PartialEq, ::prost::Message)]
-pub struct ListStockResponse {
-    #[prost(message, repeated, tag = "1")]
-    pub stock: ::prost::alloc::vec::Vec<Stock>,
-    #[prost(string, tag = "2")]
-    pub next_page_token: ::prost::alloc::string::String,
-    #[prost(uint64, tag = "3")]
-    pub revision: u64,
-    #[prost(message, optional, tag = "4")]
-    pub report_time: ::core::option::Option<::prost_types::Timestamp>,
-    #[prost(bool, tag = "5")]
-    pub stale: bool,
-}
-#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
-pub struct Stock {
-    #[prost(message, optional, tag = "1")]
-    pub medicine: ::core::option::Option<Medicine>,
-    #[prost(uint32, tag = "2")]
-    pub packs: u32,
-    #[prost(uint32, tag = "3")]
-    pub reserved_packs: u32,
-}
-#[derive(Clone, PartialEq, ::prost::Message)]
-pub struct Line {
-    #[prost(string, tag = "1")]
-    pub name: ::prost::alloc::string::String,
-    #[prost(bytes = "bytes", tag = "2")]
-    pub person: ::prost::bytes::Bytes,
-    #[prost(message, optional, tag = "3")]
-    pub medicine: ::core::option::Option<Medicine>,
-    #[prost(string, tag = "4")]
-    pub folio: ::prost::alloc::string::String,
-    #[prost(uint32, tag = "5")]
-    pub packs: u32,
-    #[prost(uint32, tag = "6")]
-    pub owed_packs: u32,
-    #[prost(enumeration = "LineStatus", tag = "7")]
-    pub status: i32,
-    #[prost(message, optional, tag = "8")]
-    pub issuer: ::core::option::Option<FacilitySummary>,
-    #[prost(message, optional, tag = "9")]
-    pub enter_time: ::core::option::Option<::prost_types::Timestamp>,
-    #[prost(message, optional, tag = "10")]
-    pub expire_time: ::core::option::Option<::prost_types::Timestamp>,
-    #[prost(message, optional, tag = "11")]
-    pub reservation: ::core::option::Option<Reservation>,
-    #[prost(message, repeated, tag = "12")]
-    pub supplies: ::prost::alloc::vec::Vec<Supply>,
-    #[prost(string, tag = "13")]
-    pub pickup_code: ::prost::alloc::string::String,
-    #[prost(message, optional, tag = "14")]
-    pub resume_time: ::core::option::Option<::prost_types::Timestamp>,
-    #[prost(bool, tag = "15")]
-    pub message_failed: bool,
-}
-#[derive(Clone, PartialEq, ::prost::Message)]
-pub struct Reservation {
-    #[prost(message, optional, tag = "1")]
-    pub pharmacy: ::core::option::Option<FacilitySummary>,
-    #[prost(uint32, tag = "2")]
-    pub packs: u32,
-    #[prost(message, optional, tag = "3")]
-    pub expire_time: ::core::option::Option<::prost_types::Timestamp>,
-    #[prost(message, optional, tag = "4")]
-    pub basis: ::core::option::Option<Basis>,
-}
-#[derive(Clone, PartialEq, ::prost::Message)]
-pub struct Supply {
-    #[prost(message, optional, tag = "1")]
-    pub pharmacy: ::core::option::Option<FacilitySummary>,
-    #[prost(uint64, tag = "2")]
-    pub number: u64,
-    #[prost(uint32, tag = "3")]
-    pub packs: u32,
-    #[prost(message, optional, tag = "4")]
-    pub time: ::core::option::Option<::prost_types::Timestamp>,
-}
-#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
-pub struct EnterLineRequest {
-    #[prost(message, optional, tag = "1")]
-    pub person: ::core::option::Option<PersonReference>,
-    #[prost(string, tag = "2")]
-    pub facility: ::prost::alloc::string::String,
-    #[prost(string, tag = "3")]
-    pub folio: ::prost::alloc::string::String,
-    #[prost(string, tag = "4")]
-    pub clave: ::prost::alloc::string::String,
-    #[prost(uint32, tag = "5")]
-    pub packs: u32,
-    #[prost(string, tag = "6")]
-    pub last_date: ::prost::alloc::string::String,
-    #[prost(uint32, optional, tag = "13")]
-    pub policy_version: ::core::option::Option<u32>,
-    #[prost(message, optional, tag = "14")]
-    pub author: ::core::option::Option<Author>,
-    #[prost(string, tag = "15")]
-    pub request_id: ::prost::alloc::string::String,
-}
-#[derive(Clone, PartialEq, ::prost::Message)]
-pub struct LineResponse {
-    #[prost(message, optional, tag = "1")]
-    pub line: ::core::option::Option<Line>,
-    #[prost(uint64, tag = "2")]
-    pub revision: u64,
-}
-#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
-pub struct GetLineRequest {
-    #[prost(string, tag = "1")]
-    pub name: ::prost::alloc::string::String,
-    #[prost(message, optional, tag = "2")]
-    pub consistency: ::core::option::Option<Consistency>,
-    #[prost(message, optional, tag = "14")]
-    pub author: ::core::option::Option<Author>,
-}
-#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
-pub struct ListLinesRequest {
-    #[prost(message, optional, tag = "1")]
-    pub person: ::core::option::Option<PersonReference>,
-    #[prost(string, tag = "2")]
-    pub facility: ::prost::alloc::string::String,
-    #[prost(enumeration = "LineStatus", repeated, tag = "3")]
-    pub statuses: ::prost::alloc::vec::Vec<i32>,
-    #[prost(string, tag = "4")]
-    pub pickup_code: ::prost::alloc::string::String,
-    #[prost(int32, tag = "5")]
-    pub page_size: i32,
-    #[prost(string, tag = "6")]
-    pub page_token: ::prost::alloc::string::String,
-    #[prost(message, optional, tag = "7")]
-    pub consistency: ::core::option::Option<Consistency>,
-    #[prost(message, optional, tag = "14")]
-    pub author: ::core::option::Option<Author>,
-    #[prost(bool, tag = "8")]
-    pub include_unreached: bool,
-}
-#[derive(Clone, PartialEq, ::prost::Message)]
-pub struct ListLinesResponse {
-    #[prost(message, repeated, tag = "1")]
-    pub lines: ::prost::alloc::vec::Vec<Line>,
-    #[prost(string, tag = "2")]
-    pub next_page_token: ::prost::alloc::string::String,
-    #[prost(uint64, tag = "3")]
-    pub revision: u64,
-}
-#[derive(Clone, PartialEq, ::prost::Message)]
-pub struct SearchPharmaciesRequest {
-    #[prost(string, tag = "1")]
-    pub line: ::prost::alloc::string::String,
-    #[prost(string, tag = "2")]
-    pub clave: ::prost::alloc::string::String,
-    #[prost(message, optional, tag = "3")]
-    pub near: ::core::option::Option<Position>,
-    #[prost(uint32, tag = "4")]
-    pub radius_metres: u32,
-    #[prost(int32, tag = "5")]
-    pub limit: i32,
-    #[prost(message, optional, tag = "6")]
-    pub consistency: ::core::option::Option<Consistency>,
-    #[prost(message, optional, tag = "14")]
-    pub author: ::core::option::Option<Author>,
-}
-#[derive(Clone, PartialEq, ::prost::Message)]
-pub struct SearchPharmaciesResponse {
-    #[prost(message, repeated, tag = "1")]
-    pub pharmacies: ::prost::alloc::vec::Vec<PharmacyCandidate>,
-    #[prost(uint64, tag = "2")]
-    pub revision: u64,
-}
-#[derive(Clone, PartialEq, ::prost::Message)]
-pub struct PharmacyCandidate {
-    #[prost(message, optional, tag = "1")]
-    pub pharmacy: ::core::option::Option<FacilitySummary>,
-    #[prost(uint32, tag = "2")]
-    pub distance_metres: u32,
-    #[prost(uint32, tag = "3")]
-    pub available_packs: u32,
-    #[prost(message, optional, tag = "4")]
-    pub report_time: ::core::option::Option<::prost_types::Timestamp>,
-    #[prost(enumeration = "ErrorReason", tag = "5")]
-    pub denial: i32,
-}
-#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
-pub struct ReserveLineRequest {
-    #[prost(string, tag = "1")]
-    pub name: ::prost::alloc::string::String,
-    #[prost(string, repeated, tag = "2")]
-    pub pharmacies: ::prost::alloc::vec::Vec<::prost::alloc::string::String>,
-    #[prost(uint32, optional, tag = "13")]
-    pub policy_version: ::core::option::Option<u32>,
-    #[prost(message, optional, tag = "14")]
-    pub author: ::core::option::Option<Author>,
-    #[prost(string, tag = "15")]
-    pub request_id: ::prost::alloc::string::String,
-}
-#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
-pub struct ReleaseLineRequest {
-    #[prost(string, tag = "1")]
-    pub name: ::prost::alloc::string::String,
-    #[prost(string, tag = "2")]
-    pub out_of_stock: ::prost::alloc::string::String,
-    #[prost(uint32, optional, tag = "13")]
-    pub policy_version: ::core::option::Option<u32>,
-    #[prost(message, optional, tag = "14")]
-    pub author: ::core::option::Option<Author>,
-    #[prost(string, tag = "15")]
-    pub request_id: ::prost::alloc::string::String,
-}
-#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
-pub struct DispenseLineRequest {
-    #[prost(string, tag = "1")]
-    pub name: ::prost::alloc::string::String,
-    #[prost(string, tag = "2")]
-    pub facility: ::prost::alloc::string::String,
-    #[prost(uint32, tag = "3")]
-    pub packs: u32,
-    #[prost(string, tag = "4")]
-    pub pickup_code: ::prost::alloc::string::String,
-    #[prost(message, optional, tag = "5")]
-    pub collector: ::core::option::Option<PersonReference>,
-    #[prost(uint32, optional, tag = "13")]
-    pub policy_version: ::core::option::Option<u32>,
-    #[prost(message, optional, tag = "14")]
-    pub author: ::core::option::Option<Author>,
-    #[prost(string, tag = "15")]
-    pub request_id: ::prost::alloc::string::String,
-}
-#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
-pub struct UndoDispenseRequest {
-    #[prost(string, tag = "1")]
-    pub name: ::prost::alloc::string::String,
-    #[prost(string, tag = "2")]
-    pub facility: ::prost::alloc::string::String,
-    #[prost(uint64, tag = "3")]
-    pub number: u64,
-    #[prost(uint32, optional, tag = "13")]
-    pub policy_version: ::core::option::Option<u32>,
-    #[prost(message, optional, tag = "14")]
-    pub author: ::core::option::Option<Author>,
-    #[prost(string, tag = "15")]
-    pub request_id: ::prost::alloc::string::String,
-}
-#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
-pub struct CancelLineRequest {
-    #[prost(string, tag = "1")]
-    pub name: ::prost::alloc::string::String,
-    #[prost(uint32, optional, tag = "13")]
-    pub policy_version: ::core::option::Option<u32>,
-    #[prost(message, optional, tag = "14")]
-    pub author: ::core::option::Option<Author>,
-    #[prost(string, tag = "15")]
-    pub request_id: ::prost::alloc::string::String,
-}
-#[derive(Clone, Copy, PartialEq, Eq, Hash, ::prost::Message)]
-pub struct GetShortagesRequest {
-    #[prost(uint32, tag = "1")]
-    pub state: u32,
-    #[prost(int32, tag = "2")]
-    pub limit: i32,
-    #[prost(message, optional, tag = "3")]
-    pub consistency: ::core::option::Option<Consistency>,
-    #[prost(message, optional, tag = "14")]
-    pub author: ::core::option::Option<Author>,
-}
-#[derive(Clone, PartialEq, ::prost::Message)]
-pub struct GetShortagesResponse {
-    #[prost(message, repeated, tag = "1")]
-    pub shortages: ::prost::alloc::vec::Vec<Shortage>,
-    #[prost(uint32, tag = "2")]
-    pub min_lines: u32,
-    #[prost(uint64, tag = "3")]
-    pub revision: u64,
-}
-#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
-pub struct Shortage {
-    #[prost(message, optional, tag = "1")]
-    pub medicine: ::core::option::Option<Medicine>,
-    #[prost(uint32, tag = "2")]
-    pub state: u32,
-    #[prost(uint32, tag = "3")]
-    pub lines: u32,
-    #[prost(uint32, tag = "4")]
-    pub packs: u32,
-}
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, PartialOrd, Ord, ::prost::Enumeration)]
-#[repr(i32)]
-pub enum LineStatus {
-    Unspecified = 0,
-    Waiting = 1,
-    Reserved = 2,
-    Supplied = 3,
-    Cancelled = 4,
-    Expired = 5,
-}
-impl LineStatus {
-    /// String value of the enum field names used in the ProtoBuf definition.
-    ///
-    /// The values are not transformed in any way and thus are considered stable
-    /// (if the ProtoBuf definition does not change) and safe for programmatic use.
-    pub fn as_str_name(&self) -> &'static str {
-        match self {
-            Self::Unspecified => "LINE_STATUS_UNSPECIFIED",
-            Self::Waiting => "LINE_STATUS_WAITING",
-            Self::Reserved => "LINE_STATUS_RESERVED",
-            Self::Supplied => "LINE_STATUS_SUPPLIED",
-            Self::Cancelled => "LINE_STATUS_CANCELLED",
-            Self::Expired => "LINE_STATUS_EXPIRED",
-        }
-    }
-    /// Creates an enum from field names used in the ProtoBuf definition.
-    pub fn from_str_name(value: &str) -> ::core::option::Option<Self> {
-        match value {
-            "LINE_STATUS_UNSPECIFIED" => Some(Self::Unspecified),
-            "LINE_STATUS_WAITING" => Some(Self::Waiting),
-            "LINE_STATUS_RESERVED" => Some(Self::Reserved),
-            "LINE_STATUS_SUPPLIED" => Some(Self::Supplied),
-            "LINE_STATUS_CANCELLED" => Some(Self::Cancelled),
-            "LINE_STATUS_EXPIRED" => Some(Self::Expired),
-            _ => None,
-        }
-    }
-}
-/// Generated client implementations.
-pub mod medicine_service_client {
-    #![allow(
-        unused_variables,
-        dead_code,
-        missing_docs,
-        clippy::wildcard_imports,
-        clippy::let_unit_value,
-    )]
-    use tonic::codegen::*;
-    use tonic::codegen::http::Uri;
-    #[derive(Debug, Clone)]
-    pub struct MedicineServiceClient<T> {
-        inner: tonic::client::Grpc<T>,
-    }
-    impl MedicineServiceClient<tonic::transport::Channel> {
-        /// Attempt to create a new client by connecting to a given endpoint.
-        pub async fn connect<D>(dst: D) -> Result<Self, tonic::transport::Error>
-        where
-            D: TryInto<tonic::transport::Endpoint>,
-            D::Error: Into<StdError>,
-        {
-            let conn = tonic::transport::Endpoint::new(dst)?.connect().await?;
-            Ok(Self::new(conn))
-        }
-    }
-    impl<T> MedicineServiceClient<T>
-    where
-        T: tonic::client::GrpcService<tonic::body::Body>,
-        T::Error: Into<StdError>,
-        T::ResponseBody: Body<Data = Bytes> + std::marker::Send + 'static,
-        <T::ResponseBody as Body>::Error: Into<StdError> + std::marker::Send,
-    {
-        pub fn new(inner: T) -> Self {
-            let inner = tonic::client::Grpc::new(inner);
-            Self { inner }
-        }
-        pub fn with_origin(inner: T, origin: Uri) -> Self {
-            let inner = tonic::client::Grpc::with_origin(inner, origin);
-            Self { inner }
-        }
-        pub fn with_interceptor<F>(
-            inner: T,
-            interceptor: F,
-        ) -> MedicineServiceClient<InterceptedService<T, F>>
-        where
-            F: tonic::service::Interceptor,
-            T::ResponseBody: Default,
-            T: tonic::codegen::Service<
-                http::Request<tonic::body::Body>,
-                Response = http::Response<
-                    <T as tonic::client::GrpcService<tonic::body::Body>>::ResponseBody,
-                >,
-            >,
-            <T as tonic::codegen::Service<
-                http::Request<tonic::body::Body>,
-            >>::Error: Into<StdError> + std::marker::Send + std::marker::Sync,
-        {
-            MedicineServiceClient::new(InterceptedService::new(inner, interceptor))
-        }
-        /// Compress requests with the given encoding.
-        ///
-        /// This requires the server to support it otherwise it might respond with an
-        /// error.
-        #[must_use]
-        pub fn send_compressed(mut self, encoding: CompressionEncoding) -> Self {
-            self.inner = self.inner.send_compressed(encoding);
-            self
-        }
-        /// Enable decompressing responses.
-        #[must_use]
-        pub fn accept_compressed(mut self, encoding: CompressionEncoding) -> Self {
-            self.inner = self.inner.accept_compressed(encoding);
-            self
-        }
-        /// Limits the maximum size of a decoded message.
-        ///
-        /// Default: `4MB`
-        #[must_use]
-        pub fn max_decoding_message_size(mut self, limit: usize) -> Self {
-            self.inner = self.inner.max_decoding_message_size(limit);
-            self
-        }
-        /// Limits the maximum size of an encoded message.
-        ///
-        /// Default: `usize::MAX`
-        #[must_use]
-        pub fn max_encoding_message_size(mut self, limit: usize) -> Self {
-            self.inner = self.inner.max_encoding_message_size(limit);
-            self
-        }
-        pub async fn import_medicines(
-            &mut self,
-            request: impl tonic::IntoRequest<super::ImportMedicinesRequest>,
-        ) -> std::result::Result<tonic::Response<super::ChangeResponse>, tonic::Status> {
-            self.inner
-                .ready()
-                .await
-                .map_err(|e| {
-                    tonic::Status::unknown(
-                        format!("Service was not ready: {}", e.into()),
-                    )
-                })?;
-            let codec = crate::unary::RawCodec;
-            let path = http::uri::PathAndQuery::from_static(
-                "/cupo.v1.MedicineService/ImportMedicines",
-            );
-            let mut req = request.into_request();
-            req.extensions_mut()
-                .insert(GrpcMethod::new("cupo.v1.MedicineService", "ImportMedicines"));
-            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
-        }
-        pub async fn list_medicines(
-            &mut self,
-            request: impl tonic::IntoRequest<super::ListMedicinesRequest>,
-        ) -> std::result::Result<
-            tonic::Response<super::ListMedicinesResponse>,
-            tonic::Status,
-        > {
-            self.inner
-                .ready()
-                .await
-                .map_err(|e| {
-                    tonic::Status::unknown(
-                        format!("Service was not ready: {}", e.into()),
-                    )
-                })?;
-            let codec = crate::unary::RawCodec;
-            let path = http::uri::PathAndQuery::from_static(
-                "/cupo.v1.MedicineService/ListMedicines",
-            );
-            let mut req = request.into_request();
-            req.extensions_mut()
-                .insert(GrpcMethod::new("cupo.v1.MedicineService", "ListMedicines"));
-            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
-        }
-        pub async fn report_stock(
-            &mut self,
-            request: impl tonic::IntoRequest<super::ReportStockRequest>,
-        ) -> std::result::Result<
-            tonic::Response<super::ReportStockResponse>,
-            tonic::Status,
-        > {
-            self.inner
-                .ready()
-                .await
-                .map_err(|e| {
-                    tonic::Status::unknown(
-                        format!("Service was not ready: {}", e.into()),
-                    )
-                })?;
-            let codec = crate::unary::RawCodec;
-            let path = http::uri::PathAndQuery::from_static(
-                "/cupo.v1.MedicineService/ReportStock",
-            );
-            let mut req = request.into_request();
-            req.extensions_mut()
-                .insert(GrpcMethod::new("cupo.v1.MedicineService", "ReportStock"));
-            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
-        }
-        pub async fn stream_stock(
-            &mut self,
-            request: impl tonic::IntoStreamingRequest<
-                Message = super::ReportStockRequest,
-            >,
-        ) -> std::result::Result<
-            tonic::Response<tonic::codec::Streaming<super::ReportStockResponse>>,
-            tonic::Status,
-        > {
-            self.inner
-                .ready()
-                .await
-                .map_err(|e| {
-                    tonic::Status::unknown(
-                        format!("Service was not ready: {}", e.into()),
-                    )
-                })?;
-            let codec = tonic_prost::ProstCodec::default();
-            let path = http::uri::PathAndQuery::from_static(
-                "/cupo.v1.MedicineService/StreamStock",
-            );
-            let mut req = request.into_streaming_request();
-            req.extensions_mut()
-                .insert(GrpcMethod::new("cupo.v1.MedicineService", "StreamStock"));
-            self.inner.streaming(req, path, codec).await
-        }
-        pub async fn list_stock(
-            &mut self,
-            request: impl tonic::IntoRequest<super::ListStockRequest>,
-        ) -> std::result::Result<
-            tonic::Response<super::ListStockResponse>,
-            tonic::Status,
-        > {
-            self.inner
-                .ready()
-                .await
-                .map_err(|e| {
-                    tonic::Status::unknown(
-                        format!("Service was not ready: {}", e.into()),
-                    )
-                })?;
-            let codec = crate::unary::RawCodec;
-            let path = http::uri::PathAndQuery::from_static(
-                "/cupo.v1.MedicineService/ListStock",
-            );
-            let mut req = request.into_request();
-            req.extensions_mut()
-                .insert(GrpcMethod::new("cupo.v1.MedicineService", "ListStock"));
-            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
-        }
-        pub async fn enter_line(
-            &mut self,
-            request: impl tonic::IntoRequest<super::EnterLineRequest>,
-        ) -> std::result::Result<tonic::Response<super::LineResponse>, tonic::Status> {
-            self.inner
-                .ready()
-                .await
-                .map_err(|e| {
-                    tonic::Status::unknown(
-                        format!("Service was not ready: {}", e.into()),
-                    )
-                })?;
-            let codec = crate::unary::RawCodec;
-            let path = http::uri::PathAndQuery::from_static(
-                "/cupo.v1.MedicineService/EnterLine",
-            );
-            let mut req = request.into_request();
-            req.extensions_mut()
-                .insert(GrpcMethod::new("cupo.v1.MedicineService", "EnterLine"));
-            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
-        }
-        pub async fn get_line(
-            &mut self,
-            request: impl tonic::IntoRequest<super::GetLineRequest>,
-        ) -> std::result::Result<tonic::Response<super::LineResponse>, tonic::Status> {
-            self.inner
-                .ready()
-                .await
-                .map_err(|e| {
-                    tonic::Status::unknown(
-                        format!("Service was not ready: {}", e.into()),
-                    )
-                })?;
-            let codec = crate::unary::RawCodec;
-            let path = http::uri::PathAndQuery::from_static(
-                "/cupo.v1.MedicineService/GetLine",
-            );
-            let mut req = request.into_request();
-            req.extensions_mut()
-                .insert(GrpcMethod::new("cupo.v1.MedicineService", "GetLine"));
-            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
-        }
-        pub async fn list_lines(
-            &mut self,
-            request: impl tonic::IntoRequest<super::ListLinesRequest>,
-        ) -> std::result::Result<
-            tonic::Response<super::ListLinesResponse>,
-            tonic::Status,
-        > {
-            self.inner
-                .ready()
-                .await
-                .map_err(|e| {
-                    tonic::Status::unknown(
-                        format!("Service was not ready: {}", e.into()),
-                    )
-                })?;
-            let codec = crate::unary::RawCodec;
-            let path = http::uri::PathAndQuery::from_static(
-                "/cupo.v1.MedicineService/ListLines",
-            );
-            let mut req = request.into_request();
-            req.extensions_mut()
-                .insert(GrpcMethod::new("cupo.v1.MedicineService", "ListLines"));
-            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
-        }
-        pub async fn search_pharmacies(
-            &mut self,
-            request: impl tonic::IntoRequest<super::SearchPharmaciesRequest>,
-        ) -> std::result::Result<
-            tonic::Response<super::SearchPharmaciesResponse>,
-            tonic::Status,
-        > {
-            self.inner
-                .ready()
-                .await
-                .map_err(|e| {
-                    tonic::Status::unknown(
-                        format!("Service was not ready: {}", e.into()),
-                    )
-                })?;
-            let codec = crate::unary::RawCodec;
-            let path = http::uri::PathAndQuery::from_static(
-                "/cupo.v1.MedicineService/SearchPharmacies",
-            );
-            let mut req = request.into_request();
-            req.extensions_mut()
-                .insert(GrpcMethod::new("cupo.v1.MedicineService", "SearchPharmacies"));
-            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
-        }
-        pub async fn reserve_line(
-            &mut self,
-            request: impl tonic::IntoRequest<super::ReserveLineRequest>,
-        ) -> std::result::Result<tonic::Response<super::LineResponse>, tonic::Status> {
-            self.inner
-                .ready()
-                .await
-                .map_err(|e| {
-                    tonic::Status::unknown(
-                        format!("Service was not ready: {}", e.into()),
-                    )
-                })?;
-            let codec = crate::unary::RawCodec;
-            let path = http::uri::PathAndQuery::from_static(
-                "/cupo.v1.MedicineService/ReserveLine",
-            );
-            let mut req = request.into_request();
-            req.extensions_mut()
-                .insert(GrpcMethod::new("cupo.v1.MedicineService", "ReserveLine"));
-            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
-        }
-        pub async fn release_line(
-            &mut self,
-            request: impl tonic::IntoRequest<super::ReleaseLineRequest>,
-        ) -> std::result::Result<tonic::Response<super::LineResponse>, tonic::Status> {
-            self.inner
-                .ready()
-                .await
-                .map_err(|e| {
-                    tonic::Status::unknown(
-                        format!("Service was not ready: {}", e.into()),
-                    )
-                })?;
-            let codec = crate::unary::RawCodec;
-            let path = http::uri::PathAndQuery::from_static(
-                "/cupo.v1.MedicineService/ReleaseLine",
-            );
-            let mut req = request.into_request();
-            req.extensions_mut()
-                .insert(GrpcMethod::new("cupo.v1.MedicineService", "ReleaseLine"));
-            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
-        }
-        pub async fn dispense_line(
-            &mut self,
-            request: impl tonic::IntoRequest<super::DispenseLineRequest>,
-        ) -> std::result::Result<tonic::Response<super::LineResponse>, tonic::Status> {
-            self.inner
-                .ready()
-                .await
-                .map_err(|e| {
-                    tonic::Status::unknown(
-                        format!("Service was not ready: {}", e.into()),
-                    )
-                })?;
-            let codec = crate::unary::RawCodec;
-            let path = http::uri::PathAndQuery::from_static(
-                "/cupo.v1.MedicineService/DispenseLine",
-            );
-            let mut req = request.into_request();
-            req.extensions_mut()
-                .insert(GrpcMethod::new("cupo.v1.MedicineService", "DispenseLine"));
-            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
-        }
-        pub async fn undo_dispense(
-            &mut self,
-            request: impl tonic::IntoRequest<super::UndoDispenseRequest>,
-        ) -> std::result::Result<tonic::Response<super::LineResponse>, tonic::Status> {
-            self.inner
-                .ready()
-                .await
-                .map_err(|e| {
-                    tonic::Status::unknown(
-                        format!("Service was not ready: {}", e.into()),
-                    )
-                })?;
-            let codec = crate::unary::RawCodec;
-            let path = http::uri::PathAndQuery::from_static(
-                "/cupo.v1.MedicineService/UndoDispense",
-            );
-            let mut req = request.into_request();
-            req.extensions_mut()
-                .insert(GrpcMethod::new("cupo.v1.MedicineService", "UndoDispense"));
-            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
-        }
-        pub async fn cancel_line(
-            &mut self,
-            request: impl tonic::IntoRequest<super::CancelLineRequest>,
-        ) -> std::result::Result<tonic::Response<super::LineResponse>, tonic::Status> {
-            self.inner
-                .ready()
-                .await
-                .map_err(|e| {
-                    tonic::Status::unknown(
-                        format!("Service was not ready: {}", e.into()),
-                    )
-                })?;
-            let codec = crate::unary::RawCodec;
-            let path = http::uri::PathAndQuery::from_static(
-                "/cupo.v1.MedicineService/CancelLine",
-            );
-            let mut req = request.into_request();
-            req.extensions_mut()
-                .insert(GrpcMethod::new("cupo.v1.MedicineService", "CancelLine"));
-            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
-        }
-        pub async fn get_shortages(
-            &mut self,
-            request: impl tonic::IntoRequest<super::GetShortagesRequest>,
-        ) -> std::result::Result<
-            tonic::Response<super::GetShortagesResponse>,
-            tonic::Status,
-        > {
-            self.inner
-                .ready()
-                .await
-                .map_err(|e| {
-                    tonic::Status::unknown(
-                        format!("Service was not ready: {}", e.into()),
-                    )
-                })?;
-            let codec = crate::unary::RawCodec;
-            let path = http::uri::PathAndQuery::from_static(
-                "/cupo.v1.MedicineService/GetShortages",
-            );
-            let mut req = request.into_request();
-            req.extensions_mut()
-                .insert(GrpcMethod::new("cupo.v1.MedicineService", "GetShortages"));
-            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
-        }
-    }
-}
-/// Generated server implementations.
-pub mod medicine_service_server {
-    #![allow(
-        unused_variables,
-        dead_code,
-        missing_docs,
-        clippy::wildcard_imports,
-        clippy::let_unit_value,
-    )]
-    use tonic::codegen::*;
-    /// Generated trait containing gRPC methods that should be implemented for use with MedicineServiceServer.
-    pub trait MedicineService: std::marker::Send + std::marker::Sync + 'static {
-        fn import_medicines(
-            &self,
-            request: tonic::Request<super::ImportMedicinesRequest>,
-        ) -> impl Future<Output = std::result::Result<tonic::Response<super::ChangeResponse>, tonic::Status>> + Send;
-        fn list_medicines(
-            &self,
-            request: tonic::Request<super::ListMedicinesRequest>,
-        ) -> impl Future<Output = std::result::Result<
-            tonic::Response<super::ListMedicinesResponse>,
-            tonic::Status,
-        >> + Send;
-        fn report_stock(
-            &self,
-            request: tonic::Request<super::ReportStockRequest>,
-        ) -> impl Future<Output = std::result::Result<
-            tonic::Response<super::ReportStockResponse>,
-            tonic::Status,
-        >> + Send;
-        /// Server streaming response type for the StreamStock method.
-        type StreamStockStream: tonic::codegen::tokio_stream::Stream<
-                Item = std::result::Result<super::ReportStockResponse, tonic::Status>,
-            >
-            + std::marker::Send
-            + 'static;
-        fn stream_stock(
-            &self,
-            request: tonic::Request<tonic::Streaming<super::ReportStockRequest>>,
-        ) -> impl Future<Output = std::result::Result<
-            tonic::Response<Self::StreamStockStream>,
-            tonic::Status,
-        >> + Send;
-        fn list_stock(
-            &self,
-            request: tonic::Request<super::ListStockRequest>,
-        ) -> impl Future<Output = std::result::Result<
-            tonic::Response<super::ListStockResponse>,
-            tonic::Status,
-        >> + Send;
-        fn enter_line(
-            &self,
-            request: tonic::Request<super::EnterLineRequest>,
-        ) -> impl Future<Output = std::result::Result<tonic::Response<super::LineResponse>, tonic::Status>> + Send;
-        fn get_line(
-            &self,
-            request: tonic::Request<super::GetLineRequest>,
-        ) -> impl Future<Output = std::result::Result<tonic::Response<super::LineResponse>, tonic::Status>> + Send;
-        fn list_lines(
-            &self,
-            request: tonic::Request<super::ListLinesRequest>,
-        ) -> impl Future<Output = std::result::Result<
-            tonic::Response<super::ListLinesResponse>,
-            tonic::Status,
-        >> + Send;
-        fn search_pharmacies(
-            &self,
-            request: tonic::Request<super::SearchPharmaciesRequest>,
-        ) -> impl Future<Output = std::result::Result<
-            tonic::Response<super::SearchPharmaciesResponse>,
-            tonic::Status,
-        >> + Send;
-        fn reserve_line(
-            &self,
-            request: tonic::Request<super::ReserveLineRequest>,
-        ) -> impl Future<Output = std::result::Result<tonic::Response<super::LineResponse>, tonic::Status>> + Send;
-        fn release_line(
-            &self,
-            request: tonic::Request<super::ReleaseLineRequest>,
-        ) -> impl Future<Output = std::result::Result<tonic::Response<super::LineResponse>, tonic::Status>> + Send;
-        fn dispense_line(
-            &self,
-            request: tonic::Request<super::DispenseLineRequest>,
-        ) -> impl Future<Output = std::result::Result<tonic::Response<super::LineResponse>, tonic::Status>> + Send;
-        fn undo_dispense(
-            &self,
-            request: tonic::Request<super::UndoDispenseRequest>,
-        ) -> impl Future<Output = std::result::Result<tonic::Response<super::LineResponse>, tonic::Status>> + Send;
-        fn cancel_line(
-            &self,
-            request: tonic::Request<super::CancelLineRequest>,
-        ) -> impl Future<Output = std::result::Result<tonic::Response<super::LineResponse>, tonic::Status>> + Send;
-        fn get_shortages(
-            &self,
-            request: tonic::Request<super::GetShortagesRequest>,
-        ) -> impl Future<Output = std::result::Result<
-            tonic::Response<super::GetShortagesResponse>,
-            tonic::Status,
-        >> + Send;
-    }
-    #[derive(Debug)]
-    pub struct MedicineServiceServer<T> {
-        inner: Arc<T>,
-        accept_compression_encodings: EnabledCompressionEncodings,
-        send_compression_encodings: EnabledCompressionEncodings,
-        max_decoding_message_size: Option<usize>,
-        max_encoding_message_size: Option<usize>,
-    }
-    impl<T> MedicineServiceServer<T> {
-        pub fn new(inner: T) -> Self {
-            Self::from_arc(Arc::new(inner))
-        }
-        pub fn from_arc(inner: Arc<T>) -> Self {
-            Self {
-                inner,
-                accept_compression_encodings: Default::default(),
-                send_compression_encodings: Default::default(),
-                max_decoding_message_size: None,
-                max_encoding_message_size: None,
-            }
-        }
-        pub fn with_interceptor<F>(
-            inner: T,
-            interceptor: F,
-        ) -> InterceptedService<Self, F>
-        where
-            F: tonic::service::Interceptor,
-        {
-            InterceptedService::new(Self::new(inner), interceptor)
-        }
-        /// Enable decompressing requests with the given encoding.
-        #[must_use]
-        pub fn accept_compressed(mut self, encoding: CompressionEncoding) -> Self {
-            self.accept_compression_encodings.enable(encoding);
-            self
-        }
-        /// Compress responses with the given encoding, if the client supports it.
-        #[must_use]
-        pub fn send_compressed(mut self, encoding: CompressionEncoding) -> Self {
-            self.send_compression_encodings.enable(encoding);
-            self
-        }
-        /// Limits the maximum size of a decoded message.
-        ///
-        /// Default: `4MB`
-        #[must_use]
-        pub fn max_decoding_message_size(mut self, limit: usize) -> Self {
-            self.max_decoding_message_size = Some(limit);
-            self
-        }
-        /// Limits the maximum size of an encoded message.
-        ///
-        /// Default: `usize::MAX`
-        #[must_use]
-        pub fn max_encoding_message_size(mut self, limit: usize) -> Self {
-            self.max_encoding_message_size = Some(limit);
-            self
-        }
-    }
-    impl<T, B> tonic::codegen::Service<http::Request<B>> for MedicineServiceServer<T>
-    where
-        T: MedicineService,
-        B: Body + std::marker::Send + 'static,
-        B::Error: Into<StdError> + std::marker::Send + 'static,
-    {
-        type Response = http::Response<tonic::body::Body>;
-        type Error = std::convert::Infallible;
-        type Future = BoxFuture<Self::Response, Self::Error>;
-        fn poll_ready(
-            &mut self,
-            _cx: &mut Context<'_>,
-        ) -> Poll<std::result::Result<(), Self::Error>> {
-            Poll::Ready(Ok(()))
-        }
-        fn call(&mut self, req: http::Request<B>) -> Self::Future {
-            match req.uri().path() {
-                "/cupo.v1.MedicineService/ImportMedicines" => {
-                    #[allow(non_camel_case_types)]
-                    struct ImportMedicinesSvc<T: MedicineService>(pub Arc<T>);
-                    impl<
-                        T: MedicineService,
-                    > tonic::server::UnaryService<super::ImportMedicinesRequest>
-                    for ImportMedicinesSvc<T> {
-                        type Response = super::ChangeResponse;
-                        type Future = BoxFuture<
-                            tonic::Response<Self::Response>,
-                            tonic::Status,
-                        >;
-                        fn call(
-                            &mut self,
-                            request: tonic::Request<super::ImportMedicinesRequest>,
-                        ) -> Self::Future {
-                            let inner = Arc::clone(&self.0);
-                            let fut = async move {
-                                <T as MedicineService>::import_medicines(&inner, request)
-                                    .await
-                            };
-                            Box::pin(fut)
-                        }
-                    }
-                    let accept_compression_encodings = self.accept_compression_encodings;
-                    let send_compression_encodings = self.send_compression_encodings;
-                    let max_decoding_message_size = self.max_decoding_message_size;
-                    let max_encoding_message_size = self.max_encoding_message_size;
-                    let inner = self.inner.clone();
-                    let fut = async move {
-                        let method = ImportMedicinesSvc(inner);
-                        let codec = crate::unary::RawCodec;
-                        let mut grpc = tonic::server::Grpc::new(codec)
-                            .apply_compression_config(
-                                accept_compression_encodings,
-                                send_compression_encodings,
-                            )
-                            .apply_max_message_size_config(
-                                max_decoding_message_size,
-                                max_encoding_message_size,
-                            );
-                        let res = grpc.unary(crate::unary::method(method), req).await;
-                        Ok(res)
-                    };
-                    Box::pin(fut)
-                }
-                "/cupo.v1.MedicineService/ListMedicines" => {
-                    #[allow(non_camel_case_types)]
-                    struct ListMedicinesSvc<T: MedicineService>(pub Arc<T>);
-                    impl<
-                        T: MedicineService,
-                    > tonic::server::UnaryService<super::ListMedicinesRequest>
-                    for ListMedicinesSvc<T> {
-                        type Response = super::ListMedicinesResponse;
-                        type Future = BoxFuture<
-                            tonic::Response<Self::Response>,
-                            tonic::Status,
-                        >;
-                        fn call(
-                            &mut self,
-                            request: tonic::Request<super::ListMedicinesRequest>,
-                        ) -> Self::Future {
-                            let inner = Arc::clone(&self.0);
-                            let fut = async move {
-                                <T as MedicineService>::list_medicines(&inner, request)
-                                    .await
-                            };
-                            Box::pin(fut)
-                        }
-                    }
-                    let accept_compression_encodings = self.accept_compression_encodings;
-                    let send_compression_encodings = self.send_compression_encodings;
-                    let max_decoding_message_size = self.max_decoding_message_size;
-                    let max_encoding_message_size = self.max_encoding_message_size;
-                    let inner = self.inner.clone();
-                    let fut = async move {
-                        let method = ListMedicinesSvc(inner);
-                        let codec = crate::unary::RawCodec;
-                        let mut grpc = tonic::server::Grpc::new(codec)
-                            .apply_compression_config(
-                                accept_compression_encodings,
-                                send_compression_encodings,
-                            )
-                            .apply_max_message_size_config(
-                                max_decoding_message_size,
-                                max_encoding_message_size,
-                            );
-                        let res = grpc.unary(crate::unary::method(method), req).await;
-                        Ok(res)
-                    };
-                    Box::pin(fut)
-                }
-                "/cupo.v1.MedicineService/ReportStock" => {
-                    #[allow(non_camel_case_types)]
-                    struct ReportStockSvc<T: MedicineService>(pub Arc<T>);
-                    impl<
-                        T: MedicineService,
-                    > tonic::server::UnaryService<super::ReportStockRequest>
-                    for ReportStockSvc<T> {
-                        type Response = super::ReportStockResponse;
-                        type Future = BoxFuture<
-                            tonic::Response<Self::Response>,
-                            tonic::Status,
-                        >;
-                        fn call(
-                            &mut self,
-                            request: tonic::Request<super::ReportStockRequest>,
-                        ) -> Self::Future {
-                            let inner = Arc::clone(&self.0);
-                            let fut = async move {
-                                <T as MedicineService>::report_stock(&inner, request).await
-                            };
-                            Box::pin(fut)
-                        }
-                    }
-                    let accept_compression_encodings = self.accept_compression_encodings;
-                    let send_compression_encodings = self.send_compression_encodings;
-                    let max_decoding_message_size = self.max_decoding_message_size;
-                    let max_encoding_message_size = self.max_encoding_message_size;
-                    let inner = self.inner.clone();
-                    let fut = async move {
-                        let method = ReportStockSvc(inner);
-                        let codec = crate::unary::RawCodec;
-                        let mut grpc = tonic::server::Grpc::new(codec)
-                            .apply_compression_config(
-                                accept_compression_encodings,
-                                send_compression_encodings,
-                            )
-                            .apply_max_message_size_config(
-                                max_decoding_message_size,
-                                max_encoding_message_size,
-                            );
-                        let res = grpc.unary(crate::unary::method(method), req).await;
-                        Ok(res)
-                    };
-                    Box::pin(fut)
-                }
-                "/cupo.v1.MedicineService/StreamStock" => {
-                    #[allow(non_camel_case_types)]
-                    struct StreamStockSvc<T: MedicineService>(pub Arc<T>);
-                    impl<
-                        T: MedicineService,
-                    > tonic::server::StreamingService<super::ReportStockRequest>
-                    for StreamStockSvc<T> {
-                        type Response = super::ReportStockResponse;
-                        type ResponseStream = T::StreamStockStream;
-                        type Future = BoxFuture<
-                            tonic::Response<Self::ResponseStream>,
-                            tonic::Status,
-                        >;
-                        fn call(
-                            &mut self,
-                            request: tonic::Request<
-                                tonic::Streaming<super::ReportStockRequest>,
-                            >,
-                        ) -> Self::Future {
-                            let inner = Arc::clone(&self.0);
-                            let fut = async move {
-                                <T as MedicineService>::stream_stock(&inner, request).await
-                            };
-                            Box::pin(fut)
-                        }
-                    }
-                    let accept_compression_encodings = self.accept_compression_encodings;
-                    let send_compression_encodings = self.send_compression_encodings;
-                    let max_decoding_message_size = self.max_decoding_message_size;
-                    let max_encoding_message_size = self.max_encoding_message_size;
-                    let inner = self.inner.clone();
-                    let fut = async move {
-                        let method = StreamStockSvc(inner);
-                        let codec = tonic_prost::ProstCodec::default();
-                        let mut grpc = tonic::server::Grpc::new(codec)
-                            .apply_compression_config(
-                                accept_compression_encodings,
-                                send_compression_encodings,
-                            )
-                            .apply_max_message_size_config(
-                                max_decoding_message_size,
-                                max_encoding_message_size,
-                            );
-                        let res = grpc.streaming(method, req).await;
-                        Ok(res)
-                    };
-                    Box::pin(fut)
-                }
-                "/cupo.v1.MedicineService/ListStock" => {
-                    #[allow(non_camel_case_types)]
-                    struct ListStockSvc<T: MedicineService>(pub Arc<T>);
-                    impl<
-                        T: MedicineService,
-                    > tonic::server::UnaryService<super::ListStockRequest>
-                    for ListStockSvc<T> {
-                        type Response = super::ListStockResponse;
-                        type Future = BoxFuture<
-                            tonic::Response<Self::Response>,
-                            tonic::Status,
-                        >;
-                        fn call(
-                            &mut self,
-                            request: tonic::Request<super::ListStockRequest>,
-                        ) -> Self::Future {
-                            let inner = Arc::clone(&self.0);
-                            let fut = async move {
-                                <T as MedicineService>::list_stock(&inner, request).await
-                            };
-                            Box::pin(fut)
-                        }
-                    }
-                    let accept_compression_encodings = self.accept_compression_encodings;
-                    let send_compression_encodings = self.send_compression_encodings;
-                    let max_decoding_message_size = self.max_decoding_message_size;
-                    let max_encoding_message_size = self.max_encoding_message_size;
-                    let inner = self.inner.clone();
-                    let fut = async move {
-                        let method = ListStockSvc(inner);
-                        let codec = crate::unary::RawCodec;
-                        let mut grpc = tonic::server::Grpc::new(codec)
-                            .apply_compression_config(
-                                accept_compression_encodings,
-                                send_compression_encodings,
-                            )
-                            .apply_max_message_size_config(
-                                max_decoding_message_size,
-                                max_encoding_message_size,
-                            );
-                        let res = grpc.unary(crate::unary::method(method), req).await;
-                        Ok(res)
-                    };
-                    Box::pin(fut)
-                }
-                "/cupo.v1.MedicineService/EnterLine" => {
-                    #[allow(non_camel_case_types)]
-                    struct EnterLineSvc<T: MedicineService>(pub Arc<T>);
-                    impl<
-                        T: MedicineService,
-                    > tonic::server::UnaryService<super::EnterLineRequest>
-                    for EnterLineSvc<T> {
-                        type Response = super::LineResponse;
-                        type Future = BoxFuture<
-                            tonic::Response<Self::Response>,
-                            tonic::Status,
-                        >;
-                        fn call(
-                            &mut self,
-                            request: tonic::Request<super::EnterLineRequest>,
-                        ) -> Self::Future {
-                            let inner = Arc::clone(&self.0);
-                            let fut = async move {
-                                <T as MedicineService>::enter_line(&inner, request).await
-                            };
-                            Box::pin(fut)
-                        }
-                    }
-                    let accept_compression_encodings = self.accept_compression_encodings;
-                    let send_compression_encodings = self.send_compression_encodings;
-                    let max_decoding_message_size = self.max_decoding_message_size;
-                    let max_encoding_message_size = self.max_encoding_message_size;
-                    let inner = self.inner.clone();
-                    let fut = async move {
-                        let method = EnterLineSvc(inner);
-                        let codec = crate::unary::RawCodec;
-                        let mut grpc = tonic::server::Grpc::new(codec)
-                            .apply_compression_config(
-                                accept_compression_encodings,
-                                send_compression_encodings,
-                            )
-                            .apply_max_message_size_config(
-                                max_decoding_message_size,
-                                max_encoding_message_size,
-                            );
-                        let res = grpc.unary(crate::unary::method(method), req).await;
-                        Ok(res)
-                    };
-                    Box::pin(fut)
-                }
-                "/cupo.v1.MedicineService/GetLine" => {
-                    #[allow(non_camel_case_types)]
-                    struct GetLineSvc<T: MedicineService>(pub Arc<T>);
-                    impl<
-                        T: MedicineService,
-                    > tonic::server::UnaryService<super::GetLineRequest>
-                    for GetLineSvc<T> {
-                        type Response = super::LineResponse;
-                        type Future = BoxFuture<
-                            tonic::Response<Self::Response>,
-                            tonic::Status,
-                        >;
-                        fn call(
-                            &mut self,
-                            request: tonic::Request<super::GetLineRequest>,
-                        ) -> Self::Future {
-                            let inner = Arc::clone(&self.0);
-                            let fut = async move {
-                                <T as MedicineService>::get_line(&inner, request).await
-                            };
-                            Box::pin(fut)
-                        }
-                    }
-                    let accept_compression_encodings = self.accept_compression_encodings;
-                    let send_compression_encodings = self.send_compression_encodings;
-                    let max_decoding_message_size = self.max_decoding_message_size;
-                    let max_encoding_message_size = self.max_encoding_message_size;
-                    let inner = self.inner.clone();
-                    let fut = async move {
-                        let method = GetLineSvc(inner);
-                        let codec = crate::unary::RawCodec;
-                        let mut grpc = tonic::server::Grpc::new(codec)
-                            .apply_compression_config(
-                                accept_compression_encodings,
-                                send_compression_encodings,
-                            )
-                            .apply_max_message_size_config(
-                                max_decoding_message_size,
-                                max_encoding_message_size,
-                            );
-                        let res = grpc.unary(crate::unary::method(method), req).await;
-                        Ok(res)
-                    };
-                    Box::pin(fut)
-                }
-                "/cupo.v1.MedicineService/ListLines" => {
-                    #[allow(non_camel_case_types)]
-                    struct ListLinesSvc<T: MedicineService>(pub Arc<T>);
-                    impl<
-                        T: MedicineService,
-                    > tonic::server::UnaryService<super::ListLinesRequest>
-                    for ListLinesSvc<T> {
-                        type Response = super::ListLinesResponse;
-                        type Future = BoxFuture<
-                            tonic::Response<Self::Response>,
-                            tonic::Status,
-                        >;
-                        fn call(
-                            &mut self,
-                            request: tonic::Request<super::ListLinesRequest>,
-                        ) -> Self::Future {
-                            let inner = Arc::clone(&self.0);
-                            let fut = async move {
-                                <T as MedicineService>::list_lines(&inner, request).await
-                            };
-                            Box::pin(fut)
-                        }
-                    }
-                    let accept_compression_encodings = self.accept_compression_encodings;
-                    let send_compression_encodings = self.send_compression_encodings;
-                    let max_decoding_message_size = self.max_decoding_message_size;
-                    let max_encoding_message_size = self.max_encoding_message_size;
-                    let inner = self.inner.clone();
-                    let fut = async move {
-                        let method = ListLinesSvc(inner);
-                        let codec = crate::unary::RawCodec;
-                        let mut grpc = tonic::server::Grpc::new(codec)
-                            .apply_compression_config(
-                                accept_compression_encodings,
-                                send_compression_encodings,
-                            )
-                            .apply_max_message_size_config(
-                                max_decoding_message_size,
-                                max_encoding_message_size,
-                            );
-                        let res = grpc.unary(crate::unary::method(method), req).await;
-                        Ok(res)
-                    };
-                    Box::pin(fut)
-                }
-                "/cupo.v1.MedicineService/SearchPharmacies" => {
-                    #[allow(non_camel_case_types)]
-                    struct SearchPharmaciesSvc<T: MedicineService>(pub Arc<T>);
-                    impl<
-                        T: MedicineService,
-                    > tonic::server::UnaryService<super::SearchPharmaciesRequest>
-                    for SearchPharmaciesSvc<T> {
-                        type Response = super::SearchPharmaciesResponse;
-                        type Future = BoxFuture<
-                            tonic::Response<Self::Response>,
-                            tonic::Status,
-                        >;
-                        fn call(
-                            &mut self,
-                            request: tonic::Request<super::SearchPharmaciesRequest>,
-                        ) -> Self::Future {
-                            let inner = Arc::clone(&self.0);
-                            let fut = async move {
-                                <T as MedicineService>::search_pharmacies(&inner, request)
-                                    .await
-                            };
-                            Box::pin(fut)
-                        }
-                    }
-                    let accept_compression_encodings = self.accept_compression_encodings;
-                    let send_compression_encodings = self.send_compression_encodings;
-                    let max_decoding_message_size = self.max_decoding_message_size;
-                    let max_encoding_message_size = self.max_encoding_message_size;
-                    let inner = self.inner.clone();
-                    let fut = async move {
-                        let method = SearchPharmaciesSvc(inner);
-                        let codec = crate::unary::RawCodec;
-                        let mut grpc = tonic::server::Grpc::new(codec)
-                            .apply_compression_config(
-                                accept_compression_encodings,
-                                send_compression_encodings,
-                            )
-                            .apply_max_message_size_config(
-                                max_decoding_message_size,
-                                max_encoding_message_size,
-                            );
-                        let res = grpc.unary(crate::unary::method(method), req).await;
-                        Ok(res)
-                    };
-                    Box::pin(fut)
-                }
-                "/cupo.v1.MedicineService/ReserveLine" => {
-                    #[allow(non_camel_case_types)]
-                    struct ReserveLineSvc<T: MedicineService>(pub Arc<T>);
-                    impl<
-                        T: MedicineService,
-                    > tonic::server::UnaryService<super::ReserveLineRequest>
-                    for ReserveLineSvc<T> {
-                        type Response = super::LineResponse;
-                        type Future = BoxFuture<
-                            tonic::Response<Self::Response>,
-                            tonic::Status,
-                        >;
-                        fn call(
-                            &mut self,
-                            request: tonic::Request<super::ReserveLineRequest>,
-                        ) -> Self::Future {
-                            let inner = Arc::clone(&self.0);
-                            let fut = async move {
-                                <T as MedicineService>::reserve_line(&inner, request).await
-                            };
-                            Box::pin(fut)
-                        }
-                    }
-                    let accept_compression_encodings = self.accept_compression_encodings;
-                    let send_compression_encodings = self.send_compression_encodings;
-                    let max_decoding_message_size = self.max_decoding_message_size;
-                    let max_encoding_message_size = self.max_encoding_message_size;
-                    let inner = self.inner.clone();
-                    let fut = async move {
-                        let method = ReserveLineSvc(inner);
-                        let codec = crate::unary::RawCodec;
-                        let mut grpc = tonic::server::Grpc::new(codec)
-                            .apply_compression_config(
-                                accept_compression_encodings,
-                                send_compression_encodings,
-                            )
-                            .apply_max_message_size_config(
-                                max_decoding_message_size,
-                                max_encoding_message_size,
-                            );
-                        let res = grpc.unary(crate::unary::method(method), req).await;
-                        Ok(res)
-                    };
-                    Box::pin(fut)
-                }
-                "/cupo.v1.MedicineService/ReleaseLine" => {
-                    #[allow(non_camel_case_types)]
-                    struct ReleaseLineSvc<T: MedicineService>(pub Arc<T>);
-                    impl<
-                        T: MedicineService,
-                    > tonic::server::UnaryService<super::ReleaseLineRequest>
-                    for ReleaseLineSvc<T> {
-                        type Response = super::LineResponse;
-                        type Future = BoxFuture<
-                            tonic::Response<Self::Response>,
-                            tonic::Status,
-                        >;
-                        fn call(
-                            &mut self,
-                            request: tonic::Request<super::ReleaseLineRequest>,
-                        ) -> Self::Future {
-                            let inner = Arc::clone(&self.0);
-                            let fut = async move {
-                                <T as MedicineService>::release_line(&inner, request).await
-                            };
-                            Box::pin(fut)
-                        }
-                    }
-                    let accept_compression_encodings = self.accept_compression_encodings;
-                    let send_compression_encodings = self.send_compression_encodings;
-                    let max_decoding_message_size = self.max_decoding_message_size;
-                    let max_encoding_message_size = self.max_encoding_message_size;
-                    let inner = self.inner.clone();
-                    let fut = async move {
-                        let method = ReleaseLineSvc(inner);
-                        let codec = crate::unary::RawCodec;
-                        let mut grpc = tonic::server::Grpc::new(codec)
-                            .apply_compression_config(
-                                accept_compression_encodings,
-                                send_compression_encodings,
-                            )
-                            .apply_max_message_size_config(
-                                max_decoding_message_size,
-                                max_encoding_message_size,
-                            );
-                        let res = grpc.unary(crate::unary::method(method), req).await;
-                        Ok(res)
-                    };
-                    Box::pin(fut)
-                }
-                "/cupo.v1.MedicineService/DispenseLine" => {
-                    #[allow(non_camel_case_types)]
-                    struct DispenseLineSvc<T: MedicineService>(pub Arc<T>);
-                    impl<
-                        T: MedicineService,
-                    > tonic::server::UnaryService<super::DispenseLineRequest>
-                    for DispenseLineSvc<T> {
-                        type Response = super::LineResponse;
-                        type Future = BoxFuture<
-                            tonic::Response<Self::Response>,
-                            tonic::Status,
-                        >;
-                        fn call(
-                            &mut self,
-                            request: tonic::Request<super::DispenseLineRequest>,
-                        ) -> Self::Future {
-                            let inner = Arc::clone(&self.0);
-                            let fut = async move {
-                                <T as MedicineService>::dispense_line(&inner, request).await
-                            };
-                            Box::pin(fut)
-                        }
-                    }
-                    let accept_compression_encodings = self.accept_compression_encodings;
-                    let send_compression_encodings = self.send_compression_encodings;
-                    let max_decoding_message_size = self.max_decoding_message_size;
-                    let max_encoding_message_size = self.max_encoding_message_size;
-                    let inner = self.inner.clone();
-                    let fut = async move {
-                        let method = DispenseLineSvc(inner);
-                        let codec = crate::unary::RawCodec;
-                        let mut grpc = tonic::server::Grpc::new(codec)
-                            .apply_compression_config(
-                                accept_compression_encodings,
-                                send_compression_encodings,
-                            )
-                            .apply_max_message_size_config(
-                                max_decoding_message_size,
-                                max_encoding_message_size,
-                            );
-                        let res = grpc.unary(crate::unary::method(method), req).await;
-                        Ok(res)
-                    };
-                    Box::pin(fut)
-                }
-                "/cupo.v1.MedicineService/UndoDispense" => {
-                    #[allow(non_camel_case_types)]
-                    struct UndoDispenseSvc<T: MedicineService>(pub Arc<T>);
-                    impl<
-                        T: MedicineService,
-                    > tonic::server::UnaryService<super::UndoDispenseRequest>
-                    for UndoDispenseSvc<T> {
-                        type Response = super::LineResponse;
-                        type Future = BoxFuture<
-                            tonic::Response<Self::Response>,
-                            tonic::Status,
-                        >;
-                        fn call(
-                            &mut self,
-                            request: tonic::Request<super::UndoDispenseRequest>,
-                        ) -> Self::Future {
-                            let inner = Arc::clone(&self.0);
-                            let fut = async move {
-                                <T as MedicineService>::undo_dispense(&inner, request).await
-                            };
-                            Box::pin(fut)
-                        }
-                    }
-                    let accept_compression_encodings = self.accept_compression_encodings;
-                    let send_compression_encodings = self.send_compression_encodings;
-                    let max_decoding_message_size = self.max_decoding_message_size;
-                    let max_encoding_message_size = self.max_encoding_message_size;
-                    let inner = self.inner.clone();
-                    let fut = async move {
-                        let method = UndoDispenseSvc(inner);
-                        let codec = crate::unary::RawCodec;
-                        let mut grpc = tonic::server::Grpc::new(codec)
-                            .apply_compression_config(
-                                accept_compression_encodings,
-                                send_compression_encodings,
-                            )
-                            .apply_max_message_size_config(
-                                max_decoding_message_size,
-                                max_encoding_message_size,
-                            );
-                        let res = grpc.unary(crate::unary::method(method), req).await;
-                        Ok(res)
-                    };
-                    Box::pin(fut)
-                }
-                "/cupo.v1.MedicineService/CancelLine" => {
-                    #[allow(non_camel_case_types)]
-                    struct CancelLineSvc<T: MedicineService>(pub Arc<T>);
-                    impl<
-                        T: MedicineService,
-                    > tonic::server::UnaryService<super::CancelLineRequest>
-                    for CancelLineSvc<T> {
-                        type Response = super::LineResponse;
-                        type Future = BoxFuture<
-                            tonic::Response<Self::Response>,
-                            tonic::Status,
-                        >;
-                        fn call(
-                            &mut self,
-                            request: tonic::Request<super::CancelLineRequest>,
-                        ) -> Self::Future {
-                            let inner = Arc::clone(&self.0);
-                            let fut = async move {
-                                <T as MedicineService>::cancel_line(&inner, request).await
-                            };
-                            Box::pin(fut)
-                        }
-                    }
-                    let accept_compression_encodings = self.accept_compression_encodings;
-                    let send_compression_encodings = self.send_compression_encodings;
-                    let max_decoding_message_size = self.max_decoding_message_size;
-                    let max_encoding_message_size = self.max_encoding_message_size;
-                    let inner = self.inner.clone();
-                    let fut = async move {
-                        let method = CancelLineSvc(inner);
-                        let codec = crate::unary::RawCodec;
-                        let mut grpc = tonic::server::Grpc::new(codec)
-                            .apply_compression_config(
-                                accept_compression_encodings,
-                                send_compression_encodings,
-                            )
-                            .apply_max_message_size_config(
-                                max_decoding_message_size,
-                                max_encoding_message_size,
-                            );
-                        let res = grpc.unary(crate::unary::method(method), req).await;
-                        Ok(res)
-                    };
-                    Box::pin(fut)
-                }
-                "/cupo.v1.MedicineService/GetShortages" => {
-                    #[allow(non_camel_case_types)]
-                    struct GetShortagesSvc<T: MedicineService>(pub Arc<T>);
-                    impl<
-                        T: MedicineService,
-                    > tonic::server::UnaryService<super::GetShortagesRequest>
-                    for GetShortagesSvc<T> {
-                        type Response = super::GetShortagesResponse;
-                        type Future = BoxFuture<
-                            tonic::Response<Self::Response>,
-                            tonic::Status,
-                        >;
-                        fn call(
-                            &mut self,
-                            request: tonic::Request<super::GetShortagesRequest>,
-                        ) -> Self::Future {
-                            let inner = Arc::clone(&self.0);
-                            let fut = async move {
-                                <T as MedicineService>::get_shortages(&inner, request).await
-                            };
-                            Box::pin(fut)
-                        }
-                    }
-                    let accept_compression_encodings = self.accept_compression_encodings;
-                    let send_compression_encodings = self.send_compression_encodings;
-                    let max_decoding_message_size = self.max_decoding_message_size;
-                    let max_encoding_message_size = self.max_encoding_message_size;
-                    let inner = self.inner.clone();
-                    let fut = async move {
-                        let method = GetShortagesSvc(inner);
-                        let codec = crate::unary::RawCodec;
-                        let mut grpc = tonic::server::Grpc::new(codec)
-                            .apply_compression_config(
-                                accept_compression_encodings,
-                                send_compression_encodings,
-                            )
-                            .apply_max_message_size_config(
-                                max_decoding_message_size,
-                                max_encoding_message_size,
-                            );
-                        let res = grpc.unary(crate::unary::method(method), req).await;
-                        Ok(res)
-                    };
-                    Box::pin(fut)
-                }
-                _ => {
-                    Box::pin(async move {
-                        let mut response = http::Response::new(
-                            tonic::body::Body::default(),
-                        );
-                        let headers = response.headers_mut();
-                        headers
-                            .insert(
-                                tonic::Status::GRPC_STATUS,
-                                (tonic::Code::Unimplemented as i32).into(),
-                            );
-                        headers
-                            .insert(
-                                http::header::CONTENT_TYPE,
-                                tonic::metadata::GRPC_CONTENT_TYPE,
-                            );
-                        Ok(response)
-                    })
-                }
-            }
-        }
-    }
-    impl<T> Clone for MedicineServiceServer<T> {
-        fn clone(&self) -> Self {
-            let inner = self.inner.clone();
-            Self {
-                inner,
-                accept_compression_encodings: self.accept_compression_encodings,
-                send_compression_encodings: self.send_compression_encodings,
-                max_decoding_message_size: self.max_decoding_message_size,
-                max_encoding_message_size: self.max_encoding_message_size,
-            }
-        }
-    }
-    /// Generated gRPC service name
-    pub const SERVICE_NAME: &str = "cupo.v1.MedicineService";
-    impl<T> tonic::server::NamedService for MedicineServiceServer<T> {
-        const NAME: &'static str = SERVICE_NAME;
-    }
-}
 #[derive(Clone, PartialEq, ::prost::Message)]
 pub struct Delivery {
     #[prost(string, tag = "1")]
@@ -31337,192 +33756,16 @@ pub mod occupancy_service_server {
         const NAME: &'static str = SERVICE_NAME;
     }
 }
-#[derive(Clone, PartialEq, ::prost::Message)]
-pub struct Policy {
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct PutOfflineDeviceRequest {
     #[prost(string, tag = "1")]
-    pub source: ::prost::alloc::string::String,
-    #[prost(message, repeated, tag = "2")]
-    pub rules: ::prost::alloc::vec::Vec<Rule>,
+    pub parent: ::prost::alloc::string::String,
+    #[prost(uint64, tag = "2")]
+    pub device: u64,
     #[prost(string, tag = "3")]
-    pub unaffiliated_institution_code: ::prost::alloc::string::String,
-    #[prost(message, optional, tag = "4")]
-    pub person_required_time: ::core::option::Option<::prost_types::Timestamp>,
-    #[prost(enumeration = "Triage", tag = "5")]
-    pub emergency_triage: i32,
-    #[prost(message, optional, tag = "6")]
-    pub answer_within: ::core::option::Option<::prost_types::Duration>,
-    #[prost(message, optional, tag = "7")]
-    pub decide_within: ::core::option::Option<::prost_types::Duration>,
-    #[prost(enumeration = "Disposal", tag = "8")]
-    pub undecided: i32,
-    #[prost(message, optional, tag = "9")]
-    pub justify_within: ::core::option::Option<::prost_types::Duration>,
-    #[prost(enumeration = "Role", repeated, tag = "10")]
-    pub order_roles: ::prost::alloc::vec::Vec<i32>,
-    #[prost(uint32, tag = "11")]
-    pub credential_days: u32,
-    #[prost(message, repeated, tag = "12")]
-    pub cohorts: ::prost::alloc::vec::Vec<Cohort>,
-    #[prost(uint32, tag = "13")]
-    pub journal_days: u32,
-    #[prost(message, optional, tag = "14")]
-    pub routing: ::core::option::Option<Routing>,
-    #[prost(message, optional, tag = "15")]
-    pub referral: ::core::option::Option<ReferralTimes>,
-    #[prost(message, optional, tag = "16")]
-    pub overdue_within: ::core::option::Option<::prost_types::Duration>,
-    #[prost(message, optional, tag = "17")]
-    pub evidence: ::core::option::Option<EvidenceRules>,
-    #[prost(message, repeated, tag = "18")]
-    pub affiliation_feeders: ::prost::alloc::vec::Vec<Author>,
-    #[prost(uint32, tag = "19")]
-    pub details_days: u32,
-    #[prost(string, repeated, tag = "30")]
-    pub capabilities: ::prost::alloc::vec::Vec<::prost::alloc::string::String>,
-    #[prost(message, repeated, tag = "31")]
-    pub pathways: ::prost::alloc::vec::Vec<PathwayRule>,
-    #[prost(uint32, tag = "53")]
-    pub ended_consent_days: u32,
-    #[prost(bool, optional, tag = "54")]
-    pub enforce_jobs: ::core::option::Option<bool>,
-}
-#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
-pub struct EvidenceRules {
-    #[prost(enumeration = "Purpose", repeated, tag = "1")]
-    pub staff_statement: ::prost::alloc::vec::Vec<i32>,
-    #[prost(enumeration = "Purpose", repeated, tag = "2")]
-    pub countersigned: ::prost::alloc::vec::Vec<i32>,
-}
-#[derive(Clone, PartialEq, ::prost::Message)]
-pub struct ReferralTimes {
-    #[prost(message, optional, tag = "1")]
-    pub within: ::core::option::Option<TriageSeconds>,
-    #[prost(message, repeated, tag = "2")]
-    pub institutions: ::prost::alloc::vec::Vec<InstitutionTimes>,
-    #[prost(message, optional, tag = "3")]
-    pub answer: ::core::option::Option<TriageSeconds>,
-    #[prost(uint32, tag = "4")]
-    pub invitations: u32,
-    #[prost(uint32, tag = "5")]
-    pub triage_seconds: u32,
-    #[prost(uint32, tag = "6")]
-    pub return_seconds: u32,
-    #[prost(uint32, tag = "7")]
-    pub expire_seconds: u32,
-    #[prost(message, optional, tag = "8")]
-    pub reach: ::core::option::Option<Reach>,
-    #[prost(message, optional, tag = "9")]
-    pub overcapacity: ::core::option::Option<Overcapacity>,
-    #[prost(uint32, optional, tag = "10")]
-    pub routine_working_days: ::core::option::Option<u32>,
-}
-#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
-pub struct Overcapacity {
-    #[prost(uint32, tag = "1")]
-    pub way_seconds: u32,
-    #[prost(string, tag = "2")]
-    pub reason: ::prost::alloc::string::String,
-    #[prost(uint32, tag = "3")]
-    pub beds: u32,
-}
-#[derive(Clone, Copy, PartialEq, Eq, Hash, ::prost::Message)]
-pub struct Reach {
-    #[prost(message, optional, tag = "1")]
-    pub way: ::core::option::Option<TriageSeconds>,
-    #[prost(message, optional, tag = "2")]
-    pub stay: ::core::option::Option<TriageSeconds>,
-    #[prost(uint32, tag = "3")]
-    pub growth: u32,
-}
-#[derive(Clone, Copy, PartialEq, Eq, Hash, ::prost::Message)]
-pub struct TriageSeconds {
-    #[prost(uint32, tag = "1")]
-    pub red_seconds: u32,
-    #[prost(uint32, tag = "2")]
-    pub orange_seconds: u32,
-    #[prost(uint32, tag = "3")]
-    pub yellow_seconds: u32,
-    #[prost(uint32, tag = "4")]
-    pub green_seconds: u32,
-    #[prost(uint32, tag = "5")]
-    pub blue_seconds: u32,
-}
-#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
-pub struct InstitutionTimes {
-    #[prost(string, tag = "1")]
-    pub institution_code: ::prost::alloc::string::String,
-    #[prost(message, optional, tag = "2")]
-    pub within: ::core::option::Option<TriageSeconds>,
-}
-#[derive(Clone, PartialEq, ::prost::Message)]
-pub struct Routing {
-    #[prost(uint32, tag = "1")]
-    pub detour_permille: u32,
-    #[prost(message, repeated, tag = "2")]
-    pub detours: ::prost::alloc::vec::Vec<Detour>,
-    #[prost(uint32, tag = "3")]
-    pub town_kmh: u32,
-    #[prost(uint32, tag = "4")]
-    pub country_kmh: u32,
-    #[prost(uint32, tag = "5")]
-    pub highway_kmh: u32,
-    #[prost(uint32, tag = "6")]
-    pub night_permille: u32,
-    #[prost(uint32, tag = "7")]
-    pub wait_permille: u32,
-    #[prost(uint32, tag = "8")]
-    pub load_seconds: u32,
-    #[prost(uint32, tag = "9")]
-    pub age_permille: u32,
-    #[prost(uint32, tag = "10")]
-    pub refusal_seconds: u32,
-    #[prost(uint32, tag = "11")]
-    pub divergence_seconds: u32,
-    #[prost(uint32, tag = "12")]
-    pub crossing_seconds: u32,
-    #[prost(uint32, tag = "13")]
-    pub newcomer_seconds: u32,
-    #[prost(message, optional, tag = "30")]
-    pub queues: ::core::option::Option<QueueRule>,
-}
-#[derive(Clone, Copy, PartialEq, Eq, Hash, ::prost::Message)]
-pub struct QueueRule {
-    #[prost(uint32, tag = "1")]
-    pub default_emergencies_per_hour: u32,
-}
-#[derive(Clone, Copy, PartialEq, Eq, Hash, ::prost::Message)]
-pub struct Detour {
-    #[prost(uint32, tag = "1")]
-    pub state: u32,
-    #[prost(uint32, tag = "2")]
-    pub permille: u32,
-}
-#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
-pub struct Rule {
-    #[prost(enumeration = "BasisKind", tag = "1")]
-    pub basis: i32,
-    #[prost(enumeration = "Deed", repeated, tag = "2")]
-    pub deeds: ::prost::alloc::vec::Vec<i32>,
-    #[prost(enumeration = "Purpose", repeated, tag = "3")]
-    pub purposes: ::prost::alloc::vec::Vec<i32>,
-    #[prost(message, optional, tag = "4")]
-    pub from_time: ::core::option::Option<::prost_types::Timestamp>,
-    #[prost(message, optional, tag = "5")]
-    pub until_time: ::core::option::Option<::prost_types::Timestamp>,
-}
-#[derive(Clone, Copy, PartialEq, Eq, Hash, ::prost::Message)]
-pub struct Cohort {
-    #[prost(uint32, tag = "1")]
-    pub born_from: u32,
-    #[prost(uint32, tag = "2")]
-    pub born_through: u32,
-    #[prost(message, optional, tag = "3")]
-    pub open_time: ::core::option::Option<::prost_types::Timestamp>,
-}
-#[derive(Clone, PartialEq, ::prost::Message)]
-pub struct PutPolicyRequest {
-    #[prost(message, optional, tag = "1")]
-    pub policy: ::core::option::Option<Policy>,
+    pub display_name: ::prost::alloc::string::String,
+    #[prost(bool, tag = "4")]
+    pub disable: bool,
     #[prost(uint32, optional, tag = "13")]
     pub policy_version: ::core::option::Option<u32>,
     #[prost(message, optional, tag = "14")]
@@ -31530,68 +33773,81 @@ pub struct PutPolicyRequest {
     #[prost(string, tag = "15")]
     pub request_id: ::prost::alloc::string::String,
 }
-#[derive(Clone, Copy, PartialEq, Eq, Hash, ::prost::Message)]
-pub struct PutPolicyResponse {
-    #[prost(uint32, tag = "1")]
-    pub version: u32,
-    #[prost(uint64, tag = "2")]
-    pub revision: u64,
-}
-#[derive(Clone, Copy, PartialEq, Eq, Hash, ::prost::Message)]
-pub struct GetPolicyRequest {
-    #[prost(uint32, tag = "1")]
-    pub version: u32,
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct ListOfflineDevicesRequest {
+    #[prost(string, tag = "1")]
+    pub parent: ::prost::alloc::string::String,
     #[prost(message, optional, tag = "2")]
     pub consistency: ::core::option::Option<Consistency>,
 }
-#[derive(Clone, PartialEq, ::prost::Message)]
-pub struct GetPolicyResponse {
-    #[prost(message, optional, tag = "1")]
-    pub policy: ::core::option::Option<Policy>,
-    #[prost(uint32, tag = "2")]
-    pub version: u32,
-    #[prost(uint64, tag = "3")]
-    pub revision: u64,
-}
 #[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
-pub struct EnterOrderRequest {
-    #[prost(message, optional, tag = "1")]
-    pub person: ::core::option::Option<PersonReference>,
-    #[prost(message, optional, tag = "2")]
-    pub scope: ::core::option::Option<Scope>,
-    #[prost(string, tag = "3")]
-    pub issuer: ::prost::alloc::string::String,
-    #[prost(string, tag = "4")]
-    pub case_number: ::prost::alloc::string::String,
-    #[prost(uint32, optional, tag = "13")]
-    pub policy_version: ::core::option::Option<u32>,
-    #[prost(message, optional, tag = "14")]
-    pub author: ::core::option::Option<Author>,
-    #[prost(string, tag = "15")]
-    pub request_id: ::prost::alloc::string::String,
-}
-#[derive(Clone, Copy, PartialEq, Eq, Hash, ::prost::Message)]
-pub struct EnterOrderResponse {
+pub struct OfflineDevice {
     #[prost(uint64, tag = "1")]
-    pub id: u64,
+    pub device: u64,
+    #[prost(string, tag = "2")]
+    pub display_name: ::prost::alloc::string::String,
+    #[prost(message, optional, tag = "3")]
+    pub enable_time: ::core::option::Option<::prost_types::Timestamp>,
+}
+#[derive(Clone, PartialEq, ::prost::Message)]
+pub struct ListOfflineDevicesResponse {
+    #[prost(message, repeated, tag = "1")]
+    pub devices: ::prost::alloc::vec::Vec<OfflineDevice>,
     #[prost(uint64, tag = "2")]
     pub revision: u64,
 }
 #[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
-pub struct CountersignOrderRequest {
-    #[prost(uint64, tag = "1")]
-    pub id: u64,
-    #[prost(uint32, optional, tag = "13")]
-    pub policy_version: ::core::option::Option<u32>,
-    #[prost(message, optional, tag = "14")]
-    pub author: ::core::option::Option<Author>,
-    #[prost(string, tag = "15")]
-    pub request_id: ::prost::alloc::string::String,
+pub struct GetOfflineStatusRequest {
+    #[prost(string, tag = "1")]
+    pub parent: ::prost::alloc::string::String,
+    #[prost(uint64, tag = "2")]
+    pub device: u64,
+    #[prost(message, optional, tag = "3")]
+    pub consistency: ::core::option::Option<Consistency>,
+}
+#[derive(Clone, Copy, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct GetOfflineStatusResponse {
+    #[prost(bool, tag = "1")]
+    pub enabled: bool,
+    #[prost(uint32, tag = "2")]
+    pub conflicts: u32,
+    #[prost(bool, tag = "3")]
+    pub manages_devices: bool,
+    #[prost(bool, tag = "4")]
+    pub counts_beds: bool,
+    #[prost(uint64, tag = "5")]
+    pub revision: u64,
 }
 #[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
-pub struct EndOrderRequest {
-    #[prost(uint64, tag = "1")]
-    pub id: u64,
+pub struct SendOfflineEntryRequest {
+    #[prost(string, tag = "1")]
+    pub parent: ::prost::alloc::string::String,
+    #[prost(uint64, tag = "2")]
+    pub device: u64,
+    #[prost(uint64, tag = "3")]
+    pub entry: u64,
+    #[prost(enumeration = "OfflineEntryKind", tag = "4")]
+    pub kind: i32,
+    #[prost(message, optional, tag = "5")]
+    pub time: ::core::option::Option<::prost_types::Timestamp>,
+    #[prost(message, optional, tag = "6")]
+    pub age: ::core::option::Option<::prost_types::Duration>,
+    #[prost(message, optional, tag = "7")]
+    pub last_contact_time: ::core::option::Option<::prost_types::Timestamp>,
+    #[prost(string, tag = "8")]
+    pub booking: ::prost::alloc::string::String,
+    #[prost(string, tag = "9")]
+    pub service: ::prost::alloc::string::String,
+    #[prost(uint32, tag = "10")]
+    pub practitioner: u32,
+    #[prost(message, optional, tag = "11")]
+    pub details: ::core::option::Option<PersonDetails>,
+    #[prost(bool, tag = "12")]
+    pub consented: bool,
+    #[prost(message, optional, tag = "16")]
+    pub beds: ::core::option::Option<BedCount>,
+    #[prost(uint32, tag = "17")]
+    pub quantity: u32,
     #[prost(uint32, optional, tag = "13")]
     pub policy_version: ::core::option::Option<u32>,
     #[prost(message, optional, tag = "14")]
@@ -31600,34 +33856,57 @@ pub struct EndOrderRequest {
     pub request_id: ::prost::alloc::string::String,
 }
 #[derive(Clone, Copy, PartialEq, Eq, Hash, ::prost::Message)]
-pub struct OrderChangeResponse {
-    #[prost(uint64, tag = "1")]
+pub struct SendOfflineEntryResponse {
+    #[prost(enumeration = "OfflineProblem", tag = "1")]
+    pub problem: i32,
+    #[prost(uint64, tag = "2")]
     pub revision: u64,
 }
 #[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
-pub struct ListOrdersRequest {
-    #[prost(int32, tag = "1")]
-    pub page_size: i32,
-    #[prost(string, tag = "2")]
-    pub page_token: ::prost::alloc::string::String,
-    #[prost(message, optional, tag = "14")]
-    pub author: ::core::option::Option<Author>,
+pub struct ListOfflineConflictsRequest {
+    #[prost(string, tag = "1")]
+    pub parent: ::prost::alloc::string::String,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct OfflineConflict {
+    #[prost(uint64, tag = "1")]
+    pub entry: u64,
+    #[prost(enumeration = "OfflineEntryKind", tag = "2")]
+    pub kind: i32,
+    #[prost(enumeration = "OfflineProblem", tag = "3")]
+    pub problem: i32,
+    #[prost(message, optional, tag = "4")]
+    pub time: ::core::option::Option<::prost_types::Timestamp>,
+    #[prost(string, tag = "5")]
+    pub device_name: ::prost::alloc::string::String,
+    #[prost(uint64, optional, tag = "6")]
+    pub booking_id: ::core::option::Option<u64>,
+    #[prost(string, tag = "7")]
+    pub service: ::prost::alloc::string::String,
+    #[prost(uint32, tag = "8")]
+    pub quantity: u32,
+    #[prost(message, optional, tag = "9")]
+    pub patient: ::core::option::Option<PatientMatch>,
+    #[prost(string, tag = "10")]
+    pub typed_details: ::prost::alloc::string::String,
 }
 #[derive(Clone, PartialEq, ::prost::Message)]
-pub struct ListOrdersResponse {
+pub struct ListOfflineConflictsResponse {
     #[prost(message, repeated, tag = "1")]
-    pub orders: ::prost::alloc::vec::Vec<Order>,
-    #[prost(string, tag = "2")]
-    pub next_page_token: ::prost::alloc::string::String,
+    pub conflicts: ::prost::alloc::vec::Vec<OfflineConflict>,
+    #[prost(uint32, tag = "2")]
+    pub total: u32,
     #[prost(uint64, tag = "3")]
     pub revision: u64,
 }
 #[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
-pub struct JustifyRequest {
-    #[prost(uint64, tag = "1")]
-    pub id: u64,
-    #[prost(enumeration = "JustificationReason", tag = "2")]
-    pub reason: i32,
+pub struct SettleOfflineConflictRequest {
+    #[prost(string, tag = "1")]
+    pub parent: ::prost::alloc::string::String,
+    #[prost(uint64, tag = "2")]
+    pub entry: u64,
+    #[prost(bool, tag = "3")]
+    pub reopen: bool,
     #[prost(uint32, optional, tag = "13")]
     pub policy_version: ::core::option::Option<u32>,
     #[prost(message, optional, tag = "14")]
@@ -31635,31 +33914,117 @@ pub struct JustifyRequest {
     #[prost(string, tag = "15")]
     pub request_id: ::prost::alloc::string::String,
 }
-#[derive(Clone, Copy, PartialEq, Eq, Hash, ::prost::Message)]
-pub struct JustifyResponse {
-    #[prost(uint64, tag = "1")]
-    pub revision: u64,
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, PartialOrd, Ord, ::prost::Enumeration)]
+#[repr(i32)]
+pub enum OfflineEntryKind {
+    Unspecified = 0,
+    Arrival = 1,
+    NoShow = 2,
+    WalkIn = 3,
+    BedCount = 4,
+    Discarded = 5,
 }
-#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
-pub struct ListJustificationsRequest {
-    #[prost(int32, tag = "1")]
-    pub page_size: i32,
-    #[prost(string, tag = "2")]
-    pub page_token: ::prost::alloc::string::String,
-    #[prost(message, optional, tag = "14")]
-    pub author: ::core::option::Option<Author>,
+impl OfflineEntryKind {
+    /// String value of the enum field names used in the ProtoBuf definition.
+    ///
+    /// The values are not transformed in any way and thus are considered stable
+    /// (if the ProtoBuf definition does not change) and safe for programmatic use.
+    pub fn as_str_name(&self) -> &'static str {
+        match self {
+            Self::Unspecified => "OFFLINE_ENTRY_KIND_UNSPECIFIED",
+            Self::Arrival => "OFFLINE_ENTRY_KIND_ARRIVAL",
+            Self::NoShow => "OFFLINE_ENTRY_KIND_NO_SHOW",
+            Self::WalkIn => "OFFLINE_ENTRY_KIND_WALK_IN",
+            Self::BedCount => "OFFLINE_ENTRY_KIND_BED_COUNT",
+            Self::Discarded => "OFFLINE_ENTRY_KIND_DISCARDED",
+        }
+    }
+    /// Creates an enum from field names used in the ProtoBuf definition.
+    pub fn from_str_name(value: &str) -> ::core::option::Option<Self> {
+        match value {
+            "OFFLINE_ENTRY_KIND_UNSPECIFIED" => Some(Self::Unspecified),
+            "OFFLINE_ENTRY_KIND_ARRIVAL" => Some(Self::Arrival),
+            "OFFLINE_ENTRY_KIND_NO_SHOW" => Some(Self::NoShow),
+            "OFFLINE_ENTRY_KIND_WALK_IN" => Some(Self::WalkIn),
+            "OFFLINE_ENTRY_KIND_BED_COUNT" => Some(Self::BedCount),
+            "OFFLINE_ENTRY_KIND_DISCARDED" => Some(Self::Discarded),
+            _ => None,
+        }
+    }
 }
-#[derive(Clone, PartialEq, ::prost::Message)]
-pub struct ListJustificationsResponse {
-    #[prost(message, repeated, tag = "1")]
-    pub justifications: ::prost::alloc::vec::Vec<Justification>,
-    #[prost(string, tag = "2")]
-    pub next_page_token: ::prost::alloc::string::String,
-    #[prost(uint64, tag = "3")]
-    pub revision: u64,
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, PartialOrd, Ord, ::prost::Enumeration)]
+#[repr(i32)]
+pub enum OfflineProblem {
+    Unspecified = 0,
+    Cancelled = 1,
+    Moved = 2,
+    MarkedAbsent = 3,
+    Arrived = 4,
+    Ended = 5,
+    NoRoom = 6,
+    OtherVisit = 7,
+    PatientUnclear = 8,
+    NoLegalBasis = 9,
+    NewerCount = 10,
+    CountTooLow = 11,
+    UnknownTime = 12,
+    DeviceDisabled = 13,
+    NotPermitted = 14,
+    Rejected = 15,
+    Discarded = 16,
+}
+impl OfflineProblem {
+    /// String value of the enum field names used in the ProtoBuf definition.
+    ///
+    /// The values are not transformed in any way and thus are considered stable
+    /// (if the ProtoBuf definition does not change) and safe for programmatic use.
+    pub fn as_str_name(&self) -> &'static str {
+        match self {
+            Self::Unspecified => "OFFLINE_PROBLEM_UNSPECIFIED",
+            Self::Cancelled => "OFFLINE_PROBLEM_CANCELLED",
+            Self::Moved => "OFFLINE_PROBLEM_MOVED",
+            Self::MarkedAbsent => "OFFLINE_PROBLEM_MARKED_ABSENT",
+            Self::Arrived => "OFFLINE_PROBLEM_ARRIVED",
+            Self::Ended => "OFFLINE_PROBLEM_ENDED",
+            Self::NoRoom => "OFFLINE_PROBLEM_NO_ROOM",
+            Self::OtherVisit => "OFFLINE_PROBLEM_OTHER_VISIT",
+            Self::PatientUnclear => "OFFLINE_PROBLEM_PATIENT_UNCLEAR",
+            Self::NoLegalBasis => "OFFLINE_PROBLEM_NO_LEGAL_BASIS",
+            Self::NewerCount => "OFFLINE_PROBLEM_NEWER_COUNT",
+            Self::CountTooLow => "OFFLINE_PROBLEM_COUNT_TOO_LOW",
+            Self::UnknownTime => "OFFLINE_PROBLEM_UNKNOWN_TIME",
+            Self::DeviceDisabled => "OFFLINE_PROBLEM_DEVICE_DISABLED",
+            Self::NotPermitted => "OFFLINE_PROBLEM_NOT_PERMITTED",
+            Self::Rejected => "OFFLINE_PROBLEM_REJECTED",
+            Self::Discarded => "OFFLINE_PROBLEM_DISCARDED",
+        }
+    }
+    /// Creates an enum from field names used in the ProtoBuf definition.
+    pub fn from_str_name(value: &str) -> ::core::option::Option<Self> {
+        match value {
+            "OFFLINE_PROBLEM_UNSPECIFIED" => Some(Self::Unspecified),
+            "OFFLINE_PROBLEM_CANCELLED" => Some(Self::Cancelled),
+            "OFFLINE_PROBLEM_MOVED" => Some(Self::Moved),
+            "OFFLINE_PROBLEM_MARKED_ABSENT" => Some(Self::MarkedAbsent),
+            "OFFLINE_PROBLEM_ARRIVED" => Some(Self::Arrived),
+            "OFFLINE_PROBLEM_ENDED" => Some(Self::Ended),
+            "OFFLINE_PROBLEM_NO_ROOM" => Some(Self::NoRoom),
+            "OFFLINE_PROBLEM_OTHER_VISIT" => Some(Self::OtherVisit),
+            "OFFLINE_PROBLEM_PATIENT_UNCLEAR" => Some(Self::PatientUnclear),
+            "OFFLINE_PROBLEM_NO_LEGAL_BASIS" => Some(Self::NoLegalBasis),
+            "OFFLINE_PROBLEM_NEWER_COUNT" => Some(Self::NewerCount),
+            "OFFLINE_PROBLEM_COUNT_TOO_LOW" => Some(Self::CountTooLow),
+            "OFFLINE_PROBLEM_UNKNOWN_TIME" => Some(Self::UnknownTime),
+            "OFFLINE_PROBLEM_DEVICE_DISABLED" => Some(Self::DeviceDisabled),
+            "OFFLINE_PROBLEM_NOT_PERMITTED" => Some(Self::NotPermitted),
+            "OFFLINE_PROBLEM_REJECTED" => Some(Self::Rejected),
+            "OFFLINE_PROBLEM_DISCARDED" => Some(Self::Discarded),
+            _ => None,
+        }
+    }
 }
 /// Generated client implementations.
-pub mod policy_service_client {
+pub mod offline_service_client {
     #![allow(
         unused_variables,
         dead_code,
@@ -31670,10 +34035,10 @@ pub mod policy_service_client {
     use tonic::codegen::*;
     use tonic::codegen::http::Uri;
     #[derive(Debug, Clone)]
-    pub struct PolicyServiceClient<T> {
+    pub struct OfflineServiceClient<T> {
         inner: tonic::client::Grpc<T>,
     }
-    impl PolicyServiceClient<tonic::transport::Channel> {
+    impl OfflineServiceClient<tonic::transport::Channel> {
         /// Attempt to create a new client by connecting to a given endpoint.
         pub async fn connect<D>(dst: D) -> Result<Self, tonic::transport::Error>
         where
@@ -31684,7 +34049,7 @@ pub mod policy_service_client {
             Ok(Self::new(conn))
         }
     }
-    impl<T> PolicyServiceClient<T>
+    impl<T> OfflineServiceClient<T>
     where
         T: tonic::client::GrpcService<tonic::body::Body>,
         T::Error: Into<StdError>,
@@ -31702,7 +34067,7 @@ pub mod policy_service_client {
         pub fn with_interceptor<F>(
             inner: T,
             interceptor: F,
-        ) -> PolicyServiceClient<InterceptedService<T, F>>
+        ) -> OfflineServiceClient<InterceptedService<T, F>>
         where
             F: tonic::service::Interceptor,
             T::ResponseBody: Default,
@@ -31716,7 +34081,7 @@ pub mod policy_service_client {
                 http::Request<tonic::body::Body>,
             >>::Error: Into<StdError> + std::marker::Send + std::marker::Sync,
         {
-            PolicyServiceClient::new(InterceptedService::new(inner, interceptor))
+            OfflineServiceClient::new(InterceptedService::new(inner, interceptor))
         }
         /// Compress requests with the given encoding.
         ///
@@ -31749,13 +34114,10 @@ pub mod policy_service_client {
             self.inner = self.inner.max_encoding_message_size(limit);
             self
         }
-        pub async fn put_policy(
+        pub async fn put_offline_device(
             &mut self,
-            request: impl tonic::IntoRequest<super::PutPolicyRequest>,
-        ) -> std::result::Result<
-            tonic::Response<super::PutPolicyResponse>,
-            tonic::Status,
-        > {
+            request: impl tonic::IntoRequest<super::PutOfflineDeviceRequest>,
+        ) -> std::result::Result<tonic::Response<super::ChangeResponse>, tonic::Status> {
             self.inner
                 .ready()
                 .await
@@ -31766,18 +34128,18 @@ pub mod policy_service_client {
                 })?;
             let codec = crate::unary::RawCodec;
             let path = http::uri::PathAndQuery::from_static(
-                "/cupo.v1.PolicyService/PutPolicy",
+                "/cupo.v1.OfflineService/PutOfflineDevice",
             );
             let mut req = request.into_request();
             req.extensions_mut()
-                .insert(GrpcMethod::new("cupo.v1.PolicyService", "PutPolicy"));
+                .insert(GrpcMethod::new("cupo.v1.OfflineService", "PutOfflineDevice"));
             crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
         }
-        pub async fn get_policy(
+        pub async fn list_offline_devices(
             &mut self,
-            request: impl tonic::IntoRequest<super::GetPolicyRequest>,
+            request: impl tonic::IntoRequest<super::ListOfflineDevicesRequest>,
         ) -> std::result::Result<
-            tonic::Response<super::GetPolicyResponse>,
+            tonic::Response<super::ListOfflineDevicesResponse>,
             tonic::Status,
         > {
             self.inner
@@ -31790,18 +34152,18 @@ pub mod policy_service_client {
                 })?;
             let codec = crate::unary::RawCodec;
             let path = http::uri::PathAndQuery::from_static(
-                "/cupo.v1.PolicyService/GetPolicy",
+                "/cupo.v1.OfflineService/ListOfflineDevices",
             );
             let mut req = request.into_request();
             req.extensions_mut()
-                .insert(GrpcMethod::new("cupo.v1.PolicyService", "GetPolicy"));
+                .insert(GrpcMethod::new("cupo.v1.OfflineService", "ListOfflineDevices"));
             crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
         }
-        pub async fn enter_order(
+        pub async fn get_offline_status(
             &mut self,
-            request: impl tonic::IntoRequest<super::EnterOrderRequest>,
+            request: impl tonic::IntoRequest<super::GetOfflineStatusRequest>,
         ) -> std::result::Result<
-            tonic::Response<super::EnterOrderResponse>,
+            tonic::Response<super::GetOfflineStatusResponse>,
             tonic::Status,
         > {
             self.inner
@@ -31814,18 +34176,18 @@ pub mod policy_service_client {
                 })?;
             let codec = crate::unary::RawCodec;
             let path = http::uri::PathAndQuery::from_static(
-                "/cupo.v1.PolicyService/EnterOrder",
+                "/cupo.v1.OfflineService/GetOfflineStatus",
             );
             let mut req = request.into_request();
             req.extensions_mut()
-                .insert(GrpcMethod::new("cupo.v1.PolicyService", "EnterOrder"));
+                .insert(GrpcMethod::new("cupo.v1.OfflineService", "GetOfflineStatus"));
             crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
         }
-        pub async fn countersign_order(
+        pub async fn send_offline_entry(
             &mut self,
-            request: impl tonic::IntoRequest<super::CountersignOrderRequest>,
+            request: impl tonic::IntoRequest<super::SendOfflineEntryRequest>,
         ) -> std::result::Result<
-            tonic::Response<super::OrderChangeResponse>,
+            tonic::Response<super::SendOfflineEntryResponse>,
             tonic::Status,
         > {
             self.inner
@@ -31838,18 +34200,18 @@ pub mod policy_service_client {
                 })?;
             let codec = crate::unary::RawCodec;
             let path = http::uri::PathAndQuery::from_static(
-                "/cupo.v1.PolicyService/CountersignOrder",
+                "/cupo.v1.OfflineService/SendOfflineEntry",
             );
             let mut req = request.into_request();
             req.extensions_mut()
-                .insert(GrpcMethod::new("cupo.v1.PolicyService", "CountersignOrder"));
+                .insert(GrpcMethod::new("cupo.v1.OfflineService", "SendOfflineEntry"));
             crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
         }
-        pub async fn end_order(
+        pub async fn list_offline_conflicts(
             &mut self,
-            request: impl tonic::IntoRequest<super::EndOrderRequest>,
+            request: impl tonic::IntoRequest<super::ListOfflineConflictsRequest>,
         ) -> std::result::Result<
-            tonic::Response<super::OrderChangeResponse>,
+            tonic::Response<super::ListOfflineConflictsResponse>,
             tonic::Status,
         > {
             self.inner
@@ -31862,20 +34224,19 @@ pub mod policy_service_client {
                 })?;
             let codec = crate::unary::RawCodec;
             let path = http::uri::PathAndQuery::from_static(
-                "/cupo.v1.PolicyService/EndOrder",
+                "/cupo.v1.OfflineService/ListOfflineConflicts",
             );
             let mut req = request.into_request();
             req.extensions_mut()
-                .insert(GrpcMethod::new("cupo.v1.PolicyService", "EndOrder"));
+                .insert(
+                    GrpcMethod::new("cupo.v1.OfflineService", "ListOfflineConflicts"),
+                );
             crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
         }
-        pub async fn list_orders(
+        pub async fn settle_offline_conflict(
             &mut self,
-            request: impl tonic::IntoRequest<super::ListOrdersRequest>,
-        ) -> std::result::Result<
-            tonic::Response<super::ListOrdersResponse>,
-            tonic::Status,
-        > {
+            request: impl tonic::IntoRequest<super::SettleOfflineConflictRequest>,
+        ) -> std::result::Result<tonic::Response<super::ChangeResponse>, tonic::Status> {
             self.inner
                 .ready()
                 .await
@@ -31886,65 +34247,19 @@ pub mod policy_service_client {
                 })?;
             let codec = crate::unary::RawCodec;
             let path = http::uri::PathAndQuery::from_static(
-                "/cupo.v1.PolicyService/ListOrders",
+                "/cupo.v1.OfflineService/SettleOfflineConflict",
             );
             let mut req = request.into_request();
             req.extensions_mut()
-                .insert(GrpcMethod::new("cupo.v1.PolicyService", "ListOrders"));
-            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
-        }
-        pub async fn justify(
-            &mut self,
-            request: impl tonic::IntoRequest<super::JustifyRequest>,
-        ) -> std::result::Result<
-            tonic::Response<super::JustifyResponse>,
-            tonic::Status,
-        > {
-            self.inner
-                .ready()
-                .await
-                .map_err(|e| {
-                    tonic::Status::unknown(
-                        format!("Service was not ready: {}", e.into()),
-                    )
-                })?;
-            let codec = crate::unary::RawCodec;
-            let path = http::uri::PathAndQuery::from_static(
-                "/cupo.v1.PolicyService/Justify",
-            );
-            let mut req = request.into_request();
-            req.extensions_mut()
-                .insert(GrpcMethod::new("cupo.v1.PolicyService", "Justify"));
-            crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
-        }
-        pub async fn list_justifications(
-            &mut self,
-            request: impl tonic::IntoRequest<super::ListJustificationsRequest>,
-        ) -> std::result::Result<
-            tonic::Response<super::ListJustificationsResponse>,
-            tonic::Status,
-        > {
-            self.inner
-                .ready()
-                .await
-                .map_err(|e| {
-                    tonic::Status::unknown(
-                        format!("Service was not ready: {}", e.into()),
-                    )
-                })?;
-            let codec = crate::unary::RawCodec;
-            let path = http::uri::PathAndQuery::from_static(
-                "/cupo.v1.PolicyService/ListJustifications",
-            );
-            let mut req = request.into_request();
-            req.extensions_mut()
-                .insert(GrpcMethod::new("cupo.v1.PolicyService", "ListJustifications"));
+                .insert(
+                    GrpcMethod::new("cupo.v1.OfflineService", "SettleOfflineConflict"),
+                );
             crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
         }
     }
 }
 /// Generated server implementations.
-pub mod policy_service_server {
+pub mod offline_service_server {
     #![allow(
         unused_variables,
         dead_code,
@@ -31953,71 +34268,54 @@ pub mod policy_service_server {
         clippy::let_unit_value,
     )]
     use tonic::codegen::*;
-    /// Generated trait containing gRPC methods that should be implemented for use with PolicyServiceServer.
-    pub trait PolicyService: std::marker::Send + std::marker::Sync + 'static {
-        fn put_policy(
+    /// Generated trait containing gRPC methods that should be implemented for use with OfflineServiceServer.
+    pub trait OfflineService: std::marker::Send + std::marker::Sync + 'static {
+        fn put_offline_device(
             &self,
-            request: tonic::Request<super::PutPolicyRequest>,
+            request: tonic::Request<super::PutOfflineDeviceRequest>,
+        ) -> impl Future<Output = std::result::Result<tonic::Response<super::ChangeResponse>, tonic::Status>> + Send;
+        fn list_offline_devices(
+            &self,
+            request: tonic::Request<super::ListOfflineDevicesRequest>,
         ) -> impl Future<Output = std::result::Result<
-            tonic::Response<super::PutPolicyResponse>,
+            tonic::Response<super::ListOfflineDevicesResponse>,
             tonic::Status,
         >> + Send;
-        fn get_policy(
+        fn get_offline_status(
             &self,
-            request: tonic::Request<super::GetPolicyRequest>,
+            request: tonic::Request<super::GetOfflineStatusRequest>,
         ) -> impl Future<Output = std::result::Result<
-            tonic::Response<super::GetPolicyResponse>,
+            tonic::Response<super::GetOfflineStatusResponse>,
             tonic::Status,
         >> + Send;
-        fn enter_order(
+        fn send_offline_entry(
             &self,
-            request: tonic::Request<super::EnterOrderRequest>,
+            request: tonic::Request<super::SendOfflineEntryRequest>,
         ) -> impl Future<Output = std::result::Result<
-            tonic::Response<super::EnterOrderResponse>,
+            tonic::Response<super::SendOfflineEntryResponse>,
             tonic::Status,
         >> + Send;
-        fn countersign_order(
+        fn list_offline_conflicts(
             &self,
-            request: tonic::Request<super::CountersignOrderRequest>,
+            request: tonic::Request<super::ListOfflineConflictsRequest>,
         ) -> impl Future<Output = std::result::Result<
-            tonic::Response<super::OrderChangeResponse>,
+            tonic::Response<super::ListOfflineConflictsResponse>,
             tonic::Status,
         >> + Send;
-        fn end_order(
+        fn settle_offline_conflict(
             &self,
-            request: tonic::Request<super::EndOrderRequest>,
-        ) -> impl Future<Output = std::result::Result<
-            tonic::Response<super::OrderChangeResponse>,
-            tonic::Status,
-        >> + Send;
-        fn list_orders(
-            &self,
-            request: tonic::Request<super::ListOrdersRequest>,
-        ) -> impl Future<Output = std::result::Result<
-            tonic::Response<super::ListOrdersResponse>,
-            tonic::Status,
-        >> + Send;
-        fn justify(
-            &self,
-            request: tonic::Request<super::JustifyRequest>,
-        ) -> impl Future<Output = std::result::Result<tonic::Response<super::JustifyResponse>, tonic::Status>> + Send;
-        fn list_justifications(
-            &self,
-            request: tonic::Request<super::ListJustificationsRequest>,
-        ) -> impl Future<Output = std::result::Result<
-            tonic::Response<super::ListJustificationsResponse>,
-            tonic::Status,
-        >> + Send;
+            request: tonic::Request<super::SettleOfflineConflictRequest>,
+        ) -> impl Future<Output = std::result::Result<tonic::Response<super::ChangeResponse>, tonic::Status>> + Send;
     }
     #[derive(Debug)]
-    pub struct PolicyServiceServer<T> {
+    pub struct OfflineServiceServer<T> {
         inner: Arc<T>,
         accept_compression_encodings: EnabledCompressionEncodings,
         send_compression_encodings: EnabledCompressionEncodings,
         max_decoding_message_size: Option<usize>,
         max_encoding_message_size: Option<usize>,
     }
-    impl<T> PolicyServiceServer<T> {
+    impl<T> OfflineServiceServer<T> {
         pub fn new(inner: T) -> Self {
             Self::from_arc(Arc::new(inner))
         }
@@ -32068,9 +34366,9 @@ pub mod policy_service_server {
             self
         }
     }
-    impl<T, B> tonic::codegen::Service<http::Request<B>> for PolicyServiceServer<T>
+    impl<T, B> tonic::codegen::Service<http::Request<B>> for OfflineServiceServer<T>
     where
-        T: PolicyService,
+        T: OfflineService,
         B: Body + std::marker::Send + 'static,
         B::Error: Into<StdError> + std::marker::Send + 'static,
     {
@@ -32085,160 +34383,25 @@ pub mod policy_service_server {
         }
         fn call(&mut self, req: http::Request<B>) -> Self::Future {
             match req.uri().path() {
-                "/cupo.v1.PolicyService/PutPolicy" => {
+                "/cupo.v1.OfflineService/PutOfflineDevice" => {
                     #[allow(non_camel_case_types)]
-                    struct PutPolicySvc<T: PolicyService>(pub Arc<T>);
+                    struct PutOfflineDeviceSvc<T: OfflineService>(pub Arc<T>);
                     impl<
-                        T: PolicyService,
-                    > tonic::server::UnaryService<super::PutPolicyRequest>
-                    for PutPolicySvc<T> {
-                        type Response = super::PutPolicyResponse;
+                        T: OfflineService,
+                    > tonic::server::UnaryService<super::PutOfflineDeviceRequest>
+                    for PutOfflineDeviceSvc<T> {
+                        type Response = super::ChangeResponse;
                         type Future = BoxFuture<
                             tonic::Response<Self::Response>,
                             tonic::Status,
                         >;
                         fn call(
                             &mut self,
-                            request: tonic::Request<super::PutPolicyRequest>,
+                            request: tonic::Request<super::PutOfflineDeviceRequest>,
                         ) -> Self::Future {
                             let inner = Arc::clone(&self.0);
                             let fut = async move {
-                                <T as PolicyService>::put_policy(&inner, request).await
-                            };
-                            Box::pin(fut)
-                        }
-                    }
-                    let accept_compression_encodings = self.accept_compression_encodings;
-                    let send_compression_encodings = self.send_compression_encodings;
-                    let max_decoding_message_size = self.max_decoding_message_size;
-                    let max_encoding_message_size = self.max_encoding_message_size;
-                    let inner = self.inner.clone();
-                    let fut = async move {
-                        let method = PutPolicySvc(inner);
-                        let codec = crate::unary::RawCodec;
-                        let mut grpc = tonic::server::Grpc::new(codec)
-                            .apply_compression_config(
-                                accept_compression_encodings,
-                                send_compression_encodings,
-                            )
-                            .apply_max_message_size_config(
-                                max_decoding_message_size,
-                                max_encoding_message_size,
-                            );
-                        let res = grpc.unary(crate::unary::method(method), req).await;
-                        Ok(res)
-                    };
-                    Box::pin(fut)
-                }
-                "/cupo.v1.PolicyService/GetPolicy" => {
-                    #[allow(non_camel_case_types)]
-                    struct GetPolicySvc<T: PolicyService>(pub Arc<T>);
-                    impl<
-                        T: PolicyService,
-                    > tonic::server::UnaryService<super::GetPolicyRequest>
-                    for GetPolicySvc<T> {
-                        type Response = super::GetPolicyResponse;
-                        type Future = BoxFuture<
-                            tonic::Response<Self::Response>,
-                            tonic::Status,
-                        >;
-                        fn call(
-                            &mut self,
-                            request: tonic::Request<super::GetPolicyRequest>,
-                        ) -> Self::Future {
-                            let inner = Arc::clone(&self.0);
-                            let fut = async move {
-                                <T as PolicyService>::get_policy(&inner, request).await
-                            };
-                            Box::pin(fut)
-                        }
-                    }
-                    let accept_compression_encodings = self.accept_compression_encodings;
-                    let send_compression_encodings = self.send_compression_encodings;
-                    let max_decoding_message_size = self.max_decoding_message_size;
-                    let max_encoding_message_size = self.max_encoding_message_size;
-                    let inner = self.inner.clone();
-                    let fut = async move {
-                        let method = GetPolicySvc(inner);
-                        let codec = crate::unary::RawCodec;
-                        let mut grpc = tonic::server::Grpc::new(codec)
-                            .apply_compression_config(
-                                accept_compression_encodings,
-                                send_compression_encodings,
-                            )
-                            .apply_max_message_size_config(
-                                max_decoding_message_size,
-                                max_encoding_message_size,
-                            );
-                        let res = grpc.unary(crate::unary::method(method), req).await;
-                        Ok(res)
-                    };
-                    Box::pin(fut)
-                }
-                "/cupo.v1.PolicyService/EnterOrder" => {
-                    #[allow(non_camel_case_types)]
-                    struct EnterOrderSvc<T: PolicyService>(pub Arc<T>);
-                    impl<
-                        T: PolicyService,
-                    > tonic::server::UnaryService<super::EnterOrderRequest>
-                    for EnterOrderSvc<T> {
-                        type Response = super::EnterOrderResponse;
-                        type Future = BoxFuture<
-                            tonic::Response<Self::Response>,
-                            tonic::Status,
-                        >;
-                        fn call(
-                            &mut self,
-                            request: tonic::Request<super::EnterOrderRequest>,
-                        ) -> Self::Future {
-                            let inner = Arc::clone(&self.0);
-                            let fut = async move {
-                                <T as PolicyService>::enter_order(&inner, request).await
-                            };
-                            Box::pin(fut)
-                        }
-                    }
-                    let accept_compression_encodings = self.accept_compression_encodings;
-                    let send_compression_encodings = self.send_compression_encodings;
-                    let max_decoding_message_size = self.max_decoding_message_size;
-                    let max_encoding_message_size = self.max_encoding_message_size;
-                    let inner = self.inner.clone();
-                    let fut = async move {
-                        let method = EnterOrderSvc(inner);
-                        let codec = crate::unary::RawCodec;
-                        let mut grpc = tonic::server::Grpc::new(codec)
-                            .apply_compression_config(
-                                accept_compression_encodings,
-                                send_compression_encodings,
-                            )
-                            .apply_max_message_size_config(
-                                max_decoding_message_size,
-                                max_encoding_message_size,
-                            );
-                        let res = grpc.unary(crate::unary::method(method), req).await;
-                        Ok(res)
-                    };
-                    Box::pin(fut)
-                }
-                "/cupo.v1.PolicyService/CountersignOrder" => {
-                    #[allow(non_camel_case_types)]
-                    struct CountersignOrderSvc<T: PolicyService>(pub Arc<T>);
-                    impl<
-                        T: PolicyService,
-                    > tonic::server::UnaryService<super::CountersignOrderRequest>
-                    for CountersignOrderSvc<T> {
-                        type Response = super::OrderChangeResponse;
-                        type Future = BoxFuture<
-                            tonic::Response<Self::Response>,
-                            tonic::Status,
-                        >;
-                        fn call(
-                            &mut self,
-                            request: tonic::Request<super::CountersignOrderRequest>,
-                        ) -> Self::Future {
-                            let inner = Arc::clone(&self.0);
-                            let fut = async move {
-                                <T as PolicyService>::countersign_order(&inner, request)
+                                <T as OfflineService>::put_offline_device(&inner, request)
                                     .await
                             };
                             Box::pin(fut)
@@ -32250,7 +34413,7 @@ pub mod policy_service_server {
                     let max_encoding_message_size = self.max_encoding_message_size;
                     let inner = self.inner.clone();
                     let fut = async move {
-                        let method = CountersignOrderSvc(inner);
+                        let method = PutOfflineDeviceSvc(inner);
                         let codec = crate::unary::RawCodec;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
@@ -32266,160 +34429,25 @@ pub mod policy_service_server {
                     };
                     Box::pin(fut)
                 }
-                "/cupo.v1.PolicyService/EndOrder" => {
+                "/cupo.v1.OfflineService/ListOfflineDevices" => {
                     #[allow(non_camel_case_types)]
-                    struct EndOrderSvc<T: PolicyService>(pub Arc<T>);
+                    struct ListOfflineDevicesSvc<T: OfflineService>(pub Arc<T>);
                     impl<
-                        T: PolicyService,
-                    > tonic::server::UnaryService<super::EndOrderRequest>
-                    for EndOrderSvc<T> {
-                        type Response = super::OrderChangeResponse;
+                        T: OfflineService,
+                    > tonic::server::UnaryService<super::ListOfflineDevicesRequest>
+                    for ListOfflineDevicesSvc<T> {
+                        type Response = super::ListOfflineDevicesResponse;
                         type Future = BoxFuture<
                             tonic::Response<Self::Response>,
                             tonic::Status,
                         >;
                         fn call(
                             &mut self,
-                            request: tonic::Request<super::EndOrderRequest>,
+                            request: tonic::Request<super::ListOfflineDevicesRequest>,
                         ) -> Self::Future {
                             let inner = Arc::clone(&self.0);
                             let fut = async move {
-                                <T as PolicyService>::end_order(&inner, request).await
-                            };
-                            Box::pin(fut)
-                        }
-                    }
-                    let accept_compression_encodings = self.accept_compression_encodings;
-                    let send_compression_encodings = self.send_compression_encodings;
-                    let max_decoding_message_size = self.max_decoding_message_size;
-                    let max_encoding_message_size = self.max_encoding_message_size;
-                    let inner = self.inner.clone();
-                    let fut = async move {
-                        let method = EndOrderSvc(inner);
-                        let codec = crate::unary::RawCodec;
-                        let mut grpc = tonic::server::Grpc::new(codec)
-                            .apply_compression_config(
-                                accept_compression_encodings,
-                                send_compression_encodings,
-                            )
-                            .apply_max_message_size_config(
-                                max_decoding_message_size,
-                                max_encoding_message_size,
-                            );
-                        let res = grpc.unary(crate::unary::method(method), req).await;
-                        Ok(res)
-                    };
-                    Box::pin(fut)
-                }
-                "/cupo.v1.PolicyService/ListOrders" => {
-                    #[allow(non_camel_case_types)]
-                    struct ListOrdersSvc<T: PolicyService>(pub Arc<T>);
-                    impl<
-                        T: PolicyService,
-                    > tonic::server::UnaryService<super::ListOrdersRequest>
-                    for ListOrdersSvc<T> {
-                        type Response = super::ListOrdersResponse;
-                        type Future = BoxFuture<
-                            tonic::Response<Self::Response>,
-                            tonic::Status,
-                        >;
-                        fn call(
-                            &mut self,
-                            request: tonic::Request<super::ListOrdersRequest>,
-                        ) -> Self::Future {
-                            let inner = Arc::clone(&self.0);
-                            let fut = async move {
-                                <T as PolicyService>::list_orders(&inner, request).await
-                            };
-                            Box::pin(fut)
-                        }
-                    }
-                    let accept_compression_encodings = self.accept_compression_encodings;
-                    let send_compression_encodings = self.send_compression_encodings;
-                    let max_decoding_message_size = self.max_decoding_message_size;
-                    let max_encoding_message_size = self.max_encoding_message_size;
-                    let inner = self.inner.clone();
-                    let fut = async move {
-                        let method = ListOrdersSvc(inner);
-                        let codec = crate::unary::RawCodec;
-                        let mut grpc = tonic::server::Grpc::new(codec)
-                            .apply_compression_config(
-                                accept_compression_encodings,
-                                send_compression_encodings,
-                            )
-                            .apply_max_message_size_config(
-                                max_decoding_message_size,
-                                max_encoding_message_size,
-                            );
-                        let res = grpc.unary(crate::unary::method(method), req).await;
-                        Ok(res)
-                    };
-                    Box::pin(fut)
-                }
-                "/cupo.v1.PolicyService/Justify" => {
-                    #[allow(non_camel_case_types)]
-                    struct JustifySvc<T: PolicyService>(pub Arc<T>);
-                    impl<
-                        T: PolicyService,
-                    > tonic::server::UnaryService<super::JustifyRequest>
-                    for JustifySvc<T> {
-                        type Response = super::JustifyResponse;
-                        type Future = BoxFuture<
-                            tonic::Response<Self::Response>,
-                            tonic::Status,
-                        >;
-                        fn call(
-                            &mut self,
-                            request: tonic::Request<super::JustifyRequest>,
-                        ) -> Self::Future {
-                            let inner = Arc::clone(&self.0);
-                            let fut = async move {
-                                <T as PolicyService>::justify(&inner, request).await
-                            };
-                            Box::pin(fut)
-                        }
-                    }
-                    let accept_compression_encodings = self.accept_compression_encodings;
-                    let send_compression_encodings = self.send_compression_encodings;
-                    let max_decoding_message_size = self.max_decoding_message_size;
-                    let max_encoding_message_size = self.max_encoding_message_size;
-                    let inner = self.inner.clone();
-                    let fut = async move {
-                        let method = JustifySvc(inner);
-                        let codec = crate::unary::RawCodec;
-                        let mut grpc = tonic::server::Grpc::new(codec)
-                            .apply_compression_config(
-                                accept_compression_encodings,
-                                send_compression_encodings,
-                            )
-                            .apply_max_message_size_config(
-                                max_decoding_message_size,
-                                max_encoding_message_size,
-                            );
-                        let res = grpc.unary(crate::unary::method(method), req).await;
-                        Ok(res)
-                    };
-                    Box::pin(fut)
-                }
-                "/cupo.v1.PolicyService/ListJustifications" => {
-                    #[allow(non_camel_case_types)]
-                    struct ListJustificationsSvc<T: PolicyService>(pub Arc<T>);
-                    impl<
-                        T: PolicyService,
-                    > tonic::server::UnaryService<super::ListJustificationsRequest>
-                    for ListJustificationsSvc<T> {
-                        type Response = super::ListJustificationsResponse;
-                        type Future = BoxFuture<
-                            tonic::Response<Self::Response>,
-                            tonic::Status,
-                        >;
-                        fn call(
-                            &mut self,
-                            request: tonic::Request<super::ListJustificationsRequest>,
-                        ) -> Self::Future {
-                            let inner = Arc::clone(&self.0);
-                            let fut = async move {
-                                <T as PolicyService>::list_justifications(&inner, request)
+                                <T as OfflineService>::list_offline_devices(&inner, request)
                                     .await
                             };
                             Box::pin(fut)
@@ -32431,7 +34459,197 @@ pub mod policy_service_server {
                     let max_encoding_message_size = self.max_encoding_message_size;
                     let inner = self.inner.clone();
                     let fut = async move {
-                        let method = ListJustificationsSvc(inner);
+                        let method = ListOfflineDevicesSvc(inner);
+                        let codec = crate::unary::RawCodec;
+                        let mut grpc = tonic::server::Grpc::new(codec)
+                            .apply_compression_config(
+                                accept_compression_encodings,
+                                send_compression_encodings,
+                            )
+                            .apply_max_message_size_config(
+                                max_decoding_message_size,
+                                max_encoding_message_size,
+                            );
+                        let res = grpc.unary(crate::unary::method(method), req).await;
+                        Ok(res)
+                    };
+                    Box::pin(fut)
+                }
+                "/cupo.v1.OfflineService/GetOfflineStatus" => {
+                    #[allow(non_camel_case_types)]
+                    struct GetOfflineStatusSvc<T: OfflineService>(pub Arc<T>);
+                    impl<
+                        T: OfflineService,
+                    > tonic::server::UnaryService<super::GetOfflineStatusRequest>
+                    for GetOfflineStatusSvc<T> {
+                        type Response = super::GetOfflineStatusResponse;
+                        type Future = BoxFuture<
+                            tonic::Response<Self::Response>,
+                            tonic::Status,
+                        >;
+                        fn call(
+                            &mut self,
+                            request: tonic::Request<super::GetOfflineStatusRequest>,
+                        ) -> Self::Future {
+                            let inner = Arc::clone(&self.0);
+                            let fut = async move {
+                                <T as OfflineService>::get_offline_status(&inner, request)
+                                    .await
+                            };
+                            Box::pin(fut)
+                        }
+                    }
+                    let accept_compression_encodings = self.accept_compression_encodings;
+                    let send_compression_encodings = self.send_compression_encodings;
+                    let max_decoding_message_size = self.max_decoding_message_size;
+                    let max_encoding_message_size = self.max_encoding_message_size;
+                    let inner = self.inner.clone();
+                    let fut = async move {
+                        let method = GetOfflineStatusSvc(inner);
+                        let codec = crate::unary::RawCodec;
+                        let mut grpc = tonic::server::Grpc::new(codec)
+                            .apply_compression_config(
+                                accept_compression_encodings,
+                                send_compression_encodings,
+                            )
+                            .apply_max_message_size_config(
+                                max_decoding_message_size,
+                                max_encoding_message_size,
+                            );
+                        let res = grpc.unary(crate::unary::method(method), req).await;
+                        Ok(res)
+                    };
+                    Box::pin(fut)
+                }
+                "/cupo.v1.OfflineService/SendOfflineEntry" => {
+                    #[allow(non_camel_case_types)]
+                    struct SendOfflineEntrySvc<T: OfflineService>(pub Arc<T>);
+                    impl<
+                        T: OfflineService,
+                    > tonic::server::UnaryService<super::SendOfflineEntryRequest>
+                    for SendOfflineEntrySvc<T> {
+                        type Response = super::SendOfflineEntryResponse;
+                        type Future = BoxFuture<
+                            tonic::Response<Self::Response>,
+                            tonic::Status,
+                        >;
+                        fn call(
+                            &mut self,
+                            request: tonic::Request<super::SendOfflineEntryRequest>,
+                        ) -> Self::Future {
+                            let inner = Arc::clone(&self.0);
+                            let fut = async move {
+                                <T as OfflineService>::send_offline_entry(&inner, request)
+                                    .await
+                            };
+                            Box::pin(fut)
+                        }
+                    }
+                    let accept_compression_encodings = self.accept_compression_encodings;
+                    let send_compression_encodings = self.send_compression_encodings;
+                    let max_decoding_message_size = self.max_decoding_message_size;
+                    let max_encoding_message_size = self.max_encoding_message_size;
+                    let inner = self.inner.clone();
+                    let fut = async move {
+                        let method = SendOfflineEntrySvc(inner);
+                        let codec = crate::unary::RawCodec;
+                        let mut grpc = tonic::server::Grpc::new(codec)
+                            .apply_compression_config(
+                                accept_compression_encodings,
+                                send_compression_encodings,
+                            )
+                            .apply_max_message_size_config(
+                                max_decoding_message_size,
+                                max_encoding_message_size,
+                            );
+                        let res = grpc.unary(crate::unary::method(method), req).await;
+                        Ok(res)
+                    };
+                    Box::pin(fut)
+                }
+                "/cupo.v1.OfflineService/ListOfflineConflicts" => {
+                    #[allow(non_camel_case_types)]
+                    struct ListOfflineConflictsSvc<T: OfflineService>(pub Arc<T>);
+                    impl<
+                        T: OfflineService,
+                    > tonic::server::UnaryService<super::ListOfflineConflictsRequest>
+                    for ListOfflineConflictsSvc<T> {
+                        type Response = super::ListOfflineConflictsResponse;
+                        type Future = BoxFuture<
+                            tonic::Response<Self::Response>,
+                            tonic::Status,
+                        >;
+                        fn call(
+                            &mut self,
+                            request: tonic::Request<super::ListOfflineConflictsRequest>,
+                        ) -> Self::Future {
+                            let inner = Arc::clone(&self.0);
+                            let fut = async move {
+                                <T as OfflineService>::list_offline_conflicts(
+                                        &inner,
+                                        request,
+                                    )
+                                    .await
+                            };
+                            Box::pin(fut)
+                        }
+                    }
+                    let accept_compression_encodings = self.accept_compression_encodings;
+                    let send_compression_encodings = self.send_compression_encodings;
+                    let max_decoding_message_size = self.max_decoding_message_size;
+                    let max_encoding_message_size = self.max_encoding_message_size;
+                    let inner = self.inner.clone();
+                    let fut = async move {
+                        let method = ListOfflineConflictsSvc(inner);
+                        let codec = crate::unary::RawCodec;
+                        let mut grpc = tonic::server::Grpc::new(codec)
+                            .apply_compression_config(
+                                accept_compression_encodings,
+                                send_compression_encodings,
+                            )
+                            .apply_max_message_size_config(
+                                max_decoding_message_size,
+                                max_encoding_message_size,
+                            );
+                        let res = grpc.unary(crate::unary::method(method), req).await;
+                        Ok(res)
+                    };
+                    Box::pin(fut)
+                }
+                "/cupo.v1.OfflineService/SettleOfflineConflict" => {
+                    #[allow(non_camel_case_types)]
+                    struct SettleOfflineConflictSvc<T: OfflineService>(pub Arc<T>);
+                    impl<
+                        T: OfflineService,
+                    > tonic::server::UnaryService<super::SettleOfflineConflictRequest>
+                    for SettleOfflineConflictSvc<T> {
+                        type Response = super::ChangeResponse;
+                        type Future = BoxFuture<
+                            tonic::Response<Self::Response>,
+                            tonic::Status,
+                        >;
+                        fn call(
+                            &mut self,
+                            request: tonic::Request<super::SettleOfflineConflictRequest>,
+                        ) -> Self::Future {
+                            let inner = Arc::clone(&self.0);
+                            let fut = async move {
+                                <T as OfflineService>::settle_offline_conflict(
+                                        &inner,
+                                        request,
+                                    )
+                                    .await
+                            };
+                            Box::pin(fut)
+                        }
+                    }
+                    let accept_compression_encodings = self.accept_compression_encodings;
+                    let send_compression_encodings = self.send_compression_encodings;
+                    let max_decoding_message_size = self.max_decoding_message_size;
+                    let max_encoding_message_size = self.max_encoding_message_size;
+                    let inner = self.inner.clone();
+                    let fut = async move {
+                        let method = SettleOfflineConflictSvc(inner);
                         let codec = crate::unary::RawCodec;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
@@ -32469,7 +34687,7 @@ pub mod policy_service_server {
             }
         }
     }
-    impl<T> Clone for PolicyServiceServer<T> {
+    impl<T> Clone for OfflineServiceServer<T> {
         fn clone(&self) -> Self {
             let inner = self.inner.clone();
             Self {
@@ -32482,8 +34700,8 @@ pub mod policy_service_server {
         }
     }
     /// Generated gRPC service name
-    pub const SERVICE_NAME: &str = "cupo.v1.PolicyService";
-    impl<T> tonic::server::NamedService for PolicyServiceServer<T> {
+    pub const SERVICE_NAME: &str = "cupo.v1.OfflineService";
+    impl<T> tonic::server::NamedService for OfflineServiceServer<T> {
         const NAME: &'static str = SERVICE_NAME;
     }
 }

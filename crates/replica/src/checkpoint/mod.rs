@@ -258,6 +258,7 @@ const fn table_name(record: &Record) -> &'static str {
         Record::PatientReply { .. } => "replies",
         Record::EnabledDevice { .. } => "devices",
         Record::ReceivedEntry { .. } => "offline",
+        Record::WorklistItem { .. } => "worklist",
         Record::ConsentRequest { .. } => "requests",
         Record::Justification { .. } => "justifications",
         Record::Envelope { .. } => "envelopes",
@@ -304,6 +305,7 @@ fn chunk_name_of(record: &Record) -> String {
             format!("{table}-{:010}-{number:020}", facility.0)
         }
         Record::ReceivedEntry { record } => dense(record.entry.id),
+        Record::WorklistItem { item } => dense(item.subject.key()),
         Record::PatientReply { reply } => {
             format!("{table}-{:020}-{:020}", reply.key.subject, reply.key.id)
         }
@@ -425,6 +427,7 @@ impl CheckpointRestorer {
             }
             Record::ReceivedEntry { record } => restorer.load_offline_record(record),
             Record::PatientReply { reply } => restorer.load_reply(reply),
+            Record::WorklistItem { item } => restorer.load_recovery_item(item),
             Record::Policy { version, policy } => restorer.load_policy(version, policy)?,
             Record::Consent { number, consent } => restorer.load_consent(number, consent)?,
             Record::Order { number, order } => restorer.load_order(number, order)?,

@@ -81,6 +81,9 @@ fn write_person_records<E, F: FnMut(&str, &[u8]) -> Result<(), E>>(
     for record in ledger.offline_records() {
         chunker.put(0, &Record::ReceivedEntry { record: record.clone() })?;
     }
+    for item in ledger.recovery_records() {
+        chunker.put(0, &Record::WorklistItem { item: item.clone() })?;
+    }
     for (owner, calendar) in ledger.calendars() {
         chunker.put(0, &Record::Calendar { owner, calendar })?;
     }

@@ -32,6 +32,7 @@ mod people;
 mod presence;
 mod read_event;
 mod record;
+mod recovery;
 mod referral;
 mod schedule;
 mod staff;

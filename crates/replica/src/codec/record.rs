@@ -40,6 +40,7 @@ pub(crate) enum Record {
     Summary { case: Case, summary: CaseSummary },
     OptOut { phone: ledger::model::Encrypted },
     PatientReply { reply: ledger::model::HandledReply },
+    WorklistItem { item: ledger::model::RecoveryItem },
     Feed { institution: InstitutionCode, feed: Feed },
     Voided { until: Day, person: PersonId, generation: u16 },
     Code { person: PersonId, code: OneTimeCode },
@@ -104,6 +105,7 @@ choices! {
         74 ReceivedEntry { 1 one record },
         90 OptOut { 1 one phone },
         91 PatientReply { 1 one reply },
+        100 WorklistItem { 1 one item },
     }
 }
 

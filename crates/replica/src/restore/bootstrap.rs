@@ -47,6 +47,7 @@ impl Recovery {
             journal_base: base,
             journal_note: empty_tree_summary(base, ledger.journal().events, ledger.moment()),
             rollback: None,
+            booking_events: Vec::new(),
             report: RecoveryReport::default(),
             ledger,
         }
@@ -95,11 +96,11 @@ impl Recovery {
         // number is used again.
         let head = journal.append(last + 1, first - 1, &codec::encode_events(&[]))?;
         self.ledger.set_journal_head(ledger::Journal { events, head });
-        if let Some(rollback) = &self.rollback {
-            for page in rollback.reapply(&mut self.ledger).1 {
-                journal.append(page.first, page.last, &page.payload)?;
-            }
+        let mut ledger = self.ledger.clone();
+        for page in self.repeat_later_changes(&mut ledger).pages {
+            journal.append(page.first, page.last, &page.payload)?;
         }
+        self.ledger = ledger;
         journal.sync()?;
         self.write_checkpoint(disk, bootstrap)?;
         let restoration = self.ledger.restorations().last().copied();

@@ -8,7 +8,7 @@ use crate::journal::Page;
 use bytes::Bytes;
 use ledger::limits::COMMANDS_PER_ENTRY_MAX;
 use ledger::model::{Moment, Revision};
-use ledger::{EventKind, Journal, Ledger};
+use ledger::{EventKind, Journal, LaterChanges, Ledger};
 use store::journal::{Batch, JournalEnd, JournalReader, next_chain_head};
 
 /// Returns the revision and hash chain head at which a ledger's journal ends.
@@ -97,14 +97,10 @@ impl Recovery {
         let Some(unreplayed) = catch_panic(|| ledger.replay(&events, Revision(last))) else {
             return Ok(Err(format!("revision {first} cannot be replayed")));
         };
-        for event in unreplayed {
-            match event.kind {
-                EventKind::Granted { commitment, .. } => {
-                    self.report.lost_commitments.push(commitment);
-                }
-                _ => self.report.lost_events += 1,
-            }
-        }
+        let is_grant = |kind: &EventKind| matches!(kind, EventKind::Granted { .. });
+        let lost = unreplayed.iter().filter(|event| !is_grant(&event.kind));
+        self.report.lost_events += lost.count() as u64;
+        self.booking_events.extend(events.iter().filter(|it| LaterChanges::needs(it)).cloned());
         ledger.set_journal_head(Journal { events: journal.events + events.len() as u64, head });
         self.ledger = ledger;
         self.pages.push(Page { first, last, payload: Bytes::from_owner(payload) });

@@ -29,7 +29,7 @@ use crate::raft::checkpoint_worker::{LoadError, restore};
 use crate::raft::config::LogId;
 use crate::raft::snapshot::CheckpointMetaMessage;
 use ledger::model::{CommitmentId, Moment, Revision};
-use ledger::{Ledger, Withdrawal};
+use ledger::{Event, Ledger, Reconciliation, Withdrawal};
 use rollback::Rollback;
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -125,6 +125,8 @@ pub struct Recovery {
     /// Set only in a restore to an earlier time: the data from after that time that the restore
     /// still needs.
     rollback: Option<Rollback>,
+    /// The events about bookings and referrals that the state may not reflect, in order.
+    booking_events: Vec<Event>,
     report: RecoveryReport,
 }
 
@@ -149,9 +151,12 @@ pub struct RecoveryReport {
     pub unconfirmed_entries: u64,
     /// The number of revisions recovered only from a journal.
     pub journal_revisions: u64,
-    /// The bookings in the journal that could not be recovered, because the journal does not
-    /// describe their beds or slots.
+    /// The known bookings that could not be entered again, and are on the worklist.
     pub lost_commitments: Vec<CommitmentId>,
+    /// How many later bookings are entered or ended again.
+    pub bookings: Reconciliation,
+    /// The number of open items on the worklist.
+    pub open_items: u64,
     /// The number of journal events, other than bookings, that could not be replayed because the
     /// journal has too little detail about them: events about people, consents and referrals.
     pub lost_events: u64,
@@ -216,6 +221,7 @@ pub fn recover_at(
         })?;
         recovery = recovery.roll_back_to(earlier)?;
     }
+    recovery.rehearse()?;
     let Recovery { ledger, report, .. } = &mut recovery;
     let incarnations = opened.iter().map(|source| source.incarnation);
     report.incarnation = incarnations.chain([ledger.incarnation()]).max().unwrap_or_default();
@@ -387,6 +393,7 @@ impl Recovery {
             journal_base,
             journal_note,
             rollback: None,
+            booking_events: Vec::new(),
             report,
         }
     }

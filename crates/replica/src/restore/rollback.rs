@@ -1,15 +1,15 @@
 //! Restores the state of an earlier time.
 //!
 //! Only the state goes back. The journal keeps everything that is known to have happened, so the
-//! audit trail stays complete, and it shows which later withdrawals (such as revoked consents) must
-//! be reapplied.
+//! audit trail stays complete, and it shows which later withdrawals (such as revoked consents) and
+//! bookings must be repeated.
 
 use super::logs::catch_panic;
 use super::{Recovery, RecoveryError, decode_error, journals};
 use crate::codec;
 use crate::journal::{Page, split_and_chain_events};
-use ledger::model::Moment;
-use ledger::{CareChange, Event, EventKind, Ledger, Withdrawal};
+use ledger::model::{Moment, RecoverySubject};
+use ledger::{CareChange, Event, EventKind, LaterChanges, Ledger, Reconciliation, Withdrawal};
 use std::collections::BTreeMap;
 use store::journal::next_chain_head;
 
@@ -19,10 +19,22 @@ pub(super) struct Rollback {
     pub latest: Ledger,
     /// The withdrawals (such as revoked consents) made after the restore point, in order.
     withdrawals: Vec<Event>,
-    /// A copy of the restored state to which the withdrawals were applied.
+    /// A copy of the restored state to which the later changes were applied.
     pub rehearsal: Ledger,
     /// The time beyond which the withdrawals must not take the restored state.
     now: Moment,
+    /// Whether to list the later bookings, moves and cancellations instead of repeating them.
+    undo_bookings: bool,
+}
+
+/// The later changes that a restore repeats.
+#[derive(Default)]
+pub(super) struct Repeated {
+    /// How many withdrawals of each kind changed the state.
+    withdrawals: BTreeMap<Withdrawal, u64>,
+    bookings: Reconciliation,
+    /// The journal batches that record the changes.
+    pub pages: Vec<Page>,
 }
 
 impl Recovery {
@@ -49,8 +61,74 @@ impl Recovery {
         for event in &mut rollback.withdrawals {
             event.moment = event.moment.min(now);
         }
-        self.report.reapplied = rollback.rehearse(&self.ledger)?;
+        self.rehearse()
+    }
+
+    /// In a restore to an earlier time, puts the later bookings, moves and cancellations on the
+    /// worklist instead of repeating them.
+    ///
+    /// # Errors
+    /// Fails if the later changes cannot be applied.
+    pub fn undo_bookings(&mut self) -> Result<(), RecoveryError> {
+        let Some(rollback) = &mut self.rollback else { return Ok(()) };
+        rollback.undo_bookings = true;
+        self.rehearse()
+    }
+
+    /// Applies the later changes to a copy of the state, and reports the result. The real ledger
+    /// gets them with revisions of the new incarnation.
+    pub(super) fn rehearse(&mut self) -> Result<(), RecoveryError> {
+        let mut rehearsal = self.ledger.clone();
+        let first = self.first_number(rehearsal.incarnation() + 1, Moment::ZERO);
+        rehearsal.begin_incarnation(rehearsal.incarnation() + 1, first, Moment::ZERO);
+        rehearsal.adopt_newest_level();
+        let repeated = catch_panic(|| self.repeat_later_changes(&mut rehearsal));
+        let repeated = repeated.ok_or(RecoveryError::WithdrawalsUnknown)?;
+
+        let mut open = rehearsal.recovery_items(None);
+        open.retain(|item| !item.dismissed);
+        let missing = open.iter().filter_map(|item| match item.subject {
+            RecoverySubject::AboutBooking { commitment } if item.awaits_entry() => Some(commitment),
+            _ => None,
+        });
+        self.report.lost_commitments = missing.collect();
+        self.report.open_items = open.len() as u64;
+        self.report.reapplied = repeated.withdrawals;
+        self.report.bookings = repeated.bookings;
+        if let Some(rollback) = &mut self.rollback {
+            rollback.rehearsal = rehearsal;
+        }
         Ok(())
+    }
+
+    /// Applies the later withdrawals and bookings to the ledger of a new incarnation.
+    pub(super) fn repeat_later_changes(&self, ledger: &mut Ledger) -> Repeated {
+        let mut withdrawals = BTreeMap::new();
+        let mut pages = Vec::new();
+        let mut record = |ledger: &mut Ledger, events| {
+            let chained = split_and_chain_events(ledger, 1, events);
+            pages.extend(chained.into_iter().map(|(page, _)| page));
+        };
+
+        let events = &self.booking_events;
+        let mut changes = LaterChanges { latest: None, events, now: Moment::MAX, undo: false };
+        if let Some(rollback) = &self.rollback {
+            for event in &rollback.withdrawals {
+                let events = ledger.reapply_withdrawal(event, &rollback.latest, rollback.now);
+                if let Some(kind) = Withdrawal::from_event(&event.kind)
+                    && !events.is_empty()
+                {
+                    *withdrawals.entry(kind).or_default() += 1;
+                    record(ledger, events);
+                }
+            }
+            changes.latest = Some(&rollback.latest);
+            changes.now = rollback.now;
+            changes.undo = rollback.undo_bookings;
+        }
+
+        let bookings = ledger.reconcile_bookings(changes, &mut record);
+        Repeated { withdrawals, bookings, pages }
     }
 
     /// Replaces the recovered ledger with that of `earlier`, a recovery to an earlier time. The
@@ -59,14 +137,17 @@ impl Recovery {
         if earlier.ledger.revision() >= self.ledger.revision() {
             return Ok(self);
         }
-        let withdrawals = self.withdrawals_after(&earlier.ledger)?;
+        let events = self.events_after(&earlier.ledger)?.into_iter();
+        let (bookings, withdrawals): (Vec<_>, _) = events.partition(LaterChanges::needs);
+        self.booking_events = earlier.booking_events;
+        self.booking_events.extend(bookings);
+
         let latest = std::mem::replace(&mut self.ledger, earlier.ledger);
-        let mut rollback =
-            Rollback { latest, withdrawals, rehearsal: self.ledger.clone(), now: Moment::MAX };
-        let reapplied = rollback.rehearse(&self.ledger)?;
+        let rehearsal = self.ledger.clone();
+        let rollback =
+            Rollback { latest, withdrawals, rehearsal, now: Moment::MAX, undo_bookings: false };
 
         let later = std::mem::replace(&mut self.report, earlier.report);
-        self.report.reapplied = reapplied;
         self.report.undone_until = Some(rollback.latest.moment());
         self.report.has_history = later.has_history;
         self.report.is_history_deferred = later.is_history_deferred;
@@ -76,9 +157,9 @@ impl Recovery {
         Ok(self)
     }
 
-    /// Returns the withdrawals (such as revoked consents) made between `earlier` and this state.
+    /// Returns the withdrawals and the events about bookings between `earlier` and this state.
     /// Fails unless the journal's hash chain connects the two states.
-    fn withdrawals_after(&self, earlier: &Ledger) -> Result<Vec<Event>, RecoveryError> {
+    fn events_after(&self, earlier: &Ledger) -> Result<Vec<Event>, RecoveryError> {
         let mut position = journals::journal_end_of(earlier);
         let first = position.revision + 1;
         let base = self.journal_base.revision;
@@ -86,17 +167,19 @@ impl Recovery {
         let stored = stored.map_while(Result::ok).take_while(|batch| batch.last <= base);
         let stored = stored.map(Page::from);
         let replayed = self.pages.iter().filter(|page| page.last >= first).cloned();
-        let mut withdrawals = Vec::new();
+        let mut needed = Vec::new();
         for Page { first, last, payload } in stored.chain(replayed) {
             position.head = next_chain_head(&position.head, first, last, &payload);
             position.revision = last;
             let mut events =
                 codec::decode_events(&payload).map_err(|error| decode_error("journal", &error))?;
-            events.retain(|event| Withdrawal::from_event(&event.kind).is_some());
-            withdrawals.extend(events);
+            events.retain(|event| {
+                Withdrawal::from_event(&event.kind).is_some() || LaterChanges::needs(event)
+            });
+            needed.extend(events);
         }
         let is_complete = position == journals::journal_end_of(&self.ledger);
-        is_complete.then_some(withdrawals).ok_or(RecoveryError::WithdrawalsUnknown)
+        is_complete.then_some(needed).ok_or(RecoveryError::WithdrawalsUnknown)
     }
 }
 
@@ -108,35 +191,4 @@ fn is_expiry(event: &Event) -> bool {
         _ => false,
     };
     has_timer && event.author.is_none()
-}
-
-impl Rollback {
-    /// Applies the withdrawals to a copy of `ledger`, and counts them. The real ledger gets them
-    /// later, with revisions of the new incarnation.
-    fn rehearse(&mut self, ledger: &Ledger) -> Result<BTreeMap<Withdrawal, u64>, RecoveryError> {
-        let mut rehearsal = ledger.clone();
-        rehearsal.adopt_newest_level();
-        let counts = catch_panic(|| self.reapply(&mut rehearsal).0);
-        self.rehearsal = rehearsal;
-        counts.ok_or(RecoveryError::WithdrawalsUnknown)
-    }
-
-    /// Applies the withdrawals to `ledger`. Returns how many of each kind changed it, and the
-    /// journal batches that record those changes.
-    pub fn reapply(&self, ledger: &mut Ledger) -> (BTreeMap<Withdrawal, u64>, Vec<Page>) {
-        let mut counts = BTreeMap::new();
-        let mut pages = Vec::new();
-        for event in &self.withdrawals {
-            let events = ledger.reapply_withdrawal(event, &self.latest, self.now);
-            if let Some(kind) = Withdrawal::from_event(&event.kind)
-                && !events.is_empty()
-            {
-                *counts.entry(kind).or_default() += 1;
-                pages.extend(
-                    split_and_chain_events(ledger, 1, events).into_iter().map(|(page, _)| page),
-                );
-            }
-        }
-        (counts, pages)
-    }
 }

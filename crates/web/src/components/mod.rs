@@ -25,6 +25,7 @@ pub(crate) mod pathway;
 pub(crate) mod patients;
 pub(crate) mod places;
 pub(crate) mod receipt;
+pub(crate) mod recovery;
 pub(crate) mod representatives;
 pub(crate) mod service_form;
 pub(crate) mod staff;

@@ -72,6 +72,7 @@ routes! {
     GET "referral" => transfer::page;
     POST "referral" => transfer::change;
     POST "telephoned" => ward_call::record;
+    POST "recovery" => crate::components::recovery::settle;
     GET "representatives" => representatives::page;
     POST "representatives" => representatives::add;
     POST "dismiss" => representatives::end_representation;

@@ -4,6 +4,7 @@ use super::summary::has_age_mismatch;
 use super::{case, outcome, referral, reservation, ward_call};
 use crate::components::page::Page;
 use crate::components::patients::PatientsByCase;
+use crate::components::recovery::{self, Part};
 use crate::components::tabs::BOARD_URL;
 use crate::components::{booking, card};
 use crate::limits::ROWS_MAX;
@@ -161,6 +162,7 @@ pub async fn render_home(context: &RequestContext<'_>, found: Markup) -> PageRes
     let lists = Box::pin(Worklists::fetch(context)).await?;
     let follow_ups = referrals::worklist::render_links(context).await;
     let demo_person = card::demo_person(context).await;
+    let (restored, _) = Box::pin(recovery::render(context, Part::Referrals)).await;
     let cases = Case::all(context);
     let owners = lists.visible_referrals().map(|entry| &entry.owner_facility);
     let wards = lists.visible_referrals().filter_map(|it| Some(&it.acknowledgement.as_ref()?.ward));
@@ -185,7 +187,8 @@ pub async fn render_home(context: &RequestContext<'_>, found: Markup) -> PageRes
         },
     };
     let body = html! {
-        (found) (outcome::warnings(context)) (start) (follow_ups) (home.render(context))
+        (found) (outcome::warnings(context)) (start) (restored) (follow_ups)
+        (home.render(context))
     };
     let page = Page::new(&facility.display_name).wide().live("live");
     home.lists.frame(context, page.header(card::search_box(context, true)), &body)

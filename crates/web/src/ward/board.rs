@@ -4,6 +4,7 @@ use super::cases::{self, Cases};
 use super::wards::{self, Ward};
 use super::{alerts, disputes, incoming, offers, offline, record};
 use crate::components::page::Page;
+use crate::components::recovery::{self, Part};
 use crate::components::tabs::Tab;
 use crate::components::{datetime, facility_status, suspensions};
 use crate::referrals;
@@ -30,6 +31,7 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
     let follow_ups = referrals::worklist::render_links(context).await;
     let conflicts = Box::pin(offline::conflicts::render_alert(context)).await;
     let answered = offers::fetch_notice(context).await?;
+    let (restored, _) = Box::pin(recovery::render(context, Part::Beds)).await;
 
     let body = html! {
         div id="emergencies" data-live {
@@ -44,6 +46,7 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
         (conflicts)
         (record::render_notice(context))
         (answered)
+        (restored)
         div.offers {
             (offers::render_all(context, &cases, &requests, &wards))
             (incoming::render(context, facility, &incoming))

@@ -113,6 +113,7 @@ routes! {
     POST "check-in" => clinic::agenda::page;
     GET "calls" => clinic::calls::page;
     POST "calls" => clinic::calls::record;
+    POST "recovery" => crate::components::recovery::settle;
     GET "practitioners" => clinic::practitioners::page;
     POST "practitioners" => clinic::practitioners::page;
     GET "absences" => clinic::absences::page;

@@ -15,6 +15,7 @@ mod order;
 mod referral;
 mod rejections;
 mod reports;
+pub(super) mod restore;
 mod sameness;
 mod time;
 mod watchers;
@@ -88,6 +89,8 @@ pub enum Checker {
     Service,
     /// Checks that a follower that was cut off does not unseat a healthy leader.
     Stability,
+    /// Checks that a restore loses no booking silently, and that its worklist reaches zero.
+    Restore,
 }
 
 /// A violated invariant.

@@ -4,10 +4,12 @@ pub(crate) mod backup;
 mod continuous;
 mod drill;
 pub(crate) mod restore;
+mod worklist;
 
 use super::snapshot::backup::BackupDirectory;
 use super::snapshot::drill::DrillArgs;
 use super::snapshot::restore::RestoreArgs;
+use super::snapshot::worklist::{SettleArgs, WorklistArgs};
 use super::{CommandError, Context};
 use audit::Jurisdiction;
 use clap::Subcommand;
@@ -41,6 +43,10 @@ pub enum SnapshotCommand {
     },
     #[command(about = localize(t!("help-snapshot-restore")))]
     Restore(RestoreArgs),
+    #[command(about = localize(t!("recovery-help-worklist")))]
+    Worklist(WorklistArgs),
+    #[command(about = localize(t!("recovery-help-settle")))]
+    Settle(SettleArgs),
     #[command(about = localize(t!("backup-help-status")))]
     Status,
     #[command(about = localize(t!("backup-help-list")))]
@@ -60,6 +66,8 @@ pub enum SnapshotCommand {
 pub async fn run(context: &Context, command: SnapshotCommand) -> Result<Exit, CommandError> {
     let succeeded = match command {
         SnapshotCommand::Restore(from) => return restore::run(context, &from).await,
+        SnapshotCommand::Worklist(args) => return worklist::list(context, &args).await,
+        SnapshotCommand::Settle(args) => return worklist::settle(context, &args).await,
         SnapshotCommand::Status => continuous::status(context).await?,
         SnapshotCommand::List { config } => {
             return continuous::list(context, config.as_deref()).await.map(|()| Exit::Success);

@@ -32,6 +32,8 @@ pub struct RestoreArgs {
     #[arg(long, value_name = "TIME", value_parser = values::time::parse_moment,
         help = localize(t!("backup-help-restore-at")))]
     pub at: Option<Moment>,
+    #[arg(long, requires = "at", help = localize(t!("recovery-help-undo-bookings")))]
+    pub undo_bookings: bool,
     #[arg(long, requires = "from", help = localize(t!("backup-help-restore-skip-continuous")))]
     pub skip_continuous: bool,
     #[arg(long, conflicts_with = "skip_continuous",
@@ -83,6 +85,10 @@ sheet! {
         "reapplied" t!("backup-column-reapplied") => withdrawals_cell(restored);
         "history_deferred" t!("backup-column-history-deferred") =>
             Cell::Flag(recovered.is_history_deferred);
+        "bookings_entered" t!("recovery-column-entered") =>
+            Cell::Count(recovered.bookings.entered);
+        "bookings_ended" t!("recovery-column-ended") => Cell::Count(recovered.bookings.ended);
+        "open_items" t!("recovery-column-open") => Cell::Count(recovered.open_items);
     }
 }
 
@@ -151,6 +157,7 @@ pub async fn run(context: &Context, args: &RestoreArgs) -> Result<Exit, CommandE
         accept_damage: args.accept_damage,
         defer_history: args.defer_history,
         at: args.at,
+        undo_bookings: args.undo_bookings,
     };
     let restoration = restore::plan(&configuration, &sources, &options)?;
     let accepted = args.accept_loss;
@@ -187,6 +194,9 @@ pub async fn run(context: &Context, args: &RestoreArgs) -> Result<Exit, CommandE
     }
     let config = args.files.config.display().to_string();
     context.print_notice(t!("notice-restore-next-steps", config, first = restored.first_number));
+    if let count @ 1.. = restored.recovered.open_items {
+        context.print_notice(t!("recovery-notice-open", count));
+    }
     Ok(Exit::Success)
 }
 

@@ -155,6 +155,9 @@ rows! {
         t!("reason-second-visit"),
         t!("reason-second-visit-hint"),
         "cupo booking transfer BOOKING";
+    500 NOT_ON_WORKLIST: NotFound, NotFound,
+        t!("recovery-error-not-listed"),
+        t!("recovery-error-not-listed-hint"), "cupo snapshot worklist";
     77 NOT_IN_SERIES: FailedPrecondition, Conflict,
         t!("reason-not-in-series"),
         t!("reason-not-in-series-hint"),

@@ -12,7 +12,7 @@ use crate::state::GatewayState;
 use ledger::limits::DISCLOSURES_MAX;
 use ledger::model::{
     self, AddedField, AttachmentId, Case, CommitmentId, DocumentRequestId, Feature, LineId,
-    PersonId, Purpose, StudyId,
+    PersonId, Purpose, RecoverySubject, StudyId,
 };
 use ledger::operations::{Disclose, Disclosure, RecordDisclosures};
 use ledger::{Operation, Row, View};
@@ -158,6 +158,9 @@ pub(super) async fn get_patients(
     let mut cases: Vec<(&String, Record)> = cases.collect::<Result<_, _>>()?;
     let mut view = gateway.view_for_access_check(call, input.consistency.as_ref()).await?;
 
+    for (_, case) in &mut cases {
+        *case = case.lost_subject(&view).map_or(*case, Record::Lost);
+    }
     let evicted = cases.iter().filter_map(|(_, case)| case.evicted_booking(&view)).collect();
     let past = past_visits::find(gateway, evicted).await?;
     for (_, case) in &mut cases {
@@ -193,6 +196,8 @@ pub(super) async fn get_patients(
 enum Record {
     Case(Case),
     PastVisit(PastVisit),
+    /// A booking or referral that is on the worklist of a restore, and not in force.
+    Lost(RecoverySubject),
     Study(StudyId),
     Line(LineId),
     Request(DocumentRequestId),
@@ -208,6 +213,21 @@ impl Record {
                 .or_else(|_| names::numbered(field, name).map(Self::Attachment))
                 .map_err(|_| error)
         })
+    }
+
+    fn lost_subject(self, view: &View) -> Option<RecoverySubject> {
+        let subject = match self {
+            Self::Case(Case::OfCommitment { commitment })
+                if view.commitment(commitment).is_none() =>
+            {
+                RecoverySubject::AboutBooking { commitment }
+            }
+            Self::Case(Case::OfReferral { referral }) if view.referral(referral).is_none() => {
+                RecoverySubject::AboutReferral { referral }
+            }
+            _ => return None,
+        };
+        view.recovery_record(subject)?.reason.map(|_| subject)
     }
 
     fn evicted_booking(self, view: &View) -> Option<CommitmentId> {
@@ -235,6 +255,11 @@ impl Record {
                 viewer.decide(&Resource::Facility(visit.facility)).ok()?;
                 visit.person
             }
+            Self::Lost(subject) => {
+                let item = view.recovery_record(subject)?;
+                view.facility_of_item(item).filter(|at| viewer.works_at(*at))?;
+                item.person?
+            }
             Self::Line(id) => worklist_patient(viewer, view.lines().get(id)?)?,
             Self::Request(id) => worklist_patient(viewer, view.document_requests().get(id)?)?,
             Self::Attachment(id) => worklist_patient(viewer, view.attachments().get(id)?)?,
@@ -246,7 +271,7 @@ impl Record {
             Self::Line(id) => view.lines().get(id).is_some_and(|line| {
                 line.has_undelivered_message() && viewer.caller.works_at(view, line.issuer)
             }),
-            other => matches!(other, Self::Attachment(_)),
+            other => matches!(other, Self::Attachment(_) | Self::Lost(_)),
         };
         if is_on_call_list {
             details.phone = known.phone;

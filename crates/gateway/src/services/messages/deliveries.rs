@@ -11,6 +11,7 @@ use crate::limits::PAGE_SIZE_MAX;
 use crate::live::live_commitments;
 use crate::pagination;
 use crate::services::catalogue::encode_page_token;
+use crate::services::recovery;
 use crate::state::GatewayState;
 use ledger::model::{AttachmentId, CommitmentId, Delivery, LineId, Moment, Status, Topic};
 use ledger::operations::RecordCall;
@@ -62,9 +63,13 @@ pub(super) async fn list(
     } else {
         let mut ids = live_commitments(&view, facility);
         ids.extend(view.cancelled_visits(facility));
+        ids.extend(recovery::missing_appointments(&view, facility));
         ids.retain(|id| id.0 >= from);
         ids.sort_unstable();
-        Box::new(ids.into_iter().map(|id| (id.0, delivery_status(gateway, &view, id))))
+        Box::new(ids.into_iter().map(|id| match view.commitment(id) {
+            Some(_) => (id.0, delivery_status(gateway, &view, id)),
+            None => (id.0, Some((recovery::missing_delivery(id), true))),
+        }))
     };
     let mut listed = all.filter_map(|(id, status)| {
         let (delivery, needs_call) = status?;
@@ -195,6 +200,9 @@ pub(super) async fn record_call(
 
     let commitment = names::commitment("name", &input.name)?;
     let reached = input.reached;
-    let operation = |_: &View, _: &_| Ok(Operation::RecordCall(RecordCall { commitment, reached }));
+    let operation = |view: &View, _: &_| {
+        let call = Operation::RecordCall(RecordCall { commitment, reached });
+        Ok(recovery::call_about_missing(view, commitment, reached).unwrap_or(call))
+    };
     gateway.change_without_result(call, input, operation).await
 }

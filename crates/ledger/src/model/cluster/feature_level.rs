@@ -281,6 +281,8 @@ features! {
     ResultMessages = 11,
     /// A patient whom no message about their medicine has reached is on the call list.
     MedicineCalls = 11,
+    /// A restore enters lost bookings again, and lists what staff must settle.
+    RestoreWorklist = 11,
     /// The transfer of a referral's bed records the travel time to its new ward.
     TransferTravel = 11,
     /// A routine referral's offer can last for days. Its facility can accept it for another slot,

@@ -75,6 +75,7 @@ impl PutSchedule {
         context.apply_schedule_event(ScheduleEvent::Put { service, timetable });
         plan.apply_changes(context);
         context.set_sessions(service, None, self.sessions.0.as_ref());
+        context.retry_lost_bookings(service);
         Ok(Done::Empty)
     }
 

@@ -66,6 +66,7 @@ impl RollSchedule {
         let first = AgendaId(context.state.next_agenda);
         plan.apply_changes(context);
         context.set_sessions(service, Some(first), self.sessions.0.as_ref());
+        context.retry_lost_bookings(service);
         Ok(Done::Empty)
     }
 }

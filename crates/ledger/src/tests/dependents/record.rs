@@ -57,6 +57,8 @@ columns!(State {
     care services => [],
     // The gateway's table covers these.
     codes cancelled_visits => [],
+    // The tests of a restore cover this.
+    worklist => [],
     // The gateway's sign-in tests cover these.
     sign_in_codes => [],
     // Readers resolve an entry's patient; the gateway's offline tests cover that.

@@ -1,5 +1,6 @@
 //! Tests of restoring and journal replay.
 
+pub(crate) mod bookings;
 pub(crate) mod incarnation;
 pub(crate) mod replay;
 pub(crate) mod restoring;

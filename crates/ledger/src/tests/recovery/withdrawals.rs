@@ -41,6 +41,7 @@ pub fn check_rollback(earlier: &Ledger, later_events: &[Event], latest: &Ledger)
         assert_eq!(account.invitation_expires, later.invitation_expires, "{id:?}");
     }
     assert_people_match_latest(&restored, latest);
+    super::bookings::check_reconciliation(earlier, later_events, latest);
 }
 
 fn assert_people_match_latest(restored: &Ledger, latest: &Ledger) {

@@ -4,6 +4,7 @@ use super::contacts::{Contacts, Subject, fetch_deliveries};
 use super::details;
 use super::period::Clinic;
 use crate::components::page::Page;
+use crate::components::recovery::{self, Part};
 use crate::components::{datetime, layout};
 use crate::limits::ROWS_MAX;
 use crate::request::context::RequestContext;
@@ -49,8 +50,10 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
     }
     let contacts = Contacts::fetch_names(clinic, records).await;
 
-    let body = html! { div.column id="calls" data-live {
-        @if care.is_empty() && visits.is_empty() {
+    let (restored, has_lost) = Box::pin(recovery::render(context, Part::Calls)).await;
+
+    let body = html! { (restored) div.column id="calls" data-live {
+        @if care.is_empty() && visits.is_empty() && !has_lost {
             (ui::panel(ui::empty_state(Icon::Ok, t!(context, "web-clinic-calls-empty"), "")))
         }
         @for (title, calls) in lists.iter().filter(|(_, calls)| !calls.is_empty()) {

@@ -1,0 +1,13 @@
+//! Limits of the worklist of a restore.
+
+/// How long an item about a bed or a referral is kept, in seconds. After a week, the patient has
+/// long been admitted or referred again. An item about an appointment is kept until its start.
+pub const RECOVERY_ITEM_SECONDS: u64 = 7 * 86_400;
+
+/// The number of listed items beyond which a facility cannot report more: about two weeks of a
+/// large hospital's appointments.
+pub const RECOVERY_ITEMS_PER_FACILITY_MAX: usize = 20_000;
+
+/// Maximum lost bookings that one change of a schedule enters again, which bounds its work. Staff
+/// can enter the rest.
+pub const RECOVERY_RETRIES_MAX: usize = 1_024;

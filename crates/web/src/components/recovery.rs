@@ -1,0 +1,169 @@
+//! The worklist of a restore, as it appears on the pages of wards, clinics and desks.
+
+use super::layout;
+use super::patients::PatientsByCase;
+use crate::limits::ROWS_MAX;
+use crate::request::context::RequestContext;
+use crate::request::error::{PageError, PageResult};
+use crate::request::fields::with;
+use crate::ui::{self, Button, Card, Icon, Item, Notice};
+use i18n::{Message, t};
+use maud::{Markup, html};
+use serde::Deserialize;
+use wire::names::last_segment;
+use wire::v1::recovery_item::Reason;
+use wire::v1::settle_recovery_item_request::Action;
+use wire::v1::{self, RecoveryItem};
+
+/// The part of the worklist that a page shows.
+#[derive(Clone, Copy, PartialEq, Eq, Deserialize)]
+#[serde(rename_all = "lowercase")]
+pub enum Part {
+    /// Wards that must report, and bookings of beds.
+    Beds,
+    /// Appointments.
+    Calls,
+    /// Referrals.
+    Referrals,
+}
+
+impl Part {
+    fn of(item: &RecoveryItem) -> Self {
+        match item.reason() {
+            Reason::ReferralLost => Self::Referrals,
+            _ if item.slot_start_time.is_some() => Self::Calls,
+            _ => Self::Beds,
+        }
+    }
+
+    /// Returns the part's name in a form, and its page's address.
+    const fn name_and_page(self) -> (&'static str, &'static str) {
+        match self {
+            Self::Beds => ("beds", "./"),
+            Self::Calls => ("calls", "calls"),
+            Self::Referrals => ("referrals", "./"),
+        }
+    }
+}
+
+async fn fetch(context: &RequestContext<'_>) -> Result<Vec<RecoveryItem>, PageError> {
+    Ok(rpc_list!(
+        context,
+        Backups
+            .list_recovery_items(ListRecoveryItemsRequest {
+                parent: context.caller.facility.clone(),
+                show_dismissed: true,
+                consistency: context.read_consistency(),
+            })
+            .items
+    ))
+}
+
+/// Renders a part of the facility's worklist, and returns whether any of it is open. The page has
+/// its own work to show, so it does not fail if the worklist cannot be read.
+pub async fn render(context: &RequestContext<'_>, part: Part) -> (Markup, bool) {
+    let mut items = Box::pin(fetch(context)).await.unwrap_or_default();
+    items.retain(|item| Part::of(item) == part);
+    items.sort_by_key(|item| (item.dismissed, item.slot_start_time.map(|time| time.seconds)));
+    let wards: Vec<_> = items.extract_if(.., |item| item.reason() == Reason::ReportDue).collect();
+    let must_report = wards.iter().any(|ward| !ward.dismissed);
+    let is_open = items.iter().any(|item| !item.dismissed);
+    // A dismissed item is shown for its undo button, but only while the list is in use.
+    if !is_open && !context.fields.has("settled") {
+        items.clear();
+    }
+
+    let names = items.iter().take(ROWS_MAX).map(|item| &item.name);
+    let patients = context.fetch_patients(names.collect()).await;
+    let facility = match items[..] {
+        [] => None,
+        _ => Box::pin(context.own_facility()).await.ok(),
+    };
+    let services = facility.as_ref().map_or(&[][..], |facility| &facility.services);
+
+    let markup = html! { div.column id="recovery" data-live {
+        @if must_report {
+            (Notice::warning(t!(context, "recovery-web-report"))
+                .advice(t!(context, "recovery-web-report-advice")))
+        }
+        @if !items.is_empty() {
+            @let rows = items.iter().map(|item| row(context, &patients, services, item));
+            (Card::new(t!(context, "recovery-web-title")).counted_list(rows))
+        }
+    } };
+    (markup, is_open)
+}
+
+fn row(
+    context: &RequestContext<'_>,
+    patients: &PatientsByCase,
+    services: &[v1::Service],
+    item: &RecoveryItem,
+) -> Item {
+    let number = format!("{} {}", t!(context, "web-booking-number"), last_segment(&item.name));
+    let name = patients.name(&item.name);
+    let phone = patients.details(&item.name).map(|it| &it.phone).filter(|it| !it.is_empty());
+    let service = services.iter().find(|service| service.name == item.service);
+    let service = service.map(|it| &*it.display_name).filter(|name| !name.is_empty());
+    let start = item.slot_start_time.map(|time| context.date_time(time, &item.time_zone));
+
+    let row = Item::new(name.unwrap_or(&number))
+        .meta(&[
+            &ui::optional(phone.map(|phone| html! { b { (ui::telephone(phone)) } })),
+            &ui::optional(name.map(|_| &number)),
+            &service.unwrap_or(last_segment(&item.service)),
+            &ui::optional(start),
+        ])
+        .detail(ui::optional(advice(item.reason()).map(|advice| context.translate(advice))));
+
+    let part = Part::of(item).name_and_page().0;
+    let post = |button: Button, action: Action| {
+        let fields = with("name", &item.name).with("action", action as i32).with("part", part);
+        button.post("recovery", fields)
+    };
+    if item.dismissed {
+        let undo = Button::submit(t!(context, "web-clinic-undo")).icon(Icon::Undo).quiet();
+        return row.end(post(undo, Action::Reopen));
+    }
+
+    let done = Button::submit(t!(context, "recovery-web-dismiss")).icon(Icon::Ok).quiet();
+    if !item.booking_missing {
+        return row.end(post(done, Action::Dismiss));
+    }
+    row.end(post(Button::submit(t!(context, "recovery-web-enter")), Action::Enter))
+        .end(post(Button::submit(t!(context, "recovery-web-cancel")).danger(), Action::Cancel))
+        .end(post(done, Action::Dismiss))
+}
+
+/// Returns what staff must do about an item.
+const fn advice(reason: Reason) -> Option<Message> {
+    match reason {
+        Reason::Unspecified | Reason::ReportDue => None,
+        Reason::NoPlace => Some(t!("recovery-web-no-place")),
+        Reason::PlaceTaken => Some(t!("recovery-web-place-taken")),
+        Reason::NoBasis => Some(t!("recovery-web-no-basis")),
+        Reason::Undone => Some(t!("recovery-web-undone")),
+        Reason::PatientUnknown => Some(t!("recovery-web-patient-unknown")),
+        Reason::Revived => Some(t!("recovery-web-revived")),
+        Reason::ReferralLost => Some(t!("recovery-web-referral-lost")),
+    }
+}
+
+#[derive(Deserialize)]
+struct SettleForm {
+    name: String,
+    action: i32,
+    part: Part,
+}
+
+/// Settles an item, and returns to its page.
+pub async fn settle(context: &RequestContext<'_>) -> PageResult {
+    let SettleForm { name, action, part } = context.form()?;
+    let response = rpc_write!(
+        context,
+        Backups.settle_recovery_item(SettleRecoveryItemRequest { name, action })
+    )?;
+
+    let fields = with("at", response.revision).with("settled", 1);
+    layout::redirect(&fields.to_url(part.name_and_page().1))
+}
