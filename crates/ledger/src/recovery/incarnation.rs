@@ -95,6 +95,8 @@ impl Ledger {
         permissions.next_request = first;
         permissions.next_justification = first;
         state.requests.reject_requests_before(now, state.moment);
+        // A screen that was open then may have been closed since.
+        state.presence = Default::default();
         for number in 0..state.services.len() {
             state.services.update(number, |service| {
                 if let Some(ward) = &mut service.ward {

@@ -116,7 +116,7 @@ impl BookingView {
             }
             @if commitment.unreceived && is_elsewhere {
                 (Notice::warning(t!(context, "presence-unreceived"))
-                    .action(ui::optional(ui::Button::call(&self.facility.telephone))))
+                    .action(ui::optional(Button::call(&self.facility.telephone))))
             }
             @if commitment.stranded {
                 (Notice::error(t!(context, "web-booking-facility-closed-slot")))
