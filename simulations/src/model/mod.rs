@@ -108,7 +108,9 @@ pub struct Model {
     pub presence: BTreeMap<FacilityId, ledger::model::Presence>,
     /// The phone numbers that have opted out of messages.
     pub opt_outs: BTreeSet<ledger::model::Encrypted>,
+    /// The devices that may work without a connection.
     pub offline_devices: BTreeMap<(FacilityId, u64), ledger::model::OfflineDevice>,
+    /// The entries that they have sent, by number.
     pub offline_records: BTreeMap<u64, ledger::model::OfflineRecord>,
     /// The patients' recent replies, by subject and ID.
     pub replies: BTreeMap<(u64, u64), ledger::model::HandledReply>,

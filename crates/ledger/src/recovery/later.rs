@@ -3,9 +3,9 @@
 
 use crate::limits::RECOVERY_ITEM_SECONDS;
 use crate::model::{
-    BasisKind, CloseReason, Clues, Commitment, CommitmentExtras, CommitmentId, ConsentId, Ending,
-    FacilityId, Moment, Person, PersonId, PersonStatus, Place, RecoveryItem, RecoverySubject,
-    ReferralId, Stage, Status,
+    BasisKind, CloseReason, Clues, Commitment, CommitmentExtras, CommitmentId, ConsentId,
+    CredentialStatus, Ending, FacilityId, Moment, Person, PersonId, PersonStatus, Place,
+    RecoveryItem, RecoverySubject, ReferralId, Stage, Status,
 };
 use crate::rejection::Rejection;
 use crate::state::reentry::portable;
@@ -310,4 +310,11 @@ fn insert_copy(state: &mut State, id: PersonId, newest: &Person) {
         person.extras_mut().links_revoked = extras.links_revoked;
     }
     state.people.insert(id, person);
+
+    // Every earlier card was replaced, and none of them outlasts the current one.
+    let Some(card) = newest.credential else { return };
+    let valid = u16::from(card.status == CredentialStatus::Active);
+    for generation in 1..=card.generation.saturating_sub(valid) {
+        state.people.add_revocation(id, generation, card.until);
+    }
 }

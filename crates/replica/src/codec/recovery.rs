@@ -1,6 +1,6 @@
 //! The field numbers of the worklist of a restore.
 
-use super::message::{choices, messages};
+use super::message::{choice_messages, choices, messages};
 use super::value::enum_values;
 use ledger::model::{RecoveryAction, RecoveryItem, RecoveryReason, RecoverySubject};
 use ledger::operations::{ReportLostBooking, SettleRecoveryItem};
@@ -23,5 +23,7 @@ choices! {
         3 AboutReferral { 1 one referral },
     }
 }
+
+choice_messages!(RecoverySubject);
 
 enum_values!(RecoveryReason, RecoveryAction);

@@ -79,7 +79,6 @@ pub async fn render(context: &RequestContext<'_>, part: Part) -> (Markup, bool) 
         [] => None,
         _ => Box::pin(context.own_facility()).await.ok(),
     };
-    let services = facility.as_ref().map_or(&[][..], |facility| &facility.services);
 
     let markup = html! { div.column id="recovery" data-live {
         @if must_report {
@@ -87,7 +86,7 @@ pub async fn render(context: &RequestContext<'_>, part: Part) -> (Markup, bool) 
                 .advice(t!(context, "recovery-web-report-advice")))
         }
         @if !items.is_empty() {
-            @let rows = items.iter().map(|item| row(context, &patients, services, item));
+            @let rows = items.iter().map(|item| row(context, &patients, facility.as_ref(), item));
             (Card::new(t!(context, "recovery-web-title")).counted_list(rows))
         }
     } };
@@ -97,21 +96,21 @@ pub async fn render(context: &RequestContext<'_>, part: Part) -> (Markup, bool) 
 fn row(
     context: &RequestContext<'_>,
     patients: &PatientsByCase,
-    services: &[v1::Service],
+    facility: Option<&v1::Facility>,
     item: &RecoveryItem,
 ) -> Item {
     let number = format!("{} {}", t!(context, "web-booking-number"), last_segment(&item.name));
     let name = patients.name(&item.name);
     let phone = patients.details(&item.name).map(|it| &it.phone).filter(|it| !it.is_empty());
-    let service = services.iter().find(|service| service.name == item.service);
-    let service = service.map(|it| &*it.display_name).filter(|name| !name.is_empty());
+    let facility = facility.filter(|it| it.services.iter().any(|one| one.name == item.service));
+    let service = facility.map(|facility| context.service_label(facility, &item.service));
     let start = item.slot_start_time.map(|time| context.date_time(time, &item.time_zone));
 
     let row = Item::new(name.unwrap_or(&number))
         .meta(&[
             &ui::optional(phone.map(|phone| html! { b { (ui::telephone(phone)) } })),
             &ui::optional(name.map(|_| &number)),
-            &service.unwrap_or(last_segment(&item.service)),
+            &service.as_deref().unwrap_or(last_segment(&item.service)),
             &ui::optional(start),
         ])
         .detail(ui::optional(advice(item.reason()).map(|advice| context.translate(advice))));

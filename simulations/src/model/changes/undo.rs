@@ -212,7 +212,7 @@ impl Model {
         match (self.facilities[&id].status, closure.into) {
             (FacilityStatus::Open, _) => return true,
             (FacilityStatus::Closed, None) => {}
-            (FacilityStatus::Merged, Some(into)) if self.separate(id, into) => {
+            (FacilityStatus::Merged, Some(into)) if self.unmerge(id, into) => {
                 let stock = self.care.pharmacies.get_mut(&into);
                 if let Some(stock) = stock.filter(|it| Some(it.reported) == closure.copied_stock) {
                     stock.shelf.clear();
@@ -231,7 +231,7 @@ impl Model {
         true
     }
 
-    fn separate(&mut self, duplicate: FacilityId, into: FacilityId) -> bool {
+    fn unmerge(&mut self, duplicate: FacilityId, into: FacilityId) -> bool {
         let codes: Vec<_> = self.codes_of(duplicate).all().collect();
         let Ok(survivor) = self.require_open_facility(into) else { return false };
         if survivor.aliases.iter().filter(|it| codes.contains(&it.clues)).count() < codes.len() {

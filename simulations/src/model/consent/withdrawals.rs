@@ -141,7 +141,7 @@ impl Model {
     }
 
     /// Stops asking a person about the bookings that their coverage includes again.
-    pub(crate) fn settle_covered_bookings(&mut self, person: ledger::model::PersonId) {
+    pub(crate) fn settle_covered_bookings(&mut self, person: PersonId) {
         for id in Vec::from_iter(self.commitments.keys().copied()) {
             let patient = self.commitments[&id].person.map(|it| self.resolve_person(it));
             if patient == Some(Ok(person)) && self.is_covered_again(id) {

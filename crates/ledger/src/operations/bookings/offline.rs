@@ -161,7 +161,7 @@ impl RecordOfflineEntry {
         if time < ward.last_counted() {
             return Err(Problem::NewerCount);
         }
-        let bookings = ward.live.iter().filter_map(|(_, id)| context.state.commitments.get(id.0));
+        let bookings = ward.live.values().filter_map(|id| context.state.commitments.get(id.0));
         if bookings.filter(|it| it.had_arrived_by(time)).count() > beds.occupied as usize {
             return Err(Problem::CountTooLow);
         }

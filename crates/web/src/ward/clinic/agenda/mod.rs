@@ -252,7 +252,7 @@ impl<'a> Agenda<'a> {
         let disputes = disputes::render_alert(context, &active);
         let mut found = clinic.with_ended(active, *date..=*date).await?;
         found.all.retain(|it| self.includes(it.booking.practitioner, &it.booking.service));
-        columns::join_long_visits(&mut found.all);
+        join_long_visits(&mut found.all);
 
         let requests = Box::pin(offers::render_appointment_alert(context, &clinic.facility)).await;
         let follow_ups = Box::pin(worklist::render_links(context)).await;

@@ -1,34 +1,20 @@
 //! What every page of a device that works without internet has: its cookie and its banner.
 
-use crate::limits::DEVICE_COOKIE_SECONDS;
+mod cookie;
+
+pub use cookie::{device, keep_device};
+
 use crate::request::context::RequestContext;
-use crate::request::portal::{Portal, ROOT};
+use crate::request::portal::Portal;
 use crate::ui::{Button, Icon};
-use http::{HeaderValue, Response, header};
 use i18n::t;
 use maud::{Markup, html};
-use tonic::body::Body;
 
 /// The page that works without internet, in the ward's portal.
 pub const PAGE: &str = "offline";
 
 /// Stands in a message for a value that only the browser knows.
 pub const VALUE: &str = "%value%";
-
-/// Returns the number that this browser got when a manager enabled it.
-pub fn device(context: &RequestContext<'_>) -> Option<u64> {
-    context.cookie("device").parse().ok()
-}
-
-/// Makes the browser keep its number, also after a sign-out.
-pub fn keep_device(context: &RequestContext<'_>, response: &mut Response<Body>, device: u64) {
-    let secure = if context.is_local() { "" } else { "; Secure" };
-    let cookie = format!(
-        "cupo_device={device}; Path={ROOT}; HttpOnly; SameSite=Lax; \
-         Max-Age={DEVICE_COOKIE_SECONDS}{secure}"
-    );
-    response.headers_mut().extend(HeaderValue::try_from(cookie).map(|it| (header::SET_COOKIE, it)));
-}
 
 /// Renders a text whose each [`VALUE`] the script fills in with the next of these values.
 pub fn with_values(text: &str, names: &[&str]) -> Markup {
