@@ -20,7 +20,7 @@ const HOUR_MS = 3_600_000;
 const NAMES = ["Delia Prueba Mar", "José Ejemplo Nava", "Luz Muestra Peña", "Noé Modelo Campos"];
 
 /** @param {Demo} demo */
-async function startLink(demo) {
+export async function startLink(demo) {
   /** @type {LinkState} */
   let state = "works";
   /** The numbers of the entries that the server has answered, with repetitions. @type {string[]} */

@@ -27,6 +27,7 @@ import { offlineTasks } from "./offline.js";
 import { operatorTasks } from "./operator.js";
 import { pathwayTasks } from "./pathways.js";
 import { patientTasks } from "./patient-pages.js";
+import { presenceTasks } from "./presence.js";
 import { followReferrals } from "./referrals.js";
 import { compareHospitals, exportStatement, readReport } from "./report.js";
 import { visitSamples } from "./samples.js";
@@ -105,13 +106,17 @@ describe("tasks", { concurrency: 2 }, () => {
   if (only ? firstDay.match(only) : !script)
     test(firstDay, (context) => runClinicDay(context, browser, script));
   // These wait for a link that hangs, so the same goes for them. They always need JavaScript.
-  if (only || !script)
-    group("without internet", Object.entries(offlineTasks), startQuietDemo, { script: true });
+  if (only || !script) {
+    const tasks = Object.entries({ ...offlineTasks, ...presenceTasks });
+    group("without internet", tasks, startQuietDemo, { script: true });
+  }
   if (!script) return;
 
   const options = { script, keepCitizen: true };
   group("sample cases", sampleTasks, () => startDemo({ sampleCases: true }), options);
-  const sealedTasks = Object.entries({ "results and documents arrive sealed": exchangeSealed });
+  const sealedTasks = Object.entries({
+    "results and documents arrive sealed": exchangeSealed,
+  });
   group("own key", sealedTasks, () => startDemo({ sampleCases: true }), options);
   group("guards", Object.entries(guards), () => startQuietDemo(128), options);
 });

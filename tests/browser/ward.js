@@ -72,7 +72,7 @@ const formOf = (ward, row, label) =>
  * the ward's own hospital.
  * @param {Fixture["demo"]} demo
  */
-async function bedRequest(demo) {
+export async function bedRequest(demo) {
   const { facility } = await demo.call("ward", (await demo.call("ward", "caller")).facility);
   const bed = { area: "BED_AREA_GENERAL", ageGroup: "AGE_GROUP_ADULT" };
   const need = { bed, near: facility.position };
