@@ -114,9 +114,7 @@ describe("tasks", { concurrency: 2 }, () => {
 
   const options = { script, keepCitizen: true };
   group("sample cases", sampleTasks, () => startDemo({ sampleCases: true }), options);
-  const sealedTasks = Object.entries({
-    "results and documents arrive sealed": exchangeSealed,
-  });
+  const sealedTasks = Object.entries({ "results and documents arrive sealed": exchangeSealed });
   group("own key", sealedTasks, () => startDemo({ sampleCases: true }), options);
   group("guards", Object.entries(guards), () => startQuietDemo(128), options);
 });
