@@ -43,6 +43,7 @@ export async function startLink(demo) {
     request.pipe(onward).on("error", () => response.destroy());
     response.on("close", () => onward.destroy());
   });
+  server.on("connection", (socket) => socket.unref());
   await once(server.listen(0, "127.0.0.1").unref(), "listening");
 
   const { port } = /** @type {import("node:net").AddressInfo} */ (server.address());
@@ -97,7 +98,8 @@ const dumpStorage = ({ page }) =>
 async function openReception({ demo, ward }, code, specialty, names) {
   const service = await addService(demo, code, specialty);
   const people = [];
-  for (const fullName of names) people.push(await registerMember(demo, { fullName }));
+  for (const fullName of names)
+    people.push(await registerMember(demo, { fullName, birthDate: "1961-01-02" }));
   const { slots } = await openSlotsNow(demo, service, 2 * 3600);
   const ids = [];
   for (const { number } of people) ids.push(await book(demo, slots[0], number));
@@ -206,6 +208,7 @@ async function workThroughOutage(fixture) {
   await page.reload();
   await expectBanner(page, "7 por enviar");
   await clerk.expectText("Pendiente de enviar", "offline");
+  assert.match(await rowOf(page, NAMES[0]).innerText(), /\d+ años/);
   assert.doesNotMatch(await dumpStorage(clerk), /Delia|Olga|1990-05-06/);
   const tab = await page.context().newPage();
   await tab.goto("/web/ward/day");
@@ -280,6 +283,7 @@ export const offlineTasks = {
     link.set("refuses");
     await page.reload();
     await press(page, "Ian Relevo", "Llegó");
+    await expectBanner(page, "1 por enviar");
     await setLogin("expired");
     link.set("works");
     await page.reload();
@@ -312,7 +316,8 @@ export const offlineTasks = {
     await waitUntil(async () => !(await readStore(clerk)).lists, "the lists are deleted");
 
     link.set("works");
-    await page.goto("/web/ward/day", { waitUntil: "commit" });
+    // The saved page may complete the sign-out first, which interrupts this.
+    await page.goto("/web/ward/day", { waitUntil: "commit" }).catch(() => {});
     await page.waitForURL("/web/");
     assert.equal(await dumpStorage(clerk), "[{},{}]");
     assert.deepEqual(await conflictsOf(fixture.demo, "z-sign-out"), ["DISCARDED"]);

@@ -69,8 +69,8 @@ function visitRow(state, visit, isToday) {
   const entry = state.entries.find((it) => it.fields.booking === `${visit.id}`);
   const status = entry ? (entry.kind === "ARRIVAL" ? "arrived" : "absent") : visit.status;
   const arrived = entry ? store.timeOf(entry) : (visit.arrived ?? visit.start);
-  const minutesLate = Math.floor((store.now(state) - visit.start) / MINUTE_MS);
-  const isLate = status === "expected" && minutesLate >= 0;
+  const minutesLate = Math.ceil((store.now(state) - visit.start) / MINUTE_MS);
+  const isLate = status === "expected" && minutesLate > 0;
 
   return {
     ...visit.patient,

@@ -295,15 +295,18 @@ export const setLink = (link) =>
 export function synchronize({ hasChanged = false, ifIdle = false } = {}) {
   return navigator.locks.request(`${NAME}-link`, { ifAvailable: ifIdle }, async (lock) => {
     if (!lock) return;
-    await exchange(hasChanged).catch((error) =>
-      setLink(error instanceof SessionEnded ? "session" : "lost"),
-    );
+    let isAnswered = true;
+    await exchange(hasChanged).catch((error) => {
+      isAnswered = !(error instanceof TypeError || error.name === "TimeoutError");
+      return setLink(error instanceof SessionEnded ? "session" : "lost");
+    });
     await update((state) => {
       if (state.lists && isExpired(state, state.lists.fetched)) state.lists = undefined;
       discard(state, (entry) => isExpired(state, timeOf(entry)));
     });
 
-    if (!(await isSignedOut())) return;
+    // The number of deleted entries must be sent before the session ends.
+    if (!isAnswered || !(await isSignedOut())) return;
     const response = await request("sign-out", new URLSearchParams()).catch(() => undefined);
     if (response?.type !== "opaqueredirect") return;
     await wipe();
