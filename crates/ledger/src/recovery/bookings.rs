@@ -189,8 +189,8 @@ impl Reconciler<'_> {
             .then_some(CloseReason::TakenElsewhere)
     }
 
-    /// Updates the live commitments of the restored state. Returns those that it ended in order to
-    /// enter their newer versions.
+    /// Updates the live commitments of the restored state. Returns the ended ones whose newer
+    /// versions must be entered.
     fn update_restored_bookings(&mut self) -> Vec<CommitmentId> {
         let commitments = self.state().commitments.iter_from(0);
         let changed = commitments.filter(|(number, booking)| {
@@ -198,7 +198,14 @@ impl Reconciler<'_> {
         });
         let ids: Vec<_> = changed.map(|(number, _)| CommitmentId(number)).collect();
 
-        let mut replaced = Vec::new();
+        let first_new = self.state().restorations.last().map_or(u64::MAX, |last| last.first);
+        // A repeated death can end a booking that is in force in the newest state.
+        let ended = self.state().ended.iter_from(0).map(|(_, id)| *id);
+        let is_booked = |id: &CommitmentId| {
+            self.later.state.commitments.get(id.0).is_some_and(|newest| newest.status.is_live())
+        };
+        let mut replaced: Vec<_> = ended.filter(is_booked).collect();
+
         for id in ids {
             let live = self.state().commitments.get(id.0).filter(|it| it.status.is_live());
             let Some(restored) = live.cloned() else { continue };
@@ -225,6 +232,15 @@ impl Reconciler<'_> {
                 }
                 Fate::Ended(ending) => self.repeat_ending(id, &restored, ending),
                 Fate::Listed(_) if restored.status != Status::Held => {
+                    self.list_revived(id, &restored);
+                }
+                // An undone death booked it anew, and its first replacement is entered instead.
+                Fate::Unknown if id.0 >= first_new => {
+                    self.step(|context| context.end_commitment(id, Ending::Released));
+                }
+                Fate::Unknown
+                    if restored.status != Status::Held && !self.later.has_wrong_clock() =>
+                {
                     self.list_revived(id, &restored);
                 }
                 Fate::Listed(_) | Fate::Unknown => {}

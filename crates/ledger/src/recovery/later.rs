@@ -92,6 +92,11 @@ impl<'a> Later<'a> {
         Self { state, traces, requested, closed, true_time, moment }
     }
 
+    /// Whether the newest state may have evicted records only because its clock was ahead.
+    pub fn has_wrong_clock(&self) -> bool {
+        self.true_time < Moment::MAX
+    }
+
     /// Returns the commitments that have later events, or are on an earlier restore's worklist.
     pub fn booking_ids(&self) -> BTreeSet<CommitmentId> {
         let listed = self.state.worklist.iter().filter_map(|item| match item.subject {

@@ -250,6 +250,11 @@ impl ApplyContext<'_> {
         self.state.check_alive(booking.person)?;
 
         let current = booking.basis().copied();
+        if self.state.legal_bases.policy().is_none() {
+            // Nothing is checked without a policy, and the basis may refer to a lost record.
+            return Ok(current.map(|lost| self.basis_for_kept_booking(Some(&lost))));
+        }
+
         let needs_no_record = current.is_none_or(|basis| basis.kind == BasisKind::Kept);
         match self.check_basis(id, booking, Action::Book, current, None) {
             // An erasure leaves such bookings in force.
