@@ -82,6 +82,16 @@ groups:
           description: 'If that node is running, check the network, the firewall and both certificates.'
           runbook: cluster/docs/runbook.md#cupopeerunreachable
 
+      - alert: CupoSiteHoldsQuorum
+        expr: max by (job, site) (cupo_site_spare_voters) < 0
+        for: 10m
+        labels:
+          severity: warning
+        annotations:
+          summary: '{{ $labels.job }}: Losing the site {{ $labels.site }} would stop the cluster'
+          description: 'Bring back the voters that are down, or spread the voters over three sites.'
+          runbook: cluster/docs/runbook.md#cupositeholdsquorum
+
       - alert: CupoFrequentElections
         expr: increase(cupo_raft_leader_changes_total[5m]) > 6
         labels:
@@ -219,6 +229,15 @@ groups:
           description: 'Check that this node can reach the backup destination and write to it.'
           runbook: cluster/docs/runbook.md#cupobackupfailing
 
+      - alert: CupoDocumentsInOneSite
+        expr: max by (job) (cupo_document_sites) < 2
+        labels:
+          severity: warning
+        annotations:
+          summary: '{{ $labels.job }}: Losing one site could lose the attached files, because documents.sites names fewer than two sites'
+          description: 'Replicate the document store to a second site, and list both in documents.sites.'
+          runbook: cluster/docs/runbook.md#cupodocumentsinonesite
+
       - alert: CupoCertificateExpiring
         expr: cupo_certificate_expiry_timestamp_seconds - time() < 1209600
         labels:
@@ -227,6 +246,25 @@ groups:
           summary: '{{ $labels.instance }}: The {{ $labels.certificate }} certificate expires in {{ $value | humanizeDuration }}'
           description: 'Issue a new certificate and replace the files. The node loads them without a restart.'
           runbook: cluster/docs/runbook.md#cupocertificateexpiring
+
+      - alert: CupoCallerCertificateExpiring
+        expr: cupo_caller_certificates_expiring > 0
+        labels:
+          severity: warning
+        annotations:
+          summary: '{{ $labels.instance }}: Certificates of hospitals and other callers that are about to expire: {{ $value | printf "%.0f" }}'
+          description: 'Issue each again with `cupo certificate`, and send the new .pem file to its holder.'
+          runbook: cluster/docs/runbook.md#cupocallercertificateexpiring
+
+      - alert: CupoSettingsDiffer
+        expr: max by (job, setting) (cupo_config_variants) > 1
+        for: 15m
+        labels:
+          severity: warning
+        annotations:
+          summary: '{{ $labels.job }}: The setting {{ $labels.setting }} differs between the nodes'
+          description: 'Give every node the same value or file, deploy, and restart the nodes that need it.'
+          runbook: cluster/docs/runbook.md#cuposettingsdiffer
 
       - alert: CupoReloadFailed
         expr: cupo_config_reload_failed > 0
@@ -331,6 +369,24 @@ groups:
           summary: '{{ $labels.job }}: Wards in the Mexican state {{ $labels.state }} that stopped reporting, so their beds are not offered: {{ $value | printf "%.0f" }}'
           description: 'Ask those hospitals to report their beds, or close the services that no longer exist.'
           runbook: cluster/docs/runbook.md#cupowardsstale
+
+      - alert: CupoRestoreWardsSilent
+        expr: max by (job) (cupo_restore_wards_silent) > 0
+        labels:
+          severity: warning
+        annotations:
+          summary: '{{ $labels.job }}: Wards that have not reported since the restore, so their beds are not offered: {{ $value | printf "%.0f" }}'
+          description: 'List them with `cupo snapshot worklist`, and ask those hospitals to count their beds.'
+          runbook: cluster/docs/runbook.md#cuporestorewardssilent
+
+      - alert: CupoRestoreUnsettled
+        expr: max by (job) (cupo_restore_items_open) > 0
+        labels:
+          severity: warning
+        annotations:
+          summary: '{{ $labels.job }}: Bookings and referrals that the restore left to settle: {{ $value | printf "%.0f" }}'
+          description: 'List them with `cupo snapshot worklist`. Each facility settles its own in the browser.'
+          runbook: cluster/docs/runbook.md#cuporestoreunsettled
 
       - alert: CupoReferralsOverdue
         expr: max by (job, urgency) (cupo_referrals_overdue{urgency=~"red|orange"}) > 0

@@ -33,6 +33,9 @@ const RESUME_TIMEOUT: Duration = Duration::from_secs(3);
 /// How long the load runs before the cut, and again during it.
 const LOAD_TIME: Duration = Duration::from_secs(10);
 
+/// How long the new leader must stay after the site returns: a little less than a handover waits.
+const UNDISTURBED_TIME: Duration = Duration::from_secs(25);
+
 const DESKS: u64 = 16;
 
 /// The bookings that are timed through each site.
@@ -75,14 +78,14 @@ async fn run_scenario() {
     let term = current_term(&cluster).await;
     network.cut_off(None);
     let reconnected = Instant::now();
+    tokio::time::sleep(UNDISTURBED_TIME).await;
+    assert_eq!(current_term(&cluster).await, term, "the site's return caused an election");
     wait_for_leader_in_first_site(&cluster).await;
-    let elections = current_term(&cluster).await - term;
-    eprintln!("cdmx led again after {:?} and {elections} elections", reconnected.elapsed());
+    eprintln!("cdmx led again after {:?}", reconnected.elapsed());
     desk.wait_for_grants_above(desk.history.granted_count()).await;
 
     check_final_state(&mut cluster, &desk, load, &format!("CUPO_SEED={seed}")).await;
     assert!(outage < RESUME_TIMEOUT, "bookings resumed after {outage:?}");
-    assert_eq!(elections, 1, "only the handover may change the leader");
 }
 
 /// Starts the nodes with the `cluster.toml` that `cupo setup` writes for their sites.
