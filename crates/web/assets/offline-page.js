@@ -146,7 +146,7 @@ function renderLists(state) {
 }
 
 async function render() {
-  const [state, isSignedOut] = await Promise.all([store.read(), store.isSignedOut()]);
+  const [state, isSignedOut] = await Promise.all([store.peek(), store.isSignedOut()]);
   const waiting = store.waiting(state).length;
   const isAsking = location.hash === "#sign-out" && waiting > 0;
   const discarded = state?.entries.filter((entry) => entry.kind === "DISCARDED") ?? [];

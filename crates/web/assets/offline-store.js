@@ -66,6 +66,9 @@ export async function read() {
   return JSON.parse(new TextDecoder().decode(text));
 }
 
+/** Reads the record for display. A sign-out's response aborts the reads that are under way. */
+export const peek = () => read().catch(() => undefined);
+
 /** Encrypts the record under a new key, which scripts can use but not export. @param {State} state */
 async function write(state) {
   const cipher = { name: "AES-GCM", length: 256, iv: crypto.getRandomValues(new Uint8Array(12)) };

@@ -30,7 +30,7 @@ export const formatHour = (time, timeZone) =>
   new Date(time).toLocaleTimeString("en-GB", { timeZone, timeStyle: "short" });
 
 async function render() {
-  const state = await store.read();
+  const state = await store.peek();
   const waiting = store.waiting(state).length;
   const lost = state?.link === "lost" && !!(state.lists || waiting);
   const session = state?.link === "session" && waiting > 0;

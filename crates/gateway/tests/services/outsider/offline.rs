@@ -9,6 +9,7 @@ use crate::people::registry::{by_curp, curp};
 use crate::world::{book, request_id};
 use ledger::model::Role;
 use wire::v1::booking_service_client::BookingServiceClient as Bookings;
+use wire::v1::capacity_service_client::CapacityServiceClient as Capacities;
 use wire::v1::offline_service_client::OfflineServiceClient as Offline;
 use wire::v1::people_service_client::PeopleServiceClient as People;
 use wire::v1::{self, OfflineEntryKind as Kind, OfflineProblem as Problem};
@@ -104,10 +105,26 @@ async fn conflict_names_its_patient_to_their_facility_until_erasure() {
 
 #[tokio::test]
 async fn walk_in_is_registered_and_booked_once() {
-    let scenario = Scenario::new().await;
+    let scenario = Scenario::with_name().await;
     let reception = scenario.staff(30, Role::Facility, HOSPITAL);
     let colleague = scenario.staff(31, Role::Facility, HOSPITAL);
-    publish(&reception, HOSPITAL).await;
+    // A walk-in needs a slot on the entry's own day, at any hour at which the test runs.
+    let shape = v1::AgendaShape {
+        start_time: Some(from_now(5)),
+        step_seconds: 600,
+        length_seconds: 600,
+        columns: 1,
+        row_seconds: 86_400,
+        rows: 1,
+        capacity: 1,
+    };
+    let request = v1::PublishAgendaRequest {
+        service: format!("facilities/{HOSPITAL}/services/room"),
+        shape: Some(shape),
+        request_id: request_id(),
+        ..Default::default()
+    };
+    Capacities::new(reception.clone()).publish_agenda(request).await.expect("publish a slot");
     Offline::new(reception.clone()).put_offline_device(enabling(HOSPITAL)).await.expect("enable");
 
     let first = walk_in(1, "Olga Prueba Salas", "1990-05-06");

@@ -14,7 +14,8 @@ use ledger::limits::BEDS_PER_SERVICE_MAX;
 use maud::{Markup, html};
 use wire::FULL_NAME_BYTES_MAX;
 
-const NO_OPTIONS: [(&str, &str); 0] = [];
+/// The script replaces it with the choices.
+const PLACEHOLDER: [(&str, &str); 1] = [("", "…")];
 
 pub async fn page(context: &RequestContext<'_>) -> PageResult {
     let no_lists = ui::empty_state(
@@ -115,7 +116,7 @@ fn walk_in_form(context: &RequestContext<'_>) -> Markup {
     let name = Field::text("full_name", t!(context, "web-offline-full-name"));
     let born = Field::input("date", "birth_date", t!(context, "web-offline-birth-date"));
     let phone = Field::input("tel", "phone", t!(context, "web-offline-phone"));
-    let host = Field::select("host", t!(context, "web-agenda-with"), NO_OPTIONS);
+    let host = Field::select("host", t!(context, "web-agenda-with"), PLACEHOLDER);
 
     let form = html! { form.stack id="walk-in" {
         (name.max_length(FULL_NAME_BYTES_MAX).required())
@@ -129,7 +130,7 @@ fn walk_in_form(context: &RequestContext<'_>) -> Markup {
 }
 
 fn count_form(context: &RequestContext<'_>) -> Markup {
-    let ward = Field::select("ward", t!(context, "web-offline-ward"), NO_OPTIONS);
+    let ward = Field::select("ward", t!(context, "web-offline-ward"), PLACEHOLDER);
     let fields = BedState::ALL.iter().zip(COUNT_FIELDS).map(|(state, name)| {
         let field = Field::input("number", name, context.translate(*state));
         field.min(0).max(BEDS_PER_SERVICE_MAX).required()
