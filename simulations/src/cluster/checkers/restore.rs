@@ -104,19 +104,25 @@ fn unlisted_wards(restored: &Ledger, latest: &Ledger) -> Vec<String> {
 
 /// Settles each item as staff would: by entering it, or else cancelling it, or else by telephone.
 fn settle_all(ledger: &mut Ledger) -> Vec<String> {
-    let subjects: Vec<_> = ledger.recovery_items(None).iter().map(|item| item.subject).collect();
+    let open_items = |ledger: &Ledger| -> Vec<RecoverySubject> {
+        let open = ledger.recovery_items(None).into_iter().filter(|item| !item.dismissed);
+        open.map(|item| item.subject).collect()
+    };
+
     let mut problems = Vec::new();
-    for subject in subjects {
-        for action in [RecoveryAction::Enter, RecoveryAction::Cancel, RecoveryAction::Dismiss] {
-            let settle = Operation::SettleRecoveryItem(SettleRecoveryItem { subject, action });
-            let command =
-                Command { author: Some(operator()), ..Command::without_request_id(settle) };
-            ledger.apply(ledger.moment(), &[command], &mut Vec::new());
+    // An item is hidden while its patient has another place at that time, which may end meanwhile.
+    for _ in 0..3 {
+        for subject in open_items(ledger) {
+            for action in [RecoveryAction::Enter, RecoveryAction::Cancel, RecoveryAction::Dismiss] {
+                let settle = Operation::SettleRecoveryItem(SettleRecoveryItem { subject, action });
+                let command = Command::without_request_id(settle);
+                let command = Command { author: Some(operator()), ..command };
+                ledger.apply(ledger.moment(), &[command], &mut Vec::new());
+            }
+            problems.extend(ledger.find_violation().map(|it| format!("{subject:?}: {it}")));
         }
-        problems.extend(ledger.find_violation().map(|it| format!("settling {subject:?}: {it}")));
     }
 
-    let open = ledger.recovery_items(None).into_iter().filter(|item| !item.dismissed);
-    problems.extend(open.map(|item| format!("{:?} cannot be settled", item.subject)));
+    problems.extend(open_items(ledger).iter().map(|item| format!("{item:?} cannot be settled")));
     problems
 }

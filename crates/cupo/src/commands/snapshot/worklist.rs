@@ -113,7 +113,7 @@ pub(super) async fn settle(context: &Context, args: &SettleArgs) -> Result<Exit,
     let mut exit = Exit::Success;
     for name in &names {
         let request = v1::SettleRecoveryItemRequest {
-            name: name.clone(),
+            name: name.parse::<u64>().map_or(name.clone(), |id| format!("bookings/{id}")),
             action: action.into(),
             author: context.session.author(),
             request_id: Uuid::now_v7().to_string(),
