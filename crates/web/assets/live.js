@@ -1,13 +1,11 @@
 // Refreshes a page's `data-live` parts, and shows a banner while it cannot. It dispatches `refresh`
-// on the window after an update, and `shift` when one adds or removes rows. A ward's page also
-// reports that it is open, so that the cluster notices when its facility is cut off.
+// on the window after an update, `shift` when one adds or removes rows, and `heard` for every event
+// from the server.
 
 /** How long the server may be silent, or take to send the page, before the banner shows. */
 const SILENCE_MS_MAX = 10_000;
 const RECONNECT_MS = 5000;
 const FETCH_TIMEOUT_MS = 30_000;
-/** The least time between presence reports. They follow the server's events, 4 s apart at most. */
-const PRESENCE_MS = 6000;
 /** How long after a tap the page stays as it is. */
 const TAP_MS = 700;
 
@@ -56,15 +54,6 @@ let hasFailed = false;
 /** Whether the server has said that it is cut off from the cluster. */
 let isServerStale = false;
 
-let reportedAt = 0;
-
-/** Says that the page is open, or that its silence is no outage. @param {boolean} isOpen */
-function reportPresence(isOpen) {
-  if (!location.pathname.startsWith("/web/ward/")) return;
-  reportedAt = Date.now();
-  navigator.sendBeacon("/web/ward/presence", new URLSearchParams({ open: `${isOpen}` }));
-}
-
 async function refresh() {
   if (!isDue || requestedAt || isServerStale) return;
   isDue = false;
@@ -105,7 +94,7 @@ const isPaused = () => document.hidden && !all("[data-background]").length;
 
 function connect() {
   stream?.close();
-  if (isPaused()) return reportPresence(false);
+  if (isPaused()) return;
 
   openedAt = Date.now();
   stream = new EventSource(main.dataset.stream ?? "");
@@ -113,7 +102,7 @@ function connect() {
     receivedAt = Date.now();
     isServerStale = data === "stale";
     isDue ||= data !== "alive";
-    if (receivedAt - reportedAt > PRESENCE_MS) reportPresence(true);
+    dispatchEvent(new Event("heard"));
     refresh();
   };
   stream.onerror = () => {
@@ -147,8 +136,6 @@ document.addEventListener("visibilitychange", () => {
   if (stream?.readyState === EventSource.CLOSED && all("#stale")[0].hidden) receivedAt = Date.now();
   connect();
 });
-// Unlike `pagehide`, this precedes a sign-out's request, so the session is still valid.
-addEventListener("beforeunload", () => reportPresence(false));
 addEventListener("pointerdown", () => {
   pressedAt = Date.now();
 });

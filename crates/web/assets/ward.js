@@ -1,8 +1,12 @@
 // Announces new patients with a sound and in the tab's title, and guards the ward's buttons against
-// double taps and outdated pages.
+// double taps and outdated pages. It also reports that the page is open, so that the cluster notices
+// when the facility is cut off.
 
 /** How often the alarm repeats: several times within a red patient's usual minute. */
 const ALARM_INTERVAL_MS = 15_000;
+/** The least time between presence reports, and how often one may be due. */
+const PRESENCE_MS = 6000;
+const PRESENCE_CHECK_MS = 4000;
 
 /** Whether an emergency patient waits to be acknowledged. */
 const hasAlarm = () => document.querySelector("[data-alarm]") !== null;
@@ -119,4 +123,28 @@ if (soundButton) {
     known = new Set(currentCases());
     updateTitle();
   });
+}
+
+let reportedAt = 0;
+/** Whether staff would notice a new patient. A hidden tab alerts them only with `data-background`. */
+const isWatched = () => !document.hidden || document.querySelector("[data-background]") !== null;
+
+/** Says that the page is open, or that its silence is no outage. @param {boolean} isOpen */
+function reportPresence(isOpen) {
+  reportedAt = Date.now();
+  navigator.sendBeacon("/web/ward/presence", new URLSearchParams({ open: `${isOpen}` }));
+}
+
+function reportIfDue() {
+  if (isWatched() && Date.now() - reportedAt > PRESENCE_MS) reportPresence(true);
+}
+
+if (document.querySelector("form[action$=sign-out]")) {
+  reportIfDue();
+  setInterval(reportIfDue, PRESENCE_CHECK_MS);
+  // A hidden tab's timers may run only once a minute.
+  addEventListener("heard", reportIfDue);
+  document.addEventListener("visibilitychange", () => isWatched() || reportPresence(false));
+  // Unlike `pagehide`, this precedes a sign-out's request, so the session is still valid.
+  addEventListener("beforeunload", () => reportPresence(false));
 }
