@@ -502,6 +502,30 @@ tests:
         exp_samples:
           - {labels: '{alertname="CupoWardsStale"}', value: 1}
 
+  - name: wards are silent after a restore
+    interval: 1m
+    input_series:
+      - series: 'cupo_restore_wards_silent{job="cupo", instance="a"}'
+        values: 0x10 3x30
+    promql_expr_test:
+      - {expr: *firing, eval_time: 10m, exp_samples: []}
+      - expr: *firing
+        eval_time: 11m
+        exp_samples:
+          - {labels: '{alertname="CupoRestoreWardsSilent"}', value: 1}
+
+  - name: a restore leaves open items
+    interval: 1m
+    input_series:
+      - series: 'cupo_restore_items_open{job="cupo", instance="a"}'
+        values: 0x10 3x30
+    promql_expr_test:
+      - {expr: *firing, eval_time: 10m, exp_samples: []}
+      - expr: *firing
+        eval_time: 11m
+        exp_samples:
+          - {labels: '{alertname="CupoRestoreUnsettled"}', value: 1}
+
   - name: only urgent referrals alert
     interval: 1m
     input_series:

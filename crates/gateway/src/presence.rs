@@ -14,23 +14,25 @@ pub(crate) const TASK_NAME: &str = "presence";
 /// The interval at which the worker commits the reports.
 pub(crate) const COMMIT_INTERVAL: Duration = Duration::from_secs(PRESENCE_COMMIT_SECONDS);
 
-/// The reports that are not committed yet: for each facility, the latest of its agent (`true`) and
-/// the latest of its screens.
+/// A facility with the number of one of its screens, or `None` for its agent.
+type Client = (FacilityId, Option<u32>);
+
+/// Each client's latest report that is not committed yet.
 #[derive(Default)]
-pub(crate) struct PendingPresence(Mutex<BTreeMap<(FacilityId, bool), PresenceSignal>>);
+pub(crate) struct PendingPresence(Mutex<BTreeMap<Client, PresenceReport>>);
 
 impl PendingPresence {
-    pub fn add(&self, facility: FacilityId, signal: PresenceSignal) {
-        let is_agent = signal == PresenceSignal::Agent;
-        self.0.lock().unwrap_or_else(PoisonError::into_inner).insert((facility, is_agent), signal);
+    pub fn add(&self, report: PresenceReport) {
+        let screen = (report.signal != PresenceSignal::Agent).then_some(report.screen);
+        let mut pending = self.0.lock().unwrap_or_else(PoisonError::into_inner);
+        pending.insert((report.facility, screen), report);
     }
 
     /// Takes the reports as operations. A failed one must not be repeated: the ledger would give
     /// its reports a later time, and their facilities send new ones anyway.
     pub fn take(&self) -> Vec<Operation> {
         let pending = std::mem::take(&mut *self.0.lock().unwrap_or_else(PoisonError::into_inner));
-        let report = |((facility, _), signal)| PresenceReport { facility, signal };
-        let reports: Vec<_> = pending.into_iter().map(report).collect();
+        let reports: Vec<_> = pending.into_values().collect();
 
         let operation =
             |reports: &[_]| Operation::RecordPresence(RecordPresence { reports: reports.to_vec() });

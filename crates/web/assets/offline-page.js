@@ -83,7 +83,8 @@ function visitRow(state, visit, isToday) {
     [status]: !isLate,
     arrived: status === "arrived" && formatHour(arrived, state.zone),
     late: isLate && `${minutesLate} min`,
-    arrive: isToday && (status === "expected" || status === "stranded"),
+    // The arrival of a patient who was marked absent goes on the worklist.
+    arrive: isToday && !entry && ["expected", "stranded", "absent"].includes(status),
   };
 }
 

@@ -132,7 +132,10 @@ const isWatched = () => !document.hidden || document.querySelector("[data-backgr
 /** Says that the page is open, or that its silence is no outage. @param {boolean} isOpen */
 function reportPresence(isOpen) {
   reportedAt = Date.now();
-  navigator.sendBeacon("/web/ward/presence", new URLSearchParams({ open: `${isOpen}` }));
+  // The tab keeps its number from page to page, and through a reload.
+  sessionStorage.screen ??= crypto.getRandomValues(new Uint32Array(1))[0];
+  const fields = new URLSearchParams({ open: `${isOpen}`, screen: sessionStorage.screen });
+  navigator.sendBeacon("/web/ward/presence", fields);
 }
 
 function reportIfDue() {

@@ -19,6 +19,7 @@ impl CommandDraft<'_> {
         let report = |_| PresenceReport {
             facility: self.pick_facility(),
             signal: self.rng.one_of([Agent, Screen, ScreenClosed]),
+            screen: self.rng.one_of([0, 1, 2]),
         };
         Operation::RecordPresence(RecordPresence { reports: (0..3).map(report).collect() })
     }

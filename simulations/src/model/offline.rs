@@ -134,7 +134,9 @@ impl Model {
     ) -> Result<(), Problem> {
         let person = operation.person.ok_or(Problem::PatientUnclear)?;
         let slots = operation.slots.clone();
-        if slots.is_empty() || slots.iter().any(|slot| self.service_of(*slot) != Some(service)) {
+        let is_own =
+            |it: &Place| matches!(it, Place::Slot(_)) && self.service_of(*it) == Some(service);
+        if slots.is_empty() || !slots.iter().all(is_own) {
             return Err(Problem::NoRoom);
         }
 

@@ -20,7 +20,7 @@ pub fn restored_ledger(ledger: &Ledger) -> Result<Ledger, RestoreError> {
         restorer.load_facility(id, facility.clone())?;
     }
     for (id, presence) in ledger.presences() {
-        restorer.load_presence(id, *presence)?;
+        restorer.load_presence(id, presence.clone())?;
     }
     for (id, service) in ledger.services_from(ServiceId(0)) {
         restorer.load_service(id, service.clone())?;

@@ -1,9 +1,34 @@
 //! Tracks which outcomes of which operations were reached.
 
-use super::outcomes::{UNREACHABLE_OUTCOMES, rare_outcomes, required_outcomes};
+use super::outcomes::{rare_outcomes, required_outcomes};
 use ledger::{Operation, Outcome, Rejection};
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
+
+/// Documented outcomes that the model test cannot reach, with the reason.
+const UNREACHABLE_OUTCOMES: &[(&str, &str, &str)] = &[
+    ("(each)", "Internal", "an internal check; only a bug in the ledger triggers it"),
+    (
+        "(each)",
+        "UpgradeUnfinished",
+        "few operations and fields need more than the first feature level",
+    ),
+    ("PutFacility", "CatalogueFull Facilities", "needs 131,072 facilities, which takes minutes"),
+    ("PutDisplayName", "CatalogueFull DisplayNames", "needs 2,048 names at one facility"),
+    ("InviteAccount", "CatalogueFull Accounts", "needs 4,096 accounts at one facility"),
+    ("Hold", "TooManyCommitments", "needs fifty million commitments"),
+    ("Hold", "Taken at 20,000 in a ward", "has the same outcome as a full ward"),
+    ("(each)", "CatalogueFull People, Consents, Orders", "needs a million records or more"),
+    ("Hold", "OutOfBounds ConsentRequests in all", "needs a million consent requests"),
+    ("ChangeCredential", "OutOfBounds Generations", "needs 65,535 credentials of one person"),
+    ("PutPolicy", "CatalogueFull Policies", "needs 65,536 versions"),
+    ("PutDetails", "CatalogueFull Details", "needs thirty million people"),
+    ("RequestReferral", "TooManyReferrals", "needs two million referrals"),
+    ("AnswerOffer", "UnknownService", "a service is not removed once it has been offered"),
+    ("MakeOffers", "OutOfBounds PerBasis", "a limit of the hold that it takes; covered by Hold"),
+    ("AttachEnvelope", "CatalogueFull Envelopes", "needs 262,144 envelopes or a gibibyte"),
+    ("ReleaseEnvelope", "PersonErased, UnknownPerson", "an unregistered person has no envelope"),
+];
 
 /// The names of an operation and an outcome.
 pub type OutcomePair = (String, String);

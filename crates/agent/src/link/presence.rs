@@ -15,6 +15,7 @@ impl Link<'_> {
         let request = ReportPresenceRequest {
             name: self.context.site.facility_name(),
             signal: PresenceSignal::Agent.into(),
+            screen: 0,
         };
         loop {
             let report = call!(CapacityServiceClient::report_presence, request);

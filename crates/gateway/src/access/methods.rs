@@ -485,6 +485,7 @@ mod tests {
             "EndLogins",
             "LookUpRequest",
             "ResolveRequest",
+            "ReportPresence",
             "FeedAffiliations",
             "Justify",
             "PutDisplayName",

@@ -15,7 +15,8 @@ use crate::streams::watch::{self, CapacityWatch};
 use crate::{pagination, streams};
 use calendar::Hours;
 use ledger::model::{
-    Agenda, AgendaId, Booker, Feature, Moment, Place, PresenceSignal, ServiceId, SlotId,
+    Agenda, AgendaId, Booker, Feature, Moment, Place, PresenceReport, PresenceSignal, ServiceId,
+    SlotId,
 };
 use ledger::operations::{PublishAgenda, WithdrawAgenda};
 use ledger::{Done, Operation, Rejection, View};
@@ -95,7 +96,7 @@ async fn report_presence(
         let facility = names::facility(view, "name", &input.name)?;
         gateway.check_access(call, view, &Resource::Facility(facility))?;
         if view.level().supports(Feature::FacilityPresence) {
-            gateway.presence.add(facility, signal);
+            gateway.presence.add(PresenceReport { facility, signal, screen: input.screen });
         }
         Ok(v1::ReportPresenceResponse {})
     })

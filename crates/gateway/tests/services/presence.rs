@@ -9,7 +9,11 @@ use wire::v1::{self, PresenceSignal};
 const HOSPITAL: &str = "OCIMB000022";
 
 fn report(signal: PresenceSignal) -> v1::ReportPresenceRequest {
-    v1::ReportPresenceRequest { name: format!("facilities/{HOSPITAL}"), signal: signal.into() }
+    v1::ReportPresenceRequest {
+        name: format!("facilities/{HOSPITAL}"),
+        signal: signal.into(),
+        screen: 0,
+    }
 }
 
 /// Waits until the hospital has reported its presence, and is offline or not.

@@ -7,7 +7,7 @@ recovery-help-settle-enter = Enter a missing booking again, under its own number
 recovery-help-settle-cancel = Cancel a missing booking, and tell its patient and its hospital
 recovery-help-settle-dismiss = Mark an item as settled by other means
 recovery-help-settle-reopen = Undo --dismiss
-recovery-help-settle-all = With --enter, try every missing booking
+recovery-help-settle-all = With --enter, try every missing booking, except those that --undo-bookings left out
 recovery-help-undo-bookings = Put the bookings, moves and cancellations after --at on the worklist instead of repeating them
 
 recovery-column-name = item
@@ -31,6 +31,7 @@ recovery-reason-no-basis = no legal basis
 recovery-reason-undone = undone by the operator
 recovery-reason-patient-unknown = patient unknown
 recovery-reason-revived = had been cancelled or moved
+recovery-reason-rebooked = patient has another appointment
 recovery-reason-referral-lost = referral lost
 
 recovery-error-not-listed = the worklist of the restore has no such open item
@@ -52,5 +53,6 @@ recovery-web-place-taken = This booking was lost, and its place is taken. Call t
 recovery-web-no-basis = This booking was lost, and so was the patient's coverage or consent. Record it again, and then enter the booking.
 recovery-web-undone = The restore undid this booking, but its patient may still come. Enter it again if it was right.
 recovery-web-patient-unknown = The place is kept, but its patient's record was lost, so they get no messages. Look the number up in your own records.
-recovery-web-revived = This booking had been cancelled or moved, and is in force again. Ask the patient, and cancel it if they will not come.
+recovery-web-revived = This booking had been cancelled, moved or closed, and is in force again. Ask the patient. Cancel it only if they will not come. If they have another time, move it there.
 recovery-web-referral-lost = This referral was lost. Check whether the patient has a place, and refer them again if not.
+recovery-web-rebooked = This booking was lost, and the patient now has another appointment in this service. Confirm with them which one stands.

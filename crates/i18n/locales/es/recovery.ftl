@@ -7,7 +7,7 @@ recovery-help-settle-enter = Vuelve a registrar una reserva perdida, con su mism
 recovery-help-settle-cancel = Cancela una reserva perdida y avisa al paciente y al hospital
 recovery-help-settle-dismiss = Marca un pendiente como resuelto por otro medio
 recovery-help-settle-reopen = Deshace --dismiss
-recovery-help-settle-all = Con --enter, lo intenta con todas las reservas perdidas
+recovery-help-settle-all = Con --enter, lo intenta con todas las reservas perdidas, salvo las que deshizo --undo-bookings
 recovery-help-undo-bookings = Deja como pendientes las reservas, los cambios y las cancelaciones posteriores a --at, en lugar de repetirlos
 
 recovery-column-name = pendiente
@@ -31,6 +31,7 @@ recovery-reason-no-basis = sin base legal
 recovery-reason-undone = deshecha por el operador
 recovery-reason-patient-unknown = paciente desconocido
 recovery-reason-revived = se había cancelado o cambiado
+recovery-reason-rebooked = el paciente ya tiene otra cita
 recovery-reason-referral-lost = referencia perdida
 
 recovery-error-not-listed = ese asunto no está entre los pendientes de la restauración
@@ -52,5 +53,6 @@ recovery-web-place-taken = Esta reserva se perdió y su lugar ya está ocupado. 
 recovery-web-no-basis = Esta reserva se perdió, y también la vigencia o el consentimiento del paciente. Captúralo otra vez y después registra la reserva.
 recovery-web-undone = La restauración deshizo esta reserva, pero el paciente aún puede presentarse. Si era correcta, regístrala de nuevo.
 recovery-web-patient-unknown = El lugar sigue apartado, pero se perdió el registro del paciente y no recibirá mensajes. Busca el folio en tus propios registros.
-recovery-web-revived = Esta reserva se había cancelado o cambiado, y está vigente otra vez. Pregunta al paciente y cancélala si no va a venir.
+recovery-web-revived = Esta reserva se había cancelado, cambiado o suspendido, y está vigente otra vez. Pregunta al paciente. Cancélala solo si no va a venir. Si tiene otro horario, cámbiala a ese horario.
 recovery-web-referral-lost = Esta referencia se perdió. Revisa si el paciente ya tiene lugar; si no, refiérelo de nuevo.
+recovery-web-rebooked = Esta reserva se perdió, y el paciente ya tiene otra cita en este servicio. Confirma con el paciente a cuál vendrá.

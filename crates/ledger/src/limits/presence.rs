@@ -12,7 +12,10 @@ pub const OFFLINE_AFTER_SECONDS: u64 = 40;
 /// The silence after which a facility is assumed to work without an agent or screens.
 pub const PRESENCE_FORGOTTEN_SECONDS: u64 = 7 * 86_400;
 
-/// Maximum reports in one command, so that applying it takes about a millisecond.
+/// Maximum open screens remembered per facility. While more report, it is online anyway.
+pub const PRESENCE_SCREENS_MAX: usize = 8;
+
+/// Maximum reports in one command, so that it does not delay the bookings behind it.
 pub const PRESENCE_REPORTS_MAX: usize = 1_024;
 
 const _: () =

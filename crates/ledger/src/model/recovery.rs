@@ -60,21 +60,27 @@ pub enum RecoveryReason {
     Undone = 5,
     /// The booking is in force, but the ledger does not know its patient.
     PatientUnknown = 6,
-    /// The booking is in force again, although it was cancelled or moved after the restore point.
+    /// The booking is in force again, although it was cancelled, moved or closed after the restore point.
     Revived = 7,
     /// The referral was open, and its sender must follow it up.
     ReferralLost = 8,
+    /// The lost booking's patient has since got another appointment in its service.
+    Rebooked = 9,
 }
 
 numbered!(RecoveryReason:
     ReportDue, NoPlace, PlaceTaken, NoBasis, Undone, PatientUnknown, Revived, ReferralLost,
+    Rebooked,
 );
 
 impl RecoveryReason {
     /// Whether the item is about a booking that the ledger lacks.
     #[must_use]
     pub const fn is_missing_booking(self) -> bool {
-        matches!(self, Self::NoPlace | Self::PlaceTaken | Self::NoBasis | Self::Undone)
+        matches!(
+            self,
+            Self::NoPlace | Self::PlaceTaken | Self::NoBasis | Self::Undone | Self::Rebooked
+        )
     }
 }
 

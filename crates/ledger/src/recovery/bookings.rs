@@ -93,6 +93,9 @@ impl Ledger {
             candidates.extend(reconciler.update_restored_bookings());
         }
         reconciler.enter_lost_bookings(&candidates);
+        if changes.latest.is_some() {
+            reconciler.repeat_closures();
+        }
         reconciler.counts
     }
 }
@@ -275,6 +278,30 @@ impl Reconciler<'_> {
                 context.state.set_cancelled_visit(id, None);
             }
         });
+    }
+
+    /// Closes the booked slots that were closed later, because their patients were told not to
+    /// come.
+    fn repeat_closures(&mut self) {
+        let newest = self.later.state;
+        let closed = self.state().commitments.iter_from(0).filter_map(|(number, booking)| {
+            let Place::Slot(slot) = booking.place else { return None };
+            let is_blocked =
+                |state: &State| state.agenda_of(slot).is_ok_and(|it| it.is_blocked(slot.index));
+            let is_reopened = booking.status == Status::Booked
+                && is_blocked(newest)
+                && !is_blocked(self.state())
+                && newest.is_stranded(CommitmentId(number));
+            is_reopened.then(|| (CommitmentId(number), booking.clone(), slot))
+        });
+
+        for (id, booking, slot) in closed.collect::<Vec<_>>() {
+            if self.undo {
+                self.list_revived(id, &booking);
+            } else {
+                self.step(|context| context.set_slots_blocked(slot.agenda, &[slot.index], true));
+            }
+        }
     }
 
     fn list_revived(&mut self, id: CommitmentId, booking: &Commitment) {

@@ -83,7 +83,7 @@ pub(crate) struct State {
     pub accounts: accounts::Accounts,
     pub facilities: PersistentArray<Facility>,
     /// Presence by facility ID. It changes too often to be part of a facility's record.
-    pub presence: PersistentArray<Presence, 64>,
+    pub presence: PersistentArray<Presence>,
     pub services: PersistentArray<Service, 1>,
     pub agendas: PersistentArray<Agenda, 1>,
     pub next_agenda: u32,

@@ -87,6 +87,26 @@ impl State {
         Err(rejection)
     }
 
+    /// Rejects a listed appointment whose patient has had another one made in its service since the
+    /// restore. That one probably replaces it, which only staff can tell.
+    fn check_not_rebooked(&self, id: CommitmentId, item: &RecoveryItem) -> Result<(), Rejection> {
+        let is_listed_appointment = item.reason.is_some() && item.start.is_some();
+        let restoration = self.restorations.iter().find(|it| it.first > id.0);
+        let person = item.person.filter(|_| is_listed_appointment);
+        let Some((person, restoration)) = person.zip(restoration) else { return Ok(()) };
+
+        let person = self.people.person(person).map_or(person, |(current, _)| current);
+        let service = self.service_of_item(item);
+        let is_replacement = |other: &CommitmentId| {
+            let place = self.commitments.get(other.0).map(|booking| booking.place);
+            other.0 >= restoration.first
+                && place.and_then(|place| self.service_id_of(place).ok()) == service
+        };
+        let booking: Vec<_> =
+            self.live_commitments_of_person(person).filter(is_replacement).collect();
+        if booking.is_empty() { Ok(()) } else { Err(Rejection::SecondVisit { booking }) }
+    }
+
     fn check_room(&self, slot: SlotId, is_overcapacity: bool) -> Result<(), Rejection> {
         let agenda = self.agenda_of(slot)?;
         let taken = agenda.taken.count_at(slot.index);
@@ -130,6 +150,7 @@ pub(crate) fn portable(booking: &Commitment) -> Commitment {
 pub(crate) fn reason_for(rejection: &Rejection) -> RecoveryReason {
     match rejection {
         Rejection::Taken | Rejection::PractitionerBusy => RecoveryReason::PlaceTaken,
+        Rejection::SecondVisit { .. } => RecoveryReason::Rebooked,
         Rejection::PersonErased => RecoveryReason::NoBasis,
         _ if rejection.denial().is_some() => RecoveryReason::NoBasis,
         _ => RecoveryReason::NoPlace,
@@ -179,6 +200,7 @@ impl ApplyContext<'_> {
             return Err(Rejection::WrongKind);
         };
         let place = self.state.place_for(item, self.moment)?;
+        self.state.check_not_rebooked(id, item)?;
         let mut booking = match item.booking.as_deref() {
             Some(booking) => Commitment { place, person: item.person, ..booking.clone() },
             None => self.anonymous_booking(place),

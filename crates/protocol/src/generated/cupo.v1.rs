@@ -13750,6 +13750,7 @@ pub mod recovery_item {
         PatientUnknown = 6,
         Revived = 7,
         ReferralLost = 8,
+        Rebooked = 9,
     }
     impl Reason {
         /// String value of the enum field names used in the ProtoBuf definition.
@@ -13767,6 +13768,7 @@ pub mod recovery_item {
                 Self::PatientUnknown => "PATIENT_UNKNOWN",
                 Self::Revived => "REVIVED",
                 Self::ReferralLost => "REFERRAL_LOST",
+                Self::Rebooked => "REBOOKED",
             }
         }
         /// Creates an enum from field names used in the ProtoBuf definition.
@@ -13781,6 +13783,7 @@ pub mod recovery_item {
                 "PATIENT_UNKNOWN" => Some(Self::PatientUnknown),
                 "REVIVED" => Some(Self::Revived),
                 "REFERRAL_LOST" => Some(Self::ReferralLost),
+                "REBOOKED" => Some(Self::Rebooked),
                 _ => None,
             }
         }
@@ -19668,6 +19671,8 @@ pub struct ReportPresenceRequest {
     pub name: ::prost::alloc::string::String,
     #[prost(enumeration = "PresenceSignal", tag = "2")]
     pub signal: i32,
+    #[prost(uint32, tag = "3")]
+    pub screen: u32,
 }
 #[derive(Clone, Copy, PartialEq, Eq, Hash, ::prost::Message)]
 pub struct ReportPresenceResponse {}

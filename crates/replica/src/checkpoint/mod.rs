@@ -31,8 +31,8 @@ use ledger::{Ledger, Meta, RestoreError, Restorer};
 
 /// Facilities per chunk, about 200 bytes each.
 const FACILITIES_PER_CHUNK: u64 = 1_024;
-/// Facilities' presences per chunk, about 30 bytes each.
-const PRESENCES_PER_CHUNK: u64 = 8_192;
+/// Facilities' presences per chunk, at most about 170 bytes each.
+const PRESENCES_PER_CHUNK: u64 = 2_048;
 /// Services per checkpoint chunk. A service with a ward takes about 80 bytes. Smaller chunks would
 /// save no writes: between two checkpoints, bed reports change wards all over the country, so
 /// nearly every chunk would still have to be rewritten.
@@ -102,7 +102,8 @@ fn write_catalogue<E, F: FnMut(&str, &[u8]) -> Result<(), E>>(
     }
     for (number, presence) in ledger.presences() {
         let region = u64::from(number.0) / PRESENCES_PER_CHUNK;
-        chunker.put(region.into(), &Record::FacilityPresence { number, presence: *presence })?;
+        chunker
+            .put(region.into(), &Record::FacilityPresence { number, presence: presence.clone() })?;
     }
     for (number, service) in ledger.services_from(ServiceId(0)) {
         let region = u64::from(number.0) / SERVICES_PER_CHUNK;

@@ -34,11 +34,12 @@ pub fn periodic_stream(context: &RequestContext<'_>) -> PageResult {
 pub async fn report_presence(context: &RequestContext<'_>) -> PageResult {
     let name = context.caller.facility.clone();
     let is_open: bool = context.required_field("open")?;
+    let screen = context.required_field("screen")?;
     let signal = if is_open { PresenceSignal::Screen } else { PresenceSignal::ScreenClosed };
 
     rpc!(
         context,
-        Capacities.report_presence(ReportPresenceRequest { name, signal: signal.into() })
+        Capacities.report_presence(ReportPresenceRequest { name, signal: signal.into(), screen })
     )?;
     Ok(layout::content_response("text/plain", String::new()))
 }

@@ -87,7 +87,7 @@ pub async fn render(context: &RequestContext<'_>, part: Part) -> (Markup, bool) 
         }
         @if !items.is_empty() {
             @let rows = items.iter().map(|item| row(context, &patients, facility.as_ref(), item));
-            (Card::new(t!(context, "recovery-web-title")).counted_list(rows))
+            (Card::new(t!(context, "recovery-web-title")).list(rows))
         }
     } };
     (markup, is_open)
@@ -105,6 +105,8 @@ fn row(
     let facility = facility.filter(|it| it.services.iter().any(|one| one.name == item.service));
     let service = facility.map(|facility| context.service_label(facility, &item.service));
     let start = item.slot_start_time.map(|time| context.date_time(time, &item.time_zone));
+    let detail =
+        if item.dismissed { Some(t!("recovery-web-dismiss")) } else { advice(item.reason()) };
 
     let row = Item::new(name.unwrap_or(&number))
         .meta(&[
@@ -113,7 +115,7 @@ fn row(
             &service.as_deref().unwrap_or(last_segment(&item.service)),
             &ui::optional(start),
         ])
-        .detail(ui::optional(advice(item.reason()).map(|advice| context.translate(advice))));
+        .detail(ui::optional(detail.map(|text| context.translate(text))));
 
     let part = Part::of(item).name_and_page().0;
     let post = |button: Button, action: Action| {
@@ -144,6 +146,7 @@ const fn advice(reason: Reason) -> Option<Message> {
         Reason::Undone => Some(t!("recovery-web-undone")),
         Reason::PatientUnknown => Some(t!("recovery-web-patient-unknown")),
         Reason::Revived => Some(t!("recovery-web-revived")),
+        Reason::Rebooked => Some(t!("recovery-web-rebooked")),
         Reason::ReferralLost => Some(t!("recovery-web-referral-lost")),
     }
 }

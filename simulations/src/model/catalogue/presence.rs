@@ -1,7 +1,7 @@
 //! Facilities' presence reports.
 
 use crate::model::Model;
-use ledger::model::{PresenceReport, PresenceSignal};
+use ledger::model::{OpenScreen, PresenceReport, PresenceSignal};
 use ledger::operations::RecordPresence;
 use ledger::{Done, Rejection};
 
@@ -15,7 +15,7 @@ impl Model {
         }
 
         let now = self.moment;
-        for PresenceReport { facility, signal } in &operation.reports {
+        for PresenceReport { facility, signal, screen } in &operation.reports {
             if !self.facilities.contains_key(facility) {
                 continue;
             }
@@ -25,7 +25,12 @@ impl Model {
                 presence.agent_heard = Some(now);
             } else {
                 presence.agent_heard.take_if(|heard| heard.plus_seconds(2 * 3_600) <= now);
-                presence.has_screen = *signal == PresenceSignal::Screen;
+                let screens = &mut presence.screens;
+                screens.retain(|it| it.number != *screen && it.heard.plus_seconds(2 * 3_600) > now);
+                if *signal == PresenceSignal::Screen {
+                    screens.push(OpenScreen { number: *screen, heard: now });
+                    screens.drain(..screens.len().saturating_sub(8));
+                }
             }
         }
         Ok(Done::Empty)

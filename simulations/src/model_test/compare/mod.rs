@@ -107,7 +107,7 @@ fn compare_counters(ledger: &Ledger, model: &Model) -> Result<(), Difference> {
 }
 
 fn compare_facilities(ledger: &Ledger, model: &Model) -> Result<(), Difference> {
-    let presence = ledger.presences().map(|(id, presence)| (id, *presence)).collect();
+    let presence = ledger.presences().map(|(id, presence)| (id, presence.clone())).collect();
     expect_equal("presence", &presence, &model.presence)?;
 
     for (id, facility) in ledger.facilities_from(FacilityId(0)) {

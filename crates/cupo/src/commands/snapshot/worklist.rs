@@ -82,6 +82,7 @@ const fn reason_label(reason: Reason) -> (&'static str, Message) {
         Reason::Undone => ("undone", t!("recovery-reason-undone")),
         Reason::PatientUnknown => ("patient-unknown", t!("recovery-reason-patient-unknown")),
         Reason::Revived => ("revived", t!("recovery-reason-revived")),
+        Reason::Rebooked => ("rebooked", t!("recovery-reason-rebooked")),
         Reason::ReferralLost => ("referral-lost", t!("recovery-reason-referral-lost")),
     }
 }
@@ -143,7 +144,8 @@ async fn missing_bookings(context: &Context) -> Result<Vec<String>, CommandError
         let request =
             v1::ListRecoveryItemsRequest { page_size: i32::MAX, page_token, ..Default::default() };
         let page = request!(context, read, Client::list_recovery_items, request)?;
-        names.extend(page.items.into_iter().filter(|it| it.booking_missing).map(|it| it.name));
+        let is_lost = |item: &RecoveryItem| item.booking_missing && item.reason() != Reason::Undone;
+        names.extend(page.items.into_iter().filter(is_lost).map(|item| item.name));
 
         page_token = page.next_page_token;
         if page_token.is_empty() {

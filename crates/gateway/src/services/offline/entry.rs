@@ -5,7 +5,9 @@ use crate::access::Viewer;
 use crate::admission::CallContext;
 use crate::errors::ApiError;
 use crate::search::slots::{listed_slots_between, service_zone};
-use crate::services::details::patients::{name_key, patient_of_booking, register_with_seed};
+use crate::services::details::patients::{
+    consent_to_visit, name_key, patient_of_booking, register_with_seed,
+};
 use crate::state::GatewayState;
 use calendar::DAY_MINUTES;
 use calendar::schedule::moment_at_minute;
@@ -216,7 +218,19 @@ async fn identify(
         _ => response.patient.as_ref(),
     };
     let Some(patient) = patient else { return Ok(Err(OfflineProblem::PatientUnclear)) };
-    Ok(request::parse_person_id("person", &patient.person)?.ok_or(OfflineProblem::PatientUnclear))
+    let Some(person) = request::parse_person_id("person", &patient.person)? else {
+        return Ok(Err(OfflineProblem::PatientUnclear));
+    };
+
+    // If the consent is rejected, the booking is too, and the entry goes on the worklist.
+    if input.consented
+        && !response.duplicates.is_empty()
+        && let Err(error) = consent_to_visit(gateway, call, &request, person).await
+        && matches!(error.code(), Code::Unavailable | Code::DeadlineExceeded)
+    {
+        return Err(error);
+    }
+    Ok(Ok(person))
 }
 
 /// Returns the request ID of a walk-in's consent.

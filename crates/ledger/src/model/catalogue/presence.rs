@@ -2,11 +2,12 @@
 
 use crate::limits::{
     OFFLINE_AFTER_SECONDS, PRESENCE_COMMIT_SECONDS, PRESENCE_FORGOTTEN_SECONDS,
-    PRESENCE_INTERVAL_SECONDS, SILENT_AFTER_SECONDS,
+    PRESENCE_INTERVAL_SECONDS, PRESENCE_SCREENS_MAX, SILENT_AFTER_SECONDS,
 };
 use crate::model::ids::FacilityId;
 use crate::model::moment::Moment;
 use crate::model::numbered::numbered;
+use alloc::vec::Vec;
 
 /// What a facility's client reports. The numbers match the public `PresenceSignal`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Digestible, RequiredLevel)]
@@ -29,37 +30,57 @@ pub struct PresenceReport {
     pub facility: FacilityId,
     /// The signal.
     pub signal: PresenceSignal,
+    /// The number that tells a screen from the facility's others.
+    pub screen: u32,
+}
+
+/// A screen that has not been closed.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Digestible)]
+pub struct OpenScreen {
+    /// Its number.
+    pub number: u32,
+    /// The time of its last signal.
+    pub heard: Moment,
 }
 
 /// A facility's latest signals.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Digestible)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Digestible)]
 pub struct Presence {
     /// The time of the last signal of any kind.
     pub heard: Moment,
     /// The time of the agent's last signal, if the facility uses one.
     pub agent_heard: Option<Moment>,
-    /// Whether a screen was open at its last signal.
-    pub has_screen: bool,
+    /// The open screens, in the order of their last signals.
+    pub screens: Vec<OpenScreen>,
 }
 
 impl Presence {
-    /// Returns the record after a signal.
-    pub(crate) fn with_signal(self, signal: PresenceSignal, now: Moment) -> Self {
+    /// Records a signal.
+    pub(crate) fn record(&mut self, signal: PresenceSignal, screen: u32, now: Moment) {
+        self.heard = now;
         if signal == PresenceSignal::Agent {
-            return Self { heard: now, agent_heard: Some(now), ..self };
+            self.agent_heard = Some(now);
+            return;
         }
 
-        // Once the agent's last counts have expired, staff have taken over from it.
-        let agent_heard =
-            self.agent_heard.filter(|it| now.seconds_since(*it) < SILENT_AFTER_SECONDS);
-        Self { heard: now, agent_heard, has_screen: signal == PresenceSignal::Screen }
+        // Once the counts of a silent agent or screen have expired, this screen has taken over.
+        let is_replaced = |heard: Moment| now.seconds_since(heard) >= SILENT_AFTER_SECONDS;
+        self.agent_heard.take_if(|heard| is_replaced(*heard));
+        self.screens.retain(|other| other.number != screen && !is_replaced(other.heard));
+
+        if signal == PresenceSignal::Screen {
+            if self.screens.len() == PRESENCE_SCREENS_MAX {
+                self.screens.remove(0);
+            }
+            self.screens.push(OpenScreen { number: screen, heard: now });
+        }
     }
 
     /// Returns the time of the last signal before an outage, if the facility is offline. A silent
-    /// screen beside a working agent is not an outage.
+    /// screen beside a working one, or beside an agent, is not an outage.
     #[must_use]
     pub fn offline_since(&self, now: Moment) -> Option<Moment> {
-        let last_signal = self.agent_heard.or(self.has_screen.then_some(self.heard))?;
+        let last_signal = self.agent_heard.or(self.screens.last().map(|screen| screen.heard))?;
         is_silence(last_signal, now).then_some(last_signal)
     }
 
@@ -86,10 +107,19 @@ mod tests {
     }
 
     fn after(signals: &[(u64, PresenceSignal)]) -> Presence {
-        let record = |presence: Presence, (seconds, signal): &(u64, PresenceSignal)| {
-            presence.with_signal(*signal, at(*seconds))
-        };
-        signals.iter().fold(Presence::default(), record)
+        let mut presence = Presence::default();
+        signals.iter().for_each(|(seconds, signal)| presence.record(*signal, 1, at(*seconds)));
+        presence
+    }
+
+    #[test]
+    fn visit_from_another_screen_does_not_hide_an_outage() {
+        let mut presence = after(&[(0, Screen)]);
+        presence.record(Screen, 2, at(100));
+        assert_eq!(presence.offline_since(at(110)), None);
+
+        presence.record(ScreenClosed, 2, at(110));
+        assert_eq!(presence.offline_since(at(110)), Some(at(0)));
     }
 
     #[test]
@@ -113,10 +143,12 @@ mod tests {
 
     #[test]
     fn changes_after_the_last_signal_are_missed() {
-        let closed = after(&[(100, ScreenClosed)]);
+        let mut closed = after(&[(100, ScreenClosed)]);
         assert!(!closed.has_missed(at(50), at(500)));
         assert!(closed.has_missed(at(95), at(500)), "the signal may have preceded the change");
         assert!(closed.has_missed(at(400), at(500)));
-        assert!(!closed.with_signal(Screen, at(490)).has_missed(at(400), at(500)));
+
+        closed.record(Screen, 1, at(490));
+        assert!(!closed.has_missed(at(400), at(500)));
     }
 }

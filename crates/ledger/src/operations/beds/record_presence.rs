@@ -24,12 +24,12 @@ impl RecordPresence {
 
         let now = context.moment;
         let state = &mut *context.state;
-        for PresenceReport { facility, signal } in &self.reports {
+        for PresenceReport { facility, signal, screen } in &self.reports {
             let id = u64::from(facility.0);
-            let record = |presence: &mut Presence| *presence = presence.with_signal(*signal, now);
-            if state.presence.update(id, record).is_none() && state.facilities.get(id).is_some() {
-                state.presence.insert(id, Presence::default().with_signal(*signal, now));
+            if state.presence.get(id).is_none() && state.facilities.get(id).is_some() {
+                state.presence.insert(id, Presence::default());
             }
+            state.presence.update(id, |presence| presence.record(*signal, *screen, now));
         }
         Ok(Done::Empty)
     }

@@ -124,7 +124,10 @@ impl RecordOfflineEntry {
     fn book_walk_in(&self, context: &mut ApplyContext<'_>) -> Result<(), Problem> {
         let service = self.own_service(context)?;
         let person = self.person.ok_or(Problem::PatientUnclear)?;
-        let is_own = |slot: &Place| context.state.service_of(*slot).is_ok_and(|it| it.0 == service);
+        let is_own = |place: &Place| {
+            let Place::Slot(slot) = place else { return false };
+            context.state.agendas.get(slot.agenda.0.into()).is_some_and(|it| it.service == service)
+        };
         if self.slots.is_empty() || !self.slots.iter().all(is_own) {
             return Err(Problem::NoRoom);
         }

@@ -3,7 +3,7 @@
 use crate::events::EventKind;
 use crate::model::{
     AddedField, CancelledVisit, Commitment, CommitmentId, Ending, RecoveryAction, RecoveryItem,
-    RecoverySubject, Status,
+    RecoveryReason, RecoverySubject, Status,
 };
 use crate::state::ApplyContext;
 use crate::{Done, Rejection, ScheduleEvent};
@@ -61,6 +61,7 @@ fn set_dismissed(context: &mut ApplyContext<'_>, item: RecoveryItem, dismissed: 
 fn cancel(context: &mut ApplyContext<'_>, item: &RecoveryItem) -> Result<(), Rejection> {
     if let RecoverySubject::AboutBooking { commitment } = item.subject
         && let (Some(booking), Some(start), Some(_)) = (&item.booking, item.start, item.person)
+        && !revert_move(context, booking)
     {
         let service = context.state.service_of_item(item).ok_or(Rejection::UnknownService)?;
         let visit = CancelledVisit { service, start, retained: false };
@@ -69,6 +70,28 @@ fn cancel(context: &mut ApplyContext<'_>, item: &RecoveryItem) -> Result<(), Rej
     }
     context.state.worklist.close(item);
     Ok(())
+}
+
+/// If a missing booking replaced one that is still in force, has the patient told that one's time,
+/// and not that they have no appointment. Returns whether it did replace one.
+fn revert_move(context: &mut ApplyContext<'_>, missing: &Commitment) -> bool {
+    let Some(id) = missing.extras.as_deref().and_then(|extras| extras.transferred_from) else {
+        return false;
+    };
+    let original = context.state.commitments.get(id.0).filter(|it| it.status == Status::Booked);
+    let Some(original) = original else { return false };
+
+    let item = context.state.item_for(id, original, context.moment);
+    context.state.worklist.put(RecoveryItem { reason: Some(RecoveryReason::Revived), ..item });
+    // The planner sends the visit's time whenever its last message has other facts.
+    context.state.commitments.update(id.0, |booking| {
+        if let Some(delivery) = &mut booking.extras_mut().delivery.0 {
+            delivery.message.facts_hash = !delivery.message.facts_hash;
+        }
+    });
+    // The event makes the planner look at the visit now.
+    context.apply_schedule_event(ScheduleEvent::Called { commitment: id, reached: false });
+    true
 }
 
 fn store_as_cancelled(

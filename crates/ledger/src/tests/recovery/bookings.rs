@@ -11,7 +11,7 @@ use crate::tests::check;
 use crate::tests::script::{START_SECONDS, Script};
 use crate::{Command, Event, LaterChanges, Ledger, Operation, Outcome, Rejection, Withdrawal};
 use RecoveryAction::{Cancel, Dismiss, Enter, Reopen};
-use RecoveryReason::{NoPlace, PatientUnknown, PlaceTaken, ReportDue, Revived, Undone};
+use RecoveryReason::{NoPlace, PatientUnknown, PlaceTaken, Rebooked, ReportDue, Revived, Undone};
 use alloc::vec::Vec;
 
 /// Restores `earlier` as a node does. `latest` is `None` if only the events survive.
@@ -155,6 +155,36 @@ fn undone_changes_are_listed_until_staff_settle_them() {
     assert_eq!(settle(&mut script, 2, Cancel), Ok(()));
     assert!(script.ledger.commitment(CommitmentId(2)).unwrap().cancelled_visit().is_some());
     assert_eq!(open(&script), []);
+}
+
+#[test]
+fn cancelling_an_undone_move_leaves_the_original_booking() {
+    let mut script = restored(ONE_BOOKING, "2 d1 transfer 0 0-1 => granted 1 at 0", true);
+    assert_eq!(settle(&mut script, 1, Cancel), Ok(()));
+
+    assert_eq!([status(&script, 0), status(&script, 1)], [Some(Status::Booked), None]);
+    assert_eq!(open(&script), [(0, Revived)]);
+}
+
+#[test]
+fn slot_that_was_closed_later_stays_closed_or_is_listed() {
+    let closure = "2 f1 block 0 0 1 => ok";
+    let script = restored(ONE_BOOKING, closure, false);
+    assert!(script.ledger.is_stranded(CommitmentId(0)));
+
+    assert_eq!(open(&restored(ONE_BOOKING, closure, true)), [(0, Revived)]);
+}
+
+#[test]
+fn lost_booking_is_not_entered_beside_its_replacement() {
+    let before = "0 - register 1 registered => person 1";
+    let mut script = restored(before, "1 d1 book 0-0 person=1 => granted 0 at 0", true);
+    script.line("100 d1 book 0-2 person=1");
+
+    let result = settle(&mut script, 0, Enter);
+    assert!(matches!(result, Err(Rejection::SecondVisit { .. })), "{result:?}");
+    assert_eq!(crate::state::reentry::reason_for(&result.unwrap_err()), Rebooked);
+    assert_eq!(open(&script), [(0, Undone)]);
 }
 
 #[test]

@@ -102,6 +102,7 @@ fn emergency_prefers_an_online_hospital_unless_it_is_far() {
         let report = |ward: &ServiceId| PresenceReport {
             facility: world.ledger.service(*ward).unwrap().facility,
             signal: PresenceSignal::Agent,
+            screen: 0,
         };
         let reports = online.iter().map(report).collect();
         world.now = world.now.plus_seconds(60);

@@ -37,6 +37,32 @@ pub(in crate::services) async fn register_with_seed(
     gateway.while_key_is_stable(call, Box::pin(register_patient(gateway, call, input, seed))).await
 }
 
+/// Records the consent in a request for a visit today, by a patient whom the facility already has.
+/// A clerk's statement covers one booking, so their earlier one may not suffice.
+pub(in crate::services) async fn consent_to_visit(
+    gateway: &GatewayState,
+    call: &CallContext,
+    input: &v1::RegisterPatientRequest,
+    person: PersonId,
+) -> Result<(), ApiError> {
+    let details =
+        input.details.as_ref().ok_or_else(|| FieldError::new("details", Problem::Missing))?;
+    let view = gateway.view_for_access_check(call, None).await?;
+    let viewer = Viewer::new(&call.caller, None, &view, gateway.now(&view))?;
+    let enrolment = Enrolment {
+        patient: &NewPatient::parse(gateway, &input.curp, details)?,
+        known: Some(person),
+        facility: Roster::of(&viewer)?.facility,
+        consent: parse_consent(input.consent)?,
+        visit: Some(viewer.now),
+        request: 0,
+    };
+
+    let (_, mut operations) = plan(gateway, &viewer, &enrolment)?;
+    operations.retain(|operation| matches!(operation, Operation::GrantConsent(_)));
+    apply_all(gateway, call, input, operations).await.map(drop)
+}
+
 async fn register_patient(
     gateway: &GatewayState,
     call: &CallContext,
