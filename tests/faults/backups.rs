@@ -190,6 +190,9 @@ async fn restore_to_before_an_erasure(scenario: &mut Scenario, person: &str) {
     let listed = scenario.terminal.run("cupo snapshot worklist -o csv").expect_success();
     assert!(undone.iter().all(|name| listed.contains(&format!("{name},undone"))), "{listed}");
     scenario.terminal.run("cupo snapshot settle --enter --all").expect_success();
+    scenario.assert_lost_bookings(&undone);
+    let enter = format!("cupo snapshot settle --enter {}", undone.join(" "));
+    scenario.terminal.run(&enter).expect_success();
     scenario.assert_lost_bookings(&[]);
 }
 

@@ -16,6 +16,7 @@ const ENCRYPTED: &str = "
 /// Text about the catalogue, the policy, staff and incidents. An offer's reason is the policy's.
 const IMPERSONAL: &str = "
     OfflineDevice.name PutOfflineDevice.name OfflineDevicePut.name
+    RecoveryItem.facility RecoveryItem.service
     ServiceProfile.preparation SetPreparation.text PreparationSet.text
     Bed.label Contact.link Contact.telephone FacilityProfile.name FacilityProfile.telephone
     FacilityProfile.address Holiday.name Holiday.source Institution.name Medicine.name

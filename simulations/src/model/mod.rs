@@ -105,7 +105,7 @@ pub struct Model {
     /// The retained sign-in codes, by number.
     pub sign_in_codes: BTreeMap<u64, ledger::model::SignInCode>,
     /// The latest signals of each facility that has sent one.
-    pub presence: BTreeMap<FacilityId, ledger::model::Presence>,
+    pub presence: BTreeMap<FacilityId, ledger::model::PresenceState>,
     /// The phone numbers that have opted out of messages.
     pub opt_outs: BTreeSet<ledger::model::Encrypted>,
     /// The devices that may work without a connection.

@@ -304,11 +304,11 @@ pub(super) const ACCESS_TABLE: &[(&str, &[Row])] = &[
     ]),
     ("OccupancyService", &[(PUBLIC, &["GetOccupancy", "GetOccupancyHistory"])]),
     ("OfflineService", &[
-        (FACILITY_REPORTS.needing(ADMINISTRATION), &["PutOfflineDevice", "ListOfflineDevices"]),
+        (FACILITY_REPORTS.needing(ADMINISTRATION), &["PutOfflineDevice", "GetOfflineDevices"]),
         (row([N, N, O, N, N, N]).needing(OFFLINE_STATUS), &["GetOfflineStatus"]),
         (
             row([N, N, O, N, N, N]).needing(PLACES),
-            &["SendOfflineEntry", "ListOfflineConflicts", "SettleOfflineConflict"]
+            &["SendOfflineEntry", "GetOfflineConflicts", "SettleOfflineConflict"]
         ),
     ]),
     ("PeopleService", &[

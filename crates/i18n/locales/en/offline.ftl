@@ -1,7 +1,5 @@
 offline-reason-not-manager = only a manager may enable, list or disable devices
 offline-reason-not-manager-hint = ask your facility's manager
-offline-reason-too-many-devices = the facility already has the maximum number of enabled devices, { $max }
-offline-reason-too-many-devices-hint = disable one that is no longer used
 offline-reason-too-many-entries = no more entries made without internet can be stored
 offline-reason-too-many-entries-hint = enter the rest by hand, and tell the cluster's operators
 offline-reason-unknown-conflict = the worklist has no such entry

@@ -1,7 +1,5 @@
 offline-reason-not-manager = solo quien administra las cuentas puede activar, ver o desactivar equipos
 offline-reason-not-manager-hint = pídelo a quien administra las cuentas de tu unidad
-offline-reason-too-many-devices = la unidad ya tiene el máximo de equipos activados, { $max }
-offline-reason-too-many-devices-hint = desactiva uno que ya no se use
 offline-reason-too-many-entries = ya no caben más registros hechos sin internet
 offline-reason-too-many-entries-hint = captura el resto a mano y avisa a quienes operan el sistema
 offline-reason-unknown-conflict = ese registro no está entre los pendientes de revisar

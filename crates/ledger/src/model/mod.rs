@@ -53,7 +53,7 @@ pub use catalogue::clues::{Clues, CluesError};
 pub use catalogue::edit::{EditedFields, FacilityEdit};
 pub use catalogue::facility::{Alias, Facility, FacilityProfile, FacilityStatus, Level, Position};
 pub use catalogue::institution::{Holiday, Holidays, Institution, InstitutionCode};
-pub use catalogue::presence::{OpenScreen, Presence, PresenceReport, PresenceSignal};
+pub use catalogue::presence::{OpenScreen, PresenceReport, PresenceSignal, PresenceState};
 pub use catalogue::service::{
     Acceptance, AgeGroup, BedArea, BedType, Intake, Service, ServiceClass, ServiceCode,
     ServiceKind, ServiceProfile, ServiceStatus, Sex, Specialty, Unreliability,

@@ -60,7 +60,7 @@ pub enum RecoveryReason {
     Undone = 5,
     /// The booking is in force, but the ledger does not know its patient.
     PatientUnknown = 6,
-    /// The booking is in force again, although it was cancelled, moved or closed after the restore point.
+    /// The booking is in force again, although it was later cancelled, moved or closed.
     Revived = 7,
     /// The referral was open, and its sender must follow it up.
     ReferralLost = 8,

@@ -2,11 +2,11 @@
 //! itself cut off does not report that every facility is.
 
 use crate::View;
-use crate::model::{Commitment, FacilityId, Moment, Presence, Status};
+use crate::model::{Commitment, FacilityId, Moment, PresenceState, Status};
 
 impl View {
     /// Iterates over the facilities that have reported their presence, in ID order.
-    pub fn presences(&self) -> impl Iterator<Item = (FacilityId, &Presence)> {
+    pub fn presences(&self) -> impl Iterator<Item = (FacilityId, &PresenceState)> {
         self.state().presence.iter_from(0).map(|(id, presence)| (FacilityId(id as u32), presence))
     }
 

@@ -139,7 +139,7 @@ pub enum Rejection {
     /// The record changed after the expected revision, or that revision does not exist yet.
     152 EditConflict,
     /// No such change, or it is too old to undo.
-    510 UnknownChange,
+    32 UnknownChange,
     /// The sender has a referral that has, or may still get, a bed for this patient.
     151 ReferralPending {
         /// The referral.
@@ -215,7 +215,7 @@ pub enum Rejection {
     /// The commitment has already ended in another way.
     89 AlreadyEnded,
     /// The worklist of a restore has no such open item.
-    500 NotOnWorklist,
+    31 NotOnWorklist,
     /// The commitment is still a hold and must be confirmed first.
     90 NotBooked,
     /// The patient has not arrived.
@@ -468,16 +468,16 @@ pub enum Rejection {
 
     // Reception without internet.
     /// Only a manager may enable, list or disable devices.
-    520 NotDeviceManager,
+    33 NotDeviceManager,
     /// The facility has the maximum number of enabled devices.
-    521 TooManyDevices {
+    34 TooManyDevices {
         /// The limit.
         1 one max: u32,
     },
     /// The facility or the cluster retains the maximum number of entries.
-    522 TooManyOfflineEntries,
+    35 TooManyOfflineEntries,
     /// The facility's worklist has no such entry.
-    523 UnknownOfflineConflict,
+    36 UnknownOfflineConflict,
 
     // Studies, medicines and documents.
     /// No such study.

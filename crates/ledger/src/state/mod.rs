@@ -55,7 +55,7 @@ use crate::events::{Event, EventKind};
 use crate::model::{
     AddedField, Agenda, AgendaId, Author, CallerContext, Clues, Commitment, CommitmentId, Envelope,
     Facility, FacilityId, FeatureLevel, Institution, InstitutionCode, Moment, PersonId,
-    PolicyVersion, Presence, Restoration, Revision, Service, ServiceId,
+    PolicyVersion, PresenceState, Restoration, Revision, Service, ServiceId,
 };
 use alloc::sync::Arc;
 use alloc::vec::Vec;
@@ -83,7 +83,7 @@ pub(crate) struct State {
     pub accounts: accounts::Accounts,
     pub facilities: PersistentArray<Facility>,
     /// Presence by facility ID. It changes too often to be part of a facility's record.
-    pub presence: PersistentArray<Presence>,
+    pub presence: PersistentArray<PresenceState>,
     pub services: PersistentArray<Service, 1>,
     pub agendas: PersistentArray<Agenda, 1>,
     pub next_agenda: u32,

@@ -8,7 +8,7 @@ use crate::model::{
     CommitmentId, Consent, ConsentId, ConsentRequest, ConsentRequestId, Day, Envelope, Facility,
     FacilityId, Institution, InstitutionCode, JudicialOrder, Justification, JustificationId,
     Moment, Occupancy, OrderId, Person, PersonDetails, PersonId, Place, Policy, PolicyVersion,
-    Presence, Referral, ReferralId, Service, ServiceId, Status,
+    PresenceState, Referral, ReferralId, Service, ServiceId, Status,
 };
 use alloc::collections::{BTreeMap, BTreeSet};
 use alloc::sync::Arc;
@@ -143,7 +143,7 @@ impl Restorer {
     pub fn load_presence(
         &mut self,
         id: FacilityId,
-        presence: Presence,
+        presence: PresenceState,
     ) -> Result<(), RestoreError> {
         let number = u64::from(id.0);
         ensure_valid("presence", number, self.state.presence.get(number).is_none())?;

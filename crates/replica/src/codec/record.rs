@@ -27,7 +27,7 @@ const TABLE_FIELDS: RangeInclusive<u32> = 2..=255;
 pub(crate) enum Record {
     Institution { code: InstitutionCode, institution: Institution },
     Facility { number: FacilityId, facility: Facility },
-    FacilityPresence { number: FacilityId, presence: ledger::model::Presence },
+    FacilityPresence { number: FacilityId, presence: ledger::model::PresenceState },
     Service { number: ServiceId, service: Service },
     Agenda { number: AgendaId, agenda: Agenda },
     Commitment { number: CommitmentId, commitment: Commitment },

@@ -16,7 +16,7 @@ fn pool() -> DescriptorPool {
 
 fn methods() -> Vec<MethodDescriptor> {
     let services: Vec<_> = pool().services().collect();
-    assert_eq!(services.len(), 24);
+    assert_eq!(services.len(), 26);
     services.iter().flat_map(|service| service.methods().collect::<Vec<_>>()).collect()
 }
 
@@ -29,7 +29,7 @@ fn enums() -> Vec<EnumDescriptor> {
 }
 
 fn is_read(method: &MethodDescriptor) -> bool {
-    let verbs = ["Get", "List", "Search", "LookUp", "Prove", "Verify", "WhoSaw"];
+    let verbs = ["Get", "List", "Search", "LookUp", "Preview", "Prove", "Verify", "WhoSaw"];
     verbs.iter().any(|verb| method.name().starts_with(verb))
 }
 
@@ -66,8 +66,10 @@ fn mutating_requests_have_request_id_and_author() {
         .filter(|m| !is_transfer_step(m))
         // It runs under the ID of the request that it resolves, and changes no record.
         .filter(|m| m.name() != "ResolveRequest")
+        // Its next call replaces it.
+        .filter(|m| m.name() != "ReportPresence")
         .collect();
-    assert_eq!(mutating.len(), 135);
+    assert_eq!(mutating.len(), 142);
     for method in mutating {
         let request = method.input();
         let field = request.get_field_by_name("request_id");
@@ -95,7 +97,7 @@ fn every_method_has_an_http_path() {
 #[test]
 fn every_list_method_is_paginated() {
     let lists: Vec<_> = methods().into_iter().filter(|m| m.name().starts_with("List")).collect();
-    assert_eq!(lists.len(), 26);
+    assert_eq!(lists.len(), 28);
     for list in lists {
         let kind = |message: &MessageDescriptor, field: &str| {
             message.get_field_by_name(field).map(|field| field.kind())
@@ -115,7 +117,7 @@ fn every_list_method_is_paginated() {
 fn every_read_response_has_a_revision() {
     let reads: Vec<_> =
         methods().into_iter().filter(|m| is_read(m) && !is_stateless_method(m)).collect();
-    assert_eq!(reads.len(), 88);
+    assert_eq!(reads.len(), 94);
     for read in reads {
         let revision = read.output().get_field_by_name("revision").map(|field| field.kind());
         assert_eq!(revision, Some(Kind::Uint64), "{}", read.full_name());

@@ -54,16 +54,16 @@ rows! {
     59 TAKEN_PERMISSION_ENDED: PermissionDenied, Denied,
         t!("account-reason-permission-ended"),
         t!("account-reason-permission-ended-hint");
-    520 NOT_DEVICE_MANAGER: PermissionDenied, Denied,
+    33 NOT_DEVICE_MANAGER: PermissionDenied, Denied,
         t!("offline-reason-not-manager"),
         t!("offline-reason-not-manager-hint");
-    521 TOO_MANY_DEVICES: FailedPrecondition, Conflict,
-        t!("offline-reason-too-many-devices"),
-        t!("offline-reason-too-many-devices-hint");
-    522 TOO_MANY_OFFLINE_ENTRIES: FailedPrecondition, Conflict,
+    34 TOO_MANY_DEVICES: FailedPrecondition, Conflict,
+        t!("reason-too-many-devices"),
+        t!("reason-too-many-devices-hint");
+    35 TOO_MANY_OFFLINE_ENTRIES: FailedPrecondition, Conflict,
         t!("offline-reason-too-many-entries"),
         t!("offline-reason-too-many-entries-hint");
-    523 UNKNOWN_OFFLINE_CONFLICT: NotFound, NotFound,
+    36 UNKNOWN_OFFLINE_CONFLICT: NotFound, NotFound,
         t!("offline-reason-unknown-conflict"),
         t!("offline-reason-unknown-conflict-hint");
     179 INVITATION_INVALID: NotFound, NotFound,

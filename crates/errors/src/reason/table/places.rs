@@ -111,7 +111,7 @@ rows! {
     152 EDIT_CONFLICT: Aborted, Conflict,
         t!("reason-edit-conflict"),
         t!("reason-edit-conflict-hint");
-    510 UNKNOWN_CHANGE: NotFound, NotFound,
+    32 UNKNOWN_CHANGE: NotFound, NotFound,
         t!("change-unknown"),
         t!("change-unknown-hint"),
         "cupo change list";
@@ -155,7 +155,7 @@ rows! {
         t!("reason-second-visit"),
         t!("reason-second-visit-hint"),
         "cupo booking transfer BOOKING";
-    500 NOT_ON_WORKLIST: NotFound, NotFound,
+    31 NOT_ON_WORKLIST: NotFound, NotFound,
         t!("recovery-error-not-listed"),
         t!("recovery-error-not-listed-hint"), "cupo snapshot worklist";
     77 NOT_IN_SERIES: FailedPrecondition, Conflict,

@@ -25,11 +25,11 @@ pub(crate) struct OfflineHandler(pub Arc<GatewayState>);
 impl OfflineService for OfflineHandler {
     unary! {
         put_offline_device(&PutOfflineDeviceRequest) -> ChangeResponse = put_device;
-        list_offline_devices(&ListOfflineDevicesRequest) -> ListOfflineDevicesResponse =
+        get_offline_devices(&GetOfflineDevicesRequest) -> GetOfflineDevicesResponse =
             list_devices;
         get_offline_status(&GetOfflineStatusRequest) -> GetOfflineStatusResponse = status;
         send_offline_entry(&SendOfflineEntryRequest) -> SendOfflineEntryResponse = entry::send;
-        list_offline_conflicts(&ListOfflineConflictsRequest) -> ListOfflineConflictsResponse =
+        get_offline_conflicts(&GetOfflineConflictsRequest) -> GetOfflineConflictsResponse =
             list_conflicts;
         settle_offline_conflict(&SettleOfflineConflictRequest) -> ChangeResponse = settle;
     }
@@ -82,8 +82,8 @@ async fn put_device(
 async fn list_devices(
     gateway: &GatewayState,
     call: &CallContext,
-    input: &v1::ListOfflineDevicesRequest,
-) -> Result<v1::ListOfflineDevicesResponse, ApiError> {
+    input: &v1::GetOfflineDevicesRequest,
+) -> Result<v1::GetOfflineDevicesResponse, ApiError> {
     let view = gateway.read(call, input.consistency.as_ref()).await?;
     let facility = own_facility(gateway, call, &view, &input.parent)?;
     // Any browser that knows a device's number can pass for that device.
@@ -96,7 +96,7 @@ async fn list_devices(
         display_name: record.name.to_string(),
         enable_time: time::timestamp(record.enabled),
     });
-    Ok(v1::ListOfflineDevicesResponse { devices: devices.collect(), revision: view.revision().0 })
+    Ok(v1::GetOfflineDevicesResponse { devices: devices.collect(), revision: view.revision().0 })
 }
 
 async fn status(
@@ -119,8 +119,8 @@ async fn status(
 async fn list_conflicts(
     gateway: &GatewayState,
     call: &CallContext,
-    input: &v1::ListOfflineConflictsRequest,
-) -> Result<v1::ListOfflineConflictsResponse, ApiError> {
+    input: &v1::GetOfflineConflictsRequest,
+) -> Result<v1::GetOfflineConflictsResponse, ApiError> {
     let view = gateway.replica.read(Consistency::Linearizable, call.deadline).await?;
     let facility = own_facility(gateway, call, &view, &input.parent)?;
     let mut records: Vec<_> = view.offline_conflicts(facility).collect();
@@ -156,7 +156,7 @@ async fn list_conflicts(
         }
     });
     let conflicts = conflicts.collect();
-    Ok(v1::ListOfflineConflictsResponse { conflicts, total, revision: view.revision().0 })
+    Ok(v1::GetOfflineConflictsResponse { conflicts, total, revision: view.revision().0 })
 }
 
 async fn settle(

@@ -54,12 +54,12 @@ async fn send(caller: &Connection, entry: &v1::SendOfflineEntryRequest) -> Probl
     response.expect("send the entry").into_inner().problem()
 }
 
-fn worklist(clues: &str) -> v1::ListOfflineConflictsRequest {
-    v1::ListOfflineConflictsRequest { parent: format!("facilities/{clues}") }
+fn worklist(clues: &str) -> v1::GetOfflineConflictsRequest {
+    v1::GetOfflineConflictsRequest { parent: format!("facilities/{clues}") }
 }
 
 async fn conflicts(caller: &Connection, clues: &str) -> Vec<v1::OfflineConflict> {
-    let response = Offline::new(caller.clone()).list_offline_conflicts(worklist(clues)).await;
+    let response = Offline::new(caller.clone()).get_offline_conflicts(worklist(clues)).await;
     response.expect("list the conflicts").into_inner().conflicts
 }
 
@@ -90,7 +90,7 @@ async fn conflict_names_its_patient_to_their_facility_until_erasure() {
     assert_eq!(conflicts(&outsider, HOSPITAL).await[0].patient, None);
     let mut client = Offline::new(outsider);
     let outcomes = [
-        outcome(client.list_offline_conflicts(worklist(PATIENT_HOSPITAL)).await),
+        outcome(client.get_offline_conflicts(worklist(PATIENT_HOSPITAL)).await),
         outcome(client.put_offline_device(enabling(PATIENT_HOSPITAL)).await),
         outcome(client.send_offline_entry(own).await),
     ];

@@ -45,7 +45,7 @@ pub struct OpenScreen {
 
 /// A facility's latest signals.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Digestible)]
-pub struct Presence {
+pub struct PresenceState {
     /// The time of the last signal of any kind.
     pub heard: Moment,
     /// The time of the agent's last signal, if the facility uses one.
@@ -54,7 +54,7 @@ pub struct Presence {
     pub screens: Vec<OpenScreen>,
 }
 
-impl Presence {
+impl PresenceState {
     /// Records a signal.
     pub(crate) fn record(&mut self, signal: PresenceSignal, screen: u32, now: Moment) {
         self.heard = now;
@@ -106,8 +106,8 @@ mod tests {
         Moment::from_seconds(1_800_000_000 + seconds)
     }
 
-    fn after(signals: &[(u64, PresenceSignal)]) -> Presence {
-        let mut presence = Presence::default();
+    fn after(signals: &[(u64, PresenceSignal)]) -> PresenceState {
+        let mut presence = PresenceState::default();
         signals.iter().for_each(|(seconds, signal)| presence.record(*signal, 1, at(*seconds)));
         presence
     }

@@ -1,7 +1,7 @@
 //! Record that facilities can reach the cluster.
 
 use crate::limits::PRESENCE_REPORTS_MAX;
-use crate::model::{Presence, PresenceReport};
+use crate::model::{PresenceReport, PresenceState};
 use crate::outcome::Done;
 use crate::rejection::Rejection;
 use crate::state::ApplyContext;
@@ -27,7 +27,7 @@ impl RecordPresence {
         for PresenceReport { facility, signal, screen } in &self.reports {
             let id = u64::from(facility.0);
             if state.presence.get(id).is_none() && state.facilities.get(id).is_some() {
-                state.presence.insert(id, Presence::default());
+                state.presence.insert(id, PresenceState::default());
             }
             state.presence.update(id, |presence| presence.record(*signal, *screen, now));
         }

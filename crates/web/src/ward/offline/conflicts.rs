@@ -31,8 +31,7 @@ pub async fn render_alert(context: &RequestContext<'_>) -> Markup {
 pub async fn page(context: &RequestContext<'_>) -> PageResult {
     let facility = context.own_facility().await?;
     let parent = facility.name.clone();
-    let list =
-        rpc!(context, Offline.list_offline_conflicts(ListOfflineConflictsRequest { parent }))?;
+    let list = rpc!(context, Offline.get_offline_conflicts(GetOfflineConflictsRequest { parent }))?;
     let rows = list.conflicts.iter().map(|conflict| row(context, &facility, conflict));
     let rows = rows.collect::<Result<Vec<_>, _>>()?;
     let undo = context.fields.parsed::<u64>("settled").map(|entry| {

@@ -74,7 +74,7 @@ async fn render(
     let facility = context.own_facility().await?;
     let parent = facility.name.clone();
     let mut devices =
-        rpc!(context, Offline.list_offline_devices(ListOfflineDevicesRequest { parent }))?.devices;
+        rpc!(context, Offline.get_offline_devices(GetOfflineDevicesRequest { parent }))?.devices;
     devices.sort_by(|one, other| one.display_name.cmp(&other.display_name));
     let is_enabled = devices.iter().any(|it| Some(it.device) == offline::device(context));
     let rows = devices.iter().map(|device| row(context, &facility, device));
