@@ -2960,7 +2960,7 @@ pub enum ErrorReason {
     AgendaOverlaps = 66,
     ScheduleMoved = 67,
     EditConflict = 152,
-    UnknownChange = 510,
+    UnknownChange = 32,
     ReferralPending = 151,
     WouldStrand = 68,
     NoSchedule = 69,
@@ -2974,7 +2974,7 @@ pub enum ErrorReason {
     SecondVisit = 104,
     OrderRequired = 109,
     NotInSeries = 77,
-    NotOnWorklist = 500,
+    NotOnWorklist = 31,
     CannotReplace = 78,
     Rebooked = 79,
     UnknownCommitment = 80,
@@ -3069,10 +3069,10 @@ pub enum ErrorReason {
     NotAccountManager = 178,
     AccountLacksPermission = 481,
     TakenPermissionEnded = 59,
-    NotDeviceManager = 520,
-    TooManyDevices = 521,
-    TooManyOfflineEntries = 522,
-    UnknownOfflineConflict = 523,
+    NotDeviceManager = 33,
+    TooManyDevices = 34,
+    TooManyOfflineEntries = 35,
+    UnknownOfflineConflict = 36,
     InvitationInvalid = 179,
     SignInRejected = 180,
     AccountsDisabled = 380,
@@ -13760,30 +13760,30 @@ pub mod recovery_item {
         pub fn as_str_name(&self) -> &'static str {
             match self {
                 Self::Unspecified => "REASON_UNSPECIFIED",
-                Self::ReportDue => "REPORT_DUE",
-                Self::NoPlace => "NO_PLACE",
-                Self::PlaceTaken => "PLACE_TAKEN",
-                Self::NoBasis => "NO_BASIS",
-                Self::Undone => "UNDONE",
-                Self::PatientUnknown => "PATIENT_UNKNOWN",
-                Self::Revived => "REVIVED",
-                Self::ReferralLost => "REFERRAL_LOST",
-                Self::Rebooked => "REBOOKED",
+                Self::ReportDue => "REASON_REPORT_DUE",
+                Self::NoPlace => "REASON_NO_PLACE",
+                Self::PlaceTaken => "REASON_PLACE_TAKEN",
+                Self::NoBasis => "REASON_NO_BASIS",
+                Self::Undone => "REASON_UNDONE",
+                Self::PatientUnknown => "REASON_PATIENT_UNKNOWN",
+                Self::Revived => "REASON_REVIVED",
+                Self::ReferralLost => "REASON_REFERRAL_LOST",
+                Self::Rebooked => "REASON_REBOOKED",
             }
         }
         /// Creates an enum from field names used in the ProtoBuf definition.
         pub fn from_str_name(value: &str) -> ::core::option::Option<Self> {
             match value {
                 "REASON_UNSPECIFIED" => Some(Self::Unspecified),
-                "REPORT_DUE" => Some(Self::ReportDue),
-                "NO_PLACE" => Some(Self::NoPlace),
-                "PLACE_TAKEN" => Some(Self::PlaceTaken),
-                "NO_BASIS" => Some(Self::NoBasis),
-                "UNDONE" => Some(Self::Undone),
-                "PATIENT_UNKNOWN" => Some(Self::PatientUnknown),
-                "REVIVED" => Some(Self::Revived),
-                "REFERRAL_LOST" => Some(Self::ReferralLost),
-                "REBOOKED" => Some(Self::Rebooked),
+                "REASON_REPORT_DUE" => Some(Self::ReportDue),
+                "REASON_NO_PLACE" => Some(Self::NoPlace),
+                "REASON_PLACE_TAKEN" => Some(Self::PlaceTaken),
+                "REASON_NO_BASIS" => Some(Self::NoBasis),
+                "REASON_UNDONE" => Some(Self::Undone),
+                "REASON_PATIENT_UNKNOWN" => Some(Self::PatientUnknown),
+                "REASON_REVIVED" => Some(Self::Revived),
+                "REASON_REFERRAL_LOST" => Some(Self::ReferralLost),
+                "REASON_REBOOKED" => Some(Self::Rebooked),
                 _ => None,
             }
         }
@@ -13853,20 +13853,20 @@ pub mod settle_recovery_item_request {
         pub fn as_str_name(&self) -> &'static str {
             match self {
                 Self::Unspecified => "ACTION_UNSPECIFIED",
-                Self::Enter => "ENTER",
-                Self::Cancel => "CANCEL",
-                Self::Dismiss => "DISMISS",
-                Self::Reopen => "REOPEN",
+                Self::Enter => "ACTION_ENTER",
+                Self::Cancel => "ACTION_CANCEL",
+                Self::Dismiss => "ACTION_DISMISS",
+                Self::Reopen => "ACTION_REOPEN",
             }
         }
         /// Creates an enum from field names used in the ProtoBuf definition.
         pub fn from_str_name(value: &str) -> ::core::option::Option<Self> {
             match value {
                 "ACTION_UNSPECIFIED" => Some(Self::Unspecified),
-                "ENTER" => Some(Self::Enter),
-                "CANCEL" => Some(Self::Cancel),
-                "DISMISS" => Some(Self::Dismiss),
-                "REOPEN" => Some(Self::Reopen),
+                "ACTION_ENTER" => Some(Self::Enter),
+                "ACTION_CANCEL" => Some(Self::Cancel),
+                "ACTION_DISMISS" => Some(Self::Dismiss),
+                "ACTION_REOPEN" => Some(Self::Reopen),
                 _ => None,
             }
         }
@@ -13927,20 +13927,20 @@ pub mod report_lost_booking_response {
         pub fn as_str_name(&self) -> &'static str {
             match self {
                 Self::Unspecified => "STATUS_UNSPECIFIED",
-                Self::InForce => "IN_FORCE",
-                Self::Listed => "LISTED",
-                Self::Settled => "SETTLED",
-                Self::Ended => "ENDED",
+                Self::InForce => "STATUS_IN_FORCE",
+                Self::Listed => "STATUS_LISTED",
+                Self::Settled => "STATUS_SETTLED",
+                Self::Ended => "STATUS_ENDED",
             }
         }
         /// Creates an enum from field names used in the ProtoBuf definition.
         pub fn from_str_name(value: &str) -> ::core::option::Option<Self> {
             match value {
                 "STATUS_UNSPECIFIED" => Some(Self::Unspecified),
-                "IN_FORCE" => Some(Self::InForce),
-                "LISTED" => Some(Self::Listed),
-                "SETTLED" => Some(Self::Settled),
-                "ENDED" => Some(Self::Ended),
+                "STATUS_IN_FORCE" => Some(Self::InForce),
+                "STATUS_LISTED" => Some(Self::Listed),
+                "STATUS_SETTLED" => Some(Self::Settled),
+                "STATUS_ENDED" => Some(Self::Ended),
                 _ => None,
             }
         }
@@ -33779,7 +33779,7 @@ pub struct PutOfflineDeviceRequest {
     pub request_id: ::prost::alloc::string::String,
 }
 #[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
-pub struct ListOfflineDevicesRequest {
+pub struct GetOfflineDevicesRequest {
     #[prost(string, tag = "1")]
     pub parent: ::prost::alloc::string::String,
     #[prost(message, optional, tag = "2")]
@@ -33795,7 +33795,7 @@ pub struct OfflineDevice {
     pub enable_time: ::core::option::Option<::prost_types::Timestamp>,
 }
 #[derive(Clone, PartialEq, ::prost::Message)]
-pub struct ListOfflineDevicesResponse {
+pub struct GetOfflineDevicesResponse {
     #[prost(message, repeated, tag = "1")]
     pub devices: ::prost::alloc::vec::Vec<OfflineDevice>,
     #[prost(uint64, tag = "2")]
@@ -33868,7 +33868,7 @@ pub struct SendOfflineEntryResponse {
     pub revision: u64,
 }
 #[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
-pub struct ListOfflineConflictsRequest {
+pub struct GetOfflineConflictsRequest {
     #[prost(string, tag = "1")]
     pub parent: ::prost::alloc::string::String,
 }
@@ -33896,7 +33896,7 @@ pub struct OfflineConflict {
     pub typed_details: ::prost::alloc::string::String,
 }
 #[derive(Clone, PartialEq, ::prost::Message)]
-pub struct ListOfflineConflictsResponse {
+pub struct GetOfflineConflictsResponse {
     #[prost(message, repeated, tag = "1")]
     pub conflicts: ::prost::alloc::vec::Vec<OfflineConflict>,
     #[prost(uint32, tag = "2")]
@@ -34140,11 +34140,11 @@ pub mod offline_service_client {
                 .insert(GrpcMethod::new("cupo.v1.OfflineService", "PutOfflineDevice"));
             crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
         }
-        pub async fn list_offline_devices(
+        pub async fn get_offline_devices(
             &mut self,
-            request: impl tonic::IntoRequest<super::ListOfflineDevicesRequest>,
+            request: impl tonic::IntoRequest<super::GetOfflineDevicesRequest>,
         ) -> std::result::Result<
-            tonic::Response<super::ListOfflineDevicesResponse>,
+            tonic::Response<super::GetOfflineDevicesResponse>,
             tonic::Status,
         > {
             self.inner
@@ -34157,11 +34157,11 @@ pub mod offline_service_client {
                 })?;
             let codec = crate::unary::RawCodec;
             let path = http::uri::PathAndQuery::from_static(
-                "/cupo.v1.OfflineService/ListOfflineDevices",
+                "/cupo.v1.OfflineService/GetOfflineDevices",
             );
             let mut req = request.into_request();
             req.extensions_mut()
-                .insert(GrpcMethod::new("cupo.v1.OfflineService", "ListOfflineDevices"));
+                .insert(GrpcMethod::new("cupo.v1.OfflineService", "GetOfflineDevices"));
             crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
         }
         pub async fn get_offline_status(
@@ -34212,11 +34212,11 @@ pub mod offline_service_client {
                 .insert(GrpcMethod::new("cupo.v1.OfflineService", "SendOfflineEntry"));
             crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
         }
-        pub async fn list_offline_conflicts(
+        pub async fn get_offline_conflicts(
             &mut self,
-            request: impl tonic::IntoRequest<super::ListOfflineConflictsRequest>,
+            request: impl tonic::IntoRequest<super::GetOfflineConflictsRequest>,
         ) -> std::result::Result<
-            tonic::Response<super::ListOfflineConflictsResponse>,
+            tonic::Response<super::GetOfflineConflictsResponse>,
             tonic::Status,
         > {
             self.inner
@@ -34229,12 +34229,12 @@ pub mod offline_service_client {
                 })?;
             let codec = crate::unary::RawCodec;
             let path = http::uri::PathAndQuery::from_static(
-                "/cupo.v1.OfflineService/ListOfflineConflicts",
+                "/cupo.v1.OfflineService/GetOfflineConflicts",
             );
             let mut req = request.into_request();
             req.extensions_mut()
                 .insert(
-                    GrpcMethod::new("cupo.v1.OfflineService", "ListOfflineConflicts"),
+                    GrpcMethod::new("cupo.v1.OfflineService", "GetOfflineConflicts"),
                 );
             crate::unary::answer(self.inner.unary(req.map(crate::unary::encode_message), path, codec).await?)
         }
@@ -34279,11 +34279,11 @@ pub mod offline_service_server {
             &self,
             request: tonic::Request<super::PutOfflineDeviceRequest>,
         ) -> impl Future<Output = std::result::Result<tonic::Response<super::ChangeResponse>, tonic::Status>> + Send;
-        fn list_offline_devices(
+        fn get_offline_devices(
             &self,
-            request: tonic::Request<super::ListOfflineDevicesRequest>,
+            request: tonic::Request<super::GetOfflineDevicesRequest>,
         ) -> impl Future<Output = std::result::Result<
-            tonic::Response<super::ListOfflineDevicesResponse>,
+            tonic::Response<super::GetOfflineDevicesResponse>,
             tonic::Status,
         >> + Send;
         fn get_offline_status(
@@ -34300,11 +34300,11 @@ pub mod offline_service_server {
             tonic::Response<super::SendOfflineEntryResponse>,
             tonic::Status,
         >> + Send;
-        fn list_offline_conflicts(
+        fn get_offline_conflicts(
             &self,
-            request: tonic::Request<super::ListOfflineConflictsRequest>,
+            request: tonic::Request<super::GetOfflineConflictsRequest>,
         ) -> impl Future<Output = std::result::Result<
-            tonic::Response<super::ListOfflineConflictsResponse>,
+            tonic::Response<super::GetOfflineConflictsResponse>,
             tonic::Status,
         >> + Send;
         fn settle_offline_conflict(
@@ -34434,25 +34434,25 @@ pub mod offline_service_server {
                     };
                     Box::pin(fut)
                 }
-                "/cupo.v1.OfflineService/ListOfflineDevices" => {
+                "/cupo.v1.OfflineService/GetOfflineDevices" => {
                     #[allow(non_camel_case_types)]
-                    struct ListOfflineDevicesSvc<T: OfflineService>(pub Arc<T>);
+                    struct GetOfflineDevicesSvc<T: OfflineService>(pub Arc<T>);
                     impl<
                         T: OfflineService,
-                    > tonic::server::UnaryService<super::ListOfflineDevicesRequest>
-                    for ListOfflineDevicesSvc<T> {
-                        type Response = super::ListOfflineDevicesResponse;
+                    > tonic::server::UnaryService<super::GetOfflineDevicesRequest>
+                    for GetOfflineDevicesSvc<T> {
+                        type Response = super::GetOfflineDevicesResponse;
                         type Future = BoxFuture<
                             tonic::Response<Self::Response>,
                             tonic::Status,
                         >;
                         fn call(
                             &mut self,
-                            request: tonic::Request<super::ListOfflineDevicesRequest>,
+                            request: tonic::Request<super::GetOfflineDevicesRequest>,
                         ) -> Self::Future {
                             let inner = Arc::clone(&self.0);
                             let fut = async move {
-                                <T as OfflineService>::list_offline_devices(&inner, request)
+                                <T as OfflineService>::get_offline_devices(&inner, request)
                                     .await
                             };
                             Box::pin(fut)
@@ -34464,7 +34464,7 @@ pub mod offline_service_server {
                     let max_encoding_message_size = self.max_encoding_message_size;
                     let inner = self.inner.clone();
                     let fut = async move {
-                        let method = ListOfflineDevicesSvc(inner);
+                        let method = GetOfflineDevicesSvc(inner);
                         let codec = crate::unary::RawCodec;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
@@ -34572,25 +34572,25 @@ pub mod offline_service_server {
                     };
                     Box::pin(fut)
                 }
-                "/cupo.v1.OfflineService/ListOfflineConflicts" => {
+                "/cupo.v1.OfflineService/GetOfflineConflicts" => {
                     #[allow(non_camel_case_types)]
-                    struct ListOfflineConflictsSvc<T: OfflineService>(pub Arc<T>);
+                    struct GetOfflineConflictsSvc<T: OfflineService>(pub Arc<T>);
                     impl<
                         T: OfflineService,
-                    > tonic::server::UnaryService<super::ListOfflineConflictsRequest>
-                    for ListOfflineConflictsSvc<T> {
-                        type Response = super::ListOfflineConflictsResponse;
+                    > tonic::server::UnaryService<super::GetOfflineConflictsRequest>
+                    for GetOfflineConflictsSvc<T> {
+                        type Response = super::GetOfflineConflictsResponse;
                         type Future = BoxFuture<
                             tonic::Response<Self::Response>,
                             tonic::Status,
                         >;
                         fn call(
                             &mut self,
-                            request: tonic::Request<super::ListOfflineConflictsRequest>,
+                            request: tonic::Request<super::GetOfflineConflictsRequest>,
                         ) -> Self::Future {
                             let inner = Arc::clone(&self.0);
                             let fut = async move {
-                                <T as OfflineService>::list_offline_conflicts(
+                                <T as OfflineService>::get_offline_conflicts(
                                         &inner,
                                         request,
                                     )
@@ -34605,7 +34605,7 @@ pub mod offline_service_server {
                     let max_encoding_message_size = self.max_encoding_message_size;
                     let inner = self.inner.clone();
                     let fut = async move {
-                        let method = ListOfflineConflictsSvc(inner);
+                        let method = GetOfflineConflictsSvc(inner);
                         let codec = crate::unary::RawCodec;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
