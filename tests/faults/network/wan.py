@@ -25,7 +25,7 @@ IFF_NO_PI = 0x1000
 DESTINATION_SITE = 18
 
 
-def connect(site, machines):
+def connect(site: int, machines: int) -> int:
     """Gives a site its interface, and returns the descriptor at the other end of it."""
     name = f"site{site}"
     tunnel = os.open("/dev/net/tun", os.O_RDWR)
@@ -45,11 +45,11 @@ def connect(site, machines):
     return tunnel
 
 
-def main():
+def main() -> None:
     delay = float(sys.argv[1]) / 1000
     sizes = [1, *map(int, sys.argv[2:])]
     tunnels = [connect(site, machines) for site, machines in enumerate(sizes)]
-    in_flight = collections.deque()
+    in_flight: collections.deque[tuple[float, tuple[int, int], bytes]] = collections.deque()
     cut_off = None
     print(flush=True)
 
