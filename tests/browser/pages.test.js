@@ -107,8 +107,11 @@ describe("tasks", { concurrency: 2 }, () => {
     test(firstDay, (context) => runClinicDay(context, browser, script));
   // These wait for a link that hangs, so the same goes for them. They always need JavaScript.
   if (only || !script) {
-    const tasks = Object.entries({ ...offlineTasks, ...presenceTasks });
-    group("without internet", tasks, startQuietDemo, { script: true });
+    group("without internet", Object.entries(offlineTasks), startQuietDemo, { script: true });
+    // A screen that another task has left silent would keep the hospital offline.
+    group("a ward without internet", Object.entries(presenceTasks), startQuietDemo, {
+      script: true,
+    });
   }
   if (!script) return;
 

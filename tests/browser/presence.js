@@ -54,8 +54,9 @@ export const presenceTasks = {
     await desk.expectUpdate("Aún sin confirmar de enterado");
     assert.doesNotMatch(await desk.page.innerText("main"), /sin conexión desde/);
 
-    await nurse.close();
+    await nurse.page.goto("about:blank");
     await sleep(MINUTE_MS);
     assert.equal(await isOffline(), false);
+    await nurse.close();
   },
 };

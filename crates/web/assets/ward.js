@@ -126,15 +126,15 @@ if (soundButton) {
 }
 
 let reportedAt = 0;
+/** The tab keeps its number from page to page, and through a reload. */
+const screenNumber = sessionStorage.screen ?? `${crypto.getRandomValues(new Uint32Array(1))[0]}`;
 /** Whether staff would notice a new patient. A hidden tab alerts them only with `data-background`. */
 const isWatched = () => !document.hidden || document.querySelector("[data-background]") !== null;
 
 /** Says that the page is open, or that its silence is no outage. @param {boolean} isOpen */
 function reportPresence(isOpen) {
   reportedAt = Date.now();
-  // The tab keeps its number from page to page, and through a reload.
-  sessionStorage.screen ??= crypto.getRandomValues(new Uint32Array(1))[0];
-  const fields = new URLSearchParams({ open: `${isOpen}`, screen: sessionStorage.screen });
+  const fields = new URLSearchParams({ open: `${isOpen}`, screen: screenNumber });
   navigator.sendBeacon("/web/ward/presence", fields);
 }
 
@@ -142,12 +142,15 @@ function reportIfDue() {
   if (isWatched() && Date.now() - reportedAt > PRESENCE_MS) reportPresence(true);
 }
 
-if (document.querySelector("form[action$=sign-out]")) {
+const signOutForm = document.querySelector("form[action$=sign-out]");
+if (signOutForm) {
+  sessionStorage.screen = screenNumber;
   reportIfDue();
   setInterval(reportIfDue, PRESENCE_CHECK_MS);
   // A hidden tab's timers may run only once a minute.
   addEventListener("heard", reportIfDue);
   document.addEventListener("visibilitychange", () => isWatched() || reportPresence(false));
-  // Unlike `pagehide`, this precedes a sign-out's request, so the session is still valid.
+  // The report needs a valid session, which an enabled device ends before it leaves the page.
+  signOutForm.addEventListener("submit", () => reportPresence(false));
   addEventListener("beforeunload", () => reportPresence(false));
 }
