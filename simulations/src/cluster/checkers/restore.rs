@@ -71,7 +71,8 @@ fn restore(
     Ok(recover(vec![source(&disk, 2)], &u128::from)?.ledger().clone())
 }
 
-/// Every booking must be the same in both states, or else be on the worklist.
+/// Every booking must have the same service and time in both states, or else be on the worklist.
+/// Its slot may differ, because the restore can lose an agenda that another one overlaps.
 fn compare_bookings(
     restored: &Ledger,
     latest: &Ledger,
@@ -82,7 +83,9 @@ fn compare_bookings(
     let is_unaccounted = |commitment: &CommitmentId| {
         let booked = |ledger: &Ledger| {
             let booking = ledger.commitment(*commitment)?;
-            matches!(booking.status, Status::Booked | Status::Arrived).then_some(booking.place)
+            let (service, _) = ledger.service_of(booking.place)?;
+            let visit = (service, ledger.slot_start_of(booking.place));
+            matches!(booking.status, Status::Booked | Status::Arrived).then_some(visit)
         };
         let item =
             restored.recovery_record(RecoverySubject::AboutBooking { commitment: *commitment });
