@@ -98,8 +98,8 @@ async fn new_and_rebuilt_nodes_keep_their_settings() {
     for expected in ["files of node 2", "needs: /etc/a.key, /etc/a.pem", "signing_key was not"] {
         assert!(notices.contains(expected), "{notices}");
     }
-    let changed = "diff pilot/node-{2,4}/node.toml | grep '^<' | cut -d' ' -f2 | xargs";
-    assert_eq!(shell.run_ok(changed), "signing_key node listen\n");
+    let changed = "grep -vxFf pilot/node-{4,2}/node.toml | cut -d' ' -f1";
+    assert_eq!(shell.run_ok(changed), "signing_key\nnode\nlisten\n");
     shell.run_ok("cmp pilot/node-{2,4}/pages.toml && cmp {.,pilot/node-4}/roads.csv");
     shell.run_ok("test ! -e pilot/node-4/sign.key && ! cmp pilot/node-{2,4}/host");
 
