@@ -1,4 +1,4 @@
-// A ward's screen loses its link, and the desk that sends it a patient is told.
+// A ward's screen loses its link, and cupo warns the desk that sends it a patient.
 
 import assert from "node:assert/strict";
 import { setTimeout as sleep } from "node:timers/promises";
@@ -15,7 +15,7 @@ const REPORT_MS = 15_000;
 
 /** @type {Record<string, (fixture: Fixture) => Promise<void>>} */
 export const presenceTasks = {
-  async "a desk is told that a ward is cut off, but not that it closed a page"({ desk, demo }) {
+  async "a desk is warned of a cut link, but not of a closed page"({ desk, demo }) {
     const { facility } = await demo.call("ward", "caller");
     const isOffline = async () =>
       "offlineSinceTime" in (await demo.call("desk", facility)).facility;

@@ -1,8 +1,8 @@
 //! Catches up with a cluster that was restored from a backup.
 //!
-//! A booking that the cluster lost was not cancelled, so the hospital is told nothing about it. The
-//! agent reports it instead, and the cluster enters it again or lists it for staff. The hospital's
-//! own appointments take their slots again.
+//! A booking that the cluster lost was not cancelled, so the agent sends the hospital nothing.
+//! It reports the booking to the cluster, which enters it again or lists it for staff. The
+//! hospital's own appointments take their slots again.
 
 use super::Link;
 use super::appointments::forget;

@@ -142,7 +142,7 @@ impl RecoveryItem {
 pub enum RecoveryAction {
     /// Enter a missing booking again.
     Enter = 1,
-    /// Cancel a missing booking, so that its patient and its hospital are told.
+    /// Cancel a missing booking, and notify its patient and its hospital.
     Cancel = 2,
     /// Mark the item as settled by other means.
     Dismiss = 3,

@@ -1,4 +1,4 @@
-//! Brings a restored state's bookings up to date with what patients and hospitals were told.
+//! Brings a restored state's bookings up to date with what patients and hospitals rely on.
 //!
 //! It compares states instead of replaying events, so that it also works for a second restore,
 //! whose newest state does not descend from the restored one. Events only supply what the newest
@@ -237,7 +237,7 @@ impl Reconciler<'_> {
                 Fate::Listed(_) if restored.status != Status::Held => {
                     self.list_revived(id, &restored);
                 }
-                // An undone death booked it anew, and its first replacement is entered instead.
+                // An undone death booked it again, and its first replacement is entered instead.
                 Fate::Unknown if id.0 >= first_new => {
                     self.step(|context| context.end_commitment(id, Ending::Released));
                 }
@@ -273,14 +273,14 @@ impl Reconciler<'_> {
                 context.repeat_arrival(id);
             }
             context.end_commitment(id, ending);
-            // A patient who cancelled, or has been told, does not go on the call list.
+            // A patient who cancelled, or was notified, does not go on the call list.
             if newest.is_none_or(|newest| newest.cancelled_visit().is_none()) {
                 context.state.set_cancelled_visit(id, None);
             }
         });
     }
 
-    /// Closes the booked slots that were closed later, because their patients were told not to
+    /// Closes the booked slots that were closed later, because cupo asked their patients not to
     /// come.
     fn repeat_closures(&mut self) {
         let newest = self.later.state;

@@ -19,7 +19,7 @@ use alloc::sync::Arc;
 use alloc::vec::Vec;
 
 /// Applies an entry at the time at which it happened, or else puts it on its facility's worklist.
-/// Either way the entry is recorded, so that a repetition changes nothing, whoever sends it.
+/// Either way the entry is recorded, so that a repetition from any login changes nothing.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible, RequiredLevel)]
 pub struct RecordOfflineEntry {
     /// The entry.
