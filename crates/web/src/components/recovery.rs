@@ -4,7 +4,7 @@ use super::layout;
 use super::patients::PatientsByCase;
 use crate::limits::ROWS_MAX;
 use crate::request::context::RequestContext;
-use crate::request::error::{PageError, PageResult};
+use crate::request::error::{PageError, PageResult, none_if_forbidden};
 use crate::request::fields::with;
 use crate::ui::{self, Button, Card, Icon, Item, Notice};
 use i18n::{Message, t};
@@ -59,10 +59,18 @@ async fn fetch(context: &RequestContext<'_>) -> Result<Vec<RecoveryItem>, PageEr
     ))
 }
 
-/// Renders a part of the facility's worklist, and returns whether any of it is open. The page has
-/// its own work to show, so it does not fail if the worklist cannot be read.
+/// Renders a part of the facility's worklist, and returns whether any of it is open. Wards and
+/// desks must keep working if the worklist cannot be read. The call list reports that, because it
+/// would otherwise say that no patient needs a call.
 pub async fn render(context: &RequestContext<'_>, part: Part) -> (Markup, bool) {
-    let mut items = Box::pin(fetch(context)).await.unwrap_or_default();
+    let mut items = match none_if_forbidden(Box::pin(fetch(context)).await) {
+        Ok(Some(items)) => items,
+        Err(failure) if part == Part::Calls => {
+            let notice = Notice::error(failure.message(context));
+            return (html! { div.column id="recovery" data-live { (notice) } }, true);
+        }
+        Ok(None) | Err(_) => Vec::new(),
+    };
     items.retain(|item| Part::of(item) == part);
     items.sort_by_key(|item| (item.dismissed, item.slot_start_time.map(|time| time.seconds)));
     let wards: Vec<_> = items.extract_if(.., |item| item.reason() == Reason::ReportDue).collect();
