@@ -42,7 +42,7 @@ mod tests {
     use crate::checkpoint::Checkpoints;
     use crate::disk::{Disk, MemoryDisk};
     use crate::log::{Log, LogOptions};
-    use sha2::{Digest, Sha256};
+    use crate::sha256::Sha256;
     use std::sync::Arc;
 
     /// Sets a file's format version to 2, then passes the bytes through `fix_checksum` and writes

@@ -33,6 +33,7 @@ mod error;
 mod format_check;
 mod random;
 mod segments;
+mod sha256;
 
 pub use error::{InstallError, StoreError};
 pub use format_check::reject_newer_format;

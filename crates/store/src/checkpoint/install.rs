@@ -4,7 +4,7 @@ use super::manifest::{Checkpoint, Chunk, Hash, Manifest};
 use super::pack::PackWriter;
 use super::{Checkpoints, StoreError};
 use crate::error::InstallError;
-use sha2::{Digest, Sha256};
+use crate::sha256::Sha256;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 

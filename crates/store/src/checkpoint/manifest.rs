@@ -4,7 +4,7 @@ use crate::error::StoreError;
 use crate::limits::{CHUNK_BYTES_MAX, CHUNK_NAME_BYTES_MAX, CHUNKS_MAX, META_BYTES_MAX};
 use crate::log::Payload;
 use crate::segments::array_at;
-use sha2::{Digest, Sha256};
+use crate::sha256::Sha256;
 
 /// A SHA-256 hash.
 pub type Hash = [u8; 32];
@@ -146,8 +146,8 @@ impl<'a> Cursor<'a> {
 #[cfg(test)]
 mod tests {
     use super::{Chunk, Manifest};
+    use crate::sha256::Sha256;
     use proptest::prelude::*;
-    use sha2::{Digest, Sha256};
 
     fn manifest() -> Manifest {
         let chunk = |name: &str, byte| Chunk { name: name.to_owned(), hash: [byte; 32], length: 7 };

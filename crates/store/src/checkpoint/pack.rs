@@ -9,7 +9,7 @@ use crate::disk::{Disk, DiskFile, join};
 use crate::error::StoreError;
 use crate::limits::{CHUNK_BYTES_MAX, WRITE_BUFFER_BYTES};
 use crate::segments::{array_at, for_each_block};
-use sha2::{Digest, Sha256};
+use crate::sha256::Sha256;
 
 const PACK_MAGIC: [u8; 8] = *b"CUPOPCK\n";
 const FORMAT: u32 = 1;

@@ -5,7 +5,7 @@ use super::manifest::{Checkpoint, Chunk, Hash, Manifest};
 use super::pack::{PackWriter, unfinished_pack_file};
 use crate::error::StoreError;
 use crate::limits::{CHUNK_BYTES_MAX, CHUNK_NAME_BYTES_MAX, CHUNKS_MAX};
-use sha2::{Digest, Sha256};
+use crate::sha256::Sha256;
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
@@ -33,7 +33,7 @@ impl<'a> CheckpointWriter<'a> {
         StoreError::check_limit("a chunk's name", name.len() as u64, CHUNK_NAME_BYTES_MAX)?;
         let count = self.manifest.chunks.len() as u64 + 1;
         StoreError::check_limit("the number of chunks", count, CHUNKS_MAX)?;
-        let hash: Hash = Sha256::digest(bytes).into();
+        let hash: Hash = Sha256::digest(bytes);
         let chunk = Chunk { name: name.to_owned(), hash, length: bytes.len() as u32 };
         let already_stored =
             self.packed.contains(&hash) || self.checkpoints.shared.read().contains(&chunk);

@@ -2,7 +2,7 @@
 
 use crate::log::Payload;
 use crate::segments::array_at;
-use sha2::{Digest, Sha256};
+use crate::sha256::Sha256;
 
 /// The head of a hash chain: a SHA-256 hash.
 pub type Head = [u8; 32];
@@ -29,7 +29,7 @@ pub fn next_chain_head(head: &Head, first: u64, last: u64, payload: &[u8]) -> He
     hasher.update(first.to_le_bytes());
     hasher.update(last.to_le_bytes());
     hasher.update(payload);
-    hasher.finalize().into()
+    hasher.finalize()
 }
 
 /// A batch read from the journal.

@@ -23,8 +23,8 @@ pub(crate) use scan::{ScanOutcome, Scanner};
 use crate::disk::{Disk, DiskFile, join};
 use crate::error::StoreError;
 use crate::limits::{APPEND_BYTES_MAX, SEGMENT_BYTES_MAX, WRITE_BUFFER_BYTES};
+use crate::sha256::Sha256;
 use record::{encode_record, to_u32};
-use sha2::{Digest, Sha256};
 use std::collections::VecDeque;
 use std::sync::Arc;
 
@@ -133,7 +133,7 @@ impl Segments {
     /// Returns the SHA-256 of the active segment's file, if the stream is hashed.
     pub(crate) fn active_digest(&self) -> Option<[u8; 32]> {
         debug_assert!(self.active.buffer.is_empty(), "the digest covers written bytes only");
-        self.active.digest.clone().map(|digest| digest.finalize().into())
+        self.active.digest.clone().map(Sha256::finalize)
     }
 
     fn size(&self) -> u64 {

@@ -9,7 +9,7 @@ use super::{
 use crate::disk::{Disk, join};
 use crate::error::StoreError;
 use crate::limits::{READ_BLOCK_BYTES, SEGMENT_BYTES_MAX};
-use sha2::{Digest, Sha256};
+use crate::sha256::Sha256;
 use std::collections::VecDeque;
 use std::sync::Arc;
 
@@ -288,7 +288,7 @@ pub(super) fn running_digest(
 
 /// Returns the SHA-256 of all of `file`.
 pub(crate) fn digest_of_file(disk: &dyn Disk, file: &str) -> Result<[u8; 32], StoreError> {
-    Ok(hash_prefix(disk, file, disk.size(file)?)?.finalize().into())
+    Ok(hash_prefix(disk, file, disk.size(file)?)?.finalize())
 }
 
 fn hash_prefix(disk: &dyn Disk, file: &str, size: u64) -> Result<Sha256, StoreError> {
