@@ -106,19 +106,23 @@ impl AgendaShape {
         if moment <= self.start {
             return 0;
         }
+
+        // Divide seconds rather than microseconds, because a 32-bit division is much faster.
         let elapsed_micros = moment.micros() - self.start.micros();
-        let step_micros = u64::from(self.step_seconds) * 1_000_000;
+        let row_seconds = u64::from(self.row_seconds);
         // With a single row, `row_seconds` is ignored.
-        let (row, within) = match u64::from(self.row_seconds) * 1_000_000 {
-            row_micros if self.rows > 1 && row_micros > 0 => {
-                (elapsed_micros / row_micros, elapsed_micros % row_micros)
-            }
-            _ => (0, elapsed_micros),
-        };
+        let has_rows = self.rows > 1 && row_seconds > 0;
+        let row = if has_rows { elapsed_micros / 1_000_000 / row_seconds } else { 0 };
         if row >= u64::from(self.rows) {
             return self.slot_count();
         }
-        let column = within.div_ceil(step_micros.max(1)).min(u64::from(self.columns));
+
+        let within_micros = elapsed_micros - row * row_seconds * 1_000_000;
+        let column = match self.step_seconds {
+            0 => within_micros,
+            step => within_micros.div_ceil(1_000_000).div_ceil(step.into()),
+        };
+        let column = column.min(u64::from(self.columns));
         let index = row * u64::from(self.columns) + column;
         u32::try_from(index).unwrap_or(u32::MAX).min(self.slot_count())
     }
