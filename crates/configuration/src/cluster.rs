@@ -54,7 +54,7 @@ pub struct Consensus {
     /// The heartbeat interval of an idle leader.
     pub heartbeat_milliseconds: u64,
     /// The minimum time that a follower waits after the leader lease expires before starting an
-    /// election. It does not wait if the leader refuses connections.
+    /// election. It waits less if the leader refuses connections, or ignores a call for this long.
     pub election_minimum_milliseconds: u64,
     /// The maximum time that a follower waits after the leader lease expires. It is also the length
     /// of the lease: how long a follower tolerates silence from the leader.

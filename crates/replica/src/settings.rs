@@ -50,7 +50,7 @@ pub struct Settings {
 
 /// The timing of heartbeats and elections. A leader is not replaced until its lease (`wait_max`)
 /// has passed since its last message. A follower then starts an election after a further `wait_min`
-/// to `wait_max`.
+/// to `wait_max`, or sooner if the leader does not respond to gossip either.
 #[derive(Clone, Copy, Debug)]
 pub struct ElectionTiming {
     /// The interval between a leader's heartbeats, which is also the timeout of an append.
@@ -117,8 +117,8 @@ impl Settings {
 }
 
 impl Default for ElectionTiming {
-    /// With these values, replacing a silent leader takes the 400 ms lease, and 300 to 400 ms more
-    /// until the first follower campaigns.
+    /// With these values, the first follower campaigns 400 ms after a leader crashes, 500 ms after
+    /// it freezes, and 700 to 800 ms after its disk stalls.
     ///
     /// The values were chosen from the results that `simulations failover` prints. Shorter waits of
     /// 100 to 150 ms cause thousands of elections per hour if one sync in a hundred stalls for 400

@@ -99,7 +99,7 @@ pub(crate) enum ForwardOutcome {
 }
 
 /// How long to keep waiting for the old leader after a new one is elected, so that it can still
-/// respond for commands that it had committed.
+/// respond for commands that it had committed. Commands with IDs are sent again at once instead.
 const OLD_LEADER_GRACE: Duration = Duration::from_millis(100);
 
 /// Forwards a group of calls to the leader. Waits for the response until the latest of the callers'
@@ -116,10 +116,12 @@ pub(crate) async fn forward(core: Core, leader: Member, group: Vec<Submission>) 
     let is_urgent = group.iter().all(|submission| submission.priority() == Priority::Urgent);
     let message = ForwardMessage { commands, wait_millis, is_urgent };
     let term = core.metrics.borrow().current_term;
+    let may_repeat = group.iter().all(|submission| submission.idempotent);
+    let grace = if may_repeat { Duration::ZERO } else { OLD_LEADER_GRACE };
     let response: Result<ForwardResponseMessage, _> = tokio::select! {
         biased;
         response = core.peers.call(&leader, PeerCall::Forward, &message, wait) => response,
-        () = wait_for_new_leader(core.metrics.clone(), term) => {
+        () = wait_for_new_leader(core.metrics.clone(), term, grace) => {
             Err(Unreachable::OutcomeUnknown { reason: String::from("another leader was elected") })
         }
     };
@@ -131,14 +133,14 @@ pub(crate) async fn forward(core: Core, leader: Member, group: Vec<Submission>) 
     ForwardResult { group, outcome }
 }
 
-/// Completes shortly after a leader is elected in a later term, which may be the same node.
-async fn wait_for_new_leader(mut metrics: watch::Receiver<Metrics>, term: u64) {
+/// Completes `grace` after a leader is elected in a later term, which may be the same node.
+async fn wait_for_new_leader(mut metrics: watch::Receiver<Metrics>, term: u64, grace: Duration) {
     let succeeded = metrics.wait_for(|now| now.current_term > term && now.current_leader.is_some());
     if succeeded.await.is_err() {
         // This node is shutting down. The shutdown itself notifies the callers, so never complete.
         return std::future::pending().await;
     }
-    tokio::time::sleep(OLD_LEADER_GRACE).await;
+    tokio::time::sleep(grace).await;
 }
 
 /// A group of commands that was forwarded to the leader, and the result.

@@ -1,9 +1,10 @@
-//! The followers of a leader that refuses connections elect a successor when its lease expires.
+//! The followers of a crashed or frozen leader elect a successor soon after its lease expires.
 //! An isolated node refuses connections, and the lease lasts 500 ms.
 
 use crate::maintenance::cluster;
 use crate::world::{World, pause};
 use replica::{Instant, NodeId};
+use std::sync::atomic::Ordering;
 use std::time::Duration;
 
 /// The election timer needs at least 800 ms after the leader's last message.
@@ -43,6 +44,28 @@ async fn first_follower_takes_over_when_the_lease_expires() {
 }
 
 #[tokio::test(start_paused = true)]
+async fn frozen_leader_is_replaced_before_the_election_timeout() {
+    let (mut world, leader, followers) = start(3).await;
+
+    world.mesh.frozen.store(leader, Ordering::Relaxed);
+    tokio::time::sleep(FAILOVER_MAX).await;
+
+    assert!(world.node(followers[0]).is_leader());
+    world.put(followers[1]).await;
+}
+
+#[tokio::test(start_paused = true)]
+async fn leader_that_still_responds_gets_the_whole_election_timeout() {
+    let (world, leader, followers) = start(3).await;
+    let term = world.node(leader).status().term;
+
+    world.mesh.refused_links.lock().unwrap().extend(followers.iter().map(|id| (leader, *id)));
+    pause(700).await;
+
+    assert!(followers.iter().all(|id| world.node(*id).status().term == term));
+}
+
+#[tokio::test(start_paused = true)]
 async fn next_follower_takes_over_if_the_first_has_a_shorter_log() {
     let (mut world, leader, followers) = start(3).await;
     world.mesh.set_isolated(followers[0], true);
@@ -74,14 +97,14 @@ async fn leader_that_cannot_be_called_hands_over_and_stays_out() {
     let mut world = World::new(3).await;
     let leader = world.leader().await;
     let follower = world.follower().await;
-    world.mesh.firewalled.store(leader, std::sync::atomic::Ordering::Relaxed);
+    world.mesh.firewalled.store(leader, Ordering::Relaxed);
     world.put(follower).await;
     let term = world.node(follower).status().term;
     pause(30_000).await;
     assert_ne!(world.leader().await, leader);
     assert_eq!(world.node(follower).status().term, term);
     assert_eq!(world.node(follower).measurements().unreachable_peers, [NodeId(leader)]);
-    world.mesh.firewalled.store(0, std::sync::atomic::Ordering::Relaxed);
+    world.mesh.firewalled.store(0, Ordering::Relaxed);
     world.put(leader).await;
     world.converge().await;
 }

@@ -30,6 +30,8 @@ pub struct Mesh {
     isolated: Mutex<BTreeSet<u64>>,
     /// The node that can call its peers but cannot be called, or 0.
     pub firewalled: AtomicU64,
+    /// The node whose calls, in both directions, get no response, or 0.
+    pub frozen: AtomicU64,
     /// The calls that are refused, as (caller, callee).
     pub refused_links: Mutex<BTreeSet<(u64, u64)>>,
     /// Whether nodes respond to pre-votes as the releases before level 10 do.
@@ -84,6 +86,10 @@ impl Network for Link {
         let dead = current_epoch.is_some_and(|epoch| epoch != self.epoch);
         if dead || self.mesh.is_isolated(self.from) || self.mesh.is_isolated(to.id.0) {
             return Err(not_sent("the link is cut"));
+        }
+        if [self.from, to.id.0].contains(&self.mesh.frozen.load(Ordering::Relaxed)) {
+            tokio::time::sleep_until(deadline).await;
+            return Err(Unreachable::OutcomeUnknown { reason: String::from("timed out") });
         }
         if self.mesh.firewalled.load(Ordering::Relaxed) == to.id.0 {
             return std::future::pending().await;

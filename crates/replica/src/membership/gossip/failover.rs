@@ -1,8 +1,8 @@
-//! Elects a new leader as soon as the lease of a crashed leader expires.
+//! Replaces a crashed or frozen leader before the election timer would.
 //!
-//! After the lease, a voter waits for a random election timeout too, because a silent leader may
-//! only be slow. A leader whose machine refuses connections is not slow, so its followers skip that
-//! wait. This changes only when an election starts, not who may win it.
+//! After the lease, a voter waits for a random election timeout too, because a leader without
+//! heartbeats may only be waiting for its disk. Such a leader still responds to gossip. If it does
+//! not, its followers skip that wait. This changes only when an election starts, not who may win.
 
 use super::{Gossip, GossipMessage};
 use crate::member::{Member, NodeId};
@@ -31,15 +31,15 @@ impl Gossip {
             sleep_until(contact + transfer.lease / 2).await;
             if transfer.last_leader_contact() == Some(contact) {
                 checked = Some(contact);
-                self.replace_crashed_leader(contact).await;
+                self.replace_leader_if_down(contact).await;
             }
         }
     }
 
-    /// Campaigns once if the leader, last heard at `contact`, has crashed.
+    /// Campaigns once if the leader, last heard at `contact`, has crashed or frozen.
     ///
     /// The voters take turns by ascending ID, so that they do not split the vote.
-    async fn replace_crashed_leader(&self, contact: Instant) {
+    async fn replace_leader_if_down(&self, contact: Instant) {
         let metrics = self.core.metrics.borrow().clone();
         let Some(leader) = metrics.current_leader.map(NodeId) else { return };
         let voters = members::voters(&metrics);
@@ -47,27 +47,30 @@ impl Gossip {
         let Some((_, turn)) = successors.find(|(id, _)| **id == self.core.node) else { return };
 
         let Some(member) = members::member(&metrics, leader.0) else { return };
-        if !self.refuses_connections(&member).await {
+        if !self.is_down(&member).await {
             return;
         }
 
         let transfer = &self.leadership_transfer;
         let lease_end = contact + transfer.lease + LEASE_EXPIRY_MARGIN;
-        sleep_until(lease_end + transfer.lease / TURNS_PER_LEASE * turn).await;
+        let first_turn = lease_end.max(Instant::now());
+        sleep_until(first_turn + transfer.lease / TURNS_PER_LEASE * turn).await;
         let Some(current) = self.pre_vote.current_vote().await else { return };
         let is_unchanged =
             transfer.last_leader_contact() == Some(contact) && current.vote == metrics.vote;
         if is_unchanged && self.may_campaign(&voters) && self.pre_vote.campaign(current).await {
-            tracing::info!(leader = leader.0, "leader refuses connections; starting an election");
+            tracing::info!(leader = leader.0, "leader does not respond; starting an election");
         }
     }
 
-    async fn refuses_connections(&self, member: &Member) -> bool {
-        let lease = self.leadership_transfer.lease;
+    /// Returns whether a member refuses connections, or is silent for the shortest election wait.
+    async fn is_down(&self, member: &Member) -> bool {
+        let wait = self.pre_vote.timing.wait_min;
         let status = self.local_status();
-        // Give up before the call's own deadline, at which a busy channel also reports `NotSent`.
-        let call = self.core.peers.call::<GossipMessage>(member, PeerCall::Gossip, &status, lease);
-        let response = timeout(lease / 2, call).await;
-        matches!(response, Ok(Err(Unreachable::NotSent { .. })))
+
+        // The call's own deadline must not pass first, because its error is not a timeout.
+        let call =
+            self.core.peers.call::<GossipMessage>(member, PeerCall::Gossip, &status, 2 * wait);
+        matches!(timeout(wait, call).await, Err(_) | Ok(Err(Unreachable::NotSent { .. })))
     }
 }
