@@ -298,19 +298,27 @@ fn announce_listening(config: &Configuration, peers: SocketAddr, callers: Option
 
 /// Waits until the node knows a leader and has not diverged from its peers, which shows that the
 /// peers accept the node's identity keys. Then records the fingerprints of those keys, and prints
-/// that the node is ready.
+/// that the node is ready once it has caught up.
 async fn announce_when_ready(replica: Replica, node: u64, key_record: KeyFingerprints) {
-    let leader = loop {
-        let status = replica.status();
-        if let Some(leader) = status.leader
-            && !status.diverged
-        {
-            break leader.id.0;
-        }
-        tokio::time::sleep(limits::READY_POLL_INTERVAL).await;
-    };
+    wait_for_leader(&replica, |status| !status.diverged).await;
     if let Err(error) = key_record.save(&replica.agreement().identity_keys()) {
         replica.failures().record("identity-key-record", "", &error);
     }
+
+    // A node that is still behind may have to load a checkpoint, during which it does not vote.
+    let leader = wait_for_leader(&replica, |status| status.staleness.is_some()).await;
     Notice::Ready { node, leader }.print(process::current());
+}
+
+/// Returns the leader's ID, once the node knows one and its status meets the condition.
+async fn wait_for_leader(replica: &Replica, condition: fn(&replica::Status) -> bool) -> u64 {
+    loop {
+        let status = replica.status();
+        if let Some(leader) = &status.leader
+            && condition(&status)
+        {
+            return leader.id.0;
+        }
+        tokio::time::sleep(limits::READY_POLL_INTERVAL).await;
+    }
 }
