@@ -12,7 +12,8 @@ use crate::operations::command::Command;
 use crate::outcome::Outcome;
 use crate::rejection::Rejection;
 use crate::state::{
-    ApplyContext, CacheLookup, CachedOutcome, Journal, Meta, RestoreError, Restorer, State, Stream,
+    ApplyContext, CacheLookup, CachedOutcome, IndexJob, Journal, Meta, RestoreError, Restorer,
+    State, Stream,
 };
 use alloc::vec::Vec;
 
@@ -25,6 +26,8 @@ const EVICTION_BUDGET_MIN: usize = 64;
 #[derive(Clone, Debug, Default)]
 pub struct Ledger {
     state: State,
+    /// The digest of the complete ledger, if this one is [unloaded](Self::unloaded).
+    unloaded_digest: Option<Digest>,
 }
 
 /// The number of commands that are prefetched together. The records of more would evict one another
@@ -48,7 +51,7 @@ impl Ledger {
     /// whenever the cluster is restored.
     #[must_use]
     pub fn new(incarnation: u64) -> Self {
-        Self { state: State { incarnation, ..State::default() } }
+        Self { state: State { incarnation, ..State::default() }, unloaded_digest: None }
     }
 
     /// Applies one log entry: the leader's timestamp and its commands, in order.
@@ -183,7 +186,7 @@ impl Ledger {
     /// Returns the digest of the state. Replicas at the same revision have the same digest.
     #[must_use]
     pub fn digest(&self) -> Digest {
-        self.state.digest()
+        self.unloaded_digest.unwrap_or_else(|| self.state.digest())
     }
 
     /// Recomputes the digest from all records.
@@ -404,7 +407,32 @@ impl Ledger {
     /// # Errors
     /// Fails if the records' digest differs from the checkpoint's.
     pub fn from_restorer(records: Restorer) -> Result<Self, RestoreError> {
-        records.finish().map(|state| Self { state })
+        Self::from_restorer_with(records, |jobs| jobs.into_iter().for_each(|job| job()))
+    }
+
+    /// Like [`Self::from_restorer`]. `run` must run all the jobs, and may do so in parallel.
+    ///
+    /// # Errors
+    /// Fails if the records' digest differs from the checkpoint's.
+    pub fn from_restorer_with(
+        records: Restorer,
+        run: fn(Vec<IndexJob<'_>>),
+    ) -> Result<Self, RestoreError> {
+        records.finish(run).map(|state| Self { state, unloaded_digest: None })
+    }
+
+    /// Returns a copy without the tables that grow with the number of patients. It stands in for
+    /// this ledger while a node loads a newer one. It can authenticate staff and report the node's
+    /// status, but must not apply a command or answer a query about patients.
+    #[must_use]
+    pub fn unloaded(&self) -> Self {
+        Self { state: self.state.without_patients(), unloaded_digest: Some(self.digest()) }
+    }
+
+    /// Whether this is the result of [`Self::unloaded`].
+    #[must_use]
+    pub const fn is_unloaded(&self) -> bool {
+        self.unloaded_digest.is_some()
     }
 }
 

@@ -40,6 +40,7 @@ pub use crate::ledger::{Applied, Ledger, View};
 pub use collections::derived::Derived;
 pub use collections::persistent_array::PersistentArray;
 pub use collections::persistent_map::PersistentMap;
+pub use collections::thin_slice::ThinSlice;
 pub use digest::{Digest, Digester, Digestible, record_hash};
 pub use events::care::{CareChange, CareEvent};
 pub use events::details::DetailsEvent;
@@ -57,8 +58,8 @@ pub use recovery::bookings::{LaterChanges, Reconciliation};
 pub use recovery::withdrawals::Withdrawal;
 pub use rejection::{Denial, Rejection};
 pub use state::{
-    AgendaOpening, CachedOutcome, Feed, Journal, Meta, Region, RestoreError, Restorer, Row,
-    Shortage, Stream, Table,
+    AgendaOpening, CachedOutcome, Feed, IndexJob, Journal, Meta, Region, RestoreError, Restorer,
+    Row, Shortage, Stream, Table,
 };
 
 #[cfg(test)]

@@ -113,7 +113,7 @@ impl<'a> Viewer<'a> {
     /// Their arrival unlinked that booking from the referral. A waived return has no such visit.
     fn hosts_return_visit(&self, person: PersonId, referral: &Referral) -> bool {
         let is_return_visit = |booking: &Commitment| {
-            let closed_at = booking.extras.as_deref().and_then(|it| it.referrals_closed_at.0);
+            let closed_at = booking.extras().referrals_closed_at.0;
             closed_at == Some(referral.since) && self.hosts(booking)
         };
         let ids = self.view.live_commitments_of_person(person);

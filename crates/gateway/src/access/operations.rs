@@ -457,7 +457,7 @@ impl ResourceResolver<'_> {
 
     fn consent(&self, id: ConsentId) -> Result<Resource, Rejection> {
         Ok(Resource::CareParties(CareParties::for_consent(
-            self.0.consent(id).ok_or(Rejection::UnknownConsent)?,
+            &self.0.consent(id).ok_or(Rejection::UnknownConsent)?,
         )))
     }
 

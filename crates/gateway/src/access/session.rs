@@ -238,5 +238,5 @@ fn has_ended(caller: &Caller, view: &View, now: Moment) -> bool {
 
 /// Returns a hash of a person's encrypted phone, which reveals nothing about the number.
 pub(crate) fn phone_fingerprint(view: &View, person: PersonId) -> Option<u64> {
-    Some(ledger::record_hash(0, view.details(person)?.get(DetailField::Phone)?))
+    Some(ledger::record_hash(0, &view.details(person)?.get(DetailField::Phone)?))
 }

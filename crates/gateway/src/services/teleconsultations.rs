@@ -101,7 +101,7 @@ pub(super) fn teleconsultation_message(
     let is_auditor = call.caller.author.is_some_and(|author| author.role == Role::Auditor);
     let is_open = period.contains(&gateway.now(view))
         && matches!(booking.status, Status::Booked | Status::Arrived)
-        && booking.extras.as_ref().is_none_or(|extras| extras.decision_deadline.is_none())
+        && !booking.is_undecided()
         && !view.is_stranded(specialist)
         && !is_auditor;
     let contact = contact.filter(|contact| match modality {

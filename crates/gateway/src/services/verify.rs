@@ -11,8 +11,8 @@ use crate::limits::VERIFY_PEOPLE_MAX;
 use crate::read_journal::Reader;
 use crate::state::GatewayState;
 use ledger::model::{
-    Action, Affiliation, Basis, BasisKind, Consent, ConsentId, Day, InstitutionCode, Moment,
-    OrderId, PersonId, Purpose, RequestId,
+    Action, Affiliation, Basis, BasisKind, ConsentId, Day, InstitutionCode, Moment, OrderId,
+    PersonId, Purpose, RequestId,
 };
 use ledger::operations::Disclose;
 use ledger::{Command, Operation, Rejection, View};
@@ -183,7 +183,7 @@ impl EligibilityCheck {
         let is_statement = |basis: &Option<Basis>| {
             let consent = basis.filter(|basis| basis.kind == BasisKind::Consent);
             let consent = consent.and_then(|basis| view.consent(ConsentId(basis.reference)));
-            consent.is_some_and(Consent::is_lone_staff_statement)
+            consent.is_some_and(|it| it.is_lone_staff_statement())
         };
         // A consent backed only by one staff member's statement allows just one booking. If the
         // action is denied, still permit the patient to be received under such a consent, for the
@@ -240,7 +240,9 @@ fn institution(call: &CallContext, view: &View, code: &str) -> Result<Institutio
 fn basis_start_day(view: &View, own: Option<&Affiliation>, basis: Option<&Basis>) -> Option<Day> {
     let Some(basis) = basis else { return own.map(|own| own.from) };
     let began = match basis.kind {
-        BasisKind::Consent => view.consent(ConsentId(basis.reference)).map(Consent::effective_from),
+        BasisKind::Consent => {
+            view.consent(ConsentId(basis.reference)).map(|it| it.effective_from())
+        }
         BasisKind::JudicialOrder => {
             let order = view.order(OrderId(basis.reference));
             order.map(|order| order.scope.from).filter(|from| *from > Moment::ZERO)

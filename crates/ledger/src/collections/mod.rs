@@ -4,3 +4,4 @@ pub(crate) mod derived;
 pub(crate) mod hint;
 pub(crate) mod persistent_array;
 pub(crate) mod persistent_map;
+pub(crate) mod thin_slice;

@@ -18,10 +18,17 @@ macro_rules! integers {
             }
 
             fn feed_slice(items: &[Self], digester: &mut Digester) {
-                for chunk in items.chunks(8 / size_of::<Self>()) {
+                let word = |chunk: &[Self]| {
                     let shifted = chunk.iter().zip((0..).step_by(Self::BITS as usize));
                     let parts = shifted.map(|(item, by)| (*item as $unsigned as u64) << by);
-                    digester.word(parts.sum());
+                    parts.fold(0, |word, part| word | part)
+                };
+
+                // The compiler turns a chunk of a known length into one load.
+                let (whole, rest) = items.as_chunks::<{ 8 / size_of::<$integer>() }>();
+                whole.iter().for_each(|chunk| digester.word(word(chunk)));
+                if !rest.is_empty() {
+                    digester.word(word(rest));
                 }
                 digester.word(size_of_val(items) as u64);
             }

@@ -36,7 +36,7 @@ pub(super) fn check(state: &State) -> Option<Violation> {
             return Some(Violation::DeadlineIndexMismatch(Some(id)));
         }
         due += usize::from(needs_deadline);
-        let undecided = commitment.extras.as_deref().and_then(|rare| rare.decision_deadline);
+        let undecided = commitment.extras().decision_deadline;
         if let Some(deadline) = undecided {
             if !state.deadlines.contains(&(deadline, Timer::Undecided(id))) {
                 return Some(Violation::DeadlineIndexMismatch(Some(id)));

@@ -61,8 +61,7 @@ fn check_legal_bases(state: &State) -> Option<Violation> {
         if !commitment.status.is_live() {
             continue;
         }
-        let undecided =
-            commitment.extras.as_deref().is_some_and(|rare| rare.decision_deadline.is_some());
+        let undecided = commitment.is_undecided();
         undecided_count += usize::from(undecided);
         let indexed = commitment.person.is_some_and(|p| permissions.undecided.contains(&(p, id)));
         if undecided != indexed {

@@ -70,7 +70,9 @@ pub use cluster::feature_level::{Feature, FeatureLevel};
 pub use cluster::request::{RequestId, is_uuid_v7, uuid_millis};
 pub(crate) use cluster::required_level::RequiredLevel;
 pub use cluster::restoration::Restoration;
-pub use commitment::{Commitment, CommitmentExtras, Ending, GroupPosition, Place, Status};
+pub use commitment::{
+    Commitment, CommitmentExtras, Ending, GroupPosition, PackedExtras, Place, Status,
+};
 pub use consent::basis::{
     Action, Actions, Basis, BasisKind, ExportKind, Purpose, Purposes, Triage,
 };
@@ -96,8 +98,8 @@ pub use people::death::{
     DeathEffects, EndedBooking, EndedLine, EndedReferral, EndedWait, UndoneDeath,
 };
 pub use people::details::{
-    Case, CaseSummary, Detail, DetailField, Encrypted, InitialSummary, PersonDetails,
-    PhoneAttestation, Registration, Registrations,
+    Case, CaseSummary, Detail, DetailField, Encrypted, InitialSummary, PackedDetails,
+    PersonDetails, PhoneAttestation, Registration, Registrations,
 };
 pub use people::envelope::{Envelope, EnvelopeKey, EnvelopeKeys, Fingerprint, Sealed};
 pub use people::identification::Identification;

@@ -53,7 +53,7 @@ impl Ledger {
     #[must_use]
     pub fn phone_attestation(&self, person: PersonId, now: Moment) -> Option<PhoneAttestation> {
         let details = self.details(person).filter(|details| details.phone_verified)?;
-        let attestation = details.phone_attestation.0.unwrap_or_default();
+        let attestation = details.phone_attestation.0.as_deref().copied().unwrap_or_default();
         let counts =
             attestation.institution.is_none_or(|code| self.may_vouch_for(code, person, now));
         counts.then_some(attestation)

@@ -242,17 +242,17 @@ impl Ledger {
 
     /// Returns the consent with this ID.
     #[must_use]
-    pub fn consent(&self, id: ConsentId) -> Option<&Consent> {
+    pub fn consent(&self, id: ConsentId) -> Option<Consent> {
         self.state().legal_bases.consents.get(id.0)
     }
 
     /// The consents of a person, oldest first.
-    pub fn consents_of(&self, person: PersonId) -> impl Iterator<Item = (ConsentId, &Consent)> {
+    pub fn consents_of(&self, person: PersonId) -> impl Iterator<Item = (ConsentId, Consent)> {
         self.state().legal_bases.consents_of(person)
     }
 
     /// Iterates over consents starting at `id`, for a checkpoint.
-    pub fn consents_from(&self, id: ConsentId) -> impl Iterator<Item = (ConsentId, &Consent)> {
+    pub fn consents_from(&self, id: ConsentId) -> impl Iterator<Item = (ConsentId, Consent)> {
         let consents = self.state().legal_bases.consents.iter_from(id.0);
         consents.map(|(number, consent)| (ConsentId(number), consent))
     }

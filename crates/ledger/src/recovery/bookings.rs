@@ -390,7 +390,7 @@ impl Reconciler<'_> {
 /// Copies what the patient was last told, and answered. The message planner then repeats nothing,
 /// and corrects whatever the restore made untrue.
 fn copy_notices(state: &mut State, id: CommitmentId, newest: &Commitment) {
-    let Some(told) = newest.extras.as_deref() else { return };
+    let Some(told) = newest.extras.as_ref().map(|it| it.unpack()) else { return };
     let now = state.moment;
     state.commitments.update(id.0, |booking| {
         let is_same_outcome = booking.status.is_live() == newest.status.is_live();
@@ -401,7 +401,7 @@ fn copy_notices(state: &mut State, id: CommitmentId, newest: &Commitment) {
             _ => told.called.0,
         };
 
-        let extras = booking.extras_mut();
+        let mut extras = booking.extras_mut();
         extras.delivery.0 = told.delivery.0.filter(|it| it.updated <= now).or(extras.delivery.0);
         extras.called.0 = called;
         if is_same_outcome {

@@ -4,8 +4,8 @@
 use crate::limits::RECOVERY_ITEM_SECONDS;
 use crate::model::{
     BasisKind, CloseReason, Clues, Commitment, CommitmentExtras, CommitmentId, ConsentId,
-    CredentialStatus, Ending, FacilityId, Moment, Person, PersonId, PersonStatus, Place,
-    RecoveryItem, RecoverySubject, ReferralId, Stage, Status,
+    CredentialStatus, Ending, FacilityId, Moment, PackedExtras, Person, PersonId, PersonStatus,
+    Place, RecoveryItem, RecoverySubject, ReferralId, Stage, Status,
 };
 use crate::rejection::Rejection;
 use crate::state::reentry::portable;
@@ -181,7 +181,7 @@ impl<'a> Later<'a> {
             arrival_seconds: 0,
             person: *person,
             author: event.author,
-            extras: Some(Arc::new(extras)),
+            extras: Some(PackedExtras::new(extras)),
         };
 
         let start = matches!(place, Place::Slot(_)).then_some(*start);

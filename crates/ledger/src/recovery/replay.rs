@@ -10,7 +10,7 @@ use crate::ledger::Ledger;
 use crate::limits::AGENDA_ID_RESTORE_GAP;
 use crate::model::{
     AddedField, AgendaId, Basis, BasisKind, CallerContext, Commitment, CommitmentExtras,
-    CommitmentId, ConsentId, Moment, Person, PersonId, Place, Revision, Status,
+    CommitmentId, ConsentId, Moment, PackedExtras, Person, PersonId, Place, Revision, Status,
 };
 use crate::operations::command::Operation;
 use crate::operations::{
@@ -19,7 +19,6 @@ use crate::operations::{
     ReopenFacility, ReopenService, SetEmergencyRate, SetIntake, SetPreparation, WithdrawAgenda,
 };
 use crate::state::{ApplyContext, State};
-use alloc::sync::Arc;
 use alloc::vec::Vec;
 
 impl Ledger {
@@ -352,7 +351,7 @@ impl ApplyContext<'_> {
             arrival_seconds: 0,
             person: *person,
             author,
-            extras: (extras != CommitmentExtras::default()).then(|| Arc::new(extras)),
+            extras: (extras != CommitmentExtras::default()).then(|| PackedExtras::new(extras)),
         };
         self.grant(granted, true);
         true

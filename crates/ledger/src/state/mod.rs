@@ -47,7 +47,7 @@ pub(crate) use referrals::Referrals;
 pub(crate) use referrals::invitations::QueuedRequester;
 pub(crate) use requests::{CacheLookup, Requests};
 pub use requests::{CachedOutcome, Stream};
-pub use restore::{RestoreError, Restorer};
+pub use restore::{IndexJob, RestoreError, Restorer};
 
 use crate::collections::persistent_array::PersistentArray;
 use crate::digest::{Digest, record_hash};
@@ -60,6 +60,12 @@ use crate::model::{
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 use imbl::{OrdMap, OrdSet};
+
+/// A leaf then nearly fills an allocation of 1,280 bytes, which is one of the allocators' size
+/// classes. Sixteen records would leave an eighth of theirs unused.
+const COMMITMENTS_PER_LEAF: usize = 13;
+
+const _: () = assert!(size_of::<Option<Commitment>>() == 96);
 
 /// The whole replicated state. A clone is cheap and unaffected by later writes.
 #[derive(Clone, Debug, Default)]
@@ -99,7 +105,7 @@ pub(crate) struct State {
     /// The retained bed bookings that were called off before an arrival, by ward. Derived from the
     /// commitments. An entry outlives an undo, so readers check the booking.
     pub called_off_beds: OrdSet<(ServiceId, CommitmentId)>,
-    pub commitments: PersistentArray<Commitment>,
+    pub commitments: PersistentArray<Commitment, COMMITMENTS_PER_LEAF>,
     pub next_commitment: u64,
     /// Each person's live commitments, keyed by the ID that the person had when the commitment was
     /// granted. Derived from the commitments.
@@ -174,6 +180,32 @@ impl ApplyContext<'_> {
 }
 
 impl State {
+    /// Returns a copy whose largest tables are empty.
+    pub fn without_patients(&self) -> Self {
+        Self {
+            commitments: Default::default(),
+            commitments_by_person: Default::default(),
+            series: Default::default(),
+            ended: Default::default(),
+            cancelled_visits: Default::default(),
+            codes: Default::default(),
+            people: Default::default(),
+            details: Default::default(),
+            legal_bases: LegalBases {
+                policies: self.legal_bases.policies.clone(),
+                newest_policy: self.legal_bases.newest_policy,
+                ..Default::default()
+            },
+            envelopes: Default::default(),
+            envelopes_by_person: Default::default(),
+            referrals: Default::default(),
+            care: Default::default(),
+            deadlines: Default::default(),
+            requests: Default::default(),
+            ..self.clone()
+        }
+    }
+
     pub fn digest(&self) -> Digest {
         self.combine_digests([
             self.facilities.digest(),

@@ -249,11 +249,11 @@ impl ApplyContext<'_> {
                 self.state.on_slot_changed(slot, self.moment);
             }
         }
-        let transferred_from = commitment.extras.as_ref().and_then(|rare| rare.transferred_from);
+        let transferred_from = commitment.extras().transferred_from;
         if let Some(old) = transferred_from {
             self.state.details.inherit_summary(old, id);
         }
-        let reason = commitment.extras.as_ref().and_then(|rare| rare.overcapacity.clone());
+        let reason = commitment.extras().overcapacity.clone();
         self.emit(
             Some(facility),
             EventKind::Granted {

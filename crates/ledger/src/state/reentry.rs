@@ -10,7 +10,6 @@ use crate::model::{
     ServiceId, SlotId, Status,
 };
 use crate::rejection::Rejection;
-use alloc::sync::Arc;
 use alloc::vec::Vec;
 
 impl State {
@@ -137,7 +136,8 @@ impl State {
 pub(crate) fn portable(booking: &Commitment) -> Commitment {
     let mut copy = booking.clone();
     copy.overdue = false;
-    if let Some(extras) = copy.extras.as_mut().map(Arc::make_mut) {
+    if copy.extras.is_some() {
+        let mut extras = copy.extras_mut();
         extras.basis = booking.effective_basis().copied();
         extras.decision_deadline = None;
         extras.referral = None;
@@ -212,12 +212,12 @@ impl ApplyContext<'_> {
         booking.deadline = self.state.booking_deadline(place, self.moment, booking.arrival_seconds);
         if booking.extras.is_some() || basis.is_some() {
             let facilities = self.state.facilities.len();
-            let extras = booking.extras_mut();
+            let mut extras = booking.extras_mut();
             extras.basis = basis;
             extras.sender.0.take_if(|sender| u64::from(sender.0) >= facilities);
         }
         let series = booking.series();
-        let replaced = booking.extras.as_deref().and_then(|extras| extras.transferred_from);
+        let replaced = booking.extras().transferred_from;
 
         let next = core::mem::replace(&mut self.state.next_commitment, id.0);
         self.grant(booking, true);

@@ -10,6 +10,7 @@ use crate::model::{
     Moment, Occupancy, OrderId, Person, PersonDetails, PersonId, Place, Policy, PolicyVersion,
     PresenceState, Referral, ReferralId, Service, ServiceId, Status,
 };
+use alloc::boxed::Box;
 use alloc::collections::{BTreeMap, BTreeSet};
 use alloc::sync::Arc;
 use alloc::vec::Vec;
@@ -203,9 +204,7 @@ impl Restorer {
         ensure_valid("commitments", id.0, self.state.commitments.get(id.0).is_none())?;
         if commitment.status.is_live() {
             ensure_valid("commitments", id.0, self.occupy_place(id, &commitment).is_some())?;
-            if let Some(deadline) =
-                commitment.extras.as_deref().and_then(|rare| rare.decision_deadline)
-            {
+            if let Some(deadline) = commitment.extras().decision_deadline {
                 self.state.deadlines.insert((deadline, Timer::Undecided(id)));
                 let person = commitment.person.map(|person| (person, id));
                 self.state.legal_bases.undecided.extend(person);
@@ -521,18 +520,11 @@ impl Restorer {
     ///
     /// # Errors
     /// Fails if the records' digest differs from the checkpoint's.
-    pub(crate) fn finish(mut self) -> Result<State, RestoreError> {
+    pub(crate) fn finish(mut self, run: fn(Vec<IndexJob<'_>>)) -> Result<State, RestoreError> {
         self.state.people.load(self.people.into_iter());
-        self.state.people.rebuild_indexes();
         self.state.details.load(self.details.into_iter());
-        self.state.details.rebuild_indexes();
-        self.state.legal_bases.rebuild_person_index();
-        let commitments = &self.state.commitments;
-        let live = || commitments.iter_from(0).filter(|(_, item)| item.status.is_live());
-        self.state.legal_bases.dependents =
-            live().filter_map(|(id, item)| Some((CommitmentId(id), *item.basis()?))).collect();
-        self.state.commitments_by_person =
-            live().filter_map(|(id, item)| Some((item.person?, CommitmentId(id)))).collect();
+        run(index_jobs(&mut self.state));
+
         for (.., agenda) in self.state.agendas_by_practitioner.clone() {
             self.state.refresh_busy_slots(agenda);
         }
@@ -555,6 +547,29 @@ impl Restorer {
             Err(RestoreError::DigestMismatch { expected: self.expected, found })
         }
     }
+}
+
+/// The rebuilding of one table's indexes, which is independent of the other tables'.
+pub type IndexJob<'a> = Box<dyn FnOnce() + Send + 'a>;
+
+fn index_jobs(state: &mut State) -> Vec<IndexJob<'_>> {
+    let State { people, details, legal_bases, commitments, commitments_by_person, .. } = state;
+    let commitments = &*commitments;
+    let live = move || commitments.iter_from(0).filter(|(_, item)| item.status.is_live());
+
+    alloc::vec![
+        Box::new(move || people.rebuild_indexes()),
+        Box::new(move || details.rebuild_indexes()),
+        Box::new(move || {
+            legal_bases.rebuild_person_index();
+            legal_bases.dependents =
+                live().filter_map(|(id, item)| Some((CommitmentId(id), *item.basis()?))).collect();
+        }),
+        Box::new(move || {
+            *commitments_by_person =
+                live().filter_map(|(id, item)| Some((item.person?, CommitmentId(id)))).collect();
+        }),
+    ]
 }
 
 const fn ensure_valid(table: &'static str, number: u64, valid: bool) -> Result<(), RestoreError> {

@@ -7,7 +7,7 @@
 //! one. Patient details and case summaries depend on the key that encrypted them.
 
 use ledger::View;
-use ledger::model::{Encrypted, Link, PersonDetails};
+use ledger::model::{Link, PersonDetails};
 use std::collections::{BTreeMap, BTreeSet};
 use std::num::NonZeroU8;
 
@@ -65,7 +65,7 @@ pub fn compare_fingerprints(
     let details = view
         .all_details()
         .flat_map(|(person, details)| details.values().map(move |value| (Some(person), value)));
-    let summaries = view.all_case_summaries().map(|(_, summary)| (summary.person, &summary.value));
+    let summaries = view.all_case_summaries().map(|(_, it)| (it.person, it.value.clone()));
     let mut unreadable = BTreeMap::new();
     let values = details.chain(summaries).map(|(person, value)| (person, value.key_version()));
     let notes = view.all_referral_notes().map(|(person, note)| (person, note.key_version()));
@@ -109,7 +109,7 @@ pub fn count_dependents(view: &View) -> BTreeMap<u8, KeyDependents> {
         let is_survivor = view.person(id).is_ok_and(|(survivor, _)| survivor == id);
         let details = if is_survivor { view.details(id) } else { None };
         let details =
-            details.into_iter().flat_map(PersonDetails::values).map(Encrypted::key_version);
+            details.into_iter().flat_map(PersonDetails::values).map(|value| value.key_version());
         for version in tokens.chain(details).collect::<BTreeSet<u8>>() {
             counts.entry(version).or_default().people += 1;
         }

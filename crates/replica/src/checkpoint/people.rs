@@ -127,7 +127,7 @@ fn write_legal_bases<E, F: FnMut(&str, &[u8]) -> Result<(), E>>(
     }
     for (number, consent) in ledger.consents_from(ConsentId(0)) {
         let region = number.0 / CONSENTS_PER_CHUNK;
-        chunker.put(region.into(), &Record::Consent { number, consent: consent.clone() })?;
+        chunker.put(region.into(), &Record::Consent { number, consent })?;
     }
     for (number, order) in ledger.orders_from(OrderId(0)) {
         let region = number.0 / ORDERS_PER_CHUNK;

@@ -15,10 +15,10 @@ use ledger::operations::{
 messages! {
     Detail { 1 one field, 2 one value }
     PersonDetails {
-        1 many fields, 2 one phone_verified, 3 one last_used, 20 added phone_attestation,
+        1 list fields, 2 one phone_verified, 3 one last_used, 20 added phone_attestation,
         21 added registrations
     }
-    Registrations { 1 many all }
+    Registrations { 1 list all }
     Registration { 1 one facility, 2 maybe copy }
     PutRegistration { 1 one person, 2 one facility, 3 maybe copy, 4 one remove, 5 one revoke_links }
     PhoneAttestation { 1 maybe institution, 2 maybe sole_witness, 3 one proves_identity }

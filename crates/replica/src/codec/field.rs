@@ -4,6 +4,8 @@
 use super::error::DecodeError;
 use super::value::Value;
 use super::wire::{Input, check_wire_type, read_delimited, write_delimited, write_key};
+use ledger::ThinSlice;
+use ledger::model::{Detail, PackedDetails};
 use prost::encoding::WireType;
 use smallvec::{Array, SmallVec};
 use std::collections::BTreeSet;
@@ -131,6 +133,22 @@ pub(super) mod many {
     }
 }
 
+/// A repeated field of messages in an [`ImmutableList`]. It is encoded like [`many`].
+pub(super) mod list {
+    pub(in crate::codec) use super::many::{merge, start};
+    use super::{DecodeError, ImmutableList, SmallVec, put_value};
+
+    pub(in crate::codec) fn put<L: ImmutableList>(number: u32, list: &L, out: &mut Vec<u8>) {
+        list.items().for_each(|item| put_value(number, &item, out));
+    }
+
+    pub(in crate::codec) fn finish<L: ImmutableList>(
+        decoded: SmallVec<[L::Item; 8]>,
+    ) -> Result<L, DecodeError> {
+        Ok(L::from_items(&decoded))
+    }
+}
+
 /// A 64-bit number encoded in eight bytes. A zero value is omitted.
 pub(super) mod fixed {
     pub(in crate::codec) use super::one::{merge, start};
@@ -252,5 +270,41 @@ impl<V: Value + Ord> Collection for BTreeSet<V> {
 
     fn add(&mut self, item: V) {
         self.insert(item);
+    }
+}
+
+/// A container that is built from all of its elements at once.
+pub(super) trait ImmutableList {
+    /// The element type.
+    type Item: Value;
+
+    /// Returns copies of the elements in order.
+    fn items(&self) -> impl Iterator<Item = Self::Item>;
+
+    /// Builds the container.
+    fn from_items(items: &[Self::Item]) -> Self;
+}
+
+impl<V: Value + Clone> ImmutableList for ThinSlice<V> {
+    type Item = V;
+
+    fn items(&self) -> impl Iterator<Item = V> {
+        self.iter().cloned()
+    }
+
+    fn from_items(items: &[V]) -> Self {
+        Self::new(items)
+    }
+}
+
+impl ImmutableList for PackedDetails {
+    type Item = Detail;
+
+    fn items(&self) -> impl Iterator<Item = Detail> {
+        self.iter()
+    }
+
+    fn from_items(items: &[Detail]) -> Self {
+        Self::new(items)
     }
 }

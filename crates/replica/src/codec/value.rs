@@ -6,11 +6,12 @@ use super::wire::{
     Input, read_delimited, read_fixed, read_varint, write_bytes, write_fixed, write_varint,
 };
 use ledger::model::{
-    AccountId, Actions, AgendaId, AttachmentId, Capability, Clave, Clues, CommitmentId, ConsentId,
-    ConsentRequestId, Day, DocumentId, DocumentRequestId, Encrypted, FacilityId, FeatureLevel,
-    Fingerprint, IncidentId, InstitutionCode, JournalDays, JustificationId, LineId, MedicineId,
-    Moment, OrderId, Permissions, PersonId, PolicyVersion, Prehashed, Purposes, ReferralId,
-    Revision, Roles, Sealed, ServiceCode, ServiceId, Specialty, StudyId, Text,
+    AccountId, Actions, AgendaId, AttachmentId, Capability, Clave, Clues, CommitmentExtras,
+    CommitmentId, ConsentId, ConsentRequestId, Day, DocumentId, DocumentRequestId, Encrypted,
+    FacilityId, FeatureLevel, Fingerprint, IncidentId, InstitutionCode, JournalDays,
+    JustificationId, LineId, MedicineId, Moment, OrderId, PackedExtras, Permissions, PersonId,
+    PolicyVersion, Prehashed, Purposes, ReferralId, Revision, Roles, Sealed, ServiceCode,
+    ServiceId, Specialty, StudyId, Text,
 };
 use ledger::{Digest, Digestible};
 use prost::encoding::WireType;
@@ -347,6 +348,26 @@ impl<V: Value> Value for Arc<V> {
 
     fn absent() -> Result<Self, DecodeError> {
         V::absent().map(Self::new)
+    }
+}
+
+impl Value for PackedExtras {
+    const WIRE: WireType = CommitmentExtras::WIRE;
+
+    fn is_zero(&self) -> bool {
+        false
+    }
+
+    fn write(&self, out: &mut Vec<u8>) {
+        self.unpack().write(out);
+    }
+
+    fn read(input: &mut Input<'_>) -> Result<Self, DecodeError> {
+        CommitmentExtras::read(input).map(Self::new)
+    }
+
+    fn absent() -> Result<Self, DecodeError> {
+        CommitmentExtras::absent().map(Self::new)
     }
 }
 

@@ -58,7 +58,7 @@ pub fn message(
     id: CommitmentId,
     commitment: &Commitment,
 ) -> v1::Commitment {
-    let extras = commitment.extras.as_deref();
+    let extras = commitment.extras();
     let service = view.service_of_commitment(commitment);
     let flags = commitment.visit_flags();
     let slot = slot_times(view, commitment.place).map(|(start, end)| match flags.promised {
@@ -70,8 +70,8 @@ pub fn message(
     let live = commitment.status.is_live();
     // An undone arrival leaves its time in the record.
     let has_come = matches!(commitment.status, Status::Arrived | Status::Ended(Ending::Fulfilled));
-    let from = extras.and_then(|extras| extras.transferred_from);
-    let successor = extras.and_then(|extras| extras.successor.0);
+    let from = extras.transferred_from;
+    let successor = extras.successor.0;
     let study = view.study_of(id);
     let window = if study.is_some() { view.result_window(id) } else { Default::default() };
     let modality = modality_and_contact(view, id).map(|(modality, _)| modality);
@@ -109,15 +109,11 @@ pub fn message(
         person: request::person_bytes(commitment.person),
         author: commitment.author.map(request::author_message),
         basis: commitment.basis().map(request::basis_message),
-        overcapacity_reason: text(extras.and_then(|extras| extras.overcapacity.as_ref())),
-        dispute_reason: text(extras.and_then(|extras| extras.dispute.as_ref())),
+        overcapacity_reason: text(extras.overcapacity.as_ref()),
+        dispute_reason: text(extras.dispute.as_ref()),
         transferred_from: from.map_or_else(String::new, names::booking_name),
-        undecided_time: extras
-            .and_then(|extras| extras.decision_deadline)
-            .and_then(time::timestamp),
-        attending_time: extras
-            .and_then(|extras| extras.attendance_confirmed_at.0)
-            .and_then(time::timestamp),
+        undecided_time: extras.decision_deadline.and_then(time::timestamp),
+        attending_time: extras.attendance_confirmed_at.0.and_then(time::timestamp),
         modality: modality.map_or(0, |modality| modality as i32),
         patient_waiting: live && modality == Some(Modality::Video) && has_patient_arrived(view, id),
         practitioner: view.practitioner(commitment.place).unwrap_or(0),

@@ -120,7 +120,7 @@ fn compare(view: &View, visit: &Visit<'_>, now: Moment) -> Option<Comparison> {
 
 /// Whether to repeat a message that a provider accepted and then lost through its own fault.
 fn is_repair_wait_over(visit: &Visit<'_>, now: Moment) -> bool {
-    let Some(extras) = visit.booking.extras.as_deref() else { return false };
+    let extras = visit.booking.extras();
     let Some(delivery) = extras.delivery.0 else { return false };
     let is_lost = !delivery.accepted && delivery.receipts.0.is_some_and(|it| it.faulty.0.is_some());
     let is_informed =

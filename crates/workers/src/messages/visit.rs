@@ -79,7 +79,7 @@ impl<'a> Visit<'a> {
 
     /// Returns the booking that this visit replaced, if the appointment was moved.
     pub fn replaced_booking(&self) -> Option<CommitmentId> {
-        self.booking.extras.as_ref().and_then(|extras| extras.transferred_from)
+        self.booking.extras().transferred_from
     }
 }
 

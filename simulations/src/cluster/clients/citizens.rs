@@ -126,9 +126,7 @@ fn random_consent_answer(view: &View, rng: &mut ChaCha8Rng) -> Option<Operation>
 /// `None` if no booking awaits such a decision.
 fn random_decision(view: &View, rng: &mut ChaCha8Rng) -> Option<Operation> {
     let all = view.commitments_from(CommitmentId(0));
-    let waiting = all.filter(|(_, commitment)| {
-        commitment.extras.as_deref().is_some_and(|rare| rare.decision_deadline.is_some())
-    });
+    let waiting = all.filter(|(_, commitment)| commitment.is_undecided());
     let waiting: Vec<_> = waiting.map(|(id, _)| id).collect();
     let disposition = if rng.random_ratio(1, 2) { Disposition::Keep } else { Disposition::Release };
     Some(Operation::DecideBooking(DecideBooking {

@@ -5,7 +5,7 @@ use crate::model::bookings::commitments::find_commitment;
 use ledger::limits::{DISCLOSURES_MAX, EXPIRIES_PER_ENTRY_MAX};
 use ledger::model::{
     AddedField, CalendarOwner, Case, CaseSummary, CitizenSession, Detail, DetailField, Encrypted,
-    InitialSummary, Moment, PersonDetails, PersonId, Role,
+    InitialSummary, Moment, PackedDetails, PersonDetails, PersonId, Role,
 };
 use ledger::operations::{PutDetails, PutSummary, RecordDisclosures, RewrapDetail, VerifyPhone};
 use ledger::{Done, Limit, Rejection};
@@ -28,8 +28,8 @@ impl Model {
     }
 
     pub(super) fn stored_fields(&self, person: PersonId) -> DetailFields {
-        let fields = self.details.get(&person).into_iter().flat_map(|details| &details.fields);
-        fields.map(|detail| (detail.field, detail.value.clone())).collect()
+        let fields = self.details.get(&person).into_iter().flat_map(|it| it.fields.iter());
+        fields.map(|detail| (detail.field, detail.value)).collect()
     }
 
     fn store_fields(&mut self, person: PersonId, fields: DetailFields) {
@@ -43,6 +43,7 @@ impl Model {
             verified.map_or(AddedField(None), |former| former.phone_attestation);
         let fields: Vec<_> =
             fields.into_iter().map(|(field, value)| Detail { field, value }).collect();
+        let fields = PackedDetails::new(&fields);
         let last_used = self.moment;
         self.store_details(
             person,
@@ -114,7 +115,7 @@ impl Model {
             _ => return Err(Rejection::PhoneChanged),
         };
         details.phone_verified = true;
-        details.phone_attestation = operation.attestation;
+        details.phone_attestation = AddedField(operation.attestation.0.map(Into::into));
         details.last_used = self.moment;
         Ok(Done::Person(person))
     }
@@ -122,16 +123,19 @@ impl Model {
     pub(crate) fn rewrap_detail(&mut self, operation: &RewrapDetail) -> Result<Done, Rejection> {
         self.check_role(&Role::ALL)?;
         let person = self.resolve_person(operation.person)?;
-        let fields = self.details.get_mut(&person).into_iter().flat_map(|one| &mut one.fields);
-        for detail in fields.filter(|detail| **detail == operation.old) {
-            detail.value = operation.new.clone();
-        }
-        let registrations =
-            self.details.get_mut(&person).and_then(|it| it.registrations.0.as_mut());
-        for registration in registrations.into_iter().flat_map(|it| &mut it.all) {
-            if registration.copy.as_ref() == Some(&operation.old.value) {
-                registration.copy = Some(operation.new.clone());
+        if let Some(details) = self.details.get_mut(&person) {
+            let mut fields: Vec<_> = details.fields.iter().collect();
+            for detail in fields.iter_mut().filter(|detail| **detail == operation.old) {
+                detail.value = operation.new.clone();
             }
+            details.fields = PackedDetails::new(&fields);
+
+            let mut registrations = details.registrations().to_vec();
+            let copies = registrations.iter_mut().filter_map(|it| it.copy.as_mut());
+            for copy in copies.filter(|copy| **copy == operation.old.value) {
+                *copy = operation.new.clone();
+            }
+            details.set_registrations(&registrations);
         }
         Ok(Done::Empty)
     }

@@ -5,7 +5,7 @@ use crate::model::Model;
 use ledger::limits::REGISTRATIONS_PER_PERSON_MAX;
 use ledger::model::{
     Action, ConsentId, Encrypted, Ending, FacilityId, InstitutionCode, PersonId, Place, Purpose,
-    Registration, Registrations,
+    Registration,
 };
 use ledger::operations::PutRegistration;
 use ledger::{Done, Rejection};
@@ -29,7 +29,7 @@ impl Model {
 
     fn store_registrations(&mut self, person: PersonId, all: Vec<Registration>) {
         let mut details = self.details.entry(person).or_default().clone();
-        details.registrations.0 = (!all.is_empty()).then_some(Registrations { all });
+        details.set_registrations(&all);
         self.store_details(person, details);
     }
 

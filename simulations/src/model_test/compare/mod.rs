@@ -6,8 +6,8 @@ mod referrals;
 
 use crate::model::{CachedRequest, Commitment, Model, Service, Ward};
 use ledger::model::{
-    AgendaId, Commitment as Kept, CommitmentExtras, CommitmentId, FacilityId, FacilityStatus,
-    Place, ServiceId, ServiceStatus, Ward as LedgerWard,
+    AgendaId, Commitment as Kept, CommitmentId, FacilityId, FacilityStatus, Place, ServiceId,
+    ServiceStatus, Ward as LedgerWard,
 };
 use ledger::{CachedOutcome, Ledger};
 use std::collections::BTreeSet;
@@ -249,7 +249,7 @@ fn compare_commitment(
     expected: &Commitment,
 ) -> Result<(), Difference> {
     let subject = format!("commitment {id}");
-    let extras = actual.extras.as_deref().cloned().unwrap_or_else(CommitmentExtras::default);
+    let extras = actual.extras().into_owned();
     expect_equal(&subject, &(actual.place, actual.number), &(expected.place, expected.number))?;
     expect_equal(&subject, &(actual.status, actual.overdue), &(expected.status, expected.overdue))?;
     expect_equal(

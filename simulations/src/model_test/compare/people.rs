@@ -121,7 +121,8 @@ fn compare_legal_records(ledger: &Ledger, model: &Model) -> Result<(), Differenc
     expect_equal("calendars", &ledger.calendars().collect(), &model.calendars)?;
     let policies: Vec<_> = ledger.policies().map(|(_, policy)| policy.clone()).collect();
     expect_equal("policies", &policies, &model.policies)?;
-    compare_table("consent", ledger.consents_from(ConsentId(0)), &model.consents)?;
+    let consents: Vec<_> = ledger.consents_from(ConsentId(0)).collect();
+    compare_table("consent", consents.iter().map(|(id, it)| (*id, it)), &model.consents)?;
     compare_table("order", ledger.orders_from(OrderId(0)), &model.orders)?;
     compare_table(
         "question",

@@ -129,8 +129,7 @@ pub(crate) async fn list_at_facility(
 
 /// Whether an appointment awaits a new slot, the end of a dispute, or its outcome.
 fn is_unresolved(view: &View, id: CommitmentId, booking: &Commitment, now: Moment) -> bool {
-    let dispute = booking.extras.as_ref().and_then(|extras| extras.dispute.as_ref());
-    dispute.is_some_and(|reason| !reason.is_empty())
+    booking.extras().dispute.as_ref().is_some_and(|reason| !reason.is_empty())
         || view.slot_start_of(booking.place) <= now
         || view.is_stranded(id)
         || view.study_of(id).is_some_and(|(_, needs_rebooking)| needs_rebooking)

@@ -344,8 +344,7 @@ impl Rescheduling<'_> {
 /// originally booked; 1 if that cannot be determined.
 fn min_series_gap_days(view: &View, series: CommitmentId, day_of: impl Fn(Place) -> u16) -> u16 {
     let is_original = |visit: &Commitment| {
-        view.service_of(visit.place).is_some()
-            && visit.extras.as_ref().is_none_or(|extras| extras.transferred_from.is_none())
+        view.service_of(visit.place).is_some() && visit.extras().transferred_from.is_none()
     };
     let days_of = |only_original: bool| -> BTreeSet<u16> {
         let visits = view.series_visits(series).map(|(_, visit)| visit);

@@ -167,11 +167,11 @@ pub(crate) async fn get(
         gateway.check_access(
             call,
             &view,
-            &Resource::CareParties(CareParties::for_consent(consent)),
+            &Resource::CareParties(CareParties::for_consent(&consent)),
         )?;
     }
     gateway.record_disclosure_async(call, [consent.person], None, Purpose::Booking);
-    let mut message = person::consent_message(&view, id, consent);
+    let mut message = person::consent_message(&view, id, &consent);
     // List only the bookings that the caller may see, because other institutions may have made
     // bookings under the same consent.
     message.commitments.retain(|name| {
@@ -216,7 +216,7 @@ pub(crate) async fn list_disputes(
         let mut ids = view.disputed_consents(ConsentId(from));
         let page = ids.by_ref().take(size).filter_map(|id| {
             let consent = view.consent(id)?;
-            Some((Some(consent.person), person::consent_message(view, id, consent)))
+            Some((Some(consent.person), person::consent_message(view, id, &consent)))
         });
         (page.collect(), ids.next().map(|id| id.0))
     };

@@ -151,7 +151,7 @@ fn changed_consent_id(changed: &AppliedChange) -> Option<u64> {
 
 /// Returns the commitments that depend on a consent.
 fn dependent_commitments(view: &View, id: ConsentId) -> Vec<String> {
-    let consent = view.consent(id).map(|consent| person::consent_message(view, id, consent));
+    let consent = view.consent(id).map(|consent| person::consent_message(view, id, &consent));
     consent.unwrap_or_default().commitments
 }
 
@@ -236,7 +236,9 @@ async fn list(
         });
     }
     Ok(v1::GetPermissionsResponse {
-        consents: consents.map(|(id, record)| person::consent_message(&view, id, record)).collect(),
+        consents: consents
+            .map(|(id, record)| person::consent_message(&view, id, &record))
+            .collect(),
         requests: requests
             .map(|(id, record)| person::consent_request_message(&view, id, record))
             .collect(),

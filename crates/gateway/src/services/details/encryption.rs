@@ -65,7 +65,7 @@ impl DetailValues {
                 stored == text.as_str() && !is_adopted && !has_lapsed
             });
             let value = if is_same {
-                view.details(person).and_then(|details| details.get(*field)).cloned()
+                view.details(person).and_then(|details| details.get(*field))
             } else if DetailField::CONTACTS.contains(field) {
                 let tag = source.tag.or_else(|| guardian_with(keys, view, person, *field, text));
                 keys.encrypt(Binding::Detail(person, *field), join_tag(text, tag).as_bytes())
@@ -187,7 +187,7 @@ pub(super) fn retag(
         return None;
     }
 
-    let old = Detail { field, value: view.details(person)?.get(field)?.clone() };
+    let old = Detail { field, value: view.details(person)?.get(field)? };
     let new = keys.encrypt(Binding::Detail(person, field), join_tag(text, tag).as_bytes())?;
     Some(RewrapDetail { person, old, new })
 }
@@ -200,7 +200,7 @@ fn decrypt_plaintext(
     person: PersonId,
     field: DetailField,
 ) -> Option<String> {
-    let value = view.details(person)?.get(field)?;
+    let value = &view.details(person)?.get(field)?;
     let mut ids = view.ids_of(person).into_iter();
     let plaintext = ids.find_map(|id| keys.decrypt(Binding::Detail(id, field), value));
     String::from_utf8(plaintext.or_else(|| report_unreadable(value))?).ok()
@@ -305,15 +305,15 @@ fn decrypt_details(
     let stored = view.details(person)?;
     let keys = gateway.details_keys().ok()?;
     let mut message = v1::PersonDetails::default();
-    for Detail { field, .. } in &stored.fields {
-        let plaintext = decrypt_plaintext(&keys, view, person, *field).unwrap_or_default();
-        let (text, tag) = split_tag(view, person, *field, &plaintext);
+    for Detail { field, .. } in stored.fields.iter() {
+        let plaintext = decrypt_plaintext(&keys, view, person, field).unwrap_or_default();
+        let (text, tag) = split_tag(view, person, field, &plaintext);
         let counts = tag.is_none_or(|tag| match tag {
             ContactTag::Outsider(code) => accepts_tag(code),
             ContactTag::Representative(_) => !tag.has_lapsed(view, person, gateway.now(view)),
         });
         if counts {
-            details::set_text(&mut message, *field, text.to_owned());
+            details::set_text(&mut message, field, text.to_owned());
         }
     }
     fill_from_copies(&keys, view, person, &mut message);
@@ -349,12 +349,12 @@ pub(in crate::services) fn rewrap_operations(
     view: &View,
     person: PersonId,
 ) -> Vec<Operation> {
-    let fields = view.details(person).into_iter().flat_map(|details| &details.fields);
+    let fields = view.details(person).into_iter().flat_map(|details| details.fields.iter());
     let outdated = fields.filter(|detail| detail.value.key_version() < keys.current_version());
-    let rewrap = |old: &Detail| {
+    let rewrap = |old: Detail| {
         let text = decrypt_plaintext(keys, view, person, old.field)?;
         let new = keys.encrypt(Binding::Detail(person, old.field), text.as_bytes())?;
-        Some(Operation::RewrapDetail(RewrapDetail { person, old: old.clone(), new }))
+        Some(Operation::RewrapDetail(RewrapDetail { person, old, new }))
     };
 
     let copies = view.details(person).into_iter().flat_map(model::PersonDetails::copies);

@@ -186,7 +186,7 @@ pub(in crate::services) async fn store_from_feed(
         // Write only the values that changed, because a write restarts the retention period and a
         // daily feed would otherwise keep the details forever.
         let mut set = values.encrypt(&keys, view, person, ContactSource::TRUSTED, now);
-        set.retain(|detail| !current.fields.contains(detail));
+        set.retain(|detail| current.get(detail.field).as_ref() != Some(&detail.value));
         if !set.is_empty() {
             operations.push(put_details(person, set, &[]));
         }

@@ -118,7 +118,7 @@ fn delivery_status(
     let queued = delivery.map(|delivery| delivery.queued).or(revoked).unwrap_or(Moment::ZERO);
     // The deadline of an ended booking is the time at which it ended.
     let changed = if is_cancelled { booking.deadline } else { queued };
-    let extras = || [booking, visit.booking].into_iter().filter_map(|it| it.extras.as_deref());
+    let extras = || [booking, visit.booking].into_iter().map(|it| it.extras());
     let called = extras().filter_map(|extras| extras.called.0).max().filter(|at| *at >= changed);
     let media = || Recipient::for_visit(gateway, view, &visit, None, now).map_or(0, |it| it.media);
     let (status, topic, updated) = match delivery {

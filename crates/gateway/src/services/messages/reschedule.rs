@@ -186,7 +186,7 @@ fn completed_move(
     visit: &Visit<'_>,
     start: Moment,
 ) -> Option<v1::MoveLinkedBookingResponse> {
-    let successor = visit.booking.extras.as_ref()?.successor.0?;
+    let successor = visit.booking.extras().successor.0?;
     let moved = Visit::for_commitment(view, successor).filter(|moved| moved.start == start)?;
     let keys = gateway.settings.identity_keys.get()?;
     let token = links::token(&keys, &moved, moved.links_revoked(view, gateway.now(view)));

@@ -146,7 +146,7 @@ async fn reason_is_hidden_without_the_record_that_held_it() {
 
     let replica = &world.nodes[0].replica;
     let booking = replica.view().commitment(CommitmentId(0)).cloned();
-    let text = booking.and_then(|it| it.extras?.dispute.clone()).expect("the stored reason");
+    let text = booking.and_then(|it| it.extras().dispute.clone()).expect("the stored reason");
     let revealed = || wire::free_text::reveal(&Decryptor, &replica.view(), None, &text);
     assert_eq!(revealed(), MARKER);
 

@@ -168,7 +168,7 @@ fn check_can_uncancel(context: &ApplyContext<'_>, booking: &Commitment) -> Resul
 fn is_rebooking(state: &State, cancelled: &Commitment, other: &Commitment) -> bool {
     let class = |place| state.service_of(place).ok().map(|(_, it)| it.profile.kind.class());
     let mut moves = core::iter::successors(Some(other), |moved| {
-        state.commitments.get(moved.extras.as_ref()?.transferred_from?.0)
+        state.commitments.get(moved.extras().transferred_from?.0)
     });
     matches!(cancelled.place, Place::Slot(_))
         && class(cancelled.place) == class(other.place)

@@ -78,7 +78,7 @@ impl Exchange {
                 false,
                 context.moment,
             )?;
-            let overcapacity = to.extras.as_ref().and_then(|extras| extras.overcapacity.clone());
+            let overcapacity = to.extras().overcapacity.clone();
             let extras = CommitmentExtras { basis, overcapacity, ..CommitmentExtras::default() };
             let mut new = context.build_replacement((id, booking), to.place, 0, extras);
             let patient = context.state.patient(booking.person, context.moment)?;

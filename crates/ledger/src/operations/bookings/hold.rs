@@ -8,8 +8,8 @@ use crate::limits::{
 };
 use crate::model::{
     Action, AddedField, Author, Basis, BasisKind, Booker, Case, Commitment, CommitmentExtras,
-    CommitmentId, Feature, GroupPosition, InitialSummary, Moment, PersonId, Place, QueuePriority,
-    Referral, ReferralId, Role, Status, Text, Triage, VisitOptions,
+    CommitmentId, Feature, GroupPosition, InitialSummary, Moment, PackedExtras, PersonId, Place,
+    QueuePriority, Referral, ReferralId, Role, Status, Text, Triage, VisitOptions,
 };
 use crate::outcome::{Done, Granted};
 use crate::rejection::Rejection;
@@ -522,7 +522,7 @@ impl Hold {
             arrival_seconds: self.arrival_seconds,
             person,
             author: context.author,
-            extras: (extras != CommitmentExtras::default()).then(|| Arc::new(extras)),
+            extras: (extras != CommitmentExtras::default()).then(|| PackedExtras::new(extras)),
         }
     }
 }

@@ -72,8 +72,7 @@ impl ApplyContext<'_> {
             let holder = Some(participant).filter(|participant| participant.place == place);
             let holder =
                 holder.or_else(|| group.find(|member| hands_over && member.place == place));
-            let mut overcapacity =
-                holder.and_then(|member| member.extras.as_ref()?.overcapacity.clone());
+            let mut overcapacity = holder.and_then(|member| member.extras().overcapacity.clone());
             if holder.is_none() {
                 if let Some(requester) = self.queued_requester(
                     None,

@@ -6,8 +6,8 @@ use crate::limit_kind::Limit;
 use crate::limits::{ARRIVAL_SECONDS_MAX, CANDIDATES_MAX, HOLD_ITEMS_MAX, REASON_BYTES_MAX};
 use crate::model::{
     Action, AddedField, Basis, BasisKind, Booker, Commitment, CommitmentExtras, CommitmentId,
-    Ending, Feature, GroupPosition, MoveOptions, Place, QueuePriority, RankedCandidate, Status,
-    Text, Triage,
+    Ending, Feature, GroupPosition, MoveOptions, PackedExtras, Place, QueuePriority,
+    RankedCandidate, Status, Text, Triage,
 };
 use crate::outcome::{Done, Granted};
 use crate::rejection::Rejection;
@@ -220,7 +220,7 @@ impl ApplyContext<'_> {
             arrival_seconds,
             person: booking.person,
             author: self.replacement_author(booking),
-            extras: Some(Arc::new(CommitmentExtras {
+            extras: Some(PackedExtras::new(CommitmentExtras {
                 transferred_from: Some(id),
                 visit: self.flags_after_move(booking, place).to_field(),
                 ..extras

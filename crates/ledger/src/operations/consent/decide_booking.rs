@@ -28,8 +28,7 @@ impl DecideBooking {
         context.check_channel(self.channel, self.witness)?;
         let commitment = context.state.find_commitment(self.commitment)?;
         context.check_may_answer_for(commitment.person, core::iter::once(self.commitment))?;
-        let is_undecided =
-            commitment.extras.as_deref().is_some_and(|rare| rare.decision_deadline.is_some());
+        let is_undecided = commitment.is_undecided();
         let lost = commitment.basis().copied();
         if !is_undecided {
             return Err(Rejection::NothingToDecide);

@@ -21,7 +21,7 @@ impl Dispute {
     /// Rejections: those of [`ApplyContext::active_booking`]. Idempotent.
     pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
         let booking = context.active_booking(self.commitment)?;
-        if booking.extras.as_ref().is_some_and(|rare| rare.dispute.as_ref() == Some(&self.reason)) {
+        if booking.extras().dispute.as_ref() == Some(&self.reason) {
             return Ok(Done::Empty);
         }
 

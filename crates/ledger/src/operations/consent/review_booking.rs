@@ -43,8 +43,8 @@ impl State {
     /// Whether a booking awaits a decision only for lack of a coverage that its patient now has.
     pub(crate) fn coverage_returned(&self, id: CommitmentId) -> bool {
         let Some(booking) = self.commitments.get(id.0) else { return false };
-        let extras = booking.extras.as_deref();
-        extras.is_some_and(|it| it.decision_deadline.is_some() && it.basis.is_none())
+        booking.is_undecided()
+            && booking.basis().is_none()
             && booking.status.is_live()
             && self.level.supports(Feature::UndoableChanges)
             && self.basis_at_visit_start(booking) == Ok(None)

@@ -51,11 +51,11 @@ impl AnswerLink {
         context: &mut ApplyContext<'_>,
         reply: ReplySource,
     ) -> Result<Option<HandledReply>, Rejection> {
-        let extras = context.state.find_commitment(self.commitment)?.extras.as_deref();
-        let restored = extras.and_then(|extras| extras.restored.0);
+        let extras = context.state.find_commitment(self.commitment)?.extras();
+        let restored = extras.restored.0;
         // A text confirms when it arrives, which says nothing about the order of writing.
         let is_first = context.state.replies.last_written(reply.key.subject).is_none();
-        let confirmed = extras.and_then(|it| it.attendance_confirmed_at.0).filter(|_| is_first);
+        let confirmed = extras.attendance_confirmed_at.0.filter(|_| is_first);
         let decided = if self.confirms { None } else { restored.max(confirmed) };
 
         context.apply_reply(reply, decided, |context| match self.answer(context) {

@@ -10,6 +10,7 @@ use crate::model::{
 use crate::outcome::Done;
 use crate::rejection::Rejection;
 use crate::state::ApplyContext;
+use alloc::sync::Arc;
 use alloc::vec::Vec;
 
 /// Sets or clears some of a person's details (name, phone and so on), leaves the others unchanged,
@@ -40,7 +41,7 @@ impl PutDetails {
         let (person, _) = context.state.people.person(self.person)?;
         let before = context.state.details.get(person).cloned().unwrap_or_default();
         let new_value = |field| match self.set.iter().rfind(|detail| detail.field == field) {
-            Some(detail) => Some(&detail.value),
+            Some(detail) => Some(detail.value.clone()),
             None if self.clear.contains(&field) => None,
             None => before.get(field),
         };
@@ -94,13 +95,14 @@ impl VerifyPhone {
         context.state.details_retention()?;
         let (person, _) = context.state.people.person(self.person)?;
         let stored = context.state.details.get(person);
-        if stored.and_then(|details| details.get(DetailField::Phone)) != Some(&self.phone) {
+        if stored.and_then(|details| details.get(DetailField::Phone)).as_ref() != Some(&self.phone)
+        {
             return Err(Rejection::PhoneChanged);
         }
 
         context.state.details.update(person, |details| {
             details.phone_verified = true;
-            details.phone_attestation = self.attestation;
+            details.phone_attestation = AddedField(self.attestation.0.map(Arc::new));
             details.last_used = context.moment;
         });
         context.emit(None, EventKind::Details(DetailsEvent::PhoneVerified { person }));
@@ -125,16 +127,7 @@ impl RewrapDetail {
     /// Rejections, in order: [`Rejection::UnknownPerson`], [`Rejection::PersonErased`].
     pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
         let (person, _) = context.state.people.person(self.person)?;
-        context.state.details.update(person, |details| {
-            if let Some(detail) = details.fields.iter_mut().find(|detail| **detail == self.old) {
-                detail.value = self.new.clone();
-            }
-            for registration in details.registrations.0.iter_mut().flat_map(|it| &mut it.all) {
-                if registration.copy.as_ref() == Some(&self.old.value) {
-                    registration.copy = Some(self.new.clone());
-                }
-            }
-        });
+        context.state.details.update(person, |details| details.rewrap(&self.old, &self.new));
         Ok(Done::Empty)
     }
 }

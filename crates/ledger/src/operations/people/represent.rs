@@ -124,7 +124,7 @@ impl ApplyContext<'_> {
         let may_withdraw = |id: ConsentId| {
             let consent = self.state.legal_bases.consents.get(id.0);
             representation.is_confirmed()
-                || consent.is_some_and(|consent| self.state.was_given_by(consent, representative))
+                || consent.is_some_and(|consent| self.state.was_given_by(&consent, representative))
         };
         let binds_until = match operation {
             // A representative may never request these operations, because their effect would

@@ -75,7 +75,7 @@ fn cancel(context: &mut ApplyContext<'_>, item: &RecoveryItem) -> Result<(), Rej
 /// If a missing booking replaced one that is still in force, has the patient told that one's time,
 /// and not that they have no appointment. Returns whether it did replace one.
 fn revert_move(context: &mut ApplyContext<'_>, missing: &Commitment) -> bool {
-    let Some(id) = missing.extras.as_deref().and_then(|extras| extras.transferred_from) else {
+    let Some(id) = missing.extras().transferred_from else {
         return false;
     };
     let original = context.state.commitments.get(id.0).filter(|it| it.status == Status::Booked);
@@ -104,8 +104,7 @@ fn store_as_cancelled(
     booking.status = Status::Ended(ending);
     booking.deadline = context.moment;
     // Without a series, the message is this visit's own.
-    let extras = booking.extras_mut();
-    extras.series = AddedField(None);
+    booking.extras_mut().series = AddedField(None);
 
     let Commitment { place, person, .. } = booking;
     let state = &mut *context.state;

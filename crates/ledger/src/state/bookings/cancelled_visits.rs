@@ -114,7 +114,7 @@ impl ApplyContext<'_> {
 
 /// Whether a call has announced the cancellation.
 fn was_called(booking: &Commitment) -> bool {
-    let called = booking.extras.as_deref().and_then(|extras| extras.called.0);
+    let called = booking.extras().called.0;
     called.is_some_and(|at| at >= booking.deadline)
 }
 

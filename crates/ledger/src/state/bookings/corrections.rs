@@ -181,7 +181,7 @@ impl ApplyContext<'_> {
             booking.status = previous_status;
             booking.number = number;
             booking.overdue = false;
-            let closed_at = booking.extras.as_deref().and_then(|rare| rare.referrals_closed_at.0);
+            let closed_at = booking.extras().referrals_closed_at.0;
             let closed_at = if previous_status == Status::Booked { closed_at } else { None };
             if closed_at.is_some() {
                 booking.extras_mut().referrals_closed_at = AddedField(None);
@@ -324,7 +324,7 @@ impl ApplyContext<'_> {
 
     /// Returns the bookings of the referrals that the arrival at this booking closed.
     pub fn bookings_cancelled_by_arrival(&self, id: CommitmentId) -> Vec<CommitmentId> {
-        let extras = self.state.commitments.get(id.0).and_then(|it| it.extras.as_deref());
+        let extras = self.state.commitments.get(id.0).map(Commitment::extras);
         let Some(at) = extras.and_then(|it| it.referrals_closed_at.0) else { return Vec::new() };
         let closed = self.referrals_closed_by(id, at).into_iter();
         closed

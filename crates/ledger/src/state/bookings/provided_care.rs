@@ -54,7 +54,7 @@ impl ApplyContext<'_> {
         provider: InstitutionCode,
         start: Moment,
     ) -> Option<InstitutionCode> {
-        let on_arrival = booking.extras.as_deref().and_then(|extras| extras.insurer.0);
+        let on_arrival = booking.extras().insurer.0;
         let Ok((_, person)) = self.state.people.person(booking.person?) else { return on_arrival };
         let known_now = insurer_at(person, provider, start);
         if known_now == Some(provider) {

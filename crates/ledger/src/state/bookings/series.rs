@@ -45,7 +45,7 @@ impl State {
             return;
         };
         let series = before.series();
-        if after.extras.as_ref().is_none_or(|rare| rare.transferred_from.is_none()) {
+        if after.extras().transferred_from.is_none() {
             self.commitments
                 .update(new.0, |commitment| commitment.extras_mut().transferred_from = Some(old));
         }

@@ -46,7 +46,7 @@ impl State {
         let consents = &mut self.legal_bases.consents;
         if basis.kind == BasisKind::Consent
             && matches!(ending, Ending::Fulfilled | Ending::NoShow | Ending::Unreported)
-            && consents.get(basis.reference).is_some_and(Consent::is_lone_staff_statement)
+            && consents.get(basis.reference).is_some_and(|it| it.is_lone_staff_statement())
         {
             consents.update(basis.reference, |consent| {
                 consent.attestation.0.iter_mut().for_each(|statement| statement.used = true);

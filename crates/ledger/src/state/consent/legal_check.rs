@@ -10,6 +10,7 @@ use crate::model::{
 };
 use crate::rejection::Rejection;
 use crate::state::{ApplyContext, State};
+use core::borrow::Borrow;
 
 /// An action to authorise for a patient at an institution.
 #[derive(Clone, Copy, Debug)]
@@ -159,9 +160,7 @@ impl State {
     /// `now` and no later than `until` are considered.
     pub fn coverage_lapses(&self, id: CommitmentId, now: Moment, until: Moment) -> bool {
         let Some(commitment) = self.commitments.get(id.0) else { return false };
-        let extras = commitment.extras.as_deref();
-        let has_basis = extras
-            .is_some_and(|extras| extras.basis.is_some() || extras.decision_deadline.is_some());
+        let has_basis = commitment.basis().is_some() || commitment.is_undecided();
         let begins = self.slot_start_of(commitment.place);
         let is_upcoming =
             matches!(commitment.place, Place::Slot(_)) && now < begins && begins <= until;
@@ -323,9 +322,8 @@ impl ApplyContext<'_> {
     /// If the booking awaits the patient's decision to keep or release it, replaces
     /// `NeedsPermission` with `AwaitingDecision`, because the patient can resolve that immediately.
     fn explain_pending_decision(&self, id: CommitmentId, rejection: Rejection) -> Rejection {
-        let booking =
-            self.state.commitments.get(id.0).and_then(|booking| booking.extras.as_deref());
-        let until = booking.and_then(|extras| extras.decision_deadline);
+        let booking = self.state.commitments.get(id.0);
+        let until = booking.and_then(|booking| booking.extras().decision_deadline);
         match (rejection, until) {
             (Rejection::NeedsPermission { institution, .. }, Some(until))
                 if self.state.level.supports(Feature::OwnershipChecks) =>
@@ -428,13 +426,18 @@ impl<'a> Patient<'a> {
     /// commitment already uses is preferred.
     fn find_consent(&self, request: &AccessRequest, policy: &Policy) -> BasisLookup {
         let newest = |matches: &dyn Fn(ConsentId, &Consent) -> bool| {
-            let usable = self.state.legal_bases.consents_of(self.id).filter(|&(id, consent)| {
-                consent.revoked == Moment::ZERO
-                    && matches(id, consent)
-                    && self.state.has_evidence_for((id, consent), request, policy.evidence_rules())
-            });
+            let usable =
+                self.state.legal_bases.consents_of(self.id).filter(|&(id, ref consent)| {
+                    consent.revoked == Moment::ZERO
+                        && matches(id, consent)
+                        && self.state.has_evidence_for(
+                            (id, consent),
+                            request,
+                            policy.evidence_rules(),
+                        )
+                });
             find_covering_scope(
-                usable.map(|(id, consent)| (id.0, &consent.scope)),
+                usable.map(|(id, consent)| (id.0, consent.scope)),
                 request,
                 self.now,
             )
@@ -471,15 +474,16 @@ impl<'a> Patient<'a> {
 
 /// Returns the ID of the newest consent or order whose scope covers the action for long enough. If
 /// the matching scopes all end too early, reports the latest of their end times.
-fn find_covering_scope<'a>(
-    scopes: impl Iterator<Item = (u64, &'a Scope)>,
+fn find_covering_scope(
+    scopes: impl Iterator<Item = (u64, impl Borrow<Scope>)>,
     request: &AccessRequest,
     now: Moment,
 ) -> BasisLookup {
     let mut newest = None;
     let mut ends = None::<Moment>;
-    for (number, scope) in scopes.filter(|(_, s)| s.covers(request.institution, request.purpose)) {
-        if !scope.is_valid_at(now) {
+    for (number, scope) in scopes {
+        let scope = scope.borrow();
+        if !scope.covers(request.institution, request.purpose) || !scope.is_valid_at(now) {
             continue;
         }
         if scope.until > request.valid_beyond {

@@ -6,3 +6,4 @@ pub(crate) mod evidence;
 pub(crate) mod legal_check;
 pub(crate) mod permissions;
 pub(crate) mod retention;
+mod table;

@@ -3,6 +3,7 @@
 
 use super::basis_index::{BasisIndex, BasisRecord};
 use super::dependents::BasisDependents;
+use super::table::ConsentTable;
 use crate::collections::persistent_array::PersistentArray;
 use crate::digest::{Digest, record_hash};
 use crate::events::{Crossing, EventKind};
@@ -26,7 +27,7 @@ pub(crate) struct LegalBases {
     pub policies: PersistentArray<Policy, 1>,
     /// The highest version in `policies`. Derived from them.
     pub newest_policy: Option<PolicyVersion>,
-    pub consents: PersistentArray<Consent, 4>,
+    pub consents: ConsentTable,
     pub next_consent: u64,
     /// The consent ID at which the eviction of ended consents resumes; unset for the first one.
     pub consent_sweep: AddedField<u64>,
@@ -67,7 +68,7 @@ impl LegalBases {
     }
 
     /// A person's consents, oldest first.
-    pub fn consents_of(&self, person: PersonId) -> impl Iterator<Item = (ConsentId, &Consent)> {
+    pub fn consents_of(&self, person: PersonId) -> impl Iterator<Item = (ConsentId, Consent)> {
         let all = self.by_person.records_of(person).filter_map(|record| match record {
             BasisRecord::Consent(id) => Some((id, self.consents.get(id.0)?)),
             BasisRecord::Order(_) | BasisRecord::Request(_) => None,
@@ -209,8 +210,7 @@ impl ApplyContext<'_> {
     /// a decision was pending.
     pub fn clear_pending_decision(&mut self, id: CommitmentId) -> bool {
         let undecided = self.state.commitments.update(id.0, |commitment| {
-            let is_undecided =
-                commitment.extras.as_deref().is_some_and(|rare| rare.decision_deadline.is_some());
+            let is_undecided = commitment.is_undecided();
             let deadline =
                 if is_undecided { commitment.extras_mut().decision_deadline.take() } else { None };
             Some((deadline?, commitment.person?))
@@ -312,8 +312,7 @@ impl ApplyContext<'_> {
         let mut kept = 0;
         let mut undecided = 0;
         for commitment in live.filter(|commitment| commitment.status.is_live()) {
-            let is_undecided =
-                commitment.extras.as_deref().is_some_and(|rare| rare.decision_deadline.is_some());
+            let is_undecided = commitment.is_undecided();
             *(if is_undecided { &mut undecided } else { &mut kept }) += 1;
         }
         Done::Withdrawn { kept, released, undecided }

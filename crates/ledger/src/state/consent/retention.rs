@@ -30,7 +30,7 @@ impl LegalBases {
             let id = ConsentId(number);
             let is_due = is_old(consent.scope.until)
                 || (consent.revoked > Moment::ZERO && is_old(consent.revoked));
-            if is_due && self.is_consent_evictable(id, consent) {
+            if is_due && self.is_consent_evictable(id, &consent) {
                 self.evict_consent(id);
             }
             self.consent_sweep.0 = Some(number + 1);

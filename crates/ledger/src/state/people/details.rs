@@ -3,6 +3,7 @@
 //! Details have their own expiry index instead of using `Timer`. A `Timer` that held a person ID
 //! would double the size of every entry in the deadline index, which each booking updates.
 
+use super::last_use::LastUseIndex;
 use crate::collections::persistent_map::PersistentMap;
 use crate::digest::{Digest, record_hash};
 use crate::events::EventKind;
@@ -28,7 +29,7 @@ pub(crate) struct Details {
     /// Details by the person's current ID.
     people: PersistentMap<PersonDetails>,
     /// The people with details, least recently used first. Derived from `people`.
-    by_last_use: OrdSet<(Moment, PersonId)>,
+    by_last_use: LastUseIndex,
     /// The people who are registered at each facility. Derived from `people`.
     pub by_facility: OrdMap<FacilityId, OrdSet<PersonId>>,
     summaries: OrdMap<Case, CaseSummary>,
@@ -50,7 +51,14 @@ impl Details {
 
     /// Counts the people whose details were last used before a time.
     pub fn count_unused_since(&self, time: Moment) -> u64 {
-        self.by_last_use.iter().take_while(|(last_used, _)| *last_used < time).count() as u64
+        self.by_last_use.count_before(time)
+    }
+
+    /// Returns the person whose details have been unused for longest; the lowest ID among equals.
+    fn least_recently_used(&self) -> Option<PersonId> {
+        let (time, high) = self.by_last_use.oldest()?;
+        let (low, _) = self.people.with_prefix(high).find(|(_, it)| it.last_used == time)?;
+        NonZeroU128::new(u128::from(high) << u64::BITS | u128::from(low)).map(PersonId)
     }
 
     pub fn iter(&self) -> impl Iterator<Item = (PersonId, &PersonDetails)> {
@@ -65,7 +73,7 @@ impl Details {
             for registration in details.registrations() {
                 self.by_facility.entry(registration.facility).or_default().insert(person);
             }
-            self.by_last_use.insert((details.last_used, person));
+            self.by_last_use.insert(details.last_used, person);
             self.people.insert(person.key(), details);
         }
     }
@@ -78,17 +86,18 @@ impl Details {
 
     /// Builds the indexes from the records.
     pub fn rebuild_indexes(&mut self) {
-        let mut keys = Vec::with_capacity(self.len() as usize);
-        keys.extend(self.iter().map(|(id, details)| (details.last_used, id)));
-        // Sorted keys all follow the same path through the tree, which stays in the CPU cache.
-        keys.sort_unstable();
-        self.by_last_use = keys.into_iter().collect();
+        self.by_last_use = self.build_last_use_index();
 
         let mut by_facility = BTreeMap::<FacilityId, OrdSet<PersonId>>::new();
         for (facility, person) in self.registered() {
             by_facility.entry(facility).or_default().insert(person);
         }
         self.by_facility = by_facility.into_iter().collect();
+    }
+
+    fn build_last_use_index(&self) -> LastUseIndex {
+        let uses = self.iter().map(|(person, details)| (details.last_used, person));
+        LastUseIndex::build(self.len() as usize, uses)
     }
 
     fn registered(&self) -> impl Iterator<Item = (FacilityId, PersonId)> {
@@ -102,7 +111,7 @@ impl Details {
         // the key is absent.
         self.get(person)?;
         let details = self.people.remove(person.key())?;
-        self.by_last_use.remove(&(details.last_used, person));
+        self.by_last_use.remove(details.last_used, person);
         for registration in details.registrations() {
             if let Some(patients) = self.by_facility.get_mut(&registration.facility) {
                 patients.remove(&person);
@@ -117,8 +126,8 @@ impl Details {
             let last_used = details.last_used;
             change(details);
             if details.last_used != last_used {
-                self.by_last_use.remove(&(last_used, person));
-                self.by_last_use.insert((details.last_used, person));
+                self.by_last_use.remove(last_used, person);
+                self.by_last_use.insert(details.last_used, person);
             }
             details.is_empty()
         });
@@ -140,9 +149,9 @@ impl Details {
     pub fn merge(&mut self, duplicate: PersonId, into: PersonId, now: Moment) {
         let Some(duplicate) = self.remove(duplicate) else { return };
         let mut merged = self.remove(into).unwrap_or_default();
-        for detail in &duplicate.fields {
+        for detail in duplicate.fields.iter() {
             if merged.get(detail.field).is_none() {
-                merged.set(detail.field, Some(&detail.value));
+                merged.set(detail.field, Some(detail.value));
             }
         }
         for registration in duplicate.registrations() {
@@ -214,11 +223,10 @@ impl Details {
         let is_indexed = |(facility, person): (FacilityId, PersonId)| {
             self.by_facility.get(&facility).is_some_and(|patients| patients.contains(&person))
         };
-        self.by_last_use.len() as u64 == self.len()
+        self.by_last_use == self.build_last_use_index()
             && self.registered().all(is_indexed)
             && self.registered().count()
                 == self.by_facility.values().map(OrdSet::len).sum::<usize>()
-            && self.iter().all(|(id, details)| self.by_last_use.contains(&(details.last_used, id)))
             && cases.collect::<OrdSet<_>>() == self.cases_by_person
     }
 }
@@ -266,7 +274,7 @@ impl State {
 
     /// Returns the time at which details or summaries are next due to be destroyed.
     pub fn next_details_due(&self) -> Option<Moment> {
-        let oldest = self.details.by_last_use.get_min().map(|(last_used, _)| *last_used);
+        let oldest = self.details.by_last_use.oldest().map(|(last_used, _)| last_used);
         if oldest.is_none() && self.details.summaries.is_empty() && self.referrals.notes.bytes == 0
         {
             return None;
@@ -306,13 +314,11 @@ impl ApplyContext<'_> {
                 return;
             }
             let is_allowed = self.state.retained_details_days().is_some();
-            match self.state.details.by_last_use.get_min().copied() {
-                Some((_, person))
-                    if is_allowed && self.state.needs_details(person, self.moment) =>
-                {
+            match self.state.details.least_recently_used() {
+                Some(person) if is_allowed && self.state.needs_details(person, self.moment) => {
                     self.state.details.touch(Some(person), self.moment);
                 }
-                Some((_, person)) => {
+                Some(person) => {
                     self.state.details.remove(person);
                     self.emit(None, EventKind::Details(DetailsEvent::DetailsDestroyed { person }));
                 }

@@ -149,7 +149,7 @@ impl ApplyContext<'_> {
 
         let open = state.referrals.open_referrals_of(patient).map(|(id, _)| id);
         let ended = state.referrals_ended_by_death(patient).map(|ended| ended.id);
-        let details = state.details.get(patient).into_iter().flat_map(|it| &it.fields);
+        let details = state.details.get(patient).into_iter().flat_map(|it| it.fields.iter());
         let is_new =
             |field: &_| state.details.get(person).is_none_or(|it| it.get(*field).is_none());
         Some(Identification {

@@ -4,6 +4,7 @@ mod authority;
 pub(crate) mod deaths;
 pub(crate) mod details;
 mod identifications;
+mod last_use;
 pub(crate) mod link_revocation;
 pub(crate) mod ownership;
 mod registrations;

@@ -67,7 +67,7 @@ impl State {
     /// Whether `booking` is the visit that the patient was waiting to bring forward, moved to
     /// before the entry's first date.
     fn is_moved_before_window(&self, booking: &Commitment, entry: &WaitingEntry) -> bool {
-        let old = booking.extras.as_ref().and_then(|extras| extras.transferred_from);
+        let old = booking.extras().transferred_from;
         let Some(old) = old.and_then(|id| self.commitments.get(id.0)) else { return false };
         self.level.supports(Feature::NoDuplicateVisits)
             && self.slot_start_of(booking.place) < entry.earliest

@@ -249,7 +249,7 @@ fn transfer_moves_a_booking_atomically() {
         ",
     );
     let moved = script.ledger.commitment(CommitmentId(1)).expect("the new booking exists");
-    let from = moved.extras.as_ref().and_then(|extras| extras.transferred_from);
+    let from = moved.extras().transferred_from;
     assert_eq!((from, moved.status), (Some(CommitmentId(0)), Status::Booked));
 }
 
@@ -307,8 +307,8 @@ fn facility_can_dispute_a_commitment() {
         1 d2 hold OCIMS000015/icu => Taken
         ",
     );
-    let disputed = script.ledger.commitment(CommitmentId(0)).and_then(|c| c.extras.as_ref());
-    let stored_reason = disputed.and_then(|extras| extras.dispute.as_deref());
+    let disputed = script.ledger.commitment(CommitmentId(0)).unwrap().extras();
+    let stored_reason = disputed.dispute.as_deref();
     assert_eq!(stored_reason, Some("unknown-to-us"));
     let event_reason = script.events.iter().find_map(|event| match &event.kind {
         EventKind::Disputed { reason, .. } => reason.as_deref(),

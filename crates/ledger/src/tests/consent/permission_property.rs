@@ -353,8 +353,7 @@ impl Scenario {
     /// decision or its patient has arrived.
     fn check_no_revoked_basis(&self) {
         for (id, commitment) in self.script.ledger.commitments_from(CommitmentId(0)) {
-            let is_undecided =
-                commitment.extras.as_deref().is_some_and(|rare| rare.decision_deadline.is_some());
+            let is_undecided = commitment.is_undecided();
             let needs_basis =
                 matches!(commitment.status, Status::Held | Status::Booked) && !is_undecided;
             if !needs_basis {

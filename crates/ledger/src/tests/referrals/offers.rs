@@ -63,8 +63,8 @@ fn facility_can_accept_over_capacity_with_a_reason() {
         ",
     );
     let booking = script.ledger.commitment(CommitmentId(1)).expect("the booking exists");
-    let reason = booking.extras.as_ref().and_then(|extras| extras.overcapacity.as_deref());
-    assert_eq!((booking.status, reason), (Status::Booked, Some("sismo")));
+    let reason = booking.extras().overcapacity.clone();
+    assert_eq!((booking.status, reason.as_deref()), (Status::Booked, Some("sismo")));
 }
 
 /// While an invitation is open, a ward's last bed is not given to a lower-priority request.
@@ -226,7 +226,7 @@ fn emergency_is_booked_and_facility_is_notified() {
     let expected = "Requested Triaged Decided Offered Accepted";
     assert_eq!(event_names(&script, 0), expected);
     let extras_of_booking =
-        script.ledger.commitment(CommitmentId(2)).and_then(|booking| booking.extras.clone());
+        script.ledger.commitment(CommitmentId(2)).map(|booking| booking.extras());
     assert!(extras_of_booking.is_some_and(|extras| extras.overcapacity.is_some()));
     // The caller who declared the emergency must justify it.
     let pending: Vec<_> =

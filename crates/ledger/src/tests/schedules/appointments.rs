@@ -21,7 +21,7 @@ fn patient_confirms_attendance_unless_slot_is_blocked() {
         3600 d1 attend 0 => SlotBegun
         ",
     );
-    let extras = script.ledger.commitment(CommitmentId(0)).unwrap().extras.as_ref().unwrap();
+    let extras = script.ledger.commitment(CommitmentId(0)).unwrap().extras();
     assert_eq!(extras.attendance_confirmed_at.0, Some(Moment::from_seconds(START_SECONDS + 3)));
 }
 

@@ -101,8 +101,8 @@ fn accepted_offer_replaces_the_later_booking() {
     );
     let [old, new] = [0, 1].map(|id| script.ledger.commitment(CommitmentId(id)).unwrap());
     assert_eq!(old.status, Status::Ended(Ending::Transferred));
-    assert_eq!(old.extras.as_ref().unwrap().successor.0, Some(CommitmentId(1)));
-    assert_eq!(new.extras.as_ref().unwrap().transferred_from, Some(CommitmentId(0)));
+    assert_eq!(old.extras().successor.0, Some(CommitmentId(1)));
+    assert_eq!(new.extras().transferred_from, Some(CommitmentId(0)));
 }
 
 #[test]

@@ -83,6 +83,24 @@ pub mod many {
     }
 }
 
+pub mod list {
+    use super::{Field, Generator, MessageBuilder, TestValue, many};
+    use crate::codec::field::ImmutableList;
+
+    pub fn publish<T, L: ImmutableList<Item: TestValue>>(
+        fields: &mut MessageBuilder<'_>,
+        number: u32,
+        path: &str,
+        _: Field<T, L>,
+    ) {
+        many::publish(fields, number, path, |_: &T| None::<&Vec<L::Item>>);
+    }
+
+    pub fn draw<L: ImmutableList<Item: TestValue>>(draw: &mut Generator) -> L {
+        L::from_items(&many::draw::<Vec<_>>(draw))
+    }
+}
+
 pub mod fixed {
     use super::{Field, Generator, MessageBuilder};
 

@@ -10,8 +10,8 @@ use crate::codec::referral::Levels;
 use crate::codec::value::Format;
 use ledger::limits::HOLD_ITEMS_MAX;
 use ledger::model::{
-    ByTriage, CallerContext, FeatureLevel, GroupPosition, Place, Prehashed, RequestId, ServiceCode,
-    ServiceId, SlotId,
+    ByTriage, CallerContext, CommitmentExtras, FeatureLevel, GroupPosition, PackedExtras, Place,
+    Prehashed, RequestId, ServiceCode, ServiceId, SlotId,
 };
 use ledger::operations::{HoldOrBook, InitialOffering, Offering};
 use ledger::{
@@ -85,6 +85,7 @@ known! {
         maybe::draw(draw).map_or(Self::Book, |seconds| Self::Hold { seconds })
     };
     InitialOffering: <Offering as TestValue>::publish, |draw| Self(maybe::draw(draw));
+    PackedExtras: CommitmentExtras::publish, |draw| Self::new(CommitmentExtras::draw(draw));
     @T Arc<T>: T::publish, |draw| Self::new(T::draw(draw));
 }
 

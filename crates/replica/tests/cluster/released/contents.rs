@@ -77,7 +77,7 @@ pub fn missing(ledger: &Ledger) -> Vec<&'static str> {
 pub fn missing_at_level_9(ledger: &Ledger) -> Vec<&'static str> {
     let mut missing = tables(ledger, &LEVEL_9_TABLES);
     let commitments = || ledger.commitments_from(CommitmentId(0)).map(|(_, record)| record);
-    require!(missing, extras in commitments().filter_map(|record| record.extras.as_deref()) =>
+    require!(missing, extras in commitments().map(|record| record.extras()) =>
         extras.delivery.0.is_some(),
         extras.series.0.is_some(),
         extras.successor.0.is_some(),
@@ -174,7 +174,7 @@ fn commitments(ledger: &Ledger) -> Vec<&'static str> {
         commitment.group.count > 1,
         commitment.overdue,
     );
-    require!(missing, extras in commitments().filter_map(|record| record.extras.as_deref()) =>
+    require!(missing, extras in commitments().map(|record| record.extras()) =>
         extras.basis.is_some(),
         extras.overcapacity.is_some(),
         extras.dispute.is_some(),
@@ -261,7 +261,7 @@ fn patients_at_level_10(ledger: &Ledger) -> Vec<&'static str> {
         extras.links_revoked.0.is_some(),
     );
     require!(missing, details in ledger.all_details() => details.1.phone_attestation.0.is_some());
-    require!(missing, extras in commitments().filter_map(|record| record.extras.as_deref()) =>
+    require!(missing, extras in commitments().map(|record| record.extras()) =>
         extras.cancelled_visit.0.is_some(),
         extras.delivery.0.as_ref().is_some_and(|delivery| delivery.receipts.0.is_some()),
     );

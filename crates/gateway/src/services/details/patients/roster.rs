@@ -165,7 +165,7 @@ impl Scan {
         let field = self.query.scanned_field();
         let stored = self.view.details(person)?;
         let own = stored.get(field).and_then(|value| {
-            self.rank_value(value, || decrypt_field(&self.keys, &self.view, person, field))
+            self.rank_value(&value, || decrypt_field(&self.keys, &self.view, person, field))
         });
         let copies = stored.copies().filter_map(|value| {
             self.rank_value(value, || {

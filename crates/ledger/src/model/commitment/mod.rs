@@ -1,5 +1,9 @@
 //! Commitments: holds and bookings, both of which use capacity.
 
+mod packed;
+
+pub use packed::PackedExtras;
+
 use super::added_field::AddedField;
 use super::catalogue::institution::InstitutionCode;
 use super::catalogue::service::AgeGroup;
@@ -14,7 +18,10 @@ use super::people::person::PersonId;
 use super::schedules::visit::VisitFlags;
 use super::text::Text;
 use crate::limits::REASON_BYTES_MAX;
+use alloc::borrow::Cow;
 use alloc::sync::Arc;
+use core::ops::DerefMut;
+use packed::ExtrasGuard;
 
 /// The bed or slot that a commitment occupies.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Digestible, RequiredLevel)]
@@ -115,7 +122,7 @@ pub struct Commitment {
     pub author: Option<Author>,
     /// Rarely used fields. They are stored separately to keep the common case small, and shared so
     /// that cloning a tree leaf does not copy them.
-    pub extras: Option<Arc<CommitmentExtras>>,
+    pub extras: Option<PackedExtras>,
 }
 
 /// The rarely used fields of a commitment.
@@ -178,33 +185,51 @@ impl Commitment {
         (first..first + u64::from(self.group.count)).map(CommitmentId)
     }
 
+    /// Returns the rarely used fields.
+    #[inline]
+    #[must_use]
+    pub fn extras(&self) -> Cow<'_, CommitmentExtras> {
+        self.extras.as_ref().map_or_else(Cow::default, PackedExtras::unpack)
+    }
+
     /// Returns the rarely used fields for modification, creating them if needed.
-    pub fn extras_mut(&mut self) -> &mut CommitmentExtras {
-        Arc::make_mut(self.extras.get_or_insert_default())
+    pub fn extras_mut(&mut self) -> impl DerefMut<Target = CommitmentExtras> {
+        ExtrasGuard { extras: self.extras().into_owned(), packed: &mut self.extras }
+    }
+
+    /// A faster [`Self::extras`] for the fields other than `basis`, `delivery` and `visit`.
+    fn rare(&self) -> Option<&CommitmentExtras> {
+        self.extras.as_ref()?.rare()
+    }
+
+    /// Whether the patient has yet to decide to keep or release it.
+    #[must_use]
+    pub fn is_undecided(&self) -> bool {
+        self.rare().is_some_and(|extras| extras.decision_deadline.is_some())
     }
 
     /// Returns the facility whose desk took this bed without a referral.
     #[must_use]
     pub fn sender(&self) -> Option<FacilityId> {
-        self.extras.as_deref()?.sender.0
+        self.rare()?.sender.0
     }
 
     /// Returns when staff agreed the transfer, if they entered it afterwards.
     #[must_use]
     pub fn agreed(&self) -> Option<Moment> {
-        self.extras.as_deref()?.agreed.0
+        self.rare()?.agreed.0
     }
 
     /// Returns the patient's age group, if staff corrected it after taking this bed.
     #[must_use]
     pub fn corrected_age(&self) -> Option<AgeGroup> {
-        self.extras.as_deref()?.corrected_age.0
+        self.rare()?.corrected_age.0
     }
 
     /// Returns what the facility recorded when it booked the visit.
     #[must_use]
     pub fn visit_flags(&self) -> VisitFlags {
-        match self.extras.as_deref().and_then(|extras| extras.visit.0.as_deref()) {
+        match self.extras().visit.0.as_deref() {
             Some(flags) => *flags,
             None => VisitFlags::default(),
         }
@@ -213,15 +238,14 @@ impl Commitment {
     /// Returns its legal basis, if any.
     #[must_use]
     pub fn basis(&self) -> Option<&Basis> {
-        self.extras.as_deref().and_then(|extras| extras.basis.as_ref())
+        self.extras.as_ref()?.basis()
     }
 
     /// Returns its legal basis if that is still in force. A booking that awaits the patient's
     /// decision has lost its basis.
     #[must_use]
     pub fn effective_basis(&self) -> Option<&Basis> {
-        let extras = self.extras.as_deref().filter(|extras| extras.decision_deadline.is_none());
-        extras.and_then(|extras| extras.basis.as_ref())
+        self.basis().filter(|_| !self.is_undecided())
     }
 
     /// Returns the legal basis that carries over to the new booking when this one is moved. Only an
@@ -236,25 +260,25 @@ impl Commitment {
     /// Returns the latest message to the patient, if any.
     #[must_use]
     pub fn delivery(&self) -> Option<Delivery> {
-        self.extras.as_deref().and_then(|extras| extras.delivery.0)
+        self.extras.as_ref()?.unpack().delivery.0
     }
 
     /// Returns the appointment, if it was cancelled in its patient's absence.
     #[must_use]
     pub fn cancelled_visit(&self) -> Option<CancelledVisit> {
-        self.extras.as_deref().and_then(|extras| extras.cancelled_visit.0)
+        self.rare().and_then(|extras| extras.cancelled_visit.0)
     }
 
     /// Whether it was granted over capacity.
     #[must_use]
     pub fn is_overcapacity(&self) -> bool {
-        self.extras.as_deref().is_some_and(|extras| extras.overcapacity.is_some())
+        self.rare().is_some_and(|extras| extras.overcapacity.is_some())
     }
 
     /// Returns when the patient arrived.
     #[must_use]
     pub fn arrived(&self) -> Option<Moment> {
-        self.extras.as_deref()?.arrived.0
+        self.rare()?.arrived.0
     }
 
     /// Whether the patient is known to have arrived by `moment`.
@@ -278,18 +302,18 @@ impl Commitment {
     /// changed after booking.
     #[must_use]
     pub fn modality(&self) -> Option<Modality> {
-        self.extras.as_deref().and_then(|extras| extras.modality.0)
+        self.rare().and_then(|extras| extras.modality.0)
     }
 
     /// Returns the ID of the series of visits that this booking belongs to, if any.
     #[must_use]
     pub fn series(&self) -> Option<CommitmentId> {
-        self.extras.as_deref().and_then(|extras| extras.series.0)
+        self.rare().and_then(|extras| extras.series.0)
     }
 
     /// Returns the referral that this commitment was made for, if any.
     #[must_use]
     pub fn referral(&self) -> Option<ReferralId> {
-        self.extras.as_deref().and_then(|extras| extras.referral)
+        self.rare().and_then(|extras| extras.referral)
     }
 }

@@ -1,6 +1,11 @@
 //! Patient details and case summaries. The gateway encrypts them, and the ledger cannot read them.
 
+mod packed;
+
+pub use packed::PackedDetails;
+
 use super::person::PersonId;
+use crate::collections::thin_slice::ThinSlice;
 use crate::digest::{Digester, Digestible};
 use crate::limits::{ENCRYPTED_BYTES_MAX, REGISTRATIONS_PER_PERSON_MAX};
 use crate::model::added_field::AddedField;
@@ -81,23 +86,25 @@ pub struct Detail {
 #[derive(Clone, Debug, Default, PartialEq, Eq, Digestible)]
 pub struct PersonDetails {
     /// The known fields, in field order.
-    pub fields: Vec<Detail>,
+    pub fields: PackedDetails,
     /// Whether the person has proved that the stored phone number is theirs.
     pub phone_verified: bool,
     /// The time of the last write to these details, or of the person's last activity. The retention
     /// period starts at this time.
     pub last_used: Moment,
     /// Who verified the phone; unset if that happened below feature level 10.
-    pub phone_attestation: AddedField<PhoneAttestation>,
+    pub phone_attestation: AddedField<Arc<PhoneAttestation>>,
     /// The facilities that list the person as their patient.
     pub registrations: AddedField<Registrations>,
 }
+
+const _: () = assert!(size_of::<PersonDetails>() == 40);
 
 /// A person's registrations.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
 pub struct Registrations {
     /// At most one for each facility, the least recently used first. It is never empty.
-    pub all: Vec<Registration>,
+    pub all: ThinSlice<Registration>,
 }
 
 /// The record that a facility has registered or booked a person.
@@ -125,8 +132,9 @@ pub struct PhoneAttestation {
 impl PersonDetails {
     /// Returns the value of a field.
     #[must_use]
-    pub fn get(&self, field: DetailField) -> Option<&Encrypted> {
-        self.fields.iter().find(|detail| detail.field == field).map(|detail| &detail.value)
+    pub fn get(&self, field: DetailField) -> Option<Encrypted> {
+        let (_, bytes) = self.fields.entries().find(|(other, _)| *other == field)?;
+        Some(Encrypted(bytes.into()))
     }
 
     /// Returns the registrations, the least recently used first.
@@ -141,14 +149,14 @@ impl PersonDetails {
     }
 
     /// Iterates over all encrypted values: the fields and the facilities' copies.
-    pub fn values(&self) -> impl Iterator<Item = &Encrypted> {
-        self.fields.iter().map(|detail| &detail.value).chain(self.copies())
+    pub fn values(&self) -> impl Iterator<Item = Encrypted> {
+        self.fields.iter().map(|detail| detail.value).chain(self.copies().cloned())
     }
 
     /// Whether the record has no value. Such a record is not stored.
     #[must_use]
     pub fn is_empty(&self) -> bool {
-        self.values().next().is_none()
+        self.fields.is_empty() && self.copies().next().is_none()
     }
 
     pub(crate) fn registration(&self, facility: FacilityId) -> Option<&Registration> {
@@ -157,33 +165,56 @@ impl PersonDetails {
 
     /// Adds or replaces a registration, as the most recently used.
     pub(crate) fn register(&mut self, registration: Registration) {
-        let all = &mut self.registrations.0.get_or_insert(Registrations { all: Vec::new() }).all;
+        let mut all = self.registrations().to_vec();
         all.retain(|other| other.facility != registration.facility);
         if all.len() >= REGISTRATIONS_PER_PERSON_MAX {
             all.remove(0);
         }
 
-        // Most people have one, and `push` alone would allocate room for four.
-        all.reserve_exact(1);
         all.push(registration);
+        self.set_registrations(&all);
     }
 
     pub(crate) fn unregister(&mut self, facility: FacilityId) {
-        if let Some(registrations) = &mut self.registrations.0 {
-            registrations.all.retain(|registration| registration.facility != facility);
-        }
-        self.registrations.0.take_if(|registrations| registrations.all.is_empty());
+        let mut all = self.registrations().to_vec();
+        all.retain(|registration| registration.facility != facility);
+        self.set_registrations(&all);
+    }
+
+    /// Replaces the registrations.
+    pub fn set_registrations(&mut self, all: &[Registration]) {
+        self.registrations.0 =
+            if all.is_empty() { None } else { Some(Registrations { all: ThinSlice::new(all) }) };
     }
 
     /// Sets or clears a field. Changing the phone number resets `phone_verified`.
-    pub(crate) fn set(&mut self, field: DetailField, value: Option<&Encrypted>) {
+    pub(crate) fn set(&mut self, field: DetailField, value: Option<Encrypted>) {
         self.phone_verified &= field != DetailField::Phone || self.get(field) == value;
         if !self.phone_verified {
             self.phone_attestation = AddedField(None);
         }
-        self.fields.retain(|detail| detail.field != field);
-        self.fields.extend(value.map(|value| Detail { field, value: value.clone() }));
-        self.fields.sort_by_key(|detail| detail.field);
+
+        let mut fields: Vec<_> = self.fields.iter().filter(|it| it.field != field).collect();
+        fields.extend(value.map(|value| Detail { field, value }));
+        fields.sort_by_key(|detail| detail.field);
+        self.fields = PackedDetails::new(&fields);
+    }
+
+    /// Replaces a value, in its field and in the facilities' copies, with another encryption of it.
+    pub(crate) fn rewrap(&mut self, old: &Detail, new: &Encrypted) {
+        let mut fields: Vec<_> = self.fields.iter().collect();
+        if let Some(detail) = fields.iter_mut().find(|detail| *detail == old) {
+            detail.value = new.clone();
+        }
+        self.fields = PackedDetails::new(&fields);
+
+        let mut registrations = self.registrations().to_vec();
+        for registration in &mut registrations {
+            if registration.copy.as_ref() == Some(&old.value) {
+                registration.copy = Some(new.clone());
+            }
+        }
+        self.set_registrations(&registrations);
     }
 }
 
