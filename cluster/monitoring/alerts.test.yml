@@ -155,7 +155,7 @@ tests:
     interval: 1m
     input_series:
       - series: 'process_resident_memory_bytes{job="cupo", instance="a"}'
-        values: 13.2e9x9 26.4e9x9 13.2e9x19 16e9x39 31e9x9
+        values: 21e9x9 24e9x9 21e9x19 23e9x39 31e9x9
       - series: 'cupo_memory_limit_bytes{job="cupo", instance="a"}'
         values: 32e9x90
     promql_expr_test:

@@ -342,12 +342,12 @@ groups:
           runbook: cluster/docs/runbook.md#cupomemoryfull
 
       - alert: CupoMemoryLow
-        expr: process_resident_memory_bytes{job=~".*cupo.*"} / cupo_memory_limit_bytes > 0.45
+        expr: process_resident_memory_bytes{job=~".*cupo.*"} / cupo_memory_limit_bytes > 0.7
         for: 30m
         labels:
           severity: warning
         annotations:
-          summary: '{{ $labels.instance }}: The node uses {{ $value | humanizePercentage }} of its memory, and needs twice that to install a checkpoint'
+          summary: '{{ $labels.instance }}: The node uses {{ $value | humanizePercentage }} of its memory, which leaves little room for checkpoints and growth'
           description: 'Add memory or raise the limit, on one node at a time.'
           runbook: cluster/docs/runbook.md#cupomemorylow
 

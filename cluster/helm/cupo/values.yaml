@@ -21,8 +21,7 @@ storage:
   # The default class if empty.
   className: ""
 
-# These fit a pilot; values-national.yaml fits the nation. The memory must hold two ledgers,
-# because a follower keeps its own while it installs a checkpoint.
+# These fit a pilot; values-national.yaml fits the nation.
 # There is no CPU limit, because a throttled leader misses its heartbeats.
 resources:
   requests:

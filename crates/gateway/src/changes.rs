@@ -90,7 +90,12 @@ impl ChangeNotifier {
         let mut next_alert_check = Instant::now();
         let mut alerts = BTreeSet::new();
         let mut offline = BTreeSet::new();
-        let is_open = || !*self.gateway.closing.borrow() && !self.gateway.replica.is_drained();
+        let ledger = self.gateway.replica.ledger_guard();
+        let is_open = || {
+            ledger.is_valid()
+                && !*self.gateway.closing.borrow()
+                && !self.gateway.replica.is_drained()
+        };
         while let Some(watch) = watch.as_mut()
             && is_open()
         {

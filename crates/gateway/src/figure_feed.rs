@@ -64,7 +64,10 @@ impl FigureFeed {
 }
 
 fn record_batches(recorder: &mut Recorder, replica: &Replica, view: &View) -> io::Result<()> {
-    if replica.pending_history().is_some() || recorder.revision() >= view.revision() {
+    if view.is_unloaded()
+        || replica.pending_history().is_some()
+        || recorder.revision() >= view.revision()
+    {
         return Ok(());
     }
     let started = Instant::now();

@@ -41,7 +41,8 @@ pub(crate) async fn samples(gateway: &GatewayState) -> Samples {
 /// Returns the metrics about wards and referrals. A node that has lost contact with the cluster
 /// returns none, because it receives no bed reports and would soon count every ward as stale.
 async fn service_samples(gateway: &GatewayState) -> Samples {
-    if gateway.replica.staleness().is_none_or(|age| age >= OCCUPANCY_STALENESS_MAX) {
+    let is_stale = gateway.replica.staleness().is_none_or(|age| age >= OCCUPANCY_STALENESS_MAX);
+    if is_stale || !gateway.replica.ledger_guard().is_valid() {
         return Samples::default();
     }
     let replica = gateway.replica.clone();

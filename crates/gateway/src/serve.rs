@@ -118,8 +118,8 @@ impl Gateway {
             Executor::BlockingPool,
         ));
         let gateway = GatewayState {
+            admission: Arc::new(Admission::new(&settings, Arc::clone(&clock), replica.clone())),
             replica,
-            admission: Arc::new(Admission::new(&settings, Arc::clone(&clock))),
             clock,
             control: OnceLock::new(),
             import_permit: Arc::new(tokio::sync::Semaphore::new(1)),

@@ -396,7 +396,8 @@ impl GatewayState {
         let status = self.replica.status();
         let fresh = status.staleness.is_some_and(|age| age <= self.settings.staleness_default);
         let accepting = !status.disk_full && !status.diverged && status.role != Role::Stopped;
-        status.leader.is_some() && fresh && accepting && !*self.closing.borrow()
+        let is_loaded = self.replica.ledger_guard().is_valid();
+        status.leader.is_some() && fresh && is_loaded && accepting && !*self.closing.borrow()
     }
 }
 

@@ -138,6 +138,9 @@ pub enum ProposeError {
 /// The reason why no view with the requested consistency is available.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum ReadError {
+    /// This node is loading the leader's checkpoint.
+    #[error("this node is loading the leader's checkpoint; use another node")]
+    Loading,
     /// No leader could confirm its leadership.
     #[error("there is no quorum; try again in {retry_after:?}, or read at bounded staleness")]
     NoQuorum {

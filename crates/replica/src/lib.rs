@@ -68,5 +68,6 @@ pub use runtime::{Instant, TaskGroup};
 pub use settings::{CheckpointPolicy, ElectionTiming, EventRingLimits, Settings};
 pub use status::{LogStatus, Measurements, MemberStatus, Role, Status};
 pub use time::TimeReading;
+pub use views::guard::LedgerGuard;
 pub use views::ring::EventBatch;
 pub use views::watch::Watch;

@@ -72,11 +72,19 @@ pub const APPEND_BYTES_PER_SECOND_MIN: u64 = 2 << 20;
 /// The maximum number of entries in one append to a follower.
 pub const APPEND_ENTRIES_MAX: u64 = 64;
 
-/// The size from which a checkpoint is decoded on a second thread. A smaller one loads in about a
+/// The size from which a checkpoint is decoded on several threads. A smaller one loads in about a
 /// second anyway, and simulated nodes must stay on one thread.
-pub const READ_AHEAD_CHECKPOINT_BYTES_MIN: u64 = 64 << 20;
+pub const PARALLEL_LOAD_BYTES_MIN: u64 = 64 << 20;
 
-/// The maximum number of decoded chunks that wait to be loaded. Each takes up to a few megabytes.
+/// The maximum number of threads that decode a checkpoint. One thread inserts all their records, so
+/// more would only wait for it.
+pub const DECODER_THREADS_MAX: usize = 8;
+
+/// How long a follower waits for readers to release its old ledger before it loads the leader's.
+/// Cancelled calls release it at once. An integrity check may take hours, and is not awaited.
+pub const LEDGER_RELEASE_TIMEOUT: Duration = Duration::from_secs(5);
+
+/// The maximum number of chunks that one thread decodes ahead. Each takes up to a few megabytes.
 pub const READ_AHEAD_CHUNKS_MAX: usize = 4;
 
 /// The maximum size of a peer request or response: the largest entry, chunk or journal page, plus

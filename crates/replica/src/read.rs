@@ -68,6 +68,22 @@ impl Reader {
         consistency: Consistency,
         deadline: Instant,
     ) -> Result<Arc<View>, ReadError> {
+        loop {
+            let view = self.read_once(consistency, deadline).await?;
+            if !view.is_unloaded() {
+                return Ok(view);
+            }
+
+            let loaded = self.core.published.wait_until_loaded();
+            tokio::time::timeout_at(deadline, loaded).await.map_err(|_| ReadError::Loading)?;
+        }
+    }
+
+    async fn read_once(
+        &self,
+        consistency: Consistency,
+        deadline: Instant,
+    ) -> Result<Arc<View>, ReadError> {
         match consistency {
             Consistency::Linearizable => self.read_linearizable(deadline).await,
             Consistency::AtLeast(revision) => self.read_at_least(revision, deadline).await,

@@ -15,7 +15,7 @@ use crate::connections::ConnectionInfo;
 use crate::errors::ApiError;
 use crate::language;
 use crate::settings::Settings;
-use replica::{Clock, Instant};
+use replica::{Clock, Instant, Replica};
 use std::future::Future;
 use std::pin::Pin;
 use std::sync::Arc;
@@ -27,6 +27,14 @@ use tonic::body::Body;
 use tonic::codegen::http::{Request, Response};
 use tower::{Layer, Service};
 use wire::v1::ErrorReason;
+
+/// The methods that a node serves even while it loads a checkpoint. They read no patient's record.
+const STATUS_METHODS: [&str; 4] = [
+    "/cupo.v1.ClusterService/GetStatus",
+    "/cupo.v1.ClusterService/ListMembers",
+    "/cupo.v1.HealthService/GetHealth",
+    "/cupo.v1.HealthService/GetMetrics",
+];
 
 /// The admission state shared by all services.
 pub(crate) struct Admission {
@@ -42,6 +50,7 @@ pub(crate) struct Admission {
     stream_permits: Arc<Semaphore>,
     settings: Settings,
     clock: Arc<dyn Clock>,
+    replica: Replica,
 }
 
 /// How busy a node is.
@@ -56,7 +65,7 @@ pub(crate) struct Load {
 
 impl Admission {
     /// Creates the admission state from the settings.
-    pub fn new(settings: &Settings, clock: Arc<dyn Clock>) -> Self {
+    pub fn new(settings: &Settings, clock: Arc<dyn Clock>, replica: Replica) -> Self {
         Self {
             rate_limiters: ReloadableLimiters::new(settings),
             quotas: Quotas::new(settings),
@@ -68,6 +77,7 @@ impl Admission {
             )),
             settings: settings.clone(),
             clock,
+            replica,
         }
     }
 
@@ -204,8 +214,22 @@ where
                 Ok(permit) => permit,
                 Err(error) => return Ok(error.status(language).into_http()),
             };
-            let response = inner.call(request).await?;
+
+            let ledger = admission.replica.ledger_guard();
+            let result = if STATUS_METHODS.contains(&request.uri().path()) {
+                Ok(inner.call(request).await)
+            } else if ledger.is_valid() {
+                // A call that is cancelled may already have proposed its command.
+                ledger.run(inner.call(request)).await.ok_or(ErrorReason::OutcomeUnknown)
+            } else {
+                Err(ErrorReason::NotReady)
+            };
             drop(permit);
+
+            let response = match result {
+                Ok(response) => response?,
+                Err(reason) => ApiError::from(reason).status(language).into_http(),
+            };
             Ok(if is_too_large(&response) {
                 ApiError::message_too_large(bytes_max).status(language).into_http()
             } else {

@@ -89,6 +89,7 @@ impl From<ReadError> for ApiError {
                 Self::with_retry_after(ErrorReason::NoQuorum, retry_after)
             }
             ReadError::RevisionNotReached { newest, .. } => Self::revision_not_reached(newest),
+            ReadError::Loading => ErrorReason::NotReady.into(),
             ReadError::TooStale { .. } => ErrorReason::TooStale.into(),
             ReadError::RevisionLost { first, .. } => Self::events_compacted(first),
         }

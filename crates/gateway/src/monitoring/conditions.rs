@@ -474,8 +474,8 @@ pub(crate) const CONDITIONS: &[Condition] = &[
         name: "CupoMemoryLow",
         needs_log_line: true,
         measure: Ratio(metric::PROCESS_MEMORY, metric::MEMORY_LIMIT),
-        // A follower holds two ledgers while it installs a checkpoint.
-        threshold: Above(MEMORY_SHARE_MAX / 2.0),
+        // Writing or loading a checkpoint needs room beside the ledger.
+        threshold: Above(0.7),
         pending_seconds: 3 * INSTALL_SECONDS,
         unit: Unit::Fraction,
         cause: |_, share| t!("health-memory-low", share),

@@ -19,6 +19,7 @@ use ::audit::Jurisdiction;
 use futures::{Stream, StreamExt};
 use i18n::Language;
 use ledger::model::Role;
+use replica::LedgerGuard;
 use std::fmt::Display;
 use std::future::ready;
 use std::pin::Pin;
@@ -109,8 +110,8 @@ fn until_drained<T: Send + 'static>(
     }))
 }
 
-/// Ends a stream, with the reason as its last item, when the node stops or the caller's credentials
-/// become invalid.
+/// Ends a stream, with the reason as its last item, when the node stops or unloads its ledger, or
+/// the caller's credentials become invalid.
 fn until_shutdown<T: Send + 'static>(
     gateway: &Arc<GatewayState>,
     call: &CallContext,
@@ -147,5 +148,21 @@ fn until_shutdown<T: Send + 'static>(
         };
         error.err().map(|error: ApiError| Err(error.status(language)))
     });
-    Box::pin(stream.take_until(stop).chain(final_error.filter_map(ready)))
+    let stream = Box::pin(stream.take_until(stop).chain(final_error.filter_map(ready)));
+    until_unloaded(gateway.replica.ledger_guard(), language, stream)
+}
+
+fn until_unloaded<T: Send + 'static>(
+    ledger: LedgerGuard,
+    language: Language,
+    stream: ResponseStream<T>,
+) -> ResponseStream<T> {
+    let items = futures::stream::unfold(Some((stream, ledger)), move |open| async move {
+        let (mut stream, ledger) = open?;
+        match ledger.run(stream.next()).await {
+            Some(item) => Some((item?, Some((stream, ledger)))),
+            None => Some((Err(ApiError::from(ErrorReason::NotReady).status(language)), None)),
+        }
+    });
+    Box::pin(items.fuse())
 }

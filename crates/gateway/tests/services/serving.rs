@@ -1,9 +1,10 @@
 //! Health, reflection, the listener and the cluster service.
 
-use crate::world::{World, book, reason, request_id, ward};
+use crate::world::{RETAINED_ENTRIES, World, book, reason, request_id, ward};
 use gateway::{Gateway, ServeError, Settings};
 use replica::SystemClock;
 use std::sync::Arc;
+use std::time::Duration;
 use tokio::net::TcpListener;
 use tonic::Code;
 use tonic_health::pb::HealthCheckRequest;
@@ -20,7 +21,7 @@ async fn health_follows_readiness() {
         let request = HealthCheckRequest { service: service.to_owned() };
         health.check(request).await.expect("check health").into_inner().status()
     };
-    tokio::time::sleep(std::time::Duration::from_millis(300)).await;
+    tokio::time::sleep(Duration::from_millis(300)).await;
     assert_eq!(status("").await, ServingStatus::NotServing);
     assert_eq!(status("cupo.v1.BookingService").await, ServingStatus::NotServing);
     let member = v1::Member { id: 1, address: "node-1".into(), voter: true, ..Default::default() };
@@ -33,11 +34,8 @@ async fn health_follows_readiness() {
     assert_eq!(reason(&again), "MEMBERSHIP_REFUSED");
     let started = std::time::Instant::now();
     while status("cupo.v1.BookingService").await != ServingStatus::Serving {
-        assert!(
-            started.elapsed() < std::time::Duration::from_secs(60),
-            "the node never became ready"
-        );
-        tokio::time::sleep(std::time::Duration::from_millis(50)).await;
+        assert!(started.elapsed() < Duration::from_secs(60), "the node never became ready");
+        tokio::time::sleep(Duration::from_millis(50)).await;
     }
     assert_eq!(status("").await, ServingStatus::Serving);
 }
@@ -175,4 +173,42 @@ async fn any_node_accepts_and_deduplicates_a_request() {
         world.booking().await.book(reused).await.expect_err("the request id is already used");
     assert_eq!(reason(&status), "REQUEST_REUSED");
     assert_ne!(request_id(), request_id());
+}
+
+#[tokio::test]
+async fn node_that_loads_a_checkpoint_serves_only_its_status() {
+    let world = World::new(3).await;
+    let leader = &world.nodes.iter().find(|it| it.replica.is_leader()).expect("a leader").replica;
+    let index = world.nodes.iter().position(|it| !it.replica.is_leader()).expect("a follower");
+    let follower = &world.nodes[index].replica;
+    let channel = world.channel(index).await;
+    let mut desk = v1::booking_service_client::BookingServiceClient::new(channel.clone());
+    let mut cluster = v1::cluster_service_client::ClusterServiceClient::new(channel);
+    let stream = desk.stream_bookings(tokio_stream::pending()).await;
+    let mut stream = stream.expect("open the stream").into_inner();
+
+    world.disconnect(index as u64 + 1);
+    let deadline = replica::Instant::now() + Duration::from_secs(120);
+    while leader.status().log.purged <= follower.status().log.last {
+        for _ in 0..RETAINED_ENTRIES {
+            let tick = ledger::Command::without_request_id(ledger::Operation::Tick);
+            leader.propose(vec![tick], deadline).await.expect("there is a quorum");
+        }
+        leader.checkpoint_now().await.expect("write a checkpoint");
+    }
+
+    // The load waits for this view to be dropped.
+    let old_ledger = follower.view();
+    world.reconnect(index as u64 + 1);
+    let ended = tokio::time::timeout_at(deadline, stream.message()).await.expect("an install");
+    assert_eq!(reason(&ended.expect_err("the stream ends")), "NOT_READY");
+
+    let rejected = desk.stream_bookings(tokio_stream::pending()).await;
+    assert_eq!(reason(&rejected.expect_err("the node is loading")), "NOT_READY");
+    let status = cluster.get_status(v1::GetStatusRequest::default()).await;
+    assert!(!status.expect("the status is served").into_inner().ready);
+
+    drop(old_ledger);
+    follower.read(replica::Consistency::Linearizable, deadline).await.expect("the load ends");
+    desk.stream_bookings(tokio_stream::pending()).await.expect("the node serves again");
 }

@@ -15,8 +15,8 @@
 mod care;
 mod changes;
 pub mod identity_keys;
+mod parallel;
 mod people;
-mod read_ahead;
 
 use crate::codec::limits::CHUNK_BYTES_TARGET;
 use crate::codec::{

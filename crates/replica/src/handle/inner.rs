@@ -88,7 +88,9 @@ impl Inner {
             Err(ProposeError::Diverged)
         } else if self.core.gate.is_disk_full() && !skips_disk_check {
             Err(ProposeError::DiskFull)
-        } else if self.core.metrics.borrow().membership_config.log_id().is_none() {
+        } else if self.core.metrics.borrow().membership_config.log_id().is_none()
+            || self.core.published.is_loading()
+        {
             Err(ProposeError::NotReady)
         } else {
             Ok(())

@@ -170,6 +170,14 @@ impl Replica {
         self.inner.core.published.with_ledger(read)
     }
 
+    /// Returns a guard for work that reads patients' records through [`Self::view`] or
+    /// [`Self::with_latest_view`]. Those give an [unloaded](View::unloaded) ledger while a follower
+    /// installs a checkpoint.
+    #[must_use]
+    pub fn ledger_guard(&self) -> crate::views::guard::LedgerGuard {
+        self.inner.core.published.guard()
+    }
+
     /// Returns a view with the requested consistency.
     ///
     /// # Errors

@@ -19,7 +19,7 @@ use crate::raft::network::{
     CheckpointOfferMessage, ChunkMessage, EmptyMessage, InstallResponseMessage,
     MissingChunksMessage,
 };
-use crate::raft::snapshot::SnapshotHandle;
+use crate::raft::snapshot::{Meta, SnapshotHandle};
 use crate::raft::submission::Priority;
 use crate::read::{self, ReadIndexMessage};
 use crate::runtime::Instant;
@@ -29,6 +29,10 @@ use bytes::Bytes;
 use openraft::Snapshot;
 use openraft::raft::AppendEntriesResponse;
 use prost::Message;
+use std::time::Duration;
+
+/// How long a call waits for a checkpoint to load. The load then continues, and the leader polls.
+const INSTALL_WAIT_MAX: Duration = Duration::from_secs(1);
 
 impl Inner {
     /// Handles a peer's call and returns the encoded response.
@@ -52,7 +56,14 @@ impl Inner {
             return Err(unavailable(reason));
         }
         let from = header.from;
+        let is_loading = self.core.published.is_loading();
         match call {
+            // Raft and the checkpoint worker wait for the load, so these calls would pile up.
+            PeerCall::Vote | PeerCall::Append | PeerCall::Chunk if is_loading => {
+                Err(unavailable("this node is loading a checkpoint"))
+            }
+            // Asking for no chunks makes a new leader poll until the load has ended.
+            PeerCall::Offer if is_loading => Ok(encode(&MissingChunksMessage::default())),
             PeerCall::Handshake => Ok(encode(&self.handshake())),
             PeerCall::Vote => {
                 self.handle_vote(decode_message(body)?).await.map(|message| encode(&message))
@@ -209,19 +220,31 @@ impl Inner {
         if message.leader_address.is_empty() {
             return Err(malformed("the sender's address is missing"));
         }
+
+        let pending = InstallResponseMessage { vote: None };
+        if self.core.published.is_loading() {
+            return Ok(pending);
+        }
+
+        // For a checkpoint that the ledger already includes, raft only responds with its vote.
+        let meta = Meta::from(snapshot_meta);
+        let applied = self.core.published.position().index;
+        let is_included = applied > 0 && meta.last_log_id.is_some_and(|id| id.index <= applied);
         let leader = Member { id: from, address: message.leader_address };
-        let prepared = self
-            .checkpoint_receiver
-            .poll_prepared_ledger(&message.manifest, &leader)
-            .map_err(unavailable)?;
-        let Some(ledger) = prepared else {
-            return Ok(InstallResponseMessage { vote: None });
+        let receiver = &self.checkpoint_receiver;
+        if !is_included
+            && !receiver.poll_prepared(&message.manifest, &leader).map_err(unavailable)?
+        {
+            return Ok(pending);
+        }
+
+        let snapshot = Box::new(SnapshotHandle::Received(message.manifest));
+        let install =
+            self.core.raft.install_full_snapshot(vote.into(), Snapshot { meta, snapshot });
+        let Ok(installed) = tokio::time::timeout(INSTALL_WAIT_MAX, install).await else {
+            return Ok(pending);
         };
-        let snapshot = Box::new(SnapshotHandle::Received(message.manifest, ledger));
-        let snapshot = Snapshot { meta: snapshot_meta.into(), snapshot };
-        let installed = self.core.raft.install_full_snapshot(vote.into(), snapshot).await;
-        let installed = installed.map_err(unavailable)?;
-        Ok(InstallResponseMessage { vote: Some(installed.vote.into()) })
+        Ok(InstallResponseMessage { vote: Some(installed.map_err(unavailable)?.vote.into()) })
     }
 
     async fn handle_forward(

@@ -1,6 +1,5 @@
-//! Receives a checkpoint from the leader: stores its chunks, restores the ledger from them, and
-//! fetches the journal up to the checkpoint's revision. Raft is notified only when all three steps
-//! are done.
+//! Receives a checkpoint from the leader: stores its chunks, and fetches the journal up to its
+//! revision. Only then is raft notified, and the state machine loads the ledger.
 
 use crate::journal::{self, Page};
 use crate::limits::{JOURNAL_PAGE_BYTES, PEER_BODY_BYTES_MAX};
@@ -9,7 +8,6 @@ use crate::peers::Peers;
 use crate::raft::checkpoint_worker;
 use crate::runtime::dependencies::PeerCall;
 use bytes::Bytes;
-use ledger::Ledger;
 use prost::Message;
 use std::sync::{Arc, Mutex, PoisonError};
 use std::time::Duration;
@@ -38,11 +36,10 @@ pub(crate) struct CheckpointReceiver {
 enum PreparationState {
     #[default]
     Idle,
-    /// The ledger is being restored from the checkpoint with this encoded manifest, and the journal
-    /// up to that checkpoint is being fetched.
+    /// The journal is being fetched, up to the checkpoint with this encoded manifest.
     Preparing(Bytes),
     /// The checkpoint is ready to install.
-    Ready(Bytes, Box<Ledger>),
+    Ready(Bytes),
     /// Preparation failed, and the leader has not been notified yet.
     Failed(Bytes, String),
 }
@@ -151,20 +148,16 @@ impl CheckpointReceiver {
         self.call_worker(|reply| checkpoint_worker::Request::Accept(hash, bytes, reply)).await
     }
 
-    /// Returns the checkpoint's ledger if it is ready. Otherwise starts preparing it, unless that
-    /// is already in progress.
+    /// Returns whether the checkpoint is ready to install. If not, starts preparing it, unless
+    /// that is already in progress.
     ///
     /// # Errors
     /// The reason why preparation failed. The leader then starts over by offering the checkpoint
     /// again.
-    pub fn poll_prepared_ledger(
-        &self,
-        manifest: &Bytes,
-        from: &Member,
-    ) -> Result<Option<Box<Ledger>>, String> {
+    pub fn poll_prepared(&self, manifest: &Bytes, from: &Member) -> Result<bool, String> {
         let mut state = self.state.lock().unwrap_or_else(PoisonError::into_inner);
         match std::mem::take(&mut *state) {
-            PreparationState::Ready(ready, ledger) if ready == manifest => return Ok(Some(ledger)),
+            PreparationState::Ready(ready) if ready == manifest => return Ok(true),
             PreparationState::Failed(failed, reason) if failed == manifest => return Err(reason),
             PreparationState::Preparing(current) if current == manifest => {
                 *state = PreparationState::Preparing(current)
@@ -179,14 +172,14 @@ impl CheckpointReceiver {
                 });
             }
         }
-        Ok(None)
+        Ok(false)
     }
 
     fn is_in_progress(&self, manifest: &Bytes) -> bool {
         let state = self.state.lock().unwrap_or_else(PoisonError::into_inner);
         match &*state {
             PreparationState::Idle | PreparationState::Failed(..) => false,
-            PreparationState::Preparing(current) | PreparationState::Ready(current, _) => {
+            PreparationState::Preparing(current) | PreparationState::Ready(current) => {
                 current == manifest
             }
         }
@@ -200,7 +193,7 @@ impl CheckpointReceiver {
             return;
         }
         *state = match prepared {
-            Ok(ledger) => PreparationState::Ready(manifest, ledger),
+            Ok(()) => PreparationState::Ready(manifest),
             Err(reason) => {
                 tracing::warn!(
                     %reason, "checkpoint: failed to prepare the leader's checkpoint for install"
@@ -210,19 +203,19 @@ impl CheckpointReceiver {
         };
     }
 
-    /// Restores the ledger from the received checkpoint, then fetches the leader's journal up to
-    /// the ledger's revision, because a node that may vote must have the whole journal.
-    async fn fetch(&self, manifest: Bytes, from: &Member) -> Result<Box<Ledger>, String> {
-        let ledger =
-            self.call_worker(|reply| checkpoint_worker::Request::Restore(manifest, reply)).await?;
-        let wanted = ledger.revision().0;
+    /// Fetches the leader's journal up to the checkpoint's revision, because a node that may vote
+    /// must have the whole journal.
+    async fn fetch(&self, manifest: Bytes, from: &Member) -> Result<(), String> {
+        let meta =
+            self.call_worker(|reply| checkpoint_worker::Request::Inspect(manifest, reply)).await?;
+        let wanted = meta.revision.0;
         loop {
             let (end, head) = self.sync_journal().await?;
             if end >= wanted {
-                if end == wanted && head != ledger.journal().head {
+                if end == wanted && head != meta.journal.head {
                     return Err(String::from("the fetched journal does not match the checkpoint"));
                 }
-                return Ok(ledger);
+                return Ok(());
             }
             self.fetch_page(end, wanted, from).await?;
         }

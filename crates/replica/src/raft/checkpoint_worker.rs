@@ -2,7 +2,7 @@
 //! ledgers from them.
 
 use crate::checkpoint::{self, CheckpointRestorer, RestorationError};
-use crate::limits::READ_AHEAD_CHECKPOINT_BYTES_MIN;
+use crate::limits::PARALLEL_LOAD_BYTES_MIN;
 use crate::raft::messages::LogPositionMessage;
 use crate::raft::snapshot::{CheckpointMetaMessage, Meta};
 use crate::runtime::background::{Completions, Worker};
@@ -25,10 +25,12 @@ pub(crate) enum Request {
     Begin(Bytes, Reply<Vec<Hash>>),
     /// Store one chunk.
     Accept(Hash, Bytes, Reply<()>),
-    /// Restore the ledger from the checkpoint with this manifest. All its chunks must be present.
-    Restore(Bytes, Reply<Box<Ledger>>),
-    /// Make the checkpoint with this manifest the newest. All its chunks must be present.
-    Finish(Bytes, Reply<Arc<Checkpoint>>),
+    /// Read the ledger's metadata from the checkpoint with this manifest. All its chunks must be
+    /// present.
+    Inspect(Bytes, Reply<ledger::Meta>),
+    /// Free the old ledger, load the one of the checkpoint with this manifest, and make that
+    /// checkpoint the newest. All its chunks must be present.
+    Install(Bytes, Arc<View>, Reply<Box<Ledger>>),
 }
 
 /// The channel for a request's result.
@@ -117,32 +119,41 @@ impl CheckpointWorker {
         }
     }
 
-    /// Resumes the install of the checkpoint with this manifest, so that its chunks can be read.
-    /// All of its chunks must already have been received.
-    fn resume(&mut self, manifest: &[u8]) -> Result<(), WorkerError> {
+    /// Resumes the install of the checkpoint with this manifest, because another leader may
+    /// meanwhile have started sending a different one. Returns its metadata and its chunks, which
+    /// must all have been received.
+    fn resume(
+        &mut self,
+        manifest: &[u8],
+    ) -> Result<(CheckpointMetaMessage, &[Chunk]), WorkerError> {
         let missing = self.checkpoints.begin_install(manifest).map_err(WorkerError::other)?;
-        match missing.len() {
-            0 => Ok(()),
-            count => Err(WorkerError::Other(format!("{count} chunks are missing"))),
+        if !missing.is_empty() {
+            return Err(WorkerError::Other(format!("{} chunks are missing", missing.len())));
         }
+
+        let pending = self.checkpoints.pending_install();
+        let (meta, chunks) =
+            pending.ok_or_else(|| WorkerError::other("no install is in progress"))?;
+        Ok((CheckpointMetaMessage::decode(meta).map_err(WorkerError::other)?, chunks))
     }
 
-    /// Finishes the install of the checkpoint with this manifest. That install is reopened first,
-    /// because another leader may meanwhile have started sending a different checkpoint. Finishing
-    /// the other one would be wrong, since this node's journal does not match it yet.
-    fn finish(&mut self, manifest: &[u8]) -> Result<Arc<Checkpoint>, WorkerError> {
-        self.resume(manifest)?;
-        self.checkpoints.finish_install().map_err(WorkerError::other)
+    fn inspect(&mut self, manifest: &[u8]) -> Result<ledger::Meta, WorkerError> {
+        let (metadata, _) = self.resume(manifest)?;
+        checkpoint::read_checkpoint_meta(&metadata.ledger).map_err(WorkerError::other)
+    }
+
+    /// The checkpoint becomes the newest only after it has loaded. After an earlier crash or
+    /// failure, the node starts from its own checkpoint and log.
+    fn install(&mut self, manifest: &[u8]) -> Result<Box<Ledger>, WorkerError> {
+        let ledger = self.restore(manifest)?;
+        self.checkpoints.finish_install().map_err(WorkerError::other)?;
+        self.collect_garbage();
+        Ok(ledger)
     }
 
     fn restore(&mut self, manifest: &[u8]) -> Result<Box<Ledger>, WorkerError> {
-        self.resume(manifest)?;
-        let (meta, chunks) = self
-            .checkpoints
-            .pending_install()
-            .ok_or_else(|| WorkerError::Other(String::from("no install is in progress")))?;
-        let metadata = CheckpointMetaMessage::decode(meta).map_err(WorkerError::other)?;
         let reader = self.checkpoints.reader();
+        let (metadata, chunks) = self.resume(manifest)?;
         restore(&reader, &metadata, chunks).map(Box::new).map_err(|error| {
             // Stop the node if chunks that were already on disk are corrupt: they count as present,
             // so they would never be requested from the leader again.
@@ -178,13 +189,13 @@ pub(crate) fn restore(
 ) -> Result<Ledger, LoadError> {
     let mut restoration = CheckpointRestorer::begin(&metadata.ledger)?;
     let size: u64 = chunks.iter().map(|chunk| u64::from(chunk.length)).sum();
-    let contents = chunks.iter().map(|chunk| reader.chunk(&chunk.hash).map_err(LoadError::Read));
-    if size >= READ_AHEAD_CHECKPOINT_BYTES_MIN {
-        restoration.add_chunks_reading_ahead(contents)?;
-    } else {
-        for bytes in contents {
-            restoration.add_chunk(&bytes?)?;
-        }
+    let read = |chunk: &Chunk| reader.chunk(&chunk.hash).map_err(LoadError::Read);
+    if size >= PARALLEL_LOAD_BYTES_MIN {
+        return restoration.load_in_parallel(chunks, read);
+    }
+
+    for chunk in chunks {
+        restoration.add_chunk(&read(chunk)?)?;
     }
     Ok(restoration.finish()?)
 }
@@ -227,15 +238,13 @@ impl Worker for CheckpointWorker {
                     let result = result.map_err(WorkerError::other);
                     completions.push(move || drop(reply.send(result)));
                 }
-                Request::Restore(manifest, reply) => {
-                    let result = self.restore(&manifest);
+                Request::Inspect(manifest, reply) => {
+                    let result = self.inspect(&manifest);
                     completions.push(move || drop(reply.send(result)));
                 }
-                Request::Finish(manifest, reply) => {
-                    let result = self.finish(&manifest);
-                    if result.is_ok() {
-                        self.collect_garbage();
-                    }
+                Request::Install(manifest, old_ledger, reply) => {
+                    drop(old_ledger);
+                    let result = self.install(&manifest);
                     completions.push(move || drop(reply.send(result)));
                 }
             }
@@ -300,7 +309,7 @@ mod tests {
     }
 
     /// A previous leader may start sending its checkpoint while the current leader's is being
-    /// restored. The journal matches the restored checkpoint, so that is the one that must become
+    /// prepared. The journal matches the prepared checkpoint, so that is the one that must become
     /// the newest.
     #[test]
     fn second_checkpoint_offer_does_not_hijack_an_install() {
@@ -320,10 +329,12 @@ mod tests {
             }
             manifest
         });
-        let [other, restored] = manifests;
-        call(&mut target, |reply| Request::Restore(restored.clone(), reply)).unwrap();
+        let [other, prepared] = manifests;
+        call(&mut target, |reply| Request::Inspect(prepared.clone(), reply)).unwrap();
         call(&mut target, |reply| Request::Begin(other, reply)).unwrap();
-        let newest = call(&mut target, |reply| Request::Finish(restored.clone(), reply)).unwrap();
-        assert_eq!(newest.manifest[..], restored[..]);
+        call(&mut target, |reply| Request::Install(prepared.clone(), Arc::default(), reply))
+            .unwrap();
+        let newest = target.checkpoints.reader().latest().unwrap();
+        assert_eq!(newest.manifest[..], prepared[..]);
     }
 }

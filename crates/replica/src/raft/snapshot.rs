@@ -9,7 +9,7 @@ use crate::raft::config::{
 };
 use crate::raft::messages::LogPositionMessage;
 use bytes::Bytes;
-use ledger::{Ledger, View};
+use ledger::View;
 use openraft::{RaftSnapshotBuilder, Snapshot, SnapshotMeta};
 use prost::Message;
 use std::sync::Arc;
@@ -24,9 +24,9 @@ pub(crate) type Meta = SnapshotMeta<u64, Node>;
 pub(crate) enum SnapshotHandle {
     /// A checkpoint on this node's disk.
     Stored(Arc<Checkpoint>),
-    /// A checkpoint received from a peer: its manifest and its ledger. This node has every chunk of
-    /// the manifest, and the journal up to the ledger's revision.
-    Received(Bytes, Box<Ledger>),
+    /// The manifest of a checkpoint received from a peer. This node has every chunk of it, and the
+    /// journal up to its revision.
+    Received(Bytes),
     /// A placeholder, because openraft's own receiving mechanism is not used.
     Placeholder,
 }

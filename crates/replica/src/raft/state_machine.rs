@@ -244,23 +244,20 @@ impl RaftStateMachine<RaftTypes> for StateMachine {
         meta: &Meta,
         snapshot: Box<SnapshotHandle>,
     ) -> Result<(), RaftStorageError> {
-        let SnapshotHandle::Received(manifest, ledger) = *snapshot else {
+        let SnapshotHandle::Received(manifest) = *snapshot else {
             return Err(state_machine_error("cannot install a checkpoint that was not received"));
         };
+
+        // Raft has accepted the checkpoint, so no entry will be applied to the old ledger again.
+        tracing::info!("checkpoint: loading the leader's; this node serves no calls meanwhile");
+        let old_ledger = self.context.published.unload().await;
         let (done, response) = oneshot::channel();
-        self.context
-            .checkpoint_worker
-            .send(checkpoint_worker::Request::Finish(manifest, done))
-            .await
-            .map_err(state_machine_error)?;
-        response.await.map_err(state_machine_error)?.map_err(state_machine_error)?;
+        let request = checkpoint_worker::Request::Install(manifest, old_ledger, done);
+        self.context.checkpoint_worker.send(request).await.map_err(state_machine_error)?;
+        let ledger = response.await.map_err(state_machine_error)?.map_err(state_machine_error)?;
+
         let revision = ledger.revision();
-        let old_ledger = self.context.published.modify(|own| {
-            self.context.published.recent_events.reset(revision);
-            std::mem::replace(own, *ledger)
-        });
-        // Dropping the old ledger is slow, so do it outside the lock.
-        drop(old_ledger);
+        self.context.published.load(*ledger);
         self.last_applied = meta.last_log_id;
         self.membership = meta.last_membership.clone();
         self.context.log_growth.reset();

@@ -1,14 +1,19 @@
 //! The replicated state that this node exposes to readers: the newest view, its position, and
 //! recent events.
 
+use crate::limits::LEDGER_RELEASE_TIMEOUT;
 use crate::runtime::Instant;
 use crate::settings::EventRingLimits;
+use crate::views::guard::LedgerGuard;
 use crate::views::ring::EventRing;
 use ledger::model::{FeatureLevel, Moment, Revision};
 use ledger::{Ledger, View};
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
 use tokio::sync::watch;
+
+/// How often [`PublishedState::unload`] checks whether the readers have released the old ledger.
+const RELEASE_POLL_INTERVAL: Duration = Duration::from_millis(10);
 
 /// The position of the last applied entry. Zero before the first.
 #[derive(Clone, Copy, Debug, Default)]
@@ -56,6 +61,8 @@ pub(crate) struct PublishedState {
     /// The buffer of recent events.
     pub recent_events: EventRing,
     freshness: Mutex<Freshness>,
+    /// Set from just before the ledger is unloaded until its successor is published.
+    is_loading: watch::Sender<bool>,
 }
 
 /// The replicated state, and a cached view if one was requested since the last change.
@@ -90,6 +97,7 @@ impl PublishedState {
             state: Mutex::new(LedgerWithCachedView { ledger, view: None }),
             recent_events,
             freshness: Mutex::default(),
+            is_loading: watch::Sender::new(false),
         }
     }
 
@@ -110,6 +118,52 @@ impl PublishedState {
         let LedgerWithCachedView { ledger, view } = &mut *self.lock();
         *view = None;
         change(ledger)
+    }
+
+    /// Replaces the ledger with its [stand-in](Ledger::unloaded), to make room for a checkpoint's.
+    /// Returns the old ledger once its readers have released it, so that the caller chooses the
+    /// thread that frees it.
+    pub async fn unload(&self) -> Arc<View> {
+        self.is_loading.send_replace(true);
+        let old = self.view();
+        self.modify(|ledger| *ledger = old.unloaded());
+
+        let deadline = Instant::now() + LEDGER_RELEASE_TIMEOUT;
+        while Arc::strong_count(&old) > 1 {
+            if Instant::now() >= deadline {
+                tracing::warn!("checkpoint: a reader still holds the old ledger in memory");
+                break;
+            }
+            tokio::time::sleep(RELEASE_POLL_INTERVAL).await;
+        }
+        old
+    }
+
+    /// Publishes a checkpoint's ledger in place of the unloaded one.
+    pub fn load(&self, ledger: Ledger) {
+        let stand_in = self.modify(|own| {
+            self.recent_events.reset(ledger.revision());
+            std::mem::replace(own, ledger)
+        });
+        self.is_loading.send_replace(false);
+
+        // Free the old catalogue outside the lock.
+        drop(stand_in);
+    }
+
+    /// Returns whether this node is loading a checkpoint in place of its ledger.
+    pub fn is_loading(&self) -> bool {
+        *self.is_loading.borrow()
+    }
+
+    /// Waits until this node has a complete ledger.
+    pub async fn wait_until_loaded(&self) {
+        drop(self.is_loading.subscribe().wait_for(|is_loading| !is_loading).await);
+    }
+
+    /// Returns a guard for work that needs the complete ledger.
+    pub fn guard(&self) -> LedgerGuard {
+        LedgerGuard::new(self.is_loading.subscribe())
     }
 
     fn lock(&self) -> MutexGuard<'_, LedgerWithCachedView> {
@@ -196,5 +250,50 @@ mod tests {
         assert_eq!(published.staleness(at(4)), Some(Duration::from_secs(1)));
         published.record_confirmation(at(5), 5);
         assert_eq!(published.staleness(at(5)), Some(Duration::ZERO));
+    }
+
+    fn published() -> PublishedState {
+        let mut country = crate::fixture::SyntheticCountry::new(8);
+        country.book(50);
+        PublishedState::new(country.ledger, LastApplied::default(), EventRingLimits::default())
+    }
+
+    #[tokio::test(start_paused = true)]
+    async fn unloading_cancels_readers_and_leaves_no_copy_of_the_bookings() {
+        let published = published();
+        let guard = published.guard();
+        let view = published.view();
+        let reader = guard.run(async move {
+            std::future::pending::<()>().await;
+            view.revision()
+        });
+
+        let (old, read) = tokio::join!(published.unload(), reader);
+
+        assert_eq!(read, None);
+        assert_eq!(Arc::strong_count(&old), 1);
+        assert!(old.live_commitment_count() > 0);
+        assert_eq!(published.view().live_commitment_count(), 0);
+        assert_eq!(published.view().digest(), old.digest());
+    }
+
+    #[tokio::test(start_paused = true)]
+    async fn only_a_guard_taken_after_the_load_runs_work() {
+        let published = published();
+        let before = published.guard();
+        let old = published.unload().await;
+        assert_eq!(published.guard().run(async {}).await, None);
+
+        published.load(Ledger::clone(&old));
+
+        assert_eq!(before.run(async {}).await, None);
+        assert_eq!(published.guard().run(async {}).await, Some(()));
+    }
+
+    #[tokio::test(start_paused = true)]
+    async fn result_is_discarded_if_the_ledger_was_unloaded_meanwhile() {
+        let published = published();
+
+        assert!(published.guard().run(published.unload()).await.is_none());
     }
 }

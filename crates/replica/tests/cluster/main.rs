@@ -12,6 +12,8 @@ mod failover;
 #[cfg(test)]
 mod group_commit;
 #[cfg(test)]
+mod install;
+#[cfg(test)]
 mod levels;
 #[cfg(test)]
 mod maintenance;

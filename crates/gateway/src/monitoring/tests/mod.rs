@@ -51,7 +51,7 @@ fn gauges_are_problems_only_beyond_their_thresholds() {
     check(metric::CLOCK_SKEW, &[], [0.5, 0.75], "CupoClockSkew: The clock is off by 750 ms");
     check(metric::APPLY_LAG, &[], [10.0, 180.0], "CupoNodeLagging: The node is 3 min behind");
     check(metric::INDEX_LAG, &[], [300.0, 360.0], "CupoIndexLagging: The history index is 6 min");
-    check(metric::PROCESS_MEMORY, &[], [45.0, 46.0], "CupoMemoryLow: The node uses 46 %");
+    check(metric::PROCESS_MEMORY, &[], [70.0, 71.0], "CupoMemoryLow: The node uses 71 %");
     check(metric::DIVERGED, &[], [0.0, 1.0], "CupoStateDiverged");
     check(metric::OPEN_FDS, &[], [80.0, 81.0], "CupoFileDescriptorsLow: The node uses 81 %");
     check(metric::MESSAGES_OVERDUE, &[], [0.0, 1.0], "CupoMessagesUndelivered");

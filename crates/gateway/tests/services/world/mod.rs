@@ -31,6 +31,9 @@ use wire::v1::consent_service_client::ConsentServiceClient;
 use wire::v1::people_service_client::PeopleServiceClient;
 use wire::v1::policy_service_client::PolicyServiceClient;
 
+/// The number of entries that a log keeps after a checkpoint.
+pub const RETAINED_ENTRIES: u64 = 100;
+
 /// The in-memory network of reachable nodes.
 #[derive(Clone, Default)]
 pub struct MemoryNetwork(Arc<Mutex<BTreeMap<u64, Replica>>>);
@@ -234,6 +237,7 @@ pub fn settings(id: u64) -> replica::Settings {
         wait_max: Duration::from_millis(400),
     };
     settings.free_bytes_min = 0;
+    settings.checkpoint.retained_entries = RETAINED_ENTRIES;
     settings
 }
 

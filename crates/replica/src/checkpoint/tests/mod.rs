@@ -26,12 +26,11 @@ pub(super) fn written(ledger: &Ledger) -> EncodedCheckpoint {
     EncodedCheckpoint { meta: meta.unwrap_or_else(|never| match never {}), chunks }
 }
 
-/// Restores a checkpoint, and checks that reading ahead gives the same result.
+/// Restores a checkpoint, and checks that a parallel load gives the same result.
 pub(super) fn restored(written: &EncodedCheckpoint) -> Result<Ledger, RestorationError> {
     let ledger = restored_on_one_thread(written);
-    let mut restoration = CheckpointRestorer::begin(&written.meta)?;
-    let chunks = written.chunks.iter().map(|(_, bytes)| Ok::<_, RestorationError>(bytes.clone()));
-    let other = restoration.add_chunks_reading_ahead(chunks).and_then(|()| restoration.finish());
+    let other = CheckpointRestorer::begin(&written.meta)?
+        .load_in_parallel(&written.chunks, |(_, bytes)| Ok::<_, RestorationError>(bytes.clone()));
     assert_eq!(other.as_ref().ok().map(Ledger::meta), ledger.as_ref().ok().map(Ledger::meta));
     ledger
 }
@@ -195,9 +194,9 @@ fn inconsistent_checkpoint_is_rejected() {
 }
 
 #[test]
-fn reading_ahead_stops_at_an_invalid_chunk() {
-    let mut restoration = CheckpointRestorer::begin(&written(&Ledger::new(1)).meta).unwrap();
-    let endless = std::iter::repeat_with(|| Ok::<_, RestorationError>(vec![0xff]));
-    let result = restoration.add_chunks_reading_ahead(endless);
+fn parallel_load_stops_at_an_invalid_chunk() {
+    let restoration = CheckpointRestorer::begin(&written(&Ledger::new(1)).meta).unwrap();
+    let endless = [(); usize::MAX];
+    let result = restoration.load_in_parallel(&endless, |()| Ok::<_, RestorationError>(vec![0xff]));
     assert!(matches!(result, Err(RestorationError::Unreadable(_))), "{result:?}");
 }

@@ -1,0 +1,122 @@
+//! A follower unloads its ledger to install the leader's checkpoint, and may crash at any step.
+
+use crate::failover::start;
+use crate::world::{World, deadline_in, pause, propose};
+use ledger::View;
+use ledger::model::Revision;
+use replica::{Consistency, ProposeError, ReadError};
+use std::sync::{Arc, Mutex};
+
+/// Returns a cluster, its leader, and an isolated follower whose next entry the others have purged.
+async fn with_lagging_follower() -> (World, u64, u64) {
+    let (mut world, leader, followers) = start(3).await;
+    world.converge().await;
+    world.mesh.set_isolated(followers[0], true);
+    for _ in 0..30 {
+        world.put(leader).await;
+    }
+
+    for node in [leader, followers[1]] {
+        world.node(node).checkpoint_now().await.unwrap();
+    }
+    world.put(leader).await;
+    assert!(world.node(leader).status().log.purged > world.node(followers[0]).status().log.last);
+    (world, leader, followers[0])
+}
+
+/// Reconnects the follower, and waits until it has unloaded its ledger. The load waits for the
+/// returned view to be dropped, for a few seconds.
+async fn begin_load(world: &World, follower: u64) -> Arc<View> {
+    let old = world.node(follower).view();
+    world.mesh.set_isolated(follower, false);
+    for _ in 0..500 {
+        pause(10).await;
+        if world.node(follower).view().is_unloaded() {
+            return old;
+        }
+    }
+    panic!("the follower did not unload its ledger");
+}
+
+#[tokio::test(start_paused = true)]
+async fn loading_follower_serves_nothing_and_frees_its_old_ledger() {
+    let (mut world, leader, follower) = with_lagging_follower().await;
+    let term = world.node(leader).status().term;
+    let old = begin_load(&world, follower).await;
+    let node = world.node(follower);
+
+    let read = node.read(Consistency::AtLeast(Revision(0)), deadline_in(2)).await;
+    assert_eq!(read.err(), Some(ReadError::Loading));
+    assert_eq!(propose(&node, vec![world.command()]).await, Err(ProposeError::NotReady));
+    assert_eq!(node.status().digest, old.digest());
+    world.put(leader).await;
+
+    let freed = Arc::downgrade(&old);
+    drop(old);
+    world.converge().await;
+    world.put(follower).await;
+
+    assert_eq!(freed.strong_count(), 0);
+    assert_eq!(world.node(leader).status().term, term);
+    world.assert_nothing_fatal();
+}
+
+#[tokio::test(start_paused = true)]
+async fn install_survives_a_slow_reader_and_the_leaders_crash() {
+    let (mut world, leader, follower) = with_lagging_follower().await;
+    let _old = begin_load(&world, follower).await;
+    let acknowledged = world.put(leader).await.revision;
+
+    world.crash(leader).await;
+    let successor = world.leader().await;
+
+    assert!(world.put(successor).await.revision > acknowledged);
+    world.converge().await;
+    world.assert_nothing_fatal();
+}
+
+/// Cuts the follower's power before its `step`th disk operation after it is reconnected, and checks
+/// that it recovers. Returns whether it was loading then, or `None` if it needed fewer operations.
+async fn cut_power_at(step: usize) -> Option<bool> {
+    let (mut world, leader, follower) = with_lagging_follower().await;
+    let node = world.node(follower);
+    let disk = world.disks[&follower].clone();
+    let mesh = Arc::clone(&world.mesh);
+    let images = Arc::new(Mutex::new(Vec::new()));
+    let recorded = Arc::clone(&images);
+    world.disks[&follower].set_hook(Some(Arc::new(move |_, _| {
+        let mut images = recorded.lock().unwrap();
+        if images.len() == step {
+            mesh.set_isolated(follower, true);
+        }
+        images.push((disk.fork(step as u64), !node.ledger_guard().is_valid()));
+    })));
+
+    world.mesh.set_isolated(follower, false);
+    pause(2_000).await;
+    world.disks[&follower].set_hook(None);
+    let (image, was_loading) = images.lock().unwrap().get(step).cloned()?;
+
+    image.set_hook(None);
+    world.disks.insert(follower, image);
+    world.crash(follower).await;
+    world.mesh.set_isolated(follower, false);
+    world.start(follower).await;
+    world.put(leader).await;
+
+    world.converge().await;
+    assert!(world.node(follower).check_integrity().is_intact(), "step {step}");
+    world.assert_nothing_fatal();
+    Some(was_loading)
+}
+
+#[tokio::test(start_paused = true)]
+async fn install_survives_a_power_cut_at_every_disk_operation() {
+    let mut was_loading = Vec::new();
+    while let Some(result) = cut_power_at(was_loading.len()).await {
+        was_loading.push(result);
+    }
+
+    was_loading.dedup();
+    assert_eq!(was_loading, [false, true, false], "cuts before, during and after the load");
+}
