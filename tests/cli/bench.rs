@@ -67,7 +67,8 @@ async fn national_benchmark_restarts_a_node_and_replaces_another_under_load() {
     assert_eq!(result("generated")["consents"], 700);
     assert_eq!(result("generated")["messages"], 500);
     assert!(result("restart")["seconds"].is_number());
-    for step in ["one-node", "checkpoint", "at-replicas", "three-voters", "replace"] {
+    assert!(result("install-memory")["peak_megabytes"].is_number());
+    for step in ["one-node", "checkpoint", "at-replicas", "three-voters", "install", "replace"] {
         let bookings = result(&format!("{step}-booking"));
         assert!(bookings["operations"].as_u64() > Some(0), "nothing was booked: {bookings}");
     }

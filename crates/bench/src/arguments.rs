@@ -280,6 +280,9 @@ pub struct FailoverArgs {
         value_parser = clap::value_parser!(u32).range(1..=10_000),
         help = localize(t!("help-bench-number-times-kill-leader")))]
     pub kills: u32,
+    /// Whether to pause the leader instead of killing it.
+    #[arg(long, help = localize(t!("help-bench-freeze")))]
+    pub freeze: bool,
 }
 
 /// Arguments of the history benchmark.
@@ -372,6 +375,9 @@ pub struct CountryArgs {
     /// Whether to add a policy, consents, patient details and messages.
     #[arg(long, help = localize(t!("help-bench-realistic")))]
     pub realistic: bool,
+    /// Whether everyone has details, and there are referrals, studies, prescriptions and documents.
+    #[arg(long, requires = "realistic", help = localize(t!("help-bench-all-traffic")))]
+    pub all_traffic: bool,
 }
 
 /// Arguments of the benchmark at national size.

@@ -1,15 +1,18 @@
-//! Measures the time from killing the leader to the next acknowledged booking, and checks that no
-//! booking was lost or duplicated.
+//! Measures the time from killing or freezing the leader to the next acknowledged booking, and
+//! checks that no booking was lost or duplicated.
 
 use super::echo;
 use super::measurement::Measurement;
 use super::pool::PlacePool;
+use super::processes::{process_id, send_signal};
 use super::unary::book_request;
+use crate::arguments::FailoverArgs;
 use client::{is_final, reason_of};
 use demo::bootstrap::{LoadedCountry, fetch_status, wait_for_server};
 use demo::check::{Capacities, Violation, find_violations, read_commitments};
 use demo::history::{History, Outcome};
 use demo::{Connections, DemoError, Servers};
+use rustix::process::Signal;
 use std::collections::BTreeSet;
 use std::sync::{Arc, Mutex, PoisonError};
 use std::time::{Duration, Instant};
@@ -67,7 +70,7 @@ pub async fn measure_failover(
     servers: &Servers,
     connections: &Connections,
     country: &LoadedCountry,
-    kills: u32,
+    args: FailoverArgs,
 ) -> Result<(FailoverResults, Measurement), DemoError> {
     let pool = Arc::new(PlacePool::from_agendas(&country.agendas));
     let history = Arc::new(History::default());
@@ -86,9 +89,9 @@ pub async fn measure_failover(
         callers.spawn(caller.run());
     }
     let mut gaps = Vec::new();
-    for _ in 0..kills {
+    for _ in 0..args.kills {
         tokio::time::sleep(SETTLE_TIME).await;
-        gaps.push(kill_leader(servers, connections, &last_kill).await?);
+        gaps.push(kill_leader(servers, connections, &last_kill, args.freeze).await?);
         let nodes = servers.states().len();
         for node in 0..nodes {
             wait_for_server(&connections.channel(node), true).await?;
@@ -108,12 +111,25 @@ async fn kill_leader(
     servers: &Servers,
     connections: &Connections,
     last_kill: &LastKill,
+    freeze: bool,
 ) -> Result<Duration, DemoError> {
     let leader = fetch_status(&connections.channel(0)).await?.leader_id.unwrap_or(1);
     let at = Instant::now();
     *last_kill.lock().unwrap_or_else(PoisonError::into_inner) =
         Some(LeaderKill { at, next_booking: None });
-    servers.kill(leader).await;
+    if !freeze {
+        servers.kill(leader).await;
+        return wait_for_booking(last_kill, at).await;
+    }
+
+    let process = process_id(servers, leader)?;
+    send_signal(process, Signal::STOP)?;
+    let recovery_time = wait_for_booking(last_kill, at).await;
+    send_signal(process, Signal::CONT)?;
+    recovery_time
+}
+
+async fn wait_for_booking(last_kill: &LastKill, at: Instant) -> Result<Duration, DemoError> {
     while at.elapsed() < RECOVERY_TIMEOUT {
         tokio::time::sleep(Duration::from_millis(5)).await;
         let kill = *last_kill.lock().unwrap_or_else(PoisonError::into_inner);

@@ -56,7 +56,7 @@ pub fn curp_reference(curp: &str) -> v1::PersonReference {
 }
 
 /// Returns a fictitious CURP, distinct for each number below [`crate::limits::PEOPLE_MAX`].
-fn fictitious_curp(number: u32) -> String {
+pub fn fictitious_curp(number: u32) -> String {
     const LETTERS: &[u8; 20] = b"BCDFGHJKLMNPQRSTVWXY";
     let mut rest = number as usize;
     let mut digit = |base: usize| {

@@ -1,6 +1,8 @@
 //! Reads what the servers' processes use. Linux reports it; elsewhere the results are empty.
 
 use demo::Servers;
+use rustix::process::{Pid, Signal, kill_process};
+use std::io;
 use std::path::Path;
 use std::time::{Duration, Instant};
 
@@ -32,7 +34,29 @@ pub fn cores_since(servers: &Servers, before: Vec<f64>, elapsed: Duration) -> Ve
 
 /// Returns the first server's resident memory and its peak so far, in megabytes.
 pub fn memory_megabytes(servers: &Servers) -> Option<[u64; 2]> {
-    let process = servers.states().first()?.1.pid?;
+    memory_megabytes_of(servers.states().first()?.1.pid?)
+}
+
+/// Makes a process's peak memory start again from its resident memory; see proc_pid_clear_refs(5).
+pub fn reset_peak_memory(process: u32) -> io::Result<()> {
+    std::fs::write(format!("/proc/{process}/clear_refs"), "5")
+}
+
+/// Returns the ID of a node's process.
+pub fn process_id(servers: &Servers, node: u64) -> io::Result<u32> {
+    let state = servers.states().into_iter().find(|(id, _)| *id == node);
+    let process = state.and_then(|(_, state)| state.pid);
+    process.ok_or_else(|| io::Error::other(format!("node {node} is not running")))
+}
+
+/// Sends a signal to a process.
+pub fn send_signal(process: u32, signal: Signal) -> io::Result<()> {
+    let process = i32::try_from(process).ok().and_then(Pid::from_raw);
+    Ok(kill_process(process.ok_or_else(|| io::Error::other("invalid process ID"))?, signal)?)
+}
+
+/// Returns a process's resident memory and its peak so far, in megabytes.
+pub fn memory_megabytes_of(process: u32) -> Option<[u64; 2]> {
     let status = std::fs::read_to_string(format!("/proc/{process}/status")).ok()?;
     let megabytes = |field: &str| {
         let value = status.lines().find_map(|line| line.strip_prefix(field))?;

@@ -42,7 +42,8 @@ impl TestBed {
             "bookings_per_second_8189_per_message": large.rate().round(),
             "reports_per_second": reports.rate().round(),
         }));
-        let failovers = FailoverArgs { facilities: scale.size.facilities, kills: 20 };
+        let failovers =
+            FailoverArgs { facilities: scale.size.facilities, kills: 20, freeze: false };
         self.failover(failovers).await
     }
 
@@ -159,7 +160,7 @@ impl TestBed {
     pub(super) async fn failover(&self, args: FailoverArgs) -> Result<Exit, DemoError> {
         let connections = Connections::new(&self.addresses, 1)?;
         let (failovers, measure) =
-            measure_failover(&self.servers, &connections, &self.country, args.kills).await?;
+            measure_failover(&self.servers, &connections, &self.country, args).await?;
         let parameters = json!({ "operation": "one booking, retried until it gets a response" });
         report(&measure.to_json("bookings-through-failover", &parameters));
         report(&failover_summary(&failovers));

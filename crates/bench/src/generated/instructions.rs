@@ -4,11 +4,11 @@
 //! A child process does the work without servers. It runs once without any operation, and that
 //! run's counts are subtracted.
 
-use super::{BOOKINGS_PER_ENTRY, GeneratedCountry};
+use super::{BOOKINGS_PER_ENTRY, GeneratedCountry, appointment_need};
 use crate::arguments::{CountryArgs, Workload};
 use crate::results::report;
 use demo::spawn_child;
-use ledger::model::{AddedField, FacilityId, Level, Moment, Need, NeedKind, ServiceKind, Sex};
+use ledger::model::{FacilityId, Moment, ServiceKind};
 use ledger::{Ledger, Outcome};
 use replica::codec;
 use router::{Query, ServiceIndex};
@@ -20,8 +20,14 @@ use std::process::Stdio;
 use tokio::process::Command;
 
 /// The country, and its time. Both are fixed, so that counts are comparable between builds.
-const SIZE: CountryArgs =
-    CountryArgs { facilities: 500, days: 45, people: 20_000, bookings: 10_000, realistic: false };
+const SIZE: CountryArgs = CountryArgs {
+    facilities: 500,
+    days: 45,
+    people: 20_000,
+    bookings: 10_000,
+    realistic: false,
+    all_traffic: false,
+};
 const NOW: Moment = Moment::from_seconds(1_800_000_000);
 
 /// The number of bookings or searches in a run.
@@ -148,16 +154,7 @@ fn appointment_queries(ledger: &Ledger) -> Vec<Query> {
         let ServiceKind::Outpatient(specialty) = ledger.service(service)?.profile.kind else {
             return None;
         };
-        let kind = NeedKind::Slot { specialty, remote: false, earliest: NOW, latest: Moment::MAX };
-        let need = Need {
-            kind,
-            near: Some(near),
-            level: Level::First,
-            sex: Sex::Any,
-            capabilities: AddedField(None),
-            pathway: AddedField(None),
-            onset: AddedField(None),
-        };
+        let need = appointment_need(specialty, Some(near), NOW);
         Some(Query { count_free_slots: false, ..Query::new(need, CANDIDATES) })
     };
     services.filter_map(query).collect()

@@ -1,6 +1,7 @@
 //! A synthetic country that is generated straight into a ledger, without servers. This is several
 //! times faster than loading it through the API, and gives the same ledger on every run.
 
+mod care;
 pub mod instructions;
 pub mod patients;
 
@@ -8,8 +9,9 @@ use super::test_bed::SEED;
 use crate::arguments::CountryArgs;
 use identity::Keys;
 use ledger::model::{
-    AgendaId, Author, Coverage, Day, FeatureLevel, Institution, InstitutionCode, Link, Moment,
-    PersonId, Place, RequestId, Role, SlotId, Text,
+    AddedField, AgendaId, Author, Coverage, Day, FeatureLevel, Institution, InstitutionCode, Level,
+    Link, Moment, Need, NeedKind, PersonId, Place, Position, RequestId, Role, Sex, SlotId,
+    Specialty, Text,
 };
 use ledger::operations::{
     AffiliationLine, FeedAffiliations, Hold, HoldOrBook, PublishAgenda, PutInstitution, RaiseLevel,
@@ -61,10 +63,13 @@ impl GeneratedCountry {
             country.apply(Operation::PutInstitution(PutInstitution {
                 code,
                 institution,
-                expected: ledger::model::AddedField(None),
+                expected: AddedField(None),
             }))?;
         }
-        for facility in facilities {
+        for mut facility in facilities {
+            if size.all_traffic {
+                care::add_laboratory(&mut facility);
+            }
             country.add_facility(facility, size.days)?;
         }
         country.list_free_places();
@@ -77,7 +82,11 @@ impl GeneratedCountry {
         }
         country.register_people()?;
         if size.realistic {
-            country.add_past_year(keys.ok_or_else(|| io::Error::other("no identity keys"))?)?;
+            let keys = keys.ok_or_else(|| io::Error::other("no identity keys"))?;
+            country.add_past_year(keys)?;
+            if size.all_traffic {
+                country.add_care(keys)?;
+            }
             country.book(size.bookings);
             country.add_messages()?;
         } else {
@@ -140,10 +149,12 @@ impl GeneratedCountry {
     }
 
     fn list_free_places(&mut self) {
+        self.free.clear();
         for (agenda, record) in self.ledger.agendas_from(AgendaId(0)) {
-            let slots = record.slot_range().map(|index| SlotId { agenda, index });
-            let capacity = record.shape.capacity.into();
-            self.free.extend(slots.flat_map(|slot| std::iter::repeat_n(slot, capacity)));
+            for index in record.slot_range() {
+                let free = record.free_places(index).into();
+                self.free.extend(std::iter::repeat_n(SlotId { agenda, index }, free));
+            }
         }
         self.free.sort_unstable_by_key(|slot| std::cmp::Reverse((slot.index, slot.agenda)));
     }
@@ -182,6 +193,18 @@ fn command(role: Role, operation: Operation) -> Command {
     Command { author, ..Command::without_request_id(operation) }
 }
 
+const fn appointment_need(specialty: Specialty, near: Option<Position>, earliest: Moment) -> Need {
+    Need {
+        kind: NeedKind::Slot { specialty, remote: false, earliest, latest: Moment::MAX },
+        near,
+        level: Level::First,
+        sex: Sex::Any,
+        capabilities: AddedField(None),
+        pathway: AddedField(None),
+        onset: AddedField(None),
+    }
+}
+
 fn institution() -> InstitutionCode {
     InstitutionCode::parse(INSTITUTION).expect("the code is valid")
 }
@@ -202,8 +225,14 @@ fn token(number: u32, count: u32) -> [u8; 16] {
 mod tests {
     use super::*;
 
-    const SIZE: CountryArgs =
-        CountryArgs { facilities: 32, days: 7, people: 700, bookings: 200, realistic: false };
+    const SIZE: CountryArgs = CountryArgs {
+        facilities: 32,
+        days: 7,
+        people: 700,
+        bookings: 200,
+        realistic: false,
+        all_traffic: false,
+    };
     const NOW: Moment = Moment::from_seconds(1_800_000_000);
 
     #[test]

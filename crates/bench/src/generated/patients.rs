@@ -11,7 +11,9 @@ use ledger::model::{
     AddedField, Channel, CommitmentId, Detail, DetailField, Evidence, FacilityId, Medium, Moment,
     PatientMessage, PersonId, Purposes, Scope, SlotId, Topic,
 };
-use ledger::operations::{GrantConsent, PutDetails, PutPolicy, QueueMessage, RecordDelivery};
+use ledger::operations::{
+    GrantConsent, PutDetails, PutPolicy, PutRegistration, QueueMessage, RecordDelivery,
+};
 use std::io;
 use std::ops::Range;
 use synthetic::{SeededRng, sample_person};
@@ -84,8 +86,11 @@ impl GeneratedCountry {
             self.clock = self.clock.plus_seconds(DAY_SECONDS);
         }
         for day in 0..RECENT_DAYS {
-            for person in people_of_day(people, RECENT_PATIENTS, day, RECENT_DAYS) {
+            for person in people_of_day(people, self.patient_positions(), day, RECENT_DAYS) {
                 self.add_details(person, keys)?;
+                if self.size.all_traffic {
+                    self.add_registration(person)?;
+                }
             }
             for person in people_of_day(people, VALID_CONSENTS, day, RECENT_DAYS) {
                 self.add_consent(person, VALID_CONSENT_DAYS)?;
@@ -96,6 +101,23 @@ impl GeneratedCountry {
         Ok(())
     }
 
+    /// Whether a facility belongs to the institution that covers the people.
+    pub(super) fn is_covered(&self, facility: FacilityId) -> bool {
+        self.ledger.facility(facility).is_some_and(|it| it.profile.institution == institution())
+    }
+
+    /// Returns the positions of the people who have details.
+    const fn patient_positions(&self) -> Range<u32> {
+        if self.size.all_traffic { 0..GROUP_SIZE } else { RECENT_PATIENTS }
+    }
+
+    fn add_registration(&mut self, person: PersonId) -> io::Result<()> {
+        let facility = FacilityId(self.rng.below(self.size.facilities));
+        let registration =
+            PutRegistration { person, facility, copy: None, remove: false, revoke_links: false };
+        self.apply(Operation::PutRegistration(registration)).map(drop)
+    }
+
     /// Returns a random person who may be booked into a slot.
     pub(super) fn choose_patient(&mut self, slot: SlotId) -> PersonId {
         let people = self.size.people;
@@ -103,9 +125,8 @@ impl GeneratedCountry {
             return person_id(self.rng.below(people), people);
         }
         let agenda = self.ledger.agenda(slot.agenda);
-        let facility = agenda.and_then(|agenda| self.ledger.facility(agenda.facility));
-        let is_covered = facility.is_some_and(|it| it.profile.institution == institution());
-        let positions = if is_covered { RECENT_PATIENTS } else { VALID_CONSENTS };
+        let is_covered = agenda.is_some_and(|agenda| self.is_covered(agenda.facility));
+        let positions = if is_covered { self.patient_positions() } else { VALID_CONSENTS };
         random_person(&mut self.rng, people, positions)
     }
 
@@ -201,7 +222,7 @@ mod tests {
     use super::*;
     use crate::arguments::CountryArgs;
     use ledger::Ledger;
-    use ledger::model::ConsentId;
+    use ledger::model::{ConsentId, ReferralId};
 
     const NOW: Moment = Moment::from_seconds(1_800_000_000);
 
@@ -211,7 +232,14 @@ mod tests {
     }
 
     fn country(people: u32, bookings: u32) -> Ledger {
-        let size = CountryArgs { facilities: 32, days: 7, people, bookings, realistic: true };
+        let size = CountryArgs {
+            facilities: 32,
+            days: 7,
+            people,
+            bookings,
+            realistic: true,
+            all_traffic: false,
+        };
         GeneratedCountry::new(size, Some(&keys()), NOW).unwrap().ledger
     }
 
@@ -233,6 +261,31 @@ mod tests {
     }
 
     #[test]
+    fn country_with_all_traffic_has_its_shares_of_care() {
+        let size = CountryArgs {
+            facilities: 64,
+            days: 14,
+            people: 1_200,
+            bookings: 290,
+            realistic: true,
+            all_traffic: true,
+        };
+
+        let ledger = GeneratedCountry::new(size, Some(&keys()), NOW).unwrap().ledger;
+
+        assert_eq!(ledger.find_violation(), None);
+        assert_eq!(ledger.details_count(), 1_200);
+        assert!(ledger.all_details().all(|(_, details)| details.registrations().len() == 1));
+        assert_eq!(ledger.live_commitment_count(), 290);
+        assert_eq!(ledger.studies().count(), 70);
+        assert_eq!(ledger.lines().count(), 70);
+        assert_eq!(ledger.documents().count(), 440);
+
+        let referrals = ledger.referrals_from(ReferralId(0));
+        assert_eq!(referrals.filter(|(_, it)| it.commitment.is_some()).count(), 20);
+    }
+
+    #[test]
     fn load_picks_patients_with_consent_and_readable_details() {
         // The last group is incomplete.
         let ledger = country(43, 0);
@@ -241,7 +294,9 @@ mod tests {
             let person = consenting_person(&mut rng, 43);
             assert!(ledger.consents_of(person).any(|(_, it)| it.scope.is_valid_at(NOW)));
             let name = ledger.details(person).unwrap().get(DetailField::FullName).unwrap();
-            assert!(keys().decrypt(Binding::Detail(person, DetailField::FullName), name).is_some());
+            assert!(
+                keys().decrypt(Binding::Detail(person, DetailField::FullName), &name).is_some()
+            );
         }
     }
 }

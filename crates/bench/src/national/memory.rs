@@ -5,13 +5,19 @@ use i18n::{process, t};
 use std::io;
 
 /// A low estimate of a node's memory per person, with details and consents.
-const BYTES_PER_PERSON: u64 = 500;
+const BYTES_PER_PERSON: u64 = 350;
+
+/// The same with `--all-traffic`.
+const BYTES_PER_PERSON_WITH_ALL_TRAFFIC: u64 = 750;
 
 /// Checks the size against the memory that Linux reports. Elsewhere, every size passes.
 pub fn check_fits(args: NationalArgs) -> io::Result<()> {
     let meminfo = std::fs::read_to_string("/proc/meminfo").unwrap_or_default();
     let nodes = if args.replicate { 3 } else { 1 };
-    match people_max(&meminfo, nodes * BYTES_PER_PERSON) {
+    let bytes =
+        if args.country.all_traffic { BYTES_PER_PERSON_WITH_ALL_TRAFFIC } else { BYTES_PER_PERSON };
+
+    match people_max(&meminfo, nodes * bytes) {
         Some(limit) if u64::from(args.country.people) > limit => {
             let language = process::current();
             Err(io::Error::other(t!(language, "cli-bench-too-many-people", limit = limit)))

@@ -1,7 +1,8 @@
 //! The benchmark at national size. One node starts from a generated country, serves the morning
 //! load, writes a checkpoint and restarts. With `--replicate`, two more nodes then join it as read
-//! replicas, become voters, and one of them is replaced.
+//! replicas, become voters, and one of them falls behind, catches up and is replaced.
 
+mod install;
 mod memory;
 pub mod seed;
 
@@ -117,6 +118,7 @@ impl NationalCluster<'_> {
         self.change_members(&["promote", "--node=2"]).await?;
         self.change_members(&["promote", "--node=3"]).await?;
         self.run_load("three-voters", &self.addresses, self.wait()).await?;
+        self.measure_install().await?;
         self.run_load("replace", &self.addresses[..2], self.replace_third_node(third)).await
     }
 

@@ -7,7 +7,7 @@ use crate::results::report;
 use configuration::NodeFlags;
 use demo::spawn_child;
 use identity::Keys;
-use ledger::model::{CommitmentId, ConsentId, Moment};
+use ledger::model::{CommitmentId, ConsentId, Moment, ReferralId};
 use serde_json::json;
 use std::io;
 use std::path::Path;
@@ -17,7 +17,7 @@ use tokio::process::Command;
 
 /// Generates the data of the node with this configuration file, in a child process.
 pub async fn run_in_child(config: &Path, size: CountryArgs) -> io::Result<()> {
-    let CountryArgs { facilities, days, people, bookings, realistic } = size;
+    let CountryArgs { facilities, days, people, bookings, realistic, all_traffic } = size;
     let mut command = Command::new(std::env::current_exe()?);
     command.args(["bench", "seed"]).arg(config).args([
         format!("--facilities={facilities}"),
@@ -26,6 +26,7 @@ pub async fn run_in_child(config: &Path, size: CountryArgs) -> io::Result<()> {
         format!("--bookings={bookings}"),
     ]);
     command.args(realistic.then_some("--realistic"));
+    command.args(all_traffic.then_some("--all-traffic"));
     let output = spawn_child(command.stdout(Stdio::piped()))?.wait_with_output().await?;
     if !output.status.success() {
         return Err(io::Error::other(format!("generating the country failed: {}", output.status)));
@@ -58,6 +59,10 @@ pub fn run(config: &Path, size: CountryArgs, now: Moment) -> io::Result<()> {
         "people_with_details": country.ledger.details_count(),
         "consents": country.ledger.consents_from(ConsentId(0)).count(),
         "messages": messages,
+        "referrals": country.ledger.referrals_from(ReferralId(0)).count(),
+        "studies": country.ledger.studies().count(),
+        "prescription_lines": country.ledger.lines().count(),
+        "documents": country.ledger.documents().count(),
         "seconds": started.elapsed().as_secs(),
     });
     node::restore::seed(&config, country.ledger).map_err(io::Error::other)?;

@@ -229,6 +229,6 @@ cli-warning-detail = warning: { $detail }
 cli-json-invalid = { $error }
 cli-bench-index-stalled = The history index reports no progress. Check the free disk space; with --program, use a release whose status includes history.revision
 cli-bench-not-cupo = not an executable cupo program; unpack it and run chmod +x on it
-cli-bench-too-many-people = this machine's memory holds fewer than { $limit } people; lower --people, or omit --realistic
+cli-bench-too-many-people = this machine's memory holds fewer than { $limit } people; lower --people
 cli-bench-starting = starting the servers and loading the sample data
 cli-bench-measuring = measuring; last result: { $measurement }

@@ -195,6 +195,6 @@ cli-warning-detail = aviso: { $detail }
 cli-json-invalid = JSON no válido en la línea { $line }, columna { $column }
 cli-bench-index-stalled = El índice del historial no reporta avance. Revisa el espacio libre en disco; con --program, usa una versión cuyo estado incluya history.revision
 cli-bench-not-cupo = no es un programa ejecutable de cupo; descomprímalo y aplíquele chmod +x
-cli-bench-too-many-people = en la memoria de este equipo caben menos de { $limit } personas; reduce --people o quita --realistic
+cli-bench-too-many-people = en la memoria de este equipo caben menos de { $limit } personas; reduce --people
 cli-bench-starting = iniciando los servidores y cargando los datos de ejemplo
 cli-bench-measuring = midiendo; último resultado: { $measurement }
