@@ -20,6 +20,8 @@ async fn with_lagging_follower() -> (World, u64, u64) {
         world.node(node).checkpoint_now().await.unwrap();
     }
     world.put(leader).await;
+    // The purge waits for the pending append to the follower to fail.
+    pause(500).await;
     assert!(world.node(leader).status().log.purged > world.node(followers[0]).status().log.last);
     (world, leader, followers[0])
 }
