@@ -134,6 +134,25 @@ export async function startQuietDemo(facilities = 600) {
   return { ...demo, messages: async () => Array.from(inbox.values()).reverse() };
 }
 
+/**
+ * Starts a quiet demo whose hospital always has an open screen. A task's browsers end without
+ * closing their pages, which would otherwise look like an outage to a later task.
+ */
+export async function startStaffedDemo() {
+  const demo = await startQuietDemo();
+  const { facility } = await demo.call("ward", "caller");
+  const screen = { signal: "PRESENCE_SIGNAL_SCREEN", screen: 1 };
+  const report = () => demo.call("ward", `${facility}:reportPresence`, screen);
+  await report();
+
+  const timer = setInterval(() => report().catch(console.warn), 10_000);
+  function stop() {
+    clearInterval(timer);
+    return demo.stop();
+  }
+  return { ...demo, stop };
+}
+
 export function startBrowser() {
   const findChromium = () =>
     execFileSync("sh", ["-c", "command -v chromium-headless-shell || command -v chromium"], {

@@ -14,7 +14,7 @@ import { citizenTasks } from "./citizen.js";
 import { runClinicDay } from "./clinic-day.js";
 import { clinicTasks } from "./clinics.js";
 import { consentTasks } from "./consents.js";
-import { startBrowser, startDemo, startQuietDemo } from "./demo.js";
+import { startBrowser, startDemo, startQuietDemo, startStaffedDemo } from "./demo.js";
 import { deskTasks } from "./desk.js";
 import { diversionTasks } from "./diversion.js";
 import { downtimeTasks } from "./downtime.js";
@@ -94,7 +94,7 @@ function group(title, tasks, start, options) {
 // Two groups run at a time, so that one uses the CPU while the other waits.
 describe("tasks", { concurrency: 2 }, () => {
   // The reverse order makes a task fail if it needs another one to have run, or not to have run.
-  group("roles", script ? roleTasks : [...roleTasks].reverse(), startQuietDemo, { script });
+  group("roles", script ? roleTasks : [...roleTasks].reverse(), startStaffedDemo, { script });
 
   const day = "a patient's whole day";
   if (day.match(only)) test(day, (context) => liveWholeDay(context, browser, script));
