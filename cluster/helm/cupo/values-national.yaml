@@ -4,16 +4,16 @@
 # Two checkpoints, free space for two more, and the first year's journal and index. Use a storage
 # class that allows volume expansion.
 storage:
-  size: 750Gi
+  size: 900Gi
 
-# Two ledgers must fit in 90% of the memory, or CupoMemoryLow fires. This lasts ten years only if
+# The ledger must fit in 70% of the memory, or CupoMemoryLow fires. This lasts ten years only if
 # the policy sets ended_consent_days.
 resources:
   requests:
     cpu: "4"
-    memory: 256Gi
+    memory: 192Gi
   limits:
-    memory: 256Gi
+    memory: 192Gi
 
 # A pod that is still loading its checkpoint after this time is killed, and starts over.
 startupSeconds: 3600
