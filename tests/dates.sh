@@ -9,8 +9,8 @@ if [ "${1:-}" = --exec ]; then
   case $CARGO_PKG_NAME in
     # Run only these packages. The others never read the wall clock: they take the time as an
     # argument, or simulate it.
-    agent | auth | backup | bench | client | cupo | demo | fhir | gateway | input | node) ;;
-    notifications | output | records | reminders | tests | web) ;;
+    agent | api-columns | auth | backup | bench | client | cupo | demo | fhir | gateway | input | node) ;;
+    notifications | output | reminders | tests | web) ;;
     *) exit 0 ;;
   esac
   export FAKETIME_DONT_FAKE_MONOTONIC=1 FAKETIME_SKIP_CMDS=java # The HTML checker needs no date.

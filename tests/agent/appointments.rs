@@ -5,14 +5,14 @@ use crate::support::Cluster;
 use crate::support::client::request_id;
 use crate::support::country::{CLINIC_SERVICE, SLOT_CAPACITY};
 use crate::support::wait::wait_until;
+use api::v1::booking_service_client::BookingServiceClient;
+use api::v1::capacity_service_client::CapacityServiceClient;
+use api::v1::{
+    BlockSlotsRequest, CommitmentStatus, ListBookingsRequest, ListSlotsRequest, Slot, SlotBlock,
+};
 use std::fs;
 use std::time::{Duration, SystemTime};
 use uuid::Uuid;
-use wire::v1::booking_service_client::BookingServiceClient;
-use wire::v1::capacity_service_client::CapacityServiceClient;
-use wire::v1::{
-    BlockSlotsRequest, CommitmentStatus, ListBookingsRequest, ListSlotsRequest, Slot, SlotBlock,
-};
 
 /// Returns the clinic's first slots, of 15 minutes each.
 pub(super) async fn slots(hospital: &Hospital) -> Vec<Slot> {

@@ -3,9 +3,9 @@
 use super::hospital::{CLUES, FACILITY, Hospital, bed_status, http_get, patient};
 use crate::support::program::{isolated_command, root, run};
 use crate::support::wait::wait_until;
+use api::v1::CommitmentStatus::{self, Arrived, Booked, Fulfilled};
 use serde_json::Value;
 use std::time::Duration;
-use wire::v1::CommitmentStatus::{self, Arrived, Booked, Fulfilled};
 
 /// Starts a hospital whose first ward has three free beds, and returns that ward's name.
 async fn with_three_free_beds() -> (Hospital, String) {

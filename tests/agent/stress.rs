@@ -4,11 +4,11 @@ use super::hospital::{BEDS, FACILITY, Hospital, bed_status, message, patient, rf
 use crate::support::Cluster;
 use crate::support::scenario::seed;
 use crate::support::wait::wait_until;
+use api::v1::Capacity;
 use rand::rngs::StdRng;
 use rand::{Rng, SeedableRng};
 use std::fmt::Write;
 use std::time::{Duration, SystemTime};
-use wire::v1::Capacity;
 
 const WARDS: usize = 40;
 

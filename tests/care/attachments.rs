@@ -10,6 +10,7 @@ use crate::fhir::world::World;
 use crate::support::Cluster;
 use crate::support::secrets::SecretScanner;
 use crate::support::wait::wait_until;
+use api::names::last_segment;
 use bytes::Bytes;
 use serde_json::{Value, json};
 use std::fs;
@@ -19,7 +20,6 @@ use tempfile::TempDir;
 use tokio::io::AsyncWriteExt;
 use tokio::net::TcpStream;
 use tonic::codegen::http::Request;
-use wire::names::last_segment;
 
 const FINDING: &str = "Hallazgo inventado de muestra";
 

@@ -8,10 +8,10 @@ use crate::fhir::http::{Caller, Response, items, text};
 use crate::fhir::world::World;
 use crate::support::secrets::SecretScanner;
 use crate::support::wait::wait_until;
+use api::v1;
+use api::v1::medicine_service_client::MedicineServiceClient;
 use serde_json::{Value, json};
 use std::path::Path;
-use wire::v1;
-use wire::v1::medicine_service_client::MedicineServiceClient;
 
 fn report(pharmacy: &Caller, packs: u32) -> Value {
     pharmacy

@@ -7,8 +7,8 @@ use super::network::{
 use crate::fhir::http::{Caller, Response, items, text};
 use crate::fhir::world::World;
 use crate::support::wait::wait_until;
+use api::names::last_segment;
 use serde_json::{Value, json};
-use wire::names::last_segment;
 
 fn pairs(caller: &Caller, mut search: Value) -> Vec<Value> {
     search["consistency"] = json!({ "linearizable": true });

@@ -6,12 +6,12 @@ use super::lost_disks::{Scenario, client};
 use crate::support::observer::{Outcome, live_commitments};
 use crate::support::terminal::Terminal;
 use crate::support::{Desk, Load, wait_until};
+use api::v1::GetBackupStatusRequest;
+use api::v1::backup_service_client::BackupServiceClient;
 use serde_json::Value;
 use std::collections::BTreeSet;
 use std::fs;
 use std::time::{Duration, Instant, SystemTime};
-use wire::v1::GetBackupStatusRequest;
-use wire::v1::backup_service_client::BackupServiceClient;
 
 const CONFIG_ARGS: &str = "--config cluster/three/node-1.toml";
 /// The sample CURP that RENAPO publishes. It belongs to no real person.

@@ -7,13 +7,13 @@ use crate::support::program::run;
 use crate::support::{
     Client, Cluster, Desk, Load, SyntheticCountry, check_final_state, error_reason,
 };
+use api::v1::catalogue_service_client::CatalogueServiceClient;
+use api::v1::{ErrorReason, Institution, PutInstitutionRequest};
 use std::fs::{self, File};
 use std::io::Write;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 use std::time::{Duration, Instant};
-use wire::v1::catalogue_service_client::CatalogueServiceClient;
-use wire::v1::{ErrorReason, Institution, PutInstitutionRequest};
 
 /// The size of the small disk: three times a node's minimum free space.
 const DISK_SIZE_OPTION: &str = "size=400m";

@@ -7,6 +7,7 @@ use crate::support::http2::{self, PREFACE, SETTINGS};
 use crate::support::observer::{Outcome, check_history};
 use crate::support::scenario::seed;
 use crate::support::{Cluster, Desk, SyntheticCountry};
+use api::v1::booking_service_client::BookingServiceClient;
 use bytes::Bytes;
 use h2::client::SendRequest;
 use rand::rngs::StdRng;
@@ -14,7 +15,6 @@ use rand::{Rng, RngCore, SeedableRng};
 use std::time::{Duration, Instant};
 use tokio::io::{AsyncReadExt, AsyncWriteExt};
 use tokio::net::TcpStream;
-use wire::v1::booking_service_client::BookingServiceClient;
 
 /// How long a client waits for a response.
 const RESPONSE_TIMEOUT: Duration = Duration::from_millis(500);

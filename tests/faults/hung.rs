@@ -4,15 +4,15 @@ use crate::support::client::with_deadline;
 use crate::support::desk::{book_request, booking_items};
 use crate::support::observer::Outcome;
 use crate::support::{Cluster, Desk, Load, SyntheticCountry, check_final_state};
+use api::v1::booking_service_client::BookingServiceClient;
+use api::v1::consistency::Want;
+use api::v1::{Consistency, GrantResponse, ListBookingsRequest, ListBookingsResponse};
 use bytes::Bytes;
 use rustix::process::Signal;
 use std::time::{Duration, Instant};
 use tokio::task::JoinSet;
 use tonic::transport::{Channel, Endpoint};
 use tonic::{Response, Status};
-use wire::v1::booking_service_client::BookingServiceClient;
-use wire::v1::consistency::Want;
-use wire::v1::{Consistency, GrantResponse, ListBookingsRequest, ListBookingsResponse};
 
 /// How long one request is retried.
 const REQUEST_TIMEOUT: Duration = Duration::from_secs(20);

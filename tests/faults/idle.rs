@@ -9,14 +9,14 @@ use crate::support::scenario::env_number;
 use crate::support::{
     Cluster, Desk, Load, SyntheticCountry, check_final_state, error_reason, wait_until,
 };
+use api::v1::ErrorReason;
+use api::v1::booking_service_client::BookingServiceClient;
 use rustix::process::{Resource, Rlimit, getrlimit, setrlimit};
 use std::time::{Duration, Instant};
 use tokio::io::{AsyncReadExt, AsyncWriteExt};
 use tokio::net::TcpStream;
 use tonic::Status;
 use tonic::transport::Endpoint;
-use wire::v1::ErrorReason;
-use wire::v1::booking_service_client::BookingServiceClient;
 
 /// Default number of idle connections. Set `CUPO_IDLE` for more.
 const IDLE_CONNECTIONS: usize = 1_000;

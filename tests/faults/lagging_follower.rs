@@ -6,10 +6,10 @@ use crate::support::client::request_id;
 use crate::support::country::put_institution;
 use crate::support::scenario::seed;
 use crate::support::tokens::{claims, token, write_callers_file};
+use api::v1::ListInstitutionsRequest;
+use api::v1::catalogue_service_client::CatalogueServiceClient;
 use std::fs;
 use std::time::Duration;
-use wire::v1::ListInstitutionsRequest;
-use wire::v1::catalogue_service_client::CatalogueServiceClient;
 
 /// The longest delay of a message from the leader. Each delay is random, so the response to a write
 /// often arrives before the message that lets the follower apply it.

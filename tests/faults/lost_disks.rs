@@ -5,10 +5,10 @@ use crate::support::Client;
 use crate::support::country::{self, SyntheticCountry};
 use crate::support::program::CommandOutput;
 use crate::support::terminal::Terminal;
+use api::v1::{ErrorReason, GetStatusResponse};
 use serde_json::Value;
 use std::collections::BTreeSet;
 use std::time::{Duration, Instant};
-use wire::v1::{ErrorReason, GetStatusResponse};
 
 /// Lower bound for the first ID, fencing token and revision of a restored cluster.
 const MIN_ID_AFTER_RESTORE: u64 = 1_000_000_000;

@@ -4,16 +4,14 @@ use crate::support::client::with_deadline;
 use crate::support::desk::{book_request, booking_items};
 use crate::support::observer::{Outcome, check_history};
 use crate::support::{Client, Cluster, Desk, SyntheticCountry, error_reason};
+use api::v1::booking_service_client::BookingServiceClient;
+use api::v1::consistency::Want;
+use api::v1::{Consistency, ErrorReason, GrantResponse, ListBookingsRequest, ListBookingsResponse};
 use bytes::Bytes;
 use rustix::process::Signal;
 use std::time::{Duration, Instant};
 use tonic::{Response, Status};
 use tonic_types::StatusExt;
-use wire::v1::booking_service_client::BookingServiceClient;
-use wire::v1::consistency::Want;
-use wire::v1::{
-    Consistency, ErrorReason, GrantResponse, ListBookingsRequest, ListBookingsResponse,
-};
 
 /// The attempts to book, and their interval, within which a node must detect a lost quorum.
 const DETECTION_ATTEMPTS: usize = 10;

@@ -5,6 +5,15 @@ use crate::support::country::{BEDS_PER_HOSPITAL, WARD_SERVICE};
 use crate::support::{
     Client, Cluster, Desk, Load, SyntheticCountry, error_reason, http2, wait_until,
 };
+use api::v1::booking_service_client::BookingServiceClient;
+use api::v1::capacity_item::Item;
+use api::v1::capacity_service_client::CapacityServiceClient;
+use api::v1::cluster_service_client::ClusterServiceClient;
+use api::v1::stream_capacity_response::Message;
+use api::v1::{
+    BedCount, CapacityItem, ErrorReason, Operation, Report, StreamBookingsRequest,
+    StreamCapacityRequest, WatchRequest, WatchResponse, operation, report,
+};
 use std::sync::Arc;
 use std::sync::atomic::{AtomicUsize, Ordering};
 use std::time::{Duration, Instant};
@@ -14,15 +23,6 @@ use tokio_stream::StreamExt;
 use tonic::transport::Endpoint;
 use tonic::{Code, Status, Streaming};
 use tonic_types::StatusExt;
-use wire::v1::booking_service_client::BookingServiceClient;
-use wire::v1::capacity_item::Item;
-use wire::v1::capacity_service_client::CapacityServiceClient;
-use wire::v1::cluster_service_client::ClusterServiceClient;
-use wire::v1::stream_capacity_response::Message;
-use wire::v1::{
-    BedCount, CapacityItem, ErrorReason, Operation, Report, StreamBookingsRequest,
-    StreamCapacityRequest, WatchRequest, WatchResponse, operation, report,
-};
 
 /// The number of reports per message.
 const REPORTS_PER_MESSAGE: u64 = 8_000;
@@ -64,7 +64,7 @@ async fn slow_consumer_blocks_only_itself_and_is_dropped() {
     cluster.bootstrap_without_policy().await;
     let country = SyntheticCountry::create(&cluster.client(), 6, 2).await;
     // The flood of reports saturates a debug build, so the deadline only detects a hang.
-    let desk = Desk::new(cluster.client(), country, wire::DEADLINE_MAX);
+    let desk = Desk::new(cluster.client(), country, api::DEADLINE_MAX);
     let node_index = (cluster.leader().await + 1) % 3;
     let address = cluster.nodes[node_index].address.clone();
     let mut idle = TcpStream::connect(&address).await.expect("the node accepts connections");
@@ -261,7 +261,7 @@ async fn assert_dropped(mut watch: Streaming<WatchResponse>) {
 /// Sends operations endlessly without reading responses, and counts the messages accepted.
 async fn send_bulk_without_reading(
     address: &str,
-) -> (Streaming<wire::v1::StreamBookingsResponse>, Arc<AtomicUsize>) {
+) -> (Streaming<api::v1::StreamBookingsResponse>, Arc<AtomicUsize>) {
     let accepted = Arc::new(AtomicUsize::new(0));
     let stream_id = request_id();
     let counted = Arc::clone(&accepted);

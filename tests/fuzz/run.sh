@@ -8,7 +8,7 @@ cd "$(dirname "$0")"
 seconds=${1:-10}
 shift || true
 targets=("$@")
-[ ${#targets[@]} -gt 0 ] || targets=(wire codec checkpoint log journal files hl7 icalendar)
+[ ${#targets[@]} -gt 0 ] || targets=(api codec checkpoint log journal files hl7 icalendar)
 root=$(cd ../.. && pwd)
 work=$root/target/fuzz
 # Fuzz the dependency versions that cupo ships. Cargo adds libFuzzer to the copy.

@@ -23,10 +23,10 @@ const CRATE_DEPENDENCY_RULES: [(&str, &str, &str); 39] = [
     ("replica", "audit ledger store", "sled tonic chrono chrono-tz governor"),
     ("blobstore", "auth i18n", "openraft sled tonic tokio clap"),
     ("backup", "blobstore errors i18n ledger replica store", "openraft sled tonic clap"),
-    ("protocol", "", "openraft sled tokio axum chrono"),
-    ("wire", "errors i18n ledger protocol triage", "openraft sled tokio axum chrono"),
+    ("api-generated", "", "openraft sled tokio axum chrono"),
+    ("api", "errors i18n ledger protocol triage", "openraft sled tokio axum chrono"),
     ("notifications", "auth calendar geography i18n ledger wire", "openraft sled clap tonic tokio"),
-    ("workers", "calendar ledger notifications replica router wire", "openraft sled tonic"),
+    ("workers", "api calendar ledger notifications replica router", "openraft sled tonic"),
     (
         "gateway",
         "audit auth blobstore calendar errors figures geography i18n identity ledger notifications \
@@ -35,7 +35,7 @@ const CRATE_DEPENDENCY_RULES: [(&str, &str, &str); 39] = [
     ),
     ("configuration", "audit errors i18n occupancy", "tonic tokio openraft sled"),
     ("client", "audit auth calendar configuration errors i18n ledger wire", "openraft sled clap"),
-    ("records", "audit calendar i18n ledger wire", "tonic tokio clap comfy-table maud"),
+    ("api-columns", "audit calendar i18n ledger wire", "tonic tokio clap comfy-table maud"),
     ("output", "calendar errors i18n identity ledger records wire", "tonic tokio"),
     (
         "input",
@@ -90,8 +90,8 @@ const CRATE_DEPENDENCY_RULES: [(&str, &str, &str); 39] = [
         "calendar geography identity ledger notifications replica router store synthetic workers",
         "openraft sled tonic chrono",
     ),
-    ("tests", "auth identity ledger wire", "openraft sled"),
-    ("fuzz", "agent calendar input ledger replica store wire", "openraft sled tokio"),
+    ("tests", "api auth identity ledger", "openraft sled"),
+    ("fuzz", "agent api calendar input ledger replica store", "openraft sled tokio"),
 ];
 
 #[test]

@@ -51,7 +51,7 @@ fn error_reference_is_current() {
         }
         let value = line.strip_prefix("ERROR_REASON_").and_then(|rest| rest.split_once(" = "));
         if let Some((name, _)) = value.filter(|(name, _)| *name != "UNSPECIFIED") {
-            let row = wire::reason::catalogue_entry(wire::reason::from_name(name).expect(name));
+            let row = api::reason::catalogue_entry(api::reason::from_name(name).expect(name));
             rows.push([
                 format!("`{name}`"),
                 row.number.to_string(),

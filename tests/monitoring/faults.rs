@@ -8,6 +8,9 @@ use super::prometheus::Prometheus;
 use crate::support::client::request_id;
 use crate::support::country::{WARD_SERVICE, put_institution};
 use crate::support::{Cluster, SyntheticCountry, error_reason};
+use api::v1::capacity_service_client::CapacityServiceClient;
+use api::v1::catalogue_service_client::CatalogueServiceClient;
+use api::v1::{self, ErrorReason};
 use rustix::process::Signal;
 use std::fs;
 use std::os::unix::fs::PermissionsExt;
@@ -15,9 +18,6 @@ use std::path::PathBuf;
 use std::process::Command;
 use std::time::{Duration, SystemTime};
 use tokio::task::JoinSet;
-use wire::v1::capacity_service_client::CapacityServiceClient;
-use wire::v1::catalogue_service_client::CatalogueServiceClient;
-use wire::v1::{self, ErrorReason};
 
 /// A cluster, and the Prometheus that watches it.
 struct MonitoredCluster {

@@ -7,6 +7,9 @@ use crate::support::cluster::READY_TIMEOUT;
 use crate::support::program::CommandOutput;
 use crate::support::secrets::TestPerson;
 use crate::support::{Client, Cluster, error_reason};
+use api::v1::people_service_client::PeopleServiceClient;
+use api::v1::person_reference::Person;
+use api::v1::{self, ErrorReason};
 use bytes::Bytes;
 use serde_json::{Value, json};
 use std::fs::{self, Permissions};
@@ -15,9 +18,6 @@ use std::path::{Path, PathBuf};
 use std::sync::atomic::{AtomicBool, AtomicUsize, Ordering};
 use std::time::Duration;
 use tonic::Status;
-use wire::v1::people_service_client::PeopleServiceClient;
-use wire::v1::person_reference::Person;
-use wire::v1::{self, ErrorReason};
 
 const INITIAL_KEY_FILE_TEXT: &str = "current = 1\n[[key]]\nversion = 1\n\
     secret = \"00112233445566778899aabbccddeeff102132435465768798a9bacbdcedfe0f\"\n";

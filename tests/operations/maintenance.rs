@@ -6,11 +6,11 @@ use crate::support::wait::WAIT_TIMEOUT;
 use crate::support::{
     Client, Cluster, Desk, Load, SyntheticCountry, check_final_state, error_reason, wait_until,
 };
+use api::v1::cluster_service_client::ClusterServiceClient;
+use api::v1::{ErrorReason, GetStatusRequest, WatchRequest};
 use std::time::Duration;
 use tokio::io::{AsyncReadExt, AsyncWriteExt};
 use tokio::net::TcpStream;
-use wire::v1::cluster_service_client::ClusterServiceClient;
-use wire::v1::{ErrorReason, GetStatusRequest, WatchRequest};
 
 /// The pause between two patients at one desk.
 const PAUSE_BETWEEN_PATIENTS: Duration = Duration::from_millis(40);
@@ -80,7 +80,7 @@ async fn drain_the_leader(cluster: &Cluster, desk: &Desk) {
     let refused = service.watch(WatchRequest::default()).await.expect_err("no new watch opens");
     assert_eq!(error_reason(&refused), Some(ErrorReason::Stopping));
     let served = service.get_status(with_deadline(Duration::from_secs(20), GetStatusRequest {}));
-    assert!(served.await.expect("a call is served").metadata().contains_key(wire::DRAINED_HEADER));
+    assert!(served.await.expect("a call is served").metadata().contains_key(api::DRAINED_HEADER));
     // The connection must close well before the 30-second idle timeout of HTTP/1 connections.
     let mut rest = Vec::new();
     let closed = tokio::time::timeout(Duration::from_secs(20), connection.read_to_end(&mut rest));

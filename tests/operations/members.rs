@@ -184,7 +184,7 @@ async fn wait_until_purged(client: &Client, index: usize) {
     }
 }
 
-fn metric(status: &wire::v1::GetStatusResponse, name: &str) -> u64 {
+fn metric(status: &api::v1::GetStatusResponse, name: &str) -> u64 {
     status
         .figures
         .get(name)

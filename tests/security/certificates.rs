@@ -10,6 +10,9 @@ use crate::support::program::{cupo, run};
 use crate::support::{
     Client, Cluster, Desk, Load, SyntheticCountry, check_final_state, error_reason,
 };
+use api::v1::booking_service_client::BookingServiceClient;
+use api::v1::cluster_service_client::ClusterServiceClient;
+use api::v1::{ErrorReason, GetStatusRequest};
 use auth::ClientTls;
 use std::fs;
 use std::net::Ipv4Addr;
@@ -17,9 +20,6 @@ use std::os::unix::fs::PermissionsExt;
 use std::path::PathBuf;
 use std::time::{Duration, Instant};
 use tonic::{Request, Status};
-use wire::v1::booking_service_client::BookingServiceClient;
-use wire::v1::cluster_service_client::ClusterServiceClient;
-use wire::v1::{ErrorReason, GetStatusRequest};
 
 /// The timeout of each request.
 const REQUEST_TIMEOUT: Duration = Duration::from_secs(20);

@@ -11,6 +11,11 @@ use crate::support::node::Node;
 use crate::support::program::{cupo, run};
 use crate::support::secrets::{SecretScanner, TestPerson};
 use crate::support::{Cluster, SyntheticCountry};
+use api::v1;
+use api::v1::access_service_client::AccessServiceClient;
+use api::v1::booking_service_client::BookingServiceClient;
+use api::v1::people_service_client::PeopleServiceClient;
+use api::v1::person_reference::Person as Named;
 use std::fs;
 use std::net::TcpListener;
 use std::os::unix::fs::PermissionsExt;
@@ -18,11 +23,6 @@ use std::path::Path;
 use tempfile::TempDir;
 use tonic::transport::Channel;
 use tonic::{Request, Status};
-use wire::v1;
-use wire::v1::access_service_client::AccessServiceClient;
-use wire::v1::booking_service_client::BookingServiceClient;
-use wire::v1::people_service_client::PeopleServiceClient;
-use wire::v1::person_reference::Person as Named;
 
 /// The operator who makes the registry calls.
 const OPERATOR: v1::Author = v1::Author { principal: 3, role: v1::Role::Operator as i32 };

@@ -1,6 +1,8 @@
 //! A test client that retries across nodes, with the same request ID, until it gets a final
 //! response.
 
+use api::v1::cluster_service_client::ClusterServiceClient;
+use api::v1::{ErrorReason, GetStatusRequest, GetStatusResponse, InitializeRequest, Member};
 use auth::ClientTls;
 use hyper_util::rt::TokioIo;
 use std::future::Future;
@@ -11,8 +13,6 @@ use tonic::transport::{Channel, Endpoint};
 use tonic::{Request, Response, Status};
 use tonic_types::StatusExt;
 use tower::service_fn;
-use wire::v1::cluster_service_client::ClusterServiceClient;
-use wire::v1::{ErrorReason, GetStatusRequest, GetStatusResponse, InitializeRequest, Member};
 
 /// Timeout of one attempt at one node. Longer than an election, so that a forwarded request is not
 /// abandoned too early.
@@ -129,12 +129,12 @@ pub fn with_deadline<M>(time: Duration, message: M) -> Request<M> {
 
 /// Returns the error reason that a node sent, or `None` for a transport error.
 pub fn error_reason(status: &Status) -> Option<ErrorReason> {
-    wire::reason::from_name(&status.get_details_error_info()?.reason)
+    api::reason::from_name(&status.get_details_error_info()?.reason)
 }
 
 /// Returns whether the error is final, so that a retry would give the same result.
 pub fn is_final(reason: ErrorReason) -> bool {
-    wire::reason::catalogue_entry(reason).is_final()
+    api::reason::catalogue_entry(reason).is_final()
 }
 
 /// Returns a new request ID.

@@ -7,6 +7,7 @@ use super::machine::{
 use super::node::Node;
 use super::program::{CommandOutput, cupo, root, run};
 use super::proxy::Proxy;
+use api::v1::GetStatusResponse;
 use auth::ClientTls;
 use std::fs;
 use std::net::Ipv4Addr;
@@ -14,7 +15,6 @@ use std::os::unix::fs::PermissionsExt;
 use std::path::{Path, PathBuf};
 use std::time::{Duration, Instant};
 use tempfile::TempDir;
-use wire::v1::GetStatusResponse;
 
 /// How long the servers may take to respond and converge after a fault.
 pub const READY_TIMEOUT: Duration = Duration::from_secs(90);

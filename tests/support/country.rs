@@ -1,20 +1,20 @@
 //! A small synthetic country: hospitals with one ward each, and clinics with one agenda each.
 
 use super::client::{Client, request_id};
-use bytes::Bytes;
-use std::collections::BTreeMap;
-use std::time::{Duration, Instant, SystemTime, UNIX_EPOCH};
-use tokio_stream::StreamExt;
-use wire::v1::capacity_item::Item;
-use wire::v1::capacity_service_client::CapacityServiceClient;
-use wire::v1::catalogue_service_client::CatalogueServiceClient;
-use wire::v1::service_kind::Kind;
-use wire::v1::stream_capacity_response::Message;
-use wire::v1::{
+use api::v1::capacity_item::Item;
+use api::v1::capacity_service_client::CapacityServiceClient;
+use api::v1::catalogue_service_client::CatalogueServiceClient;
+use api::v1::service_kind::Kind;
+use api::v1::stream_capacity_response::Message;
+use api::v1::{
     AgendaShape, BedArea, BedCount, BedType, CapacityItem, CareLevel, ErrorReason, FacilityRecord,
     ImportFacilitiesRequest, Institution, Position, PublishAgendaRequest, PutInstitutionRequest,
     Report, ServiceKind, ServiceRecord, Specialty, StreamCapacityRequest, report,
 };
+use bytes::Bytes;
+use std::collections::BTreeMap;
+use std::time::{Duration, Instant, SystemTime, UNIX_EPOCH};
+use tokio_stream::StreamExt;
 
 /// Timeout of each setup request.
 const SETUP_TIMEOUT: Duration = Duration::from_secs(90);

@@ -5,6 +5,15 @@ use super::country::{SyntheticCountry, random_person};
 use super::machine::unique_number;
 use super::observer::{History, Outcome, live_commitments};
 use super::wait::{WAIT_TIMEOUT, wait_until};
+use api::names::last_segment;
+use api::v1::booking_service_client::BookingServiceClient;
+use api::v1::people_service_client::PeopleServiceClient;
+use api::v1::{
+    Author, BookRequest, CancelBookingRequest, CommitmentStatus, ConfirmHoldRequest,
+    CreateHoldRequest, ErrorReason, GrantResponse, Leg, PersonReference, Place,
+    RegisterPersonRequest, ReleaseHoldRequest, Role, Standing, TemporaryIdentifier,
+    person_reference, place,
+};
 use bytes::Bytes;
 use rand::rngs::StdRng;
 use rand::seq::IndexedRandom;
@@ -14,15 +23,6 @@ use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::{Duration, Instant};
 use tokio::task::JoinSet;
 use tonic::Status;
-use wire::names::last_segment;
-use wire::v1::booking_service_client::BookingServiceClient;
-use wire::v1::people_service_client::PeopleServiceClient;
-use wire::v1::{
-    Author, BookRequest, CancelBookingRequest, CommitmentStatus, ConfirmHoldRequest,
-    CreateHoldRequest, ErrorReason, GrantResponse, Leg, PersonReference, Place,
-    RegisterPersonRequest, ReleaseHoldRequest, Role, Standing, TemporaryIdentifier,
-    person_reference, place,
-};
 
 /// Hold duration in seconds: the minimum allowed, so that abandoned holds expire during the test.
 const HOLD_SECONDS: u32 = 5;

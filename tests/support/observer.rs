@@ -2,15 +2,15 @@
 
 use super::client::Client;
 use super::country::SyntheticCountry;
+use api::v1::booking_service_client::BookingServiceClient;
+use api::v1::consistency::Want;
+use api::v1::{
+    Commitment, CommitmentStatus, Consistency, ErrorReason, GetBookingRequest, ListBookingsRequest,
+};
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::{Mutex, MutexGuard, PoisonError};
 use std::time::{Duration, Instant};
 use tonic::Status;
-use wire::v1::booking_service_client::BookingServiceClient;
-use wire::v1::consistency::Want;
-use wire::v1::{
-    Commitment, CommitmentStatus, Consistency, ErrorReason, GetBookingRequest, ListBookingsRequest,
-};
 
 /// How long the ledger retains ended commitments.
 const RETENTION: Duration = Duration::from_secs(600);

@@ -1,6 +1,7 @@
 //! A token issuer for a test cluster.
 
 use super::Cluster;
+use api::convert::request::parse_person_id;
 use auth::{BuiltInIssuer, TokenClaims};
 use ledger::model::{Author, Clues};
 use std::fs;
@@ -8,7 +9,6 @@ use std::os::unix::fs::PermissionsExt;
 use std::path::{Path, PathBuf};
 use std::time::Duration;
 use uuid::Uuid;
-use wire::convert::request::parse_person_id;
 
 /// The name of the file with the issuer's secret key.
 pub const ISSUER_FILE: &str = "issuer.toml";

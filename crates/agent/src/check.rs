@@ -2,16 +2,16 @@
 
 use crate::context::{LINEARIZABLE, opening_request};
 use crate::site::Site;
-use client::limits::PAGE_SIZE_MAX;
-use client::{Attempt, ClientError, Session, call};
-use i18n::{Texts, t};
-use wire::names::last_segment;
-use wire::v1::capacity_service_client::CapacityServiceClient;
-use wire::v1::catalogue_service_client::CatalogueServiceClient;
-use wire::v1::{
+use api::names::last_segment;
+use api::v1::capacity_service_client::CapacityServiceClient;
+use api::v1::catalogue_service_client::CatalogueServiceClient;
+use api::v1::{
     Capacity, Facility, GetFacilityRequest, ListCapacitiesRequest, ListSlotsRequest,
     RegistrationStatus, ServiceStatus,
 };
+use client::limits::PAGE_SIZE_MAX;
+use client::{Attempt, ClientError, Session, call};
+use i18n::{Texts, t};
 
 /// The result of checking one service of a site file.
 #[derive(Clone, Debug)]

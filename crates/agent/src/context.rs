@@ -3,14 +3,14 @@
 use crate::metrics::Metrics;
 use crate::site::Site;
 use crate::store::{NotSaved, Store};
+use api::v1::booking_service_client::BookingServiceClient;
+use api::v1::consistency::Want;
+use api::v1::{Consistency, DisputeBookingRequest, StreamCapacityRequest};
 use client::{ClientError, Session, call, is_retryable};
 use i18n::Language;
 use ledger::limits::REASON_BYTES_MAX;
 use tonic::Code;
 use uuid::Uuid;
-use wire::v1::booking_service_client::BookingServiceClient;
-use wire::v1::consistency::Want;
-use wire::v1::{Consistency, DisputeBookingRequest, StreamCapacityRequest};
 
 pub(crate) const LINEARIZABLE: Option<Consistency> =
     Some(Consistency { want: Some(Want::Linearizable(true)) });
@@ -114,7 +114,7 @@ pub(crate) fn answer<T>(
         (ClientError::Rejected { status, .. }, Some(reason))
             if !is_retryable(reason) && !temporary.contains(&status.code()) =>
         {
-            Ok(Err(wire::reason::name(reason)))
+            Ok(Err(api::reason::name(reason)))
         }
         _ => Err(error.into()),
     }

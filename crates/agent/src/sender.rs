@@ -8,13 +8,13 @@ use crate::hl7::{self, Answer, Outcome};
 use crate::limits::{PEER_TIMEOUT, RECONNECT_PAUSE, REFUSALS_MAX, SYNC_INTERVAL};
 use crate::site::Outbound;
 use crate::state::{Change, Notice, Record};
+use api::v1::details_service_client::DetailsServiceClient;
+use api::v1::{GetPatientsRequest, PersonDetails};
 use client::{Session, call};
 use i18n::t;
 use std::io;
 use std::sync::Arc;
 use tokio::time::{sleep, timeout};
-use wire::v1::details_service_client::DetailsServiceClient;
-use wire::v1::{GetPatientsRequest, PersonDetails};
 
 /// The message for the first notice of the queue.
 struct Prepared {

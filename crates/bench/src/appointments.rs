@@ -9,6 +9,9 @@ use super::results::report;
 use super::test_bed::{SEED, TestBed};
 use super::unary::book_request;
 use crate::arguments::AppointmentArgs;
+use api::v1;
+use api::v1::booking_service_client::BookingServiceClient;
+use api::v1::capacity_service_client::CapacityServiceClient;
 use demo::people::DESK_AUTHOR;
 use demo::{Connections, DemoError};
 use futures::{StreamExt, future, stream};
@@ -16,9 +19,6 @@ use ledger::model::Moment;
 use serde_json::json;
 use std::time::{Duration, Instant};
 use synthetic::SyntheticCountry;
-use wire::v1;
-use wire::v1::booking_service_client::BookingServiceClient;
-use wire::v1::capacity_service_client::CapacityServiceClient;
 
 /// Number of concurrent calls.
 const CONCURRENT_CALLS: usize = 64;

@@ -3,6 +3,9 @@
 use super::echo::unregistered_person;
 use super::measurement::Measurement;
 use super::pool::PlacePool;
+use api::v1::booking_service_client::BookingServiceClient;
+use api::v1::operation::Operation as Asked;
+use api::v1::{Author, BulkTake, Operation, StreamBookingsRequest};
 use demo::Connections;
 use demo::people::DESK_AUTHOR;
 use futures::StreamExt;
@@ -15,9 +18,6 @@ use tokio_stream::wrappers::ReceiverStream;
 use tonic::Status;
 use tonic::transport::Channel;
 use uuid::Uuid;
-use wire::v1::booking_service_client::BookingServiceClient;
-use wire::v1::operation::Operation as Asked;
-use wire::v1::{Author, BulkTake, Operation, StreamBookingsRequest};
 
 /// Timeout of a message's operations, in milliseconds.
 const TIMEOUT_MILLIS: u32 = 30_000;

@@ -10,13 +10,13 @@ use super::test_bed::TestBed;
 use super::unary::{self, CallOptions};
 use super::visitors::Visitors;
 use crate::arguments::{CompareArgs, Work};
+use api::v1;
 use clap::ValueEnum;
 use demo::{Connections, DemoError};
 use ledger::model::Moment;
 use serde_json::json;
 use std::sync::Arc;
 use std::time::Duration;
-use wire::v1;
 
 /// The number of concurrent searches: enough to keep one server busy.
 const SEARCHES_IN_FLIGHT: u32 = 16;

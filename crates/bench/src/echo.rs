@@ -4,6 +4,10 @@
 //! no work. The ratio of real bookings to this baseline shows the cost of consensus, storage and
 //! business rules.
 
+use api::v1::{
+    BookRequest, Grant, GrantResponse, Outcome, Standing, StreamBookingsRequest,
+    StreamBookingsResponse, VerifyRequest, VerifyResponse,
+};
 use bytes::Bytes;
 use futures::Stream;
 use std::convert::Infallible;
@@ -21,10 +25,6 @@ use tonic::transport::Server;
 use tonic::{Request, Response, Status, Streaming};
 use tonic_prost::ProstCodec;
 use tower::service_fn;
-use wire::v1::{
-    BookRequest, Grant, GrantResponse, Outcome, Standing, StreamBookingsRequest,
-    StreamBookingsResponse, VerifyRequest, VerifyResponse,
-};
 
 /// Serves until the process ends. Prints the listen address as one line on stdout.
 ///
@@ -122,7 +122,7 @@ async fn book(request: Request<BookRequest>) -> Result<Response<GrantResponse>, 
     let message = request.into_inner();
     let first = message.legs.first().and_then(|leg| leg.candidates.first());
     let place_number = match first.and_then(|place| place.place.as_ref()) {
-        Some(wire::v1::place::Place::Number(number)) => *number,
+        Some(api::v1::place::Place::Number(number)) => *number,
         _ => 0,
     };
     let grant = Grant {

@@ -7,6 +7,7 @@ use super::pool::PlacePool;
 use super::processes::{process_id, send_signal};
 use super::unary::book_request;
 use crate::arguments::FailoverArgs;
+use api::v1::booking_service_client::BookingServiceClient;
 use client::{is_final, reason_of};
 use demo::bootstrap::{LoadedCountry, fetch_status, wait_for_server};
 use demo::check::{Capacities, Violation, find_violations, read_commitments};
@@ -18,7 +19,6 @@ use std::sync::{Arc, Mutex, PoisonError};
 use std::time::{Duration, Instant};
 use tokio::task::JoinSet;
 use tokio_util::sync::CancellationToken;
-use wire::v1::booking_service_client::BookingServiceClient;
 
 /// Number of clients that book continuously.
 const CONCURRENT_CLIENTS: u64 = 32;

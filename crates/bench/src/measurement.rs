@@ -1,12 +1,12 @@
 //! The counts and latencies of a measurement, printed as one line of JSON.
 
+use api::v1::ErrorReason;
 use client::{is_final, is_retryable, reason_of};
 use hdrhistogram::Histogram;
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
 use std::time::{Duration, Instant};
 use tonic::{Response, Status};
-use wire::v1::ErrorReason;
 
 /// Highest latency that the histogram tracks, in microseconds: one minute.
 const LATENCY_MICROS_MAX: u64 = 60_000_000;

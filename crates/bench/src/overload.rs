@@ -11,6 +11,8 @@ use super::test_bed::{SEED, TestBed};
 use super::unary::book_request;
 use super::visitors::Visitors;
 use crate::arguments::OverloadArgs;
+use api::v1;
+use api::v1::booking_service_client::BookingServiceClient;
 use demo::bootstrap::fetch_status;
 use demo::people::DESK_AUTHOR;
 use demo::{Connections, DemoError};
@@ -19,8 +21,6 @@ use serde_json::json;
 use std::sync::Arc;
 use std::time::{Duration, Instant};
 use synthetic::SeededRng;
-use wire::v1;
-use wire::v1::booking_service_client::BookingServiceClient;
 
 /// The number of concurrent visits with which the leader's capacity is measured.
 const CAPACITY_IN_FLIGHT: u32 = 128;

@@ -4,6 +4,8 @@ use crate::arguments::PatientArgs;
 use crate::measurement::Measurement;
 use crate::results::report;
 use crate::test_bed::TestBed;
+use api::v1;
+use api::v1::details_service_client::DetailsServiceClient;
 use demo::people::install_immediate_policy;
 use demo::{Connections, DemoError};
 use futures::{StreamExt, TryStreamExt, stream};
@@ -13,8 +15,6 @@ use synthetic::SeededRng;
 use tonic::metadata::AsciiMetadataValue;
 use tonic::{Request, Status};
 use uuid::Uuid;
-use wire::v1;
-use wire::v1::details_service_client::DetailsServiceClient;
 
 const CONCURRENT_CALLS: usize = 64;
 const CALL_TIMEOUT: Duration = Duration::from_secs(60);

@@ -1,13 +1,13 @@
 //! The benchmarks' people: fictitious CURPs, and the affiliation feed that registers them.
 
+use api::v1;
+use api::v1::people_service_client::PeopleServiceClient;
+use api::v1::person_reference::Person;
 use demo::Connections;
 use demo::people::OPERATOR;
 use identity::Curp;
 use std::sync::Arc;
 use uuid::Uuid;
-use wire::v1;
-use wire::v1::people_service_client::PeopleServiceClient;
-use wire::v1::person_reference::Person;
 
 /// The institution that all benchmark people are affiliated with.
 pub const INSTITUTION: &str = "IMS";

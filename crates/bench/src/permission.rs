@@ -9,6 +9,9 @@ use super::results::{report, report_ratio};
 use super::test_bed::TestBed;
 use super::unary::{self, CallOptions};
 use crate::arguments::PeopleArgs;
+use api::v1;
+use api::v1::consent_service_client::ConsentServiceClient;
+use api::v1::people_service_client::PeopleServiceClient;
 use bytes::Bytes;
 use demo::people::{consent_request, install_immediate_policy};
 use demo::{Connections, DemoError};
@@ -17,9 +20,6 @@ use std::sync::Arc;
 use std::time::Duration;
 use tokio::task::JoinSet;
 use tonic::Status;
-use wire::v1;
-use wire::v1::consent_service_client::ConsentServiceClient;
-use wire::v1::people_service_client::PeopleServiceClient;
 
 /// Number of people verified per call.
 const PEOPLE_PER_VERIFY_CALL: usize = 256;

@@ -7,6 +7,9 @@ use super::results::{report, report_ratio};
 use super::test_bed::TestBed;
 use super::unary::{self, CallOptions, with_timeout};
 use crate::arguments::UnaryArgs;
+use api::v1;
+use api::v1::catalogue_service_client::CatalogueServiceClient;
+use api::v1::referral_service_client::ReferralServiceClient;
 use demo::people::DESK_AUTHOR;
 use demo::{Connections, DemoError};
 use serde_json::json;
@@ -16,9 +19,6 @@ use synthetic::SeededRng;
 use tokio::task::JoinSet;
 use tonic::transport::Channel;
 use uuid::Uuid;
-use wire::v1;
-use wire::v1::catalogue_service_client::CatalogueServiceClient;
-use wire::v1::referral_service_client::ReferralServiceClient;
 
 impl TestBed {
     /// Measures plain bookings alternately with bed referrals near hospitals across the country. A

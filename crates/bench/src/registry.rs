@@ -7,14 +7,14 @@ use super::test_bed::TestBed;
 use super::unary::{self, CallOptions};
 use super::{people, verify};
 use crate::arguments::PeopleArgs;
+use api::v1::SaveSnapshotRequest;
+use api::v1::cluster_service_client::ClusterServiceClient;
 use demo::people::install_default_policy;
 use demo::{Connections, DemoError};
 use serde_json::json;
 use std::convert::Infallible;
 use std::time::{Duration, Instant};
 use tonic::Request;
-use wire::v1::SaveSnapshotRequest;
-use wire::v1::cluster_service_client::ClusterServiceClient;
 
 /// Timeout for writing a checkpoint: the longest deadline that servers accept.
 const CHECKPOINT_TIMEOUT: Duration = Duration::from_secs(120);

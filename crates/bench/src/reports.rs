@@ -2,6 +2,10 @@
 
 use super::bulk::BulkOptions;
 use super::measurement::Measurement;
+use api::v1::capacity_item::Item;
+use api::v1::capacity_service_client::CapacityServiceClient;
+use api::v1::stream_capacity_response::Message;
+use api::v1::{CapacityItem, StreamCapacityRequest};
 use demo::Connections;
 use demo::bootstrap::{Ward, report_message};
 use futures::StreamExt;
@@ -14,10 +18,6 @@ use tokio_stream::wrappers::ReceiverStream;
 use tonic::Status;
 use tonic::transport::Channel;
 use uuid::Uuid;
-use wire::v1::capacity_item::Item;
-use wire::v1::capacity_service_client::CapacityServiceClient;
-use wire::v1::stream_capacity_response::Message;
-use wire::v1::{CapacityItem, StreamCapacityRequest};
 
 /// Sends reports as fast as the streams allow. Each stream cycles through its share of the wards,
 /// and every report differs from the previous one.

@@ -6,6 +6,9 @@ use super::results::report;
 use super::test_bed::TestBed;
 use super::unary::{run_workers, with_timeout};
 use crate::arguments::UnaryArgs;
+use api::v1;
+use api::v1::booking_service_client::BookingServiceClient;
+use api::v1::need::Kind;
 use demo::{Connections, DemoError};
 use serde_json::json;
 use std::io;
@@ -14,9 +17,6 @@ use std::time::{Duration, Instant};
 use synthetic::SeededRng;
 use tokio::runtime::Builder;
 use tonic::transport::Channel;
-use wire::v1;
-use wire::v1::booking_service_client::BookingServiceClient;
-use wire::v1::need::Kind;
 
 /// Number of results requested per search. It equals the row limit of the equivalent SQL query in
 /// the other systems that cupo is benchmarked against.

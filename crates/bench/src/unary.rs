@@ -6,6 +6,9 @@ use super::measurement::Measurement;
 use super::people::pick_person;
 use super::pool::PlacePool;
 use crate::limits::CALL_TIMEOUT;
+use api::v1::booking_service_client::BookingServiceClient;
+use api::v1::place::Place as PlaceName;
+use api::v1::{BookRequest, CancelBookingRequest, Leg, Place};
 use bytes::Bytes;
 use demo::Connections;
 use demo::people::DESK_AUTHOR;
@@ -18,9 +21,6 @@ use tokio::time::MissedTickBehavior;
 use tonic::transport::Channel;
 use tonic::{Request, Response};
 use uuid::Uuid;
-use wire::v1::booking_service_client::BookingServiceClient;
-use wire::v1::place::Place as PlaceName;
-use wire::v1::{BookRequest, CancelBookingRequest, Leg, Place};
 
 /// Number of live bookings per worker in steady-state mode, beyond which the oldest is cancelled.
 const LIVE_BOOKINGS_PER_WORKER: usize = 16;

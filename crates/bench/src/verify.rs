@@ -4,12 +4,12 @@
 use super::measurement::Measurement;
 use super::people::{INSTITUTION, curp_reference, pick_person};
 use super::unary::{run_workers, with_timeout};
+use api::v1::VerifyRequest;
+use api::v1::people_service_client::PeopleServiceClient;
 use demo::Connections;
 use std::sync::Arc;
 use std::time::{Duration, Instant};
 use tonic::transport::Channel;
-use wire::v1::VerifyRequest;
-use wire::v1::people_service_client::PeopleServiceClient;
 
 /// Runs a closed loop: each worker sends its next call when the previous one returns.
 pub async fn closed_loop(

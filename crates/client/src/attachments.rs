@@ -1,6 +1,9 @@
 //! Uploads and downloads a file in parts, through a [`Session`] or within a node.
 
 use crate::{ClientError, Session};
+use api::limits::FILE_PART_BYTES;
+use api::v1;
+use api::v1::document_service_client::DocumentServiceClient as Documents;
 use futures::future::BoxFuture;
 use futures::{Stream, StreamExt, stream};
 use prost::bytes::Bytes;
@@ -10,9 +13,6 @@ use tokio::sync::Mutex;
 use tonic::metadata::MetadataMap;
 use tonic::service::Routes;
 use tonic::{Extensions, Request, Status};
-use wire::limits::FILE_PART_BYTES;
-use wire::v1;
-use wire::v1::document_service_client::DocumentServiceClient as Documents;
 
 /// A front end's connection to the services of its own node, with one caller's credentials.
 #[derive(Clone)]

@@ -3,6 +3,8 @@
 use super::call_kind::CallKind;
 use super::reason::reason_of;
 use super::status::{describe, timed_out_text};
+use api::reason::catalogue_entry;
+use api::v1::ErrorReason;
 use auth::{CertificateRejection, FileError, FileProblem, TlsError};
 use calendar::Zone;
 use configuration::ConfigurationError;
@@ -13,8 +15,6 @@ use std::time::Duration;
 use tonic::Status;
 use tonic_types::StatusExt;
 use uuid::Uuid;
-use wire::reason::catalogue_entry;
-use wire::v1::ErrorReason;
 
 /// The reason why a call to the cluster failed.
 #[derive(Debug, thiserror::Error)]

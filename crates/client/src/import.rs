@@ -2,21 +2,21 @@
 
 use crate::limits::PAGE_SIZE_MAX;
 use crate::{ClientError, LATEST, Session, call};
-use ledger::model::{Clues, FacilityProfile, InstitutionCode};
-use ledger::operations::PutFacility;
-use std::collections::{BTreeMap, BTreeSet};
-use uuid::Uuid;
-use wire::convert::catalogue::{facility_profile, facility_record};
-use wire::v1::capacity_service_client::CapacityServiceClient;
-use wire::v1::catalogue_service_client::CatalogueServiceClient;
-use wire::v1::{
+use api::convert::catalogue::{facility_profile, facility_record};
+use api::v1::capacity_service_client::CapacityServiceClient;
+use api::v1::catalogue_service_client::CatalogueServiceClient;
+use api::v1::{
     ConfirmCapacityRequest, ErrorReason, Facility, GetFacilityRequest, ImportFacilitiesRequest,
     Institution, ListCapacitiesRequest, ListFacilitiesRequest, Outcome, PutInstitutionRequest,
     RegistrationStatus,
 };
+use ledger::model::{Clues, FacilityProfile, InstitutionCode};
+use ledger::operations::PutFacility;
+use std::collections::{BTreeMap, BTreeSet};
+use uuid::Uuid;
 
 /// Rows per request: the server's maximum.
-pub const BATCH_ROWS: usize = wire::limits::IMPORT_ROWS_MAX;
+pub const BATCH_ROWS: usize = api::limits::IMPORT_ROWS_MAX;
 
 /// Registers institutions by code, with their usual names.
 ///
@@ -28,8 +28,8 @@ pub async fn put_institutions(
 ) -> Result<(), ClientError> {
     for code in codes {
         let institution = Institution {
-            name: wire::names::institution_name(*code),
-            display_name: wire::institutions::display_name(code.as_str()).to_owned(),
+            name: api::names::institution_name(*code),
+            display_name: api::institutions::display_name(code.as_str()).to_owned(),
             holidays: None,
         };
         let request = PutInstitutionRequest {

@@ -21,8 +21,8 @@ pub use error::ClientError;
 pub use reason::{is_final, is_retryable, reason_of};
 pub use session::{Attempt, Session};
 
-use wire::v1::Consistency;
-use wire::v1::consistency::Want;
+use api::v1::Consistency;
+use api::v1::consistency::Want;
 
 /// The consistency of a read that follows a change, which another node may have made.
 pub const LATEST: Option<Consistency> = Some(Consistency { want: Some(Want::Linearizable(true)) });

@@ -27,10 +27,10 @@ pub const CONNECTION_REFUSED_TIMEOUT: Duration = Duration::from_millis(500);
 const _: () = assert!(CONNECTION_REFUSED_TIMEOUT.as_millis() >= RETRY_PAUSE_MAX.as_millis());
 
 /// The largest page size that a server allows for lists.
-pub const PAGE_SIZE_MAX: i32 = wire::limits::PAGE_SIZE_MAX as i32;
+pub const PAGE_SIZE_MAX: i32 = api::limits::PAGE_SIZE_MAX as i32;
 
 // Check that all services of a facility fit on one page.
 const _: () = assert!(ledger::limits::SERVICES_PER_FACILITY_MAX <= PAGE_SIZE_MAX as usize);
 
 /// The largest page size that a server allows for booking history.
-pub const HISTORY_PAGE_MAX: i32 = wire::limits::HISTORY_PAGE_MAX as i32;
+pub const HISTORY_PAGE_MAX: i32 = api::limits::HISTORY_PAGE_MAX as i32;

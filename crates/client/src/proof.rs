@@ -1,8 +1,8 @@
 //! Client-side verification of journal heads and proofs.
 
+use api::v1;
 use audit::{ConsistencyProof, Hash, InclusionProof, SignedHead, leaf_hash};
 use tonic::codegen::Bytes;
-use wire::v1;
 
 /// Parses a signed head. Returns `None` unless the signature is valid and the signed text matches
 /// the message's fields.

@@ -2,6 +2,7 @@
 
 use super::reason::reason_of;
 use crate::limits;
+use api::v1::ErrorReason;
 use auth::TlsError;
 use i18n::{Texts, t};
 use std::error::Error;
@@ -9,7 +10,6 @@ use std::io;
 use std::time::Duration;
 use tonic::{Code, Status, TimeoutExpired};
 use tonic_types::StatusExt;
-use wire::v1::ErrorReason;
 
 /// Describes a failure: the server's own message, or the connection error.
 pub(super) fn describe(status: &Status) -> Texts<String> {

@@ -1,6 +1,7 @@
 //! Named contexts: saved identity and cluster options, so that they need not be repeated in each
 //! command. The file is owner-only because it holds tokens.
 
+use api::v1::Author;
 use auth::{FileError, FileProblem, Provider, Secret, Tokens, UnverifiedClaims, read_secret_text};
 use errors::LocalError;
 use i18n::{process, t};
@@ -14,7 +15,6 @@ use std::fs::{DirBuilder, File, OpenOptions};
 use std::io;
 use std::os::unix::fs::{DirBuilderExt, OpenOptionsExt};
 use std::path::{Path, PathBuf};
-use wire::v1::Author;
 
 /// A token is renewed if it expires within this many seconds, so that it stays valid for as long as
 /// a command can take.

@@ -5,6 +5,13 @@ use super::connections::Connections;
 use super::error::DemoError;
 use super::feed::CapacityReporter;
 use super::people::OPERATOR;
+use api::v1::capacity_item::Item;
+use api::v1::cluster_service_client::ClusterServiceClient;
+use api::v1::report::Service;
+use api::v1::{
+    AgendaPublication, ConfirmTimeRequest, ErrorReason, GetStatusRequest, GetStatusResponse,
+    InitializeRequest, Member, Outcome, Report, UpgradeRequest,
+};
 use calendar::{LocalDate, official_holiday_on};
 use client::import::{BATCH_ROWS, import_batch, put_institutions};
 use client::{ClientError, Session};
@@ -18,13 +25,6 @@ use std::sync::Arc;
 use std::time::{Duration, Instant};
 use synthetic::{Census, Establishment, SeededRng, SimulatedWard, SyntheticCountry};
 use tonic::transport::Channel;
-use wire::v1::capacity_item::Item;
-use wire::v1::cluster_service_client::ClusterServiceClient;
-use wire::v1::report::Service;
-use wire::v1::{
-    AgendaPublication, ConfirmTimeRequest, ErrorReason, GetStatusRequest, GetStatusResponse,
-    InitializeRequest, Member, Outcome, Report, UpgradeRequest,
-};
 
 /// Number of days of slots that facilities publish.
 pub const AGENDA_DAYS: u16 = 14;
@@ -144,7 +144,7 @@ pub async fn bootstrap_cluster(
     }
     if initialized {
         // A demo may be reopened months later, and has only sample data to lose.
-        let current_time = wire::time::timestamp(output::tables::now());
+        let current_time = api::time::timestamp(output::tables::now());
         let mut request = tonic::Request::new(ConfirmTimeRequest { current_time });
         request.set_timeout(READY_TIMEOUT);
         drop(ClusterServiceClient::new(connections.channel(0)).confirm_time(request).await);
@@ -263,7 +263,7 @@ async fn publish_agendas(
                 open.extend(pattern.weekly.agendas(establishment.zone, first, days)?);
             }
             for shape in open {
-                let shape_message = Some(wire::convert::agenda::shape_message(&shape));
+                let shape_message = Some(api::convert::agenda::shape_message(&shape));
                 items.push(Item::Publication(AgendaPublication {
                     service: service.clone(),
                     shape: shape_message,
@@ -325,7 +325,7 @@ pub fn report_message(service: &str, incarnation: u64, census: &Census) -> Repor
         service: Some(Service::ServiceName(service.to_owned())),
         sequence: census.sequence,
         incarnation,
-        beds: Some(wire::convert::capacity::bed_count_message(&census.beds)),
+        beds: Some(api::convert::capacity::bed_count_message(&census.beds)),
         available: census.available,
         accounted_through: census.accounted_through,
         exceptions: census.exceptions.clone(),
@@ -344,7 +344,7 @@ pub(crate) fn check_outcomes(
         .map(Outcome::reason)
         .find(|reason| *reason != ErrorReason::Unspecified && !expected.contains(reason));
     match unexpected {
-        Some(reason) => Err(DemoError::Rejected { reason: wire::reason::name(reason) }),
+        Some(reason) => Err(DemoError::Rejected { reason: api::reason::name(reason) }),
         None => Ok(()),
     }
 }

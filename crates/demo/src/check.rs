@@ -3,12 +3,12 @@
 use super::bootstrap::{LoadedCountry, slot_number};
 use super::connections::Connections;
 use super::history::{Outcome, Person};
+use api::v1::booking_service_client::BookingServiceClient;
+use api::v1::consistency::Want;
+use api::v1::{Commitment, CommitmentStatus, Consistency, ListBookingsRequest};
 use i18n::{Texts, t};
 use std::collections::{BTreeMap, BTreeSet};
 use tonic::Status;
-use wire::v1::booking_service_client::BookingServiceClient;
-use wire::v1::consistency::Want;
-use wire::v1::{Commitment, CommitmentStatus, Consistency, ListBookingsRequest};
 
 /// Page size when listing bookings.
 const PAGE_SIZE: i32 = 1_000;

@@ -19,6 +19,8 @@ use super::servers::{ServerEvent, Servers};
 use super::signals::StopSignals;
 use super::wards::Hospital;
 use crate::arguments::Demo;
+use api::v1::capacity_service_client::CapacityServiceClient;
+use api::v1::{GetStatusResponse, ListCapacitiesRequest};
 use client::Session;
 use errors::Exit;
 use futures::FutureExt;
@@ -33,8 +35,6 @@ use tokio::sync::mpsc::{self, UnboundedReceiver};
 use tokio::task::JoinSet;
 use tokio_util::sync::CancellationToken;
 use uuid::Uuid;
-use wire::v1::capacity_service_client::CapacityServiceClient;
-use wire::v1::{GetStatusResponse, ListCapacitiesRequest};
 
 /// Default duration of `--check`.
 const CHECK_DURATION: Duration = Duration::from_secs(60);
@@ -234,7 +234,7 @@ impl DemoRun<'_> {
         };
         let own: Vec<_> = wards.extract_if(.., |ward| ward.facility == facility).collect();
         let hospital = Hl7Hospital::start(&own, &self.servers.addresses(), self.demo.seed).await?;
-        let facility = wire::names::last_segment(&facility);
+        let facility = api::names::last_segment(&facility);
         let author = Author { principal: HL7_WARD_PRINCIPAL, role: Role::Facility };
         let token =
             self.logins.issue_token("hl7-ward", author, Clues::parse(facility).ok(), None)?;
@@ -256,7 +256,7 @@ impl DemoRun<'_> {
         let facility = intensive.or(loaded.wards.first()).map_or("", |ward| &ward.facility);
         let person =
             NonZeroU128::new(u128::from_be_bytes(register_citizen(session).await?)).map(PersonId);
-        self.logins.issue_tokens(Clues::parse(wire::names::last_segment(facility)).ok(), person)?;
+        self.logins.issue_tokens(Clues::parse(api::names::last_segment(facility)).ok(), person)?;
         Ok(facility.to_owned())
     }
 

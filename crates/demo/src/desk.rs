@@ -6,6 +6,14 @@ use super::counters::Counters;
 use super::history::{History, Outcome, Person};
 use super::people::{DESK_AUTHOR, register_with_consent};
 use super::samples::OTHER_HOSPITALS_DESK;
+use api::v1::booking_service_client::BookingServiceClient;
+use api::v1::need::Kind;
+use api::v1::place::Place as PlaceName;
+use api::v1::{
+    AgeGroup, Author, BedArea, BedNeed, BookRequest, CancelBookingRequest, CandidateView,
+    ConfirmHoldRequest, CreateHoldRequest, GrantResponse, Leg, Need, Place, Position,
+    SearchPlacesRequest, SlotNeed, Specialty,
+};
 use bytes::Bytes;
 use client::{ClientError, Session, call, is_final};
 use geography::STATES;
@@ -18,14 +26,6 @@ use tokio::task::JoinSet;
 use tokio::time::MissedTickBehavior;
 use tokio_util::sync::CancellationToken;
 use uuid::Uuid;
-use wire::v1::booking_service_client::BookingServiceClient;
-use wire::v1::need::Kind;
-use wire::v1::place::Place as PlaceName;
-use wire::v1::{
-    AgeGroup, Author, BedArea, BedNeed, BookRequest, CancelBookingRequest, CandidateView,
-    ConfirmHoldRequest, CreateHoldRequest, GrantResponse, Leg, Need, Place, Position,
-    SearchPlacesRequest, SlotNeed, Specialty,
-};
 
 /// Maximum number of requests in flight. Beyond it, new requests are skipped and the rate drops.
 const IN_FLIGHT_MAX: usize = 512;

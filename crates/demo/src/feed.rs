@@ -4,6 +4,10 @@
 //! next server with the same numbers, so each is applied once.
 
 use super::connections::Connections;
+use api::v1::capacity_item::Item;
+use api::v1::capacity_service_client::CapacityServiceClient;
+use api::v1::stream_capacity_response::Message;
+use api::v1::{CapacityItem, Outcome, StreamCapacityRequest, StreamCapacityResponse, StreamOpened};
 use client::is_retryable;
 use futures::StreamExt;
 use std::collections::VecDeque;
@@ -12,12 +16,6 @@ use tokio::sync::mpsc;
 use tokio_stream::wrappers::ReceiverStream;
 use tonic::{Status, Streaming};
 use uuid::Uuid;
-use wire::v1::capacity_item::Item;
-use wire::v1::capacity_service_client::CapacityServiceClient;
-use wire::v1::stream_capacity_response::Message;
-use wire::v1::{
-    CapacityItem, Outcome, StreamCapacityRequest, StreamCapacityResponse, StreamOpened,
-};
 
 /// Maximum number of items per message.
 pub const ITEMS_PER_MESSAGE: usize = 1_024;

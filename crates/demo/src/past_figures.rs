@@ -1,11 +1,11 @@
 //! Eight made-up weeks for the directors' report, in which waits slowly improve.
 
 use super::layout::Layout;
+use api::v1::Specialty;
 use figures::{Measure, SampleHistory, SampleHospital, Wait};
 use ledger::model::{Day, DeclineReason, Moment, Pathway};
 use std::io;
 use synthetic::{Establishment, SHORTAGE_STATES, SeededRng};
-use wire::v1::Specialty;
 
 const HISTORY_DAYS: u16 = 56;
 

@@ -4,6 +4,10 @@
 use super::connections::Connections;
 use super::desk::with_retry;
 use super::history::Person;
+use api::v1;
+use api::v1::consent_service_client::ConsentServiceClient;
+use api::v1::people_service_client::PeopleServiceClient;
+use api::v1::policy_service_client::PolicyServiceClient;
 use bytes::Bytes;
 use calendar::{LocalDate, Zone};
 use client::{ClientError, Session, call, reason_of};
@@ -11,10 +15,6 @@ use identity::Curp;
 use input::policy;
 use prost_types::Timestamp;
 use uuid::Uuid;
-use wire::v1;
-use wire::v1::consent_service_client::ConsentServiceClient;
-use wire::v1::people_service_client::PeopleServiceClient;
-use wire::v1::policy_service_client::PolicyServiceClient;
 
 /// The operator who is recorded as the author of affiliation feeds and policy changes.
 pub const OPERATOR: v1::Author = v1::Author { principal: 1, role: v1::Role::Operator as i32 };

@@ -5,6 +5,8 @@
 //! the same slots, so the existing slots and their bookings become part of the schedules.
 
 use super::bootstrap::AGENDA_DAYS;
+use api::v1::capacity_service_client::CapacityServiceClient;
+use api::v1::{GetSchedulesRequest, PublishScheduleRequest, Quotas, Shift};
 use calendar::{Weekday, WeeklyPattern};
 use client::{ClientError, Session, call};
 use ledger::model::{Moment, ServiceKind};
@@ -13,8 +15,6 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 use synthetic::{Establishment, SyntheticCountry};
 use tokio_util::sync::CancellationToken;
-use wire::v1::capacity_service_client::CapacityServiceClient;
-use wire::v1::{GetSchedulesRequest, PublishScheduleRequest, Quotas, Shift};
 
 /// Pause between publishing one clinic's schedules and the next's, which leaves CPU for the
 /// simulated booking desks on a small machine.
@@ -82,7 +82,7 @@ pub fn schedule_requests(
     }
     let request = |(service, mut shifts): (String, Vec<Shift>)| {
         let mut all = clinic.record.services.iter();
-        let record = all.find(|record| record.code.as_str() == wire::names::last_segment(&service));
+        let record = all.find(|record| record.code.as_str() == api::names::last_segment(&service));
         let is_remote = record
             .is_some_and(|record| matches!(record.profile.kind, ServiceKind::Teleconsultation(_)));
         if !is_remote {

@@ -4,6 +4,16 @@
 use super::bootstrap::{Ward, report_message};
 use super::connections::Connections;
 use super::counters::Counters;
+use api::v1::acknowledgement::Service as Acknowledged;
+use api::v1::capacity_item::Item;
+use api::v1::capacity_service_client::CapacityServiceClient;
+use api::v1::commitment_change::Kind;
+use api::v1::event::Happening;
+use api::v1::stream_capacity_response::Message;
+use api::v1::{
+    Acknowledgement, CapacityItem, Commitment, CommitmentChange, CommitmentStatus, ErrorReason,
+    Event, Heartbeat, StreamCapacityRequest, StreamCapacityResponse,
+};
 use client::is_retryable;
 use futures::StreamExt;
 use std::collections::BTreeMap;
@@ -16,16 +26,6 @@ use tokio_stream::wrappers::ReceiverStream;
 use tokio_util::sync::CancellationToken;
 use tonic::Status;
 use uuid::Uuid;
-use wire::v1::acknowledgement::Service as Acknowledged;
-use wire::v1::capacity_item::Item;
-use wire::v1::capacity_service_client::CapacityServiceClient;
-use wire::v1::commitment_change::Kind;
-use wire::v1::event::Happening;
-use wire::v1::stream_capacity_response::Message;
-use wire::v1::{
-    Acknowledgement, CapacityItem, Commitment, CommitmentChange, CommitmentStatus, ErrorReason,
-    Event, Heartbeat, StreamCapacityRequest, StreamCapacityResponse,
-};
 
 /// Maximum number of hospitals that get their own stream. The other hospitals send no reports after
 /// their first. Each stream costs a task and a buffer at both ends, and the demo shares one machine
@@ -153,7 +153,7 @@ impl Hospital {
                 return Ok(Some(opened.incarnation));
             }
             Some(Message::Outcomes(batch)) => {
-                let reasons = batch.outcomes.iter().map(wire::v1::Outcome::reason);
+                let reasons = batch.outcomes.iter().map(api::v1::Outcome::reason);
                 let applied = reasons.clone().filter(|reason| *reason == ErrorReason::Unspecified);
                 counters.record_reported_items(applied.count());
                 if reasons.into_iter().any(is_retryable) {

@@ -12,12 +12,12 @@ use crate::parameters::Parameter;
 use crate::reply::{Reply, write_resource};
 use crate::resources::{facility, service, slot};
 use crate::{ids, time};
+use api::v1::{self, ErrorReason};
 use http::{HeaderValue, StatusCode, header};
 use i18n::{Language, t};
 use serde_json::{Value, json};
 use std::collections::BTreeSet;
 use std::time::Instant;
-use wire::v1::{self, ErrorReason};
 
 /// The parameters of `$bulk-publish`. The specification lets a server ignore `_since`.
 pub const PARAMETERS: &[Parameter] = &[Parameter::new("_since", "date")];

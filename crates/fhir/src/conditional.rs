@@ -12,12 +12,12 @@ use crate::reply::{self, Reply};
 use crate::resources::service_request;
 use crate::routes::{Action, FindCreated};
 use crate::terminology::items;
+use api::convert::request::row_uuid;
+use api::v1::{self, ErrorReason};
 use http::StatusCode;
 use i18n::t;
 use serde_json::{Value, json};
 use uuid::Uuid;
-use wire::convert::request::row_uuid;
-use wire::v1::{self, ErrorReason};
 
 /// The distance between two attempts' request IDs. The rows of a bed report use those between.
 const ATTEMPT_STEP: u32 = 256;

@@ -5,6 +5,8 @@ use crate::file_cache::FileCache;
 use crate::ids;
 use crate::parameters::Parameters;
 use crate::terminology::{CLUES_SYSTEM, reference_text, token_code};
+use api::v1;
+use api::v1::consistency::Want;
 use futures::future::BoxFuture;
 use http::{Extensions, HeaderMap, HeaderValue, header};
 use i18n::{Language, Texts};
@@ -15,8 +17,6 @@ use tonic::Status;
 use tonic::metadata::MetadataMap;
 use tonic::service::Routes;
 use uuid::Uuid;
-use wire::v1;
-use wire::v1::consistency::Want;
 
 /// The headers that give the client's address, for its rate limit.
 const ADDRESS_HEADERS: [&str; 2] = ["x-forwarded-for", "forwarded"];

@@ -1,13 +1,13 @@
 //! Errors, and their form as an OperationOutcome.
 
 use crate::vocabulary;
+use api::v1::ErrorReason;
 use http::StatusCode;
 use i18n::{Language, Texts, t};
 use serde_json::{Value, json};
 use std::time::Duration;
 use tonic::{Code, Status};
 use tonic_types::StatusExt;
-use wire::v1::ErrorReason;
 
 /// The code system of the API's error reasons.
 const REASON_SYSTEM: &str = "https://cupo.mx/fhir/CodeSystem/error-reason";
@@ -132,7 +132,7 @@ impl Error {
 
     /// Creates the error for a batch item that a service rejected.
     pub fn rejected(reason: ErrorReason, text: Texts<String>) -> Self {
-        let entry = wire::reason::catalogue_entry(reason);
+        let entry = api::reason::catalogue_entry(reason);
         let (status, code) = classify(Code::from_i32(entry.code as i32));
         let error = Self::new(status, code, text);
         Self { reason: Some(reason), retry_after: entry.retry_after, ..error }
@@ -145,8 +145,7 @@ impl Error {
 
     /// Returns the error as an OperationOutcome.
     pub fn outcome(&self, language: Language) -> Value {
-        let coding =
-            |reason| json!({ "system": REASON_SYSTEM, "code": wire::reason::name(reason) });
+        let coding = |reason| json!({ "system": REASON_SYSTEM, "code": api::reason::name(reason) });
         let text = vocabulary::translate_options(self.text.get(language));
         let issue = json!({
             "severity": "error",
@@ -161,7 +160,7 @@ impl Error {
 impl From<Status> for Error {
     fn from(status: Status) -> Self {
         let details = status.get_error_details();
-        let reason = details.error_info().and_then(|info| wire::reason::from_name(&info.reason));
+        let reason = details.error_info().and_then(|info| api::reason::from_name(&info.reason));
         let violation = details.bad_request().and_then(|all| all.field_violations.first());
         let (http, code) = match reason {
             Some(ErrorReason::Forgotten) => (StatusCode::GONE, "deleted"),

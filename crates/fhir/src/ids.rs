@@ -39,7 +39,7 @@ pub fn institution_code(id: &str) -> Option<String> {
 
 /// Returns a service's ID, `{clues}-{code}`.
 pub fn service_id(name: &str) -> String {
-    format!("{}-{}", clues_of(name), wire::names::last_segment(name))
+    format!("{}-{}", clues_of(name), api::names::last_segment(name))
 }
 
 /// Returns the resource name for a service's ID.
@@ -89,7 +89,7 @@ impl SlotId {
 
 impl std::fmt::Display for SlotId {
     fn fmt(&self, to: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        let numbers = wire::names::last_segment(&self.name);
+        let numbers = api::names::last_segment(&self.name);
         write!(to, "{}-{numbers}-{}", clues_of(&self.name), self.start_seconds)
     }
 }

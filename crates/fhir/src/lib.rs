@@ -13,7 +13,7 @@
 //! Must not contain booking rules or read the ledger's state directly.
 
 #[macro_use(rpc)]
-extern crate wire;
+extern crate api;
 
 mod bulk;
 mod capability;

@@ -18,7 +18,7 @@ pub const QUOTED_CHARS_MAX: usize = 64;
 pub const PAGE_SIZE_DEFAULT: i32 = 50;
 
 /// The largest page, which every list RPC accepts.
-pub const PAGE_SIZE_MAX: i32 = wire::limits::HISTORY_PAGE_MAX as i32;
+pub const PAGE_SIZE_MAX: i32 = api::limits::HISTORY_PAGE_MAX as i32;
 
 /// The most pages of [`PAGE_SIZE_MAX`] records that are read to sort a search, for each response.
 pub const SORTED_PAGES_MAX: i32 = 5;

@@ -2,11 +2,11 @@
 
 use crate::error::{Error, Result};
 use crate::ids;
+use api::v1::{self, service_kind::Kind};
+use api_columns::Cell;
+use api_columns::tables::{labels, pathways};
 use i18n::{Language, t};
-use records::Cell;
-use records::tables::{labels, pathways};
 use serde_json::{Value, json};
-use wire::v1::{self, service_kind::Kind};
 
 /// The identifier system of the CURP (GIIS-A001).
 pub const CURP_SYSTEM: &str = "urn:oid:2.16.840.1.113883.4.629";

@@ -15,7 +15,7 @@ pub fn zone(name: &str) -> Zone {
 
 /// Converts a message's timestamp.
 pub fn moment(timestamp: Option<Timestamp>) -> Option<Moment> {
-    wire::time::moment("", &timestamp?).ok()
+    api::time::moment("", &timestamp?).ok()
 }
 
 /// Formats a timestamp as an `instant` with the offset of the named zone.
@@ -79,7 +79,7 @@ impl Window {
 
     /// Returns both ends as the services take them.
     pub fn timestamps(self) -> [Option<Timestamp>; 2] {
-        [self.from, self.until].map(|end| end.and_then(wire::time::timestamp))
+        [self.from, self.until].map(|end| end.and_then(api::time::timestamp))
     }
 }
 

@@ -1,7 +1,7 @@
 //! The gateway's access to the list of backups.
 
+use api::v1;
 use std::fmt::Debug;
-use wire::v1;
 
 /// Lists the snapshots at the destination of continuous backups.
 pub trait BackupListing: Debug + Send + Sync {

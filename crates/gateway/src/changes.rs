@@ -5,6 +5,8 @@
 use crate::limits::{BED_ALERT_INTERVAL, READINESS_INTERVAL};
 use crate::live::live_commitments;
 use crate::state::GatewayState;
+use api::convert::referral_message;
+use api::names;
 use futures::stream::{self, BoxStream, StreamExt};
 use ledger::model::{AttachmentId, AttachmentParent, CommitmentId, FacilityId, Moment, Prehashed};
 use ledger::{CareChange, Event, EventKind, View};
@@ -13,8 +15,6 @@ use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
 use tokio::sync::watch;
 use tokio::time::Instant;
-use wire::convert::referral_message;
-use wire::names;
 
 /// The subscribers, by resource name.
 type Subscribers = BTreeMap<String, watch::Sender<()>>;

@@ -1,12 +1,12 @@
 //! The interface through which the settings service calls the server process, which owns the
 //! configuration files.
 
+use api::v1;
 use futures::future::BoxFuture;
 use i18n::Language;
 use replica::Instant;
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::SystemTime;
-use wire::v1;
 
 /// Carries out the calls of the settings service, across all members.
 pub trait NodeControl: Send + Sync {

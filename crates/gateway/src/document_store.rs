@@ -4,6 +4,7 @@
 //! marker, `uploads/ID`, exists until its upload ends. An ID starts with the upload's time.
 
 use crate::limits::{EXPIRED_DAYS_SWEPT, STORE_CALLS_MAX};
+use api::limits::FILE_PART_BYTES;
 use blobstore::Destination;
 use i18n::Texts;
 use identity::limits::SEALED_FILE_BYTES_MAX;
@@ -13,7 +14,6 @@ use ring::rand::{SecureRandom, SystemRandom};
 use std::fmt;
 use std::sync::Arc;
 use tokio::sync::Semaphore;
-use wire::limits::FILE_PART_BYTES;
 
 const UPLOADS: &str = "uploads";
 

@@ -33,7 +33,7 @@ pub(crate) async fn serve(
     let node = replica.clone();
     let service = MapResponse::new(router, move |mut response: Response<Body>| {
         if node.is_drained() {
-            response.headers_mut().insert(wire::DRAINED_HEADER, HeaderValue::from_static("true"));
+            response.headers_mut().insert(api::DRAINED_HEADER, HeaderValue::from_static("true"));
         }
         response
     });

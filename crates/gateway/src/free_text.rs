@@ -1,5 +1,5 @@
 //! Encrypts the free text of commands before they reach the log. Responses read it through
-//! [`wire::free_text::reveal`].
+//! [`api::free_text::reveal`].
 
 use crate::errors::ApiError;
 use crate::key_ring::KeyRing;

@@ -3,15 +3,15 @@
 
 use crate::errors::ApiError;
 use crate::key_ring::KeyRing;
+use api::convert::person;
+use api::convert::person::ParsedPersonReference;
+use api::{FieldError, InputError, Problem, v1};
 use identity::{
     Bilingual, Curp, CurpError, Identifier, TemporaryId, TemporaryIdError, TemporaryKind, Token,
 };
 use ledger::model::{Clues, Link, PersonId, PersonStatus};
 use ledger::{Rejection, View};
 use std::num::NonZeroU8;
-use wire::convert::person;
-use wire::convert::person::ParsedPersonReference;
-use wire::{FieldError, InputError, Problem, v1};
 
 /// The person that a request refers to, without any raw identifier, so that it is safe to pass to
 /// the layers below the gateway.

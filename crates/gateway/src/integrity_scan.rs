@@ -3,11 +3,11 @@
 //! deadline.
 
 use crate::errors::ApiError;
+use api::v1::ErrorReason;
 use replica::{Instant, IntegrityReport};
 use std::sync::{Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
 use tokio::sync::watch;
-use wire::v1::ErrorReason;
 
 /// How long a result is retained if no caller has received it yet.
 const RESULT_RETENTION: Duration = Duration::from_secs(600);

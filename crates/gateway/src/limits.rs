@@ -3,7 +3,7 @@
 use std::num::NonZeroU32;
 use std::time::Duration;
 
-pub(crate) use wire::limits::{
+pub(crate) use api::limits::{
     ACCESS_ROWS_MAX, DISPLAY_NAMES_PER_CALL_MAX, FREE_DAYS_MAX, IMPORT_ROWS_MAX, PAGE_SIZE_MAX,
     WARD_COUNTS_MAX,
 };
@@ -177,7 +177,7 @@ pub(crate) const KEY_REPORT_AGE_MAX: Duration = Duration::from_secs(2);
 /// key. After this time, that member has stopped registering people, and its last command has
 /// expired.
 pub(crate) const KEY_SWITCH_SILENCE_MAX: Duration =
-    wire::DEADLINE_MAX.saturating_add(KEY_REPORT_AGE_MAX.saturating_mul(2));
+    api::DEADLINE_MAX.saturating_add(KEY_REPORT_AGE_MAX.saturating_mul(2));
 
 /// The maximum bytes of a message about people; enough for one part of an affiliation feed, which
 /// has 256 lines.
@@ -192,7 +192,7 @@ pub(crate) const PERMISSION_BYTES_MAX: usize = 64 << 10;
 pub(crate) const REFERRAL_BYTES_MAX: usize = 16 << 10;
 
 /// The largest request to the document service: one part of a file, and its token.
-pub(crate) const DOCUMENT_BYTES_MAX: usize = wire::limits::FILE_PART_BYTES + (32 << 10);
+pub(crate) const DOCUMENT_BYTES_MAX: usize = api::limits::FILE_PART_BYTES + (32 << 10);
 
 /// Maximum calls that use the document store at once. Further ones are rejected, so that a store
 /// that hangs takes neither the threads nor the call slots that bookings need.
@@ -333,8 +333,8 @@ pub(crate) const PREVIEWED_SLOTS_MAX: usize = 1_000;
 const _: () = {
     assert!(PAGE_SIZE_DEFAULT <= PAGE_SIZE_MAX);
     assert!(PAGE_SIZE_MAX <= SCANNED_PER_PAGE_MAX);
-    // `replica` and `wire` cannot depend on each other, so each declares this limit.
-    assert!(wire::limits::HISTORY_PAGE_MAX == replica::history::PAGE_ENTRIES_MAX);
+    // `replica` and `api` cannot depend on each other, so each declares this limit.
+    assert!(api::limits::HISTORY_PAGE_MAX == replica::history::PAGE_ENTRIES_MAX);
     assert!(CANDIDATES_DEFAULT <= router::limits::CANDIDATES_MAX);
     // A message resent after a disconnect must still be within the ledger's deduplication window.
     assert!(BATCH_MAX * 2 <= ledger::limits::STREAM_WINDOW as usize);

@@ -113,7 +113,7 @@ fn add_time_metrics(samples: &mut Samples, gateway: &GatewayState) {
         (metric::CLOCKS_BEHIND, latest.seconds_since(wall)),
     ] {
         samples.add(gauge, &[], seconds).detail =
-            wire::time::text(Moment::from_seconds(wall.seconds()));
+            api::time::text(Moment::from_seconds(wall.seconds()));
     }
 }
 

@@ -4,10 +4,10 @@
 
 use crate::errors::ApiError;
 use crate::limits::{PAGE_BYTES_MAX, PAGE_SIZE_DEFAULT};
+use api::v1::ErrorReason;
+use api::{FieldError, Problem};
 use ledger::model::Revision;
 use prost::Message;
-use wire::v1::ErrorReason;
-use wire::{FieldError, Problem};
 
 /// A list's sort key, as a sequence of numbers.
 pub(crate) trait PageKey: Copy {

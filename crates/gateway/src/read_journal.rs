@@ -6,6 +6,9 @@ use crate::admission::CallContext;
 use crate::errors::ApiError;
 use crate::identify::PersonRef;
 use crate::state::GatewayState;
+use api::convert::person;
+use api::v1;
+use api::v1::ErrorReason;
 use ledger::model::{
     Author, FacilityId, Feature, InstitutionCode, Moment, PersonId, Purpose, RequestId, Revision,
     Role,
@@ -15,9 +18,6 @@ use ledger::{Command, Operation, Outcome, Rejection, View};
 use replica::{Consistency, Instant};
 use std::collections::BTreeSet;
 use std::sync::Arc;
-use wire::convert::person;
-use wire::v1;
-use wire::v1::ErrorReason;
 
 /// The reader of personal data, as specified in a request.
 #[derive(Clone, Copy)]

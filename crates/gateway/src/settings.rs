@@ -189,7 +189,7 @@ impl Default for Settings {
             connections_max: 16_384,
             calls_per_connection_max: 512,
             deadline_default: Duration::from_secs(10),
-            deadline_max: wire::DEADLINE_MAX,
+            deadline_max: api::DEADLINE_MAX,
             staleness_default: Duration::from_secs(10),
             stop_grace: Duration::from_secs(5),
             allowed_origins: Vec::new(),

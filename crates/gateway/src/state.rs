@@ -12,6 +12,10 @@ use crate::monitoring::Monitor;
 use crate::read_audit::ReadAudit;
 use crate::settings::Settings;
 use crate::signatures::Signatures;
+use api::convert::request;
+use api::free_text::Decryptor;
+use api::v1::ErrorReason;
+use api::{FieldError, InputError, MutatingRequest, Problem, names, time, v1};
 use ledger::model::{
     AddedField, CallerContext, Clues, CommitmentId, Feature, Moment, PersonId, RequestId, Revision,
 };
@@ -22,10 +26,6 @@ use std::sync::{Arc, OnceLock};
 use tokio::sync::watch;
 use tonic::metadata::MetadataMap;
 use tonic::{Extensions, Request, Response, Status};
-use wire::convert::request;
-use wire::free_text::Decryptor;
-use wire::v1::ErrorReason;
-use wire::{FieldError, InputError, MutatingRequest, Problem, names, time, v1};
 use workers::{Executor, ServiceIndexCache};
 
 /// The gateway state of one node.

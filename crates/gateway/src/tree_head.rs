@@ -3,10 +3,10 @@
 use crate::errors::ApiError;
 use crate::settings::SigningIdentity;
 use crate::state::GatewayState;
+use api::v1::ErrorReason;
 use audit::{Head, SignedHead};
 use ledger::model::Revision;
 use replica::history::{HistoryError, Tree, TreeHead};
-use wire::v1::ErrorReason;
 
 /// The result of a Merkle tree query. The error means that the tree has not reached the requested
 /// revision.

@@ -5,12 +5,12 @@ use crate::shifts::parse_bool;
 use crate::table::{self, LineErrors, RowError, TableError, Warnings};
 use crate::values;
 use crate::values::error::{ValueError, invalid};
+use api::FieldError;
+use api::convert::account::{parse_holder_name, parse_username};
+use api::v1::{Job, NewAccount, Role};
+use api_columns::tables::accounts as labels;
 use i18n::{Language, Texts, t};
-use records::tables::accounts as labels;
 use std::collections::BTreeSet;
-use wire::FieldError;
-use wire::convert::account::{parse_holder_name, parse_username};
-use wire::v1::{Job, NewAccount, Role};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Column {

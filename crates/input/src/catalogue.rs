@@ -1,11 +1,11 @@
 //! Builds the import record that adds one service to a facility, for the CLI and the web UI.
 
-use i18n::{Texts, t};
-use wire::names::last_segment;
-use wire::v1::service_kind::Kind;
-use wire::v1::{
+use api::names::last_segment;
+use api::v1::service_kind::Kind;
+use api::v1::{
     BedArea, BedType, Facility, FacilityRecord, ServiceKind, ServiceRecord, ServiceStatus,
 };
+use i18n::{Texts, t};
 
 /// Builds the record of a ward with a confirmed number of beds. The beds are marked *censable*
 /// (counted in the official inpatient census) in general, burns and psychiatric wards.

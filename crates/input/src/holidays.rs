@@ -5,12 +5,12 @@ use crate::table::{self, LineErrors, RowError, TableError, Warnings};
 use crate::values::date::DateOrder;
 use crate::values::date_list;
 use crate::values::error::ValueError;
+use api::FieldError;
+use api::v1::Holiday;
 use calendar::LocalDate;
 use i18n::{Texts, t};
 use ledger::limits::{HOLIDAYS_MAX, NAME_BYTES_MAX};
 use std::iter::successors;
-use wire::FieldError;
-use wire::v1::Holiday;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Column {
@@ -160,7 +160,7 @@ fn add_row_holidays(
 pub fn parse_holiday([date, name, source]: [&str; 3]) -> Result<Holiday, (usize, ValueError)> {
     let date = DateOrder::default().parse_date(date).map_err(|error| (0, error))?.to_string();
     let holiday = Holiday { date, display_name: name.to_owned(), source: source.to_owned() };
-    wire::convert::schedule::holiday(&holiday).map_err(|FieldError { field, problem }| {
+    api::convert::schedule::holiday(&holiday).map_err(|FieldError { field, problem }| {
         let index = match field.as_ref() {
             "date" => 0,
             "source" => 2,

@@ -7,12 +7,12 @@ use crate::table::{self, LineErrors, RowError, TableError, Warnings};
 use crate::values::date::{DateOrder, interpretations, is_open_ended};
 use crate::values::error::{ValueError, invalid};
 use crate::values::{shift_hours, units};
+use api::FieldError;
+use api::v1::{Quotas, ScheduleException, Shift};
+use api_columns::tables;
 use i18n::{Texts, t};
 use ledger::model::Clues;
-use records::tables;
 use std::collections::BTreeMap;
-use wire::FieldError;
-use wire::v1::{Quotas, ScheduleException, Shift};
 
 pub use crate::values::shift_hours::{
     ParsedTime, parse_minute_of_day, parse_time, resolve_shift_minutes,
@@ -241,7 +241,7 @@ fn names_only_a_service(row: &table::Row<'_, Column>) -> bool {
 fn parse_row(row: &table::Row<'_, Column>, date_order: DateOrder) -> Result<Shift, Texts<String>> {
     let shift = Cells { cell_text: &|column| row.get(column), date_order }.parse_shift();
     let shift = shift.map_err(|(column, error)| row.error(column, &error))?;
-    wire::convert::schedule::shift(&shift).map_err(|FieldError { field, problem }| {
+    api::convert::schedule::shift(&shift).map_err(|FieldError { field, problem }| {
         let mut columns = <Column as table::Column>::HEADINGS.iter();
         match columns.find(|(_, headings)| headings.contains(&field.as_str())) {
             Some((column, _)) => row.error(*column, problem.texts()),
@@ -426,7 +426,7 @@ mod tests {
         let shifts = read_shifts(text.as_bytes(), clues, &mut warnings).expect("a valid table");
         let summary = |(name, shifts): (&String, &Vec<Shift>)| {
             let Shift { weekdays, from_minute, until_minute, slot_minutes, .. } = &shifts[0];
-            let code = wire::names::last_segment(name);
+            let code = api::names::last_segment(name);
             let Shift { capacity, last_date, .. } = &shifts[0];
             format!(
                 "{code} {weekdays:?} {from_minute}-{until_minute} {slot_minutes} {capacity} \

@@ -2,6 +2,7 @@
 //! gateway.
 
 use super::error::StartError;
+use api::v1;
 use backup::{
     Archive, ArchiveError, Backfill, Cipher, ObjectName, Progress, Schedule, SnapshotName, Uploader,
 };
@@ -16,7 +17,6 @@ use std::path::PathBuf;
 use std::sync::Arc;
 use tokio::runtime::Handle;
 use tokio::sync::watch;
-use wire::v1;
 
 /// Loads the settings of `[backup]`; `None` if no destination is set. Connects to nothing, so that
 /// a destination that is down never keeps a node from starting.
@@ -137,7 +137,7 @@ pub fn list(config: &Configuration) -> Result<Vec<v1::Backup>, StartError> {
 fn list_snapshots(archive: &Archive) -> Result<Vec<v1::Backup>, ArchiveError> {
     let message = |name: &SnapshotName| v1::Backup {
         name: name.path(),
-        create_time: wire::time::timestamp(Moment::from_micros(name.taken_micros)),
+        create_time: api::time::timestamp(Moment::from_micros(name.taken_micros)),
         incarnation: name.incarnation,
         revision: name.revision,
         size_bytes: name.bytes,

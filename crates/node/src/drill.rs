@@ -4,6 +4,7 @@
 use super::backups;
 use super::error::StartError;
 use super::restore::{self, KeyCheckOptions, RestoreError, RestoreSources, RestoreSummary};
+use api::v1::VerifyBackupRequest;
 use configuration::Configuration;
 use replica::IntegrityReport;
 use std::fs::Permissions;
@@ -16,7 +17,6 @@ use store::checkpoint::Checkpoints;
 use store::disk::{Disk, RealDisk};
 use store::journal::{Journal, JournalOptions};
 use tempfile::TempDir;
-use wire::v1::VerifyBackupRequest;
 
 /// The result of a drill.
 #[derive(Clone, Debug)]

@@ -6,6 +6,7 @@
 use super::data::{IDENTITY_DIR, expected_identity};
 use super::error::StartError;
 use super::{backups, key_check, keys};
+use api::time;
 use backup::{ArchiveError, JournalScope};
 use configuration::{Cluster, Configuration};
 use errors::{Exit, Explain, Explanation};
@@ -25,7 +26,6 @@ use std::sync::Arc;
 use std::{fs, io};
 use store::disk::{Disk, RealDisk};
 use store::identity::{DirectoryLock, Identity, claim_identity, read_identity};
-use wire::time;
 
 pub use crate::key_mismatch::KeyMismatch;
 pub use key_check::{KeyCheckOptions, KeyWarning};

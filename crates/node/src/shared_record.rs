@@ -5,11 +5,11 @@
 //! the node accepted earlier. Otherwise the file is rejected.
 
 use crate::limits::{PAST_FINGERPRINTS_MAX, SETTINGS_RECORD_BYTES_MAX};
+use api::v1::{SharedSettings, SharedSettingsChange};
 use configuration::Cluster;
 use prost::Message;
 use store::StoreError;
 use store::disk::{Disk, read_whole, write_atomically};
-use wire::v1::{SharedSettings, SharedSettingsChange};
 
 const FILE_NAME: &str = "shared-settings";
 

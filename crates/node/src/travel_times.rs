@@ -2,6 +2,7 @@
 
 use super::error::StartError;
 use crate::limits::{TRAVEL_SECONDS_MAX, TRAVEL_TIMES_MAX};
+use api::convert::place::position_message;
 use i18n::{Texts, t};
 use input::table::{self, Column as _, LineErrors, Row, TableError};
 use ledger::model::Position;
@@ -11,7 +12,6 @@ use std::fs::File;
 use std::ops::RangeInclusive;
 use std::path::Path;
 use std::sync::Arc;
-use wire::convert::place::position_message;
 
 /// The heading above the rows of [`format_rows`].
 pub const ROAD_HEADING: &str = "from_latitude,from_longitude,to_latitude,to_longitude,seconds";

@@ -11,8 +11,8 @@ pub mod documents;
 pub mod drawing;
 mod formats;
 
+pub use api_columns::{Cell, Column, Row, Rows, TableSchema, sheet, tables};
 pub use formats::{Format, Printer, progress, terminal_width};
-pub use records::{Cell, Column, Row, Rows, TableSchema, sheet, tables};
 
 use std::fmt::Display;
 

@@ -65,11 +65,11 @@ impl MessageInputs<'_> {
                 municipality: facility.municipality,
                 position: facility
                     .position
-                    .and_then(|it| wire::convert::place::position("position", &it).ok()),
+                    .and_then(|it| api::convert::place::position("position", &it).ok()),
             },
             zone: &facility.time_zone,
             telephone: &facility.telephone,
-            deadline: booking.deadline_time.and_then(|time| wire::time::moment("", &time).ok()),
+            deadline: booking.deadline_time.and_then(|time| api::time::moment("", &time).ok()),
             no_show_cost: self.no_show_cost,
         };
         Some(Reminder {

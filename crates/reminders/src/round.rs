@@ -9,14 +9,14 @@ use crate::outbox::{DuePatient, Outbox};
 use crate::payload::Reminder;
 use crate::prepare::{Message, Options};
 use crate::visit::{FetchedBooking, visit_facility};
+use api::names::last_segment;
 use errors::LocalError;
 use i18n::{Texts, t};
 use ledger::model::{Clues, Moment};
 use notifications::channels::DeliveryError;
 use notifications::timing::parse_zone_or_default;
-use wire::names::last_segment;
 
-use wire::v1::{ErrorReason, Facility, GetBookingResponse, TailEventsResponse};
+use api::v1::{ErrorReason, Facility, GetBookingResponse, TailEventsResponse};
 
 /// The outside services that a round of reminders uses: the clock, the cluster and the delivery
 /// channel.

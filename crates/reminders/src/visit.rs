@@ -2,16 +2,16 @@
 //! one visit, and so are adjacent slots of one service.
 
 use crate::outbox::appointment::Appointment;
+use api::names::last_segment;
+use api::v1::{
+    Commitment, CommitmentStatus as Status, Facility, GetBookingResponse, Modality,
+    Teleconsultation,
+};
+use api_columns::tables::schedules;
 use calendar::rfc3339;
 use ledger::model::Moment;
 use notifications::timing::parse_zone_or_default;
 use notifications::visit::{AttendanceMode, VisitDetails, VisitStatus};
-use records::tables::schedules;
-use wire::names::last_segment;
-use wire::v1::{
-    Commitment, CommitmentStatus as Status, Facility, GetBookingResponse, Modality,
-    Teleconsultation,
-};
 
 /// The current state of a booking, as read from the cluster.
 #[derive(Debug)]
@@ -150,7 +150,7 @@ impl Visit {
             let start = schedules::visit_start(&fetched.booking, &fetched.teleconsultation)?;
             let number =
                 schedules::first_booking_id(&fetched.teleconsultation).unwrap_or(fetched.id);
-            (wire::time::moment("", &start).ok()?, number)
+            (api::time::moment("", &start).ok()?, number)
         };
         let facts = VisitDetails {
             state,

@@ -4,10 +4,10 @@ use crate::components::{layout, places};
 use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult};
 use crate::ui::{self, Button, Icon, Notice};
+use api::v1;
 use i18n::t;
 use maud::html;
 use output::documents::Region;
-use wire::v1;
 
 /// Responds with the sheet of the state in the `state` field, or with the form that chooses one.
 pub async fn page(context: &RequestContext<'_>) -> PageResult {

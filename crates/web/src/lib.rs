@@ -16,7 +16,7 @@
 //! other host.
 
 #[macro_use(rpc)]
-extern crate wire;
+extern crate api;
 
 #[macro_use]
 mod request;

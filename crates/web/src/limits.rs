@@ -124,7 +124,7 @@ pub const AUDIT_OVERVIEW_ROWS: usize = 5;
 pub const FINDINGS_SHOWN: usize = 50;
 
 /// Maximum number of accesses exported to a CSV file: the largest page of `ListAccesses`.
-pub const ACCESSES_EXPORTED_MAX: i32 = wire::limits::ACCESS_ROWS_MAX as i32;
+pub const ACCESSES_EXPORTED_MAX: i32 = api::limits::ACCESS_ROWS_MAX as i32;
 
 /// The number of events per page.
 pub const EVENTS_SHOWN: usize = 50;

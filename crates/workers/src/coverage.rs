@@ -8,10 +8,10 @@
 use crate::limits::{REVIEW_INTERVAL, REVIEW_PROPOSALS_MAX, REVIEW_SCAN_BATCH};
 use crate::quarantine::Quarantine;
 use crate::scanner::ScanWorker;
+use api::names;
 use ledger::model::{CommitmentId, Moment};
 use ledger::operations::ReviewBooking;
 use ledger::{Operation, View};
-use wire::names;
 
 /// A booking is reviewed, and the patient asked to decide about it, once the appointment is less
 /// than this many times the policy's `decide_seconds` away. Waiting until then leaves the

@@ -10,6 +10,7 @@ use crate::limits::{
 };
 use crate::quarantine::Quarantine;
 use crate::scanner::ScanWorker;
+use api::names;
 use calendar::Zone;
 use calendar::schedule::{Calendar, SlotLayout};
 use ledger::model::{
@@ -19,7 +20,6 @@ use ledger::operations::{LeaveWaiting, OfferPlace, RollSchedule};
 use ledger::{Operation, View};
 use std::error::Error;
 use std::time::Duration;
-use wire::names;
 
 /// The worker that extends schedules and offers free slots to waiting patients.
 pub(crate) const SCHEDULE_WORKER: ScanWorker<ServiceId> = ScanWorker {

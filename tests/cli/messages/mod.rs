@@ -8,14 +8,14 @@ use crate::support::program::CommandOutput;
 use crate::support::receivers::{MessageReceivers, UNKNOWN_PHONE, eventually};
 use crate::support::secrets::SecretScanner;
 use crate::support::{Cluster, SyntheticCountry};
+use api::v1;
+use api::v1::details_service_client::DetailsServiceClient;
 use prost_types::Timestamp;
 use serde_json::Value;
 use std::collections::BTreeSet;
 use std::sync::atomic::Ordering;
 use std::time::{Duration, SystemTime};
 use uuid::Uuid;
-use wire::v1;
-use wire::v1::details_service_client::DetailsServiceClient;
 
 const ANA_PHONE: &str = "+525512345678";
 const LUIS_PHONE: &str = "+525587654321";

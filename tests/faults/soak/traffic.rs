@@ -3,18 +3,18 @@
 use crate::support::client::request_id;
 use crate::support::country::BEDS_PER_HOSPITAL;
 use crate::support::{Desk, wait_until};
+use api::v1::booking_service_client::BookingServiceClient;
+use api::v1::capacity_service_client::CapacityServiceClient;
+use api::v1::need::Kind;
+use api::v1::{
+    BedCount, ErrorReason, Need, Position, ReportCapacityRequest, SearchPlacesRequest, SlotNeed,
+    Specialty, WardCount,
+};
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, AtomicUsize, Ordering};
 use std::time::Duration;
 use tokio::task::JoinSet;
 use tonic::Status;
-use wire::v1::booking_service_client::BookingServiceClient;
-use wire::v1::capacity_service_client::CapacityServiceClient;
-use wire::v1::need::Kind;
-use wire::v1::{
-    BedCount, ErrorReason, Need, Position, ReportCapacityRequest, SearchPlacesRequest, SlotNeed,
-    Specialty, WardCount,
-};
 
 /// The number of searches for each bed report.
 const SEARCHES_PER_REPORT: u32 = 4;

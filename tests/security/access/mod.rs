@@ -1,9 +1,9 @@
 //! A property test of the access rules, over every rpc. The README in this folder describes it.
 
-mod api;
 mod files;
 mod oracle;
 mod requests;
+mod rpcs;
 mod script;
 mod server;
 mod story;
@@ -68,7 +68,7 @@ async fn known_leaks_of_release_bfc1199_are_found() {
 /// can, because they are only for operators.
 async fn check(seed: u64, effort: Effort, accepted_percent_min: usize) {
     let report = run_stories(None, seed, effort).await;
-    let names = api::RPCS.iter().map(|rpc| rpc.name());
+    let names = rpcs::RPCS.iter().map(|rpc| rpc.name());
     let rejected: Vec<_> = names.filter(|name| !report.succeeded.contains(name)).collect();
     eprintln!("{} rpcs accepted a random request, but not {rejected:?}", report.succeeded.len());
 
@@ -76,8 +76,8 @@ async fn check(seed: u64, effort: Effort, accepted_percent_min: usize) {
     assert!(violations.is_empty(), "with CUPO_SEED={seed}:\n{violations}");
 
     if selected_story().is_none() {
-        assert_eq!(report.swept.len(), api::RPCS.len(), "every rpc is called");
-        assert!(report.succeeded.len() * 100 >= api::RPCS.len() * accepted_percent_min);
+        assert_eq!(report.swept.len(), rpcs::RPCS.len(), "every rpc is called");
+        assert!(report.succeeded.len() * 100 >= rpcs::RPCS.len() * accepted_percent_min);
     }
 }
 

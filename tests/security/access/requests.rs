@@ -1,7 +1,7 @@
 //! Fills a request for any rpc from its descriptor, `fields.txt` and the values of earlier replies.
 
-use super::api::Reply;
 use super::files::{self, Table};
+use super::rpcs::Reply;
 use prost_reflect::{FieldDescriptor, Kind, MessageDescriptor, MethodDescriptor};
 use rand::Rng;
 use rand::rngs::StdRng;

@@ -1,8 +1,8 @@
 //! Runs the steps of a script. The README in this folder lists them.
 
-use super::api::{self, Reply};
 use super::files;
 use super::oracle::{self, Marker, Violation};
+use super::rpcs::{self, Reply};
 use super::story::{Call, Login, Story, Suspect, person_uuid};
 use crate::support::secrets::TestPerson;
 use crate::support::tokens::{citizen_claims, claims, staff_claims, token};
@@ -98,7 +98,7 @@ impl Story<'_> {
             None => (*caller, None),
         };
 
-        let call = Call { rpc: api::rpc(rpc), request: request.join(" "), person };
+        let call = Call { rpc: rpcs::rpc(rpc), request: request.join(" "), person };
         self.old_messages = self.server.receivers.requests().len();
         let reply = self.call(caller, &call).await;
         if !reply.is_ok {

@@ -1,19 +1,19 @@
 //! One node with every way to sign in, a document store, and a fake SMS gateway.
 
-use super::api::CALL_TIMEOUT;
+use super::rpcs::CALL_TIMEOUT;
 use crate::support::Cluster;
 use crate::support::client::{request_id, with_deadline};
 use crate::support::mail::MailServer;
 use crate::support::receivers::MessageReceivers;
 use crate::support::tokens::write_callers_file;
+use api::v1;
+use api::v1::policy_service_client::PolicyServiceClient;
 use auth::BuiltInIssuer;
 use std::fs::{self, File};
 use std::io::Write;
 use std::os::unix::fs::OpenOptionsExt;
 use std::path::{Path, PathBuf};
 use tonic::transport::Channel;
-use wire::v1;
-use wire::v1::policy_service_client::PolicyServiceClient;
 
 /// A rate limit would reject calls before their access check. As a proxy, the test gives each story
 /// its own client address, and so its own budget of sign-ins.

@@ -1,9 +1,9 @@
 //! The state of one story, and the checks that every reply goes through.
 
-use super::api::{self, Reply};
 use super::files::Table;
 use super::oracle::{self, Marker, Report, Violation};
 use super::requests::Pool;
+use super::rpcs::{self, Reply};
 use super::server::Server;
 use crate::support::tokens::{staff_claims, token};
 use prost_reflect::MethodDescriptor;
@@ -100,7 +100,8 @@ impl Story<'_> {
         headers.push(("accept-language", "en".into()));
         headers.extend(login.token.iter().map(|it| ("authorization", format!("Bearer {it}"))));
         headers.extend(call.person.iter().map(|it| ("x-cupo-person", person_uuid(it))));
-        let reply = api::call(self.server.channel.clone(), call.rpc, &headers, &call.request).await;
+        let reply =
+            rpcs::call(self.server.channel.clone(), call.rpc, &headers, &call.request).await;
 
         if reply.is_ok {
             self.pool.harvest(&reply, login.suspect.is_some());
@@ -184,7 +185,7 @@ impl Story<'_> {
         while let Some(page) = next_page {
             let patient = &self.variables["patient"];
             let request = format!("person: \"{patient}\" page_size: 500 page_token: \"{page}\"");
-            let call = Call { rpc: api::rpc("WhoSaw"), request, person: None };
+            let call = Call { rpc: rpcs::rpc("WhoSaw"), request, person: None };
             let reply = self.call("auditor", &call).await;
 
             let groups =

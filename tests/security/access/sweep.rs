@@ -1,8 +1,8 @@
 //! What the dishonest person does with their logins.
 
-use super::api::{self, RPCS};
 use super::files;
 use super::requests::Generator;
+use super::rpcs::{self, RPCS};
 use super::story::{Call, Story};
 use rand::Rng;
 use rand::seq::{IndexedRandom, SliceRandom};
@@ -51,7 +51,7 @@ impl Story<'_> {
     /// Calls either the writes or the reads with each suspect login, in a random order.
     async fn call_all(&mut self, are_writes: bool) -> Result<(), String> {
         let suspects = self.suspects();
-        let rpcs = RPCS.iter().filter(|rpc| api::is_write(rpc) == are_writes);
+        let rpcs = RPCS.iter().filter(|rpc| rpcs::is_write(rpc) == are_writes);
         let shares = self.effort.shares;
         let story: usize = self.variables["story"].parse().expect("a number");
 

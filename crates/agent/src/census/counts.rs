@@ -2,6 +2,9 @@
 
 use crate::context::{Context, Interruption, answer};
 use crate::event::Micros;
+use api::names::last_segment;
+use api::v1::capacity_service_client::CapacityServiceClient;
+use api::v1::{Capacity, ListCapacitiesRequest, ReportCapacityRequest};
 use client::limits::PAGE_SIZE_MAX;
 use client::{Session, call};
 use i18n::t;
@@ -11,9 +14,6 @@ use input::values::time::TimeInput;
 use ledger::model::Moment;
 use std::collections::BTreeMap;
 use uuid::Uuid;
-use wire::names::last_segment;
-use wire::v1::capacity_service_client::CapacityServiceClient;
-use wire::v1::{Capacity, ListCapacitiesRequest, ReportCapacityRequest};
 
 /// Reports the counts of a table that was saved at `saved`. The inner error says why some or all
 /// were rejected.
@@ -56,7 +56,7 @@ pub async fn report(
             for (line, outcome) in lines.iter().zip(response.wards) {
                 let outcome = outcome.outcome.unwrap_or_default();
                 if client::is_retryable(outcome.reason()) {
-                    return Err(Interruption(wire::reason::name(outcome.reason()).to_owned()));
+                    return Err(Interruption(api::reason::name(outcome.reason()).to_owned()));
                 }
                 if let Some(text) = output::tables::rejection_text(&outcome) {
                     errors.add(*line, text);

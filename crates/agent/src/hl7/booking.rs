@@ -5,9 +5,9 @@ use super::{BOOKING_PREFIX, text, time};
 use crate::event::{AppointmentDetails, Micros, SECOND};
 use crate::site::{Outbound, Site};
 use crate::state::{Change, Notice};
+use api::v1::{PersonDetails, Sex};
 use encoding_rs::UTF_8;
 use hl7kit::builder::{Builder, Value};
-use wire::v1::{PersonDetails, Sex};
 
 /// Returns a notice's control ID, which is the same each time that it is sent.
 pub fn control_id(notice: &Notice) -> String {

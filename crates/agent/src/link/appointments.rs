@@ -10,9 +10,9 @@ use crate::context::Interruption;
 use crate::event::{AppointmentStatus, Period, now};
 use crate::state::{Appointment, Claim, Entry, Record, Step};
 use crate::store::lock;
+use api::v1::{Commitment, GrantResponse, Slot};
 use std::collections::BTreeSet;
 use uuid::Uuid;
-use wire::v1::{Commitment, GrantResponse, Slot};
 
 impl Link<'_> {
     pub(super) async fn settle_appointments(&self) -> Result<(), Interruption> {

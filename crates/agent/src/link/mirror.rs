@@ -1,14 +1,14 @@
 //! The facility's live commitments and ward numbers, as its stream reports them.
 
 use crate::event::{Micros, now};
+use api::names::last_segment;
+use api::v1::commitment_change::Kind;
+use api::v1::event::Happening;
+use api::v1::{AgendaChange, Commitment, CommitmentStatus, Event, StreamOpened, agenda_change};
 use prost_types::Timestamp;
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 use std::time::Instant;
-use wire::names::last_segment;
-use wire::v1::commitment_change::Kind;
-use wire::v1::event::Happening;
-use wire::v1::{AgendaChange, Commitment, CommitmentStatus, Event, StreamOpened, agenda_change};
 
 #[derive(Debug, Default)]
 pub struct Mirror {
@@ -146,9 +146,9 @@ pub const fn slot_position(number: u64) -> (u32, u32) {
 
 /// Converts a timestamp from the cluster. An absent one is 0.
 pub fn micros(time: Option<Timestamp>) -> Micros {
-    time.and_then(|time| wire::time::moment("", &time).ok()).map_or(0, |time| time.micros())
+    time.and_then(|time| api::time::moment("", &time).ok()).map_or(0, |time| time.micros())
 }
 
 pub fn timestamp(time: Micros) -> Option<Timestamp> {
-    wire::time::timestamp(ledger::model::Moment::from_micros(time))
+    api::time::timestamp(ledger::model::Moment::from_micros(time))
 }

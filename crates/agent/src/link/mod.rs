@@ -19,12 +19,12 @@ use crate::context::{Context, Interruption};
 use crate::error::AgentError;
 use crate::limits::{LOST_BOOKING_INTERVAL, RECONNECT_PAUSE, SYNC_INTERVAL};
 use crate::store::lock;
+use api::v1::ErrorReason;
 use client::Session;
 use mirror::Mirror;
 use std::sync::{Arc, Mutex};
 use stream::Stream;
 use tokio::time::Instant;
-use wire::v1::ErrorReason;
 
 /// One connection to the cluster.
 struct Link<'a> {

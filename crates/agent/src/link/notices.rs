@@ -8,8 +8,8 @@ use crate::event::now;
 use crate::limits::OUTBOX_MAX;
 use crate::state::{Change, Entry, Record, State};
 use crate::store::lock;
-use wire::names::last_segment;
-use wire::v1::{Commitment, CommitmentStatus};
+use api::names::last_segment;
+use api::v1::{Commitment, CommitmentStatus};
 
 impl Link<'_> {
     pub(super) async fn queue_notices(&self) -> Result<(), Interruption> {

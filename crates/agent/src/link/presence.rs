@@ -1,12 +1,12 @@
 //! Tells the cluster that the facility is online.
 
 use super::Link;
+use api::v1::capacity_service_client::CapacityServiceClient;
+use api::v1::{PresenceSignal, ReportPresenceRequest};
 use client::call;
 use ledger::limits::PRESENCE_INTERVAL_SECONDS;
 use std::convert::Infallible;
 use std::time::Duration;
-use wire::v1::capacity_service_client::CapacityServiceClient;
-use wire::v1::{PresenceSignal, ReportPresenceRequest};
 
 impl Link<'_> {
     /// Reports for as long as the link works. A failed report does not end the link, because an

@@ -11,17 +11,17 @@ use crate::context::{Interruption, LINEARIZABLE, answer};
 use crate::event::now;
 use crate::state::{Appointment, Entry, Record, Step};
 use crate::store::lock;
+use api::v1::backup_service_client::BackupServiceClient;
+use api::v1::booking_service_client::BookingServiceClient;
+use api::v1::report_lost_booking_response::Status;
+use api::v1::settle_recovery_item_request::Action;
+use api::v1::{
+    CommitmentStatus, GetBookingRequest, ReportLostBookingRequest, SettleRecoveryItemRequest,
+};
 use client::{ClientError, call};
 use std::collections::BTreeSet;
 use tonic::Code;
 use uuid::Uuid;
-use wire::v1::backup_service_client::BackupServiceClient;
-use wire::v1::booking_service_client::BookingServiceClient;
-use wire::v1::report_lost_booking_response::Status;
-use wire::v1::settle_recovery_item_request::Action;
-use wire::v1::{
-    CommitmentStatus, GetBookingRequest, ReportLostBookingRequest, SettleRecoveryItemRequest,
-};
 
 impl Link<'_> {
     /// Runs on each connection, before any ward reports, so that a lost bed is not offered again.

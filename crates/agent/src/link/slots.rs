@@ -7,20 +7,20 @@ use crate::event::{Micros, Period, SECOND};
 use crate::limits::SLOT_SECONDS_MAX;
 use crate::site::Clinic;
 use crate::state::Record;
+use api::v1::booking_service_client::BookingServiceClient;
+use api::v1::capacity_service_client::CapacityServiceClient;
+use api::v1::people_service_client::PeopleServiceClient;
+use api::v1::{
+    BlockSlotsRequest, BookRequest, CancelBookingRequest, Commitment, GetBookingRequest,
+    GrantResponse, Leg, ListSlotsRequest, PersonReference, Place, RecordNoShowRequest, Slot,
+    SlotBlock, TransferBookingRequest, VerifyRequest, person_reference, place,
+};
 use client::call;
 use client::limits::PAGE_SIZE_MAX;
 use i18n::t;
 use ledger::model::Moment;
 use std::collections::BTreeMap;
 use uuid::Uuid;
-use wire::v1::booking_service_client::BookingServiceClient;
-use wire::v1::capacity_service_client::CapacityServiceClient;
-use wire::v1::people_service_client::PeopleServiceClient;
-use wire::v1::{
-    BlockSlotsRequest, BookRequest, CancelBookingRequest, Commitment, GetBookingRequest,
-    GrantResponse, Leg, ListSlotsRequest, PersonReference, Place, RecordNoShowRequest, Slot,
-    SlotBlock, TransferBookingRequest, VerifyRequest, person_reference, place,
-};
 
 impl Link<'_> {
     /// Returns the slots that an appointment overlaps, in order. If several practitioners have some

@@ -4,17 +4,17 @@ use super::mirror::Mirror;
 use crate::context::{Interruption, opening_request};
 use crate::limits::PEER_TIMEOUT;
 use crate::site::Site;
+use api::v1::capacity_item::Item;
+use api::v1::capacity_service_client::CapacityServiceClient;
+use api::v1::event::Happening;
+use api::v1::stream_capacity_response::Message;
+use api::v1::{CapacityItem, StreamCapacityRequest, StreamCapacityResponse};
 use client::{Attempt, Session};
 use std::ops::Range;
 use tokio::sync::mpsc;
 use tokio::time::{Instant, timeout_at};
 use tokio_stream::wrappers::UnboundedReceiverStream;
 use tonic::{Status, Streaming};
-use wire::v1::capacity_item::Item;
-use wire::v1::capacity_service_client::CapacityServiceClient;
-use wire::v1::event::Happening;
-use wire::v1::stream_capacity_response::Message;
-use wire::v1::{CapacityItem, StreamCapacityRequest, StreamCapacityResponse};
 
 pub struct Stream {
     /// Holds at most one message, because the next is sent only after the outcomes of the last.

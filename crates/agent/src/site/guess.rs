@@ -1,9 +1,9 @@
 //! Guesses the service of a ward or a clinic from the hospital's code for it.
 
+use api::v1::AgeGroup;
 use input::service::{code_from_name, resolve};
 use input::table::Warnings;
 use input::values;
-use wire::v1::AgeGroup;
 
 /// The abbreviations that Mexican hospitals use for their wards.
 const ABBREVIATIONS: [(&str, &str); 12] = [

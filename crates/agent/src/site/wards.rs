@@ -2,9 +2,9 @@
 
 use super::file;
 use crate::event::{Location, code};
+use api::limits::{BED_LABEL_BYTES_MAX, BOARD_BEDS_MAX};
 use i18n::{Texts, t};
 use std::collections::{BTreeMap, BTreeSet};
-use wire::limits::{BED_LABEL_BYTES_MAX, BOARD_BEDS_MAX};
 
 /// A bed service that the agent reports. It can span several of the hospital's wards.
 #[derive(Debug)]

@@ -3,8 +3,8 @@
 use super::board::{Board, Patient};
 use crate::event::{BedStatus, Location, Micros};
 use crate::site::{Site, Ward};
+use api::v1::BedCount;
 use std::collections::BTreeSet;
-use wire::v1::BedCount;
 
 #[derive(Debug)]
 pub struct WardView<'a> {

@@ -5,6 +5,8 @@
 //! records a person has, so the load generator knows who has consented without asking.
 
 use super::{GeneratedCountry, institution, person_id};
+use api::convert::{consent_term, policy};
+use api::v1;
 use identity::{Binding, Keys};
 use ledger::Operation;
 use ledger::model::{
@@ -17,8 +19,6 @@ use ledger::operations::{
 use std::io;
 use std::ops::Range;
 use synthetic::{SeededRng, sample_person};
-use wire::convert::{consent_term, policy};
-use wire::v1;
 use workers::messages::visit::Visit;
 
 const GROUP_SIZE: u32 = 20;

@@ -15,6 +15,8 @@ use super::registry::save_checkpoint;
 use super::results::report;
 use super::test_bed::{RESTART_PAUSE, SEED, Workspace};
 use crate::arguments::HistoryArgs;
+use api::v1::audit_service_client::AuditServiceClient;
+use api::v1::{GetStatusResponse, WhoSawRequest};
 use demo::bootstrap::{bootstrap_cluster, fetch_status, load_country, new_session};
 use demo::{Connections, DemoError, Layout, Servers};
 use i18n::{process, t};
@@ -24,8 +26,6 @@ use std::path::Path;
 use std::sync::Arc;
 use std::time::{Duration, Instant};
 use synthetic::SyntheticCountry;
-use wire::v1::audit_service_client::AuditServiceClient;
-use wire::v1::{GetStatusResponse, WhoSawRequest};
 
 /// The number of rounds. Their results show whether a cost grows with the history.
 const ROUNDS: u32 = 5;

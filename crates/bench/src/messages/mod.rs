@@ -8,6 +8,11 @@ use crate::permission::{fetch_person_numbers, grant_consents};
 use crate::results::report;
 use crate::test_bed::TestBed;
 use crate::{people, unary};
+use api::v1;
+use api::v1::booking_service_client::BookingServiceClient;
+use api::v1::details_service_client::DetailsServiceClient;
+use api::v1::message_service_client::MessageServiceClient;
+use api::v1::settings_service_client::SettingsServiceClient;
 use bytes::Bytes;
 use demo::bootstrap::wait_for_server;
 use demo::people::{OPERATOR, install_immediate_policy};
@@ -19,11 +24,6 @@ use std::sync::Arc;
 use std::time::{Duration, Instant};
 use tonic::Status;
 use uuid::Uuid;
-use wire::v1;
-use wire::v1::booking_service_client::BookingServiceClient;
-use wire::v1::details_service_client::DetailsServiceClient;
-use wire::v1::message_service_client::MessageServiceClient;
-use wire::v1::settings_service_client::SettingsServiceClient;
 
 /// The backlog per second of the measurement: more than the leader can send to this provider.
 const BACKLOG_PER_SECOND: usize = 1_000;

@@ -6,6 +6,8 @@ use crate::people::{curp_reference, fictitious_curp};
 use crate::processes::{memory_megabytes_of, process_id, reset_peak_memory, send_signal};
 use crate::registry::save_checkpoint;
 use crate::results::report;
+use api::v1;
+use api::v1::people_service_client::PeopleServiceClient;
 use demo::bootstrap::fetch_status;
 use demo::people::OPERATOR;
 use demo::{Connections, DemoError};
@@ -15,8 +17,6 @@ use serde_json::json;
 use std::io;
 use std::time::Duration;
 use uuid::Uuid;
-use wire::v1;
-use wire::v1::people_service_client::PeopleServiceClient;
 
 /// The entries beyond those that the log retains. A paused process still receives a few.
 const EXTRA_ENTRIES: u64 = 500;

@@ -14,6 +14,7 @@ use super::test_bed::{RESTART_PAUSE, Workspace};
 use super::visitors::{SEARCHES_PER_BOOKING, Visitors};
 use super::{people, processes};
 use crate::arguments::NationalArgs;
+use api::v1;
 use demo::bootstrap::{fetch_status, wait_for_server};
 use demo::{Connections, DemoError, Layout, Servers, spawn_child};
 use ledger::model::Moment;
@@ -24,7 +25,6 @@ use std::process::Stdio;
 use std::sync::Arc;
 use std::time::{Duration, Instant};
 use tokio::process::Command;
-use wire::v1;
 
 /// How long a node may take to load or receive the whole country.
 const LOAD_TIMEOUT: Duration = Duration::from_secs(30 * 60);

@@ -7,6 +7,8 @@ use super::generated::patients::consenting_person;
 use super::measurement::Measurement;
 use super::test_bed::SEED;
 use super::unary::book_request;
+use api::convert::request::person_bytes;
+use api::v1::{self, Specialty};
 use client::Client;
 use demo::DemoError;
 use futures::future::{join_all, try_join_all};
@@ -16,8 +18,6 @@ use std::cell::{Cell, RefCell};
 use std::sync::Arc;
 use std::time::{Duration, Instant};
 use synthetic::SeededRng;
-use wire::convert::request::person_bytes;
-use wire::v1::{self, Specialty};
 
 /// Number of searches per booking.
 pub const SEARCHES_PER_BOOKING: u32 = 10;
@@ -187,7 +187,7 @@ impl Visitors {
         let now = self.now;
         let slot = v1::SlotNeed {
             specialty: (*rng.pick(&SPECIALTIES)).into(),
-            latest_time: wire::time::timestamp(now.plus_seconds(180 * 86_400)),
+            latest_time: api::time::timestamp(now.plus_seconds(180 * 86_400)),
             ..Default::default()
         };
         let kind = Some(v1::need::Kind::Outpatient(slot));

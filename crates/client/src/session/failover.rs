@@ -7,12 +7,12 @@ use crate::call_kind::CallKind;
 use crate::error::{ClientError, UnresponsiveServer};
 use crate::reason::reason_of;
 use crate::{limits, status};
+use api::v1::ErrorReason;
 use futures::future::BoxFuture;
 use std::sync::atomic::Ordering;
 use std::time::{Duration, Instant};
 use tonic::metadata::MetadataMap;
 use tonic::{Code, Status};
-use wire::v1::ErrorReason;
 
 /// The state of one call across its attempts.
 pub(super) struct Failover<'a> {
@@ -63,7 +63,7 @@ impl<'a> Failover<'a> {
 
     /// Makes later calls prefer the server that responded, unless it is drained.
     pub fn record_success(&self, response: &MetadataMap) {
-        let is_drained = response.contains_key(wire::DRAINED_HEADER);
+        let is_drained = response.contains_key(api::DRAINED_HEADER);
         let preferred = self.server() + usize::from(is_drained);
         self.session.preferred_server.store(preferred, Ordering::Relaxed);
     }

@@ -7,6 +7,8 @@ use super::endpoints::{is_local_address, parse_endpoints, uses_tls};
 use super::error::{ClientError, UnresponsiveServer};
 use super::status;
 use crate::limits;
+use api::v1::cluster_service_client::ClusterServiceClient;
+use api::v1::{Author, GetStatusRequest, GetStatusResponse};
 use auth::{ClientTls, TlsError, connector};
 use configuration::limits::CONNECT_TIMEOUT;
 use failover::Failover;
@@ -19,8 +21,6 @@ use tonic::metadata::{Ascii, MetadataMap, MetadataValue};
 use tonic::transport::{Channel, Endpoint};
 use tonic::{Request, Response, Status};
 use uuid::Uuid;
-use wire::v1::cluster_service_client::ClusterServiceClient;
-use wire::v1::{Author, GetStatusRequest, GetStatusResponse};
 
 /// The metadata key of the access token.
 const TOKEN_METADATA_KEY: &str = "authorization";
@@ -106,7 +106,7 @@ impl Session {
     ) -> Result<Self, ClientError> {
         let session = Self::from_addresses(parse_endpoints(cluster)?, timeout, request)?;
         let session = Self { author, institution, ..session };
-        let author = author.as_ref().map(wire::convert::request::author_text);
+        let author = author.as_ref().map(api::convert::request::author_text);
         Ok(session.with_metadata("x-cupo-author", author))
     }
 
@@ -391,7 +391,7 @@ impl Session {
             channel: channel.clone(),
             address: address.clone(),
             // Cap the deadline, because servers reject any deadline longer than `DEADLINE_MAX`.
-            time_left: remaining.min(wire::DEADLINE_MAX),
+            time_left: remaining.min(api::DEADLINE_MAX),
             language: self.language,
             request: self.request,
             caller_metadata: self.caller_metadata.clone(),

@@ -3,11 +3,11 @@
 //! `CUPO_RELEASE=1` appends the current codes to the file that `tests/compatibility/release.sh`
 //! records.
 
+use api::v1::ErrorReason;
 use std::collections::BTreeMap;
 use std::fs::{self, OpenOptions};
 use std::io::Write;
 use std::path::Path;
-use wire::v1::ErrorReason;
 
 #[test]
 fn released_reasons_keep_their_exit_codes() {
@@ -16,8 +16,8 @@ fn released_reasons_keep_their_exit_codes() {
     let current: BTreeMap<&str, String> = reasons
         .map(|reason| {
             (
-                wire::reason::name(reason),
-                wire::reason::catalogue_entry(reason).exit.number().to_string(),
+                api::reason::name(reason),
+                api::reason::catalogue_entry(reason).exit.number().to_string(),
             )
         })
         .collect();

@@ -4,6 +4,8 @@ pub(crate) mod compatibility;
 
 use super::endpoints::{DEFAULT_ENDPOINTS, parse_endpoints};
 use super::{CallKind, ClientError, Session};
+use api::v1::GetStatusRequest;
+use api::v1::cluster_service_client::ClusterServiceClient;
 use errors::{Exit, Explain};
 use std::collections::HashMap;
 use std::path::Path;
@@ -13,8 +15,6 @@ use tonic::codegen::http::{HeaderMap, Response};
 use tonic::{Code, Status};
 use tonic_types::{ErrorDetails, StatusExt};
 use uuid::Uuid;
-use wire::v1::GetStatusRequest;
-use wire::v1::cluster_service_client::ClusterServiceClient;
 
 fn three_node_config() -> std::path::PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("../../cluster/three/cluster.toml")

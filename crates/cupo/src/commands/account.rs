@@ -4,6 +4,8 @@ use super::context::PageArgs;
 use super::options::fields::facility_name_or_empty;
 use super::table_files::{read_table, with_file_name};
 use super::{CommandError, Context};
+use api::v1::account_service_client::AccountServiceClient;
+use api::v1::{self, Job, NewAccount, Role};
 use clap::{Args, Subcommand};
 use client::LATEST;
 use errors::Exit;
@@ -14,8 +16,6 @@ use input::values::choices::{parse_permission, parse_permission_reason};
 use ledger::model::Clues;
 use output::tables::accounts::{ACCOUNT, INVITATION, account, invitation};
 use std::path::PathBuf;
-use wire::v1::account_service_client::AccountServiceClient;
-use wire::v1::{self, Job, NewAccount, Role};
 
 /// Subcommands for staff accounts.
 #[derive(Debug, Subcommand)]

@@ -3,6 +3,10 @@
 use super::change::{Preview, print_undo_hint, start_import};
 use super::table_files::{read_table, with_file_name};
 use super::{CommandError, Context};
+use api::v1::change_effect::Kind;
+use api::v1::people_service_client::PeopleServiceClient;
+use api::v1::preview_change_request::Change;
+use api::v1::{AffiliationLine, FeedAffiliationsRequest, GetFeedsRequest, GetFeedsResponse};
 use clap::{Args, Subcommand};
 use client::LATEST;
 use errors::Exit;
@@ -13,10 +17,6 @@ use ledger::limits::FEED_LINES_MAX;
 use output::{Cell, progress, sheet, tables};
 use std::path::PathBuf;
 use uuid::Uuid;
-use wire::v1::change_effect::Kind;
-use wire::v1::people_service_client::PeopleServiceClient;
-use wire::v1::preview_change_request::Change;
-use wire::v1::{AffiliationLine, FeedAffiliationsRequest, GetFeedsRequest, GetFeedsResponse};
 
 /// Subcommands for affiliations: the institutions' reports of the people they cover.
 #[derive(Debug, Subcommand)]

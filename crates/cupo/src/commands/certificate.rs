@@ -2,6 +2,7 @@
 
 use super::CommandError;
 use super::context::GlobalOptions;
+use api::v1::Author;
 use auth::{Authority, Certificate, FileProblem, IssuedCertificate, Subject};
 use clap::{Args, Subcommand};
 use client::ClientError;
@@ -12,7 +13,6 @@ use ledger::model::Clues;
 use output::{Cell, sheet, tables};
 use prost_types::Timestamp;
 use std::path::{Path, PathBuf};
-use wire::v1::Author;
 
 /// Subcommands for the certificates that authenticate nodes, hospital systems and API clients.
 #[derive(Clone, Debug, Subcommand)]
@@ -166,7 +166,7 @@ pub(super) fn run(
             issue(format!("facility:{clues}"), &[], &term)?
         }
         CertificateCommand::Author { author, term } => {
-            issue(wire::convert::request::author_text(&author), &[], &term)?
+            issue(api::convert::request::author_text(&author), &[], &term)?
         }
         CertificateCommand::Revoke { whose, place } => {
             let authority = place.open(common)?;

@@ -2,6 +2,7 @@
 
 use super::CommandError;
 use crate::contexts::{Contexts, SavedContext};
+use api::v1::Author;
 use auth::Certificate;
 use clap::{ArgAction, Args};
 use client::Session;
@@ -16,7 +17,6 @@ use std::io::{BufWriter, Stdout};
 use std::path::PathBuf;
 use std::time::Duration;
 use uuid::Uuid;
-use wire::v1::Author;
 
 /// The options common to all commands.
 #[derive(Clone, Debug, Args)]
@@ -79,7 +79,7 @@ impl GlobalOptions {
     /// Copies the options that were given on the command line into `saved`, a named set of saved
     /// connection settings.
     pub fn save_to(&self, saved: &mut SavedContext) {
-        let author = self.author.as_ref().map(wire::convert::request::author_text);
+        let author = self.author.as_ref().map(api::convert::request::author_text);
         // Store absolute paths, because the context is used from other directories too.
         let absolute = |file: &PathBuf| std::path::absolute(file).unwrap_or_else(|_| file.clone());
         let cluster = self.cluster.as_ref().map(|name| match name.ends_with(".toml") {
@@ -205,7 +205,7 @@ impl Context {
         let Some(file) = &self.certificate else { return };
         let Ok(certificate) = Certificate::read(file) else { return };
         if certificate.is_due_for_renewal(tables::now().seconds()) {
-            let time = wire::time::text(Moment::from_seconds(certificate.expires_at));
+            let time = api::time::text(Moment::from_seconds(certificate.expires_at));
             self.print_notice(t!("health-own-certificate-expiring", file = file.display(), time));
         }
     }
@@ -330,7 +330,7 @@ impl Context {
     pub fn print_undone(
         &self,
         name: &str,
-        undone: &wire::v1::UndoResponse,
+        undone: &api::v1::UndoResponse,
     ) -> Result<Exit, CommandError> {
         if undone.death_undone {
             let restored = undone.restored_count;

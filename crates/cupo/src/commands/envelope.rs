@@ -2,6 +2,12 @@
 
 use super::credential::files::random_bytes;
 use super::{CommandError, Context};
+use api::v1::booking_service_client::BookingServiceClient;
+use api::v1::catalogue_service_client::CatalogueServiceClient;
+use api::v1::{
+    AttachEnvelopeRequest, GetFacilityRequest, PublishEnvelopeKeyRequest, ReleaseEnvelopeRequest,
+    ShredEnvelopeRequest,
+};
 use clap::{Args, Subcommand};
 use client::{ClientError, LATEST};
 use errors::{Exit, LocalError};
@@ -19,12 +25,6 @@ use std::io::Write;
 use std::num::NonZeroU128;
 use std::path::{Path, PathBuf};
 use uuid::Uuid;
-use wire::v1::booking_service_client::BookingServiceClient;
-use wire::v1::catalogue_service_client::CatalogueServiceClient;
-use wire::v1::{
-    AttachEnvelopeRequest, GetFacilityRequest, PublishEnvelopeKeyRequest, ReleaseEnvelopeRequest,
-    ShredEnvelopeRequest,
-};
 use zeroize::Zeroizing;
 
 /// Subcommands for envelopes: patient-identifying data encrypted for one facility.

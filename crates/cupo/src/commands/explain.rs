@@ -3,15 +3,15 @@
 use super::booking::history::fetch_booking_history;
 use super::{CommandError, Context};
 use crate::limits::HISTORY_PAGES_MAX;
+use api::v1;
+use api::v1::event::Happening;
+use api::v1::referral_service_client::ReferralServiceClient;
 use client::limits::HISTORY_PAGE_MAX;
 use errors::Exit;
 use i18n::t;
 use input::values;
 use input::values::{ValueError, invalid};
 use output::{Format, tables};
-use wire::v1;
-use wire::v1::event::Happening;
-use wire::v1::referral_service_client::ReferralServiceClient;
 
 /// The subject of `cupo explain`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -4,6 +4,10 @@ use super::options::death::DeathArgs;
 use super::options::fields::position;
 use super::options::person_args::{PersonArgs, person_reference};
 use crate::commands::{CommandError, Context, policy};
+use api::convert::incident::group_need;
+use api::names::last_segment;
+use api::v1::incident_service_client::IncidentServiceClient as Incidents;
+use api::v1::{self, Triage};
 use clap::{Args, Subcommand};
 use client::LATEST;
 use errors::{Exit, LocalError};
@@ -14,10 +18,6 @@ use input::values::{self, Location, ValueError, choices};
 use ledger::model::{Clues, IncidentId};
 use output::tables::{incidents, pathways};
 use std::collections::BTreeMap;
-use wire::convert::incident::group_need;
-use wire::names::last_segment;
-use wire::v1::incident_service_client::IncidentServiceClient as Incidents;
-use wire::v1::{self, Triage};
 
 #[derive(Clone, Debug, Subcommand)]
 pub enum IncidentCommand {

@@ -6,6 +6,8 @@
 
 use super::settings::report_unresponsive;
 use super::{CommandError, Context};
+use api::v1::settings_service_client::SettingsServiceClient;
+use api::v1::{self, PutIdentityKeysRequest};
 use clap::Subcommand;
 use client::{CallKind, call};
 use errors::{Exit, LocalError};
@@ -13,8 +15,6 @@ use i18n::{localize, t};
 use identity::{Bilingual, KeyFile, Keys, RandomBytes};
 use output::{Cell, sheet};
 use std::path::{Path, PathBuf};
-use wire::v1::settings_service_client::SettingsServiceClient;
-use wire::v1::{self, PutIdentityKeysRequest};
 
 /// Subcommands for the identity keys.
 #[derive(Debug, Subcommand)]

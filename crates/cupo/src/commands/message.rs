@@ -3,6 +3,11 @@
 use super::context::PageArgs;
 use super::options::person_args::{PersonArgs, person_reference};
 use super::{CommandError, Context};
+use api::names::Numbered;
+use api::v1;
+use api::v1::answer_link_request::Answer;
+use api::v1::message_service_client::MessageServiceClient as Client;
+use api::v1::send_code_request::Use;
 use clap::{Args, Subcommand};
 use errors::Exit;
 use i18n::{localize, t};
@@ -10,11 +15,6 @@ use input::values;
 use ledger::model::{AttachmentId, Clues, LineId};
 use output::tables::{self, labels};
 use output::{Cell, sheet};
-use wire::names::Numbered;
-use wire::v1;
-use wire::v1::answer_link_request::Answer;
-use wire::v1::message_service_client::MessageServiceClient as Client;
-use wire::v1::send_code_request::Use;
 
 /// Subcommands for messages to patients.
 #[derive(Debug, Subcommand)]
@@ -84,7 +84,7 @@ pub struct LinkArg {
 
 impl LinkArg {
     fn token(&self) -> String {
-        wire::names::last_segment(self.link.split('?').next().unwrap_or_default()).to_owned()
+        api::names::last_segment(self.link.split('?').next().unwrap_or_default()).to_owned()
     }
 }
 

@@ -1,12 +1,12 @@
 //! Finds the nodes of a cluster and calls each of them, with or without a quorum.
 
 use crate::commands::{CommandError, Context};
+use api::v1::GetStatusResponse;
 use client::{Attempt, ClientError};
 use errors::LocalError;
 use i18n::{Language, t};
 use std::collections::BTreeMap;
 use tonic::{Response, Status};
-use wire::v1::GetStatusResponse;
 
 /// The result of a call to one node.
 pub(super) struct NodeResult<T> {

@@ -2,14 +2,14 @@
 
 use super::options::fields::position;
 use super::{CommandError, Context};
+use api::v1::occupancy_service_client::OccupancyServiceClient;
+use api::v1::{GetOccupancyHistoryRequest, GetOccupancyRequest};
 use clap::{Args, Subcommand, ValueEnum};
 use errors::Exit;
 use i18n::{localize, t};
 use input::values::{self, Location};
 use ledger::model::Clues;
 use output::tables::occupancy as tables;
-use wire::v1::occupancy_service_client::OccupancyServiceClient;
-use wire::v1::{GetOccupancyHistoryRequest, GetOccupancyRequest};
 
 /// Subcommands for bed occupancy.
 #[derive(Debug, Subcommand)]

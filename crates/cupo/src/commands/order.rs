@@ -4,17 +4,17 @@ use super::consent::Scope;
 use super::context::PageArgs;
 use super::options::person_args::{PersonArgs, person_reference};
 use super::{CommandError, Context};
+use api::v1::policy_service_client::PolicyServiceClient;
+use api::v1::{
+    CountersignOrderRequest, EndOrderRequest, EnterOrderRequest, JustifyRequest,
+    ListJustificationsRequest, ListOrdersRequest,
+};
 use clap::Subcommand;
 use errors::Exit;
 use i18n::{localize, t};
 use input::values::{choices, time};
 use ledger::model::Moment;
 use output::tables;
-use wire::v1::policy_service_client::PolicyServiceClient;
-use wire::v1::{
-    CountersignOrderRequest, EndOrderRequest, EnterOrderRequest, JustifyRequest,
-    ListJustificationsRequest, ListOrdersRequest,
-};
 
 /// Subcommands for judicial orders.
 #[derive(Debug, Subcommand)]

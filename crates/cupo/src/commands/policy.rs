@@ -2,6 +2,10 @@
 
 use super::change::{Preview, print_undo_hint};
 use super::{CommandError, Context};
+use api::v1;
+use api::v1::policy_service_client::PolicyServiceClient;
+use api::v1::preview_change_request::Change;
+use api::v1::{GetPolicyRequest, GetPolicyResponse, PutPolicyRequest, PutPolicyResponse};
 use clap::Subcommand;
 use client::LATEST;
 use client::import::put_institutions;
@@ -12,10 +16,6 @@ use ledger::model::InstitutionCode;
 use output::{Cell, Format, sheet};
 use std::io::Write;
 use std::path::{Path, PathBuf};
-use wire::v1;
-use wire::v1::policy_service_client::PolicyServiceClient;
-use wire::v1::preview_change_request::Change;
-use wire::v1::{GetPolicyRequest, GetPolicyResponse, PutPolicyRequest, PutPolicyResponse};
 
 /// Subcommands for the policy.
 #[derive(Debug, Subcommand)]

@@ -1,6 +1,9 @@
 //! `cupo report`.
 
 use super::{CommandError, Context};
+use api::limits::STATEMENT_PAGE_SIZE_MAX;
+use api::v1;
+use api::v1::report_service_client::ReportServiceClient;
 use calendar::LocalDate;
 use clap::builder::{PossibleValuesParser, TypedValueParser};
 use clap::{Args, Subcommand};
@@ -12,9 +15,6 @@ use ledger::model::Clues;
 use output::Format;
 use output::tables::reports::comparison::{self, SortKey};
 use output::tables::reports::{self as tables, statements};
-use wire::limits::STATEMENT_PAGE_SIZE_MAX;
-use wire::v1;
-use wire::v1::report_service_client::ReportServiceClient;
 
 /// Subcommands for directors' figures.
 #[derive(Debug, Subcommand)]

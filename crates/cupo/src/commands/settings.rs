@@ -2,6 +2,8 @@
 
 use super::{CommandError, Context};
 use crate::limits::SETTINGS_POLL_INTERVAL;
+use api::v1::settings_service_client::SettingsServiceClient;
+use api::v1::{self, MemberSettings, SharedSettings};
 use clap::{Args, Subcommand};
 use client::{CallKind, ClientError, call};
 use errors::{Exit, LocalError};
@@ -10,8 +12,6 @@ use input::values;
 use output::{Cell, sheet, tables};
 use std::path::PathBuf;
 use std::time::{Duration, Instant};
-use wire::v1::settings_service_client::SettingsServiceClient;
-use wire::v1::{self, MemberSettings, SharedSettings};
 
 /// Subcommands for the settings of running nodes.
 #[derive(Debug, Subcommand)]

@@ -1,6 +1,11 @@
 //! `cupo staff`: the display names of logins and practitioners.
 
 use super::{CommandError, Context};
+use api::convert::request::author_text;
+use api::convert::staff::login_name;
+use api::v1::access_service_client::AccessServiceClient;
+use api::v1::staff_service_client::StaffServiceClient;
+use api::v1::{self, Author, DisplayName};
 use clap::{Args, Subcommand};
 use client::{ClientError, LATEST};
 use errors::Exit;
@@ -8,11 +13,6 @@ use i18n::{localize, t};
 use input::values;
 use ledger::model::Clues;
 use output::{Cell, sheet};
-use wire::convert::request::author_text;
-use wire::convert::staff::login_name;
-use wire::v1::access_service_client::AccessServiceClient;
-use wire::v1::staff_service_client::StaffServiceClient;
-use wire::v1::{self, Author, DisplayName};
 
 /// Subcommands for display names.
 #[derive(Debug, Subcommand)]

@@ -4,6 +4,7 @@ use super::CommandError;
 use super::context::GlobalOptions;
 use super::login::{self, time_cell};
 use crate::contexts::Contexts;
+use api::v1::{Author, Role};
 use auth::limits::{RESPONSE_BYTES_MAX, TOKEN_BYTES_MAX, TOKEN_SECONDS_MAX};
 use auth::{
     BuiltInIssuer, IssuerError, TokenClaims, UnverifiedClaims, binding_from_certificate_or_jwk,
@@ -21,7 +22,6 @@ use std::num::NonZeroU128;
 use std::path::{Path, PathBuf};
 use std::time::Duration;
 use uuid::Uuid;
-use wire::v1::{Author, Role};
 
 const TOKEN_LIFETIME_HOURS_MAX: u64 = TOKEN_SECONDS_MAX / 3_600;
 
@@ -133,9 +133,8 @@ pub fn run(common: &GlobalOptions, command: &TokenCommand) -> Result<Exit, Comma
 }
 
 fn parse_name(text: &str) -> Result<Text<DISPLAY_NAME_BYTES_MAX>, String> {
-    let describe =
-        |error: wire::FieldError| error.problem.texts().into_language(process::current());
-    wire::free_text::read("name", text).map_err(describe)
+    let describe = |error: api::FieldError| error.problem.texts().into_language(process::current());
+    api::free_text::read("name", text).map_err(describe)
 }
 
 fn issuer_error(error: IssuerError) -> LocalError {
@@ -148,7 +147,7 @@ fn read_issuer(file: &Path) -> Result<BuiltInIssuer, LocalError> {
 }
 
 fn claims_from_args(args: &TokenIssueArgs) -> Result<TokenClaims, CommandError> {
-    let author = wire::convert::request::author(Some(&args.author)).ok().flatten();
+    let author = api::convert::request::author(Some(&args.author)).ok().flatten();
     if args.author.role() == Role::Citizen && args.person.is_none() {
         return Err(LocalError::impossible(t!("cli-citizen-token-must")).into());
     }

@@ -2,6 +2,9 @@
 
 use super::options::person_args::{PersonArgs, person_reference};
 use super::{CommandError, Context};
+use api::v1::consistency::Want;
+use api::v1::people_service_client::PeopleServiceClient;
+use api::v1::{BasisKind, Consistency, VerifyRequest, VerifyResponse};
 use clap::Args;
 use errors::Exit;
 use i18n::{Language, Texts, localize, t};
@@ -9,9 +12,6 @@ use input::values::{self, choices};
 use output::{Format, tables};
 use std::io::Write;
 use std::time::Duration;
-use wire::v1::consistency::Want;
-use wire::v1::people_service_client::PeopleServiceClient;
-use wire::v1::{BasisKind, Consistency, VerifyRequest, VerifyResponse};
 
 /// Arguments of `cupo person verify`.
 #[derive(Clone, Debug, Args)]
@@ -63,7 +63,7 @@ pub(super) async fn run(context: &Context, args: &PersonVerifyArgs) -> Result<Ex
     Ok(if response.permitted {
         Exit::Success
     } else {
-        wire::reason::catalogue_entry(response.reason()).exit
+        api::reason::catalogue_entry(response.reason()).exit
     })
 }
 
@@ -74,7 +74,7 @@ fn describe_response(
     card_shown: bool,
 ) -> Texts<String> {
     if !response.permitted {
-        let reason = wire::reason::catalogue_entry(response.reason());
+        let reason = api::reason::catalogue_entry(response.reason());
         let remedy = reason.cli_hint(&response.metadata);
         let mut facts: Vec<_> =
             response.metadata.iter().map(|(key, value)| format!("{key} {value}")).collect();
@@ -128,7 +128,7 @@ fn basis_text(response: &VerifyResponse) -> Texts<String> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use wire::v1::{Basis, ErrorReason};
+    use api::v1::{Basis, ErrorReason};
 
     #[test]
     fn response_is_formatted_as_a_sentence() {

@@ -3,6 +3,16 @@
 use super::facility::get;
 use super::table_files::{read_table, with_file_name};
 use super::{CommandError, Context};
+use api::convert::capacity;
+use api::limits::WARD_COUNTS_MAX;
+use api::names::last_segment;
+use api::reason;
+use api::v1::booking_service_client::BookingServiceClient;
+use api::v1::capacity_service_client::CapacityServiceClient;
+use api::v1::{
+    BedCount, Capacity, CountedWard, ErrorReason, Facility, GetCapacityRequest,
+    ListBookingsRequest, Outcome, ReportCapacityRequest, WardCount,
+};
 use calendar::{Zone, rfc3339};
 use clap::{Args, Subcommand};
 use client::limits::PAGE_SIZE_MAX;
@@ -19,16 +29,6 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 use tonic::Code;
 use uuid::Uuid;
-use wire::convert::capacity;
-use wire::limits::WARD_COUNTS_MAX;
-use wire::names::last_segment;
-use wire::reason;
-use wire::v1::booking_service_client::BookingServiceClient;
-use wire::v1::capacity_service_client::CapacityServiceClient;
-use wire::v1::{
-    BedCount, Capacity, CountedWard, ErrorReason, Facility, GetCapacityRequest,
-    ListBookingsRequest, Outcome, ReportCapacityRequest, WardCount,
-};
 
 /// Subcommands for ward bed counts.
 #[derive(Debug, Subcommand)]

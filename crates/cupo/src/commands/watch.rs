@@ -2,6 +2,12 @@
 
 use super::options::fields::facility_name_or_empty;
 use super::{CommandError, Context};
+use api::v1::capacity_service_client::CapacityServiceClient;
+use api::v1::cluster_service_client::ClusterServiceClient;
+use api::v1::{
+    Event, WatchCapacityRequest, WatchCapacityResponse, WatchRequest, WatchResponse,
+    watch_capacity_response, watch_response,
+};
 use clap::Args;
 use client::{Attempt, ClientError, call, limits};
 use errors::Exit;
@@ -11,12 +17,6 @@ use ledger::model::Clues;
 use output::{Printer, tables};
 use std::io::{BufWriter, Stdout};
 use tonic::Streaming;
-use wire::v1::capacity_service_client::CapacityServiceClient;
-use wire::v1::cluster_service_client::ClusterServiceClient;
-use wire::v1::{
-    Event, WatchCapacityRequest, WatchCapacityResponse, WatchRequest, WatchResponse,
-    watch_capacity_response, watch_response,
-};
 
 /// Arguments of `cupo watch`.
 #[derive(Clone, Debug, Args)]

@@ -1,15 +1,15 @@
 //! `cupo whoami` and `cupo access`: shows the caller's authenticated identity, and ends sessions.
 
 use super::{CommandError, Context};
+use api::convert::request::author_text;
+use api::v1;
+use api::v1::access_service_client::AccessServiceClient;
+use api::v1::{Author, EndLoginsRequest, GetCallerRequest, GetCallerResponse};
 use clap::Subcommand;
 use errors::Exit;
 use i18n::{localize, t};
 use input::values;
 use output::{Cell, sheet, tables};
-use wire::convert::request::author_text;
-use wire::v1;
-use wire::v1::access_service_client::AccessServiceClient;
-use wire::v1::{Author, EndLoginsRequest, GetCallerRequest, GetCallerResponse};
 
 /// Subcommands for sessions.
 #[derive(Debug, Subcommand)]

@@ -8,6 +8,9 @@ use super::bootstrap::{Ward, new_session};
 use super::error::DemoError;
 use agent::mllp::Connection;
 use agent::{Agent, Site};
+use api::names::last_segment;
+use api::v1::GetFacilityRequest;
+use api::v1::catalogue_service_client::CatalogueServiceClient;
 use client::call;
 use i18n::Language;
 use std::collections::VecDeque;
@@ -18,9 +21,6 @@ use std::time::Duration;
 use tempfile::TempDir;
 use tokio::net::TcpListener;
 use tokio::sync::mpsc;
-use wire::names::last_segment;
-use wire::v1::GetFacilityRequest;
-use wire::v1::catalogue_service_client::CatalogueServiceClient;
 
 /// The pause between two messages of the hospital.
 const STEP_INTERVAL: Duration = Duration::from_secs(2);

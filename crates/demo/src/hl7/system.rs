@@ -2,11 +2,11 @@
 //! in HL7.
 
 use crate::bootstrap::Ward;
+use api::limits::BOARD_BEDS_MAX;
+use api::names::last_segment;
 use calendar::rfc3339;
 use std::fmt::Write;
 use synthetic::SeededRng;
-use wire::limits::BOARD_BEDS_MAX;
-use wire::names::last_segment;
 
 /// The share of beds, in percent, that patients without a booking fill.
 const OCCUPANCY_PERCENT: usize = 60;

@@ -4,12 +4,12 @@ use super::{facility_name, request_id, wait_minutes};
 use crate::bootstrap::{check_outcomes, sample_capabilities};
 use crate::error::DemoError;
 use crate::people::OPERATOR;
+use api::v1;
+use api::v1::capacity_service_client::CapacityServiceClient as Capacities;
 use client::import::import_batch;
 use client::{ClientError, Session, call};
 use ledger::model::{AddedField, Clues, Level, Text};
 use synthetic::Establishment;
-use wire::v1;
-use wire::v1::capacity_service_client::CapacityServiceClient as Capacities;
 
 /// Each heart centre's serial number, its name, and how far north and east of the demo's hospital
 /// it lies, in microdegrees.

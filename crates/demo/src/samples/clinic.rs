@@ -7,20 +7,20 @@ use super::{facility_name, inbox, request_id};
 use crate::bootstrap::{AGENDA_DAYS, check_outcomes};
 use crate::error::DemoError;
 use crate::people::{CITIZEN_CURP, DESK_AUTHOR, OPERATOR, child_curp, register};
+use api::v1;
+use api::v1::booking_service_client::BookingServiceClient;
+use api::v1::capacity_service_client::CapacityServiceClient;
+use api::v1::catalogue_service_client::CatalogueServiceClient;
+use api::v1::consent_service_client::ConsentServiceClient;
+use api::v1::person_reference::Person as Identifier;
+use api::v1::referral_service_client::ReferralServiceClient;
+use api::v1::study_service_client::StudyServiceClient as Studies;
 use bytes::Bytes;
 use client::import::import_batch;
 use client::{ClientError, Session, call};
 use ledger::model::{ServiceKind, Specialty};
 use ledger::operations::PutService;
 use synthetic::Establishment;
-use wire::v1;
-use wire::v1::booking_service_client::BookingServiceClient;
-use wire::v1::capacity_service_client::CapacityServiceClient;
-use wire::v1::catalogue_service_client::CatalogueServiceClient;
-use wire::v1::consent_service_client::ConsentServiceClient;
-use wire::v1::person_reference::Person as Identifier;
-use wire::v1::referral_service_client::ReferralServiceClient;
-use wire::v1::study_service_client::StudyServiceClient as Studies;
 
 pub(super) const SERVICE_CODE: &str = "family-medicine";
 pub(super) const WALK_IN_CODE: &str = "general-practice";
@@ -154,7 +154,7 @@ pub(super) async fn book_studies(
         v1::SlotNeed { specialty: v1::Specialty::FamilyMedicine.into(), ..Default::default() };
     let need = v1::Need {
         kind: Some(v1::need::Kind::Outpatient(visit)),
-        near: Some(wire::convert::place::position_message(hospital.record.profile.position)),
+        near: Some(api::convert::place::position_message(hospital.record.profile.position)),
         ..Default::default()
     };
     for (_, specialty) in STUDIES {
@@ -206,7 +206,7 @@ pub(super) async fn book_family(
     for (curp, days) in [(CITIZEN_CURP.to_owned(), 5), (child_curp(today()), 8)] {
         let request = v1::ListSlotsRequest {
             parent: format!("{}/services/{SERVICE_CODE}", facility_name(hospital)),
-            earliest_time: wire::time::timestamp(output::tables::now().plus_seconds(days * 86_400)),
+            earliest_time: api::time::timestamp(output::tables::now().plus_seconds(days * 86_400)),
             practitioner: DOCTORS[1].0,
             page_size: 1,
             ..Default::default()

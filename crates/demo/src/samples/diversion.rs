@@ -2,11 +2,11 @@
 
 use super::{facility_name, request_id};
 use crate::people::OPERATOR;
+use api::v1;
+use api::v1::catalogue_service_client::CatalogueServiceClient;
 use client::{ClientError, Session, call};
 use ledger::model::Capability;
 use synthetic::Establishment;
-use wire::v1;
-use wire::v1::catalogue_service_client::CatalogueServiceClient;
 
 /// Suspends a hospital's CT for eight hours.
 pub(super) async fn suspend_scanner(

@@ -3,13 +3,13 @@
 use super::patients::{citizen, today};
 use super::{facility_name, request_id};
 use crate::people::DESK_AUTHOR;
+use api::v1::document_service_client::DocumentServiceClient as Documents;
+use api::v1::{self, DocumentKind, DocumentRequestStatus};
 use client::{ClientError, Session, attachments, call};
 use identity::RandomBytes;
 use output::documents::sealed;
 use std::time::Duration;
 use synthetic::Establishment;
-use wire::v1::document_service_client::DocumentServiceClient as Documents;
-use wire::v1::{self, DocumentKind, DocumentRequestStatus};
 
 /// Each document's kind, its age in days and its text.
 const DOCUMENTS: [(DocumentKind, i32, &str); 2] = [

@@ -5,12 +5,12 @@ use super::patients::new_patient;
 use super::referrals::sample_findings;
 use super::staff::OTHER_HOSPITALS_DESK as DESK;
 use super::{facility_name, request_id};
+use api::convert::place::position_message;
+use api::v1;
+use api::v1::details_service_client::DetailsServiceClient as Details;
+use api::v1::referral_service_client::ReferralServiceClient as Referrals;
 use client::{ClientError, Session, call};
 use synthetic::Establishment;
-use wire::convert::place::position_message;
-use wire::v1;
-use wire::v1::details_service_client::DetailsServiceClient as Details;
-use wire::v1::referral_service_client::ReferralServiceClient as Referrals;
 
 pub(super) const SERVICE_CODE: &str = "rheumatology";
 pub(super) const SPECIALTY: v1::Specialty = v1::Specialty::Rheumatology;

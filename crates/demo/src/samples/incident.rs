@@ -2,11 +2,11 @@
 
 use super::request_id;
 use crate::people::OPERATOR;
+use api::convert::place::position_message;
+use api::v1::incident_service_client::IncidentServiceClient;
+use api::v1::{self, Triage};
 use client::{ClientError, Session, call};
 use synthetic::Establishment;
-use wire::convert::place::position_message;
-use wire::v1::incident_service_client::IncidentServiceClient;
-use wire::v1::{self, Triage};
 
 /// Opens an incident about five kilometres north of a hospital.
 pub(super) async fn open_road_crash(

@@ -5,17 +5,17 @@ use super::{report, request_id};
 use crate::error::DemoError;
 use crate::logins::Logins;
 use crate::people::OPERATOR;
+use api::v1::account_service_client::AccountServiceClient;
+use api::v1::catalogue_service_client::CatalogueServiceClient;
+use api::v1::{self, Job};
 use auth::accounts::AuthenticatorKey;
 use client::{ClientError, LATEST, Session, call};
 use ledger::model::{Author, Clues, Role};
 use std::time::UNIX_EPOCH;
-use wire::v1::account_service_client::AccountServiceClient;
-use wire::v1::catalogue_service_client::CatalogueServiceClient;
-use wire::v1::{self, Job};
 
 /// Sets up the hospital, and lets the administrator's card sign in as its account manager.
 pub(crate) async fn set_up_hospital(session: Session, logins: Logins, hospital: Clues) {
-    let operator = wire::convert::request::author_text(&OPERATOR);
+    let operator = api::convert::request::author_text(&OPERATOR);
     let session = session.with_metadata("x-cupo-author", Some(operator));
 
     report("facility edit", put_contact(&session, hospital).await);

@@ -3,11 +3,11 @@
 use super::patients::{citizen, new_patient, reference};
 use super::{facility_name, request_id};
 use crate::people::{DESK_AUTHOR, OPERATOR};
+use api::v1;
+use api::v1::medicine_service_client::MedicineServiceClient as Medicines;
+use api::v1::person_reference::Person as Identifier;
 use client::{ClientError, Session, call};
 use synthetic::Establishment;
-use wire::v1;
-use wire::v1::medicine_service_client::MedicineServiceClient as Medicines;
-use wire::v1::person_reference::Person as Identifier;
 
 /// Each medicine's description, its legal group, and its packs at the demo's hospital and at each
 /// neighbour.

@@ -124,7 +124,7 @@ pub(crate) async fn run_sample_cases(
 
 /// Makes a session that of the hospital's simulated receptionist.
 pub(crate) fn at_counter(session: Session, hospital: &Establishment) -> Session {
-    let author = wire::convert::request::author_text(&staff::RECEPTIONIST);
+    let author = api::convert::request::author_text(&staff::RECEPTIONIST);
     session
         .with_metadata("x-cupo-author", Some(author))
         .with_metadata("x-cupo-facility", Some(hospital.record.clues.to_string()))

@@ -3,16 +3,16 @@
 use super::request_id;
 use crate::history::Person;
 use crate::people::{CITIZEN_CURP, OPERATOR, child_curp, register_with_consent};
+use api::v1::details_service_client::DetailsServiceClient;
+use api::v1::people_service_client::PeopleServiceClient;
+use api::v1::person_reference::Person as Identifier;
+use api::v1::staff_service_client::StaffServiceClient;
+use api::v1::{self, Sex};
 use bytes::Bytes;
 use calendar::{LocalDate, Zone};
 use client::{ClientError, Session, call};
 use identity::Curp;
 use synthetic::{Establishment, SeededRng, sample_person};
-use wire::v1::details_service_client::DetailsServiceClient;
-use wire::v1::people_service_client::PeopleServiceClient;
-use wire::v1::person_reference::Person as Identifier;
-use wire::v1::staff_service_client::StaffServiceClient;
-use wire::v1::{self, Sex};
 
 /// The display names of the demo's staff tokens.
 const STAFF_DISPLAY_NAMES: [(&str, &str); 4] = [

@@ -5,15 +5,15 @@ use super::patients::new_patient;
 use super::staff::{RECEPTIONIST, job_author};
 use super::{facility_name, request_id};
 use crate::bootstrap::slot_number;
+use api::v1::booking_service_client::BookingServiceClient as Bookings;
+use api::v1::capacity_service_client::CapacityServiceClient as Capacities;
+use api::v1::details_service_client::DetailsServiceClient as Details;
+use api::v1::{self, CommitmentStatus as Status, Job};
 use client::{ClientError, Session, call};
 use futures::future::{join_all, try_join_all};
 use std::collections::BTreeSet;
 use std::time::Duration;
 use synthetic::{Establishment, SeededRng};
-use wire::v1::booking_service_client::BookingServiceClient as Bookings;
-use wire::v1::capacity_service_client::CapacityServiceClient as Capacities;
-use wire::v1::details_service_client::DetailsServiceClient as Details;
-use wire::v1::{self, CommitmentStatus as Status, Job};
 
 /// The percentage of slots to book in each of the next periods of 24 hours.
 const BOOKED_PERCENT: [u32; 7] = [70, 70, 60, 55, 45, 35, 25];

@@ -4,16 +4,16 @@ use super::patients::new_patient;
 use super::staff::OTHER_HOSPITALS_DESK;
 use super::{facility_name, request_id, wait_minutes};
 use crate::people::{DESK_AUTHOR, OPERATOR};
+use api::convert::place::position_message;
+use api::v1::booking_service_client::BookingServiceClient as Bookings;
+use api::v1::details_service_client::DetailsServiceClient;
+use api::v1::referral_service_client::ReferralServiceClient as Referrals;
+use api::v1::{self, BedArea, ReferralStage as Stage, Triage};
 use client::{ClientError, Session, call};
 use futures::stream::{FuturesUnordered, StreamExt};
 use std::time::Duration;
 use synthetic::{Establishment, SHORTAGE_STATES, SeededRng};
 use tokio::time::MissedTickBehavior;
-use wire::convert::place::position_message;
-use wire::v1::booking_service_client::BookingServiceClient as Bookings;
-use wire::v1::details_service_client::DetailsServiceClient;
-use wire::v1::referral_service_client::ReferralServiceClient as Referrals;
-use wire::v1::{self, BedArea, ReferralStage as Stage, Triage};
 
 /// Pause between new referrals elsewhere in the country.
 const REFERRAL_INTERVAL: Duration = Duration::from_secs(4);
@@ -230,7 +230,7 @@ async fn follow(session: &Session, name: String, case: Case<'_>) -> Result<(), C
     let request = v1::AdvanceReferralRequest {
         name: referral.name,
         stage: Stage::Departed.into(),
-        expected_time: wire::time::timestamp(arrival),
+        expected_time: api::time::timestamp(arrival),
         author: Some(case.author),
         request_id: request_id(),
         ..Default::default()

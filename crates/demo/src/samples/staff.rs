@@ -2,11 +2,11 @@
 
 use super::patients::put_display_name;
 use crate::logins::Logins;
+use api::convert::request::author_text;
+use api::v1::{self, Job};
 use client::{ClientError, Session};
 use ledger::model::{Author, Clues, Role};
 use std::io;
-use wire::convert::request::author_text;
-use wire::v1::{self, Job};
 
 /// The jobs that have their own login. The nurse uses the ward's.
 pub(super) const JOB_HOLDERS: [(Job, &str); 7] = [

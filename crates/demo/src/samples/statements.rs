@@ -5,6 +5,10 @@ use super::{facility_name, request_id};
 use crate::bootstrap::{check_outcomes, slot_number};
 use crate::error::DemoError;
 use crate::people::{OPERATOR, register_with_consent};
+use api::v1;
+use api::v1::booking_service_client::BookingServiceClient as Bookings;
+use api::v1::capacity_service_client::CapacityServiceClient as Capacities;
+use api::v1::person_reference::Person as Identifier;
 use bytes::Bytes;
 use client::import::import_batch;
 use client::{ClientError, Session, call};
@@ -12,10 +16,6 @@ use futures::future::try_join_all;
 use ledger::model::{Moment, ServiceKind, Specialty};
 use ledger::operations::PutService;
 use synthetic::Establishment;
-use wire::v1;
-use wire::v1::booking_service_client::BookingServiceClient as Bookings;
-use wire::v1::capacity_service_client::CapacityServiceClient as Capacities;
-use wire::v1::person_reference::Person as Identifier;
 
 const INSTITUTIONS: [&str; 3] = ["IST", "IMS", "IMB"];
 const SERVICE_CODE: &str = "continuous-care";
@@ -78,7 +78,7 @@ pub(super) async fn exchange_care(
 async fn publish_slot(session: &Session, hospital: &Establishment) -> Result<u64, ClientError> {
     let start = output::tables::now().seconds() + u64::from(SLOT_SECONDS);
     let shape = Some(v1::AgendaShape {
-        start_time: wire::time::timestamp(Moment::from_seconds(start)),
+        start_time: api::time::timestamp(Moment::from_seconds(start)),
         step_seconds: SLOT_SECONDS,
         length_seconds: SLOT_SECONDS,
         columns: 1,

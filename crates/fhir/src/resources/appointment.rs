@@ -11,12 +11,12 @@ use crate::terminology::{
     BOOKING_STATUS, kind_concept, patient_reference, reference, specialty_concept,
 };
 use crate::time;
+use api::names::last_segment;
+use api::v1::list_booking_history_request::By;
+use api::v1::{self, CommitmentStatus as Status, ErrorReason};
 use i18n::Language;
 use serde_json::{Value, json};
 use uuid::Uuid;
-use wire::names::last_segment;
-use wire::v1::list_booking_history_request::By;
-use wire::v1::{self, CommitmentStatus as Status, ErrorReason};
 
 /// The extension that stands in for a required value.
 const ABSENT_REASON: &str = "http://hl7.org/fhir/StructureDefinition/data-absent-reason";

@@ -12,6 +12,9 @@ use crate::ids;
 use crate::parameters::Parameter;
 use crate::reply::{Page, chain_pages, select_page};
 use crate::time::{self, Window};
+use api::v1::event::Happening;
+use api::v1::list_booking_history_request::By;
+use api::v1::{self, ErrorReason};
 use calendar::{Zone, rfc3339};
 use i18n::t;
 use ledger::model::Moment;
@@ -19,9 +22,6 @@ use prost_types::Timestamp;
 use serde_json::Value;
 use std::collections::BTreeMap;
 use uuid::Uuid;
-use wire::v1::event::Happening;
-use wire::v1::list_booking_history_request::By;
-use wire::v1::{self, ErrorReason};
 
 const UPDATED: &str = "_lastUpdated";
 

@@ -8,15 +8,15 @@ use crate::parameters::Parameter;
 use crate::reply::Page;
 use crate::terminology::{LEGAL_BASIS, PURPOSE, patient_reference, reference, system, token_code};
 use crate::{ids, time};
+use api::convert::request::{author_message, author_text};
+use api::v1::event::Happening;
+use api::v1::search_events_request::Of;
+use api::v1::{self, person_change};
 use i18n::Language;
 use ledger::model::Author;
 use prost::Message;
 use serde_json::{Value, json};
 use sha2::{Digest, Sha256};
-use wire::convert::request::{author_message, author_text};
-use wire::v1::event::Happening;
-use wire::v1::search_events_request::Of;
-use wire::v1::{self, person_change};
 
 /// The search parameters.
 pub const SEARCH: &[Parameter] = &[

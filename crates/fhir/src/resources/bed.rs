@@ -6,8 +6,8 @@ use crate::error::{Error, Result};
 use crate::ids;
 use crate::reply::{Page, select_page};
 use crate::terminology::{hl7_concept, reference};
+use api::v1::{self, BedState};
 use serde_json::{Value, json};
-use wire::v1::{self, BedState};
 
 /// Splits a bed's ID into its ward's resource name and its position.
 pub fn parse_id(id: &str) -> Option<(String, u64)> {

@@ -8,6 +8,8 @@ use crate::ids;
 use crate::limits::BODY_TIMEOUT;
 use crate::reply::{self, Page, Reply, select_page};
 use crate::terminology::{organization, patient_reference};
+use api::names::last_segment;
+use api::v1;
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
 use client::attachments::{InProcess, Upload, response_headers};
@@ -17,8 +19,6 @@ use http_body_util::BodyExt;
 use i18n::t;
 use serde_json::{Value, json};
 use tonic::body::Body;
-use wire::names::last_segment;
-use wire::v1;
 
 /// The start of the ID of an attachment's DocumentReference.
 pub const REFERENCE_PREFIX: &str = "attachment-";

@@ -13,11 +13,11 @@ use crate::parameters::Parameter;
 use crate::reply::{self, Reply};
 use crate::terminology::values_at;
 use crate::version;
+use api::names::last_segment;
+use api::v1::{self, CommitmentStatus as Status, ErrorReason};
 use i18n::t;
 use serde_json::Value;
 use uuid::Uuid;
-use wire::names::last_segment;
-use wire::v1::{self, CommitmentStatus as Status, ErrorReason};
 
 const REFERENCE: &str = "appointment-reference";
 const RESOURCE: &str = "appointment-resource";

@@ -7,8 +7,8 @@ use crate::parameters::Parameter;
 use crate::reply::{Page, select_page};
 use crate::terminology::{LOINC, PURPOSE, hl7_concept, patient_reference, reference};
 use crate::{ids, time};
+use api::v1;
 use serde_json::{Value, json};
-use wire::v1;
 
 /// The search parameters.
 pub const SEARCH: &[Parameter] =

@@ -11,11 +11,11 @@ use crate::reply::{Page, select_page};
 use crate::terminology::{
     DOCUMENT_KIND, code_in, identifier_in, identifier_system, organization, patient_reference,
 };
+use api::names::last_segment;
+use api::v1;
 use i18n::t;
 use serde_json::{Value, json};
 use uuid::Uuid;
-use wire::names::last_segment;
-use wire::v1;
 
 /// The search parameters.
 pub const SEARCH: &[Parameter] =

@@ -7,10 +7,10 @@ use crate::ids;
 use crate::parameters::Parameter;
 use crate::reply::{Page, select_page};
 use crate::terminology::{BED_AREA, CARE_LEVEL, CLUES_SYSTEM, hl7_concept, reference, token_code};
+use api::names::last_segment;
+use api::v1::{self, ErrorReason};
 use i18n::Language;
 use serde_json::{Value, json};
-use wire::names::last_segment;
-use wire::v1::{self, ErrorReason};
 
 /// The search parameters of Organization.
 pub const ORGANIZATION_SEARCH: &[Parameter] = &[

@@ -10,8 +10,8 @@ use crate::parameters::Parameter;
 use crate::reply::{self, Reply};
 use crate::terminology::{SERVICE_KIND, SPECIALTY, system, token_code};
 use crate::time::{self, Window};
+use api::v1::{self, need, service_kind::Kind};
 use calendar::Zone;
-use wire::v1::{self, need, service_kind::Kind};
 
 /// The parameters. IHE does not define `near` and `ask-consent`.
 pub const PARAMETERS: &[Parameter] = &[

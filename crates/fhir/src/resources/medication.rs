@@ -14,13 +14,13 @@ use crate::terminology::{
     reference, reference_text, system, values_at,
 };
 use crate::{ids, time, version};
+use api::names::last_segment;
+use api::v1::{self, LineStatus as Status};
 use calendar::Zone;
 use i18n::t;
 use ledger::limits::REQUEST_SKEW_SECONDS_MAX;
 use ledger::model::Clave;
 use serde_json::{Value, json};
-use wire::names::last_segment;
-use wire::v1::{self, LineStatus as Status};
 
 /// The search parameters of both resources. `organization` is a facility that entered the lines or
 /// supplies them.

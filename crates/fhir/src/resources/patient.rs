@@ -7,10 +7,10 @@ use crate::ids;
 use crate::parameters::Parameter;
 use crate::reply::Page;
 use crate::terminology::{CURP_SYSTEM, items, reference, reference_text, token_code};
+use api::v1::{self, person_reference};
 use i18n::t;
 use serde_json::{Value, json};
 use uuid::Uuid;
-use wire::v1::{self, person_reference};
 
 /// The search parameters.
 pub const SEARCH: &[Parameter] = &[Parameter::curp("identifier")];

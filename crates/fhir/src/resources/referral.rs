@@ -12,16 +12,16 @@ use crate::terminology::{
     reference, reference_text, specialty_concept, system,
 };
 use crate::time::{self, Window};
+use api::convert::policy::is_emergency;
+use api::v1::{self, CloseReason, need, service_kind::Kind};
+use api_columns::tables::labels;
 use bytes::Bytes;
 use calendar::Zone;
 use i18n::{Language, t};
 use ledger::limits::REQUEST_RETENTION_SECONDS;
 use ledger::model::Moment;
-use records::tables::labels;
 use serde_json::{Value, json};
 use uuid::Uuid;
-use wire::convert::policy::is_emergency;
-use wire::v1::{self, CloseReason, need, service_kind::Kind};
 
 /// The extension that gives a referral's stage.
 const STAGE_EXTENSION: &str = "https://cupo.mx/fhir/StructureDefinition/referral-stage";
@@ -84,7 +84,7 @@ fn is_for(referral: &v1::Referral, need: &v1::Need) -> bool {
     let mut stored = referral.need.as_ref().and_then(service_kind);
     // A request without an age group gets the one for the patient's age.
     if let Some(Kind::Bed(bed)) = &mut stored
-        && wire::convert::need::lacks_age(need)
+        && api::convert::need::lacks_age(need)
     {
         bed.age_group = v1::AgeGroup::Unspecified.into();
     }
@@ -135,7 +135,7 @@ pub async fn create(context: &Context) -> Result<Value> {
     if context.conditional_id.is_some() && !is_emergency(policy.as_ref(), triage) {
         check_no_older_referral(context, &origin, &person, &need).await?;
     }
-    wire::convert::need::complete(&mut need, registered.age_years, registered.sex());
+    api::convert::need::complete(&mut need, registered.age_years, registered.sex());
     let need = Some(need);
     let request_id = context.request_id().await?;
     let response = rpc!(
@@ -256,7 +256,7 @@ fn parse_need(body: &Value, zone: Zone) -> Result<(v1::Need, i32)> {
     if categories.any(|code| Some(code) != code_in(&own, &kinds)) {
         return Err(Error::contradictory("ServiceRequest.category", "ServiceRequest.code"));
     }
-    need.onset_time = parse_onset(body, zone)?.and_then(wire::time::timestamp);
+    need.onset_time = parse_onset(body, zone)?.and_then(api::time::timestamp);
     Ok((need, triage))
 }
 

@@ -8,12 +8,12 @@ use crate::error::{Error, Result};
 use crate::ids::SlotId;
 use crate::terminology::{CURP_SYSTEM, SERVICE_KIND, SPECIALTY, code_in, items, system, values_at};
 use crate::time::{self, Window};
+use api::names::last_segment;
+use api::v1;
 use i18n::t;
 use ledger::limits::{CANDIDATES_MAX, HOLD_ITEMS_MAX};
 use ledger::model::Moment;
 use serde_json::Value;
-use wire::names::last_segment;
-use wire::v1;
 
 const SLOT: &str = "Appointment.slot";
 

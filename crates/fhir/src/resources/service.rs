@@ -9,10 +9,10 @@ use crate::reply::{Page, select_page};
 use crate::terminology::{
     BED_AREA, SPECIALTY, bed_attributes, kind_concept, reference, specialty_concept,
 };
+use api::names::last_segment;
+use api::v1::{self, service_kind::Kind};
 use i18n::Language;
 use serde_json::{Value, json};
-use wire::names::last_segment;
-use wire::v1::{self, service_kind::Kind};
 
 /// The search parameters of HealthcareService.
 pub const SERVICE_SEARCH: &[Parameter] = &[
@@ -62,7 +62,7 @@ pub fn find<'a>(facility: &'a v1::Facility, name: &str) -> Option<&'a v1::Servic
 
 /// Describes a service in words.
 pub fn display_name(service: &v1::Service, language: Language) -> String {
-    records::tables::labels::kind(service.kind.as_ref()).to_display_text(language)
+    api_columns::tables::labels::kind(service.kind.as_ref()).to_display_text(language)
 }
 
 /// Reads a HealthcareService.

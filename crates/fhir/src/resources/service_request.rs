@@ -50,7 +50,7 @@ pub fn ordered_study(resource: &Value) -> Result<Option<i32>> {
         return Err(Error::conflicting(field));
     }
     let specialty = SPECIALTY.parse(field, code)?;
-    Ok(wire::convert::service::is_study(specialty).then_some(specialty))
+    Ok(api::convert::service::is_study(specialty).then_some(specialty))
 }
 
 /// Books a study if `code` is a kind of study, and otherwise requests a referral.

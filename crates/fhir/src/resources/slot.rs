@@ -9,10 +9,10 @@ use crate::parameters::Parameter;
 use crate::reply::Page;
 use crate::terminology::{kind_concept, reference, specialty_concept};
 use crate::time::{self, Window};
+use api::names::last_segment;
+use api::v1;
 use ledger::model::Moment;
 use serde_json::{Value, json};
-use wire::names::last_segment;
-use wire::v1;
 
 /// The search parameters.
 pub const SEARCH: &[Parameter] = &[
@@ -80,8 +80,8 @@ pub async fn starting_at(context: &Context, parent: &str, start: Moment) -> Resu
         Capacities.list_slots(ListSlotsRequest {
             parent: parent.to_owned(),
             page_size: PAGE_SIZE_MAX,
-            earliest_time: wire::time::timestamp(start),
-            latest_time: wire::time::timestamp(start.plus_seconds(1)),
+            earliest_time: api::time::timestamp(start),
+            latest_time: api::time::timestamp(start.plus_seconds(1)),
             show_full: true,
         })
     )?;

@@ -11,11 +11,11 @@ use crate::terminology::{
     SPECIALTY, STUDY_STATUS, items, organization, patient_reference, reference, values_at,
 };
 use crate::time;
+use api::names::last_segment;
+use api::v1::{self, StudyStatus as Status};
 use i18n::Language;
 use serde_json::{Value, json};
 use uuid::Uuid;
-use wire::names::last_segment;
-use wire::v1::{self, StudyStatus as Status};
 
 const ID_PREFIX: &str = "study-";
 

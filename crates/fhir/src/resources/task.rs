@@ -14,11 +14,11 @@ use crate::parameters::Parameter;
 use crate::reply::{Page, select_page};
 use crate::terminology::{ANSWER, REFUSAL, code_in, reference, system};
 use crate::time;
+use api::convert::acknowledgement;
+use api::names::last_segment;
+use api::v1::{self, OfferAnswer};
 use i18n::Language;
 use serde_json::{Value, json};
-use wire::convert::acknowledgement;
-use wire::names::last_segment;
-use wire::v1::{self, OfferAnswer};
 
 /// The search parameters.
 pub const SEARCH: &[Parameter] = &[

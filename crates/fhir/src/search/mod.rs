@@ -9,8 +9,8 @@ use crate::limits::{EMPTY_PAGES_MAX, RATE_LIMIT_PAUSE};
 use crate::parameters::PAGE;
 use crate::reply::{Page, Reply, select_page};
 use crate::routes::{self, Action};
+use api::v1::ErrorReason;
 use serde_json::Value;
-use wire::v1::ErrorReason;
 
 /// Runs a search with the handler of its resource type.
 pub async fn run(context: &Context, handler: Action<Page>) -> Result<Reply> {

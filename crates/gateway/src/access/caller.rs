@@ -7,6 +7,9 @@ use super::methods::{AccessRule, AccessScope};
 use super::permissions::Needs;
 use super::session::Assurance;
 use crate::errors::ApiError;
+use api::convert::request;
+use api::v1::ErrorReason;
+use api::{FieldError, Problem, v1};
 use auth::Caller;
 use i18n::t;
 use ledger::model::{Author, Clues, FacilityId, InstitutionCode, PersonId, Role};
@@ -15,9 +18,6 @@ use prost::bytes::Bytes;
 use std::fmt::Display;
 use std::num::NonZeroU128;
 use tonic::metadata::MetadataMap;
-use wire::convert::request;
-use wire::v1::ErrorReason;
-use wire::{FieldError, Problem, v1};
 
 /// How a call is authenticated.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]

@@ -6,9 +6,9 @@ use super::resource::Resource;
 use super::rules::{Journal, Rule};
 use super::viewer::Viewer;
 use crate::errors::ApiError;
+use api::v1::ErrorReason;
 use ledger::View;
 use ledger::model::{Basis, Moment, PersonId, Role};
-use wire::v1::ErrorReason;
 
 /// A permitted access.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

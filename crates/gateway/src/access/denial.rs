@@ -3,11 +3,11 @@
 use super::resource::Resource;
 use super::viewer::Viewer;
 use crate::errors::ApiError;
+use api::v1::ErrorReason;
+use api::{FieldError, Problem, names};
 use ledger::Rejection;
 use ledger::model::{Author, PersonId, Purpose, Role};
 use std::fmt::Display;
-use wire::v1::ErrorReason;
-use wire::{FieldError, Problem, names};
 
 pub(super) fn for_citizen(login: Author, resource: &Resource) -> ApiError {
     match resource {

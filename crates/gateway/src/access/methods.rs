@@ -7,6 +7,8 @@
 use super::permissions::{ADMINISTRATION, BED_DECISIONS, CLOSURES, Needs, REFERRAL_RECORDS};
 use super::session::Assurance;
 use crate::errors::ApiError;
+use api::v1;
+use api::v1::ErrorReason;
 use auth::Caller;
 use ledger::model::Permission::{
     Administration, Beds, Booking, Clinical, Deaths, Dispensing, Evacuation, Referring,
@@ -16,8 +18,6 @@ use prost::Message;
 use prost_types::FileDescriptorSet;
 use std::fmt::Display;
 use std::sync::LazyLock;
-use wire::v1;
-use wire::v1::ErrorReason;
 
 /// The resources on which a role may use a method.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -2,11 +2,11 @@
 //! the request are here. Logins without an account are not limited.
 
 use crate::errors::ApiError;
+use api::convert::account::permission_name;
+use api::v1::ErrorReason;
 use ledger::model::Permission::{self, Administration, Beds, Booking, Clinical, Referring};
 use ledger::model::{Account, AttachmentParent, Author, Moment, NeedKind, Place, StaffMember};
 use ledger::{Operation, View};
-use wire::convert::account::permission_name;
-use wire::v1::ErrorReason;
 
 /// The permissions that a staff account needs for a call.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]

@@ -1,11 +1,11 @@
 //! What a call can access, and who its parties are.
 
+use api::convert::referral_message;
 use ledger::model::{
     Author, Case, Commitment, Consent, FacilityId, Incident, InstitutionCode, NoteKind, PersonId,
     Referral, ReferralId, Role, StudyId,
 };
 use ledger::{Event, View};
-use wire::convert::referral_message;
 
 /// A resource that a call accesses.
 #[derive(Clone, Debug, PartialEq, Eq)]

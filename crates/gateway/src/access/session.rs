@@ -6,13 +6,13 @@ use super::permissions;
 use super::resource::Resource;
 use super::viewer::Viewer;
 use crate::errors::ApiError;
+use api::v1::ErrorReason;
 use auth::{AuthError, Caller, SessionOrigin};
 use ledger::model::{
     Author, CitizenSession, DetailField, Feature, Moment, PersonId, RepresentationKind, Role,
 };
 use ledger::{Rejection, View};
 use std::fmt::Display;
-use wire::v1::ErrorReason;
 
 /// How sure cupo is that a citizen's session speaks for the person. Each level includes the
 /// earlier ones. `THREATS.md` prints their doc comments.

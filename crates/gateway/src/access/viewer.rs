@@ -5,12 +5,12 @@ use super::decision::{Grant, decide};
 use super::grounds::LegalBasis;
 use super::resource::Resource;
 use crate::errors::ApiError;
+use api::v1;
 use ledger::model::{
     Action, Author, BasisKind, Commitment, ConsentId, FacilityId, InstitutionCode, Moment,
     PersonId, Purpose, Role,
 };
 use ledger::{Rejection, View};
-use wire::v1;
 
 /// An identified caller who asks for access.
 #[derive(Clone, Copy)]

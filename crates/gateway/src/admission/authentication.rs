@@ -5,12 +5,12 @@ use crate::access::{Authentication, unauthenticated};
 use crate::connections::ConnectionInfo;
 use crate::errors::ApiError;
 use crate::settings::Settings;
+use api::v1::ErrorReason;
 use auth::{AuthError, Caller, Certificate, RequestTarget, SessionOrigin, Subject};
 use ledger::model::{Author, Moment, Role};
 use std::sync::{Arc, OnceLock};
 use tonic::codegen::http::HeaderMap;
 use tonic::codegen::http::header::AUTHORIZATION;
-use wire::v1::ErrorReason;
 
 /// A request extension in which admission stores how the call was authenticated, so that code
 /// outside the admission layer can read it. A call whose slot is already filled is not

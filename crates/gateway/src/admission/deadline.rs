@@ -6,6 +6,8 @@ use crate::errors::ApiError;
 use crate::language;
 use crate::limits::{RESPONSE_MARGIN_DIVISOR, RESPONSE_MARGIN_MAX};
 use crate::settings::Settings;
+use api::v1;
+use api::v1::ErrorReason;
 use i18n::Language;
 use ledger::model::Moment;
 use replica::{Clock, Instant};
@@ -13,8 +15,6 @@ use std::fmt::Display;
 use std::time::Duration;
 use tonic::metadata::{MetadataMap, MetadataValue};
 use tonic::{Code, Response, Status};
-use wire::v1;
-use wire::v1::ErrorReason;
 
 /// The context of a call, known before its request is read.
 #[derive(Clone, Copy, Debug)]

@@ -50,7 +50,7 @@ impl ExpiringCertificates {
 fn describe(certificate: &Certificate) -> String {
     let subject = certificate.subject.to_string();
     let caller: Vec<&str> = subject.split('/').skip(3).collect();
-    let time = wire::time::text(Moment::from_seconds(certificate.expires_at));
+    let time = api::time::text(Moment::from_seconds(certificate.expires_at));
     let date = time.split('T').next().unwrap_or(&time);
     format!("{} {date}", caller.join(":"))
 }

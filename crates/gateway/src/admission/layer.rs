@@ -15,6 +15,7 @@ use crate::connections::ConnectionInfo;
 use crate::errors::ApiError;
 use crate::language;
 use crate::settings::Settings;
+use api::v1::ErrorReason;
 use replica::{Clock, Instant, Replica};
 use std::future::Future;
 use std::pin::Pin;
@@ -26,7 +27,6 @@ use tonic::Code;
 use tonic::body::Body;
 use tonic::codegen::http::{Request, Response};
 use tower::{Layer, Service};
-use wire::v1::ErrorReason;
 
 /// The methods that a node serves even while it loads a checkpoint. They read no patient's record.
 const STATUS_METHODS: [&str; 4] = [

@@ -6,9 +6,9 @@
 
 use crate::errors::ApiError;
 use crate::limits::{LOW_PRIORITY_BATCH, OVERLOADED_BATCH, SEARCHES_WAITING_MAX};
+use api::v1::ErrorReason;
 use tokio::runtime::Handle;
 use tokio::sync::Semaphore;
-use wire::v1::ErrorReason;
 
 /// What a search looks for. Each kind has its own queue limit, so that the morning's searches for
 /// appointments cannot get a search for a bed rejected.

@@ -7,13 +7,13 @@
 use super::rate_limiter::CallerKey;
 use crate::errors::ApiError;
 use crate::limits::{CALLER_QUEUE_MIN, CALLER_SHARE_DIVISOR, CITIZEN_CALLS_MAX};
+use api::v1::ErrorReason;
 use ledger::model::{Author, Role};
 use std::collections::HashMap;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
 use tokio::sync::{OwnedSemaphorePermit, Semaphore};
 use tokio::time::{Instant, timeout_at};
-use wire::v1::ErrorReason;
 
 /// The running and waiting calls.
 pub(super) struct CallQueue {

@@ -7,6 +7,7 @@
 use crate::errors::ApiError;
 use crate::limits::{CALLERS_EVICTION_INTERVAL, QUOTA_SCAN_BATCH};
 use crate::settings::Settings;
+use api::v1::ErrorReason;
 use ledger::model::{Author, Commitment, CommitmentId, RequestId, Role, Status};
 use ledger::operations::HoldOrBook;
 use ledger::{Command, Operation, View};
@@ -15,7 +16,6 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Display;
 use std::ops::Bound;
 use std::sync::{Mutex, MutexGuard, PoisonError};
-use wire::v1::ErrorReason;
 
 /// The quotas and their usage per caller.
 pub(crate) struct Quotas {

@@ -11,12 +11,12 @@ use crate::limits::{
     CALLERS_EVICTION_INTERVAL, SIGN_IN_ATTEMPTS_BURST, SIGN_IN_ATTEMPTS_PER_MINUTE,
 };
 use crate::settings::Settings;
+use api::v1::ErrorReason;
 use ledger::model::{Author, InstitutionCode, Role};
 use std::net::IpAddr;
 use std::num::NonZeroU32;
 use std::sync::Mutex;
 use std::time::{Duration, Instant};
-use wire::v1::ErrorReason;
 
 /// The rate-limit identity of a call: the authenticated caller, or else the client address.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -1,5 +1,7 @@
 //! The beds of every open ward at one revision.
 
+use api::convert::capacity::freshness;
+use api::v1::Freshness;
 use ledger::View;
 use ledger::model::{
     AgeGroup, Clues, FacilityId, FacilityStatus, InstitutionCode, Moment, NeedKind, Referral,
@@ -8,8 +10,6 @@ use ledger::model::{
 use occupancy::Beds;
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::AddAssign;
-use wire::convert::capacity::freshness;
-use wire::v1::Freshness;
 
 /// The totals of a group of wards.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]

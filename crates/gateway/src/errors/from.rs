@@ -1,6 +1,8 @@
 //! Conversions from the errors of lower layers to API errors.
 
 use super::ApiError;
+use api::v1::ErrorReason;
+use api::{FieldError, InputError};
 use i18n::t;
 use ledger::Rejection;
 use replica::history::HistoryError;
@@ -10,8 +12,6 @@ use replica::{
     WatchError,
 };
 use tonic::Code;
-use wire::v1::ErrorReason;
-use wire::{FieldError, InputError};
 
 impl From<ErrorReason> for ApiError {
     fn from(reason: ErrorReason) -> Self {
@@ -70,7 +70,7 @@ impl From<ConfirmTimeError> for ApiError {
     fn from(error: ConfirmTimeError) -> Self {
         match error {
             ConfirmTimeError::ClocksDiffer { wall } => {
-                let clocks = wire::time::text(wall);
+                let clocks = api::time::text(wall);
                 let minutes = CONFIRMED_TIME_ERROR_MAX.as_secs() / 60;
                 Self::with_metadata(
                     ErrorReason::ClocksDiffer,

@@ -6,6 +6,8 @@ mod from;
 #[cfg(test)]
 mod tests;
 
+use api::v1::ErrorReason;
+use api::{FieldError, InputError, Problem, outcome, reason, v1};
 use calendar::{Zone, rfc3339};
 use errors::Metadata;
 use i18n::{Language, Message, Texts, t};
@@ -17,8 +19,6 @@ use std::sync::LazyLock;
 use std::time::Duration;
 use tonic::{Code, Status};
 use tonic_types::{ErrorDetails, StatusExt};
-use wire::v1::ErrorReason;
-use wire::{FieldError, InputError, Problem, outcome, reason, v1};
 
 /// The error with which a call is rejected.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -1,6 +1,8 @@
 //! Tests the conversion of API errors to gRPC statuses.
 
 use super::ApiError;
+use api::v1::ErrorReason;
+use api::{FieldError, InputError, Problem, reason};
 use errors::Reason;
 use i18n::Language;
 use ledger::Rejection;
@@ -8,8 +10,6 @@ use replica::{Member, MembershipError, NodeId};
 use std::time::Duration;
 use tonic::Code;
 use tonic_types::StatusExt;
-use wire::v1::ErrorReason;
-use wire::{FieldError, InputError, Problem, reason};
 
 fn sample_errors() -> Vec<ApiError> {
     let existing = Member { id: NodeId(2), address: "127.0.0.1:7002".to_owned() };

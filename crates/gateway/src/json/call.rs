@@ -11,6 +11,8 @@ use crate::limits::{
     EVENT_STREAM_DURATION_MAX, JSON_BYTES_MAX, RESPONSE_MARGIN_DIVISOR, RESPONSE_MARGIN_MAX,
 };
 use crate::state::GatewayState;
+use api::v1::ErrorReason;
+use api::{FieldError, Problem};
 use futures::stream;
 use http_body_util::{BodyExt, LengthLimitError, Limited};
 use i18n::t;
@@ -28,8 +30,6 @@ use tonic::codec::{Codec, DecodeBuf, Decoder, EncodeBuf, Encoder};
 use tonic::codegen::http::{HeaderMap, HeaderValue, Method, Request, Response, Version, header};
 use tonic::metadata::MetadataMap;
 use tonic::{Request as Call, Status};
-use wire::v1::ErrorReason;
-use wire::{FieldError, Problem};
 
 /// The headers that would change what a request does, and that no route applies.
 const UNSUPPORTED_HEADERS: [&str; 5] =

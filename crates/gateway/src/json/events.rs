@@ -3,6 +3,7 @@
 //! ends with an event of type `error`.
 
 use super::{error, read, write};
+use api::FieldError;
 use axum::response::IntoResponse;
 use axum::response::sse::{Event, KeepAlive, Sse};
 use futures::StreamExt;
@@ -13,7 +14,6 @@ use std::time::Duration;
 use tonic::codegen::http::Response;
 use tonic::{Status, Streaming};
 use tonic_types::StatusExt;
-use wire::FieldError;
 
 /// Converts an RPC's stream to a response that lasts at most `length_max`.
 pub(super) fn event_stream_response(

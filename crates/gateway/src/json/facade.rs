@@ -7,6 +7,7 @@ use crate::admission::AuthenticationSlot;
 use crate::connections::ConnectionInfo;
 use crate::errors::ApiError;
 use crate::state::GatewayState;
+use api::v1::ErrorReason;
 use futures::future::BoxFuture;
 use i18n::Language;
 use replica::Instant;
@@ -16,7 +17,6 @@ use tonic::codegen::http::{Method, Request, Response};
 use tonic::service::Routes;
 use tonic::{Extensions, Status};
 use uuid::Uuid;
-use wire::v1::ErrorReason;
 
 /// An HTTP API that is a mapping onto the services.
 pub trait Facade: Send + Sync + 'static {

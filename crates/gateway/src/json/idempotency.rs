@@ -18,6 +18,8 @@ use crate::access::{Authentication, CallerIdentity};
 use crate::errors::ApiError;
 use crate::limits::IDEMPOTENCY_KEY_BYTES_MAX;
 use crate::state::GatewayState;
+use api::v1::ErrorReason;
+use api::{FieldError, Problem};
 use i18n::t;
 use ledger::limits::{REQUEST_RETENTION_SECONDS, REQUEST_SKEW_SECONDS_MAX};
 use ledger::model::{Author, Moment, RequestId, Role, is_uuid_v7};
@@ -25,8 +27,6 @@ use ledger::{Command, Operation, Outcome, Rejection, View};
 use replica::{Consistency, Instant};
 use sha2::{Digest, Sha256};
 use uuid::{Builder, Uuid};
-use wire::v1::ErrorReason;
-use wire::{FieldError, Problem};
 
 /// The granularity, in seconds, of the timestamps in claims (the log entries that record the use of
 /// an idempotency key). Resolving a key takes one lookup per time slot, so shorter slots would mean

@@ -34,6 +34,7 @@ use crate::language;
 use crate::limits::HEADER_BYTES_MAX;
 use crate::site::Site;
 use crate::state::GatewayState;
+use api::v1::{ErrorReason, FILE_DESCRIPTOR_SET};
 use auth::RequestTarget;
 use futures::future::{BoxFuture, Either};
 use i18n::{Language, t};
@@ -54,7 +55,6 @@ use tonic::codegen::http::{HeaderValue, Method, Request, Response, StatusCode, V
 use tonic::service::Routes;
 use tonic_web::{GrpcWebLayer, GrpcWebService};
 use tower::{Layer, Service};
-use wire::v1::{ErrorReason, FILE_DESCRIPTOR_SET};
 
 /// The descriptors of all messages and services, with their HTTP bindings.
 static DESCRIPTOR_POOL: LazyLock<DescriptorPool> = LazyLock::new(|| {

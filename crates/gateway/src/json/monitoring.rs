@@ -5,6 +5,8 @@ use crate::connections::accept_connections;
 use crate::limits::METRICS_CONNECTIONS_MAX;
 use crate::node_metrics;
 use crate::state::GatewayState;
+use api::v1::GetMetricsRequest;
+use api::v1::health_service_client::HealthServiceClient;
 use prometheus_client::encoding::prometheus_text::CONTENT_TYPE;
 use std::convert::Infallible;
 use std::sync::Arc;
@@ -14,8 +16,6 @@ use tonic::codegen::http::{HeaderValue, Method, Request, Response, StatusCode, h
 use tonic::metadata::MetadataMap;
 use tonic::service::Routes;
 use tonic::transport::Server;
-use wire::v1::GetMetricsRequest;
-use wire::v1::health_service_client::HealthServiceClient;
 
 /// The path that Prometheus scrapes.
 pub(super) const METRICS_PATH: &str = "/metrics";

@@ -2,6 +2,7 @@
 //! UUIDs. Unknown fields and invalid values are rejected by field name.
 
 use super::is_person_id;
+use api::{FieldError, Problem};
 use base64::Engine;
 use base64::alphabet::{STANDARD, URL_SAFE};
 use base64::engine::{DecodePaddingMode, GeneralPurpose, GeneralPurposeConfig};
@@ -12,7 +13,6 @@ use prost_reflect::{
 };
 use serde_json::Value as Json;
 use std::collections::{BTreeSet, HashMap};
-use wire::{FieldError, Problem};
 
 /// The description of a valid value (in Spanish and English) that a parse error shows.
 type ExpectedForm = Message;

@@ -16,13 +16,13 @@ mod peers;
 
 use crate::errors::ApiError;
 use crate::limits::{KEY_SWITCH_POLL_INTERVAL, KEY_SWITCH_READ_TIMEOUT};
+use api::v1::ErrorReason;
 use identity::Keys;
 use ledger::model::Moment;
 use peers::{KeyChoice, Peers};
 use replica::{Consistency, Instant, Replica};
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use tokio::sync::{OwnedRwLockWriteGuard, RwLock};
-use wire::v1::ErrorReason;
 
 /// A node's identity keys, which turn personal identifiers into pseudonymous tokens. Clones share
 /// the same keys. The default key ring is empty.

@@ -141,7 +141,7 @@ mod tests {
     async fn silent_peer_delays_a_switch_until_its_commands_have_expired() {
         let peers = Peers { reports: vec![report(&[1, 2], Some(1))], has_quorum: true };
         assert!(!peers.may_use_older_key(1));
-        tokio::time::advance(wire::DEADLINE_MAX).await;
+        tokio::time::advance(api::DEADLINE_MAX).await;
         assert!(peers.may_use_older_key(2));
         tokio::time::advance(KEY_SWITCH_SILENCE_MAX).await;
         assert!(!peers.may_use_older_key(2));

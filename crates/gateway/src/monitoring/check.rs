@@ -5,11 +5,11 @@ use super::catalogue::Metric;
 use super::conditions::{CONDITIONS, Condition, Measure, Threshold, Unit};
 use super::samples::{Samples, Series, Value};
 use crate::limits::HEALTH_DETAIL_CHARS_MAX;
+use api::v1;
 use i18n::Language;
 use ledger::model::Moment;
 use prost::Message;
 use replica::NodeId;
-use wire::v1;
 
 /// The problems that a health check found on one node. Nodes gossip these reports to each other.
 #[derive(Clone, PartialEq, Message)]

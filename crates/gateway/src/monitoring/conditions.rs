@@ -4,11 +4,11 @@
 use super::catalogue::{self as metric, Metric};
 use super::service::urgency_label;
 use crate::limits::HEALTH_WINDOW;
+use api::health::{NODE_DOWN, QUORUM_LOST};
+use api::v1::HealthSeverity::{self, Critical, Notice, Warning};
 use i18n::{Message, Texts, t};
 use ledger::model::{FeatureLevel, Triage};
 use replica::limits::{CLOCK_SKEW_MAX, CLOCK_STEP_MAX, FREE_BYTES_MIN};
-use wire::health::{NODE_DOWN, QUORUM_LOST};
-use wire::v1::HealthSeverity::{self, Critical, Notice, Warning};
 
 /// The definition of a health problem, which exists while a measured value is beyond a threshold.
 pub(crate) struct Condition {

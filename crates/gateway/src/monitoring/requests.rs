@@ -8,6 +8,8 @@ use super::catalogue::{
 };
 use super::samples::Samples;
 use crate::access::methods::served_methods;
+use api::reason;
+use api::v1::ErrorReason;
 use futures::FutureExt;
 use replica::DurationHistogram;
 use std::collections::HashMap;
@@ -20,8 +22,6 @@ use tonic::codegen::http::{Request, Response};
 use tonic::{Code, Status};
 use tonic_types::StatusExt;
 use tower::{Layer, Service};
-use wire::reason;
-use wire::v1::ErrorReason;
 
 /// The number of gRPC status codes.
 const STATUS_CODE_COUNT: usize = Code::Unauthenticated as usize + 1;

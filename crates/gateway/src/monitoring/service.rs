@@ -7,11 +7,11 @@ use super::catalogue::{
 use super::samples::Samples;
 use crate::bed_monitor::snapshot::{Snapshot, WardRow};
 use crate::limits::STALE_FACILITIES_NAMED_MAX;
+use api::v1::BedArea;
 use ledger::View;
 use ledger::model::{Moment, RecoveryReason, Triage};
 use occupancy::Beds;
 use std::collections::{BTreeMap, BTreeSet};
-use wire::v1::BedArea;
 
 /// Scans the wards, the open referrals and the worklist of a restore.
 pub(crate) fn measure(view: &View, now: Moment) -> Samples {

@@ -1,9 +1,9 @@
 //! Recomputes a routing decision's costs from its recorded inputs.
 
 use crate::search::cost_message;
+use api::v1;
 use ledger::View;
 use ledger::model::Decision;
-use wire::v1;
 
 /// Adds the recomputed costs and the check result to a decision's message.
 pub(crate) fn add_recomputed_costs(view: &View, decision: &Decision, message: &mut v1::Decision) {

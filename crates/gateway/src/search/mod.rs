@@ -9,6 +9,8 @@ use crate::errors::ApiError;
 use crate::limits::{CANDIDATES_DEFAULT, FREE_DAYS_MAX};
 use crate::search::slots::HoursFilter;
 use crate::state::GatewayState;
+use api::convert::{capacity, diversion, need, pathway, place, request, service};
+use api::{FieldError, Problem, names, time, v1};
 use calendar::Hours;
 use i18n::t;
 use ledger::model::{
@@ -20,8 +22,6 @@ use router::{Candidate, Cost, Exclusion, Override, Query, Ranking, TimePreferenc
 use std::sync::Arc;
 use v1::CandidateView;
 use v1::consistency::Want;
-use wire::convert::{capacity, diversion, need, pathway, place, request, service};
-use wire::{FieldError, Problem, names, time, v1};
 
 impl GatewayState {
     /// Waits until the node has time for a search, or rejects the search if too many are waiting.
@@ -363,7 +363,7 @@ pub(crate) fn place_candidate(view: &View, place: Place) -> v1::Candidate {
         end_time: slot.and_then(|(shape, index)| time::timestamp(shape.slot_end(index))),
         time_zone: text(profile.map(|profile| &*profile.zone)),
         position: profile.map(|profile| place::position_message(profile.position)),
-        quota: wire::convert::agenda::quota(view, place),
+        quota: api::convert::agenda::quota(view, place),
         ..v1::Candidate::default()
     }
 }

@@ -2,6 +2,7 @@
 
 use crate::admission::CallContext;
 use crate::limits::PAGE_SIZE_MAX;
+use api::{FieldError, Problem, names, time, v1};
 use calendar::limits::PATTERN_DAYS_MAX;
 use calendar::{DAY_MINUTES, Hours, Weekday, Weekdays, Zone};
 use ledger::View;
@@ -10,7 +11,6 @@ use router::TimePreference;
 use router::limits::SLOTS_SCANNED_MAX;
 use std::collections::BTreeSet;
 use std::sync::{Arc, Mutex, PoisonError};
-use wire::{FieldError, Problem, names, time, v1};
 
 /// Returns the time zone of a service's facility.
 ///

@@ -6,6 +6,9 @@ use super::{calendars, sign_in, staff};
 use crate::access::Authentication;
 use crate::admission::{Admitted, CallContext};
 use crate::state::GatewayState;
+use api::convert::account::job_number;
+use api::convert::request;
+use api::{FieldError, Problem, time, v1};
 use ledger::model::{Medium, Moment};
 use ledger::operations::EndLogins;
 use ledger::{Operation, View};
@@ -13,9 +16,6 @@ use std::sync::Arc;
 use tonic::{Request, Response, Status};
 use v1::access_service_server::AccessService;
 use v1::sign_in_request::Proof;
-use wire::convert::account::job_number;
-use wire::convert::request;
-use wire::{FieldError, Problem, time, v1};
 
 /// The access service.
 pub(crate) struct AccessHandler(pub Arc<GatewayState>);
@@ -135,11 +135,7 @@ fn caller(
         facility: context.facility.map_or_else(String::new, |clues| format!("facilities/{clues}")),
         institution_code: institution.map_or_else(String::new, |code| code.to_string()),
         person: request::person_bytes(context.person),
-        represents: represents
-            .iter()
-            .flatten()
-            .map(wire::convert::person::representation)
-            .collect(),
+        represents: represents.iter().flatten().map(api::convert::person::representation).collect(),
         proof: proof.into(),
         display_name,
         clerk: context.clerk().map(request::author_message),

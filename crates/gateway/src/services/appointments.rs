@@ -6,6 +6,8 @@ use crate::admission::CallContext;
 use crate::errors::ApiError;
 use crate::search::slots::{parse_hours, service_zone};
 use crate::state::GatewayState;
+use api::convert::{commitment, request, schedule};
+use api::{FieldError, InputError, Problem, names, time, v1};
 use calendar::{DAY_MINUTES, Hours, Zone};
 use ledger::limits::{WAITING_OFFERS_MAX, WAITING_SECONDS_MAX, WEEK_SECONDS};
 use ledger::model::{
@@ -15,8 +17,6 @@ use ledger::operations::{Attend, Cancel, CancelVisit, Exchange, JoinWaiting, Lea
 use ledger::{Operation, Rejection, View};
 use prost::bytes::Bytes;
 use std::sync::Arc;
-use wire::convert::{commitment, request, schedule};
-use wire::{FieldError, InputError, Problem, names, time, v1};
 
 /// Records a patient's answer about attendance: confirms that they will attend or, if `attending`
 /// is false, cancels the booking.

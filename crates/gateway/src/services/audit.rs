@@ -11,6 +11,9 @@ use crate::state::GatewayState;
 use crate::streams::audit::{self as streams, Events, Export};
 use crate::tree_head::{TreeResult, head_at, revision_not_reached};
 use ::audit::SignedHead;
+use api::convert::{event, request};
+use api::v1::ErrorReason;
+use api::{FieldError, Problem, names, time, v1};
 use i18n::t;
 use ledger::model::{ExportKind, Moment, Revision, Role, Text};
 use ledger::operations::RecordExport;
@@ -19,9 +22,6 @@ use std::sync::Arc;
 use tonic::{Request, Response, Status};
 use v1::audit_service_server::AuditService;
 use v1::search_events_request::Of;
-use wire::convert::{event, request};
-use wire::v1::ErrorReason;
-use wire::{FieldError, Problem, names, time, v1};
 
 /// The audit service.
 pub(crate) struct AuditHandler(pub Arc<GatewayState>);

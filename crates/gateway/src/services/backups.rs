@@ -6,12 +6,12 @@ use crate::errors::ApiError;
 use crate::limits::{BACKUP_LAG_SECONDS_MAX, PAGE_SIZE_MAX};
 use crate::pagination;
 use crate::state::GatewayState;
+use api::time::timestamp;
+use api::v1::backup_service_server::BackupService;
+use api::v1::{self, ErrorReason};
 use ledger::model::{Moment, Revision};
 use replica::Consistency;
 use std::sync::Arc;
-use wire::time::timestamp;
-use wire::v1::backup_service_server::BackupService;
-use wire::v1::{self, ErrorReason};
 
 /// The backup service.
 pub(crate) struct BackupHandler(pub Arc<GatewayState>);

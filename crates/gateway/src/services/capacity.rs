@@ -13,6 +13,8 @@ use crate::state::GatewayState;
 use crate::streams::facility::{self, FacilityStream};
 use crate::streams::watch::{self, CapacityWatch};
 use crate::{pagination, streams};
+use api::convert::{agenda, capacity, place};
+use api::{FieldError, InputError, Problem, names, time, v1};
 use calendar::Hours;
 use ledger::model::{
     Agenda, AgendaId, Booker, Feature, Moment, Place, PresenceReport, PresenceSignal, ServiceId,
@@ -24,8 +26,6 @@ use router::TimePreference;
 use std::sync::Arc;
 use tonic::{Request, Response, Status, Streaming};
 use v1::capacity_service_server::CapacityService;
-use wire::convert::{agenda, capacity, place};
-use wire::{FieldError, InputError, Problem, names, time, v1};
 
 /// The capacity service.
 pub(crate) struct CapacityHandler(pub Arc<GatewayState>);

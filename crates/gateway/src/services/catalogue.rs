@@ -6,6 +6,9 @@ use crate::errors::ApiError;
 use crate::limits::{IMPORT_ROWS_MAX, PAGE_SIZE_MAX, SCANNED_PER_PAGE_MAX};
 use crate::pagination::{self, PageCapacity, PageKey, PageToken};
 use crate::state::GatewayState;
+use api::convert::care::study;
+use api::convert::{catalogue, place, request};
+use api::{FieldError, InputError, MutatingRequest, Problem, names, outcome, v1};
 use calendar::Zone;
 use ledger::model::{
     Facility, FacilityId, FacilityStatus, Feature, InstitutionCode, Position, RequestId,
@@ -20,9 +23,6 @@ use replica::Consistency;
 use std::sync::Arc;
 use tonic::{Request, Response, Status};
 use v1::catalogue_service_server::CatalogueService;
-use wire::convert::care::study;
-use wire::convert::{catalogue, place, request};
-use wire::{FieldError, InputError, MutatingRequest, Problem, names, outcome, v1};
 
 /// The catalogue service.
 pub(crate) struct CatalogueHandler(pub Arc<GatewayState>);

@@ -7,6 +7,9 @@ use crate::pagination;
 use crate::state::GatewayState;
 use crate::streams::backup::{self, SnapshotCopy};
 use crate::streams::watch::{self, Watch};
+use api::health::{REQUEST_FLOOR_FIGURE, TIME_FIGURE};
+use api::v1::ErrorReason;
+use api::{FieldError, Problem, time, v1};
 use i18n::t;
 use ledger::Digest;
 use ledger::model::{FeatureLevel, Moment};
@@ -19,9 +22,6 @@ use std::future::Future;
 use std::sync::Arc;
 use tonic::{Code, Request, Response, Status};
 use v1::cluster_service_server::ClusterService;
-use wire::health::{REQUEST_FLOOR_FIGURE, TIME_FIGURE};
-use wire::v1::ErrorReason;
-use wire::{FieldError, Problem, time, v1};
 
 /// The cluster service.
 pub(crate) struct ClusterHandler(pub Arc<GatewayState>);

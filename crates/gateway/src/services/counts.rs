@@ -4,11 +4,11 @@ use crate::admission::CallContext;
 use crate::errors::ApiError;
 use crate::limits::WARD_COUNTS_MAX;
 use crate::state::GatewayState;
+use api::convert::{capacity, request};
+use api::{names, outcome, v1};
 use ledger::model::RequestId;
 use ledger::{Command, Operation};
 use replica::Consistency;
-use wire::convert::{capacity, request};
-use wire::{names, outcome, v1};
 
 /// Applies each ward's bed count independently of the others, and returns the outcome and resulting
 /// capacity of each ward.

@@ -5,12 +5,12 @@ use crate::access::operations::accessed_resources;
 use crate::admission::CallContext;
 use crate::errors::ApiError;
 use crate::state::{AppliedChange, GatewayState};
+use api::convert::booking::parse_reason;
+use api::{InputError, names, v1};
 use ledger::model::{PersonId, PersonStatus, Place, ReferralId, ReturnReason, Stage, Status};
 use ledger::operations::{EarlyCloseReason, PatientIdentity, Return, UndoReferralDeath};
 use ledger::{Done, Operation, View};
 use replica::Consistency;
-use wire::convert::booking::parse_reason;
-use wire::{InputError, names, v1};
 
 /// Rejects an operation that would record a death without the confirmation that it needs. A caller
 /// who does not say, as released clients cannot, may record a death that is not in doubt.

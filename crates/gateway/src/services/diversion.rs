@@ -3,12 +3,12 @@
 use crate::admission::CallContext;
 use crate::errors::ApiError;
 use crate::state::GatewayState;
+use api::convert::diversion::{check_known, parse_resume, parse_suspend};
+use api::{FieldError, v1};
 use calendar::Zone;
 use ledger::model::{FacilityCapabilities, Moment, ZoneOffset};
 use ledger::{Operation, View};
 use std::ops::Range;
-use wire::convert::diversion::{check_known, parse_resume, parse_suspend};
-use wire::{FieldError, v1};
 
 /// The years 2025 to 2064, in Unix time. The range is fixed, so that a retry is the same command.
 const OFFSET_SECONDS: Range<u64> = 1_735_689_600..2_997_993_600;

@@ -4,6 +4,9 @@
 use crate::admission::CallContext;
 use crate::errors::ApiError;
 use crate::state::GatewayState;
+use api::convert::request;
+use api::v1::ErrorReason;
+use api::{FieldError, InputError, Problem, names, v1};
 use i18n::t;
 use identity::limits::KEY_BYTES;
 use identity::{Envelope, FacilityPublicKey};
@@ -11,9 +14,6 @@ use ledger::limits::ENVELOPE_BYTES_MAX;
 use ledger::model::{AddedField, Revision, Sealed};
 use ledger::operations::{AttachEnvelope, PublishEnvelopeKey, ReleaseEnvelope};
 use ledger::{EventKind, Operation, Rejection, View};
-use wire::convert::request;
-use wire::v1::ErrorReason;
-use wire::{FieldError, InputError, Problem, names, v1};
 
 /// Builds the operation that publishes the public key to which a facility's envelopes are
 /// encrypted. The key is tied to the CLUES facility code given in the request.

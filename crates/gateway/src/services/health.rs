@@ -10,12 +10,12 @@ use crate::monitoring::problem_log::ProblemLog;
 use crate::monitoring::samples::Samples;
 use crate::node_metrics;
 use crate::state::GatewayState;
+use api::v1;
+use api::v1::health_service_server::HealthService;
 use i18n::Language;
 use prost::Message;
 use std::cmp::Reverse;
 use std::sync::Arc;
-use wire::v1;
-use wire::v1::health_service_server::HealthService;
 
 /// The health service.
 pub(crate) struct HealthHandler(pub Arc<GatewayState>);

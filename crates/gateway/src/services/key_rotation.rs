@@ -5,12 +5,12 @@ use crate::admission::CallContext;
 use crate::errors::ApiError;
 use crate::identify::IdentifierTokens;
 use crate::state::GatewayState;
+use api::v1;
+use api::v1::ErrorReason;
 use ledger::limits::COMMANDS_PER_ENTRY_MAX;
 use ledger::model::{Author, Link, PersonId, RequestId};
 use ledger::operations::{LinkPerson, UnlinkPerson};
 use ledger::{Applied, Command, Operation, Outcome, Rejection, View};
-use wire::v1;
-use wire::v1::ErrorReason;
 
 impl GatewayState {
     /// Replaces people's pseudonymous tokens that were derived from older identity keys with tokens

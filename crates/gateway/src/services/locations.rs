@@ -1,8 +1,8 @@
 //! The search for postcodes and municipalities. It reads no cluster state.
 
 use crate::errors::ApiError;
+use api::{FieldError, Problem, v1};
 use geography::{LocationMatches, NamedLocation};
-use wire::{FieldError, Problem, v1};
 
 /// Returns the locations that a query may mean.
 pub(super) fn search(query: &str) -> Result<v1::SearchLocationsResponse, ApiError> {

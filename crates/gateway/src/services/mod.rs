@@ -16,8 +16,8 @@ macro_rules! unary {
     (@fn $method:ident, $response:ident, $answer:path, $request:ident, $($lent:tt)?) => {
         async fn $method(
             &self,
-            request: tonic::Request<wire::v1::$request>,
-        ) -> Result<tonic::Response<wire::v1::$response>, tonic::Status> {
+            request: tonic::Request<api::v1::$request>,
+        ) -> Result<tonic::Response<api::v1::$response>, tonic::Status> {
             let (call, asked) = self.0.begin(request)?;
             call.respond($answer(&self.0, &call, $($lent)? asked).await)
         }

@@ -4,13 +4,13 @@ use crate::admission::CallContext;
 use crate::control::{ControlCall, ControlError, NodeControl};
 use crate::errors::ApiError;
 use crate::state::GatewayState;
+use api::v1::ErrorReason;
+use api::v1::settings_service_server::SettingsService;
+use api::{FieldError, Problem, v1};
 use i18n::t;
 use replica::checkpoint::identity_keys::count_dependents;
 use std::collections::BTreeSet;
 use std::sync::Arc;
-use wire::v1::ErrorReason;
-use wire::v1::settings_service_server::SettingsService;
-use wire::{FieldError, Problem, v1};
 use workers::Executor;
 
 /// The settings service.

@@ -2,10 +2,10 @@
 
 use super::details::stored_details;
 use crate::state::GatewayState;
+use api::{names, v1};
 use calendar::{Zone, zone_of_municipality};
 use ledger::View;
 use notifications::timing::parse_zone_or_default;
-use wire::{names, v1};
 use workers::messages::visit::Visit;
 
 /// Returns the zone of the patient's home if they attend from there and it is known, and otherwise

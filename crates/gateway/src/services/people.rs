@@ -10,6 +10,9 @@ use crate::limits::PAGE_SIZE_MAX;
 use crate::pagination;
 use crate::read_journal::Reader;
 use crate::state::{AppliedChange, GatewayState};
+use api::convert::{person, request};
+use api::v1::ErrorReason;
+use api::{FieldError, InputError, MutatingRequest, Problem, time, v1};
 use ledger::limits::FEED_LINES_MAX;
 use ledger::model::{AddedField, Day, Feature, PersonId, Purpose};
 use ledger::operations::{
@@ -21,9 +24,6 @@ use std::sync::Arc;
 use tonic::{Request, Response, Status};
 use v1::change_credential_request::Change;
 use v1::people_service_server::PeopleService;
-use wire::convert::{person, request};
-use wire::v1::ErrorReason;
-use wire::{FieldError, InputError, MutatingRequest, Problem, time, v1};
 
 /// The people service.
 pub(crate) struct PeopleHandler(pub Arc<GatewayState>);
@@ -156,7 +156,7 @@ async fn record_death(
     let subject = gateway.person_ref("person", input.person.as_ref())?;
     let mistake = match &*input.mistake {
         "" => None,
-        text => Some(wire::convert::booking::parse_reason("mistake", text)?),
+        text => Some(api::convert::booking::parse_reason("mistake", text)?),
     };
     let operation = |view: &View, _: &v1::RecordDeathRequest| {
         let person = subject.find("person", view)?;

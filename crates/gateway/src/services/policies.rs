@@ -7,6 +7,8 @@ use crate::errors::ApiError;
 use crate::limits::{PAGE_SIZE_MAX, SCANNED_PER_PAGE_MAX};
 use crate::pagination;
 use crate::state::GatewayState;
+use api::convert::{person, policy};
+use api::{FieldError, InputError, Problem, free_text, v1};
 use ledger::limits::DETAILS_RETENTION_DAYS_DEFAULT;
 use ledger::model::{
     Author, EvidenceRules, Feature, JustificationId, OrderId, PersonId, PolicyVersion, Purposes,
@@ -17,8 +19,6 @@ use ledger::{Done, Operation, Rejection, View};
 use std::sync::Arc;
 use tonic::{Request, Response, Status};
 use v1::policy_service_server::PolicyService;
-use wire::convert::{person, policy};
-use wire::{FieldError, InputError, Problem, free_text, v1};
 
 /// The policy service.
 pub(crate) struct PolicyHandler(pub Arc<GatewayState>);

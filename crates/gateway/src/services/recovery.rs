@@ -7,14 +7,14 @@ use crate::limits::PAGE_SIZE_MAX;
 use crate::pagination;
 use crate::services::catalogue::encode_page_token;
 use crate::state::GatewayState;
+use api::v1::report_lost_booking_response::Status;
+use api::{FieldError, InputError, Problem, names, time, v1};
 use ledger::model::{
     CommitmentId, FacilityId, RecoveryAction, RecoveryItem, RecoveryReason, RecoverySubject,
 };
 use ledger::operations::{ReportLostBooking, SettleRecoveryItem};
 use ledger::{Operation, View};
 use replica::Consistency;
-use wire::v1::report_lost_booking_response::Status;
-use wire::{FieldError, InputError, Problem, names, time, v1};
 
 pub(super) async fn list(
     gateway: &GatewayState,

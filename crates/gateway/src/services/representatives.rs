@@ -5,15 +5,15 @@ use super::people::person_response;
 use crate::admission::CallContext;
 use crate::errors::ApiError;
 use crate::state::GatewayState;
+use api::limits::ADULT_YEARS;
+use api::v1::ErrorReason;
+use api::validate::parse_enum;
+use api::{FieldError, time, v1};
 use calendar::LocalDate;
 use i18n::t;
 use ledger::model::{AddedField, Day, Representation, RepresentationKind as Kind};
 use ledger::operations::EndRepresentation;
 use ledger::{Operation, Rejection, View};
-use wire::limits::ADULT_YEARS;
-use wire::v1::ErrorReason;
-use wire::validate::parse_enum;
-use wire::{FieldError, time, v1};
 
 /// The default duration of a representation, in days.
 const REPRESENTATION_DAYS_DEFAULT: u16 = 365;

@@ -12,6 +12,9 @@ use crate::admission::CallContext;
 use crate::errors::ApiError;
 use crate::identify::{IdentifierTokens, PersonRef, parse_reference};
 use crate::state::GatewayState;
+use api::convert::request;
+use api::v1::ErrorReason;
+use api::{FieldError, Problem, time, v1};
 use auth::{Binding, Caller, CitizenSignIn, CitizenSignInError, IssuerError, SessionOrigin};
 use i18n::t;
 use identity::{PresentationTime, SignedCredential};
@@ -22,9 +25,6 @@ use std::sync::Arc;
 use std::time::Duration;
 use v1::person_reference::Person;
 use v1::sign_in_request::Proof as Shown;
-use wire::convert::request;
-use wire::v1::ErrorReason;
-use wire::{FieldError, Problem, time, v1};
 
 /// The maximum length, in characters, of the OAuth `state` parameter that an app passes through
 /// sign-in.

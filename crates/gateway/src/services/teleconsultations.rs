@@ -6,6 +6,9 @@ use crate::admission::CallContext;
 use crate::errors::ApiError;
 use crate::limits::{VIDEO_LINK_GRACE_SECONDS, VIDEO_LINK_LEAD_SECONDS};
 use crate::state::GatewayState;
+use api::convert::{agenda, commitment, schedule};
+use api::validate::parse_enum;
+use api::{FieldError, names, time, v1};
 use auth::RoomAccess;
 use i18n::t;
 use ledger::model::{CommitmentId, Contact, Modality, Moment, Place, Role, Status};
@@ -14,9 +17,6 @@ use ledger::{Operation, View};
 use replica::Consistency;
 use sha2::{Digest, Sha256};
 use std::ops::Range;
-use wire::convert::{agenda, commitment, schedule};
-use wire::validate::parse_enum;
-use wire::{FieldError, names, time, v1};
 use workers::messages::visit::Visit;
 
 /// Sets a teleconsultation's modality.

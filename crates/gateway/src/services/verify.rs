@@ -10,15 +10,15 @@ use crate::identify::PersonRef;
 use crate::limits::VERIFY_PEOPLE_MAX;
 use crate::read_journal::Reader;
 use crate::state::GatewayState;
+use api::convert::{person, request};
+use api::v1::ErrorReason;
+use api::{outcome, reason, time, v1};
 use ledger::model::{
     Action, Affiliation, Basis, BasisKind, ConsentId, Day, InstitutionCode, Moment, OrderId,
     PersonId, Purpose, RequestId,
 };
 use ledger::operations::Disclose;
 use ledger::{Command, Operation, Rejection, View};
-use wire::convert::{person, request};
-use wire::v1::ErrorReason;
-use wire::{outcome, reason, time, v1};
 
 /// Verifies one person.
 pub(super) async fn verify_one(

@@ -4,14 +4,14 @@ use super::{ResponseStream, parse_export_destination, until_shutdown};
 use crate::admission::CallContext;
 use crate::errors::ApiError;
 use crate::state::GatewayState;
+use api::v1;
+use api::v1::ErrorReason;
 use futures::{StreamExt, stream};
 use ledger::model::{ExportKind, Revision, Text};
 use ledger::operations::RecordExport;
 use replica::CheckpointBackup;
 use std::sync::Arc;
 use v1::copy_snapshot_response::Part;
-use wire::v1;
-use wire::v1::ErrorReason;
 
 /// A checkpoint, as a stream of parts.
 pub(crate) type SnapshotCopy = ResponseStream<v1::CopySnapshotResponse>;

@@ -4,10 +4,10 @@
 use crate::access::CallerIdentity;
 use crate::errors::ApiError;
 use crate::state::GatewayState;
+use api::{InputError, outcome, v1};
 use ledger::model::CommitmentId;
 use ledger::{Applied, Command, Done, Operation, Outcome};
 use replica::{Instant, Priority};
-use wire::{InputError, outcome, v1};
 
 /// One message's commands.
 pub(super) struct Batch {

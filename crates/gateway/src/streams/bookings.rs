@@ -9,6 +9,8 @@ use crate::limits::{
     STREAM_MESSAGES_IN_FLIGHT_MAX,
 };
 use crate::state::GatewayState;
+use api::convert::{bulk, request};
+use api::{FieldError, InputError, Problem, v1};
 use futures::{StreamExt, stream};
 use ledger::model::{Author, CallerContext, Moment, PolicyVersion, RequestId};
 use ledger::{Command, View};
@@ -16,8 +18,6 @@ use replica::{Instant, Priority};
 use std::sync::Arc;
 use std::time::Duration;
 use tonic::Streaming;
-use wire::convert::{bulk, request};
-use wire::{FieldError, InputError, Problem, v1};
 
 /// The response stream.
 pub(crate) type BookingResponses = ResponseStream<v1::StreamBookingsResponse>;

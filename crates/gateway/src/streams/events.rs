@@ -3,6 +3,8 @@
 use crate::errors::ApiError;
 use crate::limits::{BOOKMARK_INTERVAL, EVENTS_PER_MESSAGE_MAX};
 use crate::state::GatewayState;
+use api::convert::event;
+use api::{time, v1};
 use futures::Stream;
 use ledger::model::{FacilityId, Moment, Revision};
 use ledger::{Event, View};
@@ -10,8 +12,6 @@ use replica::{Consistency, EventBatch, Instant, Watch, WatchError};
 use std::cell::LazyCell;
 use std::sync::Arc;
 use tokio::time::timeout_at;
-use wire::convert::event;
-use wire::{time, v1};
 
 /// One message to a watcher.
 pub(super) enum WatchUpdate {

@@ -16,6 +16,8 @@ use crate::errors::ApiError;
 use crate::limits::CREDENTIAL_CHECK_INTERVAL;
 use crate::state::GatewayState;
 use ::audit::Jurisdiction;
+use api::v1::ErrorReason;
+use api::{FieldError, Problem, v1};
 use futures::{Stream, StreamExt};
 use i18n::Language;
 use ledger::model::Role;
@@ -26,8 +28,6 @@ use std::pin::Pin;
 use std::sync::Arc;
 use tokio::sync::OwnedSemaphorePermit;
 use tonic::{Code, Request, Status};
-use wire::v1::ErrorReason;
-use wire::{FieldError, Problem, v1};
 
 /// A response stream.
 pub(crate) type ResponseStream<T> = Pin<Box<dyn Stream<Item = Result<T, Status>> + Send>>;

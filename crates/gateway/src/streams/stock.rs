@@ -5,10 +5,10 @@ use crate::admission::{CallContext, RateLimitKey};
 use crate::errors::ApiError;
 use crate::limits::CAPACITY_BYTES_MAX;
 use crate::state::GatewayState;
+use api::v1::{ReportStockRequest, ReportStockResponse};
 use futures::StreamExt;
 use std::sync::Arc;
 use tonic::Streaming;
-use wire::v1::{ReportStockRequest, ReportStockResponse};
 
 /// Opens a stream that passes each report to `apply`, with a deadline of its own.
 pub(crate) fn open<F: Future<Output = Result<ReportStockResponse, ApiError>> + Send + 'static>(

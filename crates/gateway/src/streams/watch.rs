@@ -7,6 +7,8 @@ use crate::admission::CallContext;
 use crate::errors::ApiError;
 use crate::limits::INITIAL_STATE_BATCH_MAX;
 use crate::state::GatewayState;
+use api::convert::{capacity, event};
+use api::{names, v1};
 use futures::StreamExt;
 use ledger::model::{ExportKind, FacilityId, Moment, Revision, ServiceId, Text};
 use ledger::operations::RecordExport;
@@ -14,8 +16,6 @@ use ledger::{Event, EventKind, View};
 use std::sync::Arc;
 use v1::watch_capacity_response::Message as Capacity;
 use v1::watch_response::Message as Anything;
-use wire::convert::{capacity, event};
-use wire::{names, v1};
 
 /// A watch of beds and slots.
 pub(crate) type CapacityWatch = ResponseStream<v1::WatchCapacityResponse>;

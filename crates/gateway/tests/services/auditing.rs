@@ -1,13 +1,13 @@
 //! The audit service: tree heads, proofs, exports and event streams.
 
 use crate::world::{World, book, reason, ward};
+use api::v1;
+use api::v1::audit_service_client::AuditServiceClient;
 use audit::{InclusionProof, Jurisdiction, SignedHead, Signer, leaf_hash, verify};
 use gateway::{Settings, SigningIdentity};
 use std::time::Duration;
 use tonic::Code;
 use tonic::transport::Channel;
-use wire::v1;
-use wire::v1::audit_service_client::AuditServiceClient;
 
 const HOSPITAL: &str = "OCIMB000010";
 const OTHER_HOSPITAL: &str = "OCIMB000022";

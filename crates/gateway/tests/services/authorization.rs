@@ -2,14 +2,14 @@
 
 use crate::auditing::signing_settings;
 use crate::world::{World, book, reason, request_id, ward};
+use api::v1;
+use api::v1::audit_service_client::AuditServiceClient;
+use api::v1::event::Happening;
 use gateway::Settings;
 use std::time::Duration;
 use tonic::Request;
 use tonic::metadata::MetadataValue;
 use uuid::Uuid;
-use wire::v1;
-use wire::v1::audit_service_client::AuditServiceClient;
-use wire::v1::event::Happening;
 
 const HOSPITAL: &str = "OCIMB000010";
 const OPERATOR: v1::Author = v1::Author { principal: 1, role: v1::Role::Operator as i32 };

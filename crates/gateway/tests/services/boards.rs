@@ -3,11 +3,11 @@
 use crate::callers::{AuthenticatedNode, Connection, HOSPITAL};
 use crate::tokens::token_claims;
 use crate::world::{World, report, ward};
+use api::limits::{BED_LABEL_BYTES_MAX, BOARD_BEDS_MAX};
+use api::v1;
+use api::v1::capacity_service_client::CapacityServiceClient;
 use auth::TokenClaims;
 use ledger::model::{Clues, Role};
-use wire::limits::{BED_LABEL_BYTES_MAX, BOARD_BEDS_MAX};
-use wire::v1;
-use wire::v1::capacity_service_client::CapacityServiceClient;
 
 fn bed(label: &str) -> v1::Bed {
     v1::Bed { label: label.to_owned(), state: v1::BedState::Dirty.into(), number: 7 }

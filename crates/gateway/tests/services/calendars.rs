@@ -4,12 +4,12 @@ use crate::callers::{AuthenticatedNode, Connection, HOSPITAL};
 use crate::reads::wait_for_readers;
 use crate::tokens::{citizen, token_claims};
 use crate::world::{book, leg, reason, request_id, ward};
+use api::v1;
+use api::v1::access_service_client::AccessServiceClient as Access;
+use api::v1::booking_service_client::BookingServiceClient;
+use api::v1::people_service_client::PeopleServiceClient;
 use auth::TokenClaims;
 use ledger::model::{Clues, Role};
-use wire::v1;
-use wire::v1::access_service_client::AccessServiceClient as Access;
-use wire::v1::booking_service_client::BookingServiceClient;
-use wire::v1::people_service_client::PeopleServiceClient;
 
 const ROOM: &str = "facilities/OCIMB000010/services/room";
 
@@ -37,7 +37,7 @@ async fn entry_count(served: &AuthenticatedNode, secret: &str) -> Result<usize, 
 async fn book_bed_and_visits(served: &AuthenticatedNode, caller: &Connection) -> String {
     let tomorrow = served.world.nodes[0].replica.view().moment().plus_seconds(86_400);
     let shape = Some(v1::AgendaShape {
-        start_time: wire::time::timestamp(tomorrow),
+        start_time: api::time::timestamp(tomorrow),
         step_seconds: 900,
         length_seconds: 900,
         columns: 1,
@@ -130,7 +130,7 @@ async fn moved_entry_keeps_its_uid_in_the_feed_and_the_download() {
     let slots = book_bed_and_visits(&served, &hers).await;
     let secret = share(&hers, share_request("", &[])).await.expect("she shares her own calendar");
     let mut before = entries(&served, &secret).await.remove(0);
-    let granted = wire::time::moment("", &before.grant_time.expect("a time")).expect("a time");
+    let granted = api::time::moment("", &before.grant_time.expect("a time")).expect("a time");
     assert_eq!(
         before.uid,
         format!("cupo-{}-{}", before.id, granted.micros()),

@@ -3,14 +3,14 @@
 use crate::callers::{AuthenticatedNode, Connection, HOSPITAL};
 use crate::tokens::{settings_trusting, token_claims};
 use crate::world::{World, book, leg, reason, report, request_id, ward};
+use api::v1;
+use api::v1::booking_service_client::BookingServiceClient;
 use auth::BuiltInIssuer;
 use futures::future::join_all;
 use gateway::{RateLimits, Settings};
 use ledger::model::{AgendaShape, Clues, PlannedSlot, Role};
 use std::num::NonZeroU32;
 use tonic::Request;
-use wire::v1;
-use wire::v1::booking_service_client::BookingServiceClient;
 
 const LARGE_HOSPITAL: &str = "OCIMB000030";
 
@@ -130,7 +130,7 @@ async fn only_the_clinic_itself_may_overbook_a_slot() {
     let room = format!("facilities/{LARGE_HOSPITAL}/services/room");
     let publish = v1::PublishAgendaRequest {
         service: room,
-        shape: Some(wire::convert::agenda::shape_message(&shape)),
+        shape: Some(api::convert::agenda::shape_message(&shape)),
         request_id: request_id(),
         ..Default::default()
     };

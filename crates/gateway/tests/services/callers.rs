@@ -2,6 +2,12 @@
 
 use crate::tokens::token_claims;
 use crate::world::{World, book, reason, report, request_id, ward};
+use api::v1;
+use api::v1::access_service_client::AccessServiceClient;
+use api::v1::booking_service_client::BookingServiceClient;
+use api::v1::capacity_service_client::CapacityServiceClient;
+use api::v1::cluster_service_client::ClusterServiceClient;
+use api::v1::referral_service_client::ReferralServiceClient;
 use auth::{Authenticator, BuiltInIssuer, Certificate, Subject, TokenClaims};
 use futures::StreamExt;
 use gateway::{ConnectionInfo, Gateway, Settings};
@@ -24,12 +30,6 @@ use tonic::service::Routes;
 use tonic::{Code, Request};
 use tower::ServiceExt;
 use tower::util::BoxCloneService;
-use wire::v1;
-use wire::v1::access_service_client::AccessServiceClient;
-use wire::v1::booking_service_client::BookingServiceClient;
-use wire::v1::capacity_service_client::CapacityServiceClient;
-use wire::v1::cluster_service_client::ClusterServiceClient;
-use wire::v1::referral_service_client::ReferralServiceClient;
 
 pub const HOSPITAL: &str = "OCIMB000010";
 const NEIGHBOUR: &str = "OCIMB000020";

@@ -1,11 +1,11 @@
 //! The dispatcher: referrals get offers automatically.
 
 use crate::world::{World, request_id};
+use api::v1;
+use api::v1::referral_service_client::ReferralServiceClient;
 use gateway::Settings;
 use std::time::Duration;
 use tonic::transport::Channel;
-use wire::v1;
-use wire::v1::referral_service_client::ReferralServiceClient;
 
 type Client = ReferralServiceClient<Channel>;
 

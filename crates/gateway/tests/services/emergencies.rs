@@ -2,10 +2,10 @@
 
 use crate::referrals::{Client, advance, create, get, set_up};
 use crate::world::{World, reason, report, request_id, ward};
+use api::v1::incident_service_client::IncidentServiceClient;
+use api::v1::occupancy_service_client::OccupancyServiceClient;
+use api::v1::{self, ReferralStage, Triage};
 use tonic::Code;
-use wire::v1::incident_service_client::IncidentServiceClient;
-use wire::v1::occupancy_service_client::OccupancyServiceClient;
-use wire::v1::{self, ReferralStage, Triage};
 
 /// The CLUES codes of the two hospitals that [`set_up`] registers. The first one refers.
 const HOSPITALS: [&str; 2] = ["OCIMB000010", "OCIMB000022"];

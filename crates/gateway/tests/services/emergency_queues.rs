@@ -3,8 +3,8 @@
 use crate::people::consent::policy;
 use crate::referrals::{Client, create, get};
 use crate::world::{World, reason, request_id};
+use api::v1;
 use tonic::Code;
-use wire::v1;
 
 const HOSPITALS: [&str; 3] = ["OCIMB000010", "OCIMB000022", "OCIMB000034"];
 const OPERATOR: v1::Author = v1::Author { principal: 1, role: v1::Role::Operator as i32 };

@@ -1,12 +1,12 @@
 //! Errors as clients receive them: code, reason, field, language and retry delay.
 
 use crate::world::{World, book, leg, reason, request_id, ward, with_timeout};
+use api::v1;
 use gateway::{RateLimit, Settings};
 use std::num::NonZeroU32;
 use std::time::Duration;
 use tonic::{Code, Request};
 use tonic_types::StatusExt;
-use wire::v1;
 
 const HOSPITAL: &str = "OCIMB000010";
 

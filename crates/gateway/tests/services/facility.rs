@@ -1,13 +1,13 @@
 //! A facility's stream.
 
 use crate::world::{World, book, reason, report, request_id, ward};
+use api::v1;
+use api::v1::capacity_item::Item;
+use api::v1::stream_capacity_response::Message as Down;
 use std::collections::VecDeque;
 use tokio::sync::mpsc;
 use tokio_stream::wrappers::ReceiverStream;
 use tonic::Streaming;
-use wire::v1;
-use wire::v1::capacity_item::Item;
-use wire::v1::stream_capacity_response::Message as Down;
 
 const HOSPITAL: &str = "OCIMB000010";
 const OTHER_HOSPITAL: &str = "OCIMB000022";

@@ -2,6 +2,7 @@
 
 use crate::tokens::{settings_trusting, token_claims};
 use crate::world::{World, reason, request_id, ward};
+use api::v1;
 use auth::BuiltInIssuer;
 use gateway::{RateLimit, Settings};
 use ledger::model::Role;
@@ -14,7 +15,6 @@ use tokio::net::TcpStream;
 use tonic::body::Body;
 use tonic::codegen::http::Request;
 use tower::Service;
-use wire::v1;
 
 const CLUES: &str = "OCIMB000011";
 

@@ -1,7 +1,7 @@
 //! The search for postcodes and municipalities.
 
 use crate::world::World;
-use wire::v1;
+use api::v1;
 
 #[tokio::test]
 async fn suggested_name_identifies_its_location() {

@@ -2,12 +2,12 @@
 
 use crate::schedules::eventually;
 use crate::world::{World, book, ward};
+use api::v1;
+use api::v1::health_service_client::HealthServiceClient;
 use gateway::{BackupProgress, ReloadStatus, Settings};
 use ledger::model::Moment;
 use std::time::{Duration, SystemTime};
 use tokio::sync::watch;
-use wire::v1;
-use wire::v1::health_service_client::HealthServiceClient;
 
 async fn health_problems(world: &World, node: usize) -> Vec<v1::HealthProblem> {
     let mut client = HealthServiceClient::new(world.channel(node).await);

@@ -2,14 +2,14 @@
 
 use crate::schedules::eventually;
 use crate::world::{World, book, clock, hospital, ward};
+use api::v1;
+use api::v1::occupancy_service_client::OccupancyServiceClient;
 use gateway::Settings;
 use occupancy::limits::DAY_SECONDS;
 use occupancy::{Beds, History};
 use std::path::Path;
 use std::time::Duration;
 use tonic::{Code, Status};
-use wire::v1;
-use wire::v1::occupancy_service_client::OccupancyServiceClient;
 
 const OAXACA: &str = "OCIMB000011";
 const SILENT_HOSPITAL: &str = "OCIMB000023";
@@ -53,7 +53,7 @@ async fn daily_occupancy(world: &World, region: &str) -> Vec<Option<u32>> {
 
 fn percent_by_region(regions: &[v1::RegionOccupancy]) -> Vec<(&str, Option<u32>)> {
     let percent = |region: &v1::RegionOccupancy| region.beds?.percent;
-    regions.iter().map(|item| (wire::names::last_segment(&item.name), percent(item))).collect()
+    regions.iter().map(|item| (api::names::last_segment(&item.name), percent(item))).collect()
 }
 
 #[tokio::test]

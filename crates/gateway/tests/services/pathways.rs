@@ -3,9 +3,9 @@
 use crate::people::consent::{from_now, policy};
 use crate::referrals::{advance, create, field, get, set_up};
 use crate::world::{World, book, hospital, request_id, ward};
+use api::v1;
 use input::policy::example_pathways;
 use tonic::Status;
-use wire::v1;
 
 pub(crate) async fn put_table(world: &World, pathways: Vec<v1::PathwayRule>) -> Result<(), Status> {
     let request = v1::PutPolicyRequest {

@@ -2,9 +2,9 @@
 
 use crate::referrals::{Client, create, get};
 use crate::world::{World, book, clock, ward};
+use api::v1::{self, PresenceSignal};
 use std::time::Duration;
 use tonic::Code;
-use wire::v1::{self, PresenceSignal};
 
 const HOSPITAL: &str = "OCIMB000022";
 

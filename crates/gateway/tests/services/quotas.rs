@@ -3,9 +3,9 @@
 use crate::bookings::appointments::{DESK, change_request};
 use crate::schedules::{ROOM, clinic, eventually, hour};
 use crate::world::{World, book, hospital, leg, reason, request_id};
+use api::v1;
 use calendar::Zone;
 use tonic::Request;
-use wire::v1;
 
 const ZONE: &str = "America/Tijuana";
 const REMOTE_SERVICE: &str = "facilities/OCIMB000010/services/room";
@@ -87,7 +87,7 @@ async fn reserved_slots_are_hidden_from_other_callers() {
 async fn counter_sees_slots_of_the_current_session() {
     let (world, _) = clinic(ZONE, 8).await;
     let now = world.nodes[0].replica.view().moment().seconds();
-    let start_time = wire::time::timestamp(ledger::model::Moment::from_seconds(now - 5_400));
+    let start_time = api::time::timestamp(ledger::model::Moment::from_seconds(now - 5_400));
     let shape = v1::AgendaShape {
         start_time,
         step_seconds: 3_600,

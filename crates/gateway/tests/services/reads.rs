@@ -6,13 +6,13 @@ use crate::callers::HOSPITAL;
 use crate::people::registry::{curp, keys, register};
 use crate::schedules::eventually;
 use crate::world::{World, book, ward};
+use api::v1;
+use api::v1::audit_service_client::AuditServiceClient;
+use api::v1::event::Happening;
 use futures::TryStreamExt;
 use gateway::Settings;
 use std::time::Duration;
 use uuid::Uuid;
-use wire::v1;
-use wire::v1::audit_service_client::AuditServiceClient;
-use wire::v1::event::Happening;
 
 /// Waits for `count` reads of the hospital's lists in the journal, and returns their readers.
 pub async fn wait_for_readers(world: &World, count: usize) -> Vec<u64> {

@@ -1,6 +1,9 @@
 //! Referrals, from the request for a place to the counter-referral.
 
 use crate::world::{World, book, reason, request_id, ward};
+use api::v1;
+use api::v1::audit_service_client::AuditServiceClient;
+use api::v1::referral_service_client::ReferralServiceClient;
 use ledger::model::{
     AddedField, Clues, Decision, Excluded, Moment, Place, RankedCandidate, ReferralId, RequestId,
     ServiceCode, ServiceId,
@@ -13,9 +16,6 @@ use std::time::Duration;
 use tonic::transport::Channel;
 use tonic::{Code, Status};
 use tonic_types::StatusExt;
-use wire::v1;
-use wire::v1::audit_service_client::AuditServiceClient;
-use wire::v1::referral_service_client::ReferralServiceClient;
 
 const ORIGIN: &str = "OCIMB000010";
 const HOSPITAL: &str = "OCIMB000022";

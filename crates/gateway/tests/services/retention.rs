@@ -1,6 +1,8 @@
 //! Requests for pruned journal entries are rejected, with the first retained revision in the error.
 
 use crate::world::{World, member, reason, serve, settings};
+use api::v1;
+use api::v1::audit_service_client::AuditServiceClient;
 use audit::{Jurisdiction, Signer, verify};
 use gateway::{Settings, SigningIdentity};
 use ledger::model::{
@@ -15,8 +17,6 @@ use std::sync::Arc;
 use std::time::Duration;
 use store::disk::MemoryDisk;
 use tonic::Code;
-use wire::v1;
-use wire::v1::audit_service_client::AuditServiceClient;
 
 const SIX_YEARS: Duration = Duration::from_secs(6 * 366 * 86_400);
 

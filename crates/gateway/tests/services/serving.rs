@@ -1,6 +1,7 @@
 //! Health, reflection, the listener and the cluster service.
 
 use crate::world::{RETAINED_ENTRIES, World, book, reason, request_id, ward};
+use api::v1;
 use gateway::{Gateway, ServeError, Settings};
 use replica::SystemClock;
 use std::sync::Arc;
@@ -11,7 +12,6 @@ use tonic_health::pb::HealthCheckRequest;
 use tonic_health::pb::health_check_response::ServingStatus;
 use tonic_health::pb::health_client::HealthClient;
 use tonic_reflection::pb::v1 as reflection;
-use wire::v1;
 
 #[tokio::test]
 async fn health_follows_readiness() {

@@ -3,6 +3,11 @@
 use crate::callers::{AuthenticatedNode, Connection, HOSPITAL};
 use crate::people::registry::{curp, register};
 use crate::world::{book, reason, request_id, ward};
+use api::v1;
+use api::v1::access_service_client::AccessServiceClient;
+use api::v1::booking_service_client::BookingServiceClient;
+use api::v1::people_service_client::PeopleServiceClient;
+use api::v1::person_reference::Person as Named;
 use auth::{Authenticator, BuiltInIssuer, TokenClaims};
 use gateway::Settings;
 use ledger::model::{Author, InstitutionCode, PersonId, Role};
@@ -11,11 +16,6 @@ use std::sync::Arc;
 use std::time::Duration;
 use tonic::Code;
 use uuid::Uuid;
-use wire::v1;
-use wire::v1::access_service_client::AccessServiceClient;
-use wire::v1::booking_service_client::BookingServiceClient;
-use wire::v1::people_service_client::PeopleServiceClient;
-use wire::v1::person_reference::Person as Named;
 
 /// Returns one-hour token claims with only a principal and a role.
 pub const fn token_claims(principal: u64, role: Role) -> TokenClaims {

@@ -2,8 +2,8 @@
 
 use crate::referrals::{Client, create, field, get, set_up, triage};
 use crate::world::request_id;
+use api::v1;
 use v1::Triage::{Blue, Green, Orange, Red, Yellow};
-use wire::v1;
 
 /// Returns findings for an adult with a heart rate of 131 and chest pain.
 fn sample_findings() -> v1::Findings {
@@ -22,7 +22,7 @@ fn findings_with(sign: v1::Sign) -> v1::Findings {
 async fn suggest(client: &mut Client, findings: v1::Findings) -> Option<v1::Suggestion> {
     let request = v1::SuggestTriageRequest { findings: Some(findings) };
     let response = client.suggest_triage(request).await.expect("valid findings").into_inner();
-    assert_eq!(response.rules_version, wire::convert::findings::rules_version());
+    assert_eq!(response.rules_version, api::convert::findings::rules_version());
     response.suggestion
 }
 

@@ -1,9 +1,9 @@
 //! Watches: initial state, changes and resumption.
 
 use crate::world::{World, book, reason, ward};
-use wire::v1;
-use wire::v1::watch_capacity_response::Message as Capacity;
-use wire::v1::watch_response::Message as Anything;
+use api::v1;
+use api::v1::watch_capacity_response::Message as Capacity;
+use api::v1::watch_response::Message as Anything;
 
 const HOSPITAL: &str = "OCIMB000010";
 const OTHER_HOSPITAL: &str = "OCIMB000022";

@@ -1,6 +1,8 @@
 //! Failures of background workers, as status and `/readyz` show them.
 
 use crate::world::World;
+use api::v1;
+use api::v1::cluster_service_client::ClusterServiceClient;
 use gateway::{Gateway, Settings};
 use ledger::model::Moment;
 use replica::{Clock, Role, SystemClock};
@@ -10,8 +12,6 @@ use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::Duration;
 use tokio::io::{AsyncReadExt, AsyncWriteExt};
 use tokio::net::{TcpListener, TcpStream};
-use wire::v1;
-use wire::v1::cluster_service_client::ClusterServiceClient;
 
 /// Injects a panic into every worker that reads the time while `panics` is set.
 #[derive(Default)]

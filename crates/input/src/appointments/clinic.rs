@@ -4,13 +4,13 @@ use super::columns::{Column, Row};
 use crate::normalize::normalize;
 use crate::table::workbook::{SheetColumn, cell_text, write_rows};
 use crate::values;
+use api::names::last_segment;
+use api::v1::service_kind::Kind;
+use api::v1::{DisplayName, Facility, ServiceStatus};
+use api_columns::tables::labels;
 use calendar::Zone;
 use i18n::{Language, Texts, t};
-use records::tables::labels;
 use std::io;
-use wire::names::last_segment;
-use wire::v1::service_kind::Kind;
-use wire::v1::{DisplayName, Facility, ServiceStatus};
 
 /// Words that are ignored when names of services or practitioners are compared.
 const IGNORED_WORDS: [&str; 10] =

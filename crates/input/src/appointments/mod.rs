@@ -15,13 +15,13 @@ use crate::normalize::normalize;
 use crate::shifts::parse_bool;
 use crate::table::{self, LineErrors, TableError, Warnings};
 use crate::values::date::DateOrder;
+use api::convert::details::validate_summary;
+use api::limits::IMPORTED_APPOINTMENTS_MAX;
+use api::v1::{AppointmentRow, AppointmentRowResult, CaseSummary, RowVerdict};
+use api_columns::tables::imports::RowReport;
 use columns::{Column, Row};
 use i18n::{Language, Texts, t};
 use ledger::model::Moment;
-use records::tables::imports::RowReport;
-use wire::convert::details::validate_summary;
-use wire::limits::IMPORTED_APPOINTMENTS_MAX;
-use wire::v1::{AppointmentRow, AppointmentRowResult, CaseSummary, RowVerdict};
 
 /// The starts of the words that mark an appointment as cancelled.
 const CANCELLED_PREFIXES: [&str; 2] = ["CANCEL", "ANULAD"];
@@ -186,7 +186,7 @@ impl RowReader<'_> {
         }
 
         Ok(AppointmentRow {
-            start_time: wire::time::timestamp(start),
+            start_time: api::time::timestamp(start),
             service,
             practitioner,
             curp,

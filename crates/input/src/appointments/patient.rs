@@ -5,12 +5,12 @@ use super::columns::{Column, Row};
 use crate::normalize::normalize;
 use crate::values::date::{DateOrder, birth_interpretations};
 use crate::values::parse_curp;
+use api::AGE_YEARS_MAX;
+use api::convert::details::{canonical, normalize_phone};
+use api::v1::PersonDetails;
 use i18n::{Texts, t};
 use identity::{Curp, Day};
 use ledger::model::DetailField;
-use wire::AGE_YEARS_MAX;
-use wire::convert::details::{canonical, normalize_phone};
-use wire::v1::PersonDetails;
 
 /// What clerks write in place of a name in an unused slot.
 const FREE_SLOT_WORDS: [&str; 11] = [

@@ -1,8 +1,8 @@
 //! Sheets of appointments as clerks type them.
 
 use super::*;
+use api::v1;
 use calendar::{Zone, rfc3339};
-use wire::v1;
 
 const SERVICE: &str = "facilities/OCIMB000123/services/c1";
 const CURP: &str = "HEGG560427MVZRRL04";
@@ -43,7 +43,7 @@ fn with_cell(heading: &str, cell: &str) -> Option<AppointmentRow> {
 }
 
 fn local_start(row: &AppointmentRow) -> String {
-    let start = wire::time::moment("", &row.start_time.expect("a time")).expect("a valid time");
+    let start = api::time::moment("", &row.start_time.expect("a time")).expect("a valid time");
     rfc3339::format_local(start, Zone::MEXICO_CITY)[5..16].to_owned()
 }
 

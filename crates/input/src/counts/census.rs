@@ -138,7 +138,7 @@ mod tests {
         for (free, occupied) in [(0, 0), (10, 0), (7, 3)] {
             let count = close(free, occupied).unwrap();
             let (beds, available) =
-                wire::convert::capacity::parse_ward_count(&count).unwrap().unwrap();
+                api::convert::capacity::parse_ward_count(&count).unwrap().unwrap();
             assert_eq!((beds.physical_total(), beds.open, available), (10, 0, 0));
         }
         assert!(close(0, 3).unwrap_err().en.contains("count each empty one as free"));

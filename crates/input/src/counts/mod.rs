@@ -13,16 +13,16 @@ use crate::values::date::{self, DateOrder};
 use crate::values::error::{ValueError, invalid};
 use crate::values::time::{self, TimeInput};
 use crate::values::units;
+use api::convert::capacity;
+use api::v1::{BedCount, BedType, Capacity, WardCount};
+use api::{FieldError, Problem, reason};
+use api_columns::tables;
 use calendar::{LocalDate, Zone};
 pub use census::RawCounts;
 use i18n::{Texts, t};
 use ledger::Rejection;
 use ledger::model::Clues;
-use records::tables;
 use std::collections::{BTreeMap, BTreeSet};
-use wire::convert::capacity;
-use wire::v1::{BedCount, BedType, Capacity, WardCount};
-use wire::{FieldError, Problem, reason};
 
 /// The columns of a table of counts.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -396,7 +396,7 @@ pub fn match_wards(
         {
             let previous_time = ward.counted_time.or(ward.heard_time);
             let previous_time =
-                previous_time.and_then(|previous_time| wire::time::moment("", &previous_time).ok());
+                previous_time.and_then(|previous_time| api::time::moment("", &previous_time).ok());
             count.counted_at = count.counted_at.or(previous_time.map(TimeInput::Moment));
         }
     }
@@ -430,7 +430,7 @@ pub fn resolve_times(
         let zone = zones.get(&count.clues).copied().unwrap_or(Zone::UTC);
         match count.counted_at.map(|counted| counted.resolve_in(zone)).transpose() {
             Ok(counted) => {
-                let counted_time = counted.and_then(wire::time::timestamp);
+                let counted_time = counted.and_then(api::time::timestamp);
                 messages.push(WardCount { counted_time, ..count.message });
             }
             Err(error) => errors.add(count.line, column_error(Column::Counted, &error)),

@@ -2,10 +2,10 @@
 //!
 //! Start at [`read`]; [`SAMPLE`] is an example with every field.
 
+use api::v1;
 use errors::file_problem_message;
 use i18n::Texts;
 use serde::Deserialize;
-use wire::v1;
 
 /// An example file with every field.
 pub const SAMPLE: &str = include_str!("sample.toml");

@@ -18,13 +18,13 @@ pub use error::CalendarError;
 pub use limits::CALENDAR_BYTES_MAX;
 
 use crate::table::{Warnings, encoding};
+use api::v1;
 use calendar::{DAY_MINUTES, LocalDate, Zone};
 use i18n::t;
 use ledger::limits::ABSENCES_PER_IMPORT_MAX;
 use ledger::model::{Day, Moment};
 use occurrences::{Expander, Occurrence};
 use std::collections::BTreeMap;
-use wire::v1;
 
 /// The facility's time zone, and the days to import.
 #[derive(Clone, Copy, Debug)]
@@ -85,8 +85,8 @@ pub fn read_absences(
     }
     spans.sort_by_key(|span| (span.first, span.minutes));
     let absence = |span: &Span| v1::Absence {
-        first_date: wire::time::day_text(span.first),
-        last_date: wire::time::day_text(span.last),
+        first_date: api::time::day_text(span.first),
+        last_date: api::time::day_text(span.last),
         from_minute: span.minutes[0].into(),
         until_minute: span.minutes[1].into(),
     };

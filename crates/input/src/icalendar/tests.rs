@@ -314,7 +314,7 @@ proptest! {
         let read = read_absences(text.as_bytes(), window("2027-03-01"), &mut Warnings::default());
         let absences = read.unwrap_or_default();
         let request = v1::ImportAbsencesRequest { practitioner: 1, absences, ..Default::default() };
-        prop_assert_eq!(wire::convert::schedule::parse_absences(&request).err(), None);
+        prop_assert_eq!(api::convert::schedule::parse_absences(&request).err(), None);
     }
 }
 

@@ -5,7 +5,7 @@
 //! that `cupo facility template` writes. A column is recognised by any of its headings.
 
 use crate::table;
-use records::tables::FACILITY;
+use api_columns::tables::FACILITY;
 
 /// A column that the import reads.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]

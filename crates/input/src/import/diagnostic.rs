@@ -2,10 +2,10 @@
 
 use super::columns::Column;
 use crate::table::{self, RowError};
+use api::v1::ErrorReason;
 use i18n::{Texts, t};
 use ledger::limits::ADDRESS_BYTES_MAX;
 use ledger::model::{CluesError, TextError};
-use wire::v1::ErrorReason;
 
 /// A warning about a row that is still imported.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -346,7 +346,7 @@ impl RowRejection {
 
 /// Describes the cluster's rejection of a row, with its hint.
 fn cluster_rejection(reason: ErrorReason, details: &[(String, String)]) -> Texts<String> {
-    let row = wire::reason::catalogue_entry(reason);
+    let row = api::reason::catalogue_entry(reason);
     let metadata = details.iter().cloned().collect();
     let texts = row.cli_hint(&metadata);
     let what = |language| row.description(&metadata, language);

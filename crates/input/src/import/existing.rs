@@ -4,12 +4,12 @@
 
 use super::catalogue::{Catalogue, Diagnostic, DiagnosticKind};
 use super::diagnostic::{Problem, RowRejection, SkipReason, Warning};
+use api::convert::catalogue::{facility_profile, service_profile};
+use api::v1::{Facility, FacilityStatus, Service, ServiceStatus};
 use i18n::t;
 use ledger::model::{AddedField, Alias, FacilityProfile};
 use ledger::operations::PutFacility;
 use std::collections::{BTreeMap, BTreeSet};
-use wire::convert::catalogue::{facility_profile, service_profile};
-use wire::v1::{Facility, FacilityStatus, Service, ServiceStatus};
 
 /// The cluster's facilities, indexed by every code that resolves to them.
 #[derive(Clone, Debug, Default)]
@@ -191,13 +191,13 @@ fn current_code(facility: &Facility) -> &str {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use api::convert::catalogue::facility_record;
     use ledger::model::Moment;
     use synthetic::SyntheticCountry;
-    use wire::convert::catalogue::facility_record;
 
     fn facility_message(row: &PutFacility) -> Facility {
         let record = facility_record(row);
-        let service = |service: &wire::v1::ServiceRecord| Service {
+        let service = |service: &api::v1::ServiceRecord| Service {
             name: format!("facilities/{}/services/{}", row.clues, service.code),
             kind: service.kind,
             status: ServiceStatus::Open.into(),
@@ -205,7 +205,7 @@ mod tests {
         };
         Facility {
             name: format!("facilities/{}", row.clues),
-            institution: wire::names::institution_name(row.profile.institution),
+            institution: api::names::institution_name(row.profile.institution),
             display_name: record.display_name,
             level: record.level,
             position: record.position,
@@ -290,7 +290,7 @@ mod tests {
         assert_eq!(warnings(vec![facility_message(&row), closed]), []);
         assert_eq!(warnings(vec![gone]), [DiagnosticKind::Warned(Warning::StillOpen)]);
 
-        let position = Some(wire::v1::Position { latitude: 16.5, longitude: -95.5 });
+        let position = Some(api::v1::Position { latitude: 16.5, longitude: -95.5 });
         let found = warnings(vec![Facility { position, ..facility_message(&row) }]);
         let [DiagnosticKind::Warned(Warning::Overwritten { position, .. })] = &found[..] else {
             panic!("{found:?}")
@@ -318,7 +318,7 @@ mod tests {
         let duplicate =
             Facility { status: FacilityStatus::Merged.into(), ..facility_message(&row) };
         let mut survivor = facility_message(&other);
-        survivor.aliases = vec![wire::v1::Alias { clues: row.clues.to_string(), since_time: None }];
+        survivor.aliases = vec![api::v1::Alias { clues: row.clues.to_string(), since_time: None }];
         let current_code = other.clues.to_string();
         let skipped = DiagnosticKind::Skipped(SkipReason::FormerCode { present: current_code });
         let existing = [survivor, duplicate];
@@ -334,7 +334,7 @@ mod tests {
     fn facility_record_round_trips() {
         let country = SyntheticCountry { seed: 3, facilities: 500 };
         for establishment in country.establishments() {
-            let read = wire::convert::catalogue::parse_facility_record(&facility_record(
+            let read = api::convert::catalogue::parse_facility_record(&facility_record(
                 &establishment.record,
             ));
             assert_eq!(read.as_ref(), Ok(&establishment.record));

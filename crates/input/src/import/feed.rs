@@ -6,10 +6,10 @@ use crate::table::error::column_error;
 use crate::table::{self, LineErrors, RowError, TableError, Warnings};
 use crate::values::date::{self, interpretations};
 use crate::values::{self, choices};
+use api::v1::{AffiliationLine, PersonReference, person_reference};
 use calendar::LocalDate;
 use i18n::{Texts, t};
 use ledger::model::Day;
-use wire::v1::{AffiliationLine, PersonReference, person_reference};
 
 /// The columns of an affiliation feed. Each line identifies a person by CURP or by person number.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -212,7 +212,7 @@ fn parse_person(row: &Row<'_>) -> Result<PersonReference, Texts<String>> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use wire::v1::Coverage;
+    use api::v1::Coverage;
 
     const CURP: &str = "HEGG560427MVZRRL04";
     const NUMBER: &str = "0b7e5c1e-6f5e-4a39-8d1c-2f0e6b1a9c11";

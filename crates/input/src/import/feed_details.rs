@@ -3,11 +3,11 @@
 
 use super::feed::{Column, Row};
 use crate::values::choices;
+use api::convert::details::{canonical, field_name, set_text};
+use api::v1::{PersonDetails, Sex};
 use i18n::{Texts, t};
 use identity::{Curp, Day};
 use ledger::model::DetailField;
-use wire::convert::details::{canonical, field_name, set_text};
-use wire::v1::{PersonDetails, Sex};
 
 /// Returns the valid personal details in a row, if it has any. Warnings never quote a cell's value.
 pub(super) fn parse_details(
@@ -64,9 +64,9 @@ fn birth_date(text: &str, curp: &str) -> Option<Day> {
     let text = text.split([' ', 'T']).next()?;
     let parts: Vec<String> = text.rsplit('/').map(|part| format!("{part:0>2}")).collect();
     let day = Day::parse(&parts.join("-"))?;
-    let today = Day::from(ledger::model::Day::from_moment(records::tables::now()));
+    let today = Day::from(ledger::model::Day::from_moment(api_columns::tables::now()));
     let is_plausible = day.0 <= today.0
-        && today.year_month_day().0 - day.year_month_day().0 <= wire::AGE_YEARS_MAX as i32;
+        && today.year_month_day().0 - day.year_month_day().0 <= api::AGE_YEARS_MAX as i32;
     let agrees = Curp::parse(curp).ok().is_none_or(|curp| curp.birth_date().0 == day.0);
     (is_plausible && agrees).then_some(day)
 }

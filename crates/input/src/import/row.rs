@@ -10,6 +10,7 @@ use crate::normalize::normalize;
 use crate::table;
 use crate::values::capabilities::parse_declarations;
 use crate::values::state;
+use api::convert::diversion::parse_declared;
 use calendar::zone_of_municipality;
 use ledger::limits::{ADDRESS_BYTES_MAX, NAME_BYTES_MAX};
 use ledger::model::{
@@ -18,7 +19,6 @@ use ledger::model::{
 };
 use ledger::operations::PutFacility;
 use std::sync::Arc;
-use wire::convert::diversion::parse_declared;
 
 /// INEGI's number for an unknown municipality ("no especificado").
 const MUNICIPALITY_UNKNOWN: u16 = 999;

@@ -12,12 +12,12 @@ use crate::normalize::normalize;
 use crate::table::error::column_error;
 use crate::table::{self, LineErrors, RowError, TableError, Warnings};
 use crate::values::error::{ValueError, invalid};
+use api::v1::Medicine;
 use i18n::{Message, Texts, t};
 use ledger::limits::{MEDICINE_NAME_BYTES_MAX, MEDICINES_MAX};
 use ledger::model::Clave;
 use std::collections::BTreeMap;
 use std::collections::btree_map::Entry;
-use wire::v1::Medicine;
 
 const CLAVE_HEADINGS: &[&str] =
     &["clave", "clave cnis", "clave insumo", "clave medicamento", "key"];

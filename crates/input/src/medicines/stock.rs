@@ -7,12 +7,12 @@ use crate::table::{self, TableError, Warnings};
 use crate::values::date::{self, DateOrder};
 use crate::values::parse_clues;
 use crate::values::units::parse_count;
+use api::names::last_segment;
+use api::v1::{Facility, StockCount};
 use calendar::{LocalDate, Zone};
 use i18n::{Message, Texts, t};
 use ledger::limits::{RESERVATION_SECONDS, STOCK_VALID_SECONDS};
 use ledger::model::Moment;
-use wire::names::last_segment;
-use wire::v1::{Facility, StockCount};
 
 /// The statuses of a lot that can be handed over.
 const USABLE: [&str; 12] = [

@@ -2,8 +2,8 @@
 
 use super::{read_catalogue, read_stock};
 use crate::table::Warnings;
+use api::v1::{Alias, Facility};
 use calendar::rfc3339;
-use wire::v1::{Alias, Facility};
 
 /// Reads a table, in which `@` stands for a key, on 10 March 2027. Returns that key's packs and the
 /// warnings, or the error.

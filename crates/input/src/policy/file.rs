@@ -4,13 +4,13 @@ use super::referral::{self, Referral};
 use crate::values;
 use crate::values::error::ValueError;
 use crate::values::{choices, time};
+use api::v1;
+use api_columns::tables::pathways;
 use errors::{Exit, Explain, Explanation};
 use i18n::{Texts, t};
 use ledger::model::Moment;
 use prost_types::{Duration, Timestamp};
-use records::tables::pathways;
 use serde::{Deserialize, Serialize};
-use wire::v1;
 
 /// An error in a policy file.
 #[derive(Debug, thiserror::Error)]
@@ -293,7 +293,7 @@ fn parse_timestamp(key: &'static str, input: &str) -> Result<Option<Timestamp>, 
     if input.is_empty() {
         return Ok(None);
     }
-    Ok(wire::time::timestamp(parse_value(key, input, time::parse_moment)?))
+    Ok(api::time::timestamp(parse_value(key, input, time::parse_moment)?))
 }
 
 /// Parses a duration such as `15m`, `72h` or `30d`.
@@ -347,7 +347,7 @@ pub fn to_toml(policy: &v1::Policy) -> Result<String, toml::ser::Error> {
         affiliation_feeders: policy
             .affiliation_feeders
             .iter()
-            .map(wire::convert::request::author_text)
+            .map(api::convert::request::author_text)
             .collect(),
         evidence: policy.evidence.as_ref().map(|rules| Evidence {
             staff_statement: rules.staff_statement().map(purpose_keyword).collect(),
@@ -420,7 +420,7 @@ fn enum_keyword(name: &str, prefix: &str) -> String {
 }
 
 fn format_timestamp(time: Option<&Timestamp>) -> String {
-    let moment: Option<Moment> = time.and_then(|time| wire::time::moment("", time).ok());
+    let moment: Option<Moment> = time.and_then(|time| api::time::moment("", time).ok());
     moment.map_or_else(String::new, calendar::rfc3339::format)
 }
 
@@ -443,13 +443,9 @@ mod tests {
     #[test]
     fn default_policy_is_valid_and_round_trips() {
         let policy = default_policy();
-        let validated = wire::convert::policy::read(Some(&policy))
-            .expect("the policy passes server validation");
-        assert_eq!(
-            wire::convert::policy::message(&validated),
-            policy,
-            "the conversion is lossless"
-        );
+        let validated =
+            api::convert::policy::read(Some(&policy)).expect("the policy passes server validation");
+        assert_eq!(api::convert::policy::message(&validated), policy, "the conversion is lossless");
         let again =
             read(&to_toml(&policy).expect("the policy serialises")).expect("the policy parses");
         assert_eq!(again, policy);
@@ -463,7 +459,7 @@ mod tests {
         let at = rules.iter().position(|rule| rule.basis() == v1::BasisKind::Emergency);
         let at = at.expect("the policy has an emergency rule");
         rules[at].deeds.push(v1::Deed::Disclose.into());
-        let error = wire::convert::policy::read(Some(&policy))
+        let error = api::convert::policy::read(Some(&policy))
             .expect_err("the policy fails server validation");
         assert_eq!(error.field, format!("policy.rules[{at}].deeds"));
     }

@@ -7,7 +7,7 @@ mod referral;
 
 pub use file::{PolicyFileError, read, to_toml};
 
-use wire::v1;
+use api::v1;
 
 /// The TOML source of the built-in default policy.
 pub const DEFAULT_TOML: &str = include_str!("shipped.toml");
@@ -35,8 +35,8 @@ mod tests {
     #[test]
     fn consent_retention_round_trips() {
         let policy = v1::Policy { ended_consent_days: 365, ..default_policy() };
-        let stored = wire::convert::policy::read(Some(&policy)).unwrap();
-        let text = to_toml(&wire::convert::policy::message(&stored)).unwrap();
+        let stored = api::convert::policy::read(Some(&policy)).unwrap();
+        let text = to_toml(&api::convert::policy::message(&stored)).unwrap();
         assert_eq!(read(&text).unwrap().ended_consent_days, 365);
     }
 
@@ -44,8 +44,8 @@ mod tests {
     fn example_pathways_are_valid_and_round_trip() {
         let policy = v1::Policy { pathways: example_pathways(), ..default_policy() };
         assert_eq!(policy.pathways.len(), 4);
-        let stored = wire::convert::policy::read(Some(&policy)).unwrap();
-        let text = to_toml(&wire::convert::policy::message(&stored)).unwrap();
+        let stored = api::convert::policy::read(Some(&policy)).unwrap();
+        let text = to_toml(&api::convert::policy::message(&stored)).unwrap();
         assert_eq!(read(&text).unwrap().pathways, policy.pathways);
     }
 }

@@ -2,9 +2,9 @@
 
 use super::file::{PolicyFileError, format_duration, parse_seconds, parse_value};
 use crate::values::choices;
+use api::v1;
 use prost_types::Duration;
 use serde::{Deserialize, Serialize};
-use wire::v1;
 
 /// The time limit of each referral stage. See the fields of the same names in
 /// `policy_service.proto`. Arrays of five durations are ordered by triage level, red to blue.

@@ -1,7 +1,7 @@
 //! Cleans cell text of the artefacts that spreadsheets and databases add.
 
+use api_columns::unescape_formula;
 use identity::limits::CURP_CHARACTERS;
-use records::unescape_formula;
 use std::borrow::Cow;
 use unicode_normalization::UnicodeNormalization;
 

@@ -1,9 +1,9 @@
 //! Writes a minimal `.xlsx` workbook (ECMA-376): a sheet of text with drop-down lists, and a second
 //! sheet that holds the lists.
 
+use api_columns::Cell;
 use i18n::{Language, Message, t};
 use quick_xml::escape::escape;
-use records::Cell;
 use std::io::{self, Cursor, Write};
 use zip::write::SimpleFileOptions;
 use zip::{CompressionMethod, ZipWriter};

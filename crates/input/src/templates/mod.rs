@@ -6,13 +6,13 @@ mod tests;
 pub use crate::import::template::for_facilities as services;
 
 use crate::table::workbook::{SheetColumn, cell_text, write_rows};
+use api::names::last_segment;
+use api::v1::service_kind::Kind;
+use api::v1::{Facility, Medicine, Schedule, ServiceStatus, Shift};
+use api_columns::tables::{labels, schedules};
 use i18n::{Language, Message, t};
-use records::tables::{labels, schedules};
 use std::collections::BTreeMap;
 use std::io;
-use wire::names::last_segment;
-use wire::v1::service_kind::Kind;
-use wire::v1::{Facility, Medicine, Schedule, ServiceStatus, Shift};
 
 /// The key of each of a shift's columns in [`schedules::SHIFT`], and its heading.
 const SHIFT_COLUMNS: [(&str, Message); 17] = [

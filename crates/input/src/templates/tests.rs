@@ -5,11 +5,11 @@ use crate::import::service_changes::{self, Difference};
 use crate::medicines::read_stock;
 use crate::shifts::{read_shift_template, read_shifts};
 use crate::table::{LineErrors, TableError, Warnings};
-use ledger::model::{Clues, Moment};
-use wire::v1::{
+use api::v1::{
     AgeGroup, BedArea, BedType, Capacity, Quotas, RegistrationStatus, Service, ServiceKind,
     Specialty,
 };
+use ledger::model::{Clues, Moment};
 
 const CLUES: &str = "OCIMB000012";
 const LANGUAGES: [Language; 2] = [Language::Es, Language::En];

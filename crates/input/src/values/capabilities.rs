@@ -4,10 +4,10 @@ use super::error::{ValueError, invalid};
 use super::shift_hours::{parse_range, resolve_shift_minutes};
 use super::weekdays::parse_days;
 use crate::normalize::normalize;
+use api::v1::{CapabilityHours, FacilityCapability};
+use api_columns::tables::diversion;
 use i18n::{Texts, t};
 use ledger::model::Capability;
-use records::tables::diversion;
-use wire::v1::{CapabilityHours, FacilityCapability};
 
 const SYNONYMS: [(&str, Capability); 7] = [
     ("CATETERISMO", Capability::CATHETERISATION),

@@ -3,10 +3,10 @@
 use super::enum_value_name;
 use super::error::{ValueError, invalid};
 use crate::normalize::normalize;
+use api::v1;
+use api_columns::Cell;
+use api_columns::tables::{accounts, labels};
 use i18n::{Texts, t};
-use records::Cell;
-use records::tables::{accounts, labels};
-use wire::v1;
 
 /// Defines a parser for each enum. The unspecified value is never accepted. If cupo displays labels
 /// for an enum, the parser also accepts those labels.
@@ -133,7 +133,7 @@ pub(super) fn stem(word: &str) -> &str {
 /// Fails if the term is unknown or the time is invalid.
 pub fn parse_consent_term(text: &str) -> Result<v1::ConsentTerm, ValueError> {
     if let Some(end) = text.strip_prefix("visit:") {
-        let base_time = wire::time::timestamp(super::time::parse_end_mexico_city(end)?);
+        let base_time = api::time::timestamp(super::time::parse_end_mexico_city(end)?);
         return Ok(v1::ConsentTerm { kind: v1::ConsentTermKind::Visit.into(), base_time });
     }
     let kind = match text {
@@ -152,7 +152,7 @@ enum_parsers! {
     parse_permission_reason(v1::PermissionReason, "PERMISSION_REASON", accounts::permission_reason;
         t!("account-permission-reason-format"));
     /// Parses the reason for a suspension.
-    suspension_reason(v1::SuspensionReason, "SUSPENSION_REASON", records::tables::diversion::reason;
+    suspension_reason(v1::SuspensionReason, "SUSPENSION_REASON", api_columns::tables::diversion::reason;
         t!("diversion-reason-invalid"));
     /// Parses a study's status.
     study_status(v1::StudyStatus, "STUDY_STATUS", labels::study_status;
@@ -167,7 +167,7 @@ enum_parsers! {
         labels::document_request_status; t!("care-input-request-status"));
     /// Parses the way in which one person legally represents another.
     representation_kind(v1::RepresentationKind, "REPRESENTATION_KIND",
-        records::tables::representation_kind;
+        api_columns::tables::representation_kind;
         t!("input-must-parent-guardian"));
     /// Parses a purpose of use.
     purpose(v1::Purpose, "PURPOSE", labels::purpose;

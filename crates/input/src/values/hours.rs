@@ -3,9 +3,9 @@
 use crate::normalize::normalize;
 use crate::values::choices::match_label;
 use crate::values::error::{ValueError, invalid};
+use api_columns::tables;
 use calendar::{DAY_MINUTES, LocalTime};
 use i18n::t;
-use records::tables;
 
 /// A part of the day, in minutes since midnight.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]

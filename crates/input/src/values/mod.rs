@@ -17,6 +17,8 @@ pub(crate) mod weekdays;
 pub mod wristband;
 
 use crate::values::choices::match_label;
+use api::v1::{Author, BedType, Specialty};
+use api_columns::tables::{self, labels};
 use audit::Jurisdiction;
 use calendar::{LocalDate, Zone};
 pub use error::{ValueError, invalid};
@@ -25,10 +27,8 @@ use i18n::t;
 use identity::{Bilingual, Curp};
 use ledger::model::Clues;
 pub use quiet_hours::parse_quiet_hours;
-use records::tables::{self, labels};
 use std::time::Duration;
 use uuid::Uuid;
-use wire::v1::{Author, BedType, Specialty};
 
 /// Parses a duration such as `500ms`, `10s`, `2m` or `1h`, from 1 ms to one day.
 pub fn parse_duration(text: &str) -> Result<Duration, ValueError> {
@@ -128,10 +128,10 @@ pub fn parse_referral_id(text: &str) -> Result<u64, ValueError> {
 
 /// Parses the number of a study, line, document or document request, with or without its prefix,
 /// and returns its resource name.
-pub fn parse_numbered<Id: wire::names::Numbered>(text: &str) -> Result<String, ValueError> {
+pub fn parse_numbered<Id: api::names::Numbered>(text: &str) -> Result<String, ValueError> {
     let number = text.strip_prefix(Id::prefix()).unwrap_or(text).parse::<u64>();
     let number = number.map_err(|_| invalid(t!("care-input-number")))?;
-    Ok(wire::names::numbered_name(Id::from(number)))
+    Ok(api::names::numbered_name(Id::from(number)))
 }
 
 /// Parses a date. The error for an ambiguous date lists both interpretations.
@@ -176,7 +176,7 @@ pub fn parse_bed_area(text: &str) -> Result<i32, ValueError> {
 /// Parses the age group of a bed.
 pub fn age_group(text: &str) -> Result<i32, ValueError> {
     if ["NINO", "NINA", "CHILD"].contains(&crate::normalize::normalize(text).as_str()) {
-        return Ok(wire::v1::AgeGroup::Paediatric.into());
+        return Ok(api::v1::AgeGroup::Paediatric.into());
     }
     let name = |age_group| {
         let bed = BedType { age_group, ..BedType::default() };
@@ -199,7 +199,7 @@ pub fn specialty(text: &str) -> Result<i32, ValueError> {
 /// Parses an author (the caller's role and ID): `desk:17`.
 pub fn author(text: &str) -> Result<Author, ValueError> {
     let parsed = ledger::model::Author::parse(&text.to_ascii_lowercase())
-        .map(wire::convert::request::author_message);
+        .map(api::convert::request::author_message);
     parsed.ok_or_else(|| invalid(t!("input-write-author-desk-17")))
 }
 

@@ -3,9 +3,9 @@
 use super::error::{ValueError, invalid};
 use super::time::TimeInput;
 use crate::normalize::normalize;
+use api::v1::{Pathway, PathwayRule};
 use i18n::t;
 use ledger::model::Moment;
-use wire::v1::{Pathway, PathwayRule};
 
 /// How long ago a time of day without a date can be, in hours. An older one may come from a clock
 /// that is fast, or lack its `p.m.`

@@ -2,12 +2,12 @@
 
 use crate::values::Location;
 use crate::values::error::{ValueError, invalid};
+use api_columns::tables::now;
 use calendar::{LocalDate, LocalTime, LocalTimeError, Zone, rfc3339, zone_of_municipality};
 use geography::STATES;
 use i18n::t;
 use ledger::limits::BED_COUNT_SKEW_SECONDS;
 use ledger::model::Moment;
-use records::tables::now;
 
 /// The error for an invalid date and time.
 const INVALID_DATE_TIME: ValueError = invalid(t!("input-write-date-time-2026"));

@@ -2,8 +2,8 @@
 
 use crate::normalize::normalize;
 use crate::values::error::{ValueError, invalid};
+use api_columns::{Cell, tables};
 use i18n::t;
-use records::{Cell, tables};
 
 /// Weekdays by number, where 1 is Monday.
 pub type Days = Vec<i32>;

@@ -1,10 +1,10 @@
 //! The wristband of an incident's patient.
 
 use super::{ValueError, invalid};
+use api::names;
 use i18n::t;
 use ledger::limits::INCIDENT_PATIENTS_MAX;
 use ledger::model::IncidentId;
-use wire::names;
 
 /// A wristband, such as `27-003`.
 #[derive(Clone, Debug, PartialEq, Eq)]

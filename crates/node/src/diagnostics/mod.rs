@@ -5,13 +5,13 @@ mod file_sizes;
 mod settings;
 
 use crate::logging;
+use api::time;
 use configuration::Configuration;
 use gateway::{Diagnostics, LogLevel};
 use std::collections::BTreeMap;
 use std::sync::{Mutex, OnceLock, PoisonError};
 use std::time::Duration;
 use tracing::Level;
-use wire::time;
 
 /// The lines of `version.txt` that do not change while the process runs.
 static VERSION_LINES: OnceLock<String> = OnceLock::new();
@@ -27,7 +27,7 @@ pub(crate) fn init(config: &Configuration, commit: Option<&str>) {
     let os = std::env::consts::OS;
     let arch = std::env::consts::ARCH;
     let cores = std::thread::available_parallelism().map_or(0, usize::from);
-    let started = time::text(records::tables::now());
+    let started = time::text(api_columns::tables::now());
     VERSION_LINES.get_or_init(|| {
         format!(
             "version: {version}\ncommit: {commit}\nplatform: {os} {arch}\ncores: {cores}\n\
@@ -58,7 +58,7 @@ impl Diagnostics for ProcessDiagnostics {
 
     fn bundle_files(&self) -> BTreeMap<String, String> {
         let version = VERSION_LINES.get().map_or("", String::as_str);
-        let clock = time::text(records::tables::now());
+        let clock = time::text(api_columns::tables::now());
         let filter = self.log_level().filter;
         let mut files = vec![
             ("version.txt", format!("{version}clock: {clock}\nlog level: {filter}\n")),

@@ -133,7 +133,7 @@ fn is_json() -> bool {
 /// a plain line in the operator's language.
 pub(crate) fn announce(level: Level, message: Texts<String>, language: Language) {
     if !is_json() {
-        let now = wire::time::text(records::tables::now());
+        let now = api::time::text(api_columns::tables::now());
         writer::push_recent_line(level, &format!("{now} {level:>5} node: {}\n", message.en));
         // If stderr is closed, there is nowhere to report the error.
         let _ = writeln!(io::stderr(), "{}", message.into_language(language));

@@ -4,12 +4,12 @@ use super::Controller;
 use super::step::{Rejection, Step, StepRequest, StepResponse};
 use crate::limits::SETTINGS_STATUS_TIMEOUT;
 use crate::transport::PeerClient;
+use api::v1::{self, ErrorReason};
 use futures::future::{BoxFuture, join_all};
 use gateway::{ControlCall, ControlError, ControlResult, NodeControl};
 use i18n::{Language, t};
 use prost::Message;
 use replica::{Instant, Member, NodeId};
-use wire::v1::{self, ErrorReason};
 
 /// Sends the steps of a reload, settings change or key rotation to the cluster's members, for one
 /// call to the settings service.

@@ -3,12 +3,12 @@
 use super::Controller;
 use super::step::Rejection;
 use crate::{key_check, keys};
+use api::v1::{ErrorReason, PutIdentityKeysRequest};
 use i18n::t;
 use identity::{Bilingual, KeyFile, Keys};
 use replica::checkpoint::identity_keys::{KeyDependents, count_dependents};
 use replica::{Consistency, Instant};
 use std::path::Path;
-use wire::v1::{ErrorReason, PutIdentityKeysRequest};
 use zeroize::Zeroizing;
 
 /// Parses the text of a key file from a request.

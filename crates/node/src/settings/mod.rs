@@ -19,6 +19,7 @@ use crate::limits::READY_STALENESS_MAX;
 use crate::servers::Server;
 use crate::shared_record::{SettingsRecord, shared_settings};
 use crate::transport::{PeerClient, PeerServer};
+use api::v1;
 use auth::{Authenticator, Tls};
 use configuration::Configuration;
 use gateway::{Deployment, KeyRing, ReloadStatus, ReloadableLimiters};
@@ -30,7 +31,6 @@ use std::sync::{Arc, Mutex, MutexGuard, PoisonError, Weak};
 use std::time::{Duration, SystemTime};
 use store::disk::Disk;
 use tokio::sync::{Notify, watch};
-use wire::v1;
 
 /// The parts of a running node that a change of its settings affects.
 pub(crate) struct NodeComponents {

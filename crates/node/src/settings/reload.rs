@@ -5,13 +5,13 @@ use super::step::Rejection;
 use crate::error::StartError;
 use crate::shared_record::SettingsRecord;
 use crate::{check, keys, messages, rate_limits};
+use api::v1;
 use configuration::Configuration;
 use i18n::{Language, Texts, t};
 use identity::Keys;
 use notifications::Messenger;
 use std::sync::Arc;
 use std::time::SystemTime;
-use wire::v1;
 
 /// The outcome of a reload.
 pub(super) struct LastReload {

@@ -5,13 +5,13 @@
 use super::coordinator::Coordinator;
 use super::step::{Rejection, Step};
 use super::transition::unready_member;
-use gateway::ControlError;
-use i18n::t;
-use replica::MemberStatus;
-use wire::v1::{
+use api::v1::{
     ChangeSharedSettingsRequest, ChangeSharedSettingsResponse, ErrorReason, MemberSettings,
     SharedSettings, SharedSettingsChange,
 };
+use gateway::ControlError;
+use i18n::t;
+use replica::MemberStatus;
 
 /// The fewest voters that keep a quorum while one of them restarts.
 const ROLLING_RESTART_VOTERS_MIN: usize = 3;

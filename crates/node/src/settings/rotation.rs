@@ -6,12 +6,12 @@ use super::coordinator::Coordinator;
 use super::key_file::parse_key_file;
 use super::step::{Rejection, Step};
 use crate::limits::KEY_SWITCH_POLL_INTERVAL;
+use api::v1::{MemberSettings, PutIdentityKeysRequest};
 use gateway::ControlError;
 use i18n::t;
 use identity::{KeyFile, Keys};
 use replica::{Instant, Member};
 use std::net::SocketAddr;
-use wire::v1::{MemberSettings, PutIdentityKeysRequest};
 
 impl Coordinator<'_> {
     /// Gives every member the request's key file, and waits until all use its current key.

@@ -2,13 +2,13 @@
 
 use super::Controller;
 use crate::transport::SettingsHandler;
+use api::v1::{self, ErrorReason};
 use bytes::Bytes;
 use errors::Explain;
 use futures::future::BoxFuture;
 use gateway::ControlError;
 use i18n::{Language, Texts, t};
 use prost::{Message, Oneof};
-use wire::v1::{self, ErrorReason};
 
 /// An action on one member, which responds with the member's settings after the step.
 #[derive(Clone, PartialEq, Oneof)]

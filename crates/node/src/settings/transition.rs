@@ -7,12 +7,12 @@ use crate::data::{IDENTITY_DIR, adopt_settings};
 use crate::error::StartError;
 use crate::servers::Server;
 use crate::shared_record::{SettingsRecord, fingerprint, with_shared_settings};
+use api::v1::{MemberSettings, SharedSettings, SharedSettingsChange};
 use configuration::Configuration;
 use i18n::t;
 use std::net::SocketAddr;
 use tokio::net::TcpListener;
 use tokio_util::sync::CancellationToken;
-use wire::v1::{MemberSettings, SharedSettings, SharedSettingsChange};
 
 /// The minimum number of heartbeat intervals in a follower's election timeout, when the leader and
 /// the follower run with different settings. Validation of cluster.toml requires the same ratio.

@@ -12,8 +12,8 @@ mod peer_stream;
 pub use peer_client::PeerClient;
 pub use peer_server::{PeerServer, SettingsHandler};
 
+use api::internal;
 use configuration::Cluster;
-use wire::internal;
 
 /// The call kind number that routes a peer call to the [`SettingsHandler`]. It is well above the
 /// numbers used by [`replica::PeerCall`].

@@ -3,6 +3,8 @@
 use super::PeerIdentity;
 use super::peer_stream::PeerStream;
 use crate::limits;
+use api::internal;
+use api::internal::peer_service_client::PeerServiceClient;
 use auth::{Tls, connector};
 use bytes::Bytes;
 use configuration::limits::CONNECT_TIMEOUT;
@@ -10,8 +12,6 @@ use replica::{Instant, Unreachable};
 use std::sync::{Arc, Mutex, PoisonError};
 use tokio::sync::Semaphore;
 use tonic::transport::{Channel, Endpoint, Error};
-use wire::internal;
-use wire::internal::peer_service_client::PeerServiceClient;
 
 /// The connection that a call uses. Large bodies use separate connections, because they could delay
 /// a heartbeat enough to trigger an election.

@@ -2,6 +2,10 @@
 
 use super::{PeerIdentity, SETTINGS_CALL};
 use crate::limits;
+use api::internal;
+use api::internal::converse_response::Outcome;
+use api::internal::peer_service_server::{PeerService, PeerServiceServer};
+use api::internal::{ConverseRequest, ConverseResponse};
 use auth::{Acceptor, Subject};
 use bytes::Bytes;
 use futures::future::BoxFuture;
@@ -15,10 +19,6 @@ use tokio::net::TcpListener;
 use tokio_util::sync::CancellationToken;
 use tonic::transport::Server;
 use tonic::{Request, Response, Status, Streaming};
-use wire::internal;
-use wire::internal::converse_response::Outcome;
-use wire::internal::peer_service_server::{PeerService, PeerServiceServer};
-use wire::internal::{ConverseRequest, ConverseResponse};
 
 /// Handles the calls with which a peer changes this node's settings.
 pub trait SettingsHandler: Send + Sync {

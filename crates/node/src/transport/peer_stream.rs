@@ -1,5 +1,8 @@
 //! Multiplexes calls over one long-lived stream and matches responses to callers.
 
+use api::internal::converse_response::Outcome;
+use api::internal::peer_service_client::PeerServiceClient;
+use api::internal::{ConverseRequest, ConverseResponse, Passport};
 use auth::TlsError;
 use bytes::Bytes;
 use futures::FutureExt;
@@ -12,9 +15,6 @@ use tokio::sync::{OwnedSemaphorePermit, mpsc, oneshot};
 use tokio_stream::wrappers::UnboundedReceiverStream;
 use tonic::transport::Channel;
 use tonic::{Code, ConnectError, Status};
-use wire::internal::converse_response::Outcome;
-use wire::internal::peer_service_client::PeerServiceClient;
-use wire::internal::{ConverseRequest, ConverseResponse, Passport};
 
 /// The result of a call.
 type CallResult = Result<Bytes, Unreachable>;

@@ -184,7 +184,7 @@ impl TemplateValues<'_> {
         // in another zone.
         let clocks = match facts.mode.is_unfetched() || facts.mode == AttendanceMode::Clinic {
             false if facts.facility == self.facts.facility => {
-                let label = wire::time::zone_label(parse_zone_or_default(self.zone).name());
+                let label = api::time::zone_label(parse_zone_or_default(self.zone).name());
                 format!(", {}", label.into_language(language))
             }
             _ => String::new(),

@@ -108,7 +108,7 @@ impl Writer<'_> {
         // The participants of a teleconsultation may be in different zones.
         let clocks = match visit.mode {
             AttendanceMode::Clinic => String::new(),
-            _ => format!(", {}", wire::time::zone_label(visit.zone.name()).into_language(language)),
+            _ => format!(", {}", api::time::zone_label(visit.zone.name()).into_language(language)),
         };
         t!(language, "reminder-day-time-clocks", day, time, clocks, number = visit.number)
     }

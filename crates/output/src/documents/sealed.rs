@@ -1,13 +1,13 @@
 //! Seals a requested document to its reader, and opens it.
 
+use api::convert::request::parse_person_id;
+use api::{names, v1};
 use i18n::{Texts, t};
 use identity::{
     Bilingual, Destination, Envelope, FacilityKey, FacilityPublicKey, RandomBytes, Subject,
 };
 use ledger::model::Clues;
 use sha2::{Digest, Sha256};
-use wire::convert::request::parse_person_id;
-use wire::{names, v1};
 use zeroize::Zeroizing;
 
 /// Returns the hash by which the index identifies a document.

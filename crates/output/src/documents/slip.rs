@@ -5,10 +5,10 @@ use super::layout::Document;
 use super::transfer::{Party, cell_text, field};
 use crate::drawing::Drawing;
 use crate::tables;
+use api::v1;
 use calendar::Zone;
 use i18n::Language;
 use prost_types::Timestamp;
-use wire::v1;
 
 /// Renders a booking's one-page slip. For a teleconsultation, `participants` holds the slots of all
 /// participants, with the specialist's first.
@@ -42,7 +42,7 @@ pub fn render_pages(
     }
     paper.add_text_box("Dónde", &format!("{} · {institution}", facility.display_name), 0);
     paper.add_text_box("Domicilio", &facility.address, 1);
-    let clues = wire::names::last_segment(&facility.name);
+    let clues = api::names::last_segment(&facility.name);
     paper.add_row(&[field("Teléfono", &facility.telephone, 9), field("CLUES", clues, 3)]);
     if let Some(service) = service.filter(|it| !it.preparation.is_empty()) {
         paper.add_text_box("Cómo prepararte", &service.preparation, 0);
@@ -68,7 +68,7 @@ const fn instructions(modality: v1::Modality, participants: usize) -> Option<&'s
 
 /// Formats a local time in the Mexican style.
 fn format_time(time: &Timestamp, zone: &str) -> Option<String> {
-    let local = Zone::parse(zone).ok()?.to_local(wire::time::moment("", time).ok()?);
+    let local = Zone::parse(zone).ok()?.to_local(api::time::moment("", time).ok()?);
     let date = local.date.to_string();
     let hour = local.time.to_string();
     let day: Vec<_> = date.rsplit('-').collect();

@@ -1,11 +1,11 @@
 //! Prints records in the requested format.
 
-use comfy_table::{CellAlignment, ContentArrangement, Table, presets};
-use i18n::{Language, t};
-use records::{
+use api_columns::{
     Cell, Column, Row, Rows, TableSchema, escape_formula, local_time, local_time_key,
     record_fields, time_columns,
 };
+use comfy_table::{CellAlignment, ContentArrangement, Table, presets};
+use i18n::{Language, t};
 use serde::{Serialize, Serializer};
 use std::io::{self, Write};
 

@@ -1,8 +1,8 @@
 //! Snapshot tests of the four output formats.
 
 use super::{Format, Printer};
+use api_columns::{Cell, Row, sheet};
 use i18n::{Language, t};
-use records::{Cell, Row, sheet};
 
 const OPEN: Cell = Cell::Label { code: "open", names: t!("word-service-status-open") };
 

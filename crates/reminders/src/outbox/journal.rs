@@ -4,6 +4,13 @@
 use super::appointment::Appointment;
 use super::{Outbox, hash};
 use crate::limits::{CHANGE_NOTICE_SECONDS, OUTBOX_APPOINTMENTS_MAX};
+use api::names::last_segment;
+use api::v1::agenda_change::Kind as Slots;
+use api::v1::commitment_change::Kind;
+use api::v1::event::Happening;
+use api::v1::{
+    CommitmentChange, CommitmentStatus as Status, Event, Role, TailEventsResponse, person_change,
+};
 use errors::LocalError;
 use i18n::t;
 use ledger::limits::HOLD_ITEMS_MAX;
@@ -11,13 +18,6 @@ use ledger::model::Moment;
 use notifications::visit::{AttendanceMode, VisitDetails, VisitStatus};
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
-use wire::names::last_segment;
-use wire::v1::agenda_change::Kind as Slots;
-use wire::v1::commitment_change::Kind;
-use wire::v1::event::Happening;
-use wire::v1::{
-    CommitmentChange, CommitmentStatus as Status, Event, Role, TailEventsResponse, person_change,
-};
 
 /// A journal event that concerns one booking.
 struct Change<'a> {

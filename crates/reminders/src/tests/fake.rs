@@ -5,6 +5,10 @@ use crate::outbox::Outbox;
 use crate::payload::Reminder;
 use crate::prepare::Options;
 use crate::round::{self, DeliveryCounts, RoundIo};
+use api::time::timestamp;
+use api::v1::commitment_change::Kind;
+use api::v1::event::Happening;
+use api::v1::{self, CommitmentStatus as Status, Modality, Role};
 use calendar::QuietHours;
 use errors::LocalError;
 use i18n::Texts;
@@ -14,10 +18,6 @@ use std::cell::RefCell;
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use std::path::Path;
 use uuid::Uuid;
-use wire::time::timestamp;
-use wire::v1::commitment_change::Kind;
-use wire::v1::event::Happening;
-use wire::v1::{self, CommitmentStatus as Status, Modality, Role};
 
 /// The start of the first slot: 2027-01-15 at 09:00 in Mexico City.
 pub const FIRST_SLOT_START: u64 = 1_800_025_200;
@@ -290,7 +290,7 @@ impl FakeRoundIo {
         facility: Option<&str>,
         quiet: QuietHours,
     ) -> Option<DeliveryCounts> {
-        let clues = facility.and_then(|name| Clues::parse(wire::names::last_segment(name)).ok());
+        let clues = facility.and_then(|name| Clues::parse(api::names::last_segment(name)).ok());
         let mut outbox = Outbox::open(file, clues).expect("a valid outbox");
         let options = Options { hours_before: &[48, 3], quiet, no_show_cost: Some(850) };
         let runtime = tokio::runtime::Builder::new_current_thread().build().expect("a runtime");

@@ -4,6 +4,7 @@
 use super::fake::{self as fake, Agenda, FACILITIES, FakeRoundIo, Fault, HOUR, SLOTS_A_DAY, Slot};
 use crate::payload::Reminder;
 use crate::round::DeliveryCounts;
+use api::v1::{CommitmentStatus as Status, Modality};
 use calendar::QuietHours;
 use calendar::rfc3339;
 use notifications::channels::DeliveryError;
@@ -12,7 +13,6 @@ use rand::rngs::StdRng;
 use rand::seq::IndexedRandom;
 use rand::{Rng, SeedableRng};
 use std::path::PathBuf;
-use wire::v1::{CommitmentStatus as Status, Modality};
 
 const SEED_COUNT: u64 = 60;
 /// Further seeds that have found a bug.

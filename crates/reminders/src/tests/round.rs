@@ -4,12 +4,12 @@ use super::fake::Agenda::*;
 use super::fake::{FACILITIES, FIRST_SLOT_START, FakeRoundIo, Fault, HOUR, unavailable_error};
 use crate::outbox::Outbox;
 use crate::round::DeliveryCounts;
+use api::v1::{CommitmentStatus as Status, Modality};
 use calendar::QuietHours;
 use errors::LocalError;
 use ledger::model::Clues;
 use notifications::channels::DeliveryError;
 use std::path::PathBuf;
-use wire::v1::{CommitmentStatus as Status, Modality};
 
 struct Fixture {
     fake: FakeRoundIo,

@@ -6,13 +6,13 @@ use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult, Required};
 use crate::request::fields::with;
 use crate::ui::{self, Button, Card, Field, Notice};
+use api::v1;
 use auth::accounts::{INVITATION_PATH, InvitationSecret};
 use auth::limits::PASSWORD_CHARS_MIN;
 use http::{HeaderValue, header};
 use i18n::t;
 use maud::{PreEscaped, html};
 use output::drawing::QrImage;
-use wire::v1;
 
 /// The size of one dot of the QR code, in micrometres. The code then fits a phone's screen.
 const QR_MODULE_UM: u32 = 1_100;

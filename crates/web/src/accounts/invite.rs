@@ -6,12 +6,12 @@ use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult, Required};
 use crate::request::fields::Flag;
 use crate::ui::{self, Button, Card, Field, Notice};
+use api::v1::{self, Role};
 use errors::Explain;
 use i18n::t;
 use input::table::Warnings;
 use maud::{Markup, html};
 use output::tables::accounts as labels;
-use wire::v1::{self, Role};
 
 #[derive(Default, serde::Deserialize)]
 #[serde(default)]

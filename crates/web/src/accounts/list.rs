@@ -9,11 +9,11 @@ use crate::request::error::{PageError, PageResult, Required};
 use crate::request::fields::Fields;
 use crate::request::portal::Portal;
 use crate::ui::{self, Button, Card, Drawer, Facts, Field, Item, Notice, Tag};
+use api::convert::request::author_text;
+use api::v1::{Account, Role, account::State};
 use i18n::t;
 use maud::{Markup, html};
 use output::tables::accounts as labels;
-use wire::convert::request::author_text;
-use wire::v1::{Account, Role, account::State};
 
 /// Returns the facility whose accounts are managed: the one that an operator selected, or else the
 /// user's own.

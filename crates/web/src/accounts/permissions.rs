@@ -5,12 +5,12 @@ use crate::components::{datetime, layout};
 use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult, Required};
 use crate::ui::{self, Button, Card, Field, Item};
+use api::v1;
 use i18n::t;
 use ledger::limits::TAKEN_PERMISSION_SECONDS;
 use ledger::model::{Permission, PermissionReason};
 use maud::{Markup, html};
 use output::tables::accounts as labels;
-use wire::v1;
 
 fn permission_numbers() -> impl Iterator<Item = i32> {
     Permission::ALL.into_iter().map(|permission| permission as i32)

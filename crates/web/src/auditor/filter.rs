@@ -4,13 +4,13 @@ use crate::components::events;
 use crate::request::context::RequestContext;
 use crate::request::error::PageError;
 use crate::ui::{self, Button, Field, Notice, Tag};
+use api::v1::{self, Role};
 use calendar::LocalDate;
 use i18n::t;
 use input::values;
 use ledger::model::Day;
 use maud::{Markup, html};
 use output::tables::accesses;
-use wire::v1::{self, Role};
 
 /// The filter fields of the access summary and the access list.
 pub const FIELDS: &[&str] = &["first", "last_day", "role", "facility", "basis", "kind", "author"];

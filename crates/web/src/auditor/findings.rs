@@ -9,12 +9,12 @@ use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult, Required};
 use crate::request::fields::{Fields, Flag, with};
 use crate::ui::{self, Button, Card, Field, Icon, Item, Notice, TabLink, Tag};
+use api::convert::request::author_text;
+use api::v1::{self, AccessBasis, AccessKind, FindingRule::*};
 use i18n::t;
 use ledger::limits::REASON_BYTES_MAX;
 use maud::html;
 use output::tables::{NO_FACILITY, accesses};
-use wire::convert::request::author_text;
-use wire::v1::{self, AccessBasis, AccessKind, FindingRule::*};
 
 #[derive(Default, serde::Deserialize)]
 #[serde(default)]

@@ -11,11 +11,11 @@ use crate::request::error::{PageError, PageResult, Required};
 use crate::request::fields::{Fields, with};
 use crate::request::portal::HOME;
 use crate::ui::{self, Button, Card, Field, Icon, Item, Notice};
+use api::convert::request::author_text;
 use i18n::t;
 use input::values;
 use maud::{Markup, Render, html};
 use output::tables::accesses;
-use wire::convert::request::author_text;
 
 pub async fn page(context: &RequestContext<'_>) -> PageResult {
     if !context.is_post() {

@@ -9,11 +9,11 @@ use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult};
 use crate::request::fields::Fields;
 use crate::ui::{self, Button, Field};
+use api::v1;
+use api::v1::search_events_request::Of;
 use calendar::Zone;
 use i18n::t;
 use input::values;
-use wire::v1;
-use wire::v1::search_events_request::Of;
 
 pub async fn person(context: &RequestContext<'_>) -> PageResult {
     let Some(case) = Case::from_request(context) else {

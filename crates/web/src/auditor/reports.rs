@@ -7,13 +7,13 @@ use crate::limits::{ACCESSES_EXPORTED_MAX, EVENTS_SHOWN, ROWS_MAX};
 use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult, Required};
 use crate::ui::{self, Button, Card, Icon, Notice, Table, Tag};
+use api::convert::request::author_text;
+use api::names::last_segment;
+use api::v1;
 use i18n::t;
 use maud::{Markup, Render, html};
 use output::Rows;
 use output::tables::{NO_FACILITY, accesses};
-use wire::convert::request::author_text;
-use wire::names::last_segment;
-use wire::v1;
 
 /// A report's period and content.
 pub type Report = Result<(v1::AccessCoverage, Markup), PageError>;

@@ -7,11 +7,11 @@ use crate::request::error::{PageError, Required};
 use crate::request::fields::{Fields, with};
 use crate::request::portal::HOME;
 use crate::ui::{self, Button, Card, Icon, Table};
+use api::convert::request::author_text;
+use api::v1::{self, event::Happening};
 use i18n::t;
 use maud::{Markup, html};
 use output::tables::accesses::event_person_id;
-use wire::convert::request::author_text;
-use wire::v1::{self, event::Happening};
 
 pub fn booking_link(context: &RequestContext<'_>, id: u64) -> Button {
     Button::link(t!(context, "web-auditor-booking-id", id), booking::url(id)).quiet()
@@ -70,7 +70,7 @@ pub async fn event_card(
     let names = events::fetch_names(context, entries.iter().map(|item| item.author)).await;
 
     let place = |name: &str| {
-        let url = with("facility", wire::names::last_segment(name)).to_url("journal");
+        let url = with("facility", api::names::last_segment(name)).to_url("journal");
         let link = Button::link(&directory.get(name).display_name, url).quiet();
         html! { @if !name.is_empty() { small { (link) } } }
     };

@@ -6,11 +6,11 @@ use crate::request::calls::{allow_stale, reference_by_id};
 use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult};
 use crate::ui::{self, Button, Field, Notice};
+use api::convert::consent_term::CARE_DAYS;
+use api::names::last_segment;
+use api::v1::{self, Purpose};
 use i18n::{Message, t};
 use maud::{Markup, html};
-use wire::convert::consent_term::CARE_DAYS;
-use wire::names::last_segment;
-use wire::v1::{self, Purpose};
 
 /// The fields of the page to which the form returns: its patient, and a study's search.
 const KEPT: &[&str] = &["case", "id", "kind", "visit"];

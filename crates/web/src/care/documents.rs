@@ -8,12 +8,12 @@ use crate::request::calls::{linearizable, reference_by_id};
 use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult, Required};
 use crate::ui::{self, Button, Card, Field, Icon, Item, Notice};
+use api::v1::{self, DocumentKind, DocumentRequestStatus as Status};
 use i18n::t;
 use maud::{Markup, html};
 use output::tables::labels;
 use prost::bytes::Bytes;
 use sha2::{Digest, Sha256};
-use wire::v1::{self, DocumentKind, DocumentRequestStatus as Status};
 
 pub async fn page(context: &RequestContext<'_>) -> PageResult {
     let patient = frame::patient(context)?;

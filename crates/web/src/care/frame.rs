@@ -9,12 +9,12 @@ use crate::request::error::{PageError, PageResult, Required};
 use crate::request::fields::{Fields, with};
 use crate::request::portal::Portal;
 use crate::ui::{self, Button, Facts, Field, Notice, PatientBanner, TabLink};
+use api::names::last_segment;
+use api::v1::Job;
 use i18n::{Message, t};
 use maud::{Markup, Render, html};
 use prost::bytes::Bytes;
 use uuid::Uuid;
-use wire::names::last_segment;
-use wire::v1::Job;
 
 const SECTIONS: [(&str, Message); 3] = [
     ("medicines", t!("web-care-medicines")),

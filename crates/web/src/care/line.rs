@@ -10,6 +10,8 @@ use crate::request::error::{PageError, PageResult, Required};
 use crate::request::fields::Fields;
 use crate::request::portal::Portal;
 use crate::ui::{self, Button, Card, Facts, Field, Icon, Item, NextStep, Notice, Tag};
+use api::names::last_segment;
+use api::v1::{ErrorReason, Line, LineStatus, PharmacyCandidate};
 use i18n::t;
 use ledger::limits::CORRECTION_WINDOW_SECONDS;
 use maud::{Markup, html};
@@ -17,8 +19,6 @@ use output::Cell;
 use output::tables::labels;
 use prost_types::Timestamp;
 use serde::Deserialize;
-use wire::names::last_segment;
-use wire::v1::{ErrorReason, Line, LineStatus, PharmacyCandidate};
 
 pub fn is_open(line: &Line) -> bool {
     matches!(line.status(), LineStatus::Waiting | LineStatus::Reserved)

@@ -8,12 +8,12 @@ use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult, Required};
 use crate::request::portal::Portal;
 use crate::ui::{self, Button, Card, Field, Icon, NextStep, Notice};
+use api::v1::{self, LineStatus};
 use i18n::t;
 use ledger::limits::LINE_PACKS_MAX;
 use maud::{Markup, Render, html};
 use prost::bytes::Bytes;
 use serde::Deserialize;
-use wire::v1::{self, LineStatus};
 
 /// The number of medicines that are offered when the typed words match several.
 const MATCHES_SHOWN: i32 = 20;

@@ -6,11 +6,11 @@ use crate::request::calls::{linearizable, reference_by_id};
 use crate::request::context::RequestContext;
 use crate::request::error::{PageError, none_if_rejected};
 use crate::ui::{self, Button, Card, Icon, Item, NextStep};
+use api::v1::{self, StudyStatus};
 use i18n::{Message, t};
 use maud::{Render, html};
 use output::tables::labels;
 use prost::bytes::Bytes;
-use wire::v1::{self, StudyStatus};
 
 /// A card is absent if the user may not see its records.
 pub struct Overview {

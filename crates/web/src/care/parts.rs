@@ -4,11 +4,11 @@ use crate::components::places;
 use crate::request::context::RequestContext;
 use crate::request::error::{PageError, Required};
 use crate::ui::{self, Card, Field, Icon, Item};
+use api::v1::ErrorReason::{NeedsPermission, NotCountersigned, NotYetLawful};
+use api::v1::FacilitySummary;
 use i18n::{Message, t};
 use maud::{Markup, html};
 use prost_types::Timestamp;
-use wire::v1::ErrorReason::{NeedsPermission, NotCountersigned, NotYetLawful};
-use wire::v1::FacilitySummary;
 
 /// Returns how many options of one kind a page shows. A citizen's must stay under its size limit.
 pub fn options_max(context: &RequestContext<'_>) -> usize {

@@ -7,9 +7,9 @@ use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult};
 use crate::request::fields::{Flag, with};
 use crate::ui::{self, Button, Card, Field, Icon, Item, Notice};
+use api::v1;
 use i18n::t;
 use maud::html;
-use wire::v1;
 
 #[derive(Default, serde::Deserialize)]
 #[serde(default)]

@@ -9,6 +9,8 @@ use crate::request::calls::linearizable;
 use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult, Required};
 use crate::ui::{self, Button, Facts, Item, Notice, Tag};
+use api::names::last_segment;
+use api::v1::{DocumentRequest, DocumentRequestStatus as Status};
 use i18n::t;
 use identity::RandomBytes;
 use identity::limits::ENVELOPE_PLAINTEXT_BYTES_MAX;
@@ -17,8 +19,6 @@ use output::documents::sealed;
 use output::tables::labels;
 use tokio::sync::Semaphore;
 use uuid::Uuid;
-use wire::names::last_segment;
-use wire::v1::{DocumentRequest, DocumentRequestStatus as Status};
 
 const PAGE: &str = "document-request";
 

@@ -8,6 +8,8 @@ use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult, Required};
 use crate::request::fields::{Fields, Flag, with};
 use crate::ui::{self, Button, Card, Field, Notice, Table};
+use api::convert::request::creation_time;
+use api::v1;
 use i18n::{Texts, t};
 use input::medicines::read_stock;
 use input::table::Warnings;
@@ -15,8 +17,6 @@ use ledger::model::Moment;
 use maud::{Markup, html};
 use serde::Deserialize;
 use uuid::Uuid;
-use wire::convert::request::creation_time;
-use wire::v1;
 
 #[derive(Default, Deserialize)]
 #[serde(default)]
@@ -126,7 +126,7 @@ async fn report(
     // Count back from when the form was shown, so that a resubmitted form makes the same request.
     let shown = creation_time(context.required_field::<Uuid>("request")?.as_u128());
     let ago = u64::from(form.minutes) * 60_000_000;
-    let count_time = wire::time::timestamp(Moment::from_micros(shown.micros().saturating_sub(ago)));
+    let count_time = api::time::timestamp(Moment::from_micros(shown.micros().saturating_sub(ago)));
     let complete = form.complete.is_set();
     let facility = context.caller.facility.clone();
     let reported = rpc_write!(

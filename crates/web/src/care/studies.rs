@@ -10,13 +10,13 @@ use crate::request::fields::with;
 use crate::request::portal::Portal;
 use crate::translation::capitalize;
 use crate::ui::{self, Button, Card, Icon, Item, Notice, Tag};
+use api::convert::care::study::result_window;
+use api::names::last_segment;
+use api::v1::{self, CommitmentStatus, Study, StudyStatus};
 use i18n::t;
 use maud::{Markup, Render, html};
 use output::tables::labels;
 use prost_types::Timestamp;
-use wire::convert::care::study::result_window;
-use wire::names::last_segment;
-use wire::v1::{self, CommitmentStatus, Study, StudyStatus};
 
 /// Names a study. Staff also see its number, which tells a repetition apart.
 fn title(context: &RequestContext<'_>, study: &Study) -> String {

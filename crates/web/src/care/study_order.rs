@@ -4,10 +4,10 @@ use super::frame;
 use crate::request::context::RequestContext;
 use crate::request::error::PageError;
 use crate::ui::{self, Button, Card, Facts, Field, Notice};
+use api::v1::{Study, StudyOrder, StudyStatus};
 use i18n::t;
 use ledger::limits::REASON_BYTES_MAX;
 use maud::{Markup, html};
-use wire::v1::{Study, StudyOrder, StudyStatus};
 
 /// Returns the order in the submitted form, if it has one.
 pub fn submitted(context: &RequestContext<'_>) -> Option<StudyOrder> {

@@ -9,6 +9,9 @@ use crate::request::error::{PageError, PageResult, Required, none_if_forbidden};
 use crate::request::fields::Fields;
 use crate::translation::capitalize;
 use crate::ui::{self, Button, Field, Item, Notice, Tag};
+use api::convert::service::is_study;
+use api::v1::service_kind::Kind;
+use api::v1::{self, ExclusionReason, Specialty};
 use calendar::LocalDate;
 use i18n::t;
 use input::values::time::parse_time_of_day;
@@ -17,9 +20,6 @@ use output::Cell;
 use output::tables::labels;
 use prost::bytes::Bytes;
 use prost_types::Timestamp;
-use wire::convert::service::is_study;
-use wire::v1::service_kind::Kind;
-use wire::v1::{self, ExclusionReason, Specialty};
 
 #[derive(Default, serde::Deserialize)]
 #[serde(default)]
@@ -253,7 +253,7 @@ impl Search {
 
         let start = date.and_then(|date| zone.to_moment_lenient(date, time).ok());
         let start = start.ok_or_else(|| context.input_error(t!("web-clinic-date-invalid")))?;
-        Ok(wire::time::timestamp(start))
+        Ok(api::time::timestamp(start))
     }
 }
 

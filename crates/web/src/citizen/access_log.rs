@@ -9,13 +9,13 @@ use crate::request::error::{PageError, PageResult, Required};
 use crate::request::fields::with;
 use crate::translation::capitalize;
 use crate::ui::{self, Button, Icon, Tag};
+use api::v1::{self, event::Happening};
 use client::limits::HISTORY_PAGE_MAX;
 use i18n::t;
 use maud::{Markup, html};
 use prost_types::Timestamp;
 use serde::Deserialize;
 use std::cmp::Reverse;
-use wire::v1::{self, event::Happening};
 
 /// An action, which one viewer took one or more times on one day.
 struct LogEntry {

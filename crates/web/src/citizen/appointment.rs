@@ -9,12 +9,12 @@ use crate::request::error::{PageError, PageResult};
 use crate::request::fields::with;
 use crate::translation::capitalize;
 use crate::ui::{self, Button, Card, Icon, Item, NextStep, Notice};
+use api::names::last_segment;
+use api::v1::{self, CommitmentStatus as Status, Disposal};
 use i18n::t;
 use maud::{Markup, html};
 use output::drawing::QrImage;
 use prost_types::Timestamp;
-use wire::names::last_segment;
-use wire::v1::{self, CommitmentStatus as Status, Disposal};
 
 /// Renders the page of the booking in the `id` field.
 pub async fn page(context: &RequestContext<'_>) -> PageResult {

@@ -10,14 +10,14 @@ use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult};
 use crate::request::fields::{Fields, Flag, with};
 use crate::ui::{self, Button, Card, Field, Icon, Item, Notice, Picker};
+use api::v1::need::Kind;
+use api::v1::{self, Specialty, service_kind};
 use i18n::{Message, t};
 use ledger::model::Moment;
 use maud::html;
 use output::tables::labels;
 use serde::Deserialize;
 use std::fmt::Display;
-use wire::v1::need::Kind;
-use wire::v1::{self, Specialty, service_kind};
 
 /// The answers that the user has given so far.
 #[derive(Deserialize)]
@@ -44,7 +44,7 @@ impl Answers {
     /// Builds the care need.
     pub fn need(&self, context: &RequestContext<'_>) -> Result<v1::Need, PageError> {
         let horizon = context.now.plus_seconds(SEARCH_AHEAD_DAYS * DAY_SECONDS);
-        let latest_time = wire::time::timestamp(self.before.map_or(horizon, Moment::from_seconds));
+        let latest_time = api::time::timestamp(self.before.map_or(horizon, Moment::from_seconds));
         let specialty = self.specialty.ok_or(PageError::NotFound)?;
         let slot = v1::SlotNeed { specialty, latest_time, ..Default::default() };
 

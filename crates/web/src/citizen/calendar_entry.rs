@@ -4,8 +4,8 @@ use crate::components::booking::BookingView;
 use crate::components::{icalendar, layout};
 use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult};
+use api::v1::CommitmentStatus;
 use i18n::t;
-use wire::v1::CommitmentStatus;
 
 /// Downloads the calendar entry of the booking in the `id` field.
 pub async fn download(context: &RequestContext<'_>) -> PageResult {

@@ -9,10 +9,10 @@ use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult, Required};
 use crate::request::fields::Fields;
 use crate::ui::{self, Button, Card, Notice};
+use api::v1::{self, ErrorReason};
 use i18n::t;
 use ledger::model::Moment;
 use maud::html;
-use wire::v1::{self, ErrorReason};
 
 /// The rejection reasons that concern only the chosen slot, so that the user can try another.
 const SLOT_UNAVAILABLE_REASONS: [ErrorReason; 7] = [
@@ -47,7 +47,7 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
     }
 
     // Several doctors' slots can start together, so compare the time and not the slot.
-    let start = wire::time::timestamp(Moment::from_micros(context.required_field("start")?));
+    let start = api::time::timestamp(Moment::from_micros(context.required_field("start")?));
     let own = super::fetch_own_permissions(context).await?.commitments;
     let mut booked = own.iter().filter(|it| it.service == query.service && !it.stranded);
     let is_chosen_doctor = |it: &v1::Commitment| query.by.is_none_or(|by| by == it.practitioner);

@@ -8,13 +8,13 @@ use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult};
 use crate::request::fields::with;
 use crate::ui::{self, Button, Notice};
+use api::v1::list_booking_history_request::By;
+use api::v1::service_kind::Kind;
+use api::v1::{self, commitment_change, event::Happening};
 use i18n::t;
 use maud::html;
 use serde::Deserialize;
 use std::cmp::Reverse;
-use wire::v1::list_booking_history_request::By;
-use wire::v1::service_kind::Kind;
-use wire::v1::{self, commitment_change, event::Happening};
 
 /// The URL of the page for choosing a clinic. The server ignores the `choose` parameter.
 pub const URL: &str = "clinic?choose=1";

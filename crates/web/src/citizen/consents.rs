@@ -8,10 +8,10 @@ use crate::request::error::PageResult;
 use crate::request::fields::with;
 use crate::request::portal::HOME;
 use crate::ui::{self, Button, Icon, Notice};
+use api::v1;
 use i18n::t;
 use maud::{Markup, html};
 use std::cmp::Reverse;
-use wire::v1;
 
 /// Lists the user's consents and judicial orders. Consents in force come first, and among them
 /// those that staff recorded; otherwise the newest is first.

@@ -5,12 +5,12 @@ use crate::request::calls::reference_by_id;
 use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult};
 use crate::ui::{self, Notice};
+use api::limits::QR_CODE_VALID_DAYS;
+use api::v1::{self, CredentialStatus};
 use i18n::{Message, t};
 use identity::{Credential, Day, SignedCredential};
 use maud::html;
 use output::drawing::QrImage;
-use wire::limits::QR_CODE_VALID_DAYS;
-use wire::v1::{self, CredentialStatus};
 
 /// Fetches the user's registry record. Returns an empty one for an unverified account.
 pub async fn fetch_own_person(context: &RequestContext<'_>) -> Result<v1::Person, PageError> {
@@ -34,7 +34,7 @@ fn sign_credential(
         let current = person.credential.as_ref()?;
         let until = Day::parse(&current.until_date).filter(|until| issued < *until)?;
         (current.status() == CredentialStatus::Active).then_some(Credential {
-            person: wire::convert::request::parse_person_id("", &person.number).ok()??,
+            person: api::convert::request::parse_person_id("", &person.number).ok()??,
             generation: current.generation.try_into().ok()?,
             expires: issued.plus(QR_CODE_VALID_DAYS)?.min(Day(until.0 - 1)),
             issued,

@@ -9,10 +9,10 @@ use crate::request::error::{PageError, PageResult};
 use crate::request::fields::Fields;
 use crate::translation::capitalize;
 use crate::ui::{self, Button, Card, Field, Notice};
+use api::v1::{self, PersonDetails, Sex};
 use i18n::{Language, Message, t};
 use maud::{Markup, html};
 use output::tables::NO_FACILITY;
-use wire::v1::{self, PersonDetails, Sex};
 
 /// The URL of this page with the notice that a change was saved.
 pub const SAVED_URL: &str = "details?saved=1";

@@ -8,10 +8,10 @@ use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult, Required};
 use crate::request::fields::Fields;
 use crate::ui::{self, Card, Item};
+use api::v1::{self, RepresentationKind};
 use i18n::t;
 use maud::html;
 use uuid::Uuid;
-use wire::v1::{self, RepresentationKind};
 
 /// Pages that a user may open only for their own account, not for a person they represent. For
 /// example, that person's credential would let the user sign in as them.

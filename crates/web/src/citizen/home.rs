@@ -12,10 +12,10 @@ use crate::request::error::{PageError, PageResult, none_if_forbidden};
 use crate::request::portal::ROOT;
 use crate::translation::capitalize;
 use crate::ui::{self, Button, Card, Icon, Item, Notice, Tag};
+use api::v1::{self, CommitmentStatus as Status};
 use i18n::{Message, t};
 use maud::{Markup, html};
 use output::tables::labels;
-use wire::v1::{self, CommitmentStatus as Status};
 
 /// One patient's part of the home page.
 struct Overview {

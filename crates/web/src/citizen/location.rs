@@ -6,11 +6,11 @@ use crate::request::context::RequestContext;
 use crate::request::error::PageError;
 use crate::request::fields::Fields;
 use crate::ui::{Button, Card, Item, Picker};
+use api::names::last_segment;
+use api::v1::{self, Position};
 use geography::{LocationMatches, State};
 use i18n::t;
 use maud::{Markup, html};
-use wire::names::last_segment;
-use wire::v1::{self, Position};
 
 /// Formats a position for the `near` field, to about a kilometre.
 pub fn format_position(position: Position) -> String {

@@ -25,10 +25,10 @@ use crate::components::{booking, consent, receipt, teleconsultation};
 use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult};
 use crate::ui::Button;
+use api::v1;
 use i18n::t;
 use maud::{Markup, html};
 use serde::Deserialize;
-use wire::v1;
 
 routes! {
     GET "" => home::page;

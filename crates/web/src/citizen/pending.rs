@@ -7,9 +7,9 @@ use crate::limits::RESULT_NOTICE_SECONDS;
 use crate::request::calls::reference_by_id;
 use crate::request::context::RequestContext;
 use crate::ui::{self, Item, Tag};
+use api::v1::{self, CommitmentStatus as Status};
 use i18n::{Message, t};
 use prost_types::Timestamp;
-use wire::v1::{self, CommitmentStatus as Status};
 
 /// Something that a patient has to do or to know.
 pub struct Matter {

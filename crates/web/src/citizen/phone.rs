@@ -7,10 +7,10 @@ use crate::request::context::RequestContext;
 use crate::request::error::PageResult;
 use crate::request::fields::Fields;
 use crate::ui::{self, Button, Card, Field, Icon, Tag};
+use api::v1::{self, send_code_request::Use};
 use i18n::t;
 use ledger::model::Moment;
 use maud::{Markup, html};
-use wire::v1::{self, send_code_request::Use};
 
 /// Renders whether the phone is verified and, if it is not, the button that sends a code.
 pub fn status(context: &RequestContext<'_>, details: &v1::PersonDetails) -> Markup {
@@ -78,7 +78,7 @@ async fn render(context: &RequestContext<'_>, error: Option<&str>) -> PageResult
     let body = ui::panel(html! {
         (ui::form("phone", context.fields.only(&["until"]),
             code.required().autofocus(true).error(error)))
-        @if let Some(until) = until.and_then(wire::time::timestamp) {
+        @if let Some(until) = until.and_then(api::time::timestamp) {
             p { (t!(context, "web-citizen-code-expires")) " " (context.render_countdown(until)) }
         }
         (again.post("code", Fields::default()))

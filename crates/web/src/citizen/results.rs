@@ -9,10 +9,10 @@ use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult, Required};
 use crate::request::fields::with;
 use crate::ui::{self, Button, Card, Icon, Item, Notice, Tag};
+use api::v1::{self, BasisKind};
 use i18n::t;
 use maud::{Markup, html};
 use output::tables::labels;
-use wire::v1::{self, BasisKind};
 
 struct Results {
     found: v1::SearchPlacesResponse,

@@ -1,12 +1,12 @@
 //! Finds a specialty by its name, or by an everyday word such as "corazón".
 
+use api::convert::service::is_study;
+use api::v1::Specialty;
 use i18n::{Localize, t};
 use input::normalize::normalize;
 use output::Cell;
 use output::tables::labels;
 use std::cmp::Reverse;
-use wire::convert::service::is_study;
-use wire::v1::Specialty;
 
 /// The most common specialties, listed first.
 pub const COMMON: [Specialty; 5] = [

@@ -12,10 +12,10 @@ use crate::request::error::{PageError, PageResult, Required};
 use crate::request::fields::Fields;
 use crate::translation::capitalize;
 use crate::ui::{self, Button, Card, Icon, Item, Notice, Picker};
+use api::v1;
 use calendar::LocalDate;
 use i18n::{Localize, t};
 use maud::{Markup, html};
-use wire::v1;
 
 struct FreeTimes {
     query: SlotQuery,

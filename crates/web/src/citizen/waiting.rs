@@ -10,9 +10,9 @@ use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult};
 use crate::request::fields::{Fields, with};
 use crate::ui::{self, Button, Card, Icon, Item, Notice, Tag};
+use api::v1;
 use i18n::t;
 use maud::{Markup, html};
-use wire::v1;
 
 /// Asks which list to join, and then which days and hours suit the patient.
 pub async fn join_page(context: &RequestContext<'_>) -> PageResult {

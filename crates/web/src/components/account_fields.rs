@@ -3,10 +3,10 @@
 use crate::request::context::RequestContext;
 use crate::request::fields::Fields;
 use crate::ui::{self, Button, Field};
+use api::v1::{Job, Role};
 use i18n::t;
 use maud::Markup;
 use output::tables::accounts as labels;
-use wire::v1::{Job, Role};
 
 /// Creates a password field. Never give it a value: no response may contain a password.
 pub fn password(name: &str, label: &str, autocomplete: &'static str, hint: Option<&str>) -> Field {

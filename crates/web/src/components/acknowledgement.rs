@@ -3,7 +3,7 @@
 use crate::request::context::RequestContext;
 use crate::request::error::PageError;
 use crate::request::fields::{Fields, with};
-use wire::v1;
+use api::v1;
 
 /// Returns the form's fields. They state what the page showed, so an outdated form is rejected.
 pub fn fields(referral: &v1::Referral, awaited: &v1::WardAcknowledgement) -> Fields {

@@ -6,13 +6,13 @@ use crate::request::context::RequestContext;
 use crate::request::error::PageError;
 use crate::request::portal::Portal;
 use crate::ui::{self, Button, Icon};
+use api::v1::person_reference::Person;
 use i18n::t;
 use identity::{Day, PresentationTime, SignedCredential};
 use input::values;
 use maud::{Markup, html};
 use prost::bytes::Bytes;
 use uuid::Uuid;
-use wire::v1::person_reference::Person;
 
 /// The longest input that is treated as typed: a CURP with a space after each character. Longer
 /// input is read as a scanned credential.
@@ -91,7 +91,7 @@ pub fn identify(context: &RequestContext<'_>, text: &str) -> Result<(Person, u32
     let presented = PresentationTime { day: today(context), at_seconds: context.now.seconds() };
     let credential = verifier.verify(&signed, presented).map_err(|_| unreadable())?.credential;
     Ok((
-        Person::Number(wire::convert::request::person_bytes(Some(credential.person))),
+        Person::Number(api::convert::request::person_bytes(Some(credential.person))),
         credential.generation.into(),
     ))
 }

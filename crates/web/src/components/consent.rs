@@ -9,15 +9,15 @@ use crate::request::error::PageResult;
 use crate::request::fields::with;
 use crate::request::portal::Portal;
 use crate::ui::{Button, NextStep, Tag};
+use api::convert::consent_term;
+use api::time::timestamp;
+use api::v1::{self, Channel};
 use i18n::t;
 use ledger::model::Moment;
 use maud::{Markup, html};
 use output::tables::NO_FACILITY;
 use serde::Deserialize;
 use std::collections::BTreeSet;
-use wire::convert::consent_term;
-use wire::time::timestamp;
-use wire::v1::{self, Channel};
 
 /// Returns how the patient gives a consent statement: through their own account in the citizen
 /// portal, or else at the counter with the signed-in staff member as witness.
@@ -130,7 +130,7 @@ pub fn requested_expiry(context: &RequestContext<'_>, hold: &BookingView) -> Mom
     let ends = hold.commitment.slot_end_time.or(hold.commitment.grant_time);
     let ends = ends.map_or(context.now, datetime::moment);
     let acting_for = context.acting_for.as_ref();
-    let last = acting_for.and_then(|entry| wire::time::parse_day("", &entry.until_date).ok());
+    let last = acting_for.and_then(|entry| api::time::parse_day("", &entry.until_date).ok());
     consent_term::within_representation(consent_term::after_visit(ends), last)
 }
 

@@ -14,7 +14,7 @@ pub const DAY_SECONDS: u64 = 86_400;
 
 /// Converts a timestamp to a `Moment`. A time before the epoch gives the epoch.
 pub fn moment(time: Timestamp) -> Moment {
-    wire::time::moment("", &time).unwrap_or(Moment::ZERO)
+    api::time::moment("", &time).unwrap_or(Moment::ZERO)
 }
 
 /// Parses a time zone, defaulting to Mexico City for data without a facility.

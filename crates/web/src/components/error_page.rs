@@ -6,12 +6,12 @@ use crate::request::context::RequestContext;
 use crate::request::error::PageError;
 use crate::translation::capitalize;
 use crate::ui::{self, Button, Notice};
+use api::v1::ErrorReason;
 use http::Response;
 use i18n::t;
 use maud::{Markup, html};
 use tonic::body::Body;
 use tonic_types::StatusExt;
-use wire::v1::ErrorReason;
 
 impl RequestContext<'_> {
     /// Converts a parse error to an invalid-input error.

@@ -5,12 +5,12 @@ use crate::components::{places, representatives};
 use crate::request::calls::FacilityDirectory;
 use crate::request::context::RequestContext;
 use crate::request::error::PageError;
+use api::v1::event::Happening;
+use api::v1::{self, Role, commitment_change, person_change};
 use i18n::t;
 use input::normalize::normalize;
 use output::Cell;
 use output::tables::{self, labels};
-use wire::v1::event::Happening;
-use wire::v1::{self, Role, commitment_change, person_change};
 
 /// Fetches the facilities of these events and of their authors.
 pub async fn fetch_facilities(

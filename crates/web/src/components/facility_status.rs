@@ -7,14 +7,14 @@ use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult, Required};
 use crate::request::fields::{Fields, with};
 use crate::ui::{self, Button, Card, Choices, Drawer, Facts, Icon, Notice, Table, Tag};
+use api::names::last_segment;
+use api::v1;
 use i18n::t;
 use ledger::model::SuspensionReason;
 use maud::{Markup, html};
 use output::Cell;
 use output::tables::diversion;
 use serde::Deserialize;
-use wire::names::last_segment;
-use wire::v1;
 
 /// The durations to choose from, in hours.
 const HOURS: [u32; 7] = [1, 2, 4, 8, 12, 24, 72];
@@ -212,7 +212,7 @@ async fn render_form(context: &RequestContext<'_>, failure: Option<String>) -> P
         .map(|reason| (reason as i32, context.cell_title(diversion::reason(reason as i32))));
     let reasons = Choices::new("reason", t!(context, "diversion-why"), reasons);
     let durations = HOURS.into_iter().filter_map(|hours| {
-        let end = wire::time::timestamp(context.now.plus_seconds(u64::from(hours) * 3_600))?;
+        let end = api::time::timestamp(context.now.plus_seconds(u64::from(hours) * 3_600))?;
         let time = context.format_short_time(end, &facility.time_zone);
         Some((hours, html! { (hours) " h " small { (t!(context, "diversion-ends-at", time)) } }))
     });

@@ -5,9 +5,9 @@ use crate::components::tabs;
 use crate::guides::{self, GUIDES, Guide};
 use crate::request::context::RequestContext;
 use crate::request::portal::Portal;
+use api::v1::Job;
 use i18n::t;
 use maud::{Markup, html};
-use wire::v1::Job;
 
 /// Renders the link to the section that explains the current page, preferably in the user's guide.
 pub fn render(context: &RequestContext<'_>) -> Markup {

@@ -9,14 +9,14 @@ use crate::request::fields::{Fields, Flag};
 use crate::request::portal::HOME;
 use crate::translation::capitalize;
 use crate::ui::{self, Button, DateTile, Icon, Item, Notice, Picker};
+use api::time::timestamp;
+use api::v1::{self, Quota, Weekday};
 use calendar::LocalDate;
 use i18n::{Message, t};
 use ledger::model::Moment;
 use maud::{Markup, html};
 use prost_types::Timestamp;
 use serde::{Deserialize, Deserializer};
-use wire::time::timestamp;
-use wire::v1::{self, Quota, Weekday};
 
 /// The preferred times of day or week. The `part` field is an index into them.
 pub const TIME_PREFERENCES: [Message; 4] = [

@@ -3,9 +3,9 @@
 
 use crate::components::datetime;
 use crate::request::context::RequestContext;
+use api::v1::{CalendarEntry, Modality};
 use i18n::t;
 use ledger::model::Moment;
-use wire::v1::{CalendarEntry, Modality};
 
 /// The iCalendar media type.
 pub const MEDIA_TYPE: &str = "text/calendar; charset=utf-8";

@@ -7,12 +7,12 @@ use crate::limits::{
 };
 use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult};
+use api::v1::PresenceSignal;
 use futures::{StreamExt, stream};
 use std::convert::Infallible;
 use std::sync::Arc;
 use std::time::Duration;
 use tokio::time::{sleep, timeout};
-use wire::v1::PresenceSignal;
 
 const CHANGED_EVENT: &str = "retry: 1000\ndata: changed\n\n";
 const KEEP_ALIVE_EVENT: &str = "data: alive\n\n";

@@ -2,10 +2,10 @@
 
 use crate::request::context::RequestContext;
 use crate::ui::{OCCUPANCY_THRESHOLDS, legend_entry, occupancy_class};
+use api::v1;
 use geography::{MAP_SIZE, Outline};
 use i18n::t;
 use maud::{Markup, html};
-use wire::v1;
 
 /// The states that are too small to hold a label, each with the point over the sea where its label
 /// is drawn instead. A label east of its state starts at that point; one west of it ends there.

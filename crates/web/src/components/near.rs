@@ -5,10 +5,10 @@ use crate::request::error::PageError;
 use crate::request::fields::Fields;
 use crate::translation::capitalize;
 use crate::ui::{self, Button, Field, Icon};
+use api::v1::Position;
 use i18n::t;
 use input::location;
 use maud::{Markup, html};
-use wire::v1::Position;
 
 /// Returns the requested position.
 pub fn position(context: &RequestContext<'_>) -> Result<Position, PageError> {

@@ -1,9 +1,9 @@
 //! Reduces a referral's offers, which go to wards, to one answer from each facility.
 
 use crate::request::calls::facility_prefix;
+use api::v1::{self, OfferAnswer};
 use std::cmp::Reverse;
 use std::collections::BTreeSet;
-use wire::v1::{self, OfferAnswer};
 
 /// Returns each facility's most promising offer or, among equals, its latest. The best is first.
 pub fn best_per_facility(offers: &[v1::Offer]) -> Vec<&v1::Offer> {

@@ -254,7 +254,7 @@ fn language_links(context: &RequestContext<'_>) -> Markup {
 fn outage_banner(context: &RequestContext<'_>) -> Markup {
     let title = t!(context, "web-outage-title");
     let age = |age: &str| t!(context, "web-outage-advice", age);
-    let now = wire::time::timestamp(context.now);
+    let now = api::time::timestamp(context.now);
     let advice = ui::optional(now.map(|now| context.render_elapsed(age, now)));
 
     html! {

@@ -3,10 +3,10 @@
 use crate::request::context::RequestContext;
 use crate::request::error::PageError;
 use crate::ui::Tag;
+use api::v1;
 use i18n::t;
 use maud::{Markup, html};
 use output::tables::{diversion, pathways};
-use wire::v1;
 
 /// Renders a need's pathway and the treatment for which its patient is sent, if any.
 pub fn render(

@@ -6,12 +6,12 @@ use crate::request::error::PageError;
 use crate::request::portal::Portal;
 use crate::translation::capitalize;
 use crate::ui::{self, Facts, PatientBanner, Tag};
+use api::v1::{self, DeliveryStatus, Sex};
 use calendar::Zone;
 use i18n::t;
 use ledger::limits::DISCLOSURES_MAX;
 use maud::{Markup, html};
 use std::collections::{BTreeMap, BTreeSet};
-use wire::v1::{self, DeliveryStatus, Sex};
 
 /// The patients that a staff user may see, keyed by the resource name of their case: a hold,
 /// booking or referral.

@@ -8,12 +8,12 @@ use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult, Required};
 use crate::request::fields::{Fields, with};
 use crate::ui::{self, Button, Field, Notice};
+use api::v1;
 use base64::prelude::{BASE64_URL_SAFE_NO_PAD as BASE64, Engine};
 use i18n::t;
 use maud::html;
 use prost::Message;
 use serde::Deserialize;
-use wire::v1;
 
 /// The prefix of the line that holds the proof.
 const PROOF_PREFIX: &str = "cupo-receipt-1:";

@@ -7,13 +7,13 @@ use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult, none_if_forbidden};
 use crate::request::fields::with;
 use crate::ui::{self, Button, Card, Icon, Item, Notice};
+use api::names::last_segment;
+use api::v1::recovery_item::Reason;
+use api::v1::settle_recovery_item_request::Action;
+use api::v1::{self, RecoveryItem};
 use i18n::{Message, t};
 use maud::{Markup, html};
 use serde::Deserialize;
-use wire::names::last_segment;
-use wire::v1::recovery_item::Reason;
-use wire::v1::settle_recovery_item_request::Action;
-use wire::v1::{self, RecoveryItem};
 
 /// The part of the worklist that a page shows.
 #[derive(Clone, Copy, PartialEq, Eq, Deserialize)]

@@ -7,11 +7,11 @@ use crate::request::context::RequestContext;
 use crate::request::error::PageError;
 use crate::request::fields::Fields;
 use crate::ui::{self, Button};
+use api::v1::{self, RepresentationKind as Kind};
 use i18n::t;
 use maud::{Markup, html};
 use output::tables;
 use sha2::{Digest, Sha256};
-use wire::v1::{self, RepresentationKind as Kind};
 
 /// Returns the key that identifies a representation in URLs. It is a short hash of both people's
 /// IDs, so it reveals neither.

@@ -5,6 +5,7 @@ use crate::request::context::RequestContext;
 use crate::request::error::PageError;
 use crate::request::fields::{Fields, Flag};
 use crate::ui::{self, Button, Field};
+use api::v1;
 use i18n::t;
 use input::catalogue;
 use ledger::limits::BEDS_PER_SERVICE_MAX;
@@ -12,7 +13,6 @@ use maud::{Markup, html};
 use output::Cell;
 use output::tables::labels;
 use serde::Deserialize;
-use wire::v1;
 
 #[derive(Deserialize)]
 struct ClinicForm {

@@ -2,9 +2,9 @@
 
 use crate::request::calls::facility_prefix;
 use crate::request::context::RequestContext;
+use api::limits::DISPLAY_NAMES_PER_CALL_MAX;
+use api::v1;
 use std::collections::{BTreeMap, BTreeSet};
-use wire::limits::DISPLAY_NAMES_PER_CALL_MAX;
-use wire::v1;
 
 /// Display names, by the resource name of a login or practitioner.
 #[derive(Default)]
@@ -29,7 +29,7 @@ pub fn practitioner_resource(place: &str, number: u32) -> String {
 
 /// Returns the resource name of a login, such as `staff/desk:17`.
 pub fn login_resource(author: &v1::Author) -> String {
-    let author = wire::convert::request::author(Some(author)).ok().flatten();
+    let author = api::convert::request::author(Some(author)).ok().flatten();
     author.map_or_else(String::new, |author| format!("staff/{author}"))
 }
 

@@ -3,10 +3,10 @@
 
 use crate::request::context::RequestContext;
 use crate::ui::Tag;
+use api::v1::{self, BedAlert};
 use i18n::t;
 use maud::{Markup, html};
 use output::tables::{diversion, labels};
-use wire::v1::{self, BedAlert};
 
 /// Describes a suspension's end time and reason.
 pub fn terms(context: &RequestContext<'_>, suspension: &v1::Suspension) -> String {

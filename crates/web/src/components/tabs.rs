@@ -4,8 +4,8 @@
 use crate::request::context::RequestContext;
 use crate::request::portal::Portal;
 use crate::ui::{Icon, TabLink};
+use api::v1::Job;
 use i18n::{Message, t};
-use wire::v1::Job;
 
 /// The URL of a portal's board for a user who starts elsewhere. Without a query, it would redirect
 /// to their start page.

@@ -8,11 +8,11 @@ use crate::request::error::{PageError, PageResult, Required};
 use crate::request::fields::with;
 use crate::request::portal::Portal;
 use crate::ui::{self, Button, Card, Icon, Item, Notice};
+use api::v1::{self, CommitmentStatus as Status, Modality};
 use http::{HeaderValue, header};
 use i18n::t;
 use maud::{Markup, html};
 use output::tables::schedules;
-use wire::v1::{self, CommitmentStatus as Status, Modality};
 
 /// Renders the teleconsultation details of a booking, if it is an active teleconsultation.
 pub async fn details(

@@ -11,13 +11,13 @@ use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult};
 use crate::ui::{self, Button, Field, Icon};
 use crate::ward::is_ward;
+use api::names::last_segment;
+use api::time::timestamp;
+use api::v1::{self, ErrorReason};
 use i18n::t;
 use input::values;
 use maud::{Markup, html};
 use prost_types::Timestamp;
-use wire::names::last_segment;
-use wire::time::timestamp;
-use wire::v1::{self, ErrorReason};
 
 /// Lists a state's hospitals, each with a button for every ward.
 pub async fn page(context: &RequestContext<'_>) -> PageResult {

@@ -13,12 +13,12 @@ use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult, none_if_forbidden};
 use crate::request::portal::HOME;
 use crate::ui::{self, Button, Countdown, Icon, Notice, Tag};
+use api::names::last_segment;
+use api::v1::person_reference::Person;
+use api::v1::{self, ErrorReason};
 use i18n::t;
 use input::values::need::ParsedNeed;
 use maud::{Markup, html};
-use wire::names::last_segment;
-use wire::v1::person_reference::Person;
-use wire::v1::{self, ErrorReason};
 
 /// Opens a case from a scanned credential or a CURP, registering the patient if needed. The case
 /// continues the referral in the `referral` field, or else the patient's emergency pathway.
@@ -104,7 +104,7 @@ async fn identify(context: &RequestContext<'_>) -> Result<Case, PageError> {
     )?;
     if matches!(verification.reason(), ErrorReason::UnknownPerson | ErrorReason::PersonErased) {
         return Err(PageError::InvalidInput(
-            wire::reason::catalogue_entry(verification.reason())
+            api::reason::catalogue_entry(verification.reason())
                 .message(&verification.metadata, context.language),
         ));
     }
@@ -252,7 +252,7 @@ impl CaseView<'_> {
     ) -> Result<Markup, PageError> {
         let onset = request.need.onset_time;
         let due = onset.zip(pathways::limit_seconds(request)).and_then(|(onset, limit)| {
-            wire::time::timestamp(datetime::moment(onset).plus_seconds(limit.into()))
+            api::time::timestamp(datetime::moment(onset).plus_seconds(limit.into()))
         });
         let edit = |field| need::query(context).with("edit", field).to_url("case");
 

@@ -8,10 +8,10 @@ use crate::request::context::RequestContext;
 use crate::request::error::PageResult;
 use crate::request::fields::{Fields, Flag, with};
 use crate::ui::{self, Button, Card, Field, Notice};
+use api::v1::send_code_request::Use;
 use i18n::t;
 use maud::{Markup, html};
 use serde::Deserialize;
-use wire::v1::send_code_request::Use;
 
 /// Renders a button that sends a code with the fields `send`, and a form that submits the code to
 /// `action` with `fields`.

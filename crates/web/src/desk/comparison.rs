@@ -6,10 +6,10 @@ use crate::components::places;
 use crate::request::context::RequestContext;
 use crate::request::fields::Fields;
 use crate::ui::{self, Button, Destination, Icon, Tag, TimeBar};
+use api::v1::{self, TreatmentTier};
 use i18n::t;
 use maud::{Markup, html};
 use output::tables::{diversion, pathways};
-use wire::v1::{self, TreatmentTier};
 
 /// A hospital that the clerk can choose.
 pub struct Hospital<'a> {

@@ -10,10 +10,10 @@ use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult, Required};
 use crate::request::fields::{Fields, with};
 use crate::ui::{self, Button, Card, Field, Notice};
+use api::convert::consent_term::BOOKING_DAYS;
+use api::v1::{self, Purpose};
 use i18n::t;
 use maud::{Markup, html};
-use wire::convert::consent_term::BOOKING_DAYS;
-use wire::v1::{self, Purpose};
 
 /// Renders the form that records a consent for the patient in `case`.
 pub async fn record_consent_page(context: &RequestContext<'_>) -> PageResult {

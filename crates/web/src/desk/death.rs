@@ -10,10 +10,10 @@ use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult};
 use crate::translation::capitalize;
 use crate::ui::{Button, Card, Notice};
+use api::names::last_segment;
+use api::v1::ErrorReason;
 use i18n::t;
 use maud::{Markup, html};
-use wire::names::last_segment;
-use wire::v1::ErrorReason;
 
 /// Renders the form that records a death or, if one is recorded, undoes it.
 pub async fn page(context: &RequestContext<'_>) -> PageResult {

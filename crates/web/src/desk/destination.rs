@@ -8,11 +8,11 @@ use crate::request::context::RequestContext;
 use crate::request::error::PageError;
 use crate::request::fields::with;
 use crate::ui::{self, Button, Card, Item, Notice, Tag};
+use api::names::last_segment;
+use api::v1::{self, BedAlert, ReferralStage as Stage};
 use i18n::t;
 use maud::{Markup, html};
 use output::tables::{diversion, labels};
-use wire::names::last_segment;
-use wire::v1::{self, BedAlert, ReferralStage as Stage};
 
 /// Books `ward` for a referral, in place of its current bed.
 pub async fn redirect(

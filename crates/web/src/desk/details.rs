@@ -11,9 +11,9 @@ use crate::request::error::{PageError, PageResult};
 use crate::request::fields::Fields;
 use crate::translation::capitalize;
 use crate::ui::{self, Button, Card, Field, Notice, Tag};
+use api::v1::{self, Sex};
 use i18n::{Language, Message, t};
 use maud::{Markup, html};
-use wire::v1::{self, Sex};
 
 /// Renders the form with the stored details.
 pub async fn page(context: &RequestContext<'_>) -> PageResult {

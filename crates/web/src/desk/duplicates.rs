@@ -5,8 +5,8 @@ use super::need::CaseWithNeed;
 use crate::components::{booking, places};
 use crate::request::context::RequestContext;
 use crate::ui::{Button, Notice};
+use api::v1::{self, CommitmentStatus, need, service_kind::Kind};
 use i18n::t;
-use wire::v1::{self, CommitmentStatus, need, service_kind::Kind};
 
 /// Warns of the patient's next appointment for the need's specialty, in person or remote. Returns
 /// `None` if there is none, or if it cannot be read: a search must not depend on it.

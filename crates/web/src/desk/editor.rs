@@ -8,13 +8,13 @@ use crate::request::cases::Case;
 use crate::request::context::RequestContext;
 use crate::request::error::PageResult;
 use crate::ui::{self, Button, Field, Icon, Notice, Tag};
+use api::v1::{AgeGroup, BedArea, Triage};
 use i18n::t;
 use input::values::need::ParsedNeed;
 use ledger::model::Capability;
 use maud::{Markup, Render, html};
 use output::tables::{self, diversion, labels};
 use serde::Deserialize;
-use wire::v1::{AgeGroup, BedArea, Triage};
 
 /// The pressed button, and the time from which a pathway's limit runs.
 #[derive(Deserialize)]
@@ -221,7 +221,7 @@ pub fn summary(context: &RequestContext<'_>, typed: &ParsedNeed) -> Markup {
         @if let Some(name) = near::name(context) {
             (Tag::plain(t!(context, "web-desk-starts-at", name)).icon(Icon::Pin))
         }
-        @if need.as_ref().is_some_and(wire::convert::need::lacks_age) {
+        @if need.as_ref().is_some_and(api::convert::need::lacks_age) {
             (Tag::warning(t!(context, "web-desk-adult-assumed")))
         }
         @for (word, meant) in &typed.corrections {

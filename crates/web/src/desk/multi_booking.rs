@@ -10,16 +10,16 @@ use crate::request::portal::HOME;
 use crate::translation::capitalize;
 use crate::ui::{self, Button, Card, Field, Item, Notice, Tag};
 use crate::ward::is_ward;
+use api::convert::schedule::YEAR_WEEKS;
+use api::names::last_segment;
+use api::time::timestamp;
+use api::v1::{self, ErrorReason};
 use i18n::t;
 use input::shifts;
 use ledger::limits::SERIES_VISITS_MAX;
 use ledger::model::Moment;
 use maud::html;
 use output::tables;
-use wire::convert::schedule::YEAR_WEEKS;
-use wire::names::last_segment;
-use wire::time::timestamp;
-use wire::v1::{self, ErrorReason};
 
 /// The slot of the local consulting room or telemedicine station may start up to this many seconds
 /// before the teleconsultation.

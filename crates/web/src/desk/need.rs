@@ -6,9 +6,9 @@ use crate::request::cases::Case;
 use crate::request::context::RequestContext;
 use crate::request::error::PageError;
 use crate::request::fields::Fields;
+use api::v1;
 use input::values::need::{NEED_CHARACTERS_MAX, ParsedNeed};
 use prost_types::Timestamp;
-use wire::v1;
 
 /// A patient's visit to the desk (case), with a care need complete enough to search for.
 pub struct CaseWithNeed {
@@ -58,7 +58,7 @@ impl CaseWithNeed {
             referral: known.referral.clone().filter(|_| known.pathway() == Some(need.pathway)),
             need,
             triage: typed.triage,
-            is_emergency: wire::convert::policy::is_emergency(known.policy.as_ref(), typed.triage),
+            is_emergency: api::convert::policy::is_emergency(known.policy.as_ref(), typed.triage),
             summary: typed.summary,
             contradicted,
         })

@@ -7,6 +7,8 @@ use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult};
 use crate::request::fields::with;
 use crate::ui::{self, Button, Field};
+use api::convert::pathway::check_onset;
+use api::v1::{self, ErrorReason};
 use i18n::t;
 use input::values::ValueError;
 use input::values::pathways::check_onset_day;
@@ -15,14 +17,12 @@ use ledger::model::Moment;
 use maud::{Markup, html};
 use prost_types::Timestamp;
 use serde::Deserialize;
-use wire::convert::pathway::check_onset;
-use wire::v1::{self, ErrorReason};
 
 /// Returns the time that the clerk gave for this pathway. Another pathway may count from another
 /// event.
 pub fn of_case(case: &Case, pathway: i32) -> Option<Timestamp> {
     let seconds = case.unseal("onset", &pathway.to_string())?.parse().ok()?;
-    wire::time::timestamp(Moment::from_seconds(seconds))
+    api::time::timestamp(Moment::from_seconds(seconds))
 }
 
 /// Returns the seconds since a limit started to run; 0 if it starts now.
@@ -86,7 +86,7 @@ async fn correct_referral(
     }
 
     let name = item.name;
-    let onset_time = wire::time::timestamp(onset);
+    let onset_time = api::time::timestamp(onset);
     let saved = rpc_write!(
         context,
         Referrals.set_referral_pathway(SetReferralPathwayRequest { name, onset_time })

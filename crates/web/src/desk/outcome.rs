@@ -7,9 +7,9 @@ use crate::request::cases::Case;
 use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult, Required};
 use crate::ui::{Button, Notice};
+use api::v1::ErrorReason;
 use i18n::t;
 use maud::{Markup, html};
-use wire::v1::ErrorReason;
 
 /// The case's field with the ID of the request.
 pub const UNRESOLVED: &str = "unresolved";

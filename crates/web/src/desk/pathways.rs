@@ -8,12 +8,12 @@ use crate::request::calls::FacilityDirectory;
 use crate::request::context::RequestContext;
 use crate::request::error::PageError;
 use crate::ui::{self, Button, Notice};
+use api::v1::{self, BedArea, TreatmentTier, Triage};
 use i18n::t;
 use input::values::need::ParsedNeed;
 use ledger::model::Pathway;
 use maud::{Markup, html};
 use output::tables::pathways;
-use wire::v1::{self, BedArea, TreatmentTier, Triage};
 
 /// Chooses a pathway, or drops the chosen one; `Unspecified` declines them all. It fills a missing
 /// bed type and triage level, so that one button starts the search.

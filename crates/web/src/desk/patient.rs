@@ -4,11 +4,11 @@ use crate::request::cases::Case;
 use crate::request::context::RequestContext;
 use crate::request::fields::{Fields, with};
 use crate::ui::{self, Button, Facts, Icon, PatientBanner};
+use api::v1;
 use i18n::t;
 use maud::{Markup, html};
 use prost::bytes::Bytes;
 use uuid::Uuid;
-use wire::v1;
 
 /// Fetches the details of the person at the desk. Returns `None` if there are none that the desk
 /// may see, or if the call fails: an emergency must not depend on them.

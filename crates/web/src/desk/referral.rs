@@ -4,10 +4,10 @@ use crate::referrals::status::stage_label;
 use crate::request::calls::FacilityDirectory;
 use crate::request::context::RequestContext;
 use crate::ui::{self, Tag};
+use api::v1::{self, OfferAnswer, ReferralStage as Stage};
 use i18n::t;
 use maud::{Markup, html};
 use output::tables::labels;
-use wire::v1::{self, OfferAnswer, ReferralStage as Stage};
 
 pub use crate::referrals::{fetch, fetch_referral, url};
 

@@ -7,11 +7,11 @@ use crate::request::cases::Case;
 use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult};
 use crate::ui::{self, Button, Card, Field, Notice};
+use api::v1::person_reference::Person;
+use api::v1::{self, RepresentationKind as Kind};
 use i18n::t;
 use maud::{Markup, html};
 use serde::Deserialize;
-use wire::v1::person_reference::Person;
-use wire::v1::{self, RepresentationKind as Kind};
 
 #[derive(Default, Deserialize)]
 #[serde(default)]

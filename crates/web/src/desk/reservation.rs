@@ -11,11 +11,11 @@ use crate::request::error::{PageError, PageResult, none_if_forbidden};
 use crate::request::fields::with;
 use crate::request::portal::HOME;
 use crate::ui::{self, Button, Card, Facts, Icon, Item, Notice, PatientBanner, Tag};
+use api::names::last_segment;
+use api::v1::{self, CommitmentStatus as Status, JustificationReason as Reason};
 use i18n::t;
 use maud::{Markup, Render, html};
 use serde::Deserialize;
-use wire::names::last_segment;
-use wire::v1::{self, CommitmentStatus as Status, JustificationReason as Reason};
 
 /// Renders the booking in the `id` field. The page updates live when the patient answers on their
 /// phone.

@@ -11,12 +11,12 @@ use crate::request::context::RequestContext;
 use crate::request::error::{PageError, Required};
 use crate::request::fields::Fields;
 use crate::ui::{self, Button, Card, Icon, Item, NextStep, Notice, Tag};
+use api::v1::{self, BasisKind, service_kind::Kind};
 use i18n::t;
 use maud::{Markup, Render, html};
 use output::Cell;
 use output::tables::{diversion, labels};
 use std::collections::BTreeMap;
-use wire::v1::{self, BasisKind, service_kind::Kind};
 
 /// The list that a place is in.
 #[derive(Clone, Copy, PartialEq)]

@@ -9,11 +9,11 @@ use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult, Required};
 use crate::request::fields::Fields;
 use crate::ui::{Button, Card, Item, Notice};
+use api::names::last_segment;
+use api::v1;
 use i18n::t;
 use input::values::wristband::Wristband;
 use maud::html;
-use wire::names::last_segment;
-use wire::v1;
 
 /// What the clerk typed.
 #[derive(Debug, PartialEq, Eq)]

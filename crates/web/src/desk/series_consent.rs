@@ -8,15 +8,15 @@ use crate::request::context::RequestContext;
 use crate::request::error::PageError;
 use crate::request::fields::Fields;
 use crate::ui::{self, Button, Field};
+use api::convert::consent_term;
+use api::convert::schedule::YEAR_WEEKS;
+use api::names::last_segment;
+use api::time::timestamp;
+use api::v1::{self, Purpose};
 use i18n::t;
 use input::shifts;
 use ledger::model::Moment;
 use maud::{Markup, html};
-use wire::convert::consent_term;
-use wire::convert::schedule::YEAR_WEEKS;
-use wire::names::last_segment;
-use wire::time::timestamp;
-use wire::v1::{self, Purpose};
 
 /// Returns the fields that reopen the series form with the consent card.
 pub fn query(context: &RequestContext<'_>) -> Fields {

@@ -9,6 +9,9 @@ use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult, Required};
 use crate::request::fields::with;
 use crate::ui::{self, Button, Field, Notice};
+use api::convert::need::{need_excludes_age, ward_excludes_age};
+use api::names::last_segment;
+use api::v1::{self, CommitmentStatus as Status};
 use i18n::t;
 use input::values::need::ParsedNeed;
 use input::values::pathways::newly_suggested;
@@ -16,9 +19,6 @@ use maud::{Markup, html};
 use output::tables;
 use prost::bytes::Bytes;
 use serde::Deserialize;
-use wire::convert::need::{need_excludes_age, ward_excludes_age};
-use wire::names::last_segment;
-use wire::v1::{self, CommitmentStatus as Status};
 
 /// Stores the case summary of a hold, booking or referral, and returns the revision. It uses the
 /// form's second request ID (step 1), because the first one may have been used to create `item`.

@@ -8,12 +8,12 @@ use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult, Required};
 use crate::request::fields::{Fields, Flag, with};
 use crate::ui::Button;
+use api::convert::details::validate_summary;
+use api::names::last_segment;
+use api::v1::{self, ErrorReason, ReferralStage as Stage, need::Kind};
 use i18n::t;
 use maud::{Render, html};
 use serde::Deserialize;
-use wire::convert::details::validate_summary;
-use wire::names::last_segment;
-use wire::v1::{self, ErrorReason, ReferralStage as Stage, need::Kind};
 
 #[derive(Deserialize)]
 struct PlaceForm {

@@ -12,13 +12,13 @@ use crate::request::error::{PageError, PageResult};
 use crate::request::fields::{Flag, with};
 use crate::request::portal::HOME;
 use crate::ui::{self, Button, Card, Icon, Notice, Tag};
+use api::convert::need::is_outside_age_group;
+use api::names::last_segment;
+use api::v1::{self, BedAlert, ReferralStage as Stage, Triage};
 use i18n::t;
 use input::values::need::ParsedNeed;
 use maud::{Markup, html};
 use serde::Deserialize;
-use wire::convert::need::is_outside_age_group;
-use wire::names::last_segment;
-use wire::v1::{self, BedAlert, ReferralStage as Stage, Triage};
 
 /// The choices offered for the patient's remaining travel time, in minutes.
 const TRAVEL_MINUTES: [u16; 6] = [15, 30, 60, 120, 240, 480];
@@ -326,7 +326,7 @@ pub async fn change(context: &RequestContext<'_>) -> PageResult {
         rpc_write!(context, Referrals.triage_referral(TriageReferralRequest { name, triage }))
     } else if let Some((stage, minutes)) = stage.zip(minutes) {
         let travel_seconds = u64::from(minutes) * 60;
-        let expected_time = wire::time::timestamp(context.now.plus_seconds(travel_seconds));
+        let expected_time = api::time::timestamp(context.now.plus_seconds(travel_seconds));
         rpc_write!(
             context,
             Referrals.advance_referral(AdvanceReferralRequest { name, stage, expected_time })

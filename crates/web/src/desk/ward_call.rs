@@ -7,10 +7,10 @@ use crate::referrals::page::ReferralView;
 use crate::request::context::RequestContext;
 use crate::request::error::PageResult;
 use crate::ui::{self, Button, Icon, Notice, Tag};
+use api::v1::{self, AcknowledgementStatus as Status};
 use i18n::t;
 use maud::html;
 use output::tables::labels;
-use wire::v1::{self, AcknowledgementStatus as Status};
 
 /// Whether the desk must telephone the ward now.
 pub fn is_due(item: &v1::Referral) -> bool {
@@ -31,7 +31,7 @@ pub fn tag(context: &RequestContext<'_>, current: &v1::WardAcknowledgement) -> T
 /// must first decide on the destination.
 pub fn task(context: &RequestContext<'_>, view: &ReferralView) -> Option<Task> {
     let item = &view.item;
-    let current = wire::convert::acknowledgement::awaited(item)?;
+    let current = api::convert::acknowledgement::awaited(item)?;
     let is_urgent = is_due(item) && item.alert == 0;
     let number = &view.directory.get(&current.ward).telephone;
 

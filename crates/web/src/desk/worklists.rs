@@ -16,12 +16,12 @@ use crate::request::error::{PageError, PageResult, Required};
 use crate::request::fields::Fields;
 use crate::request::portal::HOME;
 use crate::ui::{self, Button, Card, Icon, Item, NextStep, Notice, TabLink, Tag};
+use api::names::last_segment;
+use api::v1::{self, ReferralStage as Stage};
 use i18n::{Message, t};
 use ledger::model::Moment;
 use maud::{Markup, Render, html};
 use output::tables::labels;
-use wire::names::last_segment;
-use wire::v1::{self, ReferralStage as Stage};
 
 /// The referral lists, with their anchors. [`worklist_index`] returns an index into them.
 const REFERRAL_WORKLISTS: [(&str, Icon, Message); 8] = [
@@ -279,7 +279,7 @@ impl Home {
 
     fn case_row(&self, context: &RequestContext<'_>, case: &Case) -> Item {
         let opened = case.0.parsed("opened").map(Moment::from_seconds);
-        let age = opened.and_then(wire::time::timestamp).map(|time| context.render_age(time));
+        let age = opened.and_then(api::time::timestamp).map(|time| context.render_age(time));
         let name = created_item_name(case).and_then(|item| self.patients.name(&item));
         let url = case::created_item_url(case).unwrap_or_else(|| case.url());
 

@@ -7,10 +7,10 @@ use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult};
 use crate::request::fields::{Fields, with};
 use crate::ui::{self, Button, Card, Icon, Item, Notice, Tag};
+use api::v1;
 use i18n::t;
 use maud::html;
 use output::Cell;
-use wire::v1;
 
 /// Renders the location picker, and the rooms near the `near` field if there is one.
 pub async fn page(context: &RequestContext<'_>) -> PageResult {

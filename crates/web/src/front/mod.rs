@@ -12,9 +12,9 @@ use crate::request::error::PageResult;
 use crate::request::fields::with;
 use crate::request::portal::{Portal, ROOT};
 use crate::ui::{self, Button, Icon};
+use api::v1::{self, BedArea, Job};
 use i18n::{Message, t};
 use maud::{Markup, Render, html};
-use wire::v1::{self, BedArea, Job};
 
 /// A card's portal, job, icon and purpose.
 type Entry = (Portal, Option<Job>, Icon, Message);

@@ -12,6 +12,10 @@ use crate::request::error::{PageError, PageResult, Required};
 use crate::request::fields::{Fields, Flag};
 use crate::translation::capitalize;
 use crate::ui::{self, Button, Card, Icon, Item, Notice, Tag};
+use api::in_process::Bookings;
+use api::limits::IMPORT_TIMEOUT;
+use api::names::last_segment;
+use api::v1::{self, RowVerdict};
 use base64::prelude::{BASE64_URL_SAFE_NO_PAD as BASE64, Engine};
 use i18n::t;
 use input::appointments::{AppointmentSheet, Clinic};
@@ -20,10 +24,6 @@ use maud::{Markup, html};
 use output::tables::imports::{self, RowReport, count};
 use serde::Deserialize;
 use std::cmp::Reverse;
-use wire::in_process::Bookings;
-use wire::limits::IMPORT_TIMEOUT;
-use wire::names::last_segment;
-use wire::v1::{self, RowVerdict};
 
 #[derive(Deserialize)]
 struct VerdictsForm {

@@ -8,12 +8,12 @@ use crate::request::error::{PageError, PageResult};
 use crate::request::fields::{Fields, Flag, with};
 use crate::request::portal::Portal;
 use crate::ui::{self, Button, Card, Field, Notice, TabLink};
+use api::names::last_segment;
+use api::v1;
 use i18n::{Message, t};
 use input::normalize::normalize;
 use maud::{Markup, html};
 use serde::Deserialize;
-use wire::names::last_segment;
-use wire::v1;
 
 /// A kind of sheet.
 #[derive(Clone, Copy, PartialEq, Eq)]

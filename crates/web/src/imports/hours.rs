@@ -9,14 +9,14 @@ use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult};
 use crate::ui::Tag;
 use crate::ward::{fetch_schedules, impact_fingerprint, is_ward, shift_facts, shift_title};
+use api::names::last_segment;
+use api::v1;
 use i18n::t;
 use input::shifts::read_shift_template;
 use input::table::{TableError, Warnings};
 use input::templates;
 use maud::{Markup, html};
 use std::collections::BTreeMap;
-use wire::names::last_segment;
-use wire::v1;
 
 /// Shifts by the resource name of their service.
 type Shifts = BTreeMap<String, Vec<v1::Shift>>;
@@ -107,7 +107,7 @@ fn resolve(
 
 /// Compares shifts in any order, with their defaults filled in.
 fn are_same(before: &[v1::Shift], after: &[v1::Shift]) -> bool {
-    let parse = |shift: &v1::Shift| wire::convert::schedule::shift(shift).ok();
+    let parse = |shift: &v1::Shift| api::convert::schedule::shift(shift).ok();
     let after: Vec<_> = after.iter().map(parse).collect();
     before.len() == after.len() && before.iter().all(|shift| after.contains(&parse(shift)))
 }

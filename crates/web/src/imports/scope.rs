@@ -7,10 +7,10 @@ use crate::request::calls::linearizable;
 use crate::request::context::RequestContext;
 use crate::request::error::PageError;
 use crate::request::portal::Portal;
+use api::names::last_segment;
+use api::v1;
 use i18n::t;
 use ledger::model::Clues;
-use wire::names::last_segment;
-use wire::v1;
 
 /// Returns the user's facility, unless they are an operator or their login covers an institution,
 /// in which case a cookie holds today's facility.

@@ -10,12 +10,12 @@ use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult};
 use crate::request::portal::Portal;
 use crate::ward::is_ward;
+use api::v1;
 use i18n::t;
 use input::import::service_changes::{self, Difference};
 use input::table::{LineErrors, TableError};
 use input::templates;
 use maud::html;
-use wire::v1;
 
 pub(super) async fn template(context: &RequestContext<'_>) -> Result<Vec<u8>, PageError> {
     let mut all = Vec::new();

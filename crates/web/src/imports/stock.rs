@@ -8,6 +8,8 @@ use crate::request::calls::linearizable;
 use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult, Required};
 use crate::request::fields::with;
+use api::convert::request::creation_time;
+use api::v1;
 use i18n::t;
 use input::medicines::read_stock;
 use input::table::TableError;
@@ -16,8 +18,6 @@ use ledger::model::Moment;
 use maud::html;
 use std::collections::BTreeMap;
 use uuid::Uuid;
-use wire::convert::request::creation_time;
-use wire::v1;
 
 /// Numbers of packs, by the medicine's key.
 type Packs = BTreeMap<String, u32>;
@@ -93,7 +93,7 @@ pub(super) async fn preview(context: &RequestContext<'_>) -> PageResult {
     // Fix the time of the count now, so that handovers during the preview are subtracted from it.
     let shown = creation_time(context.required_field::<Uuid>("request")?.as_u128());
     let ago = u64::from(form.minutes) * 60_000_000;
-    let count_time = wire::time::timestamp(Moment::from_micros(shown.micros().saturating_sub(ago)));
+    let count_time = api::time::timestamp(Moment::from_micros(shown.micros().saturating_sub(ago)));
     let report = v1::ReportStockRequest { counts, complete, count_time, ..Default::default() };
     // A report without changes still keeps the stock on offer.
     preview.render(context, Some(Sheet::Stock.fields().with("report", encode(&[report]))))

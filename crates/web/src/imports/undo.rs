@@ -7,10 +7,10 @@ use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult, Required};
 use crate::request::fields::with;
 use crate::ui::{self, Button, Card, Confirmation, Icon, Item};
+use api::v1;
 use i18n::t;
 use maud::{Markup, html};
 use serde::Deserialize;
-use wire::v1;
 
 const LIST_URL: &str = "import?sheet=appointments";
 

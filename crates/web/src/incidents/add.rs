@@ -9,15 +9,15 @@ use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult, Required};
 use crate::request::fields::{Flag, with};
 use crate::ui::{self, Button, Card, Field, Icon, Notice, Tag};
+use api::convert::incident::group_need;
+use api::names::last_segment;
+use api::v1::{self, JustificationReason as Reason, Pathway};
 use i18n::{Message, t};
 use input::values::need::ParsedNeed;
 use ledger::limits::{INCIDENT_PATIENTS_MAX, INCIDENT_TITLE_BYTES_MAX};
 use maud::{Markup, html};
 use output::tables::pathways;
 use serde::Deserialize;
-use wire::convert::incident::group_need;
-use wire::names::last_segment;
-use wire::v1::{self, JustificationReason as Reason, Pathway};
 
 /// The rows of counts: their fields' prefix, their age group and their label. The first row takes
 /// its age group from the typed bed, if that has one.

@@ -10,13 +10,13 @@ use crate::request::context::RequestContext;
 use crate::request::error::{PageResult, Required};
 use crate::request::fields::{Fields, with};
 use crate::ui::{self, Button, Card, Confirmation, Field, Icon, Item, Notice, Table};
+use api::names::last_segment;
+use api::v1;
 use i18n::t;
 use input::values::wristband::Wristband;
 use maud::{Markup, html};
 use serde::Deserialize;
 use std::collections::BTreeMap;
-use wire::names::last_segment;
-use wire::v1;
 
 #[derive(Deserialize)]
 struct Query {

@@ -6,11 +6,11 @@ use crate::request::calls::FacilityDirectory;
 use crate::request::context::RequestContext;
 use crate::request::error::{PageError, Required};
 use crate::ui::{self, Button, Card, Icon, Item, Notice, Tag};
+use api::v1::{self, IncidentPatient, Triage};
 use i18n::t;
 use maud::{Markup, html};
 use output::tables::{incidents, labels};
 use std::collections::BTreeMap;
-use wire::v1::{self, IncidentPatient, Triage};
 
 /// An incident, its patients and their hospitals.
 pub(super) struct Distribution {

@@ -12,10 +12,10 @@ use crate::request::error::{PageError, PageResult};
 use crate::request::fields::with;
 use crate::request::portal::Portal;
 use crate::ui::{self, Button, Card, Icon, Item, Tag};
+use api::names::last_segment;
+use api::v1::{self, Triage};
 use i18n::t;
 use maud::Markup;
-use wire::names::last_segment;
-use wire::v1::{self, Triage};
 
 /// The levels that a coordinator can choose, with the names of their form fields.
 const LEVELS: [(Triage, &str); 4] = [

@@ -9,12 +9,12 @@ use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult, Required};
 use crate::request::fields::{Fields, Flag};
 use crate::ui::{self, Button, Card, Field, Icon, Item, Notice, Tag};
+use api::v1::AcknowledgementStatus as Status;
+use api::v1::{self, CloseReason, IncidentPatient, ReferralStage as Stage};
 use i18n::t;
 use maud::{Markup, html};
 use output::tables::labels;
 use serde::Deserialize;
-use wire::v1::AcknowledgementStatus as Status;
-use wire::v1::{self, CloseReason, IncidentPatient, ReferralStage as Stage};
 
 pub(super) const PAGE: &str = "incident-patient";
 
@@ -277,8 +277,7 @@ async fn apply(context: &RequestContext<'_>, form: &Form) -> Result<String, Page
         return Ok(next(changed.revision).to_url(PAGE));
     }
     if let Some(minutes) = form.minutes {
-        let expected_time =
-            wire::time::timestamp(context.now.plus_seconds(u64::from(minutes) * 60));
+        let expected_time = api::time::timestamp(context.now.plus_seconds(u64::from(minutes) * 60));
         let stage = Stage::Departed.into();
         let changed = rpc_write!(
             context,

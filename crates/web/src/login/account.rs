@@ -6,9 +6,9 @@ use crate::request::context::RequestContext;
 use crate::request::error::PageResult;
 use crate::request::portal::Portal;
 use crate::ui::{self, Button, Field};
+use api::v1;
 use i18n::t;
 use maud::{Markup, html};
-use wire::v1;
 
 /// Renders the sign-in form.
 pub(super) fn form(context: &RequestContext<'_>, form: &Form, is_main: bool) -> Markup {

@@ -8,11 +8,11 @@ use crate::request::context::RequestContext;
 use crate::request::error::PageResult;
 use crate::request::portal::Portal;
 use crate::ui::{self, Button, Card, Field};
+use api::v1::person_reference::Person;
+use api::v1::sign_in_request::Proof;
 use i18n::t;
 use ledger::limits::{CODE_VALID_SECONDS, SIGN_IN_CODES_PER_PERSON_MAX};
 use maud::{Markup, html};
-use wire::v1::person_reference::Person;
-use wire::v1::sign_in_request::Proof;
 
 /// Renders the form that asks for the CURP.
 pub(super) fn curp_form(
@@ -41,7 +41,7 @@ pub(super) async fn submit(context: &RequestContext<'_>, form: &Form) -> PageRes
         return page(t!(context, "web-login-sign")).render(context, body);
     }
 
-    let proof = Some(Proof::OneTimeCode(wire::v1::EnteredCode { person, code: form.code.clone() }));
+    let proof = Some(Proof::OneTimeCode(api::v1::EnteredCode { person, code: form.code.clone() }));
     // With the form's own request ID, the browser's next user could resubmit it and sign in.
     let request_id = uuid::Uuid::now_v7().to_string();
     match rpc!(context, Access.sign_in(SignInRequest { proof, request_id })) {

@@ -14,12 +14,12 @@ use crate::request::error::{PageError, PageResult};
 use crate::request::fields::{Fields, Flag, with};
 use crate::request::portal::{HOME, Portal, ROOT};
 use crate::ui::{self, Button, Field, Notice};
+use api::v1::{self, CallerProof};
 use http::{HeaderValue, Response};
 use i18n::t;
 use maud::html;
 use tonic::Code;
 use tonic::body::Body;
-use wire::v1::{self, CallerProof};
 
 /// The fields of all the sign-in forms. Those of the other forms are empty.
 #[derive(Default, serde::Deserialize)]

@@ -12,13 +12,13 @@ use crate::request::fields::{Fields, with};
 use crate::request::portal::{Portal, ROOT};
 use crate::settings;
 use crate::state::providers::ProviderCache;
+use api::v1::sign_in_request::Proof;
 use auth::{AuthError, Pkce, Provider, SignInError, Tokens};
 use base64::prelude::{BASE64_URL_SAFE_NO_PAD as BASE64, Engine};
 use i18n::t;
 use std::sync::Arc;
 use tonic_types::StatusExt;
 use uuid::Uuid;
-use wire::v1::sign_in_request::Proof;
 
 const LLAVE_MX_NUMBER: usize = 0;
 const LLAVE_MX_NAME: &str = "Llave MX";

@@ -10,13 +10,13 @@ use crate::request::error::{PageError, PageResult, Required};
 use crate::request::fields::{Flag, with};
 use crate::request::portal::{Portal, ROOT};
 use crate::ui::{self, Button, Card, Notice};
+use api::v1;
+use api::v1::answer_link_request::Answer;
+use api::v1::{CommitmentStatus as Status, ErrorReason, Modality};
 use http::StatusCode;
 use i18n::{Message, t};
 use maud::{Markup, Render, html};
 use serde::Deserialize;
-use wire::v1;
-use wire::v1::answer_link_request::Answer;
-use wire::v1::{CommitmentStatus as Status, ErrorReason, Modality};
 
 /// The step that the patient is at.
 #[derive(Deserialize)]

@@ -8,12 +8,12 @@ use crate::request::calls::{FacilityDirectory, allow_stale, facility_prefix};
 use crate::request::context::RequestContext;
 use crate::request::error::{PageError, Required};
 use crate::ui::{self, Button, Card, Facts, Icon, Item};
+use api::v1::{self, Referral, Suspension};
 use i18n::t;
 use maud::{Markup, Render, html};
 use output::tables::labels;
 use prost_types::Timestamp;
 use std::collections::BTreeSet;
-use wire::v1::{self, Referral, Suspension};
 
 /// The alerts of a state or of the country, each list with its most urgent entry first.
 pub struct Alerts {

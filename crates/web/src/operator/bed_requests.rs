@@ -6,11 +6,11 @@ use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult};
 use crate::request::fields::with;
 use crate::ui::{self, Button, Card, Item, Notice};
+use api::names::last_segment;
+use api::v1;
 use i18n::t;
 use maud::{Markup, html};
 use serde::Deserialize;
-use wire::names::last_segment;
-use wire::v1;
 
 #[derive(Deserialize)]
 struct Form {

@@ -5,11 +5,11 @@ use crate::components::datetime::{self, DAY_SECONDS};
 use crate::components::map::percent_text;
 use crate::request::context::RequestContext;
 use crate::ui::Card;
+use api::v1;
 use i18n::t;
 use ledger::model::Moment;
 use maud::{Markup, html};
 use std::fmt::Write;
-use wire::v1;
 
 /// The time that a chart covers, up to now.
 #[derive(Clone, Copy)]

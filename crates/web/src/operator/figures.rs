@@ -4,9 +4,9 @@ use super::selection::Region;
 use crate::components::map::percent_text;
 use crate::request::context::RequestContext;
 use crate::ui::{self, OCCUPANCY_THRESHOLDS, Tag};
+use api::v1;
 use i18n::t;
 use maud::{Markup, html};
-use wire::v1;
 
 /// Returns a region's occupancy in percent, or `None` if none of its wards is reporting.
 pub fn percent(region: &v1::RegionOccupancy) -> Option<u32> {

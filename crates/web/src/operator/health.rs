@@ -4,10 +4,10 @@ use crate::components::page::Page;
 use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult};
 use crate::ui::{self, Card, Icon, Item, Notice, Tag};
+use api::v1;
 use i18n::t;
 use maud::{Markup, html};
 use output::tables::health::severity;
-use wire::v1;
 
 /// This node's status, and the problems of all nodes.
 pub struct Health {

@@ -7,11 +7,11 @@ use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult};
 use crate::request::fields::with;
 use crate::ui::{self, Button, Card, Field, Item, Notice};
+use api::names::last_segment;
+use api::v1;
 use i18n::{Message, t};
 use maud::html;
 use serde::Deserialize;
-use wire::names::last_segment;
-use wire::v1;
 
 /// The fields of a holiday: name, type and label.
 const FIELDS: [(&str, &str, Message); 3] = [

@@ -11,12 +11,12 @@ use crate::limits::ROWS_MAX;
 use crate::request::context::RequestContext;
 use crate::request::error::PageResult;
 use crate::ui::{self, Button, Card, Icon, Table, Tag};
+use api::names::last_segment;
+use api::v1::{self, RegionOccupancy};
 use i18n::{Message, t};
 use maud::{Markup, html};
 use output::Rows;
 use output::tables::occupancy as tables;
-use wire::names::last_segment;
-use wire::v1::{self, RegionOccupancy};
 
 /// Renders a region's page.
 pub async fn page(context: &RequestContext<'_>, selection: RegionSelection) -> PageResult {

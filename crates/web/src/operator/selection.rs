@@ -7,11 +7,11 @@ use crate::request::error::{PageError, Required};
 use crate::request::fields::{Flag, with};
 use crate::request::portal::HOME;
 use crate::ui::{self, TabLink};
+use api::v1::{self, BedArea};
 use i18n::t;
 use maud::{Markup, html};
 use output::tables::labels;
 use serde::Deserialize;
-use wire::v1::{self, BedArea};
 
 /// The bed areas that have a tab of their own. 0 is the tab for all beds.
 pub const MAIN_AREAS: [i32; 4] =
@@ -135,7 +135,7 @@ impl RegionSelection {
 
 /// Returns the URL of the page that suspends and resumes a facility's services.
 pub fn status_url(facility: &str) -> String {
-    with("hospital", wire::names::last_segment(facility)).to_url("status")
+    with("hospital", api::names::last_segment(facility)).to_url("status")
 }
 
 /// Returns an area's name.

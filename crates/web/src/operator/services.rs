@@ -9,12 +9,12 @@ use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult, Required};
 use crate::request::fields::{Fields, Flag};
 use crate::ui::{self, Button, Card, Field, Icon, Item, Notice, Tag};
+use api::names::last_segment;
+use api::v1;
 use i18n::t;
 use input::{catalogue, values};
 use maud::{Markup, html};
 use serde::Deserialize;
-use wire::names::last_segment;
-use wire::v1;
 
 #[derive(Deserialize)]
 struct Form {

@@ -5,9 +5,9 @@ use crate::request::calls::allow_stale;
 use crate::request::context::RequestContext;
 use crate::request::error::{PageResult, Required};
 use crate::ui::{self, Card, Icon, Item, Table};
+use api::v1;
 use i18n::t;
 use maud::{Markup, html};
-use wire::v1;
 
 fn state_name(shortage: &v1::Shortage) -> Markup {
     let index = (shortage.state as usize).checked_sub(1);

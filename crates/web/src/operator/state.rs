@@ -13,10 +13,10 @@ use crate::request::error::{PageError, PageResult};
 use crate::request::fields::with;
 use crate::request::portal::HOME;
 use crate::ui::{Button, Card, Facts, Item};
+use api::v1;
 use geography::Outline;
 use i18n::t;
 use maud::{Markup, Render, html};
-use wire::v1;
 
 /// The length of the state's longer side, and the least distance between markers, in SVG units.
 const STATE_SIZE: f64 = 270.0;
@@ -120,7 +120,7 @@ pub async fn page(context: &RequestContext<'_>, selection: RegionSelection) -> P
 
 /// Returns the URL of a hospital's figures for all its beds.
 fn hospital_url(hospital: &v1::RegionOccupancy) -> String {
-    with("hospital", wire::names::last_segment(&hospital.name)).with("area", 0).to_url(HOME)
+    with("hospital", api::names::last_segment(&hospital.name)).with("area", 0).to_url(HOME)
 }
 
 fn map_card(

@@ -9,9 +9,9 @@ use crate::components::{map, places};
 use crate::request::context::RequestContext;
 use crate::request::error::PageResult;
 use crate::ui::{self, Card, Item, Table};
+use api::v1;
 use i18n::t;
 use maud::{Markup, html};
-use wire::v1;
 
 /// The number of states in the dashboard's list of those with the highest occupancy.
 const FULLEST_STATES_SHOWN: usize = 5;

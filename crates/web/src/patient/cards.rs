@@ -11,10 +11,10 @@ use crate::request::fields::with;
 use crate::request::portal::Portal;
 use crate::translation::capitalize;
 use crate::ui::{self, Button, Card, Facts, Icon, Item, Step, Tag};
+use api::v1::{self, CommitmentStatus as Status, ReferralStage as Stage};
 use i18n::t;
 use maud::{Markup, html};
 use prost::bytes::Bytes;
-use wire::v1::{self, CommitmentStatus as Status, ReferralStage as Stage};
 
 /// Renders the coming appointments, and the past ones under a fold.
 pub async fn visits(

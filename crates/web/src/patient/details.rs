@@ -10,10 +10,10 @@ use crate::request::details_form;
 use crate::request::error::{PageError, PageResult};
 use crate::request::fields::Fields;
 use crate::ui::{self, Button, Field, Notice};
+use api::v1::{self, ErrorReason, Sex};
 use i18n::{Language, Message, t};
 use maud::{Markup, html};
 use prost::bytes::Bytes;
-use wire::v1::{self, ErrorReason, Sex};
 
 /// The inputs: their field in the API, label and HTML type.
 const INPUTS: [(&str, Message, &str); 8] = [

@@ -11,10 +11,10 @@ use crate::request::error::{PageError, PageResult, none_if_rejected};
 use crate::request::fields::with;
 use crate::request::portal::{HOME, Portal};
 use crate::ui::{self, Button, Icon, Notice, PatientBanner, Tag};
+use api::v1;
 use i18n::t;
 use maud::{Markup, Render, html};
 use uuid::Uuid;
-use wire::v1;
 
 pub async fn render(context: &RequestContext<'_>) -> PageResult {
     if let Some(booking) = context.fields.parsed("booking") {

@@ -6,12 +6,12 @@ use crate::request::cases::Case;
 use crate::request::context::RequestContext;
 use crate::request::error::PageError;
 use crate::ui::{self, Button, Card, Choices, Field, Icon, Item, Notice};
+use api::v1::PatientMatch;
+use api::v1::person_reference::Person;
 use i18n::t;
 use maud::{Markup, html};
 use prost::bytes::Bytes;
 use uuid::Uuid;
-use wire::v1::PatientMatch;
-use wire::v1::person_reference::Person;
 
 /// The state of the choice. Its buttons submit the field `pick`: a step, or a person's ID.
 #[derive(Default)]

@@ -8,10 +8,10 @@ use crate::request::details_form;
 use crate::request::error::PageError;
 use crate::request::fields::{Fields, with};
 use crate::ui::{self, Button, Choices, Notice};
+use api::v1::{self, Channel, ErrorReason};
 use i18n::t;
 use maud::{Markup, html};
 use prost::bytes::Bytes;
-use wire::v1::{self, Channel, ErrorReason};
 
 const FIELDS: [&str; 5] = ["curp", "full_name", "phone", "birth_date", "consent"];
 

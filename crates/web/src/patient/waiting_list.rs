@@ -9,11 +9,11 @@ use crate::request::calls::reference_by_id;
 use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult};
 use crate::ui::{self, Button, Field, Notice};
+use api::convert::consent_term::CARE_DAYS;
+use api::v1::{self, ErrorReason, Purpose};
 use i18n::t;
 use maud::html;
 use prost::bytes::Bytes;
-use wire::convert::consent_term::CARE_DAYS;
-use wire::v1::{self, ErrorReason, Purpose};
 
 pub async fn page(context: &RequestContext<'_>) -> PageResult {
     let case = require_case(context)?;

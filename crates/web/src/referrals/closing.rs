@@ -4,11 +4,11 @@ use crate::request::context::RequestContext;
 use crate::request::error::PageError;
 use crate::request::fields::Fields;
 use crate::ui::{self, Button, Field, Notice};
+use api::v1;
+use api::v1::CloseReason::{Died, Improved, TakenElsewhere, Withdrawn};
 use i18n::t;
 use maud::{Markup, html};
 use output::tables::labels;
-use wire::v1;
-use wire::v1::CloseReason::{Died, Improved, TakenElsewhere, Withdrawn};
 
 /// Renders the reasons for closing, which are posted to `action` in the field `close`. A death
 /// also cancels the patient's other bookings, so it needs a confirmation.

@@ -9,13 +9,13 @@ use crate::request::error::{PageError, PageResult, Required};
 use crate::request::fields::with;
 use crate::translation::capitalize;
 use crate::ui::{self, Button, Card, Facts, Item};
+use api::convert::need::ward_excludes_age;
+use api::time::timestamp;
+use api::v1::{self, Quota, ReturnReason};
 use calendar::LocalDate;
 use i18n::{Message, t};
 use maud::{Markup, html};
 use serde::Deserialize;
-use wire::convert::need::ward_excludes_age;
-use wire::time::timestamp;
-use wire::v1::{self, Quota, ReturnReason};
 
 const PAGE: &str = "referral-return";
 

@@ -4,10 +4,10 @@ use crate::request::context::RequestContext;
 use crate::request::fields::Fields;
 use crate::translation::capitalize;
 use crate::ui::{self, Card, Facts, Field, Tag};
+use api::convert::findings::sign_description;
+use api::v1;
 use i18n::{Language, Message, t};
 use maud::{Markup, html};
-use wire::convert::findings::sign_description;
-use wire::v1;
 
 /// The only measurement with a decimal. The API takes it in tenths.
 const TEMPERATURE: &str = "temperature_tenths";

@@ -8,11 +8,11 @@ use crate::request::calls::FacilityDirectory;
 use crate::request::context::RequestContext;
 use crate::request::error::PageError;
 use crate::ui::{self, Card, Step, TimelineEntry};
+use api::v1::referral_change::Kind;
+use api::v1::{self, CloseReason, ReferralStage as Stage};
 use i18n::{Message, t};
 use maud::{Markup, html};
 use output::tables::labels;
-use wire::v1::referral_change::Kind;
-use wire::v1::{self, CloseReason, ReferralStage as Stage};
 
 /// A referral's events, oldest first; empty if the history is unavailable.
 #[derive(Default)]

@@ -17,7 +17,7 @@ use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult, Required};
 use crate::request::fields::with;
 use crate::request::portal::Portal;
-use wire::v1;
+use api::v1;
 
 routes! {
     GET "referrals" => worklist::page;

@@ -5,9 +5,9 @@ use super::page::ReferralView;
 use crate::request::context::RequestContext;
 use crate::request::fields::with;
 use crate::ui::{Button, Icon, NextStep};
+use api::v1::{NoteKind, ReferralStage as Stage};
 use i18n::{Message, t};
 use maud::{Markup, Render, html};
-use wire::v1::{NoteKind, ReferralStage as Stage};
 
 /// Something that the user must do.
 pub struct Task {

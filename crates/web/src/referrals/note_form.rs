@@ -8,13 +8,13 @@ use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult};
 use crate::request::fields::{Fields, Flag, with};
 use crate::ui::{self, Button, Card, Field, Notice};
+use api::convert::care::note::{self, NoteField};
+use api::limits::NOTE_TEXT_CHARACTERS_MAX;
+use api::v1::NoteKind;
 use i18n::t;
 use maud::html;
 use output::tables::labels;
 use serde::Deserialize;
-use wire::convert::care::note::{self, NoteField};
-use wire::limits::NOTE_TEXT_CHARACTERS_MAX;
-use wire::v1::NoteKind;
 
 /// The fields that every kind of note has. [`note::fields`] lists the others.
 #[derive(Deserialize)]

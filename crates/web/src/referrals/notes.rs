@@ -6,11 +6,11 @@ use crate::components::datetime;
 use crate::request::context::RequestContext;
 use crate::request::error::PageError;
 use crate::ui::{self, Card, Facts, Icon, Tag};
+use api::convert::care::note::{ALLERGIES, fields, text};
+use api::v1::{self, NoteKind};
 use i18n::t;
 use maud::{Markup, html};
 use output::tables::labels;
-use wire::convert::care::note::{ALLERGIES, fields, text};
-use wire::v1::{self, NoteKind};
 
 /// The longest list of allergies that fits in the patient's banner.
 const ALLERGY_TAG_CHARACTERS_MAX: usize = 80;

@@ -12,9 +12,9 @@ use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult};
 use crate::request::fields::with;
 use crate::ui::{self, Button, Card, Facts, Icon, Notice, PatientBanner};
+use api::v1::{self, NoteKind, OfferAnswer, ReferralStage as Stage};
 use i18n::t;
 use maud::{Markup, Render, html};
-use wire::v1::{self, NoteKind, OfferAnswer, ReferralStage as Stage};
 
 /// A referral with its patient, facilities and notes.
 #[derive(Default)]

@@ -6,11 +6,11 @@ use crate::components::{booking, datetime, pathway, places};
 use crate::request::calls::facility_prefix;
 use crate::request::context::RequestContext;
 use crate::ui::{self, Card, Countdown, Facts, Item, Tag};
+use api::v1::{self, BedAlert, OfferAnswer, ReferralStage as Stage, TreatmentTier};
 use i18n::t;
 use ledger::model::Moment;
 use maud::{Markup, html};
 use output::tables::labels;
-use wire::v1::{self, BedAlert, OfferAnswer, ReferralStage as Stage, TreatmentTier};
 
 /// Returns the nearest deadline that the patient's care depends on.
 pub fn deadline(context: &RequestContext<'_>, view: &ReferralView) -> Option<Countdown<'static>> {
@@ -29,8 +29,7 @@ pub fn deadline(context: &RequestContext<'_>, view: &ReferralView) -> Option<Cou
     };
 
     // A missed treatment limit is a warning on the status, and must not hide when the bed is lost.
-    let limit =
-        treatment_limit(view).filter(|it| *it > context.now).and_then(wire::time::timestamp);
+    let limit = treatment_limit(view).filter(|it| *it > context.now).and_then(api::time::timestamp);
     let all = [of_stage, (limit, t!("web-referral-due-treatment"))].into_iter();
     let all = all.filter_map(|(time, label)| Some((time?, context.translate(label))));
     let (time, label) = all.min_by_key(|(time, _)| time.seconds)?;

@@ -6,10 +6,10 @@ use crate::limits::ROWS_MAX;
 use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult};
 use crate::ui::{self, Button, Card, Icon, Item, Tag};
+use api::v1;
 use i18n::t;
 use maud::{Markup, html};
 use std::cmp::Reverse;
-use wire::v1;
 
 /// Returns the returns that the facility owes, oldest first, and the replies to it, newest first.
 async fn fetch_follow_ups(

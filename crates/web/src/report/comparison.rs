@@ -10,14 +10,14 @@ use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult, Required};
 use crate::request::fields::{Fields, with};
 use crate::ui::{self, Button, Card, Field, Icon, Item, SortOrder, Table, Tag};
+use api::limits::REPORT_COUNT_MIN;
+use api::names::last_segment;
+use api::v1::{self, FigureKind};
 use geography::STATES;
 use i18n::{Message, t};
 use maud::{Markup, html};
 use output::tables::labels;
 use output::tables::reports::comparison::{HOSPITAL, SortKey, hospital};
-use wire::limits::REPORT_COUNT_MIN;
-use wire::names::last_segment;
-use wire::v1::{self, FigureKind};
 
 /// The choices in the URL. An empty one has its default.
 #[derive(Default, serde::Deserialize)]

@@ -6,12 +6,12 @@ use crate::request::error::PageError;
 use crate::request::fields::Fields;
 use crate::request::portal::Portal;
 use crate::ui::{self, Button, Field};
+use api::names::last_segment;
+use api::v1;
 use geography::STATES;
 use http::StatusCode;
 use i18n::{Message, t};
 use maud::{Markup, html};
-use wire::names::last_segment;
-use wire::v1;
 
 /// The `place` of the whole country. Other places are a state's two letters or a CLUES.
 pub const COUNTRY: &str = "MX";

@@ -16,13 +16,13 @@ use crate::request::context::RequestContext;
 use crate::request::error::{PageResult, Required};
 use crate::request::portal::Portal;
 use crate::ui::{self, Button, Facts, Icon, Notice, TabLink, Tag};
+use api::v1::{self, FigureKind};
 use calendar::LocalDate;
 use filter::Filter;
 use i18n::t;
 use ledger::model::Day;
 use maud::{Markup, html};
 use output::tables::reports;
-use wire::v1::{self, FigureKind};
 
 routes! {
     GET "report" => page;
@@ -74,7 +74,7 @@ async fn page(context: &RequestContext<'_>) -> PageResult {
     let trend = if filter.query.from.is_empty() && report.first_recorded_date < report.first_date {
         let last = LocalDate::parse(&report.last_date).ok().required("last_date")?.day_number();
         let first = Day(last.0.saturating_sub(REPORT_TREND_DAYS - 1));
-        filter.fetch(context, &wire::time::day_text(first)).await?.trend
+        filter.fetch(context, &api::time::day_text(first)).await?.trend
     } else {
         report.trend.clone()
     };

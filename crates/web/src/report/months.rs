@@ -27,7 +27,7 @@ pub fn choices(context: &RequestContext<'_>, chosen: &str) -> Vec<(String, Strin
 }
 
 fn month_of(day: Day) -> String {
-    wire::time::day_text(day).chars().take("YYYY-MM".len()).collect()
+    api::time::day_text(day).chars().take("YYYY-MM".len()).collect()
 }
 
 fn label(context: &RequestContext<'_>, month: &str) -> Option<String> {

@@ -10,12 +10,12 @@ use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult, Required};
 use crate::request::fields::{Fields, with};
 use crate::ui::{self, Button, Card, Field, Icon, Item, Notice, Table, Tag};
+use api::names::last_segment;
+use api::v1;
 use i18n::{Message, t};
 use maud::{Markup, html};
 use output::tables::reports::statements::{LINE, incomplete_days, line};
 use output::{Cell, Format, Printer};
-use wire::names::last_segment;
-use wire::v1;
 
 /// The choices in the URL. An empty one has its default.
 #[derive(Default, serde::Deserialize)]

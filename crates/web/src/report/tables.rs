@@ -4,10 +4,10 @@ use super::View;
 use super::values::{bounded, count, fraction, main_value, p90};
 use crate::request::context::RequestContext;
 use crate::ui::{self, Card, Table};
+use api::v1::{Figure, FigureKind, GetReportResponse};
 use i18n::t;
 use maud::{Markup, html};
 use output::tables::reports;
-use wire::v1::{Figure, FigureKind, GetReportResponse};
 
 /// Returns the breakdown of one figure, highest value first.
 fn breakdown(report: &GetReportResponse, kind: FigureKind) -> Vec<&Figure> {

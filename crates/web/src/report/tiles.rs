@@ -4,9 +4,9 @@ use super::View;
 use super::values::{self, amount, bounded, count, main_value, p90};
 use crate::request::context::RequestContext;
 use crate::ui::{self, Tag};
+use api::v1::{Figure, FigureCount, FigureKind};
 use i18n::t;
 use maud::{Markup, html};
-use wire::v1::{Figure, FigureCount, FigureKind};
 
 pub fn render(context: &RequestContext<'_>, view: &View, kinds: [FigureKind; 4]) -> Markup {
     let find = |kind| view.report.figures.iter().find(|it| it.kind() == kind);

@@ -4,9 +4,9 @@ use super::values::{self, amount, bounded, main_value, p90, short_date};
 use super::{View, tables};
 use crate::request::context::RequestContext;
 use crate::ui::{self, Button, Card, Icon, Table, TrendPoint};
+use api::v1::{Figure, FigureKind};
 use i18n::t;
 use maud::html;
-use wire::v1::{Figure, FigureKind};
 
 /// Renders the trend that the query names. The default is the time to a bed or, where no patient
 /// needed one, to an appointment.

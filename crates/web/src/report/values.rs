@@ -1,10 +1,10 @@
 //! Formats the values of figures.
 
 use crate::request::context::RequestContext;
+use api::v1::{Figure, FigureCount, FigureKind};
 use i18n::t;
 use output::Cell;
 use output::tables::reports;
-use wire::v1::{Figure, FigureCount, FigureKind};
 
 pub use reports::main_value;
 

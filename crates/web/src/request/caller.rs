@@ -3,8 +3,8 @@
 use crate::request::context::RequestContext;
 use crate::request::error::PageError;
 use crate::request::portal::Portal;
-use wire::in_process::Access;
-use wire::v1::{self, CallerProof};
+use api::in_process::Access;
+use api::v1::{self, CallerProof};
 
 /// Returns the identity established by a token and the connection's certificate.
 pub async fn fetch_caller(

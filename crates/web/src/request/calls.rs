@@ -2,6 +2,8 @@
 
 use crate::request::context::RequestContext;
 use crate::request::error::{PageError, Required};
+use api::v1;
+use api::v1::consistency::Want;
 use http::{HeaderMap, HeaderValue, header};
 use prost::bytes::Bytes;
 use std::collections::{BTreeMap, BTreeSet};
@@ -9,8 +11,6 @@ use std::sync::atomic::Ordering;
 use tonic::metadata::MetadataMap;
 use tonic::service::Routes;
 use uuid::Uuid;
-use wire::v1;
-use wire::v1::consistency::Want;
 
 /// Calls a write RPC with the request ID of the submitted form.
 macro_rules! rpc_write {
@@ -103,7 +103,7 @@ impl RequestContext<'_> {
     pub fn request_id(&self, step: u32) -> Result<String, PageError> {
         let form = self.required_field::<Uuid>("request")?.as_u128();
         self.has_written.store(true, Ordering::Relaxed);
-        Ok(Uuid::from_u128(wire::convert::request::row_uuid(form, step)).to_string())
+        Ok(Uuid::from_u128(api::convert::request::row_uuid(form, step)).to_string())
     }
 
     /// Waits until this node has applied the form's writes, so that the next page shows them. A

@@ -6,6 +6,7 @@ use crate::request::fields::Fields;
 use crate::request::portal::{Portal, ROOT};
 use crate::state::WebUi;
 use crate::translation::{Translation, capitalize};
+use api::v1;
 use http::request::Parts;
 use http::uri::Authority;
 use http::{HeaderValue, Method, header};
@@ -23,7 +24,6 @@ use std::sync::{Mutex, OnceLock, PoisonError};
 use tonic::body::Body;
 use tonic::service::Routes;
 use uuid::Uuid;
-use wire::v1;
 
 /// The context of one request.
 pub struct RequestContext<'a> {

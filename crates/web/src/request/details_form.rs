@@ -2,8 +2,8 @@
 //! was opened, and saves only what its user changed, so that concurrent edits are kept.
 
 use crate::request::fields::Fields;
+use api::v1::{PersonDetails, Sex};
 use i18n::{Message, t};
-use wire::v1::{PersonDetails, Sex};
 
 /// The form's fields, named as in [`PersonDetails`].
 pub const FIELDS: [&str; 7] =

@@ -1,10 +1,10 @@
 //! Request errors, rendered as pages with a remedy.
 
+use api::v1::{ErrorReason, Permission};
 use http::{Response, StatusCode};
 use tonic::body::Body;
 use tonic::{Code, Status};
 use tonic_types::StatusExt;
-use wire::v1::{ErrorReason, Permission};
 
 /// The result of a page handler.
 pub type PageResult = Result<Response<Body>, PageError>;

@@ -7,6 +7,7 @@ use crate::limits::{
 use crate::request::context::RequestContext;
 use crate::request::error::PageError;
 use crate::request::fields::Fields;
+use api::convert::care::attachment;
 use futures::{Stream, StreamExt, TryStreamExt};
 use http_body_util::BodyExt;
 use i18n::t;
@@ -18,7 +19,6 @@ use std::sync::atomic::{AtomicU64, Ordering};
 use tokio::time::timeout;
 use tonic::Status;
 use tonic::body::Body;
-use wire::convert::care::attachment;
 
 /// The pages whose file is a document.
 pub(super) const DOCUMENT_PAGES: [&str; 3] = ["attachment", "documents", "document-request"];

@@ -3,8 +3,8 @@
 use crate::request::calls::{linearizable, reference_by_id};
 use crate::request::context::RequestContext;
 use crate::request::error::{PageError, Required, none_if_forbidden};
+use api::v1;
 use prost::bytes::Bytes;
-use wire::v1;
 
 impl RequestContext<'_> {
     /// Fetches the facility where the caller works.

@@ -1,7 +1,7 @@
 //! The five portals, one per role. Each has its own URL directory and its own session.
 
+use api::v1::Role;
 use i18n::{Message, t};
-use wire::v1::Role;
 
 /// A role's portal.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -8,12 +8,12 @@ use crate::request::error::{PageError, PageResult};
 use crate::request::fields::{Fields, with};
 use crate::request::portal::HOME;
 use crate::ui::{self, Alert, Button, Facts, Icon, Notice, Table, Tag};
+use api::convert::acknowledgement::awaited;
+use api::names::last_segment;
+use api::v1::{self, ErrorReason};
 use i18n::t;
 use maud::{Markup, Render, html};
 use std::collections::BTreeSet;
-use wire::convert::acknowledgement::awaited;
-use wire::names::last_segment;
-use wire::v1::{self, ErrorReason};
 
 /// Starts the field `seen-ID=URGENCY.WARD`, which states what an alert showed of one patient.
 const SEEN_PREFIX: &str = "seen-";

@@ -9,10 +9,10 @@ use crate::request::error::PageResult;
 use crate::request::fields::with;
 use crate::request::portal::HOME;
 use crate::ui::{self, Facts, Icon, Notice};
+use api::v1::BedState;
 use i18n::t;
 use maud::{Markup, html};
 use output::tables;
-use wire::v1::BedState;
 
 /// The CSS class of each state, in the order of the page's summary.
 const STATE_CLASSES: [(BedState, &str); 7] = [

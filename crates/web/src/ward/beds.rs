@@ -11,11 +11,11 @@ use crate::request::error::{PageError, PageResult, Required};
 use crate::request::fields::{Fields, with};
 use crate::request::portal::HOME;
 use crate::ui::{self, Button, Field, Notice};
+use api::v1;
 use http::StatusCode;
 use i18n::t;
 use ledger::limits::BEDS_PER_SERVICE_MAX;
 use maud::html;
-use wire::v1;
 
 /// Fetches a ward's capacity and current bed counts with a linearizable read.
 pub async fn fetch_ward(context: &RequestContext<'_>, name: &str) -> Result<Ward, PageError> {
@@ -53,7 +53,7 @@ pub async fn report(
 ) -> Result<u64, PageError> {
     let (beds, available) = count.map(|count| count.report()).unzip();
     let report_unchanged = count.is_none();
-    let counted_time = wire::time::timestamp(context.now);
+    let counted_time = api::time::timestamp(context.now);
     let counts = vec![v1::WardCount {
         name: name.to_owned(),
         beds,
@@ -68,7 +68,7 @@ pub async fn report(
         |last, entry| match entry.reason {
             0 => Ok(entry.revision.max(last)),
             _ => Err(PageError::InvalidInput(
-                wire::reason::catalogue_entry(entry.reason())
+                api::reason::catalogue_entry(entry.reason())
                     .message(&entry.metadata, context.language),
             )),
         },
@@ -83,7 +83,7 @@ async fn report_and_redirect(
 ) -> PageResult {
     let name = context.fields.text("ward");
     let revision = report(context, name, count).await?;
-    let code = wire::names::last_segment(name);
+    let code = api::names::last_segment(name);
     let mut query = notice.with("at", revision).with("open", code);
     if let Some(count) = count {
         query = query.with("seen", count.version_token());

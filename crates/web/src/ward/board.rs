@@ -11,11 +11,11 @@ use crate::referrals;
 use crate::request::context::RequestContext;
 use crate::request::error::{PageResult, none_if_forbidden};
 use crate::ui::{Button, Card, Item, Notice};
+use api::convert::acknowledgement::awaited;
+use api::v1::{self, CommitmentStatus};
 use i18n::t;
 use maud::{Markup, html};
 use output::tables::labels;
-use wire::convert::acknowledgement::awaited;
-use wire::v1::{self, CommitmentStatus};
 
 /// How long a called-off case stays at the top: enough for staff to return from a bedside.
 const BANNER_SECONDS: u64 = 15 * 60;

@@ -4,11 +4,11 @@ use super::Bookings;
 use crate::components::datetime;
 use crate::request::context::RequestContext;
 use crate::request::error::PageError;
+use api::convert::acknowledgement;
+use api::names::last_segment;
+use api::v1::{self, CommitmentStatus as Status};
 use i18n::t;
 use maud::{Markup, html};
-use wire::convert::acknowledgement;
-use wire::names::last_segment;
-use wire::v1::{self, CommitmentStatus as Status};
 
 /// A facility's open offers and active bookings.
 pub struct Cases {

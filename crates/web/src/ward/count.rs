@@ -1,9 +1,9 @@
 //! The number of a ward's beds in each of six states. Staff move one bed from one state to another
 //! by pressing a button.
 
+use api::v1::{self, CommitmentStatus};
 use i18n::{Message, t};
 use ledger::limits::BEDS_PER_SERVICE_MAX;
-use wire::v1::{self, CommitmentStatus};
 
 /// The state of a bed. Each bed is in exactly one.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -263,7 +263,7 @@ mod tests {
                     ..Default::default()
                 };
                 let (read, _) =
-                    wire::convert::capacity::parse_ward_count(&ward_count).unwrap().unwrap();
+                    api::convert::capacity::parse_ward_count(&ward_count).unwrap().unwrap();
                 assert_eq!((read.first_failed_check(available), read.physical_total()), (None, 8));
                 assert_eq!(
                     BedCounts::from_report(&ward(beds, available), &[]).by_state,

@@ -14,12 +14,12 @@ use crate::request::error::{PageError, PageResult, Required};
 use crate::request::fields::{Fields, Flag, with};
 use crate::request::portal::HOME;
 use crate::ui::{self, Button, Card, Choices, Confirmation, Field, Icon, Item, NextStep, Notice};
+use api::convert::need::required_age_group;
+use api::v1::{self, CommitmentStatus};
 use i18n::{Message, t};
 use maud::{Markup, html};
 use output::tables::labels;
 use serde::Deserialize;
-use wire::convert::need::required_age_group;
-use wire::v1::{self, CommitmentStatus};
 
 /// The booking in the `id` field, and its patient.
 struct Stay {

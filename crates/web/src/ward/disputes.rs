@@ -8,9 +8,9 @@ use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult};
 use crate::request::fields::with;
 use crate::ui::{self, Button, Card, Icon, Item, Notice, Tag};
+use api::v1::{self, CommitmentStatus as Status};
 use i18n::t;
 use maud::{Markup, html};
-use wire::v1::{self, CommitmentStatus as Status};
 
 /// Returns whether a patient is expected for a booking that the facility disputes.
 pub fn is_open(booking: &v1::Commitment) -> bool {

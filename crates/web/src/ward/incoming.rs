@@ -9,11 +9,11 @@ use crate::request::error::PageError;
 use crate::request::fields::with;
 use crate::translation::capitalize;
 use crate::ui::{self, Button, Card, Countdown, Icon, Item, Tag};
+use api::convert::acknowledgement::awaited;
+use api::v1::{self, CommitmentStatus as Status};
 use i18n::t;
 use maud::{Markup, Render, html};
 use output::tables::labels;
-use wire::convert::acknowledgement::awaited;
-use wire::v1::{self, CommitmentStatus as Status};
 
 /// An expected patient and their bed.
 pub struct Incoming<'a> {

@@ -7,10 +7,10 @@ use crate::request::error::PageResult;
 use crate::request::fields::Fields;
 use crate::request::portal::HOME;
 use crate::ui::{self, Button, Card, Icon, Item};
+use api::v1::{Job, Role};
 use i18n::t;
 use maud::html;
 use output::tables::accounts as labels;
-use wire::v1::{Job, Role};
 
 /// Renders the menu.
 pub async fn page(context: &RequestContext<'_>) -> PageResult {

@@ -31,9 +31,9 @@ pub use clinic::timetable::shift_title;
 use crate::components::{datetime, facility_status, live, teleconsultation};
 use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult};
+use api::v1;
 use output::Cell;
 use std::cmp::Reverse;
-use wire::v1;
 
 routes! {
     GET "" => board::page;

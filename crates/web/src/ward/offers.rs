@@ -13,12 +13,12 @@ use crate::request::error::{PageError, PageResult};
 use crate::request::fields::{Fields, with};
 use crate::request::portal::HOME;
 use crate::ui::{self, Button, Icon, Notice, Tag};
+use api::names::last_segment;
+use api::v1;
 use i18n::t;
 use maud::{Markup, Render, html};
 use output::tables::labels;
 use serde::Deserialize;
-use wire::names::last_segment;
-use wire::v1;
 
 /// Renders links to the urgent requests for appointments and to the routine ones, which could
 /// expire unseen while a clinic's staff work on another page.

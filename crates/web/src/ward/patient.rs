@@ -8,13 +8,13 @@ use crate::request::context::RequestContext;
 use crate::request::error::PageError;
 use crate::translation::capitalize;
 use crate::ui::{self, Button, Facts, Notice, Tag};
+use api::convert::acknowledgement::awaited;
+use api::convert::need::ward_excludes_age;
+use api::v1;
 use futures::future::join_all;
 use i18n::t;
 use maud::{Markup, html};
 use prost_types::Timestamp;
-use wire::convert::acknowledgement::awaited;
-use wire::convert::need::ward_excludes_age;
-use wire::v1;
 
 /// A patient who has a bed here or asks for a place. Whatever the user may not see is absent.
 #[derive(Default)]

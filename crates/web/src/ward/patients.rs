@@ -10,12 +10,12 @@ use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult};
 use crate::request::fields::with;
 use crate::ui::{self, Button, Card, Icon, Item, Notice, Tag};
+use api::convert::acknowledgement::awaited;
+use api::v1::{self, CommitmentStatus as Status};
 use i18n::t;
 use maud::{Markup, Render, html};
 use output::tables::labels;
 use prost::bytes::Bytes;
-use wire::convert::acknowledgement::awaited;
-use wire::v1::{self, CommitmentStatus as Status};
 
 /// The beds that this facility has requested for patients who have yet to reach them.
 pub struct Transfers {

@@ -6,9 +6,9 @@ use crate::request::context::RequestContext;
 use crate::request::error::PageResult;
 use crate::request::fields::{Fields, with};
 use crate::ui::{self, Button, Field, Notice};
+use api::v1;
 use i18n::t;
 use maud::{Markup, html};
-use wire::v1;
 
 /// Renders the queue and the form.
 pub async fn page(context: &RequestContext<'_>) -> PageResult {

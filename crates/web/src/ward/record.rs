@@ -10,14 +10,14 @@ use crate::request::error::{PageError, PageResult, Required};
 use crate::request::fields::{Fields, with};
 use crate::request::portal::HOME;
 use crate::ui::{self, Button, Card, Field, Item, Notice};
+use api::names::last_segment;
+use api::v1::{self, CommitmentStatus as Status};
 use http::StatusCode;
 use i18n::{Message, t};
 use input::values::time::parse_time;
 use maud::{Markup, Render, html};
 use prost_types::Timestamp;
 use std::fmt::Display;
-use wire::names::last_segment;
-use wire::v1::{self, CommitmentStatus as Status};
 
 /// Something that staff record about a booking.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -131,7 +131,7 @@ fn arrival_time(
     let time = parse_time(context.fields.text("arrived"))
         .and_then(|time| time.resolve_in(datetime::zone(&booking.time_zone)))
         .map_err(|error| context.invalid_field(t!(context, "web-ward-arrival-time"), &error))?;
-    Ok(wire::time::timestamp(time))
+    Ok(api::time::timestamp(time))
 }
 
 /// Renders the button that undoes an admitted patient's arrival.

@@ -11,12 +11,12 @@ use crate::request::context::RequestContext;
 use crate::request::error::PageResult;
 use crate::request::fields::with;
 use crate::ui::{self, Button, Notice};
+use api::convert::acknowledgement::awaited;
+use api::names::last_segment;
+use api::v1::{OfferAnswer, ReferralStage as Stage};
 use i18n::t;
 use maud::html;
 use output::tables::labels;
-use wire::convert::acknowledgement::awaited;
-use wire::names::last_segment;
-use wire::v1::{OfferAnswer, ReferralStage as Stage};
 
 /// Renders the referral in the `id` field. After an action on its booking, `id` is the booking's,
 /// and `number` is the referral's.
@@ -66,7 +66,7 @@ fn next_task(context: &RequestContext<'_>, view: &ReferralView, back: &str) -> O
     }
 
     if let Some(owed) = awaited(item).filter(|_| view.receiver() != here)
-        && owed.status() == wire::v1::AcknowledgementStatus::Overdue
+        && owed.status() == api::v1::AcknowledgementStatus::Overdue
     {
         let call = Button::call(&view.directory.get(&owed.ward).telephone).map(Button::main);
         return Some(Task::new(t!("web-desk-telephone-now"), ui::optional(call)));

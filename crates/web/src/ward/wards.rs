@@ -8,10 +8,10 @@ use crate::request::context::RequestContext;
 use crate::request::error::PageError;
 use crate::request::fields::with;
 use crate::ui::{self, Button, Card, Icon, Notice, Tag};
+use api::names::last_segment;
+use api::v1::{self, CommitmentStatus, Freshness};
 use i18n::{Message, t};
 use maud::{Markup, Render, html};
-use wire::names::last_segment;
-use wire::v1::{self, CommitmentStatus, Freshness};
 
 /// The buttons that move one bed. Each entry has the label, the state next to which the button is
 /// shown, the state that the bed leaves, and the state that it enters.

@@ -1,13 +1,13 @@
 //! A visit: an appointment as its patient sees it. Several bookings can form one visit, namely
 //! those of a teleconsultation's participants, or adjacent slots that were booked together.
 
+use api::convert::commitment::modality_and_contact;
 use ledger::View;
 use ledger::model::{
     Commitment, CommitmentId, FacilityId, FacilityProfile, Modality, Moment, PersonId, Place,
     Status,
 };
 use notifications::visit::AttendanceMode;
-use wire::convert::commitment::modality_and_contact;
 
 /// One appointment of a known patient.
 pub struct Visit<'a> {

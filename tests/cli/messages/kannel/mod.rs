@@ -7,13 +7,13 @@ use crate::support::client::request_id;
 use crate::support::receivers::{UNKNOWN_PHONE, eventually};
 use crate::support::secrets::SecretScanner;
 use crate::support::{Cluster, SyntheticCountry};
+use api::v1;
+use api::v1::access_service_client::AccessServiceClient;
+use api::v1::booking_service_client::BookingServiceClient;
 use server::Kannel;
 use std::fs;
 use std::path::Path;
 use std::time::Duration;
-use wire::v1;
-use wire::v1::access_service_client::AccessServiceClient;
-use wire::v1::booking_service_client::BookingServiceClient;
 
 const CURP: &str = "HEGG560427MVZRRL04";
 const TIMEOUT: Duration = Duration::from_secs(60);

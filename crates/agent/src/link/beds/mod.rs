@@ -14,17 +14,17 @@ use crate::limits::{
 };
 use crate::state::Record;
 use crate::store::lock;
+use api::names::last_segment;
+use api::v1::booking_service_client::BookingServiceClient;
+use api::v1::capacity_item::Item;
+use api::v1::report::Service;
+use api::v1::stream_capacity_response::Message;
+use api::v1::{CorrectBookingRequest, ErrorReason, Outcome, Report};
 use client::{call, is_retryable};
 use plan::{Correction, Plan};
 use std::collections::BTreeMap;
 use tokio::time::{Instant, MissedTickBehavior};
 use uuid::Uuid;
-use wire::names::last_segment;
-use wire::v1::booking_service_client::BookingServiceClient;
-use wire::v1::capacity_item::Item;
-use wire::v1::report::Service;
-use wire::v1::stream_capacity_response::Message;
-use wire::v1::{CorrectBookingRequest, ErrorReason, Outcome, Report};
 
 /// What was sent on one stream.
 #[derive(Default)]
@@ -149,7 +149,7 @@ impl Link<'_> {
         sent: &mut Sent,
     ) -> Result<(), Interruption> {
         let reason = outcome.reason();
-        let name = wire::reason::name(outcome.reason());
+        let name = api::reason::name(outcome.reason());
         let is_rejected = reason != ErrorReason::Unspecified;
         if is_rejected && (is_retryable(reason) || reason == ErrorReason::OtherIncarnation) {
             return Err(Interruption(name.to_owned()));

@@ -6,11 +6,11 @@ use crate::limits::CLOCK_SKEW_SECONDS;
 use crate::link::mirror::{Mirror, micros, timestamp};
 use crate::site::Site;
 use crate::state::{Board, Stamp, Visit, WardView};
+use api::names::last_segment;
+use api::v1::report::Service;
+use api::v1::{Bed, BedState, Commitment, CommitmentStatus, Report};
 use ledger::limits::REPORT_EXCEPTIONS_MAX;
 use std::collections::{BTreeMap, BTreeSet};
-use wire::names::last_segment;
-use wire::v1::report::Service;
-use wire::v1::{Bed, BedState, Commitment, CommitmentStatus, Report};
 
 /// The changes to send to the cluster.
 #[derive(Debug, Default)]

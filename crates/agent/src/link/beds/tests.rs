@@ -3,8 +3,8 @@
 use super::plan::Plan;
 use crate::link::mirror::{Mirror, timestamp};
 use crate::tests::{NOW, START, run, site};
-use wire::v1::CommitmentStatus::{Arrived, Booked, Held};
-use wire::v1::{Commitment, CommitmentStatus};
+use api::v1::CommitmentStatus::{Arrived, Booked, Held};
+use api::v1::{Commitment, CommitmentStatus};
 
 /// Plans for a ward whose bookings have these statuses, and IDs and numbers from 1.
 fn plan(script: &str, statuses: &[CommitmentStatus], granted: u64) -> Plan {

@@ -461,7 +461,7 @@ fn consent_takes_exactly_one_end() {
 
 #[test]
 fn consent_terms_parse_to_their_kind() {
-    use wire::v1::ConsentTermKind as Kind;
+    use api::v1::ConsentTermKind as Kind;
     for (text, kind, seconds) in [
         ("booking", Kind::Booking, None),
         ("care", Kind::Care, None),

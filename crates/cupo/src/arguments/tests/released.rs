@@ -4,11 +4,11 @@
 
 use super::all_commands;
 use crate::arguments::cli_definition;
+use api::v1::Specialty;
 use clap::{Arg, Command};
 use std::collections::BTreeSet;
 use std::error::Error;
 use std::fs;
-use wire::v1::Specialty;
 
 const FIXTURE: &str =
     concat!(env!("CARGO_MANIFEST_DIR"), "/../../tests/compatibility/commands.txt");

@@ -3,6 +3,7 @@
 use crate::commands::table_files;
 use crate::commands::{CommandError, Context, GlobalOptions};
 use agent::{MessageEffect, Replay, Site, WardSummary};
+use api::names::last_segment;
 use clap::Args;
 use errors::Exit;
 use i18n::{Language, localize, t};
@@ -11,7 +12,6 @@ use ledger::model::Clues;
 use output::{Cell, sheet, tables};
 use std::io::{self, BufReader};
 use std::path::PathBuf;
-use wire::names::last_segment;
 
 /// The number of rejected messages that are explained unless `--messages` lists them all.
 const SHOWN_REJECTIONS_MAX: u64 = 10;

@@ -3,6 +3,8 @@
 use crate::commands::context::PageArgs;
 use crate::commands::options::fields::{date_text, facility_name_or_empty};
 use crate::commands::{CommandError, Context};
+use api::v1;
+use api::v1::audit_service_client::AuditServiceClient;
 use calendar::LocalDate;
 use clap::builder::{PossibleValuesParser, TypedValueParser};
 use clap::{Args, Subcommand};
@@ -12,8 +14,6 @@ use input::values::{self, choices};
 use ledger::model::Clues;
 use output::tables::accesses;
 use output::{Cell, Format};
-use wire::v1;
-use wire::v1::audit_service_client::AuditServiceClient;
 
 /// Subcommands for reports of accesses.
 #[derive(Clone, Debug, Subcommand)]

@@ -1,6 +1,8 @@
 //! `cupo audit export` and `verify`: exports part of the journal to a file and verifies it offline.
 
 use crate::commands::{CommandError, Context};
+use api::v1::audit_service_client::AuditServiceClient;
+use api::v1::{ExportRequest, ExportResponse};
 use audit::{Finding, Jurisdiction, Problem, Report, VerifyError};
 use clap::Args;
 use client::call;
@@ -13,8 +15,6 @@ use std::io;
 use std::io::{BufReader, BufWriter, Write};
 use std::path::{Path, PathBuf};
 use tonic::Streaming;
-use wire::v1::audit_service_client::AuditServiceClient;
-use wire::v1::{ExportRequest, ExportResponse};
 
 /// Arguments of `cupo audit export`.
 #[derive(Clone, Debug, Args)]

@@ -8,6 +8,9 @@ use super::audit::file::ExportArgs;
 use super::audit::tail::TailArgs;
 use super::context::PageArgs;
 use super::{CommandError, Context};
+use api::v1;
+use api::v1::audit_service_client::AuditServiceClient;
+use api::v1::search_events_request::Of;
 use audit::SignedHead;
 use bytes::Bytes;
 use clap::{Args, Subcommand};
@@ -20,9 +23,6 @@ use ledger::model::Clues;
 use output::tables;
 use std::path::PathBuf;
 use uuid::Uuid;
-use wire::v1;
-use wire::v1::audit_service_client::AuditServiceClient;
-use wire::v1::search_events_request::Of;
 
 /// Subcommands for auditing the journal.
 #[derive(Clone, Debug, Subcommand)]

@@ -3,6 +3,8 @@
 
 use crate::commands::options::fields::{facility_name_or_empty, person_bytes};
 use crate::commands::{CommandError, Context};
+use api::v1::audit_service_client::AuditServiceClient;
+use api::v1::{Author, TailEventsRequest, TailEventsResponse};
 use clap::Args;
 use client::{call, limits};
 use errors::Exit;
@@ -12,8 +14,6 @@ use ledger::model::Clues;
 use output::tables;
 use tonic::Streaming;
 use uuid::Uuid;
-use wire::v1::audit_service_client::AuditServiceClient;
-use wire::v1::{Author, TailEventsRequest, TailEventsResponse};
 
 /// Arguments of `cupo audit tail`.
 #[derive(Clone, Debug, Args)]

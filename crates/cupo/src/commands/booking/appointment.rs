@@ -5,6 +5,8 @@ use super::get::BookingArg;
 use crate::commands::options::fields::{date_text, person_bytes};
 use crate::commands::place::slots::HoursFilter;
 use crate::commands::{CommandError, Context};
+use api::v1;
+use api::v1::booking_service_client::BookingServiceClient;
 use calendar::LocalDate;
 use clap::{Args, Subcommand, ValueEnum};
 use client::LATEST;
@@ -14,8 +16,6 @@ use input::{shifts, values};
 use output::print_stderr;
 use output::tables::schedules;
 use uuid::Uuid;
-use wire::v1;
-use wire::v1::booking_service_client::BookingServiceClient;
 
 /// Subcommands for managing appointments.
 #[derive(Debug, Subcommand)]
@@ -188,7 +188,7 @@ async fn print_connection(context: &Context, args: &BookingArg) -> Result<Exit, 
     let response = request!(context, read, BookingServiceClient::get_booking, request)?;
     let Some((booking, teleconsultation)) = response.commitment.zip(response.teleconsultation)
     else {
-        let row = wire::reason::catalogue_entry(v1::ErrorReason::NotRemote);
+        let row = api::reason::catalogue_entry(v1::ErrorReason::NotRemote);
         print_stderr(&row.message(&Default::default(), context.language));
         return Ok(Exit::Conflict);
     };

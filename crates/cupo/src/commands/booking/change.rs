@@ -5,6 +5,13 @@ use super::get::BookingArg;
 use crate::commands::place::take;
 use crate::commands::place::take::FencedHold;
 use crate::commands::{CommandError, Context};
+use api::v1::booking_service_client::BookingServiceClient;
+use api::v1::{
+    CancelBookingRequest, CancelSeriesRequest, CommitmentStatus, ConfirmHoldRequest,
+    CorrectBookingRequest, DisputeBookingRequest, ExchangeBookingsRequest, GetBookingRequest,
+    RecordArrivalRequest, RecordDischargeRequest, RecordFulfilmentRequest, RecordNoShowRequest,
+    ReleaseHoldRequest,
+};
 use calendar::Zone;
 use clap::{Subcommand, ValueEnum};
 use errors::{Exit, LocalError};
@@ -12,13 +19,6 @@ use i18n::{localize, t};
 use input::values;
 use input::values::time::TimeInput;
 use output::tables;
-use wire::v1::booking_service_client::BookingServiceClient;
-use wire::v1::{
-    CancelBookingRequest, CancelSeriesRequest, CommitmentStatus, ConfirmHoldRequest,
-    CorrectBookingRequest, DisputeBookingRequest, ExchangeBookingsRequest, GetBookingRequest,
-    RecordArrivalRequest, RecordDischargeRequest, RecordFulfilmentRequest, RecordNoShowRequest,
-    ReleaseHoldRequest,
-};
 
 /// Subcommands that change a booking and print only an acknowledgement.
 #[derive(Clone, Debug, Subcommand)]
@@ -206,7 +206,7 @@ async fn arrival_time(
     let zone = found.commitment.and_then(|booking| Zone::parse(&booking.time_zone).ok());
 
     let time = zone.map_or_else(|| typed.resolve_near(None), |zone| typed.resolve_in(zone));
-    Ok(wire::time::timestamp(time.map_err(|error| LocalError::impossible(error.texts()))?))
+    Ok(api::time::timestamp(time.map_err(|error| LocalError::impossible(error.texts()))?))
 }
 
 async fn correct(

@@ -3,6 +3,8 @@
 //! After a restore from backup, this finds acknowledged bookings that were lost.
 
 use crate::commands::{CommandError, Context};
+use api::v1::booking_service_client::BookingServiceClient;
+use api::v1::{Commitment, CommitmentStatus, ErrorReason, LookUpRequestRequest};
 use client::ClientError;
 use errors::{Exit, Explain};
 use i18n::{Language, Texts, t};
@@ -12,8 +14,6 @@ use output::{Cell, Row, sheet, tables};
 use serde_json::Value;
 use std::collections::BTreeSet;
 use std::path::Path;
-use wire::v1::booking_service_client::BookingServiceClient;
-use wire::v1::{Commitment, CommitmentStatus, ErrorReason, LookUpRequestRequest};
 
 /// Maximum size of the client's list of bookings, in bytes: about a million bookings.
 const LIST_BYTES_MAX: usize = 256 << 20;
@@ -162,7 +162,7 @@ impl ListedBooking {
     fn from_fields<'a>(field: impl Fn(&'static str) -> &'a str) -> Result<Self, Texts<String>> {
         let name = [field("name"), field("id")].into_iter().find(|name| !name.is_empty());
         let number = name.map(|name| {
-            wire::names::last_segment(name)
+            api::names::last_segment(name)
                 .parse()
                 .map_err(|_| t!("cli-not-booking", name = format!("{name:?}")))
         });

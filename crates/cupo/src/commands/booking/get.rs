@@ -2,6 +2,9 @@
 
 use crate::commands::referral::sheet;
 use crate::commands::{CommandError, Context};
+use api::v1::booking_service_client::BookingServiceClient;
+use api::v1::consistency::Want;
+use api::v1::{Commitment, CommitmentStatus, Consistency, GetBookingRequest};
 use clap::Args;
 use client::ClientError;
 use errors::{Exit, LocalError};
@@ -12,9 +15,6 @@ use output::documents::slip;
 use output::tables;
 use output::tables::schedules::{first_booking_id, patient_slot, visit_start};
 use std::path::Path;
-use wire::v1::booking_service_client::BookingServiceClient;
-use wire::v1::consistency::Want;
-use wire::v1::{Commitment, CommitmentStatus, Consistency, GetBookingRequest};
 
 /// The argument that identifies a booking.
 #[derive(Clone, Debug, Args)]

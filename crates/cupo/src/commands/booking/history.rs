@@ -4,6 +4,15 @@
 use super::get::BookingArg;
 use crate::commands::context::PageArgs;
 use crate::commands::{CommandError, Context};
+use api::time::timestamp;
+use api::v1::booking_service_client::BookingServiceClient;
+use api::v1::commitment_change::Kind;
+use api::v1::event::Happening;
+use api::v1::list_booking_history_request::By;
+use api::v1::{
+    BookingHistory, Commitment, FacilityTimes, ListBookingHistoryRequest,
+    ListBookingHistoryResponse,
+};
 use bytes::Bytes;
 use calendar::{LocalDate, Zone};
 use client::{ClientError, limits};
@@ -11,15 +20,6 @@ use errors::Exit;
 use ledger::model::Clues;
 use output::{Row, tables};
 use uuid::Uuid;
-use wire::time::timestamp;
-use wire::v1::booking_service_client::BookingServiceClient;
-use wire::v1::commitment_change::Kind;
-use wire::v1::event::Happening;
-use wire::v1::list_booking_history_request::By;
-use wire::v1::{
-    BookingHistory, Commitment, FacilityTimes, ListBookingHistoryRequest,
-    ListBookingHistoryResponse,
-};
 
 /// Prints the history of one booking.
 ///
@@ -162,7 +162,7 @@ fn replay(history: &BookingHistory) -> Commitment {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use wire::v1::{CommitmentChange, CommitmentStatus, Event};
+    use api::v1::{CommitmentChange, CommitmentStatus, Event};
 
     #[test]
     fn history_replays_into_a_booking() {

@@ -2,6 +2,11 @@
 
 use crate::commands::table_files::{read_table, with_file_name};
 use crate::commands::{CommandError, Context};
+use api::limits::IMPORT_TIMEOUT;
+use api::v1::booking_service_client::BookingServiceClient;
+use api::v1::catalogue_service_client::CatalogueServiceClient;
+use api::v1::staff_service_client::StaffServiceClient;
+use api::v1::{self, RowVerdict};
 use clap::{Args, Subcommand};
 use client::{CallKind, LATEST};
 use errors::{Exit, LocalError};
@@ -13,11 +18,6 @@ use output::Format;
 use output::tables::imports::{self, RowReport, count};
 use output::tables::now;
 use std::path::{Path, PathBuf};
-use wire::limits::IMPORT_TIMEOUT;
-use wire::v1::booking_service_client::BookingServiceClient;
-use wire::v1::catalogue_service_client::CatalogueServiceClient;
-use wire::v1::staff_service_client::StaffServiceClient;
-use wire::v1::{self, RowVerdict};
 
 /// Subcommands for importing a clinic's existing appointments.
 #[derive(Debug, Subcommand)]

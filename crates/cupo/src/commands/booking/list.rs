@@ -4,6 +4,8 @@ use super::history;
 use crate::commands::context::PageArgs;
 use crate::commands::options::fields::date_text;
 use crate::commands::{CommandError, Context};
+use api::v1::booking_service_client::BookingServiceClient;
+use api::v1::{GetPractitionerDayRequest, ListBookingsRequest};
 use calendar::LocalDate;
 use clap::Args;
 use errors::Exit;
@@ -12,8 +14,6 @@ use input::{shifts, values};
 use ledger::model::Clues;
 use output::tables;
 use uuid::Uuid;
-use wire::v1::booking_service_client::BookingServiceClient;
-use wire::v1::{GetPractitionerDayRequest, ListBookingsRequest};
 
 /// Arguments of `cupo booking list`.
 #[derive(Clone, Debug, Args)]

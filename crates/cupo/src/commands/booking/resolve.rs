@@ -1,12 +1,12 @@
 //! `cupo booking resolve`: the final outcome of a request that got no response.
 
 use crate::commands::{CommandError, Context};
+use api::v1::booking_service_client::BookingServiceClient;
+use api::v1::{ErrorReason, ResolveRequestRequest};
 use client::ClientError;
 use errors::Exit;
 use i18n::t;
 use uuid::Uuid;
-use wire::v1::booking_service_client::BookingServiceClient;
-use wire::v1::{ErrorReason, ResolveRequestRequest};
 
 /// Prints the booking that the request made or, if it made none, the request's own name.
 pub(super) async fn run(context: &Context, id: Uuid) -> Result<Exit, CommandError> {

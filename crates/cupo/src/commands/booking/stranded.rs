@@ -2,6 +2,10 @@
 
 use crate::commands::place::take;
 use crate::commands::{CommandError, Context};
+use api::v1::booking_service_client::BookingServiceClient;
+use api::v1::{
+    GetStrandedBookingsRequest, GetStrandedBookingsResponse, GrantResponse, TransferBookingRequest,
+};
 use client::{ClientError, LATEST};
 use errors::{Exit, Explain};
 use i18n::t;
@@ -9,10 +13,6 @@ use ledger::model::Clues;
 use output::tables::schedules::{EXCHANGED, exchanged};
 use output::{Row, tables};
 use uuid::Uuid;
-use wire::v1::booking_service_client::BookingServiceClient;
-use wire::v1::{
-    GetStrandedBookingsRequest, GetStrandedBookingsResponse, GrantResponse, TransferBookingRequest,
-};
 
 /// Lists a facility's stranded bookings, each with its best alternative.
 ///

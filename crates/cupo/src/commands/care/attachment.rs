@@ -4,6 +4,9 @@ use super::OwnFacility;
 use super::document_sync::read_document;
 use crate::commands::credential::files::random_bytes;
 use crate::commands::{CommandError, Context};
+use api::v1;
+use api::v1::document_service_client::DocumentServiceClient as Documents;
+use api::v1::study_service_client::StudyServiceClient as Studies;
 use clap::{Args, Subcommand};
 use client::attachments::{self, Upload};
 use client::{LATEST, Session};
@@ -14,9 +17,6 @@ use ledger::model::AttachmentId;
 use output::documents::sealed;
 use output::tables::care;
 use std::path::PathBuf;
-use wire::v1;
-use wire::v1::document_service_client::DocumentServiceClient as Documents;
-use wire::v1::study_service_client::StudyServiceClient as Studies;
 
 /// Subcommands for attached files.
 #[derive(Debug, Subcommand)]

@@ -7,6 +7,8 @@ use crate::commands::context::PageArgs;
 use crate::commands::envelope::read_secret_key;
 use crate::commands::options::person_args::PersonArgs;
 use crate::commands::{CommandError, Context};
+use api::v1;
+use api::v1::document_service_client::DocumentServiceClient as Documents;
 use calendar::LocalDate;
 use clap::{Args, Subcommand};
 use client::LATEST;
@@ -19,8 +21,6 @@ use ledger::model::{DocumentId, DocumentRequestId};
 use output::documents::sealed;
 use output::tables::care;
 use std::path::PathBuf;
-use wire::v1;
-use wire::v1::document_service_client::DocumentServiceClient as Documents;
 
 /// Subcommands for the document index.
 #[derive(Debug, Subcommand)]

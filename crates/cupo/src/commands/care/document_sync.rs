@@ -7,6 +7,8 @@ use super::outbox::{Outbox, Step};
 use crate::commands::credential::files::random_bytes;
 use crate::commands::envelope::read_secret_key;
 use crate::commands::{CommandError, Context};
+use api::v1::document_service_client::DocumentServiceClient as Documents;
+use api::v1::{self, DocumentRequestStatus as Status};
 use clap::Args;
 use client::{ClientError, LATEST, Session, attachments};
 use errors::{Exit, Explain, LocalError};
@@ -20,8 +22,6 @@ use output::documents::sealed;
 use std::path::{Path, PathBuf};
 use std::time::Duration;
 use uuid::Uuid;
-use wire::v1::document_service_client::DocumentServiceClient as Documents;
-use wire::v1::{self, DocumentRequestStatus as Status};
 use zeroize::Zeroizing;
 
 /// Arguments of `cupo document sync`.
@@ -45,7 +45,7 @@ pub struct SyncArgs {
 pub(super) fn read_document(file: &Path) -> Result<Zeroizing<Vec<u8>>, LocalError> {
     let problem = match files::read_bytes(file, FILE_BYTES_MAX) {
         Ok(document) if document.is_empty() => t!("care-document-empty").into(),
-        Err(LocalError::TooLong { .. }) => wire::convert::care::attachment::too_large(),
+        Err(LocalError::TooLong { .. }) => api::convert::care::attachment::too_large(),
         result => return result.map(Zeroizing::new),
     };
     Err(files::invalid_file_error(file, problem))

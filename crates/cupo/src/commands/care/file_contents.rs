@@ -1,7 +1,7 @@
 //! What a document's bytes say about its type, and about whether it is complete.
 
+use api::convert::care::attachment::{detect_format, media_type_and_extension};
 use ledger::model::FileFormat;
-use wire::convert::care::attachment::{detect_format, media_type_and_extension};
 
 /// Returns the extension for a document. Its original name never travels, because it may identify
 /// the patient. A sealed document can have a format that the cluster would not accept.

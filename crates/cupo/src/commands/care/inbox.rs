@@ -4,6 +4,7 @@
 
 use super::file_contents;
 use crate::limits::SYNC_RECEIPT_BYTES_MAX;
+use api::v1::{DocumentRequest, DocumentRequestStatus as Status};
 use errors::LocalError;
 use input::files;
 use ledger::model::Clues;
@@ -12,7 +13,6 @@ use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
 use std::fs;
 use std::path::{Path, PathBuf};
-use wire::v1::{DocumentRequest, DocumentRequestStatus as Status};
 
 /// The version of a document that was last saved.
 #[derive(Serialize, Deserialize)]

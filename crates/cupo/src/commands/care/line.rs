@@ -5,6 +5,8 @@ use crate::commands::context::PageArgs;
 use crate::commands::options::fields::{date_text, position};
 use crate::commands::options::person_args::PersonArgs;
 use crate::commands::{CommandError, Context};
+use api::v1;
+use api::v1::medicine_service_client::MedicineServiceClient as Medicines;
 use calendar::LocalDate;
 use clap::{Args, Subcommand};
 use client::LATEST;
@@ -14,8 +16,6 @@ use input::medicines::parse_clave;
 use input::values::{self, Location, choices};
 use ledger::model::{Clave, Clues, LineId};
 use output::tables::care;
-use wire::v1;
-use wire::v1::medicine_service_client::MedicineServiceClient as Medicines;
 
 /// Subcommands for prescription lines.
 #[derive(Debug, Subcommand)]

@@ -13,16 +13,16 @@ pub(super) mod study;
 
 use super::options::person_args::{PersonArgs, person_reference};
 use super::{CommandError, Context};
+use api::names::last_segment;
+use api::v1::access_service_client::AccessServiceClient;
+use api::v1::catalogue_service_client::CatalogueServiceClient;
+use api::v1::{self, PersonReference};
 use clap::Args;
 use client::LATEST;
 use errors::LocalError;
 use i18n::{localize, t};
 use input::values;
 use ledger::model::Clues;
-use wire::names::last_segment;
-use wire::v1::access_service_client::AccessServiceClient;
-use wire::v1::catalogue_service_client::CatalogueServiceClient;
-use wire::v1::{self, PersonReference};
 
 /// The facility for which a command acts.
 #[derive(Clone, Copy, Debug, Args)]

@@ -6,6 +6,8 @@ use crate::limits::{
     SYNC_LISTED_FILES_MAX, SYNC_RECEIPT_BYTES_MAX, SYNC_SETTLE_TIME, SYNC_SETTLED_AGE,
     SYNC_UNMARKED_AGE,
 };
+use api::names::last_segment;
+use api::v1::{DocumentRequest, DocumentRequestStatus as Status};
 use errors::LocalError;
 use i18n::{Texts, t};
 use input::files;
@@ -17,8 +19,6 @@ use std::path::{Path, PathBuf};
 use std::time::SystemTime;
 use std::{fs, io};
 use tokio::time::Instant;
-use wire::names::last_segment;
-use wire::v1::{DocumentRequest, DocumentRequestStatus as Status};
 
 /// The endings of backups, of files that are still being written, and of Windows' own files.
 const IGNORED_ENDINGS: [&str; 9] = [

@@ -6,6 +6,10 @@ use crate::commands::change::{Preview, print_undo_hint, start_import};
 use crate::commands::context::PageArgs;
 use crate::commands::table_files::{read_table, with_file_name};
 use crate::commands::{CommandError, Context};
+use api::convert::request::row_uuid;
+use api::v1;
+use api::v1::medicine_service_client::MedicineServiceClient as Medicines;
+use api::v1::preview_change_request::Change;
 use calendar::Zone;
 use clap::{Args, Subcommand};
 use client::LATEST;
@@ -18,10 +22,6 @@ use output::tables::{care, now};
 use output::{Cell, sheet};
 use std::path::{Path, PathBuf};
 use uuid::Uuid;
-use wire::convert::request::row_uuid;
-use wire::v1;
-use wire::v1::medicine_service_client::MedicineServiceClient as Medicines;
-use wire::v1::preview_change_request::Change;
 
 /// Subcommands for medicines.
 #[derive(Debug, Subcommand)]
@@ -170,7 +170,7 @@ async fn report(context: &Context, args: &ReportArgs) -> Result<Exit, CommandErr
         facility: args.facility.name(),
         counts,
         complete: args.complete,
-        count_time: counted.and_then(wire::time::timestamp).or(saved),
+        count_time: counted.and_then(api::time::timestamp).or(saved),
         author,
         request_id,
         ..Default::default()

@@ -5,6 +5,8 @@ use crate::commands::context::PageArgs;
 use crate::commands::options::fields::position;
 use crate::commands::options::person_args::PersonArgs;
 use crate::commands::{CommandError, Context};
+use api::v1;
+use api::v1::study_service_client::StudyServiceClient as Studies;
 use clap::{ArgGroup, Args, Subcommand};
 use client::LATEST;
 use errors::Exit;
@@ -14,8 +16,6 @@ use ledger::model::StudyId;
 use output::Format;
 use output::tables::{self, care};
 use std::time::Duration;
-use wire::v1;
-use wire::v1::study_service_client::StudyServiceClient as Studies;
 
 /// Subcommands for laboratory and imaging studies.
 #[derive(Debug, Subcommand)]

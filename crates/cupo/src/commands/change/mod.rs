@@ -6,6 +6,8 @@ pub(super) use preview::{Preview, print_undo_hint, start_import};
 
 use super::context::PageArgs;
 use super::{CommandError, Context};
+use api::convert::request::author_text;
+use api::v1;
 use clap::Subcommand;
 use client::{ClientError, LATEST};
 use errors::Exit;
@@ -16,8 +18,6 @@ use uuid::Uuid;
 use v1::change_service_client::ChangeServiceClient;
 use v1::preview_change_request::Change;
 use v1::recent_change::Kind;
-use wire::convert::request::author_text;
-use wire::v1;
 
 /// Subcommands for recent changes.
 #[derive(Debug, Subcommand)]

@@ -1,6 +1,7 @@
 //! Tells the user what a change will do, and afterwards how to undo it.
 
 use crate::commands::Context;
+use api::v1;
 use client::ClientError;
 use i18n::{Texts, t};
 use std::collections::BTreeMap;
@@ -8,7 +9,6 @@ use uuid::Uuid;
 use v1::change_effect::Kind;
 use v1::change_service_client::ChangeServiceClient;
 use v1::preview_change_request::Change;
-use wire::v1;
 
 /// The effects of a command, summed over its requests.
 pub struct Preview {
@@ -78,8 +78,8 @@ impl Preview {
 
 fn describe(effect: &v1::ChangeEffect) -> Option<Texts<String>> {
     let count = effect.count;
-    let moment = effect.time.as_ref().and_then(|time| wire::time::moment("time", time).ok());
-    let day = moment.map(|moment| wire::time::day_text(ledger::model::Day::from_moment(moment)));
+    let moment = effect.time.as_ref().and_then(|time| api::time::moment("time", time).ok());
+    let day = moment.map(|moment| api::time::day_text(ledger::model::Day::from_moment(moment)));
     Some(match effect.kind() {
         Kind::Unspecified => return None,
         Kind::CoveragesEnded => t!("change-coverages-ended", count),

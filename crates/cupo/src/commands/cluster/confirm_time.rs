@@ -1,6 +1,8 @@
 //! `cupo cluster confirm-time`: makes the cluster follow clocks that it found implausible.
 
 use crate::commands::{CommandError, Context};
+use api::v1::cluster_service_client::ClusterServiceClient;
+use api::v1::{ConfirmTimeRequest, ConfirmTimeResponse};
 use clap::Args;
 use client::{CallKind, call};
 use errors::Exit;
@@ -8,8 +10,6 @@ use i18n::{localize, t};
 use input::values;
 use ledger::model::Moment;
 use output::{sheet, tables};
-use wire::v1::cluster_service_client::ClusterServiceClient;
-use wire::v1::{ConfirmTimeRequest, ConfirmTimeResponse};
 
 /// The options of `cupo cluster confirm-time`.
 #[derive(Debug, Args)]
@@ -33,7 +33,7 @@ sheet! {
 /// # Errors
 /// Fails if the nodes' clocks show another time, or there is no quorum.
 pub async fn run(context: &Context, args: ConfirmTimeArgs) -> Result<Exit, CommandError> {
-    let request = ConfirmTimeRequest { current_time: wire::time::timestamp(args.now) };
+    let request = ConfirmTimeRequest { current_time: api::time::timestamp(args.now) };
     let attempt = call!(ClusterServiceClient::confirm_time, request);
     let response = context.session.send_with_kind(CallKind::Membership, attempt).await?;
     context.print_record(&CONFIRMED, &outcome(&response))?;

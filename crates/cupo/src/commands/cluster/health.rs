@@ -3,6 +3,9 @@
 //! cluster whose time differs from the caller's.
 
 use crate::commands::{CommandError, Context};
+use api::health::{NODE_DOWN, QUORUM_LOST, REQUEST_FLOOR_FIGURE, TIME_FIGURE};
+use api::v1::health_service_client::HealthServiceClient;
+use api::v1::{GetHealthRequest, GetHealthResponse, HealthProblem, HealthSeverity, Member};
 use clap::{Args, ValueEnum};
 use client::{Attempt, ClientError, Session, call};
 use errors::Exit;
@@ -13,9 +16,6 @@ use output::tables::health::{PROBLEM, problem};
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
 use tonic::Code;
-use wire::health::{NODE_DOWN, QUORUM_LOST, REQUEST_FLOOR_FIGURE, TIME_FIGURE};
-use wire::v1::health_service_client::HealthServiceClient;
-use wire::v1::{GetHealthRequest, GetHealthResponse, HealthProblem, HealthSeverity, Member};
 
 /// The name of the health notice for a node whose release has no health checks. No monitoring alert
 /// corresponds to it.
@@ -102,7 +102,7 @@ async fn check_time(context: &Context) -> Option<HealthProblem> {
     let figure = |name: &str| status.figures.get(name)?.parse().ok().map(Moment::from_micros);
     let cluster = figure(TIME_FIGURE)?;
     let severity = time_severity(caller, cluster, figure(REQUEST_FLOOR_FIGURE)?)?;
-    let text = |time: Moment| wire::time::text(Moment::from_seconds(time.seconds()));
+    let text = |time: Moment| api::time::text(Moment::from_seconds(time.seconds()));
     let language = context.language;
     Some(HealthProblem {
         condition: TIME_DIFFERS.to_owned(),

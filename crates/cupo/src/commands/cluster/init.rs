@@ -4,14 +4,14 @@
 
 use super::upgrade;
 use crate::commands::{CommandError, Context, policy};
+use api::v1::cluster_service_client::ClusterServiceClient;
+use api::v1::{ErrorReason, GetStatusResponse, InitializeRequest, Member, Role};
 use client::{Attempt, CallKind, ClientError, call};
 use configuration::{Address, check_addresses};
 use errors::{Exit, Explain, Explanation, LocalError};
 use i18n::{Texts, t};
 use input::values::{ValueError, invalid};
 use output::tables;
-use wire::v1::cluster_service_client::ClusterServiceClient;
-use wire::v1::{ErrorReason, GetStatusResponse, InitializeRequest, Member, Role};
 
 /// Parses a member's node ID and address: `1=127.0.0.1:7401` or `1=node1.example.mx:7401`.
 pub(super) fn parse_member(text: &str) -> Result<(u64, Address), ValueError> {

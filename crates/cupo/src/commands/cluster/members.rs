@@ -1,6 +1,11 @@
 //! The `cupo cluster` commands that change the members or the leader.
 
 use crate::commands::{CommandError, Context};
+use api::v1::cluster_service_client::ClusterServiceClient;
+use api::v1::{
+    AddReadReplicaRequest, DrainRequest, JoinRequest, Member, MembershipResponse, PromoteRequest,
+    RemoveRequest, ReplaceRequest, TransferLeadershipRequest, UndrainRequest,
+};
 use clap::{Args, Subcommand};
 use client::{Attempt, CallKind};
 use configuration::{Address, ConfigurationError, check_addresses};
@@ -8,11 +13,6 @@ use errors::Exit;
 use i18n::{localize, t};
 use output::tables;
 use tonic::{Response, Status};
-use wire::v1::cluster_service_client::ClusterServiceClient;
-use wire::v1::{
-    AddReadReplicaRequest, DrainRequest, JoinRequest, Member, MembershipResponse, PromoteRequest,
-    RemoveRequest, ReplaceRequest, TransferLeadershipRequest, UndrainRequest,
-};
 
 /// Subcommands that change the cluster's members or its leader.
 #[derive(Clone, Debug, Subcommand)]

@@ -2,12 +2,12 @@
 //! server in `--cluster` that is not a member.
 
 use crate::commands::{CommandError, Context};
+use api::v1::{GetStatusResponse, Member};
 use client::{Attempt, ClientError};
 use errors::Exit;
 use output::tables;
 use output::tables::ServerStatus;
 use std::collections::BTreeMap;
-use wire::v1::{GetStatusResponse, Member};
 
 type StatusResult = (String, Result<GetStatusResponse, ClientError>);
 

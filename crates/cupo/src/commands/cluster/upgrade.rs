@@ -2,12 +2,12 @@
 //! shows which nodes are ready.
 
 use crate::commands::{CommandError, Context};
+use api::v1::cluster_service_client::ClusterServiceClient;
+use api::v1::{UpgradeRequest, UpgradeResponse};
 use client::{CallKind, ClientError, call};
 use errors::Exit;
 use i18n::t;
 use output::tables;
-use wire::v1::cluster_service_client::ClusterServiceClient;
-use wire::v1::{UpgradeRequest, UpgradeResponse};
 
 /// Enables the newest feature level, unless this is a dry run, and prints the level that each node
 /// supports. A dry run exits with a conflict if any node is not ready.

@@ -5,6 +5,13 @@ pub(crate) mod review;
 use super::consent::review::Review;
 use super::options::person_args::{PersonArgs, person_reference};
 use super::{CommandError, Context};
+use api::v1;
+use api::v1::consent_service_client::ConsentServiceClient;
+use api::v1::{
+    AnswerConsentRequestRequest, AnswerConsentRequestResponse, DecideBookingRequest,
+    GetPermissionsRequest, GetPermissionsResponse, GrantConsentRequest, RevokeConsentRequest,
+    WithdrawalResponse,
+};
 use clap::{Args, Subcommand};
 use errors::Exit;
 use i18n::{localize, t};
@@ -14,13 +21,6 @@ use input::values::{self, choices, time};
 use ledger::model::Moment;
 use output::{Cell, Format, print_stderr, sheet, tables};
 use std::path::PathBuf;
-use wire::v1;
-use wire::v1::consent_service_client::ConsentServiceClient;
-use wire::v1::{
-    AnswerConsentRequestRequest, AnswerConsentRequestResponse, DecideBookingRequest,
-    GetPermissionsRequest, GetPermissionsResponse, GrantConsentRequest, RevokeConsentRequest,
-    WithdrawalResponse,
-};
 
 /// Subcommands for patient consent.
 #[derive(Debug, Subcommand)]
@@ -141,8 +141,8 @@ impl Scope {
         v1::Scope {
             purposes: self.purposes.clone(),
             institution_codes: self.institutions.clone(),
-            from_time: self.from.and_then(wire::time::timestamp),
-            until_time: until.and_then(wire::time::timestamp),
+            from_time: self.from.and_then(api::time::timestamp),
+            until_time: until.and_then(api::time::timestamp),
         }
     }
 }
@@ -307,7 +307,7 @@ async fn respond(
         granted: !answer.no,
         credential_code: presented.read_credential()?,
         one_time_code: presented.code.clone().unwrap_or_default(),
-        until_time: answer.yes_until.and_then(wire::time::timestamp),
+        until_time: answer.yes_until.and_then(api::time::timestamp),
         term: answer.yes_term,
         given: Some(statement.to_message()),
         policy_version: None,

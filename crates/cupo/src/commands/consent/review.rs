@@ -3,16 +3,16 @@
 use super::print_withdrawal;
 use crate::commands::context::PageArgs;
 use crate::commands::{CommandError, Context};
+use api::v1::consent_service_client::ConsentServiceClient;
+use api::v1::{
+    CloseConsentDisputeRequest, CountersignConsentRequest, DisputeConsentRequest,
+    GetConsentRequest, ListConsentDisputesRequest,
+};
 use clap::{Args, Subcommand};
 use errors::Exit;
 use i18n::{localize, t};
 use input::values::choices;
 use output::tables;
-use wire::v1::consent_service_client::ConsentServiceClient;
-use wire::v1::{
-    CloseConsentDisputeRequest, CountersignConsentRequest, DisputeConsentRequest,
-    GetConsentRequest, ListConsentDisputesRequest,
-};
 
 /// Subcommands that show, countersign or dispute a consent.
 #[derive(Debug, Subcommand)]

@@ -4,6 +4,8 @@
 use crate::commands::options::person_args::PersonArgs;
 use crate::commands::person::fetch_person;
 use crate::commands::{CommandError, Context};
+use api::v1::people_service_client::PeopleServiceClient;
+use api::v1::{ListVoidCredentialsRequest, VoidCredential};
 use bytes::Bytes;
 use calendar::LocalDate;
 use clap::{Args, Subcommand};
@@ -26,8 +28,6 @@ use std::num::NonZeroU128;
 use std::path::{Path, PathBuf};
 use std::time::Duration;
 use uuid::Uuid;
-use wire::v1::people_service_client::PeopleServiceClient;
-use wire::v1::{ListVoidCredentialsRequest, VoidCredential};
 
 /// Arguments of `cupo credential verify`.
 #[derive(Clone, Debug, Args)]

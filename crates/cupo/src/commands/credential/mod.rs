@@ -5,6 +5,9 @@ pub(crate) mod files;
 use super::credential::files::{PictureArgs, SignArgs, SigningKeyCommand, VerifyArgs};
 use super::options::person_args::{PersonArgs, person_reference};
 use super::{CommandError, Context};
+use api::v1::ChangeCredentialRequest;
+use api::v1::change_credential_request::Change;
+use api::v1::people_service_client::PeopleServiceClient;
 use clap::Subcommand;
 use errors::Exit;
 use i18n::{localize, t};
@@ -12,9 +15,6 @@ use input::values;
 use output::tables;
 use std::path::PathBuf;
 use std::time::Duration;
-use wire::v1::ChangeCredentialRequest;
-use wire::v1::change_credential_request::Change;
-use wire::v1::people_service_client::PeopleServiceClient;
 
 /// Subcommands for patient credentials.
 #[derive(Debug, Subcommand)]

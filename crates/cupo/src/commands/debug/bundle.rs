@@ -2,6 +2,8 @@
 
 use crate::commands::nodes::{NodeResult, call_each};
 use crate::commands::{CommandError, Context};
+use api::v1::debug_service_client::DebugServiceClient;
+use api::v1::{GetDiagnosticsRequest, GetDiagnosticsResponse};
 use clap::Args;
 use client::call;
 use errors::{Exit, LocalError};
@@ -11,8 +13,6 @@ use std::fs::{self, OpenOptions};
 use std::io::{self, Cursor, Write};
 use std::os::unix::fs::OpenOptionsExt;
 use std::path::{Path, PathBuf};
-use wire::v1::debug_service_client::DebugServiceClient;
-use wire::v1::{GetDiagnosticsRequest, GetDiagnosticsResponse};
 use zip::write::SimpleFileOptions;
 use zip::{CompressionMethod, ZipWriter};
 
@@ -43,7 +43,7 @@ pub(super) async fn run(context: &Context, args: BundleArgs) -> Result<Exit, Com
     let request = GetDiagnosticsRequest {};
     let collect = call!(DebugServiceClient::get_diagnostics, request);
     let nodes = call_each(context, &args.nodes, collect).await?;
-    let now = wire::time::text(tables::now());
+    let now = api::time::text(tables::now());
     let path = args.to.unwrap_or_else(|| default_name(&now));
     let file = path.display().to_string();
     match archive(&nodes, &now).and_then(|bytes| write_new_file(&path, &bytes)) {

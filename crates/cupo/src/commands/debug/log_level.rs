@@ -2,6 +2,8 @@
 
 use crate::commands::nodes::{NodeResult, call_each};
 use crate::commands::{CommandError, Context};
+use api::v1::debug_service_client::DebugServiceClient;
+use api::v1::{GetLogLevelRequest, LogLevelResponse, SetLogLevelRequest};
 use clap::Args;
 use clap::builder::NonEmptyStringValueParser;
 use client::call;
@@ -10,8 +12,6 @@ use i18n::{Language, localize, t};
 use input::values;
 use output::{Cell, sheet, tables};
 use std::time::Duration;
-use wire::v1::debug_service_client::DebugServiceClient;
-use wire::v1::{GetLogLevelRequest, LogLevelResponse, SetLogLevelRequest};
 
 /// The options of `debug log-level`.
 #[derive(Debug, Args)]

@@ -2,6 +2,15 @@
 
 use crate::commands::change::{Preview, print_undo_hint, start_import};
 use crate::commands::{CommandError, Context};
+use api::v1::catalogue_service_client::CatalogueServiceClient;
+use api::v1::preview_change_request::Change;
+use api::v1::referral_service_client::ReferralServiceClient;
+use api::v1::{
+    AddFacilityServiceRequest, BedArea, BedType, CloseFacilityRequest, CloseFacilityServiceRequest,
+    ConfirmCapacityRequest, ErrorReason, Facility, GetFacilityRequest, ImportFacilitiesRequest,
+    Intake, MergeFacilityRequest, ReopenFacilityRequest, ReopenFacilityServiceRequest,
+    ServiceRecord, SetIntakeRequest, SetServicePreparationRequest,
+};
 use clap::{ArgGroup, Args};
 use client::{ClientError, LATEST};
 use errors::Exit;
@@ -11,15 +20,6 @@ use input::values;
 use ledger::limits::BEDS_PER_SERVICE_MAX;
 use ledger::model::Clues;
 use output::tables;
-use wire::v1::catalogue_service_client::CatalogueServiceClient;
-use wire::v1::preview_change_request::Change;
-use wire::v1::referral_service_client::ReferralServiceClient;
-use wire::v1::{
-    AddFacilityServiceRequest, BedArea, BedType, CloseFacilityRequest, CloseFacilityServiceRequest,
-    ConfirmCapacityRequest, ErrorReason, Facility, GetFacilityRequest, ImportFacilitiesRequest,
-    Intake, MergeFacilityRequest, ReopenFacilityRequest, ReopenFacilityServiceRequest,
-    ServiceRecord, SetIntakeRequest, SetServicePreparationRequest,
-};
 
 /// Arguments that identify a facility or one of its services.
 #[derive(Clone, Debug, Args)]
@@ -147,7 +147,7 @@ async fn add_by_import(
         response.outcomes.first().ok_or(ClientError::IncompleteResponse { what: "outcomes" })?;
     if let Some(rejection) = tables::rejection_text(outcome) {
         context.print_notice(rejection);
-        return Ok(wire::reason::catalogue_entry(outcome.reason()).exit);
+        return Ok(api::reason::catalogue_entry(outcome.reason()).exit);
     }
     context.print_changed(&name, response.revision)
 }

@@ -1,6 +1,9 @@
 //! `cupo facility capabilities`, `suspend`, `resume` and `suspensions`.
 
 use crate::commands::{CommandError, Context};
+use api::v1::catalogue_service_client::CatalogueServiceClient;
+use api::v1::occupancy_service_client::OccupancyServiceClient;
+use api::v1::{GetFacilityRequest, GetOccupancyRequest, ResumeIntakeRequest, SuspendIntakeRequest};
 use clap::Args;
 use client::LATEST;
 use errors::Exit;
@@ -9,11 +12,6 @@ use input::values::{self, choices};
 use ledger::model::{Capability, Clues};
 use output::tables::{self, diversion};
 use std::time::Duration;
-use wire::v1::catalogue_service_client::CatalogueServiceClient;
-use wire::v1::occupancy_service_client::OccupancyServiceClient;
-use wire::v1::{
-    GetFacilityRequest, GetOccupancyRequest, ResumeIntakeRequest, SuspendIntakeRequest,
-};
 
 #[derive(Clone, Debug, Args)]
 pub struct Target {

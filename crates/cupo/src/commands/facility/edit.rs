@@ -1,6 +1,11 @@
 //! `cupo facility edit` and `cupo facility resize`.
 
 use crate::commands::{CommandError, Context};
+use api::v1::capacity_service_client::CapacityServiceClient;
+use api::v1::catalogue_service_client::CatalogueServiceClient;
+use api::v1::{
+    CapabilityList, EditFacilityRequest, GetCapacityRequest, RegistrationStatus, SetBedsRequest,
+};
 use clap::{ArgGroup, Args};
 use client::LATEST;
 use errors::Exit;
@@ -8,11 +13,6 @@ use i18n::{localize, t};
 use input::values::{self, ValueError};
 use ledger::limits::BEDS_PER_SERVICE_MAX;
 use ledger::model::Clues;
-use wire::v1::capacity_service_client::CapacityServiceClient;
-use wire::v1::catalogue_service_client::CatalogueServiceClient;
-use wire::v1::{
-    CapabilityList, EditFacilityRequest, GetCapacityRequest, RegistrationStatus, SetBedsRequest,
-};
 
 /// Arguments of `cupo facility edit`.
 #[derive(Clone, Debug, Args)]

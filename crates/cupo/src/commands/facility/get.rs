@@ -1,14 +1,14 @@
 //! `cupo facility show`.
 
 use crate::commands::{CommandError, Context};
+use api::v1::capacity_service_client::CapacityServiceClient;
+use api::v1::catalogue_service_client::CatalogueServiceClient;
+use api::v1::{Capacity, Facility, GetFacilityRequest, ListCapacitiesRequest};
 use client::ClientError;
 use client::limits::PAGE_SIZE_MAX;
 use errors::Exit;
 use ledger::model::{Clues, Moment};
 use output::{Format, print_stderr, tables};
-use wire::v1::capacity_service_client::CapacityServiceClient;
-use wire::v1::catalogue_service_client::CatalogueServiceClient;
-use wire::v1::{Capacity, Facility, GetFacilityRequest, ListCapacitiesRequest};
 
 /// Prints a facility with its services and beds: as three tables, as one JSON record, or as one CSV
 /// row per service.

@@ -2,6 +2,7 @@
 
 use crate::commands::change::{print_undo_hint, start_import};
 use crate::commands::{CommandError, Context};
+use api::v1::ErrorReason;
 use clap::Args;
 use client::ClientError;
 use client::import::{
@@ -19,7 +20,6 @@ use ledger::model::Moment;
 use output::{Cell, Format, Row, progress, sheet};
 use std::collections::BTreeMap;
 use std::path::PathBuf;
-use wire::v1::ErrorReason;
 
 /// Arguments of `cupo facility import`.
 #[derive(Clone, Debug, Args)]

@@ -3,14 +3,14 @@
 use crate::commands::context::PageArgs;
 use crate::commands::options::need::Kind;
 use crate::commands::{CommandError, Context};
+use api::v1::catalogue_service_client::CatalogueServiceClient;
+use api::v1::{ListFacilitiesRequest, ServiceFilter};
 use clap::Args;
 use errors::Exit;
 use i18n::{localize, t};
 use input::values;
 use input::values::ValueError;
 use output::tables;
-use wire::v1::catalogue_service_client::CatalogueServiceClient;
-use wire::v1::{ListFacilitiesRequest, ServiceFilter};
 
 /// Arguments of `cupo facility list`.
 #[derive(Clone, Debug, Args)]

@@ -14,6 +14,7 @@ use super::facility::change::{FacilityOrService, NewService};
 use super::facility::import::Import;
 use super::facility::list::FacilityListArgs;
 use super::{CommandError, Context, watch};
+use api::v1::Intake;
 use clap::Subcommand;
 use errors::Exit;
 use i18n::{localize, t};
@@ -22,7 +23,6 @@ use ledger::limits::BEDS_PER_SERVICE_MAX;
 use ledger::model::Clues;
 use output::tables::now;
 use std::path::PathBuf;
-use wire::v1::Intake;
 
 /// Subcommands for facilities.
 #[derive(Debug, Subcommand)]

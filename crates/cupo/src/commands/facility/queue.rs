@@ -1,6 +1,8 @@
 //! `cupo facility queue`.
 
 use crate::commands::{CommandError, Context};
+use api::v1::referral_service_client::ReferralServiceClient;
+use api::v1::{GetEmergencyQueueRequest, SetEmergencyRateRequest};
 use clap::Args;
 use client::LATEST;
 use errors::Exit;
@@ -8,8 +10,6 @@ use i18n::{localize, t};
 use input::values;
 use ledger::model::Clues;
 use output::tables;
-use wire::v1::referral_service_client::ReferralServiceClient;
-use wire::v1::{GetEmergencyQueueRequest, SetEmergencyRateRequest};
 
 /// Arguments of `cupo facility queue`.
 #[derive(Clone, Debug, Args)]

@@ -2,12 +2,12 @@
 
 use crate::commands::{CommandError, Context, GlobalOptions};
 use crate::limits::TYPED_SECRET_BYTES_MAX;
+use api::v1;
+use api::v1::account_service_client::AccountServiceClient;
 use auth::Tokens;
 use i18n::{Message, localize, t};
 use rustix::termios::{LocalModes, OptionalActions, tcgetattr, tcsetattr};
 use std::io::{self, BufRead, Read, Write};
-use wire::v1;
-use wire::v1::account_service_client::AccountServiceClient;
 
 /// Reads the password and the one-time code from stdin, one per line, and signs in.
 pub(super) fn sign_in(common: &GlobalOptions, username: &str) -> Result<Tokens, CommandError> {

@@ -1,11 +1,11 @@
 //! Converts options to request fields. An omitted option becomes an empty field.
 
+use api::v1::Position;
 use bytes::Bytes;
 use calendar::LocalDate;
 use input::values::Location;
 use ledger::model::Clues;
 use uuid::Uuid;
-use wire::v1::Position;
 
 pub(crate) fn person_bytes(person: Option<Uuid>) -> Bytes {
     person.map(|id| Bytes::copy_from_slice(id.as_bytes())).unwrap_or_default()

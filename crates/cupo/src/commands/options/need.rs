@@ -3,6 +3,11 @@
 use super::fields::position;
 use super::person_args::read_curp;
 use crate::commands::{CommandError, Context};
+use api::v1::people_service_client::PeopleServiceClient;
+use api::v1::person_reference::Person;
+use api::v1::{
+    BedArea, BedNeed, Need, PersonReference, RegisterPersonRequest, SlotNeed, Specialty, need,
+};
 use bytes::Bytes;
 use calendar::Zone;
 use clap::{Args, ValueEnum};
@@ -14,11 +19,6 @@ use input::values::{self, Location, ValueError, choices, time};
 use ledger::model::{Capability, Clues, Moment};
 use std::path::PathBuf;
 use uuid::Uuid;
-use wire::v1::people_service_client::PeopleServiceClient;
-use wire::v1::person_reference::Person;
-use wire::v1::{
-    BedArea, BedNeed, Need, PersonReference, RegisterPersonRequest, SlotNeed, Specialty, need,
-};
 
 /// The kind of place needed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
@@ -103,7 +103,7 @@ impl NeedArgs {
         };
         let registered = request!(context, send, PeopleServiceClient::register_person, request)?;
 
-        wire::convert::need::complete(need, registered.age_years, registered.sex());
+        api::convert::need::complete(need, registered.age_years, registered.sex());
         *person = registered.number;
         Ok(())
     }
@@ -128,7 +128,7 @@ impl NeedArgs {
                 |onset| values::pathways::check_onset_day(typed, onset, output::tables::now()),
             );
         let onset = onset.map_err(|error| LocalError::impossible(error.texts()))?;
-        need.onset_time = wire::time::timestamp(onset);
+        need.onset_time = api::time::timestamp(onset);
         Ok(())
     }
 
@@ -149,8 +149,8 @@ pub fn to_need_message(args: &NeedArgs) -> Need {
     let [from, until] = args.time_range().unwrap_or_default();
     let slot = || SlotNeed {
         specialty: args.specialty.unwrap_or(Specialty::GeneralPractice.into()),
-        earliest_time: from.and_then(wire::time::timestamp),
-        latest_time: until.and_then(wire::time::timestamp),
+        earliest_time: from.and_then(api::time::timestamp),
+        latest_time: until.and_then(api::time::timestamp),
     };
     let (age_group, age_years) = match args.age {
         Some(Age::Group(group)) => (group, None),

@@ -1,6 +1,8 @@
 //! Arguments that identify a person, and their conversion to the API message.
 
 use super::shell::quote;
+use api::v1::person_reference::Person;
+use api::v1::{PersonReference, Standing, TemporaryIdentifier};
 use bytes::Bytes;
 use clap::Args;
 use errors::LocalError;
@@ -9,8 +11,6 @@ use input::values::{ValueError, invalid};
 use input::{files, values};
 use std::path::{Path, PathBuf};
 use uuid::Uuid;
-use wire::v1::person_reference::Person;
-use wire::v1::{PersonReference, Standing, TemporaryIdentifier};
 
 /// Identifies a person in one of three ways. A CURP is never passed as an argument, because
 /// arguments appear in the process list and the shell history.

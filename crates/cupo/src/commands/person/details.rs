@@ -5,6 +5,9 @@ use super::{PERSON_ID, person_id};
 use crate::commands::options::person_args::{PersonArgs, person_reference};
 use crate::commands::referral::ask_about_pathways;
 use crate::commands::{CommandError, Context};
+use api::convert::details::{field_name, set_text};
+use api::v1;
+use api::v1::details_service_client::DetailsServiceClient as Details;
 use clap::{Args, Subcommand};
 use errors::{Exit, LocalError};
 use i18n::{localize, t};
@@ -14,9 +17,6 @@ use ledger::model::DetailField;
 use output::tables::{self, labels};
 use output::{Cell, sheet};
 use std::path::{Path, PathBuf};
-use wire::convert::details::{field_name, set_text};
-use wire::v1;
-use wire::v1::details_service_client::DetailsServiceClient as Details;
 
 /// Maximum size of a file with one person's details or a name, in bytes.
 const FILE_BYTES_MAX: usize = 4_096;

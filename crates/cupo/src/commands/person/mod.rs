@@ -7,6 +7,12 @@ use super::options::fields::date_text;
 use super::options::person_args::{PersonArgs, person_reference, reference_by_id};
 use super::verify::PersonVerifyArgs;
 use super::{CommandError, Context, verify};
+use api::v1::people_service_client::PeopleServiceClient;
+use api::v1::{
+    AddRepresentativeRequest, ErasePersonRequest, GetPersonRequest, LinkPersonRequest,
+    MergePersonsRequest, Person, PersonReference, PersonResponse, RecordDeathRequest,
+    RegisterPersonRequest, RemoveRepresentativeRequest, UnlinkPersonRequest,
+};
 use calendar::LocalDate;
 use clap::{Args, Subcommand};
 use client::ClientError;
@@ -15,12 +21,6 @@ use i18n::{Message, localize, t};
 use input::values::{self, choices};
 use output::{Cell, sheet, tables};
 use uuid::Uuid;
-use wire::v1::people_service_client::PeopleServiceClient;
-use wire::v1::{
-    AddRepresentativeRequest, ErasePersonRequest, GetPersonRequest, LinkPersonRequest,
-    MergePersonsRequest, Person, PersonReference, PersonResponse, RecordDeathRequest,
-    RegisterPersonRequest, RemoveRepresentativeRequest, UnlinkPersonRequest,
-};
 
 /// Subcommands for the person registry.
 #[derive(Debug, Subcommand)]

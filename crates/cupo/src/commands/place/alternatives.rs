@@ -2,14 +2,14 @@
 
 use crate::commands::options::fields::person_bytes;
 use crate::commands::{CommandError, Context};
-use client::ClientError;
-use ledger::model::Clues;
-use uuid::Uuid;
-use wire::v1::booking_service_client::BookingServiceClient;
-use wire::v1::{
+use api::v1::booking_service_client::BookingServiceClient;
+use api::v1::{
     BedNeed, Candidate, ErrorReason, Facility, Need, SearchPlacesRequest, SlotNeed, need,
     service_kind,
 };
+use client::ClientError;
+use ledger::model::Clues;
+use uuid::Uuid;
 
 /// The number of alternatives suggested.
 const ALTERNATIVES_MAX: usize = 3;
@@ -94,7 +94,7 @@ fn format_best_candidates(candidates: &[Candidate], requested: &[String]) -> Vec
 #[cfg(test)]
 mod tests {
     use super::*;
-    use wire::v1::{BedType, Service, ServiceKind};
+    use api::v1::{BedType, Service, ServiceKind};
 
     #[test]
     fn suggests_best_three_not_already_requested() {

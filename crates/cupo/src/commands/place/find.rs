@@ -4,6 +4,15 @@ use super::slots::HoursFilter;
 use crate::commands::options::fields::{facility_name_or_empty, person_bytes};
 use crate::commands::options::need::NeedArgs;
 use crate::commands::{CommandError, Context};
+use api::v1::booking_service_client::BookingServiceClient;
+use api::v1::catalogue_service_client::CatalogueServiceClient;
+use api::v1::consistency::Want;
+use api::v1::need::Kind;
+use api::v1::{
+    CandidateView, Consistency, CreateReferralRequest, GetBookingRequest, GetFacilityRequest, Need,
+    ReferralChangeResponse, ReferralStage, Remedies, SearchPlacesRequest, SearchPlacesResponse,
+    TreatmentPlan,
+};
 use clap::Args;
 use errors::Exit;
 use i18n::{localize, t};
@@ -12,15 +21,6 @@ use ledger::model::Clues;
 use output::{Format, Printer, Row, TableSchema, print_stderr, tables};
 use std::io;
 use uuid::Uuid;
-use wire::v1::booking_service_client::BookingServiceClient;
-use wire::v1::catalogue_service_client::CatalogueServiceClient;
-use wire::v1::consistency::Want;
-use wire::v1::need::Kind;
-use wire::v1::{
-    CandidateView, Consistency, CreateReferralRequest, GetBookingRequest, GetFacilityRequest, Need,
-    ReferralChangeResponse, ReferralStage, Remedies, SearchPlacesRequest, SearchPlacesResponse,
-    TreatmentPlan,
-};
 
 /// Arguments of `cupo place find`.
 #[derive(Clone, Debug, Args)]
@@ -32,7 +32,7 @@ pub struct FindArgs {
     #[command(flatten)]
     pub suiting: HoursFilter,
     #[arg(long, value_name = "N", default_value_t = 0, hide_default_value = true,
-        value_parser = clap::value_parser!(u32).range(..=i64::from(wire::limits::FREE_DAYS_MAX)),
+        value_parser = clap::value_parser!(u32).range(..=i64::from(api::limits::FREE_DAYS_MAX)),
         help = localize(t!("help-place-find-days")))]
     pub days: u32,
     #[arg(long, value_name = "SPECIALTY", value_parser = values::specialty, conflicts_with = "days",

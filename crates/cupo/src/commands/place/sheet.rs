@@ -2,6 +2,9 @@
 //! for network or quorum outages.
 
 use crate::commands::{CommandError, Context};
+use api::v1;
+use api::v1::capacity_service_client::CapacityServiceClient;
+use api::v1::catalogue_service_client::CatalogueServiceClient;
 use clap::Args;
 use client::limits::PAGE_SIZE_MAX;
 use errors::{Exit, Explain, Explanation};
@@ -13,9 +16,6 @@ use output::tables;
 use std::io::Write;
 use std::path::{Path, PathBuf};
 use std::time::Duration;
-use wire::v1;
-use wire::v1::capacity_service_client::CapacityServiceClient;
-use wire::v1::catalogue_service_client::CatalogueServiceClient;
 
 /// Arguments of `cupo place sheet`.
 #[derive(Clone, Debug, Args)]

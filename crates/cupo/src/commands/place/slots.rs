@@ -3,6 +3,9 @@
 use crate::commands::context::PageArgs;
 use crate::commands::schedule::holidays;
 use crate::commands::{CommandError, Context};
+use api::time::timestamp;
+use api::v1::capacity_service_client::CapacityServiceClient;
+use api::v1::{self, ListSlotsRequest};
 use calendar::{LocalDate, Zone};
 use clap::Args;
 use errors::{Exit, LocalError};
@@ -12,9 +15,6 @@ use input::values::time::TimeInput;
 use input::{shifts, values};
 use ledger::model::Clues;
 use output::tables;
-use wire::time::timestamp;
-use wire::v1::capacity_service_client::CapacityServiceClient;
-use wire::v1::{self, ListSlotsRequest};
 
 /// A filter on weekdays and hours.
 #[derive(Clone, Debug, Default, Args)]
@@ -110,13 +110,8 @@ pub async fn run(context: &Context, args: &SlotsArgs) -> Result<Exit, CommandErr
         && slots.is_empty()
         && request.parent.contains("/services/")
     {
-        holidays::explain_empty_day(
-            context,
-            clues,
-            wire::names::last_segment(&request.parent),
-            day,
-        )
-        .await;
+        holidays::explain_empty_day(context, clues, api::names::last_segment(&request.parent), day)
+            .await;
     }
     if args.day.is_some() && slots.is_empty() && request.page_token.is_empty() {
         print_next_day(context, &request).await?;
@@ -127,7 +122,7 @@ pub async fn run(context: &Context, args: &SlotsArgs) -> Result<Exit, CommandErr
 /// Prints the next date with a free slot after the fully booked day in `request`. If no later date
 /// has one, prints the earliest date from today that does.
 async fn print_next_day(context: &Context, request: &ListSlotsRequest) -> Result<(), CommandError> {
-    let end = request.latest_time.and_then(|end| wire::time::moment("day", &end).ok());
+    let end = request.latest_time.and_then(|end| api::time::moment("day", &end).ok());
     let from = end.filter(|end| *end > tables::now()).and_then(timestamp);
     let texts = if let Some(date) = first_free_date(context, request, from).await? {
         t!("cli-next-date-free-slot", date)

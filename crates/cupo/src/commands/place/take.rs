@@ -6,6 +6,11 @@ use crate::commands::booking::get::BookingArg;
 use crate::commands::booking::stranded;
 use crate::commands::options::fields::person_bytes;
 use crate::commands::{CommandError, Context};
+use api::v1::booking_service_client::BookingServiceClient;
+use api::v1::{
+    BookRequest, Commitment, CreateHoldRequest, ExtendHoldRequest, Grant, GrantResponse, Leg,
+    Place, TransferBookingRequest, TransferSeriesRequest, place,
+};
 use clap::Args;
 use clap::builder::RangedI64ValueParser;
 use client::ClientError;
@@ -16,11 +21,6 @@ use ledger::limits::{ARRIVAL_SECONDS_MAX, HOLD_SECONDS_MAX, HOLD_SECONDS_MIN};
 use ledger::model::Moment;
 use output::{Cell, tables};
 use uuid::Uuid;
-use wire::v1::booking_service_client::BookingServiceClient;
-use wire::v1::{
-    BookRequest, Commitment, CreateHoldRequest, ExtendHoldRequest, Grant, GrantResponse, Leg,
-    Place, TransferBookingRequest, TransferSeriesRequest, place,
-};
 
 /// The places to hold or book, and the patient that they are for.
 #[derive(Clone, Debug, Args)]
@@ -119,7 +119,7 @@ pub async fn hold(context: &Context, args: &HoldCreateArgs) -> Result<Exit, Comm
         ask_person: args.taking.ask_person,
         overcapacity_reason: args.taking.overcapacity.clone().unwrap_or_default(),
         another: args.taking.another,
-        agreed_time: args.taking.agreed.and_then(wire::time::timestamp),
+        agreed_time: args.taking.agreed.and_then(api::time::timestamp),
         author,
         request_id,
         ..Default::default()
@@ -142,7 +142,7 @@ pub async fn book(context: &Context, args: &ReservationArgs) -> Result<Exit, Com
         overcapacity_reason: args.overcapacity.clone().unwrap_or_default(),
         another: args.another,
         ask_person: args.ask_person,
-        agreed_time: args.agreed.and_then(wire::time::timestamp),
+        agreed_time: args.agreed.and_then(api::time::timestamp),
         author,
         request_id,
         ..Default::default()
@@ -293,7 +293,7 @@ pub(crate) async fn print_conflicts(context: &Context, names: &[String]) {
         let known: Vec<_> = [other.place, starts].into_iter().filter(|it| !it.is_empty()).collect();
         let at = if known.is_empty() { String::new() } else { format!(" ({})", known.join(", ")) };
         let command = if name.starts_with("holds/") { "hold release" } else { "booking cancel" };
-        let number = wire::names::last_segment(name);
+        let number = api::names::last_segment(name);
         context.print_notice(t!("notice-conflicting-booking", name, at, command, number));
     }
 }

@@ -15,6 +15,8 @@ use super::options::need;
 use super::options::need::NeedArgs;
 use super::place::{find, take};
 use super::{CommandError, Context};
+use api::v1;
+use api::v1::referral_service_client::ReferralServiceClient;
 use calendar::Zone;
 use clap::{Args, Subcommand};
 use client::ClientError;
@@ -28,8 +30,6 @@ use output::{Format, tables};
 use std::io::Write;
 use std::path::{Path, PathBuf};
 use uuid::Uuid;
-use wire::v1;
-use wire::v1::referral_service_client::ReferralServiceClient;
 
 /// Subcommands for referrals.
 #[derive(Debug, Subcommand)]
@@ -299,7 +299,7 @@ pub async fn run(context: &Context, command: &ReferralCommand) -> Result<Exit, C
             let request = v1::AdvanceReferralRequest {
                 name: referral_name(*id),
                 stage: *to,
-                expected_time: expected.and_then(wire::time::timestamp),
+                expected_time: expected.and_then(api::time::timestamp),
                 policy_version,
                 author,
                 request_id,

@@ -3,6 +3,9 @@
 
 use super::referral_name;
 use crate::commands::{CommandError, Context};
+use api::convert::care::note;
+use api::v1;
+use api::v1::details_service_client::DetailsServiceClient as Details;
 use clap::Args;
 use errors::Exit;
 use i18n::{localize, t};
@@ -13,9 +16,6 @@ use output::tables::labels;
 use output::{Cell, sheet};
 use std::collections::BTreeMap;
 use std::path::PathBuf;
-use wire::convert::care::note;
-use wire::v1;
-use wire::v1::details_service_client::DetailsServiceClient as Details;
 
 /// Arguments of `cupo referral add-note`.
 #[derive(Clone, Debug, Args)]

@@ -2,6 +2,10 @@
 
 use super::referral_name;
 use crate::commands::{CommandError, Context};
+use api::v1;
+use api::v1::booking_service_client::BookingServiceClient;
+use api::v1::policy_service_client::PolicyServiceClient;
+use api::v1::referral_service_client::ReferralServiceClient;
 use calendar::Zone;
 use clap::Args;
 use client::{ClientError, LATEST};
@@ -11,10 +15,6 @@ use input::values::pathways::{check_onset_day, newly_suggested, parse_pathway};
 use input::values::time::TimeInput;
 use input::values::{self, time};
 use output::tables;
-use wire::v1;
-use wire::v1::booking_service_client::BookingServiceClient;
-use wire::v1::policy_service_client::PolicyServiceClient;
-use wire::v1::referral_service_client::ReferralServiceClient;
 
 /// Arguments of `cupo referral set-pathway`.
 #[derive(Clone, Debug, Args)]
@@ -49,7 +49,7 @@ pub(super) async fn send(
     let request = v1::SetReferralPathwayRequest {
         name,
         pathway: args.pathway.unwrap_or(v1::Pathway::Unspecified.into()),
-        onset_time: onset.and_then(wire::time::timestamp),
+        onset_time: onset.and_then(api::time::timestamp),
         policy_version: None,
         author: context.session.author(),
         request_id,

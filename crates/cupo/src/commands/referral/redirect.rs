@@ -2,11 +2,11 @@
 
 use super::referral_name;
 use crate::commands::{CommandError, Context};
+use api::v1;
+use api::v1::referral_service_client::ReferralServiceClient;
 use clap::Args;
 use i18n::{localize, t};
 use input::values;
-use wire::v1;
-use wire::v1::referral_service_client::ReferralServiceClient;
 
 /// Arguments of `cupo referral redirect`.
 #[derive(Clone, Debug, Args)]

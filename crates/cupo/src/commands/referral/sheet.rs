@@ -1,6 +1,9 @@
 //! `cupo referral sheet`.
 
 use crate::commands::{CommandError, Context};
+use api::v1;
+use api::v1::catalogue_service_client::CatalogueServiceClient;
+use api::v1::referral_service_client::ReferralServiceClient;
 use client::ClientError;
 use client::limits::PAGE_SIZE_MAX;
 use errors::Exit;
@@ -11,9 +14,6 @@ use output::documents::transfer;
 use output::documents::transfer::{Party, TransferForm};
 use output::tables;
 use std::path::Path;
-use wire::v1;
-use wire::v1::catalogue_service_client::CatalogueServiceClient;
-use wire::v1::referral_service_client::ReferralServiceClient;
 use zeroize::Zeroizing;
 
 /// Writes a referral's transfer form as a PDF. The transfer note is read first, so that an invalid
@@ -43,7 +43,7 @@ pub async fn run(
     };
     let receiver = service.split_once("/services/").map_or("", |(facility, _)| facility);
     let receiver = fetch_party(context, receiver).await?;
-    let printed_at = wire::time::timestamp(tables::now());
+    let printed_at = api::time::timestamp(tables::now());
     let sheet = TransferForm { referral, sender, receiver, booking, note, printed_at };
     files::write_private(to, &output::drawing::pdf(&transfer::render_pages(&sheet)))?;
     Ok(Exit::Success)
@@ -74,11 +74,11 @@ pub(crate) async fn fetch_party(
     context: &Context,
     name: &str,
 ) -> Result<Option<Party>, CommandError> {
-    let Ok(clues) = Clues::parse(wire::names::last_segment(name)) else { return Ok(None) };
+    let Ok(clues) = Clues::parse(api::names::last_segment(name)) else { return Ok(None) };
     let facility = context.get_facility(clues).await?;
     let request = v1::ListInstitutionsRequest { page_size: PAGE_SIZE_MAX, ..Default::default() };
     let page = request!(context, read, CatalogueServiceClient::list_institutions, request)?;
-    let code = wire::names::last_segment(&facility.institution);
+    let code = api::names::last_segment(&facility.institution);
     let found_institution =
         page.institutions.iter().find(|entry| entry.name == facility.institution);
     let institution = match found_institution {

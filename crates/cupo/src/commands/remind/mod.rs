@@ -4,6 +4,11 @@ pub(crate) mod destination;
 
 use super::booking::history;
 use super::{CommandError, Context, GlobalOptions};
+use api::v1::audit_service_client::AuditServiceClient;
+use api::v1::booking_service_client::BookingServiceClient;
+use api::v1::{
+    Facility, GetBookingRequest, GetBookingResponse, TailEventsRequest, TailEventsResponse,
+};
 use calendar::QuietHours;
 use clap::Args;
 use client::{ClientError, LATEST, call};
@@ -22,11 +27,6 @@ use reminders::prepare::Options;
 use reminders::round::{DeliveryCounts, RoundIo};
 use std::path::PathBuf;
 use std::time::Duration;
-use wire::v1::audit_service_client::AuditServiceClient;
-use wire::v1::booking_service_client::BookingServiceClient;
-use wire::v1::{
-    Facility, GetBookingRequest, GetBookingResponse, TailEventsRequest, TailEventsResponse,
-};
 
 /// Arguments of `cupo remind`.
 #[derive(Clone, Debug, Args)]

@@ -2,6 +2,7 @@
 
 use super::recurring::{self, ImpactOptions, ServiceSelection};
 use crate::commands::{CommandError, Context};
+use api::v1;
 use calendar::{LocalDate, Zone};
 use clap::Args;
 use errors::{Exit, LocalError};
@@ -12,7 +13,6 @@ use output::tables::absences::{self, ImportEffect};
 use output::tables::{self, schedules};
 use output::{Format, Row, TableSchema};
 use std::path::{Path, PathBuf};
-use wire::v1;
 
 /// Arguments of `cupo schedule absences`.
 #[derive(Debug, Args)]

@@ -1,13 +1,13 @@
 //! Reads the timetable of `cupo schedule publish --file`.
 
 use crate::commands::{CommandError, Context};
+use api::v1::Shift;
 use errors::{Exit, Explain};
 use i18n::t;
 use input::{service, shifts};
 use ledger::model::Clues;
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
-use wire::v1::Shift;
 
 /// Reads a timetable and returns its shifts, keyed by service name. Rows without a facility code
 /// (CLUES) belong to `facility`.
@@ -51,7 +51,7 @@ async fn fetch_service_names(
             Err(error) if error.explain().exit == Exit::NotFound => Vec::new(),
             facility => facility?.services,
         };
-        let codes = services.iter().map(|service| wire::names::last_segment(&service.name));
+        let codes = services.iter().map(|service| api::names::last_segment(&service.name));
         names.extend(codes.map(|code| format!("facilities/{clues}/services/{code}")));
     }
     Ok(names)

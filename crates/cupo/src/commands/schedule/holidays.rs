@@ -3,6 +3,8 @@
 use super::recurring::{self, ImpactOptions, ServiceSelection};
 use crate::commands::change::print_undo_hint;
 use crate::commands::{CommandError, Context};
+use api::v1;
+use api::v1::catalogue_service_client::CatalogueServiceClient;
 use calendar::LocalDate;
 use clap::Subcommand;
 use client::LATEST;
@@ -14,8 +16,6 @@ use input::values::{self, choices};
 use ledger::model::Clues;
 use output::tables::schedules;
 use std::path::{Path, PathBuf};
-use wire::v1;
-use wire::v1::catalogue_service_client::CatalogueServiceClient;
 
 /// Subcommands for the holidays and time zones used to generate slots.
 #[derive(Debug, Subcommand)]
@@ -173,7 +173,7 @@ async fn find_institution(
     let request = v1::ListInstitutionsRequest { page_size, consistency, ..Default::default() };
     let response = request!(context, read, CatalogueServiceClient::list_institutions, request)?;
     let all = response.institutions;
-    let codes: Vec<_> = all.iter().map(|entry| wire::names::last_segment(&entry.name)).collect();
+    let codes: Vec<_> = all.iter().map(|entry| api::names::last_segment(&entry.name)).collect();
     let index = codes.iter().position(|entry| *entry == code);
     if index.is_none() {
         let codes = codes.join(", ");
@@ -237,7 +237,7 @@ async fn fetch_open_facilities(
     let mut all = Vec::new();
     loop {
         let page = request!(context, read, CatalogueServiceClient::list_facilities, request)?;
-        let codes = page.facilities.iter().map(|entry| wire::names::last_segment(&entry.name));
+        let codes = page.facilities.iter().map(|entry| api::names::last_segment(&entry.name));
         all.extend(codes.filter_map(|code| Clues::parse(code).ok()));
         if page.next_page_token.is_empty() {
             return Ok(all);

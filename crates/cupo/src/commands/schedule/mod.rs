@@ -10,6 +10,9 @@ pub(crate) mod subscription;
 
 use super::schedule::recurring::RecurringCommand;
 use super::{CommandError, Context};
+use api::time::timestamp;
+use api::v1::capacity_service_client::CapacityServiceClient;
+use api::v1::{BlockSlotsRequest, ErrorReason, SlotWindow};
 use calendar::{LocalDate, LocalTime, Zone};
 use clap::{Args, Subcommand};
 use client::ClientError;
@@ -19,9 +22,6 @@ use i18n::{localize, t};
 use input::values::{self, time};
 use ledger::model::{Clues, Moment};
 use output::tables;
-use wire::time::timestamp;
-use wire::v1::capacity_service_client::CapacityServiceClient;
-use wire::v1::{BlockSlotsRequest, ErrorReason, SlotWindow};
 
 /// Subcommands for the schedule of an appointment service.
 #[derive(Debug, Subcommand)]

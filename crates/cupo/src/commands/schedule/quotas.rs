@@ -1,8 +1,8 @@
 //! The slot quota options of `cupo schedule publish`.
 
+use api::v1;
 use clap::Args;
 use i18n::{localize, t};
-use wire::v1;
 
 /// The number of slots per session reserved for each use. The quotas are allocated from the start
 /// of the session, in the order of these fields.

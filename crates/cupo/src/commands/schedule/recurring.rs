@@ -4,6 +4,8 @@ use super::file;
 use super::quotas::Quotas;
 use crate::commands::options::fields::date_text;
 use crate::commands::{CommandError, Context};
+use api::v1;
+use api::v1::capacity_service_client::CapacityServiceClient;
 use calendar::LocalDate;
 use clap::builder::RangedI64ValueParser;
 use clap::{Args, Subcommand};
@@ -16,8 +18,6 @@ use output::tables::schedules;
 use std::collections::BTreeMap;
 use std::path::PathBuf;
 use uuid::Uuid;
-use wire::v1;
-use wire::v1::capacity_service_client::CapacityServiceClient;
 
 /// Subcommands for the recurring schedule that generates slots.
 #[derive(Debug, Subcommand)]
@@ -376,7 +376,7 @@ impl ServiceSelection {
         response.schedules.retain(|entry| {
             self.service
                 .as_ref()
-                .is_none_or(|code| code == wire::names::last_segment(&entry.service))
+                .is_none_or(|code| code == api::names::last_segment(&entry.service))
         });
         Ok(response)
     }

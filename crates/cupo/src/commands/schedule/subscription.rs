@@ -2,14 +2,14 @@
 
 use crate::commands::options::fields::person_bytes;
 use crate::commands::{CommandError, Context};
+use api::v1::access_service_client::AccessServiceClient;
+use api::v1::{EndCalendarRequest, ShareCalendarRequest, ShareCalendarResponse};
 use clap::{Args, Subcommand};
 use errors::Exit;
 use i18n::{localize, t};
 use input::values;
 use output::{Cell, sheet};
 use uuid::Uuid;
-use wire::v1::access_service_client::AccessServiceClient;
-use wire::v1::{EndCalendarRequest, ShareCalendarRequest, ShareCalendarResponse};
 
 /// Subcommands for calendar subscription URLs.
 #[derive(Debug, Subcommand)]

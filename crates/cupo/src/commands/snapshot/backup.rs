@@ -2,6 +2,9 @@
 
 use crate::commands::{CommandError, Context};
 use crate::limits::CHUNK_MESSAGE_BYTES_MAX;
+use api::v1::cluster_service_client::ClusterServiceClient;
+use api::v1::copy_snapshot_response::Part;
+use api::v1::{CopySnapshotRequest, VerifySnapshotResponse};
 use audit::Jurisdiction;
 use client::{Attempt, ClientError};
 use errors::{Exit, Explain, Explanation};
@@ -15,9 +18,6 @@ use store::StoreError;
 use store::checkpoint::{Checkpoint, Checkpoints};
 use store::disk::RealDisk;
 use store::identity::DirectoryLock;
-use wire::v1::cluster_service_client::ClusterServiceClient;
-use wire::v1::copy_snapshot_response::Part;
-use wire::v1::{CopySnapshotRequest, VerifySnapshotResponse};
 
 /// An error in reading or writing a backup.
 #[derive(Debug, thiserror::Error)]

@@ -3,14 +3,14 @@
 use super::error_text;
 use crate::commands::nodes::call_each;
 use crate::commands::{CommandError, Context};
+use api::v1::backup_service_client::BackupServiceClient;
+use api::v1::{Backup, GetBackupStatusRequest, GetBackupStatusResponse, ListBackupsRequest};
 use client::call;
 use configuration::NodeFlags;
 use i18n::t;
 use output::{Cell, sheet, tables};
 use prost_types::Timestamp;
 use std::path::Path;
-use wire::v1::backup_service_client::BackupServiceClient;
-use wire::v1::{Backup, GetBackupStatusRequest, GetBackupStatusResponse, ListBackupsRequest};
 
 sheet! {
     /// A server's upload progress, or the error that prevented reading it.

@@ -3,6 +3,7 @@
 use super::restore::{last_time_cell, member_addresses};
 use crate::commands::server::NodeFiles;
 use crate::commands::{CommandError, Context, config};
+use api::v1::backup_service_client::BackupServiceClient;
 use clap::Args;
 use client::call;
 use configuration::Configuration;
@@ -14,7 +15,6 @@ use std::path::{Path, PathBuf};
 use std::time::Duration;
 use std::{fs, io, thread};
 use tokio::sync::oneshot;
-use wire::v1::backup_service_client::BackupServiceClient;
 
 /// How long an interrupted drill may take to stop writing.
 const STOP_TIMEOUT: Duration = Duration::from_secs(10);

@@ -11,6 +11,8 @@ use super::snapshot::drill::DrillArgs;
 use super::snapshot::restore::RestoreArgs;
 use super::snapshot::worklist::{SettleArgs, WorklistArgs};
 use super::{CommandError, Context};
+use api::v1::cluster_service_client::ClusterServiceClient;
+use api::v1::{ErrorReason, SaveSnapshotRequest, VerifySnapshotRequest, VerifySnapshotResponse};
 use audit::Jurisdiction;
 use clap::Subcommand;
 use client::{ClientError, call};
@@ -19,8 +21,6 @@ use i18n::{localize, t};
 use input::values;
 use output::tables;
 use std::path::{Path, PathBuf};
-use wire::v1::cluster_service_client::ClusterServiceClient;
-use wire::v1::{ErrorReason, SaveSnapshotRequest, VerifySnapshotRequest, VerifySnapshotResponse};
 
 /// Subcommands for backups, which act on every server in `--cluster`.
 #[derive(Clone, Debug, Subcommand)]

@@ -81,7 +81,7 @@ sheet! {
             Cell::Flag(recovered.has_history);
         "first_number" t!("column-restored-first-number") => Cell::Number(*first_number);
         "undone_until_time" t!("backup-column-undone-until") =>
-            time_cell(recovered.undone_until.and_then(wire::time::timestamp));
+            time_cell(recovered.undone_until.and_then(api::time::timestamp));
         "reapplied" t!("backup-column-reapplied") => withdrawals_cell(restored);
         "history_deferred" t!("backup-column-history-deferred") =>
             Cell::Flag(recovered.is_history_deferred);
@@ -181,7 +181,7 @@ pub async fn run(context: &Context, args: &RestoreArgs) -> Result<Exit, CommandE
         context.print_notice(warning.texts());
     }
     if let Some(now) = restored.unconfirmed_time() {
-        context.print_notice(t!("backup-restore-needs-confirmation", now = wire::time::text(now)));
+        context.print_notice(t!("backup-restore-needs-confirmation", now = api::time::text(now)));
     }
     if !accepted {
         let until = last_time_cell(&restored).to_display_text(context.language);
@@ -236,7 +236,7 @@ pub(super) fn member_addresses(configuration: &Configuration) -> Vec<String> {
 }
 
 pub(super) fn last_time_cell(restored: &RestoreSummary) -> Cell {
-    time_cell(wire::time::timestamp(restored.recovered.moment))
+    time_cell(api::time::timestamp(restored.recovered.moment))
 }
 
 impl Explain for RestoreRejection {

@@ -2,6 +2,10 @@
 
 use crate::commands::context::PageArgs;
 use crate::commands::{CommandError, Context};
+use api::v1::backup_service_client::BackupServiceClient as Client;
+use api::v1::recovery_item::Reason;
+use api::v1::settle_recovery_item_request::Action;
+use api::v1::{self, ErrorReason, RecoveryItem};
 use clap::Args;
 use client::ClientError;
 use errors::{Exit, Explain};
@@ -10,10 +14,6 @@ use input::values;
 use ledger::model::Clues;
 use output::{Cell, sheet, tables};
 use uuid::Uuid;
-use wire::v1::backup_service_client::BackupServiceClient as Client;
-use wire::v1::recovery_item::Reason;
-use wire::v1::settle_recovery_item_request::Action;
-use wire::v1::{self, ErrorReason, RecoveryItem};
 
 /// Arguments of `cupo snapshot worklist`.
 #[derive(Clone, Debug, Args)]
@@ -56,7 +56,7 @@ sheet! {
         "reason" t!("recovery-column-reason") => Cell::Label { code, names: label };
         "facility" t!("recovery-column-facility") => Cell::text(&item.facility);
         "service" t!("recovery-column-service") =>
-            Cell::text(wire::names::last_segment(&item.service));
+            Cell::text(api::names::last_segment(&item.service));
         "slot_start_time" t!("recovery-column-start") =>
             tables::time(item.slot_start_time.as_ref(), &item.time_zone);
         "dismissed" t!("recovery-column-dismissed") => Cell::Flag(item.dismissed);

@@ -1,6 +1,6 @@
 //! The bed categories of the US SAFR bed capacity measure, and the wards that each covers.
 
-use wire::v1::{AgeGroup, BedArea, BedType};
+use api::v1::{AgeGroup, BedArea, BedType};
 
 /// A category of beds, with the LOINC codes of its two groups.
 #[derive(Clone, Copy, Debug)]

@@ -7,10 +7,10 @@ use super::categories::{ALL, Category, PARTS};
 use crate::error::{Error, Result};
 use crate::ids;
 use crate::terminology::{LOINC, code_in, items};
+use api::v1::BedType;
 use i18n::t;
 use ledger::limits::BEDS_PER_SERVICE_MAX;
 use serde_json::Value;
-use wire::v1::BedType;
 
 const GROUP: &str = "MeasureReport.group";
 

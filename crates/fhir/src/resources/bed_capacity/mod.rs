@@ -12,13 +12,13 @@ use crate::parameters::Parameter;
 use crate::reply::Page;
 use crate::terminology::{CLUES_SYSTEM, LOINC, hl7_concept, reference, reference_text, token_code};
 use crate::{ids, time};
+use api::v1::{self, ErrorReason, Freshness, service_kind::Kind};
 use calendar::rfc3339;
 use categories::{ALL, Category, PARTS};
 use groups::{Count, Ward};
 use i18n::{Texts, t};
 use ledger::model::Moment;
 use serde_json::{Value, json};
-use wire::v1::{self, ErrorReason, Freshness, service_kind::Kind};
 
 /// The search parameters.
 pub const SEARCH: &[Parameter] = &[
@@ -187,7 +187,7 @@ pub async fn create(context: &Context) -> Result<Value> {
     let counts = counts.into_iter().map(|(name, Count { occupied, unoccupied })| v1::WardCount {
         name: name.to_owned(),
         beds: Some(v1::BedCount { free: unoccupied, occupied, ..Default::default() }),
-        counted_time: wire::time::timestamp(counted),
+        counted_time: api::time::timestamp(counted),
         ..Default::default()
     });
     let counts = counts.collect();
@@ -233,7 +233,7 @@ fn check_recorded(wards: &[v1::CountedWard]) -> Result<u64> {
     let Some((ward, outcome)) = rejected().next() else {
         return Ok(outcomes().map(|(_, outcome)| outcome.revision).max().unwrap_or_default());
     };
-    let entry = wire::reason::catalogue_entry(outcome.reason());
+    let entry = api::reason::catalogue_entry(outcome.reason());
     let problem = Texts::from_fn(|language| entry.message(&outcome.metadata, language));
     let ward = ids::service_id(&ward.name);
     let total = wards.len();

@@ -309,7 +309,7 @@ fn identity_headers_must_agree_with_credentials() {
     let rejection = |caller_context, headers: &[_]| {
         read(caller_context, headers).expect_err("the header contradicts the credentials").reason()
     };
-    use wire::v1::ErrorReason as Why;
+    use api::v1::ErrorReason as Why;
     let for_beto = read(Caller { expires_at: 1, ..of(ana) }, &[beto])
         .expect("a citizen may claim to be a representative");
     let validity =

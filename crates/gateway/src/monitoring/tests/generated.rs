@@ -4,10 +4,10 @@
 use crate::limits::HEALTH_WINDOW;
 use crate::monitoring::catalogue::{HAS_LEADER, MEMBERS, Metric, SECTIONS};
 use crate::monitoring::conditions::{CONDITIONS, Condition, Measure, Threshold, Unit};
+use api::v1::HealthSeverity;
 use i18n::Language;
 use std::fmt::Write;
 use std::path::{Path, PathBuf};
-use wire::v1::HealthSeverity;
 
 /// Restricts a metric that every program exports to cupo's nodes.
 const JOB_SELECTOR: &str = r#"{job=~".*cupo.*"}"#;

@@ -10,6 +10,7 @@ use super::samples::Samples;
 use super::timeline::Timeline;
 use crate::errors::ApiError;
 use crate::limits::HEALTH_WINDOW;
+use api::v1::ErrorReason;
 use futures::future;
 use i18n::Language;
 use ledger::model::Moment;
@@ -20,7 +21,6 @@ use std::time::Duration;
 use tonic::Status;
 use tonic::codegen::http::{Request, Response};
 use tower::{Layer, Service, service_fn};
-use wire::v1::ErrorReason;
 
 const NOW: u64 = 1_800_000_000;
 

@@ -1,12 +1,12 @@
 //! Filters accesses to personal data by period, role, facility, legal basis, kind and login.
 
 use crate::limits::ACCESS_DAYS_DEFAULT;
+use api::convert::request;
+use api::{FieldError, InputError, Problem, names, time, v1};
 use i18n::t;
 use ledger::model::{Author, Day, FacilityId, Moment, Role};
 use ledger::{Event, View};
 use replica::history::{Access, AccessKind, AuditTrailKey};
-use wire::convert::request;
-use wire::{FieldError, InputError, Problem, names, time, v1};
 
 /// A validated filter for accesses to personal data. The role, basis and kind are protobuf enum
 /// values, where 0 matches any value.

@@ -9,6 +9,8 @@ use crate::admission::CallContext;
 use crate::errors::ApiError;
 use crate::limits::{FINDINGS_MAX, REVIEWS_PER_FINDING_MAX};
 use crate::state::GatewayState;
+use api::convert::staff;
+use api::{FieldError, Problem, free_text, time, v1};
 use i18n::t;
 use ledger::model::FindingId;
 use ledger::operations::ReviewFinding;
@@ -18,8 +20,6 @@ use replica::history::AuditTrailKey;
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
 use std::sync::Arc;
-use wire::convert::staff;
-use wire::{FieldError, Problem, free_text, time, v1};
 
 struct FindingCollector {
     view: Arc<View>,

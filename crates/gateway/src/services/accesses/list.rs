@@ -7,10 +7,10 @@ use crate::errors::ApiError;
 use crate::limits::ACCESS_ROWS_MAX;
 use crate::pagination::{self, PageToken};
 use crate::state::GatewayState;
+use api::convert::event;
+use api::v1;
 use ledger::Event;
 use ledger::model::{Revision, StaffMember};
-use wire::convert::event;
-use wire::v1;
 
 struct Page {
     filter: Filter,

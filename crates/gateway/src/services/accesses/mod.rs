@@ -9,10 +9,10 @@ mod rules;
 mod scan;
 pub(super) mod summary;
 
+use api::convert::request;
+use api::{names, v1};
 use ledger::View;
 use ledger::model::{Author, FacilityId, StaffMember};
-use wire::convert::request;
-use wire::{names, v1};
 
 fn viewer_message(view: &View, login: Author, facility: Option<FacilityId>) -> v1::Viewer {
     let name = view.display_name(StaffMember::Login { author: login });

@@ -2,13 +2,13 @@
 //! the count with a threshold that the response states.
 
 use super::count;
+use api::v1;
 use calendar::Zone;
 use ledger::model::{BasisKind, Day, FacilityId, FindingId, FindingRule, PersonId, Revision, Role};
 use ledger::{Event, View};
 use replica::history::{Access, AccessKind};
 use std::collections::BTreeMap;
 use std::num::NonZeroU128;
-use wire::v1;
 
 /// The counts at which each rule reports a finding. They are initial estimates that have not been
 /// calibrated against real data.

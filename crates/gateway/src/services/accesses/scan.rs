@@ -7,14 +7,14 @@ use crate::errors::ApiError;
 use crate::index_wait::wait_for_index;
 use crate::limits::ACCESSES_SCANNED_MAX;
 use crate::state::GatewayState;
+use api::v1::ErrorReason;
+use api::{time, v1};
 use ledger::Event;
 use ledger::model::{ExportKind, Feature, Moment, Revision, Text};
 use ledger::operations::RecordExport;
 use replica::history::{
     AuditTrailKey, EventPage, HistoryError, HistoryToken, PAGE_ENTRIES_MAX, Tree,
 };
-use wire::v1::ErrorReason;
-use wire::{time, v1};
 
 /// Builds a report from events.
 pub(super) trait Collector: Send + 'static {

@@ -7,12 +7,12 @@ use crate::admission::CallContext;
 use crate::errors::ApiError;
 use crate::limits::ACCESS_ROWS_MAX;
 use crate::state::GatewayState;
+use api::{time, v1};
 use ledger::model::{Author, FacilityId, Moment, PersonId};
 use ledger::{Event, View};
 use replica::history::AccessKind;
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
-use wire::{time, v1};
 
 struct Summary {
     filter: Filter,

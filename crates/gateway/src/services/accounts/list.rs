@@ -7,10 +7,10 @@ use crate::limits::ACCOUNTS_PER_CALL_MAX;
 use crate::pagination::{filter_fingerprint, page_size};
 use crate::services::catalogue::encode_page_token;
 use crate::state::GatewayState;
+use api::convert::account::account_message;
+use api::{names, v1};
 use ledger::model::{AccountId, FacilityId};
 use ledger::{Rejection, View};
-use wire::convert::account::account_message;
-use wire::{names, v1};
 
 pub(super) async fn list(
     gateway: &GatewayState,

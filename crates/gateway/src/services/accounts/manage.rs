@@ -6,6 +6,13 @@ use crate::admission::CallContext;
 use crate::errors::ApiError;
 use crate::limits::ACCOUNTS_PER_CALL_MAX;
 use crate::state::GatewayState;
+use api::convert::account::{
+    account_message, parse_holder_name, parse_job, parse_role, parse_username,
+};
+use api::convert::request;
+use api::v1::ErrorReason;
+use api::validate::{check_count, parse_enum};
+use api::{FieldError, MutatingRequest, Problem, names, v1};
 use auth::accounts::StaffAccounts;
 use i18n::t;
 use ledger::model::{
@@ -20,13 +27,6 @@ use ledger::{Command, Operation, Outcome, Rejection, View};
 use replica::Consistency;
 use std::collections::BTreeSet;
 use std::sync::Arc;
-use wire::convert::account::{
-    account_message, parse_holder_name, parse_job, parse_role, parse_username,
-};
-use wire::convert::request;
-use wire::v1::ErrorReason;
-use wire::validate::{check_count, parse_enum};
-use wire::{FieldError, MutatingRequest, Problem, names, v1};
 
 /// A caller who manages accounts.
 #[derive(Clone, Copy)]

@@ -8,10 +8,10 @@ pub(super) use manage::AccountManager;
 
 use crate::errors::ApiError;
 use crate::state::GatewayState;
+use api::v1::ErrorReason;
+use api::v1::account_service_server::AccountService;
 use auth::accounts::StaffAccounts;
 use std::sync::Arc;
-use wire::v1::ErrorReason;
-use wire::v1::account_service_server::AccountService;
 
 /// The account service.
 pub(crate) struct AccountHandler(pub Arc<GatewayState>);

@@ -6,6 +6,10 @@ use super::staff_accounts;
 use crate::admission::CallContext;
 use crate::errors::ApiError;
 use crate::state::GatewayState;
+use api::convert::account::{account_message, parse_username};
+use api::convert::request;
+use api::v1::ErrorReason;
+use api::{FieldError, Problem, time, v1};
 use auth::accounts::{
     AuthenticatorKey, Credentials, HashError, InvitationSecret, Password, StaffAccounts,
 };
@@ -15,10 +19,6 @@ use ledger::operations::{AcceptInvitation, RecordSignInFailure, SignIn};
 use ledger::{Command, Operation, Outcome, Rejection, View};
 use replica::Consistency;
 use std::time::Duration;
-use wire::convert::account::{account_message, parse_username};
-use wire::convert::request;
-use wire::v1::ErrorReason;
-use wire::{FieldError, Problem, time, v1};
 
 pub(super) async fn get_invitation(
     gateway: &GatewayState,

@@ -8,6 +8,9 @@ use crate::index_wait::{require_index, require_whole_journal};
 use crate::pagination;
 use crate::read_journal::Reader;
 use crate::state::GatewayState;
+use api::convert::{event, request};
+use api::v1::ErrorReason;
+use api::{FieldError, InputError, Problem, names, time, v1};
 use ledger::View;
 use replica::Consistency;
 use replica::history::{
@@ -15,9 +18,6 @@ use replica::history::{
 };
 use std::sync::Arc;
 use v1::list_booking_history_request::By as Asked;
-use wire::convert::{event, request};
-use wire::v1::ErrorReason;
-use wire::{FieldError, InputError, Problem, names, time, v1};
 
 /// Returns a page of booking history.
 pub(crate) async fn page(

@@ -9,13 +9,13 @@ use crate::pagination::{self, PageCapacity};
 use crate::services::catalogue::encode_page_token;
 use crate::services::teleconsultations::teleconsultation_message;
 use crate::state::GatewayState;
+use api::convert::commitment;
+use api::{FieldError, InputError, Problem, names, time, v1};
 use calendar::schedule::moment_at_minute;
 use calendar::{DAY_MINUTES, Zone};
 use ledger::View;
 use ledger::model::{Commitment, CommitmentId, FacilityId, Moment, Place};
 use std::ops::Range;
-use wire::convert::commitment;
-use wire::{FieldError, InputError, Problem, names, time, v1};
 
 /// Returns a live or recently ended hold or booking.
 pub(crate) async fn find(

@@ -22,6 +22,8 @@ use crate::errors::ApiError;
 use crate::state::{AppliedChange, GatewayState};
 use crate::streams;
 use crate::streams::bookings::{self, BookingResponses};
+use api::convert::{booking, commitment, need, place, request};
+use api::{FieldError, names, time, v1};
 use i18n::t;
 use ledger::model::{
     AddedField, CommitmentId, Ending, Feature, Moment, Place, Revision, Status as Stands,
@@ -34,8 +36,6 @@ use ledger::{Done, Granted, Operation, Rejection, View};
 use std::sync::Arc;
 use tonic::{Request, Response, Status, Streaming};
 use v1::booking_service_server::BookingService;
-use wire::convert::{booking, commitment, need, place, request};
-use wire::{FieldError, names, time, v1};
 
 /// The booking service.
 pub(crate) struct BookingHandler(pub Arc<GatewayState>);

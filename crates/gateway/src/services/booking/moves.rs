@@ -6,12 +6,12 @@ use crate::errors::ApiError;
 use crate::index_wait::require_index;
 use crate::limits::MOVES_FOLLOWED_MAX;
 use crate::state::GatewayState;
+use api::v1::ErrorReason;
+use api::{names, v1};
 use ledger::model::CommitmentId;
 use ledger::{EventKind, Rejection, ScheduleEvent, View};
 use replica::Replica;
 use replica::history::{HistoryError, HistoryQuery, HistorySubject, PAGE_ENTRIES_MAX};
-use wire::v1::ErrorReason;
-use wire::{names, v1};
 
 /// Handles `GetCurrentBooking`.
 pub(super) async fn find_current(

@@ -2,12 +2,12 @@
 
 use crate::errors::ApiError;
 use crate::state::GatewayState;
+use api::convert::{commitment, request};
+use api::v1::ErrorReason;
+use api::{names, time, v1};
 use ledger::model::{CommitmentId, Place, Status};
 use ledger::{EventKind, ScheduleEvent, View};
 use replica::history::{HistoryEntry, HistoryQuery, HistorySubject, PAGE_ENTRIES_MAX};
-use wire::convert::{commitment, request};
-use wire::v1::ErrorReason;
-use wire::{names, time, v1};
 
 /// Returns the current state of the appointment in a history entry; `None` for a bed.
 pub(in crate::services) async fn current_state(

@@ -4,12 +4,12 @@ use crate::errors::ApiError;
 use crate::index_wait::require_index;
 use crate::limits::RECENT_EVENT_PAGES_MAX;
 use crate::state::GatewayState;
+use api::v1::ErrorReason;
 use ledger::limits::CORRECTION_WINDOW_SECONDS;
 use ledger::model::{Author, CommitmentId, FacilityId, Moment, Revision, Status};
 use ledger::{EventKind, View};
 use replica::history::{AuditTrailKey, PAGE_ENTRIES_MAX};
 use std::collections::BTreeSet;
-use wire::v1::ErrorReason;
 
 /// Returns a facility's holds and bookings that ended within the correction window.
 pub(super) async fn ended_at(

@@ -5,11 +5,11 @@ use crate::access::{CareParties, Resource};
 use crate::admission::CallContext;
 use crate::errors::ApiError;
 use crate::state::GatewayState;
+use api::convert::request;
+use api::v1::ErrorReason;
+use api::{outcome, v1};
 use ledger::model::{Moment, RequestId};
 use ledger::{Command, Done, Operation, Outcome};
-use wire::convert::request;
-use wire::v1::ErrorReason;
-use wire::{outcome, v1};
 
 /// Returns a request's final outcome. A read cannot, because the request may be in a queue, or in
 /// a log entry that is not committed yet. This proposes an expired command under the same ID, and

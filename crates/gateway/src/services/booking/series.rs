@@ -6,16 +6,16 @@ use crate::errors::ApiError;
 use crate::search::slots::{booker_for_caller, service_zone};
 use crate::services::appointments::patient_or_caller;
 use crate::state::GatewayState;
+use api::convert::commitment;
+use api::convert::schedule::{YEAR_WEEKS, numbers_to_bits};
+use api::validate::check_range;
+use api::{FieldError, Problem, names, time, v1};
 use ledger::limits::SERIES_VISITS_MAX;
 use ledger::model::{AddedField, CommitmentId, Ending, Place, Status};
 use ledger::operations::{BookSeries, CancelSeries, TransferSeries};
 use ledger::{Done, Operation, Rejection, View};
 use prost::bytes::Bytes;
 use replica::Consistency;
-use wire::convert::commitment;
-use wire::convert::schedule::{YEAR_WEEKS, numbers_to_bits};
-use wire::validate::check_range;
-use wire::{FieldError, Problem, names, time, v1};
 
 /// Books a series of visits at the same local time.
 pub(super) async fn book(

@@ -11,6 +11,9 @@ use crate::live::live_commitments;
 use crate::search::slots::service_zone;
 use crate::services::capacity::SlotFilter;
 use crate::state::GatewayState;
+use api::convert::{agenda, commitment, place, request};
+use api::v1::ErrorReason;
+use api::{FieldError, InputError, Problem, names, time, v1};
 use calendar::{LocalDate, Zone};
 use ledger::model::{
     Booker, Commitment, CommitmentId, Day, Moment, Place, Quota, RequestId, ServiceId, ServiceKind,
@@ -21,9 +24,6 @@ use ledger::{Command, Operation, Outcome, Rejection, View};
 use replica::Consistency;
 use std::collections::BTreeSet;
 use std::sync::Arc;
-use wire::convert::{agenda, commitment, place, request};
-use wire::v1::ErrorReason;
-use wire::{FieldError, InputError, Problem, names, time, v1};
 
 /// Blocks or unblocks slots, and returns the bookings in the blocked ones.
 pub(crate) async fn block_slots(

@@ -8,6 +8,9 @@ use crate::errors::ApiError;
 use crate::limits::AGREED_DAYS_MAX;
 use crate::services::details::initial_summary;
 use crate::state::GatewayState;
+use api::convert::{booking, request};
+use api::v1::ErrorReason;
+use api::{FieldError, InputError, MutatingRequest, time, v1};
 use i18n::t;
 use ledger::limits::REQUEST_SKEW_SECONDS_MAX;
 use ledger::model::{Feature, Place, Role, Status};
@@ -15,9 +18,6 @@ use ledger::operations::Hold;
 use ledger::{Operation, Rejection, View};
 use replica::Consistency;
 use uuid::Uuid;
-use wire::convert::{booking, request};
-use wire::v1::ErrorReason;
-use wire::{FieldError, InputError, MutatingRequest, time, v1};
 
 pub(super) async fn hold(
     gateway: &GatewayState,

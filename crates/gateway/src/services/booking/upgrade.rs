@@ -4,11 +4,11 @@ use crate::access::operations::accessed_resources;
 use crate::admission::CallContext;
 use crate::errors::ApiError;
 use crate::state::GatewayState;
+use api::MutatingRequest;
+use api::convert::request;
 use ledger::model::RequestId;
 use ledger::{Command, Operation, Rejection};
 use replica::Consistency;
-use wire::MutatingRequest;
-use wire::convert::request;
 
 /// Fails if the newest feature level would give the operation a rejection that `is_enforced`.
 /// Unlike the ledger's own check, it can miss a concurrent change.

@@ -2,12 +2,12 @@
 //! that failed, so the cause is worked out here, using the calendar for holidays and closures.
 
 use crate::errors::ApiError;
+use api::time;
+use api::v1::{ErrorReason, VisitProblem};
 use calendar::{Zone, official_holiday_on};
 use ledger::limits::{DAILY_VISITS_MAX, SAME_DAY_SECONDS};
 use ledger::model::{Agenda, Booker, CommitmentId, Moment, PersonId, Place, Service, Status};
 use ledger::{Rejection, View};
-use wire::time;
-use wire::v1::{ErrorReason, VisitProblem};
 
 /// The visits that a request for a series asks for, with the ledger view from before the request.
 pub(super) struct RequestedVisits<'a> {

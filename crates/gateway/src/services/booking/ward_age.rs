@@ -3,14 +3,14 @@
 use crate::admission::CallContext;
 use crate::services::details::stored_age_and_sex;
 use crate::state::GatewayState;
+use api::convert::need::is_outside_age_group;
+use api::convert::request;
+use api::limits::{ADOLESCENT_YEARS, ADULT_YEARS};
+use api::{FieldError, MutatingRequest, v1};
 use i18n::t;
 use ledger::model::{AgeGroup, PersonId, Place, RequestId, Role, ServiceKind, Triage};
 use ledger::operations::{Hold, Transfer};
 use ledger::{Command, Operation, View};
-use wire::convert::need::is_outside_age_group;
-use wire::convert::request;
-use wire::limits::{ADOLESCENT_YEARS, ADULT_YEARS};
-use wire::{FieldError, MutatingRequest, v1};
 
 /// A request that names wards. A ward may take a patient of any age into its own beds.
 pub(super) struct WardChoice<'a> {

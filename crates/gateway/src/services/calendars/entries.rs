@@ -5,11 +5,11 @@ use crate::limits::{
     CALENDAR_AHEAD_SECONDS, CALENDAR_ENTRIES_MAX, CALENDAR_PERSON_PAST_SECONDS,
     CALENDAR_SERVICE_PAST_SECONDS,
 };
+use api::convert::commitment;
+use api::{time, v1};
 use ledger::model::{CalendarOwner, CommitmentId, Ending, Modality, Moment, Place, Status};
 use replica::history::{HistoryError, HistorySubject};
 use std::collections::{BTreeMap, BTreeSet};
-use wire::convert::commitment;
-use wire::{time, v1};
 use workers::messages::visit;
 
 /// Returns a calendar's entries, earliest first.

@@ -7,6 +7,9 @@ use crate::access::CallerIdentity;
 use crate::admission::CallContext;
 use crate::errors::ApiError;
 use crate::state::GatewayState;
+use api::convert::request;
+use api::v1::ErrorReason;
+use api::{FieldError, InputError, names, v1};
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use i18n::t;
@@ -19,9 +22,6 @@ use replica::history::HistoryError;
 use replica::{Consistency, Instant};
 use sha2::{Digest, Sha256};
 use std::sync::Arc;
-use wire::convert::request;
-use wire::v1::ErrorReason;
-use wire::{FieldError, InputError, names, v1};
 
 /// Creates a new secret URL for a calendar.
 pub(super) async fn share(

@@ -9,6 +9,9 @@ use crate::errors::ApiError;
 use crate::read_journal::Reader;
 use crate::services::envelopes::parse_envelope;
 use crate::state::{AppliedChange, GatewayState};
+use api::convert::care::document;
+use api::v1::ErrorReason;
+use api::{FieldError, Problem, names, v1};
 use i18n::t;
 use identity::Envelope;
 use ledger::model::{AddedField, Day, DocumentRequest, DocumentRequestId, Moment, Purpose};
@@ -19,9 +22,6 @@ use ledger::operations::{
 use ledger::{Operation, Rejection, View};
 use replica::Consistency;
 use std::cmp::Reverse;
-use wire::convert::care::document;
-use wire::v1::ErrorReason;
-use wire::{FieldError, Problem, names, v1};
 
 pub(super) async fn publish(
     gateway: &GatewayState,
@@ -154,7 +154,7 @@ pub(super) async fn fetch(
     input: &v1::FetchDocumentRequest,
 ) -> Result<v1::FetchDocumentResponse, ApiError> {
     let request = names::numbered("name", &input.name)?;
-    wire::convert::request::parse_uuid("request_id", &input.request_id)?;
+    api::convert::request::parse_uuid("request_id", &input.request_id)?;
     let author = call.caller.resolve_author(input.author.as_ref())?;
     let view = gateway.replica.read(Consistency::Linearizable, call.deadline).await?;
     let record = view.document_requests().get(request).ok_or(Rejection::UnknownDocumentRequest)?;

@@ -9,6 +9,11 @@ use crate::errors::ApiError;
 use crate::limits::LINE_DAYS_DEFAULT;
 use crate::read_journal::Reader;
 use crate::state::{AppliedChange, GatewayState};
+use api::convert::care::medicine;
+use api::convert::request;
+use api::v1::ErrorReason;
+use api::validate::check_count;
+use api::{FieldError, Problem, names, v1};
 use calendar::{LocalDate, Zone};
 use i18n::t;
 use ledger::limits::{CANDIDATES_MAX, LINE_DAYS_MAX};
@@ -16,11 +21,6 @@ use ledger::model::{FacilityId, LineId, Moment, PrescriptionLine, Purpose};
 use ledger::operations::{CancelLine, Dispense, EnterLine, ReleaseLine, ReserveLine, UndoDispense};
 use ledger::{Operation, Rejection, View};
 use replica::Consistency;
-use wire::convert::care::medicine;
-use wire::convert::request;
-use wire::v1::ErrorReason;
-use wire::validate::check_count;
-use wire::{FieldError, Problem, names, v1};
 
 pub(super) async fn enter(
     gateway: &GatewayState,

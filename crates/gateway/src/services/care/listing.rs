@@ -9,10 +9,10 @@ use crate::limits::{PAGE_SIZE_MAX, SCANNED_PER_PAGE_MAX};
 use crate::pagination;
 use crate::services::catalogue::encode_page_token;
 use crate::state::GatewayState;
+use api::v1;
 use ledger::model::{FacilityId, PersonId};
 use ledger::{Row, Table, View};
 use std::sync::Arc;
-use wire::v1;
 
 /// The fields that the list requests share.
 pub(super) struct ListRequest<'a> {

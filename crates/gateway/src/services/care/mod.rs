@@ -14,16 +14,16 @@ use crate::errors::ApiError;
 use crate::identify::PersonRef;
 use crate::state::{AppliedChange, GatewayState};
 use crate::streams::{self, ResponseStream};
+use api::convert::care::medicine;
+use api::v1::document_service_server::DocumentService;
+use api::v1::medicine_service_server::MedicineService;
+use api::v1::study_service_server::StudyService;
+use api::v1::{self, ErrorReason};
+use api::{FieldError, InputError, Problem, names};
 use ledger::model::{FacilityId, MedicineId, Role};
 use ledger::{Done, Rejection, View};
 use std::sync::Arc;
 use tonic::{Request, Response, Status, Streaming};
-use wire::convert::care::medicine;
-use wire::v1::document_service_server::DocumentService;
-use wire::v1::medicine_service_server::MedicineService;
-use wire::v1::study_service_server::StudyService;
-use wire::v1::{self, ErrorReason};
-use wire::{FieldError, InputError, Problem, names};
 
 /// The study, medicine and document services.
 pub(crate) struct CareHandler(pub Arc<GatewayState>);

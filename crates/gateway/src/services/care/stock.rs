@@ -11,16 +11,16 @@ use crate::limits::{
 use crate::pagination;
 use crate::services::catalogue::encode_page_token;
 use crate::state::GatewayState;
+use api::convert::care::{facility_summary, medicine};
+use api::convert::{place, request};
+use api::v1::ErrorReason;
+use api::{FieldError, Problem, names, reason, time, v1};
 use ledger::model::{Clave, Medicine, Text};
 use ledger::operations::{PutMedicines, ReportStock};
 use ledger::{Done, Operation, Rejection, View};
 use notifications::text::normalized_words;
 use router::PharmacyQuery;
 use std::cmp::Reverse;
-use wire::convert::care::{facility_summary, medicine};
-use wire::convert::{place, request};
-use wire::v1::ErrorReason;
-use wire::{FieldError, Problem, names, reason, time, v1};
 
 pub(super) async fn import_medicines(
     gateway: &GatewayState,

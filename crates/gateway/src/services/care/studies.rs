@@ -6,12 +6,12 @@ use crate::access::care::study_parties;
 use crate::admission::CallContext;
 use crate::errors::ApiError;
 use crate::state::GatewayState;
+use api::convert::care::study;
+use api::{FieldError, InputError, Problem, names, v1};
 use ledger::model::{AddedField, CommitmentId, ServiceKind, Study, StudyId};
 use ledger::operations::{BookStudy, CancelStudy};
 use ledger::{Operation, Rejection, View};
 use std::sync::Arc;
-use wire::convert::care::study;
-use wire::{FieldError, InputError, Problem, names, v1};
 
 pub(super) async fn book(
     gateway: &GatewayState,

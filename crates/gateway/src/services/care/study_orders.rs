@@ -4,12 +4,12 @@ use crate::access::{Grant, Resource, Viewer, permissions};
 use crate::admission::CallContext;
 use crate::errors::ApiError;
 use crate::state::GatewayState;
+use api::free_text::reveal;
+use api::v1::ErrorReason;
+use api::{names, v1};
 use ledger::model::Feature;
 use ledger::{Rejection, View};
 use std::sync::Arc;
-use wire::free_text::reveal;
-use wire::v1::ErrorReason;
-use wire::{names, v1};
 
 /// Checks that the cluster may store an order, and can encrypt it.
 pub(super) fn check_enabled(gateway: &GatewayState, view: &View) -> Result<(), ApiError> {

@@ -7,6 +7,9 @@ use crate::errors::ApiError;
 use crate::limits::{CANDIDATES_DEFAULT, STUDY_OPTIONS_MAX};
 use crate::search::{place_candidate, slots};
 use crate::state::GatewayState;
+use api::convert::care::study;
+use api::convert::{need, place, request};
+use api::{FieldError, Problem, names, time, v1};
 use i18n::t;
 use ledger::model::{
     Booker, CommitmentId, Moment, NeedKind, PersonId, Place, Service, ServiceKind, Specialty,
@@ -15,9 +18,6 @@ use ledger::model::{
 use ledger::{Rejection, View};
 use std::sync::Arc;
 use v1::need::Kind;
-use wire::convert::care::study;
-use wire::convert::{need, place, request};
-use wire::{FieldError, Problem, names, time, v1};
 
 /// What is sought, and which slots the patient already has.
 struct Wanted {

@@ -1,5 +1,6 @@
 //! Describes a change by comparing the ledger before and after it.
 
+use api::{time, v1};
 use ledger::limits::UNDO_SECONDS;
 use ledger::model::{
     Affiliation, Clave, Coverage, Day, Feature, InstitutionCode, Moment, PersonId, ServiceId,
@@ -8,7 +9,6 @@ use ledger::model::{
 use ledger::{CareChange, Event, EventKind, View};
 use std::collections::{BTreeMap, BTreeSet};
 use v1::change_effect::Kind;
-use wire::{time, v1};
 
 /// Two states of the ledger at the same time, and the differences found so far.
 pub(super) struct Comparison<'a> {

@@ -10,6 +10,9 @@ use crate::errors::ApiError;
 use crate::limits::PAGE_SIZE_MAX;
 use crate::pagination;
 use crate::state::GatewayState;
+use api::convert::request;
+use api::v1::ErrorReason;
+use api::{names, time, v1};
 use ledger::model::{Author, ChangeKind, RecentChange, Revision};
 use ledger::operations::{StartChange, UndoChange};
 use ledger::{Operation, Rejection, View};
@@ -17,9 +20,6 @@ use replica::Consistency;
 use std::sync::Arc;
 use v1::change_service_server::ChangeService;
 use v1::recent_change::Kind;
-use wire::convert::request;
-use wire::v1::ErrorReason;
-use wire::{names, time, v1};
 
 /// The change service.
 pub(crate) struct ChangeHandler(pub Arc<GatewayState>);

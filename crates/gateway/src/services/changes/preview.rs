@@ -6,13 +6,13 @@ use crate::admission::{CallContext, SearchKind};
 use crate::errors::ApiError;
 use crate::services::{catalogue, people, policies};
 use crate::state::GatewayState;
+use api::convert::care::medicine;
+use api::{FieldError, Problem, v1};
 use ledger::model::{Moment, Revision, Role};
 use ledger::operations::{PutMedicines, UndoChange};
 use ledger::{Command, Event, Ledger, Operation, Outcome, Rejection, View};
 use replica::Consistency;
 use v1::preview_change_request::Change;
-use wire::convert::care::medicine;
-use wire::{FieldError, Problem, v1};
 
 /// The most batches of an undo that are previewed, so that the call ends within its deadline.
 const UNDO_BATCHES_MAX: usize = 200;

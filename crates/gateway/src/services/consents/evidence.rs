@@ -7,6 +7,10 @@ use crate::errors::ApiError;
 use crate::services::messages::codes::CodeContext;
 use crate::services::sign_in;
 use crate::state::GatewayState;
+use api::convert::{person, request};
+use api::v1::ErrorReason;
+use api::v1::send_code_request::Use;
+use api::{FieldError, MutatingRequest, names, v1};
 use auth::SessionOrigin;
 use i18n::{Message, t};
 use ledger::model::{
@@ -15,10 +19,6 @@ use ledger::model::{
 use ledger::operations::{CloseConsentDispute, CountersignConsent, DisputeConsent};
 use ledger::{Operation, Rejection, View};
 use replica::Consistency;
-use wire::convert::{person, request};
-use wire::v1::ErrorReason;
-use wire::v1::send_code_request::Use;
-use wire::{FieldError, MutatingRequest, names, v1};
 
 /// The evidence in a request that the patient personally made the consent decision.
 pub(super) struct Proof<'a> {

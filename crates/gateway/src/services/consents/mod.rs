@@ -8,6 +8,9 @@ use crate::errors::ApiError;
 use crate::limits::PAGE_SIZE_MAX;
 use crate::read_journal::Reader;
 use crate::state::{AppliedChange, GatewayState};
+use api::convert::request::{creation_time, parse_uuid};
+use api::convert::{commitment, consent_term, person};
+use api::{FieldError, Problem, names, time, v1};
 use ledger::model::{ConsentId, ConsentRequestId, Purpose};
 use ledger::operations::{
     AnswerConsentRequest, ConsentAnswer, DecideBooking, GrantConsent, RevokeConsent,
@@ -16,9 +19,6 @@ use ledger::{Done, Operation, Rejection, View};
 use prost_types::Timestamp;
 use std::sync::Arc;
 use v1::consent_service_server::ConsentService;
-use wire::convert::request::{creation_time, parse_uuid};
-use wire::convert::{commitment, consent_term, person};
-use wire::{FieldError, Problem, names, time, v1};
 
 /// The consent service.
 pub(crate) struct ConsentHandler(pub Arc<GatewayState>);

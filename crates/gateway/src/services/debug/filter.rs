@@ -4,9 +4,9 @@
 //! mistyped level such as `degub` is valid and turns the log off.
 
 use crate::limits::LOG_FILTER_BYTES_MAX;
+use api::Problem;
 use i18n::t;
 use ledger::model::TextError;
-use wire::Problem;
 
 const LOG_LEVELS: [&str; 6] = ["off", "error", "warn", "info", "debug", "trace"];
 

@@ -11,15 +11,15 @@ use crate::json::message_to_json;
 use crate::limits::LOG_OVERRIDE_DURATION_MAX;
 use crate::node_metrics;
 use crate::state::GatewayState;
+use api::v1::ErrorReason;
+use api::v1::debug_service_server::DebugService;
+use api::{FieldError, Problem, time, v1};
 use i18n::{Language, t};
 use ledger::model::Moment;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 use std::time::Duration;
 use tonic::{Request, Response, Status};
-use wire::v1::ErrorReason;
-use wire::v1::debug_service_server::DebugService;
-use wire::{FieldError, Problem, time, v1};
 
 /// The debug service.
 pub(crate) struct DebugHandler(pub Arc<GatewayState>);

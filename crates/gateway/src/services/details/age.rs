@@ -4,14 +4,14 @@ use super::encryption::{age_years, decrypt_field, fill_from_copies};
 use crate::access::{Authentication, Resource, Viewer};
 use crate::admission::CallContext;
 use crate::state::GatewayState;
+use api::convert::{details, need, request};
+use api::limits::ADULT_YEARS;
+use api::v1;
 use ledger::View;
 use ledger::model::{
     AddedField, AgeGroup, Case, Commitment, DetailField, Feature, NeedKind, PersonId, Place,
     Referral, Role, Triage,
 };
-use wire::convert::{details, need, request};
-use wire::limits::ADULT_YEARS;
-use wire::v1;
 
 /// Returns a patient's age and sex if the caller may read their details. The choice of a ward
 /// reveals them, so other staff get only a minor's age, and only in an emergency. The search or

@@ -4,6 +4,9 @@ use super::contact_source::{ContactSource, ContactTag, join_tag, split_tag};
 use crate::access::Viewer;
 use crate::errors::ApiError;
 use crate::state::GatewayState;
+use api::convert::details;
+use api::v1::ErrorReason;
+use api::{AGE_YEARS_MAX, FieldError, Problem, v1};
 use i18n::t;
 use identity::{Binding, Day, Keys};
 use ledger::model::{
@@ -14,9 +17,6 @@ use ledger::operations::RewrapDetail;
 use ledger::{Operation, View};
 use prost::Message;
 use std::sync::Arc;
-use wire::convert::details;
-use wire::v1::ErrorReason;
-use wire::{AGE_YEARS_MAX, FieldError, Problem, v1};
 
 /// Validated details that are not encrypted yet. It has no `Debug`, so that it cannot be logged.
 #[derive(Clone, Default)]

@@ -25,8 +25,8 @@ pub(crate) use write::mark_phone_verified;
 pub(super) use write::{initial_summary, tag_contacts_of_representatives};
 
 use crate::state::GatewayState;
+use api::v1::details_service_server::DetailsService;
 use std::sync::Arc;
-use wire::v1::details_service_server::DetailsService;
 
 /// The details service.
 pub(crate) struct DetailsHandler(pub Arc<GatewayState>);

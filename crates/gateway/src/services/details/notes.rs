@@ -6,17 +6,17 @@ use crate::admission::CallContext;
 use crate::errors::ApiError;
 use crate::services::referrals::referral_not_found;
 use crate::state::GatewayState;
+use api::convert::care::note::validate;
+use api::convert::{findings, referral, request};
+use api::v1::ErrorReason;
+use api::validate::parse_enum;
+use api::{FieldError, Problem, names, time, v1};
 use i18n::t;
 use identity::Keys;
 use ledger::model::{FacilityId, Feature, NoteKind, ReferralId, ReferralNote};
 use ledger::operations::AddReferralNote;
 use ledger::{Operation, View};
 use prost::Message;
-use wire::convert::care::note::validate;
-use wire::convert::{findings, referral, request};
-use wire::v1::ErrorReason;
-use wire::validate::parse_enum;
-use wire::{FieldError, Problem, names, time, v1};
 
 pub(super) async fn add(
     gateway: &GatewayState,

@@ -2,12 +2,12 @@
 
 use crate::errors::ApiError;
 use crate::state::GatewayState;
+use api::v1::ErrorReason;
 use ledger::model::{CommitmentId, Ending, FacilityId, PersonId, Place};
 use ledger::{Event, EventKind};
 use replica::Replica;
 use replica::history::{HistoryQuery, HistorySubject, PAGE_ENTRIES_MAX};
 use std::collections::BTreeMap;
-use wire::v1::ErrorReason;
 
 /// An appointment that was still booked at its time.
 #[derive(Clone, Copy)]

@@ -9,6 +9,9 @@ use crate::admission::CallContext;
 use crate::errors::ApiError;
 use crate::services::patient_zone::home_zone;
 use crate::state::GatewayState;
+use api::convert::details;
+use api::v1::ErrorReason;
+use api::{FieldError, names, time, v1};
 use ledger::limits::DISCLOSURES_MAX;
 use ledger::model::{
     self, AddedField, AttachmentId, Case, CommitmentId, DocumentRequestId, Feature, LineId,
@@ -19,9 +22,6 @@ use ledger::{Operation, Row, View};
 use replica::{Consistency, Instant};
 use std::collections::BTreeMap;
 use std::sync::Arc;
-use wire::convert::details;
-use wire::v1::ErrorReason;
-use wire::{FieldError, names, time, v1};
 
 impl GatewayState {
     /// Returns the ledger view used to decide access. It is linearizable unless the caller requests

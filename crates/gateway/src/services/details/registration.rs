@@ -4,9 +4,9 @@
 use super::encryption::{decrypt_copy, details_for_viewer, fill};
 use crate::access::{Grant, Resource, Viewer};
 use crate::state::GatewayState;
+use api::v1;
 use ledger::View;
 use ledger::model::{DetailField, FacilityId, PersonId};
-use wire::v1;
 
 /// Decrypts a facility's copy. The caller must check access and audit the read.
 pub(in crate::services) fn facility_copy(

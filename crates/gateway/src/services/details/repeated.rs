@@ -3,9 +3,9 @@
 use super::encryption::decrypt_summary;
 use crate::admission::CallContext;
 use crate::state::GatewayState;
+use api::convert::request;
+use api::v1;
 use ledger::model::{Case, Referral};
-use wire::convert::request;
-use wire::v1;
 
 /// Returns a request's summary, with its gaps filled from the sender's pending emergency. The
 /// request updates or replaces that referral, so a shorter summary would erase what the ward knows.

@@ -6,15 +6,15 @@ use crate::access::{Authentication, Resource, Viewer};
 use crate::admission::CallContext;
 use crate::errors::ApiError;
 use crate::state::GatewayState;
+use api::convert::person::{ParsedPersonReference, parse_reference};
+use api::convert::request;
+use api::limits::ADULT_YEARS;
+use api::{names, v1};
 use auth::Profile;
 use identity::Curp;
 use ledger::model::{AddedField, Author, Detail, DetailField, InstitutionCode, PersonId, Revision};
 use ledger::operations::PutDetails;
 use ledger::{Operation, Outcome, Rejection, View};
-use wire::convert::person::{ParsedPersonReference, parse_reference};
-use wire::convert::request;
-use wire::limits::ADULT_YEARS;
-use wire::{names, v1};
 
 /// Adds the age and sex of a registered CURP to the response. A minor's are also stored, because a
 /// later request that has only the person ID would otherwise get an adult's bed.

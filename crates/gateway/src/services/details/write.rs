@@ -10,13 +10,13 @@ use crate::access::{Resource, Viewer};
 use crate::admission::CallContext;
 use crate::errors::ApiError;
 use crate::state::GatewayState;
+use api::convert::{details, request};
+use api::{FieldError, MutatingRequest, Problem, names, v1};
 use identity::Binding;
 use ledger::model::{AddedField, Author, DetailField, Feature, InitialSummary, PersonId, Role};
 use ledger::operations::{PutDetails, PutSummary, VerifyPhone};
 use ledger::{Operation, Rejection, View};
 use std::sync::Arc;
-use wire::convert::{details, request};
-use wire::{FieldError, MutatingRequest, Problem, names, v1};
 
 pub(super) async fn put_details(
     gateway: &GatewayState,

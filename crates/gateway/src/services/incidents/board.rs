@@ -9,11 +9,11 @@ use crate::services::catalogue::encode_page_token;
 use crate::services::referrals::alerts::alternative_row;
 use crate::services::referrals::list::is_visible;
 use crate::state::GatewayState;
+use api::convert::incident;
+use api::{names, v1};
 use ledger::model::{Incident, IncidentId, Purpose, Referral, ReferralId};
 use ledger::{Rejection, View};
 use std::ops::RangeBounds;
-use wire::convert::incident;
-use wire::{names, v1};
 
 /// Returns an incident and the referrals that the caller may see, if there are any.
 fn visible_part<'a>(

@@ -1,9 +1,9 @@
 //! Derives an evacuation's patients from the ward counts, because not every inpatient has a
 //! booking. An old report counts too: the hospital may be cut off.
 
+use api::{names, time, v1};
 use ledger::View;
 use ledger::model::{BedArea, BedType, FacilityId, ServiceKind, ServiceStatus, Sex, Status, Ward};
-use wire::{names, time, v1};
 
 /// Returns a hospital's inpatients, and the counts that they come from.
 pub(super) fn inpatients(

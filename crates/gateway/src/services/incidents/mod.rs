@@ -12,6 +12,11 @@ use crate::admission::CallContext;
 use crate::errors::ApiError;
 use crate::identify::PersonRef;
 use crate::state::GatewayState;
+use api::convert::need::is_outside_age_group;
+use api::convert::person::{ParsedPersonReference, parse_reference};
+use api::convert::request;
+use api::v1::incident_service_server::IncidentService;
+use api::{names, v1};
 use identity::Curp;
 use ledger::limits::INCIDENT_PATIENTS_MAX;
 use ledger::model::{
@@ -25,11 +30,6 @@ use ledger::operations::{
 use ledger::{Command, Operation, Outcome, Rejection, View};
 use replica::Consistency;
 use std::sync::Arc;
-use wire::convert::need::is_outside_age_group;
-use wire::convert::person::{ParsedPersonReference, parse_reference};
-use wire::convert::request;
-use wire::v1::incident_service_server::IncidentService;
-use wire::{names, v1};
 
 /// The incident service.
 pub(crate) struct IncidentHandler(pub Arc<GatewayState>);

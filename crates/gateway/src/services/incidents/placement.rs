@@ -5,6 +5,9 @@ use crate::access::operations;
 use crate::admission::CallContext;
 use crate::errors::ApiError;
 use crate::state::GatewayState;
+use api::convert::{incident, request};
+use api::v1::ErrorReason;
+use api::{FieldError, MutatingRequest, names, v1};
 use i18n::t;
 use ledger::model::{IncidentId, PersonId, Referral, ReferralId};
 use ledger::operations::{AddIncidentPatients, IncidentPatient, IncidentTarget, InitialOffering};
@@ -14,9 +17,6 @@ use router::Preview;
 use sha2::{Digest, Sha256};
 use std::num::NonZeroU128;
 use std::sync::Arc;
-use wire::convert::{incident, request};
-use wire::v1::ErrorReason;
-use wire::{FieldError, MutatingRequest, names, v1};
 
 /// The patients of one request.
 struct Batch<'a> {

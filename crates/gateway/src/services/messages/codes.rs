@@ -10,6 +10,10 @@ use crate::errors::ApiError;
 use crate::limits::CODE_COMMIT_GRACE;
 use crate::services::details::{mark_phone_verified, stored_details};
 use crate::state::GatewayState;
+use api::convert::request;
+use api::v1::ErrorReason;
+use api::v1::send_code_request::Use;
+use api::{FieldError, Problem, time, v1};
 use i18n::t;
 use identity::Keys;
 use ledger::limits::CODE_VALID_SECONDS;
@@ -20,10 +24,6 @@ use notifications::wording::{Patient, Wording};
 use notifications::{Messenger, OutgoingMessage};
 use replica::{Consistency, Replica};
 use std::sync::Arc;
-use wire::convert::request;
-use wire::v1::ErrorReason;
-use wire::v1::send_code_request::Use;
-use wire::{FieldError, Problem, time, v1};
 use workers::messages::report_failure;
 
 /// The data that a one-time code is hashed with, so that the code is valid only in this context.

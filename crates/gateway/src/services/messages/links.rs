@@ -9,15 +9,15 @@ use crate::services::teleconsultations::{
     arrival_from_home, open_period, teleconsultation_message,
 };
 use crate::state::GatewayState;
+use api::convert::commitment;
+use api::v1::ErrorReason;
+use api::v1::answer_link_request::Answer;
+use api::{FieldError, Problem, names, time, v1};
 use identity::Keys;
 use ledger::model::{AddedField, Author, CommitmentId, Moment, PersonId, Role};
 use ledger::operations::AnswerLink;
 use ledger::{Operation, Rejection, View};
 use replica::Consistency;
-use wire::convert::commitment;
-use wire::v1::ErrorReason;
-use wire::v1::answer_link_request::Answer;
-use wire::{FieldError, Problem, names, time, v1};
 use workers::messages::visit::{Visit, is_stranded};
 
 /// The author recorded for actions that a patient takes through a link, without signing in.

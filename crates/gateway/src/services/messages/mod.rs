@@ -22,8 +22,8 @@ mod transport;
 pub(crate) use callbacks::Callbacks;
 
 use crate::state::GatewayState;
+use api::v1::message_service_server::MessageService;
 use std::sync::Arc;
-use wire::v1::message_service_server::MessageService;
 
 /// The message service.
 pub(crate) struct Messages(pub Arc<GatewayState>);

@@ -7,6 +7,8 @@ use super::transport::send_notification;
 use crate::limits::{ACCEPTANCE_WAIT, NOTICE_SWEEP_BATCH};
 use crate::message_sweeps::IdleCount;
 use crate::state::GatewayState;
+use api::time;
+use api::v1::{self, DeliveryStatus};
 use ledger::model::{
     AddedField, Audience, FacilityId, Medium, Moment, Notice, NoticeFollowUp, PersonId, Provider,
     ReceiptStatus, Receipts,
@@ -20,8 +22,6 @@ use notifications::{Messenger, OutgoingMessage};
 use replica::{Consistency, Instant};
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
-use wire::time;
-use wire::v1::{self, DeliveryStatus};
 use workers::limits::{
     MESSAGE_POLL_INTERVAL, MESSAGE_QUEUE_MAX, MESSAGE_SWEEP_PAUSE, MESSAGES_IN_FLIGHT_MAX,
     PHONE_FALLBACK_SECONDS, THROTTLING_MAX,

@@ -3,6 +3,9 @@
 
 use super::notices::{Attempt, LatestNotice, Source, undelivered};
 use crate::state::GatewayState;
+use api::convert::care::facility_summary;
+use api::v1::MessageKind;
+use api::{FieldError, Problem, names, time, v1};
 use ledger::limits::RESERVATION_SECONDS;
 use ledger::model::{AddedField, Audience, Feature, LineId, Moment, Notice, PrescriptionLine};
 use ledger::operations::{RecordLineCall, RecordLineNotice};
@@ -10,9 +13,6 @@ use ledger::{Operation, View};
 use notifications::OutgoingMessage;
 use notifications::timing::parse_zone_or_default;
 use notifications::wording::{Pickup, Reservation, Wording, Writer};
-use wire::convert::care::facility_summary;
-use wire::v1::MessageKind;
-use wire::{FieldError, Problem, names, time, v1};
 
 /// The messages about prescription lines.
 pub(super) struct Pickups;

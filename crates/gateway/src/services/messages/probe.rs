@@ -4,14 +4,14 @@ use super::transport::on_own_thread;
 use crate::admission::CallContext;
 use crate::errors::ApiError;
 use crate::state::GatewayState;
+use api::convert::details::normalize_phone;
+use api::{FieldError, v1};
 use i18n::t;
 use ledger::model::Medium;
 use notifications::Messenger;
 use notifications::channels::{ProviderResponse, SmtpClient};
 use replica::Instant;
 use std::sync::Arc;
-use wire::convert::details::normalize_phone;
-use wire::{FieldError, v1};
 
 /// WhatsApp sends only approved templates, so a test is a one-time code that is valid for nothing.
 const TEST_CODE: &str = "000000";

@@ -3,11 +3,11 @@
 use super::opt_outs;
 use crate::services::details::{details_for_messages, facility_copy, stored_details};
 use crate::state::GatewayState;
+use api::v1;
 use i18n::Language;
 use ledger::View;
 use ledger::model::{Medium, Moment, PersonId};
 use notifications::wording::first_name;
-use wire::v1;
 use workers::messages::visit::Visit;
 
 /// A person whom the cluster can send messages to.

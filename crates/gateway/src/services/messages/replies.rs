@@ -7,6 +7,7 @@ use super::recipient::Recipient;
 use super::transport::send_excluding;
 use crate::limits::{REPLIES_ANSWERED_MAX, REPLIES_REMEMBERED_MAX, REPLY_PERIOD};
 use crate::state::GatewayState;
+use api::convert::details::normalize_phone;
 use i18n::{Language, t};
 use ledger::model::{
     AddedField, CommitmentId, Ending, Feature, Medium, Moment, Provider, ReplyKey, ReplyOutcome,
@@ -22,7 +23,6 @@ use replica::{Consistency, Instant};
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use std::hash::{BuildHasher, RandomState};
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
-use wire::convert::details::normalize_phone;
 use workers::limits::MESSAGE_POLL_INTERVAL;
 use workers::messages::visit::{Visit, is_stranded};
 

@@ -7,6 +7,8 @@ use crate::limits::{LINKED_DAYS_MAX, PAGE_SIZE_MAX};
 use crate::services::capacity::SlotFilter;
 use crate::services::patient_zone::patient_zone;
 use crate::state::GatewayState;
+use api::v1::ErrorReason;
+use api::{FieldError, Problem, time, v1};
 use calendar::LocalDate;
 use ledger::limits::CANDIDATES_MAX;
 use ledger::model::{AddedField, Booker, CommitmentId, Moment, Place, ServiceId, SlotId, Status};
@@ -14,8 +16,6 @@ use ledger::operations::Transfer;
 use ledger::{Operation, Rejection, View};
 use replica::Consistency;
 use std::collections::BTreeSet;
-use wire::v1::ErrorReason;
-use wire::{FieldError, Problem, time, v1};
 use workers::messages::visit::Visit;
 
 /// Finds the slots to which a patient may move their visit.

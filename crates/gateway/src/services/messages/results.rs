@@ -4,6 +4,8 @@
 use super::notices::{Attempt, LatestNotice, Source, undelivered};
 use crate::limits::{RESULT_CALL_SECONDS, RESULT_NOTICE_SECONDS};
 use crate::state::GatewayState;
+use api::v1::MessageKind;
+use api::{FieldError, names, v1};
 use ledger::model::{
     Attachment, AttachmentId, Audience, Moment, Notice, NoticeFollowUp, ResultNotice,
 };
@@ -11,8 +13,6 @@ use ledger::operations::{RecordResultCall, RecordResultNotice};
 use ledger::{Operation, View};
 use notifications::OutgoingMessage;
 use notifications::wording::{ResultNews, Wording, Writer};
-use wire::v1::MessageKind;
-use wire::{FieldError, names, v1};
 
 /// The number of a result's first message.
 const RELEASE: u16 = 1;

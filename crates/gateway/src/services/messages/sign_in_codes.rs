@@ -11,6 +11,9 @@ use crate::errors::ApiError;
 use crate::identify::PersonRef;
 use crate::services::details::{phone_owner, stored_details};
 use crate::state::GatewayState;
+use api::convert::request;
+use api::v1::ErrorReason;
+use api::{FieldError, Problem, v1};
 use auth::{CitizenSignIn, SessionOrigin};
 use i18n::{Language, t};
 use identity::Keys;
@@ -23,9 +26,6 @@ use replica::{Consistency, Instant, ProposeError, Replica};
 use std::num::NonZeroU128;
 use std::sync::Arc;
 use std::time::Duration;
-use wire::convert::request;
-use wire::v1::ErrorReason;
-use wire::{FieldError, Problem, v1};
 use workers::messages::report_failure;
 
 /// The name under which a spent budget appears in logs and status.

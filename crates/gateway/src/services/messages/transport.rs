@@ -6,6 +6,7 @@ use super::results::Results;
 use super::{links, notices, opt_outs};
 use crate::services::patient_zone::patient_zone;
 use crate::state::GatewayState;
+use api::v1::MessageKind;
 use ledger::View;
 use ledger::model::{Medium, Moment, PatientMessage, Provider, Topic};
 use notifications::channels::DeliveryError;
@@ -15,7 +16,6 @@ use notifications::{Messenger, OutgoingMessage};
 use std::sync::Arc;
 use std::sync::atomic::Ordering::Relaxed;
 use std::time::Duration;
-use wire::v1::MessageKind;
 use workers::messages::visit::Visit;
 use workers::messages::{Backlog, Transport, series};
 

@@ -6,13 +6,13 @@ use crate::bed_monitor::snapshot::Totals;
 use crate::errors::ApiError;
 use crate::limits::NEAREST_HOSPITALS;
 use crate::state::GatewayState;
+use api::convert::place;
+use api::{names, time, v1};
 use ledger::model::{FacilityId, Position};
 use occupancy::outlook::{ForecastSpread, Thresholds};
 use occupancy::{History, Region};
 use router::ServiceIndex;
 use std::cmp::Reverse;
-use wire::convert::place;
-use wire::{names, time, v1};
 
 pub(super) async fn get_current(
     gateway: &GatewayState,

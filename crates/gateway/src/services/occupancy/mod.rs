@@ -7,13 +7,13 @@ mod suspensions;
 use crate::admission::CallContext;
 use crate::errors::ApiError;
 use crate::state::GatewayState;
+use api::v1::occupancy_service_server::OccupancyService;
+use api::{time, v1};
 use current::get_current;
 use ledger::model::Moment;
 use occupancy::Sample;
 use selection::{Selection, beds_message};
 use std::sync::Arc;
-use wire::v1::occupancy_service_server::OccupancyService;
-use wire::{time, v1};
 
 /// The occupancy service.
 pub(crate) struct OccupancyHandler(pub Arc<GatewayState>);

@@ -4,6 +4,9 @@ use crate::admission::CallContext;
 use crate::bed_monitor::snapshot::{Snapshot, Totals, WardRow};
 use crate::errors::ApiError;
 use crate::state::GatewayState;
+use api::convert::service;
+use api::v1::consistency::Want;
+use api::{FieldError, Problem, names, time, v1};
 use i18n::t;
 use ledger::View;
 use ledger::model::{BedArea, FacilityId};
@@ -11,9 +14,6 @@ use occupancy::{Beds, Region};
 use std::collections::BTreeMap;
 use std::sync::Arc;
 use std::time::Duration;
-use wire::convert::service;
-use wire::v1::consistency::Want;
-use wire::{FieldError, Problem, names, time, v1};
 
 /// The requested region and bed area (type of ward), with the data to compute their occupancy from.
 pub(super) struct Selection {

@@ -2,13 +2,13 @@
 
 use super::selection::Selection;
 use crate::limits::LISTED_SUSPENSIONS_MAX;
+use api::convert::diversion::suspension_message;
+use api::v1;
 use ledger::model::{
     Facility, FacilityId, ServiceId, ServiceKind, ServiceStatus, Suspension, SuspensionTarget,
 };
 use std::cmp::Reverse;
 use std::collections::BTreeSet;
-use wire::convert::diversion::suspension_message;
-use wire::v1;
 
 impl Selection {
     /// Returns the region's suspensions, newest first.

@@ -9,6 +9,9 @@ use crate::services::details::patients::{
     consent_to_visit, name_key, patient_of_booking, register_with_seed,
 };
 use crate::state::GatewayState;
+use api::convert::{capacity, request};
+use api::v1::ErrorReason;
+use api::{FieldError, Problem, names, time, v1};
 use calendar::DAY_MINUTES;
 use calendar::schedule::moment_at_minute;
 use ledger::limits::{CANDIDATES_MAX, REASON_BYTES_MAX};
@@ -19,9 +22,6 @@ use ledger::operations::RecordOfflineEntry;
 use ledger::{Operation, Rejection, View};
 use replica::Consistency;
 use tonic::Code;
-use wire::convert::{capacity, request};
-use wire::v1::ErrorReason;
-use wire::{FieldError, Problem, names, time, v1};
 
 pub(super) async fn send(
     gateway: &GatewayState,

@@ -10,14 +10,14 @@ use crate::admission::CallContext;
 use crate::errors::ApiError;
 use crate::limits::OFFLINE_CONFLICTS_LISTED_MAX;
 use crate::state::GatewayState;
+use api::convert::{request, staff};
+use api::v1::offline_service_server::OfflineService;
+use api::{FieldError, Problem, free_text, names, time, v1};
 use ledger::model::{FacilityId, OfflineRecord, Permission};
 use ledger::operations::{PutOfflineDevice, SettleOfflineEntry};
 use ledger::{Operation, Rejection, View};
 use replica::Consistency;
 use std::sync::Arc;
-use wire::convert::{request, staff};
-use wire::v1::offline_service_server::OfflineService;
-use wire::{FieldError, Problem, free_text, names, time, v1};
 
 /// The offline service.
 pub(crate) struct OfflineHandler(pub Arc<GatewayState>);

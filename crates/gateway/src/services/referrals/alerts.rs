@@ -1,11 +1,11 @@
 //! The alert about a referral's destination, and the wards that are suggested instead.
 
 use crate::state::GatewayState;
+use api::convert::{pathway, referral_message};
+use api::v1;
 use ledger::View;
 use ledger::model::{Moment, RankedCandidate, Referral, ReferralId};
 use std::sync::Arc;
-use wire::convert::{pathway, referral_message};
-use wire::v1;
 
 /// Adds a changed referral's alert, if any, and the best other ward.
 pub(super) async fn add_to_response(

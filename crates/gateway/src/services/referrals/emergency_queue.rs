@@ -4,8 +4,8 @@ use crate::access::Resource;
 use crate::admission::CallContext;
 use crate::errors::ApiError;
 use crate::state::GatewayState;
-use wire::v1::ErrorReason;
-use wire::{names, v1};
+use api::v1::ErrorReason;
+use api::{names, v1};
 
 pub(super) async fn get(
     gateway: &GatewayState,

@@ -5,9 +5,9 @@ use crate::admission::CallContext;
 use crate::errors::ApiError;
 use crate::services::deaths;
 use crate::state::GatewayState;
+use api::convert::referral;
+use api::v1;
 use ledger::{Operation, View};
-use wire::convert::referral;
-use wire::v1;
 
 pub(super) async fn close(
     gateway: &GatewayState,

@@ -10,13 +10,13 @@ use crate::search::explain;
 use crate::services::booking::history;
 use crate::services::referrals;
 use crate::state::GatewayState;
+use api::convert::{event, need, referral_message};
+use api::v1::ErrorReason;
+use api::{names, v1};
 use ledger::{Event, EventKind, ReferralEvent, View};
 use replica::history::PAGE_ENTRIES_MAX;
 use std::sync::Arc;
 use v1::event::Happening as EventPayload;
-use wire::convert::{event, need, referral_message};
-use wire::v1::ErrorReason;
-use wire::{names, v1};
 
 /// Returns a page of a referral's history.
 pub(crate) async fn page(

@@ -8,6 +8,9 @@ use crate::live::live_commitments;
 use crate::pagination::{self, PageCapacity};
 use crate::services::catalogue::encode_page_token;
 use crate::state::GatewayState;
+use api::convert::{referral, referral_message};
+use api::v1::consistency::Want;
+use api::{names, time, v1};
 use calendar::schedule::Calendar;
 use ledger::View;
 use ledger::model::{
@@ -16,9 +19,6 @@ use ledger::model::{
 use router::ServiceIndex;
 use std::collections::BTreeSet;
 use std::sync::Arc;
-use wire::convert::{referral, referral_message};
-use wire::v1::consistency::Want;
-use wire::{names, time, v1};
 
 /// A referral's sort key: urgency, time and id.
 type SortKey = [u64; 3];
@@ -43,7 +43,7 @@ pub(crate) async fn list_referrals(
     let origin = referral::resolve_facility(&view, "origin", &query.origin)?;
     let follow_up =
         referral::resolve_facility(&view, "follow_up_facility", &query.follow_up_facility)?;
-    let person = wire::convert::request::parse_person_id("person", &query.person)?;
+    let person = api::convert::request::parse_person_id("person", &query.person)?;
     let is_patient = |id| person.is_some_and(|person| view.ids_of(person).contains(&id));
     let visible = |record: &Referral| is_visible(gateway, call, &view, record);
     let index = if query.state.is_empty() {

@@ -14,6 +14,9 @@ use crate::admission::CallContext;
 use crate::errors::ApiError;
 use crate::search::{explain, plan_message};
 use crate::state::{AppliedChange, GatewayState};
+use api::convert::{acknowledgement, findings, pathway, referral, referral_message, request};
+use api::v1::ErrorReason;
+use api::{FieldError, InputError, MutatingRequest, Problem, names, v1};
 use i18n::t;
 use ledger::model::{NeedKind, Referral, ReferralId, Revision, Role, ServiceId, TreatmentTier};
 use ledger::operations::{InitialOffering, RedirectReferral, RequestReferral, TriageReferral};
@@ -22,9 +25,6 @@ use replica::Consistency;
 use std::sync::Arc;
 use tonic::{Request, Response, Status};
 use v1::referral_service_server::ReferralService;
-use wire::convert::{acknowledgement, findings, pathway, referral, referral_message, request};
-use wire::v1::ErrorReason;
-use wire::{FieldError, InputError, MutatingRequest, Problem, names, v1};
 
 /// The referral service.
 pub(crate) struct ReferralHandler(pub Arc<GatewayState>);

@@ -5,12 +5,12 @@ use crate::admission::CallContext;
 use crate::errors::ApiError;
 use crate::services::details;
 use crate::state::GatewayState;
+use api::convert::{need, request};
+use api::limits::ADULT_YEARS;
+use api::v1::{self, ErrorReason, Sex};
 use ledger::View;
 use ledger::model::{NeedKind, ReferralId, TreatmentTier};
 use replica::Consistency;
-use wire::convert::{need, request};
-use wire::limits::ADULT_YEARS;
-use wire::v1::{self, ErrorReason, Sex};
 
 impl ReferralHandler {
     /// Creates a referral for a bed that suits what is known of the patient.

@@ -4,13 +4,13 @@ use super::{alerts, state_response, treatment_plan};
 use crate::admission::CallContext;
 use crate::errors::ApiError;
 use crate::state::GatewayState;
+use api::convert::pathway;
+use api::v1::{self, ErrorReason};
+use api::{FieldError, Problem, names, time};
 use i18n::t;
 use ledger::model::{Referral, Revision};
 use ledger::operations::SetPathway;
 use ledger::{Operation, View};
-use wire::convert::pathway;
-use wire::v1::{self, ErrorReason};
-use wire::{FieldError, Problem, names, time};
 
 const FIELD: &str = "onset_time";
 

@@ -5,14 +5,14 @@ use super::{Query, read_figures, rows};
 use crate::admission::CallContext;
 use crate::errors::ApiError;
 use crate::state::GatewayState;
+use api::limits::COMPARISON_DAYS_MAX;
+use api::{FieldError, Problem, names, time, v1};
 use figures::{Comparison, Recorder, Wait};
 use i18n::t;
 use ledger::View;
 use ledger::model::{FacilityId, Level, Specialty};
 use std::collections::BTreeMap;
 use std::io;
-use wire::limits::COMPARISON_DAYS_MAX;
-use wire::{FieldError, Problem, names, time, v1};
 
 pub(super) async fn get(
     gateway: &GatewayState,

@@ -13,6 +13,10 @@ use crate::errors::ApiError;
 use crate::index_wait::require_whole_journal;
 use crate::limits::{FIGURES_STEP, REPORT_WAIT_MAX};
 use crate::state::GatewayState;
+use api::limits::REPORT_COUNT_MIN;
+use api::v1::ErrorReason;
+use api::v1::report_service_server::ReportService;
+use api::{FieldError, Problem, names, time, v1};
 use figures::{Recorder, SampleHistory, SampleSelection, Scope, Totals};
 use geography::STATES;
 use ledger::View;
@@ -25,10 +29,6 @@ use std::collections::BTreeSet;
 use std::io;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
-use wire::limits::REPORT_COUNT_MIN;
-use wire::v1::ErrorReason;
-use wire::v1::report_service_server::ReportService;
-use wire::{FieldError, Problem, names, time, v1};
 
 /// The report service.
 pub(crate) struct ReportHandler(pub Arc<GatewayState>);

@@ -1,9 +1,9 @@
 //! A report's period, and its division for trends.
 
 use crate::limits::{REPORT_DAYS_DEFAULT, REPORT_TREND_PARTS_MAX};
+use api::{FieldError, Problem, time};
 use i18n::t;
 use ledger::model::Day;
-use wire::{FieldError, Problem, time};
 
 /// The days from `first` to `last`, inclusive.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

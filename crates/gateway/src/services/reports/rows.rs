@@ -2,11 +2,11 @@
 
 use super::period::Period;
 use super::suppression::{self, is_small, may_be_named};
+use api::limits::REPORT_COUNT_MIN;
+use api::time;
+use api::v1::{Figure, FigureCount, FigureKind};
 use figures::{Share, Totals, Wait, WaitSummary};
 use ledger::model::{DeclineReason, Pathway, Specialty};
-use wire::limits::REPORT_COUNT_MIN;
-use wire::time;
-use wire::v1::{Figure, FigureCount, FigureKind};
 
 const WAITS: [(FigureKind, Wait); 3] = [
     (FigureKind::TimeToAcceptance, Wait::Acceptance),

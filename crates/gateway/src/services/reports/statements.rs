@@ -6,13 +6,13 @@ use crate::admission::CallContext;
 use crate::errors::ApiError;
 use crate::pagination::{PageKey, PageToken, filter_fingerprint, page_size};
 use crate::state::GatewayState;
+use api::limits::STATEMENT_PAGE_SIZE_MAX;
+use api::{FieldError, Problem, names, time, v1};
 use figures::{CareKind, CareTotal, Line, LineKey, Parties, Recorder, STATEMENT_DELAY_SECONDS};
 use ledger::View;
 use ledger::model::{CommitmentId, Day, Feature, InstitutionCode, Moment, Revision};
 use std::collections::BTreeMap;
 use std::ops::RangeInclusive;
-use wire::limits::STATEMENT_PAGE_SIZE_MAX;
-use wire::{FieldError, Problem, names, time, v1};
 
 /// Two institutions must get the same statement, whichever nodes they ask.
 const LINEARIZABLE: v1::Consistency =

@@ -1,8 +1,8 @@
 //! Hides small counts, and the other counts that would reveal them by subtraction.
 
+use api::limits::REPORT_COUNT_MIN;
+use api::v1::{Figure, FigureCount};
 use std::collections::BTreeSet;
-use wire::limits::REPORT_COUNT_MIN;
-use wire::v1::{Figure, FigureCount};
 
 const COUNT_MIN: u64 = REPORT_COUNT_MIN as u64;
 

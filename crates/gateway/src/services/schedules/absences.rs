@@ -1,10 +1,10 @@
 //! Edits the absences that a schedule has imported from practitioners' calendars.
 
+use api::FieldError;
 use i18n::t;
 use ledger::limits::IMPORTED_ABSENCES_MAX;
 use ledger::model::{AbsenceImport, AbsenceImports, Closure, Day, Prehashed, Schedule};
 use std::collections::BTreeSet;
-use wire::FieldError;
 
 /// Replaces a practitioner's imported absences, and keeps the previous ones for [`undo`]. If both
 /// agree from `since` on, the schedule stays unchanged.

@@ -9,6 +9,8 @@ use crate::errors::ApiError;
 use crate::limits::{AFFECTED_APPOINTMENTS_MAX, PREVIEWED_SLOTS_MAX};
 use crate::search::slots::service_zone;
 use crate::state::GatewayState;
+use api::convert::{agenda, commitment, request, schedule};
+use api::{FieldError, MutatingRequest, Problem, names, time, v1};
 use calendar::schedule::{
     Calendar, SlotLayout, find_overlap, find_practitioner_overlap, has_slots,
 };
@@ -23,8 +25,6 @@ use ledger::{Operation, Rejection, View};
 use replica::Consistency;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
-use wire::convert::{agenda, commitment, request, schedule};
-use wire::{FieldError, MutatingRequest, Problem, names, time, v1};
 
 /// The fields common to all schedule changes.
 struct ChangeOptions<'a> {

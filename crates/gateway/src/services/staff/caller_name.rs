@@ -3,13 +3,13 @@
 use crate::access::Authentication;
 use crate::admission::CallContext;
 use crate::state::GatewayState;
+use api::convert::staff;
+use api::v1;
 use auth::UnverifiedClaims;
 use ledger::model::{Feature, StaffMember};
 use ledger::operations::PutDisplayName;
 use ledger::{Command, Operation, View};
 use replica::Instant;
-use wire::convert::staff;
-use wire::v1;
 
 /// Returns the caller's display name. If a staff login has no stored name, uses the `name` claim of
 /// the token in `authorization`. That name is stored in the background, so that signing in needs no

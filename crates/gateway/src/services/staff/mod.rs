@@ -8,16 +8,16 @@ use crate::admission::CallContext;
 use crate::errors::ApiError;
 use crate::limits::{ACCESS_LOG_PAGES_MAX, DISPLAY_NAMES_PER_CALL_MAX, DISPLAY_NAMES_RETURNED_MAX};
 use crate::state::GatewayState;
+use api::convert::staff;
+use api::v1::ErrorReason;
+use api::v1::staff_service_server::StaffService;
+use api::{FieldError, InputError, Problem, names, v1};
 use ledger::model::{Author, Role, StaffMember};
 use ledger::operations::PutDisplayName;
 use ledger::{Operation, View};
 use replica::history::{HistoryError, PAGE_ENTRIES_MAX};
 use std::collections::BTreeSet;
 use std::sync::Arc;
-use wire::convert::staff;
-use wire::v1::ErrorReason;
-use wire::v1::staff_service_server::StaffService;
-use wire::{FieldError, InputError, Problem, names, v1};
 
 /// The staff service.
 pub(crate) struct StaffHandler(pub Arc<GatewayState>);

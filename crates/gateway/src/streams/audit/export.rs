@@ -8,6 +8,8 @@ use crate::limits::{EXPORT_CHUNK_BYTES, JOURNAL_BATCHES_PER_STEP};
 use crate::state::GatewayState;
 use crate::streams::{ResponseStream, parse_export_destination, until_shutdown};
 use crate::tree_head::{TreeResult, head_at, revision_not_reached};
+use api::v1;
+use api::v1::ErrorReason;
 use audit::SignedHead;
 use audit::export::{self, BaseState, Header};
 use audit::limits::BATCHES_PER_HEAD;
@@ -17,8 +19,6 @@ use ledger::operations::RecordExport;
 use replica::LeafBatches;
 use replica::history::{HistoryError, Tree, TreeHead};
 use std::sync::Arc;
-use wire::v1;
-use wire::v1::ErrorReason;
 
 /// An export, as a stream of chunks.
 pub(crate) type Export = ResponseStream<v1::ExportResponse>;

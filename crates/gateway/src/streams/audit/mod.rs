@@ -12,6 +12,9 @@ use crate::errors::ApiError;
 use crate::limits::{EVENTS_PER_MESSAGE_MAX, JOURNAL_BATCHES_PER_STEP, JOURNAL_POLL_INTERVAL};
 use crate::read_journal::Reader;
 use crate::state::GatewayState;
+use api::convert::{event, request};
+use api::v1::ErrorReason;
+use api::{names, v1};
 use futures::{StreamExt, stream};
 use ledger::model::{ExportKind, FacilityId, Revision, Text};
 use ledger::operations::RecordExport;
@@ -20,9 +23,6 @@ use prost::bytes::Bytes;
 use replica::LeafBatches;
 use replica::history::HistoryError;
 use std::sync::Arc;
-use wire::convert::{event, request};
-use wire::v1::ErrorReason;
-use wire::{names, v1};
 
 /// A stream of event messages.
 pub(crate) type Events = ResponseStream<v1::TailEventsResponse>;

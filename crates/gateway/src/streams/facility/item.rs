@@ -1,6 +1,8 @@
 //! Converts one item of a facility's stream to a command.
 
 use super::StreamClient;
+use api::convert::{agenda, booking, capacity};
+use api::{FieldError, InputError, Problem, names, v1};
 use ledger::model::{
     AddedField, AgendaId, CallerContext, CommitmentId, FacilityId, Feature, Moment, RequestId,
     ServiceId,
@@ -10,8 +12,6 @@ use ledger::operations::{
 };
 use ledger::{Command, Operation, View};
 use v1::capacity_item::Item;
-use wire::convert::{agenda, booking, capacity};
-use wire::{FieldError, InputError, Problem, names, v1};
 
 impl StreamClient {
     /// Converts a stream item to a command. Items that are naturally idempotent (a report has its

@@ -15,6 +15,8 @@ use crate::limits::{
 };
 use crate::live::live_commitments;
 use crate::state::GatewayState;
+use api::convert::{capacity, commitment, request};
+use api::{FieldError, InputError, Problem, names, v1};
 use futures::{Stream, StreamExt, TryStreamExt, stream};
 use i18n::Language;
 use ledger::model::{Author, FacilityId, Moment, PolicyVersion, Revision};
@@ -24,8 +26,6 @@ use std::future::ready;
 use std::sync::Arc;
 use tonic::{Status, Streaming};
 use v1::stream_capacity_response::Message as Down;
-use wire::convert::{capacity, commitment, request};
-use wire::{FieldError, InputError, Problem, names, v1};
 
 /// The response stream.
 pub(crate) type FacilityStream = ResponseStream<v1::StreamCapacityResponse>;

@@ -1,7 +1,7 @@
 //! The beds that a search offers for a patient's age.
 
 use crate::world::{World, hospital};
-use wire::v1::{self, AgeGroup, BedArea};
+use api::v1::{self, AgeGroup, BedArea};
 
 const ADULTS: &str = "OCIMB000010";
 const CHILDREN: &str = "OCIMB000022";

@@ -4,9 +4,9 @@ use crate::callers::{AuthenticatedNode, HOSPITAL};
 use crate::schedules::{ROOM, clinic, eventually, hour, slots};
 use crate::tokens::citizen;
 use crate::world::{book, reason, request_id};
+use api::v1;
+use api::v1::booking_service_client::BookingServiceClient;
 use calendar::Zone;
-use wire::v1;
-use wire::v1::booking_service_client::BookingServiceClient;
 
 pub const DESK: Option<v1::Author> = Some(v1::Author { principal: 1, role: v1::Role::Desk as i32 });
 
@@ -23,7 +23,7 @@ async fn waiting_patient_is_offered_the_first_slot_that_suits_them() {
     let (world, _) = clinic("America/Mexico_City", 6).await;
     let mut desk = world.booking().await;
     let last = slots(&world).await.pop().expect("a slot");
-    let start = wire::time::moment("", &last.start_time.expect("a start")).expect("a time");
+    let start = api::time::moment("", &last.start_time.expect("a start")).expect("a time");
     let local = Zone::MEXICO_CITY.to_local(start);
     let from_minute = local.time.second_of_day() / 60;
     let weekdays = vec![local.date.weekday() as i32 + 1];

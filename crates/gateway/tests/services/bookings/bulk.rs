@@ -1,9 +1,9 @@
 //! Bulk operations.
 
 use crate::world::{World, reason, request_id};
+use api::v1;
+use api::v1::operation::Operation as Asked;
 use tokio_stream::wrappers::ReceiverStream;
-use wire::v1;
-use wire::v1::operation::Operation as Asked;
 
 const HOSPITAL: &str = "OCIMB000010";
 /// The place number of the hospital's beds. The first service registered gets ID 0, and its beds

@@ -1,8 +1,8 @@
 //! A search sees the changes that its requested consistency promises.
 
 use crate::world::World;
-use wire::v1;
-use wire::v1::consistency::Want;
+use api::v1;
+use api::v1::consistency::Want;
 
 #[tokio::test]
 async fn consistent_search_finds_a_hospital_that_was_just_added() {

@@ -3,16 +3,16 @@
 use crate::auditing::signing_settings;
 use crate::authorization::with_headers;
 use crate::world::{MemoryNetwork, World, book, member, reason, request_id, serve, settings, ward};
+use api::v1;
+use api::v1::audit_service_client::AuditServiceClient;
+use api::v1::details_service_client::DetailsServiceClient;
+use api::v1::list_booking_history_request::By;
 use replica::history::IndexStorage;
 use replica::{Dependencies, Replica};
 use std::sync::Arc;
 use std::time::{Duration, Instant, SystemTime};
 use store::disk::MemoryDisk;
 use store::index::{Index, IndexError, TieredIndex};
-use wire::v1;
-use wire::v1::audit_service_client::AuditServiceClient;
-use wire::v1::details_service_client::DetailsServiceClient;
-use wire::v1::list_booking_history_request::By;
 
 const HOSPITAL: &str = "OCIMB000010";
 const PERSON: [u8; 16] = [7; 16];

@@ -1,8 +1,8 @@
 //! Holding and booking through unary calls.
 
 use crate::world::{World, book, leg, reason, request_id, ward};
+use api::v1;
 use tonic_types::StatusExt;
-use wire::v1;
 
 const HOSPITAL: &str = "OCIMB000010";
 

@@ -1,8 +1,8 @@
 //! The catalogue and paginated lists.
 
 use crate::world::{World, book, hospital, reason, request_id, ward};
+use api::v1;
 use calendar::LocalDate;
-use wire::v1;
 
 /// Returns the CLUES codes of `count` hospitals in Oaxaca.
 fn hospital_codes(count: usize) -> Vec<String> {

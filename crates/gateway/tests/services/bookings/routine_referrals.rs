@@ -4,8 +4,8 @@ use super::appointments::{DESK, change_request};
 use crate::referrals::Client;
 use crate::schedules::{clinic, eventually, hour, slots};
 use crate::world::{World, book, hospital, reason, request_id};
-use wire::v1::policy_service_client::PolicyServiceClient;
-use wire::v1::{self, OfferAnswer, Triage};
+use api::v1::policy_service_client::PolicyServiceClient;
+use api::v1::{self, OfferAnswer, Triage};
 
 const CLINIC: &str = "BCIMB000010";
 const ZONE: &str = "America/Tijuana";
@@ -116,7 +116,7 @@ async fn referral_that_becomes_urgent_gets_minutes_and_the_first_slot() {
     client.triage_referral(crate::referrals::triage("referrals/0")).await.unwrap();
 
     let offer = eventually(async || list(&client, false, false).await?.offer).await;
-    let deadline = wire::time::moment("", &offer.deadline_time.unwrap()).unwrap();
+    let deadline = api::time::moment("", &offer.deadline_time.unwrap()).unwrap();
     assert!(deadline.seconds_since(world.nodes[0].replica.view().moment()) <= 600);
     assert_eq!(offer.place, slots(&world).await[0].name);
     assert_eq!(list(&client, true, false).await, None);

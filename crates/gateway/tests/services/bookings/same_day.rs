@@ -2,7 +2,7 @@
 
 use crate::schedules::{clinic, hour, slots};
 use crate::world::{book, hospital, reason, request_id};
-use wire::v1::{self, Specialty};
+use api::v1::{self, Specialty};
 
 const ZONE: &str = "America/Tijuana";
 

@@ -2,8 +2,8 @@
 
 use crate::schedules::{ROOM, clinic, slots};
 use crate::world::{World, book, request_id};
+use api::v1;
 use std::time::SystemTime;
-use wire::v1;
 
 const CLINIC: &str = "OCIMB000010";
 const HOUR: i64 = 3_600;

@@ -2,12 +2,12 @@
 
 use crate::messages::clinic::{Clinic, OPERATOR};
 use crate::world::hospital;
+use api::convert::request::author_message;
+use api::v1::study_service_client::StudyServiceClient;
+use api::{names, time, v1};
 use ledger::Operation;
 use ledger::model::{AgendaId, ServiceId};
 use ledger::operations::PublishAgenda;
-use wire::convert::request::author_message;
-use wire::v1::study_service_client::StudyServiceClient;
-use wire::{names, time, v1};
 
 #[tokio::test]
 async fn offered_study_does_not_overlap_another_appointment() {

@@ -3,6 +3,11 @@
 use crate::people::consent::policy;
 use crate::people::registry::keys;
 use crate::world::{World, clock, hospital, request_id};
+use api::convert::request::{author_message, person_bytes};
+use api::v1;
+use api::v1::access_service_client::AccessServiceClient;
+use api::v1::details_service_client::DetailsServiceClient;
+use api::v1::message_service_client::MessageServiceClient;
 use axum::Router;
 use axum::http::StatusCode;
 use bytes::Bytes;
@@ -25,11 +30,6 @@ use std::sync::{Arc, Mutex};
 use std::time::Duration;
 use tokio::net::TcpListener;
 use tokio::sync::watch;
-use wire::convert::request::{author_message, person_bytes};
-use wire::v1;
-use wire::v1::access_service_client::AccessServiceClient;
-use wire::v1::details_service_client::DetailsServiceClient;
-use wire::v1::message_service_client::MessageServiceClient;
 
 pub const CLINIC: &str = "facilities/OCIMB000010";
 pub const FACILITY: FacilityId = FacilityId(0);

@@ -7,6 +7,9 @@ use super::clinic::{
     slot, text,
 };
 use crate::world::request_id;
+use api::convert::request::author_message;
+use api::v1;
+use api::v1::medicine_service_client::MedicineServiceClient;
 use futures::StreamExt;
 use ledger::Operation;
 use ledger::model::{
@@ -19,9 +22,6 @@ use ledger::operations::{
     RecordDeath, ReleaseLine, ReopenFacility, RevokeConsent, Transfer, UndoDispense,
 };
 use std::time::Duration;
-use wire::convert::request::author_message;
-use wire::v1;
-use wire::v1::medicine_service_client::MedicineServiceClient;
 
 const MANUAL: &str = include_str!("../../../../cupo/docs/dependent-records.md");
 
@@ -312,7 +312,7 @@ fn calendar_cell(before: &v1::CalendarEntry, after: Option<&[v1::CalendarEntry]>
 
 async fn pickup_code_cell(clinic: &Clinic, line: LineId, sms: &Sms) -> &'static str {
     let request = v1::DispenseLineRequest {
-        name: wire::names::numbered_name(line),
+        name: api::names::numbered_name(line),
         facility: CLINIC.into(),
         packs: 1,
         pickup_code: sms.pickup_code().expect("a code"),

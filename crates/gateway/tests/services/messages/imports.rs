@@ -4,12 +4,12 @@ use super::clinic::{CLINIC, Clinic, NEW_PHONE, OPERATOR, PHONE};
 use crate::people::consent::policy;
 use crate::people::registry::curp;
 use crate::world::{clock, leg, reason, request_id};
+use api::convert::request::author_message;
+use api::v1::RowVerdict::{self, Booked, Conflict, Existing, Rejected, Skipped};
+use api::v1::{self, AppointmentRow, ImportAppointmentsRequest, ImportAppointmentsResponse};
 use ledger::Operation;
 use ledger::model::{Commitment, CommitmentId};
 use ledger::operations::Cancel;
-use wire::convert::request::author_message;
-use wire::v1::RowVerdict::{self, Booked, Conflict, Existing, Rejected, Skipped};
-use wire::v1::{self, AppointmentRow, ImportAppointmentsRequest, ImportAppointmentsResponse};
 
 const CLERK: Option<v1::Author> =
     Some(v1::Author { principal: 7, role: v1::Role::Facility as i32 });
@@ -32,7 +32,7 @@ async fn start(unaffiliated: &str) -> Clinic {
 fn on(day: &str, time: &str, name: &str) -> AppointmentRow {
     let start = calendar::rfc3339::parse(&format!("2027-{day}T{time}:00-06:00")).expect("a time");
     AppointmentRow {
-        start_time: wire::time::timestamp(start),
+        start_time: api::time::timestamp(start),
         details: Some(v1::PersonDetails { full_name: name.to_owned(), ..Default::default() }),
         ..Default::default()
     }
@@ -94,7 +94,7 @@ fn counts(clinic: &Clinic) -> (u64, u64) {
 }
 
 fn id(result: &v1::AppointmentRowResult) -> CommitmentId {
-    wire::names::commitment("booking", &result.booking).expect("the row has a booking")
+    api::names::commitment("booking", &result.booking).expect("the row has a booking")
 }
 
 fn booking(clinic: &Clinic, result: &v1::AppointmentRowResult) -> Commitment {
@@ -147,7 +147,7 @@ async fn irregular_rows_are_booked_or_explained() {
     assert_eq!(remarks, [2, 0, 0, 1, 1, 1, 1, 1, 1]);
     let extra = booking(&clinic, &results[0]);
     assert!(extra.is_overcapacity());
-    assert_eq!(extra.visit_flags().promised.and_then(wire::time::timestamp), rows[0].start_time);
+    assert_eq!(extra.visit_flags().promised.and_then(api::time::timestamp), rows[0].start_time);
     assert_eq!(counts(&clinic), (4, 4));
 }
 
@@ -306,7 +306,7 @@ async fn patients_get_messages_only_on_request() {
 #[tokio::test]
 async fn oversized_sheet_is_rejected() {
     let clinic = start("IMB").await;
-    let rows = vec![AppointmentRow::default(); wire::limits::IMPORTED_APPOINTMENTS_MAX + 1];
+    let rows = vec![AppointmentRow::default(); api::limits::IMPORTED_APPOINTMENTS_MAX + 1];
     let response = clinic.world.booking().await.import_appointments(request(&rows)).await;
     assert_eq!(reason(&response.expect_err("too many rows")), "BATCH_TOO_LARGE");
 }

@@ -3,13 +3,13 @@
 use super::clinic::{CLINIC, Clinic, FACILITY, FAILING_PHONE, OPERATOR, PHONE};
 use super::clinic_with_patient;
 use crate::world::{clock, request_id};
+use api::convert::request::author_message;
+use api::names::numbered_name;
+use api::v1::details_service_client::DetailsServiceClient;
+use api::v1::{self, DeliveryStatus, MessageKind};
 use ledger::Operation;
 use ledger::operations::{RecordDeath, ReleaseLine, ReserveLine};
 use tonic::Request;
-use wire::convert::request::author_message;
-use wire::names::numbered_name;
-use wire::v1::details_service_client::DetailsServiceClient;
-use wire::v1::{self, DeliveryStatus, MessageKind};
 use workers::limits::PHONE_FALLBACK_SECONDS;
 
 async fn to_call(clinic: &Clinic) -> Option<v1::Delivery> {

@@ -15,6 +15,8 @@ mod video;
 
 use crate::schedules::eventually;
 use crate::world::clock;
+use api::v1;
+use api::v1::medicine_service_client::MedicineServiceClient;
 use clinic::{CLINIC, Clinic, NEW_PHONE, PHONE, messenger, slot};
 use ledger::Operation;
 use ledger::limits::{CORRECTION_WINDOW_SECONDS, WAITING_HOLD_SECONDS};
@@ -22,8 +24,6 @@ use ledger::model::{AddedField, AgendaId, Ending, Moment, PersonId};
 use ledger::operations::{
     BlockSlots, Cancel, CancelLine, Correct, JoinWaiting, RecordCall, RecordDeath, Transfer,
 };
-use wire::v1;
-use wire::v1::medicine_service_client::MedicineServiceClient;
 
 async fn clinic_with_patient() -> (Clinic, PersonId) {
     let clinic = Clinic::start().await;
@@ -201,7 +201,7 @@ async fn closed_line_is_listed_while_its_patient_is_unreached() {
             consistency: Some(v1::Consistency {
                 want: Some(v1::consistency::Want::Linearizable(true)),
             }),
-            author: Some(wire::convert::request::author_message(clinic::OPERATOR)),
+            author: Some(api::convert::request::author_message(clinic::OPERATOR)),
             ..Default::default()
         };
         let mut client = MedicineServiceClient::new(clinic.world.channel(0).await);
@@ -238,7 +238,7 @@ async fn code_is_sent_although_its_first_attempt_is_abandoned() {
         let request = v1::SendCodeRequest {
             person: clinic::reference(patient),
             code_use: v1::send_code_request::Use::ConfirmPhone.into(),
-            author: Some(wire::convert::request::author_message(clinic::OPERATOR)),
+            author: Some(api::convert::request::author_message(clinic::OPERATOR)),
             request_id: crate::world::request_id(),
             ..Default::default()
         };

@@ -4,6 +4,7 @@ use super::clinic::{CLINIC, Clinic, FAILING_PHONE, NEW_PHONE, PHONE, messenger};
 use super::clinic_with_patient;
 use super::results::{complete_study, upload};
 use crate::world::clock;
+use api::v1::{self, DeliveryStatus};
 use axum::http::{HeaderMap, StatusCode};
 use ledger::model::{CommitmentId, Ending, Status};
 use notifications::channels::{Credentials, Endpoint, Kannel, Route};
@@ -12,7 +13,6 @@ use std::time::Duration;
 use tokio::io::{AsyncReadExt, AsyncWriteExt};
 use tokio::net::{TcpListener, TcpStream};
 use tokio::sync::mpsc::{UnboundedReceiver, unbounded_channel};
-use wire::v1::{self, DeliveryStatus};
 
 const KEY: &str = "0123456789abcdef01234567";
 

@@ -3,11 +3,11 @@
 use super::clinic::{CLINIC, Clinic, PHONE, in_days, messenger, slot};
 use super::dependents::call_list;
 use super::{clinic_with_patient, close_slot};
+use api::v1;
 use ledger::Operation;
 use ledger::model::{AddedField, CommitmentId, PersonId, VisitFlags, VisitOptions};
 use ledger::operations::{CancelImported, Hold, HoldOrBook, Transfer};
 use std::sync::Arc;
-use wire::v1;
 
 async fn book(clinic: &Clinic, patient: PersonId, flags: VisitFlags) -> CommitmentId {
     let hold = Hold {
@@ -58,7 +58,7 @@ async fn message_link_and_calendar_give_the_promised_time() {
 
     let sms = clinic.take_sms(PHONE, "09:10").await;
     let linked = clinic.open_link(&sms).await.expect("a valid link");
-    assert_eq!(linked.slot_start_time, wire::time::timestamp(time));
+    assert_eq!(linked.slot_start_time, api::time::timestamp(time));
 
     let secret = clinic.share_calendar(patient).await;
     let entries = clinic.calendar(&secret).await.expect("a valid secret");
@@ -75,7 +75,7 @@ async fn list_of_a_day_can_include_later_stranded_visits() {
     for (include_unresolved, expected) in [(false, 0), (true, 1)] {
         let request = v1::ListBookingsRequest {
             parent: CLINIC.into(),
-            latest_time: wire::time::timestamp(in_days(0)),
+            latest_time: api::time::timestamp(in_days(0)),
             include_unresolved,
             ..Default::default()
         };

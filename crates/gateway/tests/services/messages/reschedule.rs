@@ -3,7 +3,7 @@
 use super::clinic::{NEW_PHONE, PHONE};
 use super::{clinic_with_patient, close_slot};
 use crate::world::{reason, request_id};
-use wire::v1;
+use api::v1;
 
 #[tokio::test]
 async fn link_lists_the_other_visits_that_would_move() {

@@ -5,6 +5,10 @@ use super::clinic::{
 };
 use super::clinic_with_patient;
 use crate::world::{clock, hospital, request_id};
+use api::convert::catalogue::facility_record;
+use api::convert::request::author_message;
+use api::v1::details_service_client::DetailsServiceClient;
+use api::v1::{self, DeliveryStatus, MessageKind};
 use ledger::Operation;
 use ledger::model::{
     AgendaId, AgendaShape, AttachmentId, AttachmentParent, DocumentRequestId, Encrypted,
@@ -15,10 +19,6 @@ use ledger::operations::{
     PutService, RecordDeath, ReleaseAttachment, RemoveAttachment, SetPreparation,
 };
 use tonic::Request;
-use wire::convert::catalogue::facility_record;
-use wire::convert::request::author_message;
-use wire::v1::details_service_client::DetailsServiceClient;
-use wire::v1::{self, DeliveryStatus, MessageKind};
 
 /// Adds a laboratory to the clinic, and completes a study there.
 pub(super) async fn complete_study(clinic: &Clinic, person: PersonId) {

@@ -4,10 +4,10 @@ use super::clinic::{Clinic, NEW_PHONE, PHONE, ROOM, in_days, text};
 use super::clinic_with_patient;
 use super::dependents::call_list;
 use crate::world::{clock, hospital};
+use api::v1;
 use ledger::model::{AddedField, AgendaShape, CommitmentId, Ending, Moment, PersonId};
 use ledger::operations::{BookSeries, Cancel, CancelSeries, Correct, PublishAgenda};
 use ledger::{Done, Operation};
-use wire::v1;
 
 /// Books six daily visits from 2027-02-15, and returns the first.
 async fn book_series(clinic: &Clinic, person: PersonId) -> CommitmentId {

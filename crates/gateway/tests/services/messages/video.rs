@@ -4,13 +4,13 @@ use super::clinic::{Clinic, PHONE, Sms};
 use super::clinic_with_patient;
 use crate::bookings::appointments::change_request;
 use crate::world::{clock, hospital, reason, request_id};
+use api::v1;
+use api::v1::answer_link_request::Answer;
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use ledger::Operation;
 use ledger::operations::{Hold, HoldOrBook};
 use serde_json::Value;
-use wire::v1;
-use wire::v1::answer_link_request::Answer;
 
 const CLUES: &str = "OCIMB000030";
 
@@ -42,7 +42,7 @@ async fn book_video_visit(slot_count: usize) -> (Clinic, Sms) {
     let slots = capacity.list_slots(v1::ListSlotsRequest { parent, ..Default::default() }).await;
     let slots = slots.expect("list the slots").into_inner().slots;
     let single = |slot: &v1::Slot| {
-        let place = wire::names::place(&clinic.world.nodes[0].replica.view(), "place", &slot.name);
+        let place = api::names::place(&clinic.world.nodes[0].replica.view(), "place", &slot.name);
         Hold::with_defaults(vec![place.expect("a slot")], HoldOrBook::Book, Some(patient))
     };
     let items = slots[..slot_count].iter().flat_map(|slot| single(slot).items).collect();

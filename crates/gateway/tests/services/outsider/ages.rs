@@ -7,12 +7,12 @@ use crate::people::consent::from_now;
 use crate::people::registry::{curp, register};
 use crate::referrals::field;
 use crate::world::{book, hospital, report, request_id, ward};
+use api::v1::booking_service_client::BookingServiceClient as Bookings;
+use api::v1::details_service_client::DetailsServiceClient as Details;
+use api::v1::people_service_client::PeopleServiceClient as People;
+use api::v1::referral_service_client::ReferralServiceClient as Referrals;
+use api::v1::{self, AgeGroup, BedArea};
 use ledger::model::{self, NeedKind, ReferralId, Role};
-use wire::v1::booking_service_client::BookingServiceClient as Bookings;
-use wire::v1::details_service_client::DetailsServiceClient as Details;
-use wire::v1::people_service_client::PeopleServiceClient as People;
-use wire::v1::referral_service_client::ReferralServiceClient as Referrals;
-use wire::v1::{self, AgeGroup, BedArea};
 
 const CHILDREN: &str = "OCIMS000022";
 const ADULTS: &str = "OCIMS000034";
@@ -220,9 +220,9 @@ async fn streamed_booking_must_admit_the_age() {
     add_ward(&scenario, ADULTS, AgeGroup::Adult).await;
     let view = scenario.node.world.nodes[0].replica.view();
     let operations = [ADULTS, CHILDREN].map(|clues| {
-        let service = wire::names::service(&view, "", &ward(clues)).expect("the ward exists");
+        let service = api::names::service(&view, "", &ward(clues)).expect("the ward exists");
         let take = v1::BulkTake {
-            candidates: vec![wire::convert::place::number(model::Place::Bed(service))],
+            candidates: vec![api::convert::place::number(model::Place::Bed(service))],
             person: scenario.patient_id(),
             another: true,
             ..Default::default()
@@ -296,7 +296,7 @@ async fn curp_gives_its_age_and_is_stored_only_for_a_covered_minor() {
         let created = created.expect("create a referral").into_inner();
         let view = scenario.node.world.nodes[0].replica.view();
         let stored = view.referral(ReferralId(created.id)).expect("the referral is stored");
-        let stored = wire::convert::need::message(&stored.need);
+        let stored = api::convert::need::message(&stored.need);
         assert_eq!((stored.kind, stored.sex()), (bed_need(expected.0).kind, expected.1));
         assert_eq!(created.adult_assumed, expected.0 == AgeGroup::Unspecified);
     }
@@ -398,5 +398,5 @@ async fn outsiders_birth_date_changes_no_referral() {
 
     let view = scenario.node.world.nodes[0].replica.view();
     let stored = view.referral(ReferralId(id)).expect("the referral is stored");
-    assert_eq!(wire::convert::need::message(&stored.need).kind, bed_need(AgeGroup::Adult).kind);
+    assert_eq!(api::convert::need::message(&stored.need).kind, bed_need(AgeGroup::Adult).kind);
 }

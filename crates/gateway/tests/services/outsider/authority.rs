@@ -8,12 +8,12 @@ use crate::people::phone::put_phone;
 use crate::people::registry::{by_curp, curp};
 use crate::tokens::{citizen, token_claims};
 use crate::world::request_id;
+use api::v1;
+use api::v1::consent_service_client::ConsentServiceClient as Consents;
+use api::v1::message_service_client::MessageServiceClient as Messages;
+use api::v1::people_service_client::PeopleServiceClient as People;
+use api::v1::send_code_request::Use;
 use ledger::model::Role;
-use wire::v1;
-use wire::v1::consent_service_client::ConsentServiceClient as Consents;
-use wire::v1::message_service_client::MessageServiceClient as Messages;
-use wire::v1::people_service_client::PeopleServiceClient as People;
-use wire::v1::send_code_request::Use;
 
 const GUARDIAN: &str = "XEXB400413HOCXXX0";
 

@@ -7,10 +7,10 @@ use crate::messages::clinic::{Clinic, NEW_PHONE, PHONE, reference};
 use crate::people::citizens::credential_code;
 use crate::people::phone::sign_in;
 use crate::world::{hospital, request_id};
+use api::v1;
+use api::v1::details_service_client::DetailsServiceClient;
+use api::v1::sign_in_request::Proof;
 use ledger::model::{PersonId, Role};
-use wire::v1;
-use wire::v1::details_service_client::DetailsServiceClient;
-use wire::v1::sign_in_request::Proof;
 
 async fn enter_phone_at(clinic: &Clinic, clues: &str, person: PersonId) {
     let mut request = tonic::Request::new(v1::PutPersonDetailsRequest {

@@ -7,14 +7,14 @@ use crate::people::phone::Phone;
 use crate::people::registry::{by_curp, curp, keys, register, settings_with_keys};
 use crate::tokens::{citizen, token_claims};
 use crate::world::{World, request_id, serve};
+use api::v1;
+use api::v1::booking_service_client::BookingServiceClient as Bookings;
+use api::v1::consent_service_client::ConsentServiceClient as Consents;
+use api::v1::details_service_client::DetailsServiceClient as Details;
+use api::v1::people_service_client::PeopleServiceClient as People;
 use ledger::EventKind;
 use ledger::model::{Revision, Role};
 use tonic::transport::Channel;
-use wire::v1;
-use wire::v1::booking_service_client::BookingServiceClient as Bookings;
-use wire::v1::consent_service_client::ConsentServiceClient as Consents;
-use wire::v1::details_service_client::DetailsServiceClient as Details;
-use wire::v1::people_service_client::PeopleServiceClient as People;
 
 const NAME: &str = "Ana Núñez Ejemplo";
 const BETO_CURP_PREFIX: &str = "XEXB400413HOCXXX0";
@@ -172,7 +172,7 @@ async fn only_the_person_their_representative_and_their_staff_read() {
         person: by_curp(&curp(ANA_CURP_PREFIX)),
         representative: by_curp(&curp(BETO_CURP_PREFIX)),
         kind: v1::RepresentationKind::Helper.into(),
-        until_date: wire::time::day_text(ledger::model::Day(until.0 + 30)),
+        until_date: api::time::day_text(ledger::model::Day(until.0 + 30)),
         request_id: request_id(),
         ..Default::default()
     };

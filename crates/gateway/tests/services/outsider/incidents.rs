@@ -8,9 +8,9 @@ use crate::callers::Connection;
 use crate::people::consent::from_now;
 use crate::people::registry::{by_curp, curp};
 use crate::world::{hospital, request_id, ward};
+use api::v1::incident_service_client::IncidentServiceClient as Incidents;
+use api::v1::{self, Triage};
 use ledger::model::Role;
-use wire::v1::incident_service_client::IncidentServiceClient as Incidents;
-use wire::v1::{self, Triage};
 
 /// The hospital at the incident's site. It covers neither Ana nor unidentified people.
 const RECEIVER: &str = "OCSSA000010";

@@ -22,17 +22,17 @@ use crate::people::consent::{OPERATOR, from_now, policy};
 use crate::people::registry::{by_curp, curp};
 use crate::tokens::{citizen, token_claims};
 use crate::world::{book, leg, reason, request_id, ward};
+use api::v1::booking_service_client::BookingServiceClient as Bookings;
+use api::v1::consent_service_client::ConsentServiceClient as Consents;
+use api::v1::people_service_client::PeopleServiceClient as People;
+use api::v1::policy_service_client::PolicyServiceClient as Policies;
+use api::v1::referral_service_client::ReferralServiceClient as Referrals;
+use api::v1::{self, Purpose};
 use auth::TokenClaims;
 use ledger::model::{Clues, Role};
 use prost::bytes::Bytes;
 use tonic::{Request, Response, Status};
 use uuid::Uuid;
-use wire::v1::booking_service_client::BookingServiceClient as Bookings;
-use wire::v1::consent_service_client::ConsentServiceClient as Consents;
-use wire::v1::people_service_client::PeopleServiceClient as People;
-use wire::v1::policy_service_client::PolicyServiceClient as Policies;
-use wire::v1::referral_service_client::ReferralServiceClient as Referrals;
-use wire::v1::{self, Purpose};
 
 /// The CLUES code of a hospital of IMS, the institution that covers the test patient Ana. The
 /// outsiders work at [`HOSPITAL`], which belongs to IMB.

@@ -3,11 +3,11 @@
 use super::{PATIENT_HOSPITAL, Referrals, Scenario, outcome};
 use crate::callers::{Connection, HOSPITAL};
 use crate::world::request_id;
+use api::convert::care::note::{fields, from_texts};
+use api::v1;
+use api::v1::booking_service_client::BookingServiceClient as Bookings;
+use api::v1::details_service_client::DetailsServiceClient as Details;
 use ledger::model::Role;
-use wire::convert::care::note::{fields, from_texts};
-use wire::v1;
-use wire::v1::booking_service_client::BookingServiceClient as Bookings;
-use wire::v1::details_service_client::DetailsServiceClient as Details;
 
 pub(super) async fn read(
     caller: &Connection,

@@ -7,12 +7,12 @@ use crate::callers::{Connection, HOSPITAL};
 use crate::people::consent::from_now;
 use crate::people::registry::{by_curp, curp};
 use crate::world::{book, request_id};
+use api::v1::booking_service_client::BookingServiceClient as Bookings;
+use api::v1::capacity_service_client::CapacityServiceClient as Capacities;
+use api::v1::offline_service_client::OfflineServiceClient as Offline;
+use api::v1::people_service_client::PeopleServiceClient as People;
+use api::v1::{self, OfflineEntryKind as Kind, OfflineProblem as Problem};
 use ledger::model::Role;
-use wire::v1::booking_service_client::BookingServiceClient as Bookings;
-use wire::v1::capacity_service_client::CapacityServiceClient as Capacities;
-use wire::v1::offline_service_client::OfflineServiceClient as Offline;
-use wire::v1::people_service_client::PeopleServiceClient as People;
-use wire::v1::{self, OfflineEntryKind as Kind, OfflineProblem as Problem};
 
 const DEVICE: u64 = 7;
 

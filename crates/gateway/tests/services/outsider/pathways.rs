@@ -3,11 +3,11 @@
 use super::{Bookings, PATIENT_HOSPITAL, Referrals, Scenario, need, outcome};
 use crate::people::consent::{OPERATOR, policy};
 use crate::world::request_id;
+use api::v1;
+use api::v1::audit_service_client::AuditServiceClient as Audit;
+use api::v1::event::Happening;
 use input::policy::example_pathways;
 use ledger::model::Role;
-use wire::v1;
-use wire::v1::audit_service_client::AuditServiceClient as Audit;
-use wire::v1::event::Happening;
 
 /// Returns whether each of a referral's needs and decisions suggests a diagnosis.
 fn suggests_diagnosis(events: Vec<v1::Event>, referral: &str) -> Vec<bool> {

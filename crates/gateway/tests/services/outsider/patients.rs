@@ -6,11 +6,11 @@ use crate::callers::{Connection, HOSPITAL};
 use crate::messages::clinic::{Clinic, NEW_PHONE, PHONE};
 use crate::people::registry::curp;
 use crate::world::{book, reason, request_id, ward};
+use api::convert::request::parse_person_id;
+use api::v1;
+use api::v1::details_service_client::DetailsServiceClient as Details;
 use ledger::model::Role;
 use prost::bytes::Bytes;
-use wire::convert::request::parse_person_id;
-use wire::v1;
-use wire::v1::details_service_client::DetailsServiceClient as Details;
 
 const NAME: &str = "Luis Peña Muestra";
 const CURP_PREFIX: &str = "XEXB400413HOCXXX0";

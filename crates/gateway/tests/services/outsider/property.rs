@@ -9,6 +9,7 @@ use super::random_request::RequestGenerator;
 use super::{ANA_CURP_PREFIX, Bookings, Consents, HOSPITAL, People, Referrals, Scenario, outcome};
 use crate::callers::Connection;
 use crate::people::registry::{by_curp, curp};
+use api::v1;
 use http_body_util::{BodyExt, Full};
 use ledger::View;
 use ledger::model::{
@@ -24,7 +25,6 @@ use std::collections::BTreeSet;
 use tonic::body::Body;
 use tonic::codegen::http;
 use tower::ServiceExt;
-use wire::v1;
 
 const QUICK_SEED_COUNT: u64 = 3;
 const SEED_COUNT: u64 = 10;
@@ -144,7 +144,7 @@ async fn make_random_calls(seed: u64, role: Role) -> BTreeSet<String> {
     let mut rng = StdRng::seed_from_u64(seed);
     let outsider = scenario.staff(17, role, HOSPITAL);
     let replica = &scenario.node.world.nodes[0].replica;
-    let ana = wire::convert::request::parse_person_id("", &scenario.patient_id())
+    let ana = api::convert::request::parse_person_id("", &scenario.patient_id())
         .ok()
         .flatten()
         .expect("a number");

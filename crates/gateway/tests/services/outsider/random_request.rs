@@ -6,6 +6,8 @@ use crate::callers::HOSPITAL;
 use crate::people::consent::from_now;
 use crate::people::registry::{by_curp, curp};
 use crate::world::{request_id, ward};
+use api::v1::person_reference::Person;
+use api::{names, v1};
 use ledger::View;
 use ledger::model::CommitmentId;
 use prost::Message;
@@ -16,8 +18,6 @@ use prost_reflect::{
 use rand::Rng;
 use rand::rngs::StdRng;
 use rand::seq::IndexedRandom;
-use wire::v1::person_reference::Person;
-use wire::{names, v1};
 
 /// The values that one request is filled with.
 pub struct RequestGenerator<'a> {

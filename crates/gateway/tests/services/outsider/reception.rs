@@ -7,13 +7,13 @@ use crate::people::consent::{from_now, policy};
 use crate::schedules::eventually;
 use crate::tokens::token_claims;
 use crate::world::{book, clock, hospital, leg, request_id};
+use api::v1;
+use api::v1::booking_service_client::BookingServiceClient as Bookings;
+use api::v1::capacity_service_client::CapacityServiceClient as Capacities;
 use auth::TokenClaims;
 use ledger::limits::CORRECTION_WINDOW_SECONDS;
 use ledger::model::{Clues, Role};
 use std::time::Duration;
-use wire::v1;
-use wire::v1::booking_service_client::BookingServiceClient as Bookings;
-use wire::v1::capacity_service_client::CapacityServiceClient as Capacities;
 
 /// Another hospital of the patient's institution.
 const SISTER: &str = "OCIMS000020";

@@ -9,11 +9,11 @@ use crate::messages::clinic::NEW_PHONE;
 use crate::people::phone::{put_phone, sign_in};
 use crate::people::registry::{by_curp, curp};
 use crate::world::{book, reason, request_id, ward};
+use api::v1;
+use api::v1::access_service_client::AccessServiceClient as Access;
+use api::v1::message_service_client::MessageServiceClient as Messages;
+use api::v1::sign_in_request::Proof;
 use ledger::model::Role;
-use wire::v1;
-use wire::v1::access_service_client::AccessServiceClient as Access;
-use wire::v1::message_service_client::MessageServiceClient as Messages;
-use wire::v1::sign_in_request::Proof;
 
 fn ana() -> Option<v1::PersonReference> {
     by_curp(&curp(ANA_CURP_PREFIX))

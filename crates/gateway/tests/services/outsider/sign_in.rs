@@ -13,11 +13,11 @@ use crate::people::phone::{Phone, enter_code, put_phone, request_code, sign_in};
 use crate::people::registry::{by_curp, curp};
 use crate::tokens::{citizen, token_claims};
 use crate::world::request_id;
+use api::v1;
+use api::v1::message_service_client::MessageServiceClient;
+use api::v1::sign_in_request::Proof;
 use ledger::model::Role;
 use std::sync::Arc;
-use wire::v1;
-use wire::v1::message_service_client::MessageServiceClient;
-use wire::v1::sign_in_request::Proof;
 
 impl Scenario {
     /// Returns the setup with sign-in by code enabled, and the phone that gets all messages.

@@ -5,10 +5,10 @@ use super::{PATIENT_HOSPITAL, Scenario, outcome};
 use crate::callers::{Connection, HOSPITAL};
 use crate::people::consent::from_now;
 use crate::world::{World, book, request_id, ward};
+use api::v1;
+use api::v1::booking_service_client::BookingServiceClient as Bookings;
+use api::v1::referral_service_client::ReferralServiceClient as Referrals;
 use ledger::model::Role;
-use wire::v1;
-use wire::v1::booking_service_client::BookingServiceClient as Bookings;
-use wire::v1::referral_service_client::ReferralServiceClient as Referrals;
 
 #[tokio::test]
 async fn colleague_opens_an_agreed_transfer_with_its_time() {

@@ -3,11 +3,11 @@
 use super::review::publish_first_slot;
 use crate::people::consent::{DESK, HOSPITAL, OPERATOR, Scenario, policy, scenario};
 use crate::world::{book, reason, request_id};
+use api::v1;
 use tonic::transport::Channel;
 use v1::change_effect::Kind;
 use v1::change_service_client::ChangeServiceClient;
 use v1::preview_change_request::Change;
-use wire::v1;
 
 async fn client(scenario: &Scenario) -> ChangeServiceClient<Channel> {
     scenario.world.upgrade_to_newest().await;

@@ -4,6 +4,11 @@ use crate::callers::AuthenticatedNode;
 use crate::people::registry::{by_curp, curp, register};
 use crate::tokens::token_claims;
 use crate::world::{reason, request_id};
+use api::v1;
+use api::v1::access_service_client::AccessServiceClient;
+use api::v1::consent_service_client::ConsentServiceClient;
+use api::v1::details_service_client::DetailsServiceClient;
+use api::v1::people_service_client::PeopleServiceClient;
 use identity::{Credential, Day, Issuer, PublishedKey, PublishedKeys, RandomBytes, Verifier};
 use ledger::model::{Moment, Role};
 use std::io::{Read, Write};
@@ -12,11 +17,6 @@ use std::sync::Arc;
 use std::time::SystemTime;
 use tonic::Code;
 use v1::sign_in_request::Proof;
-use wire::v1;
-use wire::v1::access_service_client::AccessServiceClient;
-use wire::v1::consent_service_client::ConsentServiceClient;
-use wire::v1::details_service_client::DetailsServiceClient;
-use wire::v1::people_service_client::PeopleServiceClient;
 
 /// Starts a local Llave MX mock that maps every code to one person, and returns its settings file.
 fn start_llave_mx_mock(curp: &str, level: &str) -> String {
@@ -50,7 +50,7 @@ fn day_from_now(ahead: i32) -> Day {
     let now = SystemTime::UNIX_EPOCH.elapsed().expect("the clock is after 1970").as_secs();
     // Convert the ledger's day to the `identity` crate's `Day` by formatting and parsing the date,
     // as `cupo credential sign` does.
-    let today = wire::time::day_text(ledger::model::Day::from_moment(Moment::from_seconds(now)));
+    let today = api::time::day_text(ledger::model::Day::from_moment(Moment::from_seconds(now)));
     Day(Day::parse(&today).expect("a date").0 + ahead)
 }
 
@@ -69,7 +69,7 @@ pub fn verifier() -> Arc<Verifier> {
 /// Returns the text that scanning a credential yields, signed by `signer(signer_seed)`. Only seed 1
 /// is trusted.
 pub fn credential_code(signer_seed: u8, holder: uuid::Uuid, generation: u16) -> String {
-    let person = wire::convert::request::parse_person_id("", holder.as_bytes())
+    let person = api::convert::request::parse_person_id("", holder.as_bytes())
         .ok()
         .flatten()
         .expect("a number");

@@ -6,6 +6,8 @@ use super::registry::{by_curp, curp, keys, register};
 use crate::callers::{Connection, write_citizen_config};
 use crate::messages::clinic::{NEW_PHONE, PHONE};
 use crate::world::{World, request_id};
+use api::v1;
+use api::v1::people_service_client::PeopleServiceClient;
 use auth::Authenticator;
 use gateway::Settings;
 use std::convert::Infallible;
@@ -15,8 +17,6 @@ use tokio::sync::watch;
 use tonic::body::Body;
 use tonic::codegen::http;
 use tower::ServiceExt;
-use wire::v1;
-use wire::v1::people_service_client::PeopleServiceClient;
 
 const ANA: &str = "XEXA400413MOCXXXA";
 const BETO: &str = "XEXB400413HOCXXXA";

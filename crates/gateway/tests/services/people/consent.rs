@@ -3,12 +3,12 @@
 
 use crate::people::registry::{by_curp, curp, keys, register};
 use crate::world::{World, leg, reason, request_id, ward};
+use api::v1;
+use api::v1::audit_service_client::AuditServiceClient;
 use ledger::model::{Day, Moment};
 use prost::bytes::Bytes;
 use prost_types::{Duration, Timestamp};
 use std::time::Instant;
-use wire::v1;
-use wire::v1::audit_service_client::AuditServiceClient;
 
 pub const HOSPITAL: &str = "OCIMB000010";
 /// The time allowed for an event to appear in the journal and its history index.
@@ -269,7 +269,7 @@ async fn verification_reports_the_start_date_of_a_consent() {
     let scenario = scenario().await;
     let today = || {
         let now = u64::try_from(from_now(0).seconds).expect("the clock is after 1970");
-        wire::time::day_text(Day::from_moment(Moment::from_seconds(now)))
+        api::time::day_text(Day::from_moment(Moment::from_seconds(now)))
     };
     let before = today();
     scenario.hold_with_consent().await;

@@ -2,10 +2,10 @@
 
 use crate::people::consent::{DESK, Scenario, from_now, scenario};
 use crate::world::request_id;
+use api::convert::request::{creation_time, parse_uuid};
+use api::v1::{self, ConsentTermKind as Kind};
 use ledger::model::Day;
 use prost_types::Timestamp;
-use wire::convert::request::{creation_time, parse_uuid};
-use wire::v1::{self, ConsentTermKind as Kind};
 
 const AT_COUNTER: v1::Utterance =
     v1::Utterance { channel: v1::Channel::Counter as i32, witness: Some(DESK.principal) };
@@ -40,7 +40,7 @@ async fn term_counts_whole_days_from_the_request() {
         let created = creation_time(parse_uuid("", &request.request_id).expect("a UUID"));
         let end = Day::from_moment(created).start().plus_seconds(days * 86_400);
         let id = consents.grant_consent(request).await.expect("grant the consent").into_inner().id;
-        assert_eq!(stored_end(&scenario, id).await, wire::time::timestamp(end));
+        assert_eq!(stored_end(&scenario, id).await, api::time::timestamp(end));
     }
 }
 

@@ -3,10 +3,10 @@
 
 use crate::people::consent::{DESK, FACILITY, HOSPITAL, Scenario, scenario};
 use crate::world::{reason, request_id};
+use api::v1;
 use identity::{Destination, FacilityKey, RandomBytes, Subject, open, seal};
 use ledger::model::{Clues, CommitmentId, PersonId};
 use std::num::NonZeroU128;
-use wire::v1;
 
 /// Books a bed for Ana, the test patient. Returns the booking's name and the `Destination` to which
 /// its envelopes are sealed.

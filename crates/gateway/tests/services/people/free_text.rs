@@ -3,16 +3,16 @@
 use super::consent::{from_now, policy};
 use super::registry::{by_curp, curp, keys, register, settings_with_keys};
 use crate::world::{World, book, reason, request_id, serve, ward};
+use api::free_text::REDACTED;
+use api::v1;
+use api::v1::audit_service_client::AuditServiceClient;
+use api::v1::event::Happening;
 use bytes::Bytes;
 use gateway::Settings;
 use ledger::Operation;
 use ledger::limits::REASON_BYTES_MAX;
 use ledger::model::{CommitmentId, Feature, Revision, Text};
 use ledger::operations::{Correct, Dispute};
-use wire::free_text::REDACTED;
-use wire::v1;
-use wire::v1::audit_service_client::AuditServiceClient;
-use wire::v1::event::Happening;
 
 const HOSPITAL: &str = "OCIMB000010";
 const ANA: &str = "XEXA400413MOCXXXA";
@@ -130,7 +130,7 @@ async fn reasons_are_encrypted_and_hidden_by_erasure_after_a_merge() {
 #[tokio::test]
 async fn reason_is_hidden_without_the_record_that_held_it() {
     struct Decryptor;
-    impl wire::free_text::Decryptor for Decryptor {
+    impl api::free_text::Decryptor for Decryptor {
         fn decrypt_text(&self, text: &str) -> Option<(Option<ledger::model::PersonId>, String)> {
             keys(1).identity_keys.get()?.decrypt_text(text)
         }
@@ -147,7 +147,7 @@ async fn reason_is_hidden_without_the_record_that_held_it() {
     let replica = &world.nodes[0].replica;
     let booking = replica.view().commitment(CommitmentId(0)).cloned();
     let text = booking.and_then(|it| it.extras().dispute.clone()).expect("the stored reason");
-    let revealed = || wire::free_text::reveal(&Decryptor, &replica.view(), None, &text);
+    let revealed = || api::free_text::reveal(&Decryptor, &replica.view(), None, &text);
     assert_eq!(revealed(), MARKER);
 
     erase(&world, ANA).await;
@@ -208,7 +208,7 @@ async fn cluster_without_keys_accepts_reasons_but_no_ciphertext() {
 async fn judicial_order_is_stored_encrypted() {
     let world = full_hospital(keys(1)).await;
     world.upgrade_to_newest().await;
-    let ana = wire::convert::request::parse_person_id("person", &registered(&world, ANA).await);
+    let ana = api::convert::request::parse_person_id("person", &registered(&world, ANA).await);
     let ana = ana.expect("a valid ID").expect("an ID");
     let scope = v1::Scope {
         purposes: vec![v1::Purpose::Booking.into()],

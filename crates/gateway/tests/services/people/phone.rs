@@ -4,6 +4,11 @@ use crate::callers::Connection;
 use crate::messages::clinic::{PHONE, Sms, messenger};
 use crate::people::registry::{by_curp, curp};
 use crate::world::{reason, request_id};
+use api::v1;
+use api::v1::access_service_client::AccessServiceClient;
+use api::v1::details_service_client::DetailsServiceClient;
+use api::v1::message_service_client::MessageServiceClient;
+use api::v1::sign_in_request::Proof;
 use axum::Router;
 use bytes::Bytes;
 use notifications::Messenger;
@@ -12,11 +17,6 @@ use std::time::Duration;
 use tokio::net::TcpListener;
 use tokio::sync::mpsc;
 use tonic::{Response, Status};
-use wire::v1;
-use wire::v1::access_service_client::AccessServiceClient;
-use wire::v1::details_service_client::DetailsServiceClient;
-use wire::v1::message_service_client::MessageServiceClient;
-use wire::v1::sign_in_request::Proof;
 
 /// A response, or its error reason.
 pub type Reply<T> = Result<T, String>;

@@ -1,13 +1,13 @@
 //! The people service: identifiers are pseudonymized in the gateway and mapped to person ids.
 
 use crate::world::{World, reason, request_id, serve};
+use api::v1;
+use api::v1::person_reference::Person as Named;
 use gateway::Settings;
 use identity::{Curp, Keys};
 use std::sync::Arc;
 use tonic::Status;
 use tonic_types::StatusExt;
-use wire::v1;
-use wire::v1::person_reference::Person as Named;
 
 /// An operator of the registry.
 const REGISTRAR: v1::Author = v1::Author { principal: 3, role: v1::Role::Operator as i32 };

@@ -3,9 +3,9 @@
 
 use crate::people::consent::{DESK, HOSPITAL, OPERATOR, Scenario, from_now, policy, scenario};
 use crate::world::{book, request_id};
+use api::v1;
 use ledger::model::{Day, Moment};
 use std::time::{Duration, Instant};
-use wire::v1;
 
 const DAY: i64 = 86_400;
 
@@ -45,7 +45,7 @@ async fn booking_after_coverage_ends_is_flagged_in_advance() {
             person: scenario.by_person_id(),
             coverage: v1::Coverage::Active.into(),
             from_date: "2020-01-01".into(),
-            until_date: wire::time::day_text(Day::from_moment(Moment::from_seconds(tomorrow))),
+            until_date: api::time::day_text(Day::from_moment(Moment::from_seconds(tomorrow))),
             details: None,
         }],
         author: Some(OPERATOR),

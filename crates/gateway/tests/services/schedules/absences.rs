@@ -5,11 +5,11 @@ use super::{ROOM, clinic, hour, slots};
 use crate::callers::{AuthenticatedNode, HOSPITAL};
 use crate::tokens::token_claims;
 use crate::world::{World, book, reason, request_id};
+use api::v1;
+use api::v1::capacity_service_client::CapacityServiceClient;
 use auth::TokenClaims;
 use calendar::LocalDate;
 use ledger::model::{Clues, Role};
-use wire::v1;
-use wire::v1::capacity_service_client::CapacityServiceClient;
 
 const ZONE: &str = "America/Mexico_City";
 

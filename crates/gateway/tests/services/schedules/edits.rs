@@ -3,9 +3,9 @@
 use super::{ROOM, clinic};
 use crate::people::consent::OPERATOR;
 use crate::world::{World, reason, request_id};
+use api::v1;
+use api::v1::referral_service_client::ReferralServiceClient as Referrals;
 use tonic::Status;
-use wire::v1;
-use wire::v1::referral_service_client::ReferralServiceClient as Referrals;
 
 /// Checks a `write` that takes the editor's number, the expected revision and a request ID.
 async fn check_editors(

@@ -7,6 +7,7 @@ mod practitioners;
 mod series;
 
 use crate::world::{World, book, hospital, reason, request_id};
+use api::v1;
 use calendar::Zone;
 use calendar::schedule::expand_schedule;
 use gateway::Settings;
@@ -15,7 +16,6 @@ use ledger::operations::PutSchedule;
 use ledger::{Command, Operation};
 use std::sync::Arc;
 use std::time::Duration;
-use wire::v1;
 
 const CLINIC: &str = "BCIMB000010";
 pub const ROOM: &str = "facilities/BCIMB000010/services/room";
@@ -66,8 +66,7 @@ pub async fn slots(world: &World) -> Vec<v1::Slot> {
 
 /// Returns the local hour of a timestamp in a zone.
 pub fn hour(zone: &str, time: Option<prost_types::Timestamp>) -> u32 {
-    let moment =
-        wire::time::moment("", &time.expect("the time is set")).expect("a valid timestamp");
+    let moment = api::time::moment("", &time.expect("the time is set")).expect("a valid timestamp");
     Zone::parse(zone).expect("a zone").to_local(moment).time.second_of_day() / 3_600
 }
 
@@ -204,7 +203,7 @@ async fn leader_releases_slots_for_days_that_are_due() {
     // Simulate a cluster that was down for weeks, by storing a timetable whose next release of
     // slots is long overdue.
     let view = replica.view();
-    let service = wire::names::service(&view, "", ROOM).expect("the service exists");
+    let service = api::names::service(&view, "", ROOM).expect("the service exists");
     let timetable_before =
         view.service(service).and_then(|item| item.timetable.0.as_deref()).expect("hours");
     let mut late = timetable_before.clone();
@@ -245,7 +244,7 @@ async fn holiday_and_practitioner_absence_remove_slots() {
     let open = slots(&world).await;
     let day = |nth: usize| {
         let start =
-            wire::time::moment("", &open[nth].start_time.expect("the slot has a start time"));
+            api::time::moment("", &open[nth].start_time.expect("the slot has a start time"));
         Zone::MEXICO_CITY.to_local(start.expect("a valid timestamp")).date.to_string()
     };
     for (practitioner, removed) in [(8, Err("INVALID_ARGUMENT".to_owned())), (7, Ok(2))] {

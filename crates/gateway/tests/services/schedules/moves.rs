@@ -2,8 +2,8 @@
 
 use super::{clinic, slots};
 use crate::world::{book, clock, leg, reason, request_id};
+use api::v1;
 use ledger::limits::CORRECTION_WINDOW_SECONDS;
-use wire::v1;
 
 #[tokio::test]
 async fn first_number_finds_the_appointment_even_after_eviction() {

@@ -2,7 +2,7 @@
 
 use super::{CLINIC, ROOM, clinic, slots};
 use crate::world::{book, hospital, reason, request_id};
-use wire::v1;
+use api::v1;
 
 const ZONE: &str = "America/Mexico_City";
 

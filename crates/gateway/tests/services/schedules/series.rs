@@ -3,8 +3,8 @@
 
 use super::{ROOM, clinic, hour, slots};
 use crate::world::{book, reason, request_id};
+use api::v1::{self, CommitmentStatus, VisitProblem};
 use tonic_types::StatusExt;
-use wire::v1::{self, CommitmentStatus, VisitProblem};
 
 const ZONE: &str = "America/Tijuana";
 

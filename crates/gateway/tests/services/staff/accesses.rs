@@ -3,10 +3,10 @@
 
 use crate::people::consent::{DESK, FACILITY, HOSPITAL, Scenario, scenario};
 use crate::world::{book, request_id, ward};
+use api::v1::audit_service_client::AuditServiceClient;
+use api::v1::{self, AccessBasis, AccessFilter, AccessKind};
 use tonic::transport::Channel;
 use tonic::{Code, Status};
-use wire::v1::audit_service_client::AuditServiceClient;
-use wire::v1::{self, AccessBasis, AccessFilter, AccessKind};
 
 type Client = AuditServiceClient<Channel>;
 

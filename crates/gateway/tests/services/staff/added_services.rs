@@ -3,10 +3,10 @@
 use super::staff;
 use crate::callers::{AuthenticatedNode, HOSPITAL};
 use crate::world::{hospital, reason, request_id};
+use api::v1;
+use api::v1::capacity_service_client::CapacityServiceClient;
+use api::v1::catalogue_service_client::CatalogueServiceClient;
 use ledger::model::{Registered, Role, ServiceStatus};
-use wire::v1;
-use wire::v1::capacity_service_client::CapacityServiceClient;
-use wire::v1::catalogue_service_client::CatalogueServiceClient;
 
 #[tokio::test]
 async fn ward_added_by_staff_stays_open_after_an_import() {
@@ -43,7 +43,7 @@ async fn ward_added_by_staff_stays_open_after_an_import() {
     for (code, registered) in
         [("annex", Registered::Proposed(60)), ("new", Registered::Confirmed(2))]
     {
-        let id = wire::names::service(&view, "", &format!("facilities/{HOSPITAL}/services/{code}"));
+        let id = api::names::service(&view, "", &format!("facilities/{HOSPITAL}/services/{code}"));
         let service = view.service(id.expect("the service exists")).expect("its record exists");
         let beds = service.ward.as_ref().map(|ward| ward.registered);
         assert_eq!((service.status, beds), (ServiceStatus::Open, Some(registered)));

@@ -3,9 +3,9 @@
 use super::staff;
 use crate::callers::{AuthenticatedNode, HOSPITAL};
 use crate::world::{reason, request_id};
+use api::v1;
+use api::v1::incident_service_client::IncidentServiceClient;
 use ledger::model::Role;
-use wire::v1;
-use wire::v1::incident_service_client::IncidentServiceClient;
 
 const NEIGHBOUR: &str = "OCIMB000020";
 

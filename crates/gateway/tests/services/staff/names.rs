@@ -4,14 +4,14 @@ use super::staff;
 use crate::callers::{AuthenticatedNode, Connection, HOSPITAL};
 use crate::tokens::{citizen, settings_trusting, token_claims};
 use crate::world::{World, reason, request_id};
+use api::v1;
+use api::v1::access_service_client::AccessServiceClient;
+use api::v1::audit_service_client::AuditServiceClient;
+use api::v1::staff_service_client::StaffServiceClient;
 use auth::BuiltInIssuer;
 use ledger::model::{Role, StaffMember, Text};
 use std::time::Duration;
 use tonic::{Code, Request, Status};
-use wire::v1;
-use wire::v1::access_service_client::AccessServiceClient;
-use wire::v1::audit_service_client::AuditServiceClient;
-use wire::v1::staff_service_client::StaffServiceClient;
 
 const DOCTOR: &str = "facilities/OCIMB000010/practitioners/7";
 
@@ -123,7 +123,7 @@ async fn name_claim_is_stored_from_level_9_and_never_replaces_a_name() {
         caller.expect("get the caller").into_inner().display_name
     };
     assert_eq!(sign_in("Eva Prueba").await, "Eva Prueba");
-    let author = Some(wire::convert::request::author_message(claims.author));
+    let author = Some(api::convert::request::author_message(claims.author));
     let early = v1::PutDisplayNameRequest { author, ..request("staff/desk:1", "Eva", "") };
     let early = StaffServiceClient::new(channel.clone()).put_display_name(early).await;
     assert_eq!(reason(&early.expect_err("the level is too low")), "UPGRADE_UNFINISHED");

@@ -5,11 +5,11 @@ use crate::callers::{AuthenticatedNode, HOSPITAL};
 use crate::pathways::{heart_attack, put_table};
 use crate::people::consent::from_now;
 use crate::world::{hospital, reason, request_id};
+use api::v1;
+use api::v1::catalogue_service_client::CatalogueServiceClient;
+use api::v1::report_service_client::ReportServiceClient;
 use ledger::model::Role;
 use tonic::Code;
-use wire::v1;
-use wire::v1::catalogue_service_client::CatalogueServiceClient;
-use wire::v1::report_service_client::ReportServiceClient;
 
 fn request(region: &str) -> v1::GetReportRequest {
     let want = Some(v1::consistency::Want::Linearizable(true));

@@ -5,10 +5,10 @@ use crate::callers::{AuthenticatedNode, HOSPITAL};
 use crate::people::consent::OPERATOR;
 use crate::people::registry::{by_curp, curp, keys, register};
 use crate::world::{World, book, clock, reason, request_id, ward};
+use api::v1;
+use api::v1::report_service_client::ReportServiceClient;
 use ledger::model::Role;
 use tonic::Code;
-use wire::v1;
-use wire::v1::report_service_client::ReportServiceClient;
 
 fn totals_of(code: &str) -> v1::GetStatementRequest {
     v1::GetStatementRequest { institution: format!("institutions/{code}"), month: String::new() }

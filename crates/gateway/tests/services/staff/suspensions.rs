@@ -3,9 +3,9 @@
 use super::staff;
 use crate::callers::{AuthenticatedNode, HOSPITAL};
 use crate::world::{reason, request_id};
+use api::v1;
+use api::v1::catalogue_service_client::CatalogueServiceClient;
 use ledger::model::Role;
-use wire::v1;
-use wire::v1::catalogue_service_client::CatalogueServiceClient;
 
 #[tokio::test]
 async fn only_own_staff_and_operators_suspend_intake() {

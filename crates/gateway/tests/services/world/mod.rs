@@ -2,6 +2,14 @@
 
 pub mod clock;
 
+use api::v1;
+use api::v1::booking_service_client::BookingServiceClient;
+use api::v1::capacity_service_client::CapacityServiceClient;
+use api::v1::catalogue_service_client::CatalogueServiceClient;
+use api::v1::cluster_service_client::ClusterServiceClient;
+use api::v1::consent_service_client::ConsentServiceClient;
+use api::v1::people_service_client::PeopleServiceClient;
+use api::v1::policy_service_client::PolicyServiceClient;
 use bytes::Bytes;
 use gateway::{Gateway, Settings};
 use ledger::model::{BedArea, BedType, ServiceKind, Specialty};
@@ -22,14 +30,6 @@ use tokio::task::JoinHandle;
 use tonic::transport::{Channel, Endpoint};
 use tonic::{Request, Status};
 use tonic_types::{ErrorDetails, StatusExt};
-use wire::v1;
-use wire::v1::booking_service_client::BookingServiceClient;
-use wire::v1::capacity_service_client::CapacityServiceClient;
-use wire::v1::catalogue_service_client::CatalogueServiceClient;
-use wire::v1::cluster_service_client::ClusterServiceClient;
-use wire::v1::consent_service_client::ConsentServiceClient;
-use wire::v1::people_service_client::PeopleServiceClient;
-use wire::v1::policy_service_client::PolicyServiceClient;
 
 /// The number of entries that a log keeps after a checkpoint.
 pub const RETAINED_ENTRIES: u64 = 100;
@@ -285,7 +285,7 @@ pub fn hospital(clues: &str, beds: u32) -> v1::FacilityRecord {
         clues: clues.to_owned(),
         display_name: format!("Hospital {clues}"),
         position: Some(v1::Position { latitude: 17.06, longitude: -96.72 }),
-        ..wire::convert::catalogue::facility_record(&PutFacility::example("OCIMB000000", services))
+        ..api::convert::catalogue::facility_record(&PutFacility::example("OCIMB000000", services))
     }
 }
 

@@ -8,8 +8,8 @@ use super::columns::{Column, Group, Row};
 use crate::counts::parse_number_cell;
 use crate::table::Column as _;
 use crate::table::error::column_error;
+use api::v1::{AgeGroup, BedArea, BedType};
 use i18n::{Texts, t};
-use wire::v1::{AgeGroup, BedArea, BedType};
 
 /// The value that NHSN's ICU columns have if they do not apply to the hospital.
 const NOT_APPLICABLE: u32 = 9_999;

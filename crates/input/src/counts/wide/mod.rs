@@ -14,15 +14,15 @@ use crate::values;
 use crate::values::date::{self, DateOrder};
 use crate::values::error::ValueError;
 use crate::values::time::{self, TimeInput};
+use api::v1::service_kind::Kind;
+use api::v1::{BedArea, BedType, Capacity};
+use api_columns::{Cell, tables};
 use beds::Kinds;
 use calendar::{LocalDate, Zone};
 use columns::{Column, Row};
 use i18n::{Texts, t};
 use ledger::model::{Clues, Day, Moment, ServiceCode};
-use records::{Cell, tables};
 use std::collections::{BTreeMap, BTreeSet};
-use wire::v1::service_kind::Kind;
-use wire::v1::{BedArea, BedType, Capacity};
 
 /// The days from the Wednesday on which a weekly NHSN report counts beds to the end of its week.
 const DAYS_TO_WEEK_END: u16 = 3;

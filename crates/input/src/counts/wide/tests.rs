@@ -2,8 +2,8 @@
 
 use super::*;
 use crate::counts::{facilities_needing_zone, match_wards, read_counts};
+use api::v1::{AgeGroup, ServiceKind};
 use proptest::prelude::*;
-use wire::v1::{AgeGroup, ServiceKind};
 
 const HOSPITAL: &str = "OCIMS000894";
 const NHSN: &str = "numBeds,numBedsOcc,numICUBeds,numICUBedsOcc";
@@ -20,7 +20,7 @@ fn read_table(text: &str) -> Result<(Vec<ParsedWardCount>, String), String> {
 fn summary(counts: &[ParsedWardCount]) -> String {
     let describe = |count: &ParsedWardCount| {
         let beds = count.message.beds.expect("the count has numbers");
-        let code = wire::names::last_segment(&count.message.name);
+        let code = api::names::last_segment(&count.message.name);
         format!("{} {}/{}", code.trim_start_matches("bed-"), beds.free, beds.occupied)
     };
     counts.iter().map(describe).collect::<Vec<_>>().join(", ")

@@ -6,14 +6,14 @@ use crate::import::columns::Column;
 use crate::import::diagnostic::{Problem, RowRejection, Warning};
 use crate::import::existing::ExistingFacilities;
 use crate::normalize::normalize;
+use api::convert::catalogue::{facility_profile, service_profile};
+use api::names::last_segment;
+use api::v1::{Facility, FacilityStatus, ServiceStatus};
 use i18n::t;
 use ledger::limits::SERVICES_PER_FACILITY_MAX;
 use ledger::model::FacilityProfile;
 use ledger::operations::PutFacility;
 use std::collections::{BTreeMap, BTreeSet};
-use wire::convert::catalogue::{facility_profile, service_profile};
-use wire::names::last_segment;
-use wire::v1::{Facility, FacilityStatus, ServiceStatus};
 
 /// Confirmed numbers of beds, by the ward's resource name.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

@@ -9,13 +9,13 @@ use crate::normalize::normalize;
 use crate::service::code_from_name;
 use crate::shifts::parse_bool;
 use crate::values::{self, ValueError, invalid, units};
+use api::convert::catalogue::read_service;
+use api::v1::{BedType, ServiceRecord};
+use api_columns::Cell;
+use api_columns::tables::{self, labels};
 use i18n::{Texts, t};
 use ledger::limits::{BEDS_PER_SERVICE_MAX, SERVICE_CODE_BYTES_MAX};
 use ledger::operations::PutService;
-use records::Cell;
-use records::tables::{self, labels};
-use wire::convert::catalogue::read_service;
-use wire::v1::{BedType, ServiceRecord};
 
 /// Returns the row's service, or `None` if the row only describes a facility.
 pub(super) fn read(row: &Row<'_>) -> Result<Option<PutService>, RowRejection> {

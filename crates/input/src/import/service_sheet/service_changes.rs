@@ -6,16 +6,16 @@ use crate::import::columns::Column;
 use crate::import::diagnostic::RowRejection;
 use crate::import::row::{Row, read_clues};
 use crate::table::{self, LineErrors, TableError, Warnings};
+use api::convert::catalogue::service_record;
+use api::names::last_segment;
+use api::v1::service_kind::Kind;
+use api::v1::{
+    BedType, Capacity, Facility, RegistrationStatus, ServiceKind, ServiceRecord, ServiceStatus,
+};
 use i18n::{Texts, t};
 use ledger::limits::SERVICES_PER_FACILITY_MAX;
 use ledger::model::Clues;
 use std::collections::BTreeMap;
-use wire::convert::catalogue::service_record;
-use wire::names::last_segment;
-use wire::v1::service_kind::Kind;
-use wire::v1::{
-    BedType, Capacity, Facility, RegistrationStatus, ServiceKind, ServiceRecord, ServiceStatus,
-};
 
 /// A facility's services, each with its line.
 pub type ServiceRows = Vec<(u64, ServiceRecord)>;

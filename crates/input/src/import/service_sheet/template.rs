@@ -3,14 +3,14 @@
 use super::SAMPLE_CLUES;
 use crate::table::workbook::{self, SheetColumn};
 use crate::values::choices::ENUM_NUMBERS;
+use api::names::last_segment;
+use api::v1::service_kind::Kind;
+use api::v1::{AgeGroup, BedArea, Capacity, Facility, Service, ServiceStatus, Specialty};
+use api_columns::Cell;
+use api_columns::tables::labels;
 use i18n::{Language, Message, t};
-use records::Cell;
-use records::tables::labels;
 use std::io;
 use std::ops::Range;
-use wire::names::last_segment;
-use wire::v1::service_kind::Kind;
-use wire::v1::{AgeGroup, BedArea, Capacity, Facility, Service, ServiceStatus, Specialty};
 
 /// The number of sample rows: two wards, a clinic and a teleconsultation service.
 const SAMPLE_ROWS: usize = 4;

@@ -3,11 +3,11 @@
 use super::{ConfirmedBeds, SAMPLE_CLUES, template};
 use crate::import::{Catalogue, Diagnostic, DiagnosticKind, ExistingFacilities};
 use crate::table::workbook;
+use api::convert::catalogue::facility_record;
+use api::v1::{Facility, FacilityStatus, Service, ServiceStatus};
 use i18n::Language;
 use ledger::model::{Level, Moment};
 use ledger::operations::PutFacility;
-use wire::convert::catalogue::facility_record;
-use wire::v1::{Facility, FacilityStatus, Service, ServiceStatus};
 
 const CLUES: &str = "OCIMB000012";
 
@@ -148,7 +148,7 @@ fn every_choice_of_a_template_is_a_distinct_service() {
 /// Returns the facility as the cluster would have it after an import.
 fn stored_facility(row: &PutFacility) -> Facility {
     let record = facility_record(row);
-    let service = |service: &wire::v1::ServiceRecord| Service {
+    let service = |service: &api::v1::ServiceRecord| Service {
         name: service_name(&service.code),
         kind: service.kind,
         status: ServiceStatus::Open.into(),
@@ -156,7 +156,7 @@ fn stored_facility(row: &PutFacility) -> Facility {
     };
     Facility {
         name: format!("facilities/{CLUES}"),
-        institution: wire::names::institution_name(row.profile.institution),
+        institution: api::names::institution_name(row.profile.institution),
         status: FacilityStatus::Open.into(),
         services: record.services.iter().map(service).collect(),
         display_name: record.display_name,

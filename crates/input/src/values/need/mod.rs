@@ -6,14 +6,14 @@ mod vocabulary;
 
 use crate::values::error::{ValueError, invalid};
 use crate::values::pathways::{newly_suggested, suggest};
-use i18n::{Language, Texts, t};
-use records::tables::{diversion, labels, pathways};
-use wire::AGE_YEARS_MAX;
-use wire::convert::need::{bed_age_group, is_outside_age_group, is_too_urgent_for_appointment};
-use wire::v1::need::Kind;
-use wire::v1::{
+use api::AGE_YEARS_MAX;
+use api::convert::need::{bed_age_group, is_outside_age_group, is_too_urgent_for_appointment};
+use api::v1::need::Kind;
+use api::v1::{
     AgeGroup, BedArea, BedNeed, CaseSummary, Need, Pathway, PathwayRule, Sex, SlotNeed, Triage,
 };
+use api_columns::tables::{diversion, labels, pathways};
+use i18n::{Language, Texts, t};
 
 /// Maximum length of the text that describes a need, in characters.
 pub const NEED_CHARACTERS_MAX: usize = 120;

@@ -7,12 +7,12 @@ use crate::values;
 use crate::values::capabilities::parse_capability;
 use crate::values::error::{ValueError, invalid};
 use crate::values::pathways::{is_refusal, parse_full_name};
+use api::AGE_YEARS_MAX;
+use api::convert::need::is_outside_age_group;
+use api::limits::{ADOLESCENT_YEARS, ADULT_YEARS};
+use api::v1::{AgeGroup, BedArea, Sex};
+use api_columns::tables::labels;
 use i18n::{Texts, t};
-use records::tables::labels;
-use wire::AGE_YEARS_MAX;
-use wire::convert::need::is_outside_age_group;
-use wire::limits::{ADOLESCENT_YEARS, ADULT_YEARS};
-use wire::v1::{AgeGroup, BedArea, Sex};
 
 /// One word of the input.
 struct Word<'a> {

@@ -1,7 +1,7 @@
 //! Tests of parsing a care need from free text.
 
 use super::*;
-use wire::v1::Specialty;
+use api::v1::Specialty;
 
 fn parse(text: &str) -> ParsedNeed {
     ParsedNeed::parse(text).expect(text)

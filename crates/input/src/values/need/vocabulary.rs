@@ -2,11 +2,11 @@
 
 use crate::normalize::normalize;
 use crate::values::choices;
-use records::Cell;
-use records::tables::labels;
+use api::v1::{AgeGroup, Sex};
+use api_columns::Cell;
+use api_columns::tables::labels;
 use std::collections::BTreeMap;
 use std::sync::LazyLock;
-use wire::v1::{AgeGroup, Sex};
 
 /// What a word contributes to a need.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

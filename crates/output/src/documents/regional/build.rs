@@ -2,12 +2,12 @@
 
 use super::{Hospital, RegionalBedList, Ward};
 use crate::tables::{self, diversion};
+use api::names::last_segment;
+use api::v1;
 use calendar::Zone;
 use i18n::{Language, t};
 use ledger::model::Moment;
 use std::collections::BTreeMap;
-use wire::names::last_segment;
-use wire::v1;
 
 /// The facilities and wards of some states.
 #[derive(Debug, Default)]
@@ -141,7 +141,7 @@ fn zone(facility: &v1::Facility) -> Zone {
 }
 
 fn moment(time: Option<prost_types::Timestamp>) -> Option<Moment> {
-    wire::time::moment("", &time?).ok()
+    api::time::moment("", &time?).ok()
 }
 
 /// Returns the great-circle distance between two points in degrees (haversine formula), in whole
@@ -168,7 +168,7 @@ mod tests {
             name: format!("{FACILITY}/services/{code}"),
             kind: Some(v1::ServiceKind { kind: Some(v1::service_kind::Kind::Bed(bed)) }),
             available,
-            heard_time: wire::time::timestamp(NOW),
+            heard_time: api::time::timestamp(NOW),
             freshness: freshness.into(),
             ..Default::default()
         }

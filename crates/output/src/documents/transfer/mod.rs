@@ -6,10 +6,10 @@ use super::layout::{Document, Field};
 use super::note::{FORM_FIELDS, Note};
 use crate::drawing::Drawing;
 use crate::tables;
+use api::v1;
+use api_columns::Cell;
 use i18n::Language;
 use prost_types::Timestamp;
-use records::Cell;
-use wire::v1;
 
 /// The number of blank lines left for an empty text field of the note.
 const HANDWRITING_LINES: u32 = 2;
@@ -130,7 +130,7 @@ fn add_party_section(
         document.add_row(&[field("Institución", "", 9), field("Nivel de atención", "", 3)]);
         return;
     };
-    let clues = wire::names::last_segment(&facility.name);
+    let clues = api::names::last_segment(&facility.name);
     let level =
         if facility.level == 0 { String::new() } else { cell_text(&tables::level(facility.level)) };
     document.add_row(&[field("Nombre", &facility.display_name, 9), field("CLUES", clues, 3)]);
@@ -143,7 +143,7 @@ fn add_party_section(
 
 fn add_place_section(document: &mut Document, form: &TransferForm) {
     let booking = form.booking.clone().unwrap_or_default();
-    let code = wire::names::last_segment(&booking.service);
+    let code = api::names::last_segment(&booking.service);
     let offered = form.receiver.iter().flat_map(|party| &party.facility.services);
     let kind = offered.into_iter().find(|service| service.name == booking.service);
     let kind = kind.map_or(Cell::Empty, |service| tables::kind(service.kind.as_ref()));

@@ -3,8 +3,8 @@
 use super::{Party, TransferForm, render_pages};
 use crate::documents::note::{self, Note};
 use crate::drawing::{Drawing, Shape, text_width_um};
+use api::v1;
 use prost_types::Timestamp;
-use wire::v1;
 
 fn party(clues: &str, name: &str, zone: &str) -> Party {
     let facility = v1::Facility {

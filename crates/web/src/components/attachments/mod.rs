@@ -7,12 +7,12 @@ use crate::request::context::RequestContext;
 use crate::request::error::{PageError, none_if_forbidden};
 use crate::request::fields::with;
 use crate::ui::{self, Attachment, Button, Card, Field, Item, Notice, Tag};
+use api::names::last_segment;
+use api::v1;
+use api::v1::ErrorReason;
 use i18n::{Message, t};
 use maud::{Markup, Render, html};
 use output::tables::labels;
-use wire::names::last_segment;
-use wire::v1;
-use wire::v1::ErrorReason;
 
 const PAGE: &str = "attachment";
 

@@ -3,12 +3,12 @@
 use crate::components::layout;
 use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult};
+use api::v1;
 use client::attachments::{InProcess, Upload, response_headers};
 use http::Response;
 use i18n::t;
 use tonic::body::Body;
 use uuid::Uuid;
-use wire::v1;
 
 /// Returns the connection for transfers with the user's login.
 pub fn transport(context: &RequestContext<'_>) -> InProcess {

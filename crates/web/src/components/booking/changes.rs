@@ -8,11 +8,11 @@ use crate::request::error::{PageError, PageResult, Required};
 use crate::request::fields::{Flag, with};
 use crate::request::portal::Portal;
 use crate::ui::{self, Button, Card, Confirmation, Notice};
+use api::names::last_segment;
+use api::v1::CommitmentStatus as Status;
 use i18n::t;
 use maud::html;
 use serde::Deserialize;
-use wire::names::last_segment;
-use wire::v1::CommitmentStatus as Status;
 
 #[derive(Deserialize)]
 struct Cancellation {

@@ -20,11 +20,11 @@ use crate::request::error::{PageError, Required, none_if_forbidden};
 use crate::request::fields::with;
 use crate::request::portal::Portal;
 use crate::ui::{self, Button, Notice};
+use api::names::last_segment;
+use api::v1::{self, BasisKind, CommitmentStatus as Status, Modality};
 use i18n::t;
 use maud::{Markup, Render, html};
 use output::tables::schedules;
-use wire::names::last_segment;
-use wire::v1::{self, BasisKind, CommitmentStatus as Status, Modality};
 
 /// A hold or booking with its facility.
 #[derive(Default)]

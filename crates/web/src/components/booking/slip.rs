@@ -7,13 +7,13 @@ use crate::request::fields::with;
 use crate::request::portal::Portal;
 use crate::translation::capitalize;
 use crate::ui::{self, Button, Card, Facts, Notice};
+use api::convert::need::ward_excludes_age;
+use api::names::last_segment;
+use api::v1::{self, BasisKind, CommitmentStatus as Status};
 use i18n::t;
 use maud::{Markup, html};
 use output::tables::labels;
 use prost_types::Timestamp;
-use wire::convert::need::ward_excludes_age;
-use wire::names::last_segment;
-use wire::v1::{self, BasisKind, CommitmentStatus as Status};
 
 impl BookingView {
     /// Renders the slip for staff, under its warnings.

@@ -6,6 +6,7 @@ use crate::request::context::RequestContext;
 use crate::request::error::PageError;
 use crate::request::fields::{Fields, Flag};
 use crate::ui::{self, Field};
+use api::v1;
 use calendar::DAY_MINUTES;
 use i18n::t;
 use maud::{Markup, html};
@@ -14,7 +15,6 @@ use prost::bytes::Bytes;
 use serde::Deserialize;
 use std::collections::BTreeSet;
 use std::ops::RangeInclusive;
-use wire::v1;
 
 const WEEKDAYS: RangeInclusive<i32> = 1..=7;
 const HOURS_OFFERED: RangeInclusive<u32> = 7..=21;

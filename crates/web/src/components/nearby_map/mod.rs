@@ -4,10 +4,10 @@ pub mod base;
 
 use crate::components::places;
 use crate::request::context::RequestContext;
+use api::v1;
 use base::Projection;
 use i18n::t;
 use maud::{Markup, html};
-use wire::v1;
 
 /// The radius of the outer ring, in SVG units.
 const OUTER_RING_RADIUS: f64 = 128.0;

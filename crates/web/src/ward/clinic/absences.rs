@@ -10,6 +10,7 @@ use crate::request::error::{PageError, PageResult};
 use crate::request::fields::{Fields, Flag, with};
 use crate::translation::capitalize;
 use crate::ui::{self, Button, Card, Field, Item, Notice};
+use api::v1;
 use base64::prelude::{BASE64_URL_SAFE_NO_PAD as BASE64, Engine};
 use i18n::t;
 use input::icalendar::{Window, read_absences};
@@ -19,7 +20,6 @@ use maud::{Markup, html};
 use output::tables::absences::{self, ImportEffect};
 use prost::Message;
 use serde::Deserialize;
-use wire::v1;
 
 #[derive(Deserialize)]
 struct AbsenceForm {
@@ -197,7 +197,7 @@ async fn preview_or_apply(clinic: &Clinic<'_>, form: &AbsenceForm) -> PageResult
 
 /// Identifies the bookings that an import affects in one service.
 fn fingerprint(effect: &ImportEffect) -> String {
-    let code = wire::names::last_segment(&effect.service);
+    let code = api::names::last_segment(&effect.service);
     format!("{code}-{}", stranded::impact_fingerprint(&effect.response))
 }
 

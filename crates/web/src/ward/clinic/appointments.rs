@@ -9,11 +9,11 @@ use crate::request::context::RequestContext;
 use crate::request::error::{PageResult, Required};
 use crate::request::fields::with;
 use crate::ui::{self, Button, Card, Field, Item, Notice};
+use api::names::last_segment;
+use api::v1::{self, CommitmentStatus as Status};
 use i18n::t;
 use maud::html;
 use serde::Deserialize;
-use wire::names::last_segment;
-use wire::v1::{self, CommitmentStatus as Status};
 
 /// Renders the booking in the `id` field.
 pub async fn page(context: &RequestContext<'_>) -> PageResult {

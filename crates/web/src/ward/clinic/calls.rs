@@ -11,12 +11,12 @@ use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult};
 use crate::request::fields::{Flag, with};
 use crate::ui::{self, Button, Card, Icon, Item};
+use api::names::last_segment;
+use api::v1::{self, DeliveryStatus, ErrorReason, MessageKind};
 use i18n::{Message, t};
 use maud::html;
 use serde::Deserialize;
 use std::cmp::Reverse;
-use wire::names::last_segment;
-use wire::v1::{self, DeliveryStatus, ErrorReason, MessageKind};
 
 /// A message that a call replaces.
 struct Call {

@@ -7,10 +7,10 @@ use crate::components::patients::PatientsByCase;
 use crate::request::context::RequestContext;
 use crate::request::error::PageError;
 use crate::ui::{self, Item, Tag};
+use api::names::last_segment;
+use api::v1::{self, DeliveryStatus, MessageKind};
 use i18n::t;
 use maud::{Markup, Render, html};
-use wire::names::last_segment;
-use wire::v1::{self, DeliveryStatus, MessageKind};
 
 /// The patients of some records, and the latest message about each booking.
 pub struct Contacts<'a> {

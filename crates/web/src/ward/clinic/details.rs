@@ -4,9 +4,9 @@ use crate::components::patients::PatientsByCase;
 use crate::request::context::RequestContext;
 use crate::request::fields::with;
 use crate::ui::{self, Button, Card, Icon, Item};
+use api::v1;
 use i18n::t;
 use maud::{Markup, html};
-use wire::v1;
 
 /// Returns whether a booking has a patient whose details the counter can enter.
 pub fn is_editable(booking: &v1::Commitment) -> bool {

@@ -3,11 +3,11 @@
 use super::period::Appointment;
 use crate::components::datetime::moment;
 use crate::request::error::{PageError, Required};
+use api::v1::{self, CommitmentStatus as Status};
 use calendar::LocalDate;
 use ledger::model::Moment;
 use prost_types::Timestamp;
 use std::collections::{BTreeMap, BTreeSet};
-use wire::v1::{self, CommitmentStatus as Status};
 
 /// The practitioner or service that a row of the weekly overview is about.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -105,7 +105,7 @@ mod tests {
 
     #[test]
     fn closed_past_and_parallel_slots_are_not_counted_as_free() {
-        let at = |hour: u64| wire::time::timestamp(Moment::from_seconds(hour * 3_600));
+        let at = |hour: u64| api::time::timestamp(Moment::from_seconds(hour * 3_600));
         let slot = |service: &str, hour, practitioner| v1::Slot {
             name: format!("{service}-{hour}"),
             service: service.to_owned(),

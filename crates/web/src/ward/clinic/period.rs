@@ -6,6 +6,10 @@ use crate::request::calls::allow_stale;
 use crate::request::context::RequestContext;
 use crate::request::error::PageError;
 use crate::ward::fetch_active_bookings;
+use api::v1::commitment_change::Kind as Change;
+use api::v1::event::Happening;
+use api::v1::service_kind::Kind;
+use api::v1::{self, CommitmentStatus as Status};
 use calendar::schedule::moment_at_minute;
 use calendar::{LocalDate, Zone};
 use i18n::t;
@@ -13,10 +17,6 @@ use ledger::model::Day;
 use prost_types::Timestamp;
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::RangeInclusive;
-use wire::v1::commitment_change::Kind as Change;
-use wire::v1::event::Happening;
-use wire::v1::service_kind::Kind;
-use wire::v1::{self, CommitmentStatus as Status};
 
 /// The user's facility, with the names of its practitioners.
 pub struct Clinic<'a> {
@@ -232,7 +232,7 @@ impl<'a> Clinic<'a> {
     /// Returns the time of a minute of a local day.
     pub fn time_at(&self, date: LocalDate, minute: u32) -> Option<Timestamp> {
         let moment = moment_at_minute(self.zone, date.day_number(), minute.try_into().ok()?);
-        wire::time::timestamp(moment.ok()?)
+        api::time::timestamp(moment.ok()?)
     }
 }
 

@@ -9,11 +9,11 @@ use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult};
 use crate::request::fields::with;
 use crate::ui::{self, Button, Card, Field, Icon, Notice};
+use api::v1;
 use i18n::t;
 use maud::html;
 use serde::Deserialize;
 use std::collections::BTreeSet;
-use wire::v1;
 
 /// Returns the staff numbers of the practitioners who have a shift or an extra session.
 pub fn scheduled(schedules: &[v1::Schedule]) -> BTreeSet<u32> {

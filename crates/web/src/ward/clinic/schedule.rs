@@ -10,6 +10,7 @@ use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult, Required};
 use crate::request::fields::{Fields, Flag, with};
 use crate::ui::{self, Button, Card, Drawer, Facts, Item, Notice, Tag};
+use api::v1::{self, ErrorReason::WouldStrand};
 use base64::prelude::{BASE64_URL_SAFE_NO_PAD as BASE64, Engine};
 use calendar::{DAY_MINUTES, LocalDate};
 use i18n::t;
@@ -17,7 +18,6 @@ use input::shifts::{parse_minute_of_day, parse_number};
 use maud::{Markup, html};
 use prost::Message;
 use serde::Deserialize;
-use wire::v1::{self, ErrorReason::WouldStrand};
 
 /// A request about a schedule. It names a shift, exception or blocked time by its [`content_key`].
 #[derive(Deserialize)]

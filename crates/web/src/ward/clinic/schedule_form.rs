@@ -6,6 +6,7 @@ use crate::request::error::PageError;
 use crate::request::fields::Fields;
 use crate::translation::capitalize;
 use crate::ui::{self, Button, Field, Notice, Tag};
+use api::v1;
 use i18n::{Message, t};
 use input::shifts::{Cells, Column};
 use input::table::Column as _;
@@ -13,7 +14,6 @@ use input::values::ValueError;
 use maud::{Markup, Render, html};
 use output::Cell;
 use output::tables::schedules;
-use wire::v1;
 
 /// A field's name and label.
 type Input = (&'static str, Message);

@@ -11,11 +11,11 @@ use crate::request::error::{PageError, PageResult, Required};
 use crate::request::fields::{Fields, with};
 use crate::ui::{self, Button, Card, Item, Notice};
 use crate::ward::disputes;
+use api::names::last_segment;
+use api::v1;
 use i18n::t;
 use maud::{Markup, html};
 use serde::Deserialize;
-use wire::names::last_segment;
-use wire::v1;
 
 /// The prefix of the form fields `to-{booking ID}`, which hold the slot to move that booking to.
 const DESTINATION_PREFIX: &str = "to-";

@@ -6,11 +6,11 @@ use crate::components::datetime::format_time_of_day;
 use crate::request::context::RequestContext;
 use crate::translation::capitalize;
 use crate::ui::{self, Card};
+use api::v1;
 use calendar::DAY_MINUTES;
 use i18n::t;
 use maud::{Markup, html};
 use output::{Cell, tables};
-use wire::v1;
 
 /// Formats the hours of a shift as `08:00–14:00`.
 fn format_hours(from: u32, until: u32) -> String {

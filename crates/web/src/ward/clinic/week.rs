@@ -11,12 +11,12 @@ use crate::request::fields::Fields;
 use crate::translation::capitalize;
 use crate::ui::{self, Button, Card, Icon, Notice, Tag};
 use crate::ward::disputes;
+use api::names::last_segment;
+use api::v1;
 use calendar::{LocalDate, Weekday};
 use i18n::{Message, t};
 use maud::{Markup, html};
 use serde::Deserialize;
-use wire::names::last_segment;
-use wire::v1;
 
 #[derive(Deserialize)]
 struct Query {

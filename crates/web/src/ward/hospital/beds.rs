@@ -9,10 +9,10 @@ use crate::ward::beds::{fetch_ward, report};
 use crate::ward::count::{BedCounts, BedState};
 use crate::ward::is_ward;
 use crate::ward::wards::Ward;
+use api::v1;
 use i18n::t;
 use ledger::limits::BEDS_PER_SERVICE_MAX;
 use maud::{Markup, html};
-use wire::v1;
 
 /// Fetches the open wards. The page names no patient, so it does not read their bookings.
 pub(super) async fn fetch_wards(

@@ -8,12 +8,12 @@ use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult};
 use crate::request::fields::{Flag, with};
 use crate::ui::{self, Button, Card, Field, Icon, Notice, Table, Tag};
+use api::v1;
 use i18n::t;
 use input::values::capabilities::parse_hours;
 use maud::{Markup, html};
 use output::tables::{self, diversion};
 use serde::Deserialize;
-use wire::v1;
 
 const FORM_PAGE: &str = "hospital-capability";
 

@@ -147,7 +147,7 @@ fn clinic_action(hospital: &Hospital<'_>) -> Option<Action> {
     practitioners::scheduled(&hospital.schedules).into_iter().any(lacks_name).then_some(name)
 }
 
-fn staff_action(accounts: &[wire::v1::Account]) -> Result<Option<Action>, PageError> {
+fn staff_action(accounts: &[api::v1::Account]) -> Result<Option<Action>, PageError> {
     if let Some(account) = accounts.iter().find(|account| staff::lacks_job(account)) {
         let url = staff::account_url(account)?;
         return Ok(Some(Action::new(

@@ -6,10 +6,10 @@ use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult};
 use crate::request::fields::with;
 use crate::ui::{self, Button, Facts, Field, Icon, Notice};
+use api::names::last_segment;
+use api::v1;
 use i18n::t;
 use maud::{Markup, html};
-use wire::names::last_segment;
-use wire::v1;
 
 /// Renders the facts beside the page's title, and the link to their form.
 pub(super) fn summary(context: &RequestContext<'_>, facility: &v1::Facility) -> Markup {

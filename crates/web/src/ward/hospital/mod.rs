@@ -16,9 +16,9 @@ use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult, Required};
 use crate::request::fields::with;
 use crate::ui::{Drawer, Facts, Notice};
+use api::v1;
 use i18n::t;
 use maud::{Markup, html};
-use wire::v1;
 
 const PAGE: &str = "hospital";
 

@@ -9,11 +9,11 @@ use crate::request::fields::{Fields, Flag, with};
 use crate::ui::{self, Button, Card, Icon, Notice, Table};
 use crate::ward::clinic::practitioners;
 use crate::ward::is_ward;
+use api::v1;
 use calendar::DAY_MINUTES;
 use i18n::t;
 use maud::{Markup, html};
 use serde::Deserialize;
-use wire::v1;
 
 pub(super) const ADD_WARD_URL: &str = "add-service?form=ward";
 

@@ -6,12 +6,12 @@ use crate::request::context::RequestContext;
 use crate::request::error::{PageError, Required};
 use crate::request::fields::with;
 use crate::ui::{self, Button, Card, Icon, Table, Tag};
+use api::convert::request::author_text;
+use api::v1::{self, account::State};
 use i18n::t;
 use ledger::model::Permission;
 use maud::{Markup, html};
 use output::tables::accounts as labels;
-use wire::convert::request::author_text;
-use wire::v1::{self, account::State};
 
 pub(super) const INVITE_URL: &str = "accounts?invite=1";
 

@@ -9,13 +9,13 @@ use crate::request::fields::{Fields, Flag};
 use crate::translation::capitalize;
 use crate::ui::{self, Button, Choices, Icon, Notice, Picker};
 use crate::ward::notice;
+use api::v1::{self, ErrorReason, OfferAnswer, OfferRefusal};
 use calendar::LocalDate;
 use i18n::t;
 use maud::{Markup, Render, html};
 use output::tables::labels;
 use serde::Deserialize;
 use std::collections::BTreeMap;
-use wire::v1::{self, ErrorReason, OfferAnswer, OfferRefusal};
 
 /// The days that fit above their times, and the most times of one day.
 const DAYS_SHOWN: i32 = 8;

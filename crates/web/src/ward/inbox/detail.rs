@@ -9,11 +9,11 @@ use crate::request::fields::with;
 use crate::translation::capitalize;
 use crate::ui::{self, Button, Facts, Icon, Notice};
 use crate::ward::patient::headline;
+use api::names::last_segment;
+use api::v1::{self, NoteKind, OfferAnswer};
 use i18n::t;
 use maud::{Markup, html};
 use output::tables::labels;
-use wire::names::last_segment;
-use wire::v1::{self, NoteKind, OfferAnswer};
 
 pub(super) async fn render(
     context: &RequestContext<'_>,

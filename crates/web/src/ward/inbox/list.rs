@@ -8,11 +8,11 @@ use crate::request::error::{PageError, Required};
 use crate::translation::capitalize;
 use crate::ui::{self, Button, Field, Icon, Item, TabLink, Tag};
 use crate::ward::patient::headline;
+use api::names::last_segment;
+use api::v1::{self, OfferAnswer};
 use i18n::t;
 use maud::{Markup, html};
 use std::collections::BTreeSet;
-use wire::names::last_segment;
-use wire::v1::{self, OfferAnswer};
 
 pub(super) struct List<'a> {
     pub facility: &'a v1::Facility,

@@ -9,12 +9,12 @@ use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult, Required};
 use crate::request::fields::{Fields, Flag};
 use crate::ui::Button;
+use api::names::last_segment;
+use api::v1::{self, OfferAnswer};
 use i18n::t;
 use maud::html;
 use serde::Deserialize;
 use std::cmp::Reverse;
-use wire::names::last_segment;
-use wire::v1::{self, OfferAnswer};
 
 pub const PAGE: &str = "inbox";
 

@@ -7,10 +7,10 @@ use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult, Required};
 use crate::request::fields::{Flag, with};
 use crate::ui::{self, Button, Card, Icon, Item, Notice};
+use api::v1::{self, OfflineEntryKind as Kind, OfflineProblem as Problem};
 use i18n::{Message, t};
 use maud::{Markup, html};
 use serde::Deserialize;
-use wire::v1::{self, OfflineEntryKind as Kind, OfflineProblem as Problem};
 
 pub const PAGE: &str = "offline-conflicts";
 

@@ -6,11 +6,11 @@ use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult, Required};
 use crate::request::fields::{Fields, Flag, with};
 use crate::ui::{self, Button, Card, Field, Icon, Item, Tag};
+use api::v1;
 use i18n::t;
 use ledger::limits::OFFLINE_DEVICE_NAME_BYTES_MAX;
 use maud::{Markup, html};
 use serde::Deserialize;
-use wire::v1;
 
 const PAGE: &str = "offline-devices";
 

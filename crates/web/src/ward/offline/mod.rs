@@ -9,7 +9,7 @@ pub mod sync;
 use crate::components::offline;
 use crate::request::context::RequestContext;
 use crate::request::error::PageError;
-use wire::v1;
+use api::v1;
 
 /// Fetches the status of this browser and of the user's facility.
 async fn fetch_status(

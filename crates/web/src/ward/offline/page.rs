@@ -9,10 +9,10 @@ use crate::request::error::PageResult;
 use crate::ui::{self, Button, Card, Confirmation, Field, Icon, Item, Notice, Table, Tag};
 use crate::ward::beds::COUNT_FIELDS;
 use crate::ward::count::BedState;
+use api::FULL_NAME_BYTES_MAX;
 use i18n::t;
 use ledger::limits::BEDS_PER_SERVICE_MAX;
 use maud::{Markup, html};
-use wire::FULL_NAME_BYTES_MAX;
 
 /// The script replaces it with the choices.
 const PLACEHOLDER: [(&str, &str); 1] = [("", "…")];

@@ -10,6 +10,8 @@ use crate::ward::clinic::agenda::join_long_visits;
 use crate::ward::clinic::contacts::format_number;
 use crate::ward::clinic::period::{Appointment, Clinic, add_days, is_ward};
 use crate::ward::count::BedState;
+use api::convert::request::author_text;
+use api::v1::{self, CommitmentStatus as Status, OfflineEntryKind as Kind};
 use calendar::LocalDate;
 use i18n::t;
 use prost_types::Timestamp;
@@ -18,8 +20,6 @@ use serde_json::{Value, json};
 use std::collections::BTreeSet;
 use std::time::Duration;
 use uuid::Uuid;
-use wire::convert::request::author_text;
-use wire::v1::{self, CommitmentStatus as Status, OfflineEntryKind as Kind};
 
 fn respond(value: &Value) -> PageResult {
     Ok(layout::content_response("application/json", value.to_string()))

@@ -5,6 +5,10 @@ mod osrm;
 
 use crate::commands::{CommandError, Context};
 use crate::limits::OSRM_HOSPITALS_MAX;
+use api::convert::place;
+use api::limits::PAGE_SIZE_MAX;
+use api::v1::catalogue_service_client::CatalogueServiceClient;
+use api::v1::{CareLevel, ListFacilitiesRequest};
 use clap::Args;
 use client::LATEST;
 use errors::{Exit, LocalError};
@@ -17,10 +21,6 @@ use output::{Cell, progress, sheet};
 use router::limits::SURVEY_HOSPITALS_DEFAULT;
 use router::{RoadTime, plan_road_survey};
 use std::path::PathBuf;
-use wire::convert::place;
-use wire::limits::PAGE_SIZE_MAX;
-use wire::v1::catalogue_service_client::CatalogueServiceClient;
-use wire::v1::{CareLevel, ListFacilitiesRequest};
 
 /// Arguments of `cupo facility road-times`.
 #[derive(Clone, Debug, Args)]

@@ -1,6 +1,7 @@
 //! A client of the table service of OSRM, the Open Source Routing Machine.
 
 use crate::limits::{OSRM_RETRY_DELAYS, OSRM_SNAP_METRES_MAX, OSRM_TIMEOUT};
+use api::convert::place::position_message;
 use auth::http_client::{HttpClient, describe, is_loopback};
 use errors::LocalError;
 use i18n::{Texts, t};
@@ -10,7 +11,6 @@ use serde::Deserialize;
 use std::panic::resume_unwind;
 use ureq::Agent;
 use ureq::http::Uri;
-use wire::convert::place::position_message;
 
 /// An OSRM server.
 pub(super) struct Osrm {

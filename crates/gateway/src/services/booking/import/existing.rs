@@ -8,12 +8,12 @@ use crate::access::Viewer;
 use crate::errors::ApiError;
 use crate::live::live_commitments;
 use crate::services::details::{differ, known_patient};
+use api::v1;
 use ledger::model::{CommitmentId, Ending, Moment, PersonId, Place, ServiceId, Status};
 use ledger::{EventKind, View};
 use replica::history::{HistoryEntry, HistoryQuery, HistorySubject, PAGE_ENTRIES_MAX};
 use std::collections::{BTreeMap, BTreeSet, HashMap};
 use std::ops::RangeInclusive;
-use wire::v1;
 
 /// A visit's slot starts within this time of the time that its patient was given.
 const DAY_SECONDS: u64 = 86_400;

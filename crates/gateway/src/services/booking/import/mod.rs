@@ -21,6 +21,10 @@ use crate::index_wait::require_index;
 use crate::limits::{IMPORT_ATTEMPTS_MAX, IMPORT_BATCH_ROWS};
 use crate::services::details::patients::check_supported;
 use crate::state::GatewayState;
+use api::convert::request;
+use api::limits::IMPORTED_APPOINTMENTS_MAX;
+use api::v1::ErrorReason;
+use api::{FieldError, MutatingRequest, Problem, names, v1};
 use calendar::Zone;
 use ledger::model::{CommitmentId, FacilityId, Moment};
 use ledger::{Command, Done, Operation, Outcome, Rejection, View};
@@ -28,10 +32,6 @@ use plan::Plan;
 use replica::{Consistency, Instant};
 use std::sync::{Arc, Weak};
 use tokio::sync::OwnedSemaphorePermit;
-use wire::convert::request;
-use wire::limits::IMPORTED_APPOINTMENTS_MAX;
-use wire::v1::ErrorReason;
-use wire::{FieldError, MutatingRequest, Problem, names, v1};
 
 /// An authorised request. It has no `Debug`, so that it cannot be logged.
 struct Import {

@@ -6,6 +6,9 @@ use super::{Import, slots};
 use crate::errors::ApiError;
 use crate::services::details::patients::{self, Directory, Enrolment, name_key};
 use crate::services::details::{initial_summary, known_patient};
+use api::convert::request::row_uuid;
+use api::v1::RowVerdict;
+use api::{names, v1};
 use i18n::t;
 use ledger::model::{
     AddedField, Channel, CommitmentId, Moment, PersonId, Place, Revision, VisitFlags, VisitOptions,
@@ -13,9 +16,6 @@ use ledger::model::{
 use ledger::operations::{Hold, HoldOrBook};
 use ledger::{Command, Done, Ledger, Operation, Outcome, Rejection, View};
 use std::sync::Arc;
-use wire::convert::request::row_uuid;
-use wire::v1::RowVerdict;
-use wire::{names, v1};
 
 /// The verdicts on an import's rows, and the commands that make them true.
 pub(super) struct Plan {

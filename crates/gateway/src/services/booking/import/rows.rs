@@ -6,12 +6,12 @@ use crate::access::Viewer;
 use crate::errors::ApiError;
 use crate::services::details::known_patient;
 use crate::services::details::patients::NewPatient;
+use api::v1::{ErrorReason, RowVerdict};
+use api::{FieldError, InputError, Problem, names, time, v1};
 use i18n::{Language, Message, t};
 use ledger::model::{FacilityId, Moment, PersonId, ServiceId, ServiceKind};
 use ledger::{Rejection, View};
 use std::collections::{BTreeMap, BTreeSet, HashMap, HashSet};
-use wire::v1::{ErrorReason, RowVerdict};
-use wire::{FieldError, InputError, Problem, names, time, v1};
 
 /// A valid row. It has no `Debug`, so that it cannot be logged.
 pub(super) struct Row {

@@ -2,12 +2,12 @@
 
 use crate::limits::IMPORT_OFF_HOURS_SECONDS_MAX;
 use crate::services::booking::visit_problem::day_problem;
+use api::v1::VisitProblem;
 use calendar::Zone;
 use i18n::{Message, t};
 use ledger::View;
 use ledger::limits::CANDIDATES_MAX;
 use ledger::model::{Moment, Place, Service, SlotId};
-use wire::v1::VisitProblem;
 
 /// Returns the open slots that contain a time or, just outside the hours, are nearest to it.
 /// Otherwise returns the reason that there are none.

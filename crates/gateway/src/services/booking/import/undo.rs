@@ -7,14 +7,14 @@ use crate::errors::ApiError;
 use crate::limits::{IMPORT_BATCH_ROWS, LISTED_IMPORTS_MAX};
 use crate::live::live_commitments;
 use crate::state::GatewayState;
+use api::convert::{commitment, request};
+use api::{FieldError, Problem, names, time, v1};
 use ledger::model::{CommitmentId, FacilityId, Moment, Status};
 use ledger::operations::CancelImported;
 use ledger::{Command, Operation, Outcome, Rejection, View};
 use replica::Consistency;
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
-use wire::convert::{commitment, request};
-use wire::{FieldError, Problem, names, time, v1};
 
 /// Returns the bookings that undoing each import would cancel.
 fn pending(view: &View, facility: FacilityId, now: Moment) -> BTreeMap<u32, Vec<CommitmentId>> {

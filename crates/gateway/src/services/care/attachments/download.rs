@@ -6,15 +6,15 @@ use crate::admission::CallContext;
 use crate::document_store::FileId;
 use crate::errors::ApiError;
 use crate::state::GatewayState;
+use api::convert::care::attachment;
+use api::v1::ErrorReason;
+use api::{names, v1};
 use identity::Binding;
 use ledger::model::AttachmentId;
 use ledger::operations::OpenAttachment;
 use ledger::{Operation, Rejection};
 use prost::bytes::Bytes;
 use replica::Consistency;
-use wire::convert::care::attachment;
-use wire::v1::ErrorReason;
-use wire::{names, v1};
 
 pub(in crate::services::care) async fn read(
     gateway: &GatewayState,

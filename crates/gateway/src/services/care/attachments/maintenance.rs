@@ -135,7 +135,7 @@ mod tests {
     fn sweep_deletes_only_uploads_that_can_never_be_attached() {
         let folder = tempfile::tempdir().unwrap();
         let store = DocumentStore::new(blobstore::Folder(folder.path().into()), 7);
-        let last_attachable = DAY_SECONDS - TRANSFER_SECONDS - wire::DEADLINE_MAX.as_secs();
+        let last_attachable = DAY_SECONDS - TRANSFER_SECONDS - api::DEADLINE_MAX.as_secs();
         let ids = [1, 2, 3, 4, last_attachable].map(FileId::new);
         for id in ids {
             store.begin(id).unwrap();

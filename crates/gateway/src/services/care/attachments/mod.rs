@@ -10,11 +10,11 @@ use crate::access::Resource;
 use crate::admission::CallContext;
 use crate::errors::ApiError;
 use crate::state::GatewayState;
+use api::convert::care::attachment;
+use api::{FieldError, Problem, names, v1};
 use ledger::model::{Attachment, AttachmentId, AttachmentParent, FacilityId, Feature};
 use ledger::operations::{ReleaseAttachment, RemoveAttachment};
 use ledger::{Operation, Rejection, View};
-use wire::convert::care::attachment;
-use wire::{FieldError, Problem, names, v1};
 
 pub(super) fn has_store(gateway: &GatewayState, view: &View) -> bool {
     gateway.settings.documents.is_some() && view.level().supports(Feature::Attachments)

@@ -7,6 +7,8 @@ use crate::errors::ApiError;
 use crate::limits::TRANSFER_SECONDS;
 use crate::services::care::CareHandler;
 use crate::state::GatewayState;
+use api::limits::FILE_PART_BYTES;
+use api::v1::ErrorReason;
 use identity::{Binding, Keys};
 use ledger::Rejection;
 use ledger::model::{Author, Encrypted, FileFormat};
@@ -15,8 +17,6 @@ use prost::bytes::Bytes;
 use sha2::digest::common::hazmat::{SerializableState, SerializedState};
 use sha2::{Digest, Sha256};
 use std::sync::Arc;
-use wire::limits::FILE_PART_BYTES;
-use wire::v1::ErrorReason;
 
 /// The contents of a token. The fields from `key` on belong to uploads.
 #[derive(Message)]

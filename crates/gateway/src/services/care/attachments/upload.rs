@@ -7,6 +7,10 @@ use crate::document_store::{FileId, random_bytes};
 use crate::errors::ApiError;
 use crate::services::care::view_after;
 use crate::state::GatewayState;
+use api::convert::care::attachment;
+use api::limits::FILE_PART_BYTES;
+use api::v1::ErrorReason;
+use api::{FieldError, Problem, v1};
 use i18n::{Texts, t};
 use identity::Binding;
 use identity::limits::SEALED_FILE_BYTES_MAX;
@@ -18,10 +22,6 @@ use ledger::operations::{AddAttachment, AttachmentTarget};
 use ledger::{Operation, Rejection, View};
 use replica::Consistency;
 use tonic::Code;
-use wire::convert::care::attachment;
-use wire::limits::FILE_PART_BYTES;
-use wire::v1::ErrorReason;
-use wire::{FieldError, Problem, v1};
 
 fn invalid_data(problem: impl Into<Texts<String>>) -> ApiError {
     FieldError::new("data", Problem::MalformedValue(problem.into())).into()

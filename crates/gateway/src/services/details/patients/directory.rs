@@ -7,10 +7,10 @@ use crate::errors::ApiError;
 use crate::services::details::encryption::{decrypt_field, differ};
 use crate::services::details::registration::facility_copy;
 use crate::state::GatewayState;
+use api::v1;
 use ledger::View;
 use ledger::model::{DetailField, FacilityId, PersonId};
 use std::collections::{BTreeSet, HashMap};
-use wire::v1;
 
 /// A facility's patients by name. It holds clear text, so it must not outlive its request.
 pub(in crate::services) struct Directory {

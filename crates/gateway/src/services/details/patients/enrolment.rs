@@ -9,6 +9,8 @@ use crate::services::details::registration::{facility_copy, is_covered};
 use crate::services::details::sources::{put_details, to_sex};
 use crate::services::details::write::check_enabled;
 use crate::state::GatewayState;
+use api::convert::{consent_term, details};
+use api::{FieldError, Problem, v1};
 use i18n::t;
 use identity::{Bilingual, Curp, TemporaryId, TemporaryKind};
 use ledger::model::{
@@ -18,8 +20,6 @@ use ledger::model::{
 use ledger::operations::{GrantConsent, PutRegistration, RegisterPerson};
 use ledger::{HoldTarget, Operation, Rejection, Requester, View};
 use notifications::text::normalized_words;
-use wire::convert::{consent_term, details};
-use wire::{FieldError, Problem, v1};
 
 /// The details that a registration holds.
 pub(super) const FIELDS: [DetailField; 4] =

@@ -9,13 +9,13 @@ use crate::index_wait::require_index;
 use crate::limits::PROFILE_VISITS_MAX;
 use crate::services::booking::past_appointments;
 use crate::state::GatewayState;
+use api::convert::{commitment, request};
+use api::v1::CommitmentStatus;
+use api::{FieldError, Problem, v1};
 use ledger::View;
 use ledger::model::{PersonId, Place};
 use replica::history::{HistoryPage, HistoryQuery, HistorySubject, PAGE_ENTRIES_MAX};
 use std::cmp::Reverse;
-use wire::convert::{commitment, request};
-use wire::v1::CommitmentStatus;
-use wire::{FieldError, Problem, v1};
 
 pub(in crate::services::details) async fn profile(
     gateway: &GatewayState,

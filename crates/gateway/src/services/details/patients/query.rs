@@ -2,10 +2,10 @@
 
 use crate::services::details::encryption::differ;
 use crate::signatures::Signature;
+use api::v1;
 use identity::Day;
 use ledger::model::DetailField;
 use notifications::text::normalized_words;
-use wire::v1;
 
 /// A shorter word is one typo away from too many names.
 const TYPO_LETTERS_MIN: usize = 4;
@@ -224,7 +224,7 @@ fn suffix(text: &str, bytes: usize) -> &str {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use wire::convert::details;
+    use api::convert::details;
 
     fn patient(name: &str, birth_date: &str) -> v1::PersonDetails {
         v1::PersonDetails {

@@ -9,13 +9,13 @@ use crate::errors::ApiError;
 use crate::limits::PATIENT_MATCHES_MAX;
 use crate::services::details::registration::{known_patient, own_copy};
 use crate::state::GatewayState;
+use api::convert::{details, request};
+use api::v1::ErrorReason;
+use api::{FieldError, MutatingRequest, Problem, v1};
 use i18n::t;
 use ledger::model::{Channel, DetailField, PersonId, RequestId};
 use ledger::{Command, Operation, Outcome, Rejection, View};
 use std::sync::Arc;
-use wire::convert::{details, request};
-use wire::v1::ErrorReason;
-use wire::{FieldError, MutatingRequest, Problem, v1};
 
 pub(in crate::services::details) async fn register(
     gateway: &GatewayState,

@@ -9,14 +9,14 @@ use crate::services::details::encryption::{age_years, decrypt_copy, decrypt_fiel
 use crate::services::details::registration::{is_covered, known_patient};
 use crate::signatures::Signatures;
 use crate::state::GatewayState;
+use api::convert::{details, request};
+use api::{FieldError, Problem, names, v1};
 use identity::Keys;
 use ledger::model::{Case, CommitmentId, Encrypted, FacilityId, PersonId, Referral, ReferralId};
 use ledger::{Rejection, View};
 use notifications::text::normalized_words;
 use std::collections::BTreeSet;
 use std::sync::Arc;
-use wire::convert::{details, request};
-use wire::{FieldError, Problem, names, v1};
 
 /// The people whom a facility has registered, booked or is referring.
 #[derive(Clone)]

@@ -10,12 +10,12 @@ use crate::errors::ApiError;
 use crate::limits::PATIENT_MATCHES_MAX;
 use crate::services::booking::recent;
 use crate::state::GatewayState;
+use api::{FULL_NAME_BYTES_MAX, FieldError, Problem, v1};
 use identity::Curp;
 use ledger::Rejection;
 use ledger::model::{Case, CommitmentId, PersonId, ReferralId};
 use notifications::text::normalized_words;
 use replica::history::HistorySubject;
-use wire::{FULL_NAME_BYTES_MAX, FieldError, Problem, v1};
 
 pub(in crate::services::details) async fn search(
     gateway: &GatewayState,

@@ -16,13 +16,13 @@ use crate::services::details::encryption::{
 use crate::services::details::registration::{facility_copy, is_covered, known_patient};
 use crate::services::details::write::put_details;
 use crate::state::GatewayState;
+use api::convert::{details, request};
+use api::v1::ErrorReason;
+use api::{FieldError, Problem, v1};
 use i18n::t;
 use ledger::model::{AddedField, DetailField, FacilityId, PersonId, Revision};
 use ledger::operations::{LinkPerson, MergePersons, PutRegistration};
 use ledger::{Done, Operation, Outcome, Rejection};
-use wire::convert::{details, request};
-use wire::v1::ErrorReason;
-use wire::{FieldError, Problem, v1};
 
 /// A validated change to a patient's details.
 struct Correction {

@@ -2,14 +2,14 @@
 
 use super::{Cluster, HOSPITAL, Reply, error, nurse, reply, with_token};
 use crate::world::{request_id, ward};
-use wire::v1::account_service_client::AccountServiceClient;
-use wire::v1::booking_service_client::BookingServiceClient;
-use wire::v1::details_service_client::DetailsServiceClient;
-use wire::v1::incident_service_client::IncidentServiceClient;
-use wire::v1::people_service_client::PeopleServiceClient;
-use wire::v1::policy_service_client::PolicyServiceClient;
-use wire::v1::referral_service_client::ReferralServiceClient;
-use wire::v1::{self, Job, NewAccount, Permission};
+use api::v1::account_service_client::AccountServiceClient;
+use api::v1::booking_service_client::BookingServiceClient;
+use api::v1::details_service_client::DetailsServiceClient;
+use api::v1::incident_service_client::IncidentServiceClient;
+use api::v1::people_service_client::PeopleServiceClient;
+use api::v1::policy_service_client::PolicyServiceClient;
+use api::v1::referral_service_client::ReferralServiceClient;
+use api::v1::{self, Job, NewAccount, Permission};
 
 const DENIED: &str = "ACCOUNT_LACKS_PERMISSION";
 

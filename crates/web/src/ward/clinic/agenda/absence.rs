@@ -8,6 +8,7 @@ use crate::request::fields::{Fields, Flag};
 use crate::ui::{self, Button, Card, Facts, Field, Icon, Item, Notice};
 use crate::ward::clinic::contacts::Contacts;
 use crate::ward::clinic::{practitioners, stranded, timetable};
+use api::v1;
 use calendar::DAY_MINUTES;
 use i18n::t;
 use input::shifts::parse_minute_of_day;
@@ -16,7 +17,6 @@ use prost_types::Timestamp;
 use serde::Deserialize;
 use std::collections::BTreeMap;
 use std::ops::Range;
-use wire::v1;
 
 #[derive(Deserialize)]
 struct ClosureForm {

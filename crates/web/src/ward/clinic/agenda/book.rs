@@ -9,13 +9,13 @@ use crate::request::context::RequestContext;
 use crate::request::error::{PageError, Required};
 use crate::request::fields::{Fields, Flag};
 use crate::ui::{self, Button, Choices, Facts, Field, Icon, Notice};
+use api::names::last_segment;
+use api::v1::{self, ErrorReason};
 use i18n::{Language, Localize, Message, t};
 use ledger::limits::CANDIDATES_MAX;
 use maud::{Markup, html};
 use serde::Deserialize;
 use std::collections::BTreeMap;
-use wire::names::last_segment;
-use wire::v1::{self, ErrorReason};
 
 const REASONS: [Message; 3] = [
     t!("web-agenda-reason-first"),

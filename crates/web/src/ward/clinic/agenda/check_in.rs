@@ -9,15 +9,15 @@ use crate::request::error::PageError;
 use crate::request::fields::{Fields, Flag};
 use crate::ui::{self, Button, Card, Facts, Field, Icon, Item, Notice};
 use crate::ward::clinic::period::{Appointment, Appointments, Clinic};
+use api::convert::service::is_study;
+use api::v1::ErrorReason::{Forgotten, PersonErased, UnknownPerson};
+use api::v1::service_kind::Kind;
+use api::v1::{self, CommitmentStatus as Status};
 use calendar::LocalDate;
 use i18n::{Message, t};
 use input::values::parse_curp;
 use maud::{Markup, html};
 use serde::Deserialize;
-use wire::convert::service::is_study;
-use wire::v1::ErrorReason::{Forgotten, PersonErased, UnknownPerson};
-use wire::v1::service_kind::Kind;
-use wire::v1::{self, CommitmentStatus as Status};
 
 /// The length of a Mexican phone number, which a folio can have too.
 const PHONE_DIGITS: usize = 10;

@@ -2,9 +2,9 @@
 //! slots of any length and visits at any time fit.
 
 use crate::ward::clinic::period::{Appointment, continues};
+use api::v1;
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
-use wire::v1;
 
 /// A time range, in seconds since the epoch.
 pub type Span = Range<i64>;

@@ -9,13 +9,13 @@ use crate::ui::{self, Button, Icon, Slot, SlotState};
 use crate::ward::clinic::contacts::Contacts;
 use crate::ward::clinic::load::RowKey;
 use crate::ward::clinic::period::Appointment;
+use api::names::last_segment;
+use api::v1::{self, CommitmentStatus as Status};
 use i18n::t;
 use maud::{Markup, Render, html};
 use output::tables::schedules;
 use prost_types::Timestamp;
 use std::collections::{BTreeMap, BTreeSet};
-use wire::names::last_segment;
-use wire::v1::{self, CommitmentStatus as Status};
 
 /// How long before and after their hours a practitioner counts as on duty.
 const DUTY_MARGIN_SECONDS: i64 = 3_600;

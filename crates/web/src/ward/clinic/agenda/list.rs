@@ -5,10 +5,10 @@ use super::visits::Visits;
 use crate::limits::ROWS_MAX;
 use crate::ui::{self, Button, Icon};
 use crate::ward::clinic::period::Appointment;
+use api::v1::CommitmentStatus as Status;
 use i18n::t;
 use input::normalize::normalize;
 use maud::{Markup, html};
-use wire::v1::CommitmentStatus as Status;
 
 /// Lists the day's appointments and, for today, the earlier ones that have no outcome.
 pub(super) async fn render(agenda: &Agenda<'_>, all: &[Appointment]) -> Markup {

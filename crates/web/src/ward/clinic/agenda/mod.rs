@@ -29,12 +29,12 @@ use crate::request::fields::Fields;
 use crate::translation::capitalize;
 use crate::ui::{self, Card, Drawer, Facts, Notice};
 use crate::ward::{disputes, offers, offline};
+use api::v1;
 use calendar::LocalDate;
 use i18n::t;
 use maud::{Markup, Render, html};
 use query::{FILTER_FIELDS, PanelName, Query};
 use std::collections::BTreeSet;
-use wire::v1;
 
 /// The day that a request is about.
 struct Agenda<'a> {

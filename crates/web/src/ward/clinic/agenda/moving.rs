@@ -7,10 +7,10 @@ use crate::request::error::{PageError, Required};
 use crate::request::fields::{Fields, Flag, with};
 use crate::translation::capitalize;
 use crate::ui::{self, Button, Drawer, Facts, Icon, Notice};
+use api::v1::{self, CommitmentStatus as Status};
 use i18n::t;
 use maud::{Markup, html};
 use serde::Deserialize;
-use wire::v1::{self, CommitmentStatus as Status};
 
 #[derive(Deserialize)]
 struct MoveForm {

@@ -2,9 +2,9 @@
 
 use crate::request::context::RequestContext;
 use crate::request::fields::{Fields, Flag};
+use api::names::last_segment;
+use api::v1::CommitmentStatus::{self as Status, Arrived, Booked, Fulfilled, NoShow};
 use serde::Deserialize;
-use wire::names::last_segment;
-use wire::v1::CommitmentStatus::{self as Status, Arrived, Booked, Fulfilled, NoShow};
 
 /// The filters that may go into a URL, which a patient's name must not.
 pub const FILTER_FIELDS: [&str; 6] = ["date", "practitioner", "service", "status", "skip", "view"];

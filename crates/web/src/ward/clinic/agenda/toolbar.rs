@@ -7,10 +7,10 @@ use crate::request::fields::Fields;
 use crate::ui::{self, Button, Facts, Field, Icon, TabLink};
 use crate::ward::clinic::period::{Appointment, add_days};
 use crate::ward::clinic::practitioners;
+use api::names::last_segment;
+use api::v1::CommitmentStatus as Status;
 use i18n::{Message, t};
 use maud::{Markup, html};
-use wire::names::last_segment;
-use wire::v1::CommitmentStatus as Status;
 
 /// Renders the switch between the day's grid, its list and the week.
 pub fn view_switch(context: &RequestContext<'_>, fields: &Fields, is_list: bool) -> Markup {

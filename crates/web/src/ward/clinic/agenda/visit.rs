@@ -15,11 +15,11 @@ use crate::ui::{self, Button, Facts, Icon, Notice};
 use crate::ward::cases::case_link;
 use crate::ward::clinic::details;
 use crate::ward::clinic::period::Appointment;
+use api::names::last_segment;
+use api::v1::{self, CommitmentStatus as Status};
 use i18n::t;
 use maud::{Markup, html};
 use uuid::Uuid;
-use wire::names::last_segment;
-use wire::v1::{self, CommitmentStatus as Status};
 
 /// Shows a visit with its next step, and the other things that reception can do with it.
 pub(super) async fn panel(agenda: &Agenda<'_>) -> Result<Panel, PageError> {

@@ -12,13 +12,13 @@ use crate::ui::{self, Button, Icon, Item, Notice, Tag};
 use crate::ward::cases::case_link;
 use crate::ward::clinic::contacts::Contacts;
 use crate::ward::clinic::period::{Appointment, Appointments, continues};
+use api::v1::CommitmentStatus::{self as Status, Arrived, Booked, Cancelled, Fulfilled, NoShow};
+use api::v1::{self, Modality};
 use i18n::{Message, t};
 use ledger::limits::{ARRIVAL_EARLY_SECONDS_MAX, CORRECTION_WINDOW_SECONDS};
 use maud::{Markup, Render, html};
 use output::tables::{labels, schedules};
 use serde::Deserialize;
-use wire::v1::CommitmentStatus::{self as Status, Arrived, Booked, Cancelled, Fulfilled, NoShow};
-use wire::v1::{self, Modality};
 
 /// The steps that undo a status.
 const UNDO_STEPS: [(&str, Status); 4] = [
