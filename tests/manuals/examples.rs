@@ -68,7 +68,7 @@ impl IdMap {
             });
             let actual =
                 actual.unwrap_or_else(|| panic!("{}: no {title}: {output}", command.command));
-            self.0.insert(documented.to_owned(), actual.to_owned());
+            self.0.insert(id_of(documented), id_of(actual));
         }
     }
 
@@ -85,6 +85,11 @@ impl IdMap {
         });
         words.collect()
     }
+}
+
+/// Returns the ID at the end of a resource name, or the whole value if it is not a name.
+fn id_of(value: &str) -> String {
+    value.rsplit_once('/').map_or(value, |(_, id)| id).to_owned()
 }
 
 /// A small demo process, stopped on drop.
@@ -120,8 +125,6 @@ async fn tutorial_commands_succeed() {
     assert!(count > 10, "only {count} commands were found");
 }
 
-/// Runs the guides in the order of the manual's index, because later guides use records that
-/// earlier ones create.
 #[tokio::test]
 #[ignore = "suite: manuals"]
 async fn guide_commands_succeed() {
@@ -131,7 +134,7 @@ async fn guide_commands_succeed() {
     let files = std::fs::read_dir(root().join("crates/cupo/docs/guides")).expect("a directory");
     assert_eq!(guides.len(), files.count(), "the index lists every guide once");
     let count = run_pages(&guides).await;
-    assert!(count > 80, "only {count} commands were found");
+    assert!(count > 2 * guides.len(), "only {count} commands were found");
 }
 
 #[tokio::test]
