@@ -22,7 +22,7 @@ pub struct Settings {
     pub(crate) translations: Vec<Translation>,
 }
 
-/// The settings file, documented in `README.md`. Paths are relative to its directory.
+/// The settings file, documented in `web-ui.md`. Paths are relative to its directory.
 #[derive(Debug, Deserialize)]
 #[serde(default, deny_unknown_fields)]
 pub(crate) struct SettingsFile {

@@ -1,5 +1,5 @@
 //! The soak test: three voters and a read replica under steady load, with one fault after another.
-//! Every acknowledged booking must survive exactly once, and memory must stay flat.
+//! Every acknowledged booking must survive exactly once, and memory must stay within its allowance.
 
 mod memory;
 mod nemesis;
@@ -30,7 +30,7 @@ const SLOW_ELECTIONS_INTERVAL_SECONDS: u32 = 10;
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 #[ignore = "suite: soak"]
-async fn soak_loses_no_booking_and_keeps_memory_flat() {
+async fn soak_loses_no_booking_and_bounds_its_memory() {
     // By default, each kind of fault occurs once.
     let interval: u32 = env_number("CUPO_SOAK_FAULT_SECONDS").unwrap_or(1);
     let round_seconds = interval * Fault::ALL.len() as u32;

@@ -2,7 +2,7 @@
 //! undo, because undoing them would grant access again or bring back personal data.
 //!
 //! To add one, give it a [`Withdrawal`], an arm in [`Withdrawal::from_event`] and one in `reapply`,
-//! and a row in `cluster/docs/backup.md`.
+//! and list it in `cluster/docs/backup.md`.
 
 use crate::ledger::Ledger;
 use crate::model::{
