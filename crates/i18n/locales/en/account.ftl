@@ -131,4 +131,4 @@ account-help-defaults = Restore the default permissions
 account-help-set-job = Change an account's job, which sets its start page, tabs and permissions
 account-help-job = The job: nurse, ward-doctor, clinic-doctor, receptionist, pharmacist, laboratory, administrator, director or none
 
-account-job-ignored = { $problem }; the cell was ignored
+account-job-ignored = { $problem }; the cell was ignored, so a new account gets all permissions until you set its job
