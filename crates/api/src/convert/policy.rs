@@ -21,6 +21,32 @@ pub fn is_emergency(policy: Option<&v1::Policy>, triage: i32) -> bool {
     (v1::Triage::Red as i32..=threshold).contains(&triage)
 }
 
+/// Fills in the time limits that `policy` omits from `active`, and removes those that are zero. A
+/// client of release 1.0.0 drops these fields when it edits a policy, and must not remove them.
+pub fn keep_omitted_limits(policy: &mut v1::Policy, active: Option<&v1::Policy>) {
+    for rule in &mut policy.pathways {
+        let mut rules = active.into_iter().flat_map(|it| &it.pathways);
+        let kept = rules.find(|it| it.pathway == rule.pathway).and_then(|it| it.within_onset);
+        rule.within_onset = rule.within_onset.or(kept).filter(|it| *it != Duration::default());
+    }
+
+    if let Some(times) = &mut policy.referral {
+        let kept = active.and_then(|it| it.referral.as_ref()?.routine_working_days);
+        times.routine_working_days = times.routine_working_days.or(kept).filter(|days| *days > 0);
+    }
+}
+
+/// Sets the time limits that `policy` omits to zero, so that [`keep_omitted_limits`] removes them.
+pub fn zero_omitted_limits(policy: &mut v1::Policy) {
+    for rule in &mut policy.pathways {
+        rule.within_onset.get_or_insert_default();
+    }
+
+    if let Some(times) = &mut policy.referral {
+        times.routine_working_days.get_or_insert(0);
+    }
+}
+
 /// Parses a required policy.
 ///
 /// # Errors

@@ -175,7 +175,9 @@ pub(crate) async fn install_default(context: &Context) -> Result<u32, CommandErr
 }
 
 /// Builds the request that replaces version `replaced`, which is 0 if there is no policy yet.
-fn put_request(context: &Context, policy: v1::Policy, replaced: u32) -> PutPolicyRequest {
+fn put_request(context: &Context, mut policy: v1::Policy, replaced: u32) -> PutPolicyRequest {
+    api::convert::policy::zero_omitted_limits(&mut policy);
+
     let policy_version = Some(replaced).filter(|version| *version > 0);
     let (author, request_id) = context.author_and_request_id();
     PutPolicyRequest { policy: Some(policy), policy_version, author, request_id }

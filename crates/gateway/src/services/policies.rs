@@ -75,7 +75,13 @@ pub(super) fn put_operation(
     view: &View,
     input: &v1::PutPolicyRequest,
 ) -> Result<Operation, InputError> {
-    let mut policy = policy::read(input.policy.as_ref())?;
+    let mut requested = input.policy.clone();
+    if let Some(requested) = &mut requested {
+        let active = view.policy().map(|(_, active)| policy::message(active));
+        policy::keep_omitted_limits(requested, active.as_ref());
+    }
+    let mut policy = policy::read(requested.as_ref())?;
+
     // The policy file shipped with cupo states the default evidence rules, retention of
     // details, purposes and `enforce_jobs`. Drop them if the feature level does not support
     // them, so that the file loads at every level.

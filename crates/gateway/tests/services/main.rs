@@ -20,6 +20,7 @@ mod occupancy;
 mod outsider;
 mod pathways;
 mod people;
+mod policies;
 mod presence;
 mod quotas;
 mod reads;
