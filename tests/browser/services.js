@@ -69,6 +69,12 @@ export const serviceTasks = {
     await manager.activate(/./, "#wards tbody th");
     await manager.activate("Dar de baja");
     await manager.expectText(/no tiene camas.*Reabrir/);
+
+    const service = { code: "propuesta", beds: 4, kind: { bed: { area: "BED_AREA_INTENSIVE" } } };
+    await demo.call("operator", `${facility}/services`, { service });
+    await manager.open("/web/ward/");
+    await manager.expectText("falta confirmar cuántas son");
+    assert.equal(await manager.page.locator("summary.census").count(), 1, "a closed ward is shown");
   },
 
   async "an operator adds a ward and a clinic to a facility"({ operator, demo }) {

@@ -60,6 +60,7 @@ impl Ward {
         Self { label, capacity, count, bookings }
     }
 
+    /// Fetches the facility's open wards.
     pub async fn fetch_all(
         context: &RequestContext<'_>,
         cases: &Cases,
@@ -73,11 +74,22 @@ impl Ward {
                 })
                 .capacities
         );
+        let is_closed = |name: &str| {
+            let mut services = cases.facility.services.iter();
+            services.any(|it| it.name == name && it.status() == v1::ServiceStatus::Closed)
+        };
         let label = |name: &str| context.service_label(&cases.facility, name);
+
         Ok(capacities
             .into_iter()
+            .filter(|it| !is_closed(&it.name))
             .map(|it| Self::new(label(&it.name), it, &cases.bookings))
             .collect())
+    }
+
+    /// Returns whether the number of beds is confirmed. Until then, none can be booked.
+    pub fn is_confirmed(&self) -> bool {
+        self.capacity.registration() == v1::RegistrationStatus::Confirmed
     }
 
     /// Returns the number of beds that are held or booked for patients who have not arrived.
@@ -232,6 +244,7 @@ fn render_remarks(context: &RequestContext<'_>, ward: &Ward) -> Markup {
     let v1::Capacity { overcommitted, registered, claimed_beds, .. } = ward.capacity;
     let unplaced = ward.count.unplaced_arrivals;
     let problems = [
+        (!ward.is_confirmed()).then(|| t!(context, "web-ward-unconfirmed").to_owned()),
         (unplaced > 0).then(|| t!(context, "web-ward-arrived-without-free-bed", unplaced)),
         (overcommitted > 0).then(|| t!(context, "web-ward-bookings-without-bed", overcommitted)),
         claimed_beds

@@ -97,9 +97,9 @@ impl Plan<'_> {
             let is_open = stored.status() == ServiceStatus::Open;
             let Some(service) = row.services.iter().find(|new| new.code.as_str() == code) else {
                 total += 1;
-                // Do not warn about an omitted ward whose beds were never confirmed, since it
-                // cannot be booked.
-                if is_open && (confirmed.is_some() || kind.is_some_and(|kind| !kind.is_bed())) {
+                // This includes a ward that the catalogue only proposed: its staff could report
+                // beds there that are never offered.
+                if is_open {
                     let warning = Warning::ServiceOmitted { code: code.to_owned() };
                     self.report(facility_line, row, DiagnosticKind::Warned(warning));
                 }

@@ -199,6 +199,8 @@ fn edited_sheet_is_compared_with_the_cluster() {
     // confirmation is needed.
     let row = (HOSPITAL_CELLS, "Ward,general,35,,,,");
     assert_eq!(compare(&facility, &none(), row), (String::new(), 0, none()));
+    let renamed = (HOSPITAL_CELLS, "Floor,general,40,,,,");
+    assert_eq!(compare(&facility, &none(), renamed), ("2 service-omitted".to_owned(), 0, none()));
     facility.services[0].status = ServiceStatus::Closed.into();
     assert_eq!(compare(&facility, &beds(40), row), ("2 service-closed".to_owned(), 1, none()));
 }

@@ -31,10 +31,6 @@ pub(super) async fn fetch_wards(
     Ok(wards)
 }
 
-pub(super) fn is_confirmed(ward: &Ward) -> bool {
-    ward.capacity.registration() == v1::RegistrationStatus::Confirmed
-}
-
 pub(super) fn count_url(ward: &Ward) -> String {
     with("ward", &ward.capacity.name).to_url("count")
 }
@@ -42,7 +38,7 @@ pub(super) fn count_url(ward: &Ward) -> String {
 /// Returns the requested or confirmed number of beds. One that an import proposed does not count,
 /// so that saving another ward does not confirm it.
 fn stated_beds(ward: &Ward) -> Option<u32> {
-    ward.capacity.requested_beds.or(is_confirmed(ward).then_some(ward.capacity.registered))
+    ward.capacity.requested_beds.or(ward.is_confirmed().then_some(ward.capacity.registered))
 }
 
 /// A column of the form.
@@ -138,7 +134,7 @@ pub(super) fn card(hospital: &Hospital<'_>) -> Markup {
 fn row(context: &RequestContext<'_>, ward: &Ward) -> Markup {
     let [_, occupied, _, _, blocked, broken] = ward.count.by_state;
     let usable = ward.count.total().min(ward.capacity.registered).saturating_sub(blocked + broken);
-    let confirmed = if is_confirmed(ward) { ward.capacity.registered } else { 0 };
+    let confirmed = if ward.is_confirmed() { ward.capacity.registered } else { 0 };
     // Changing an expired count would present the rest of it as current.
     let can_block = ward.is_reporting() && ward.capacity.board.is_empty();
 

@@ -114,13 +114,13 @@ fn ward_action(hospital: &Hospital<'_>) -> Option<Action> {
         return Some(Action::new(hint, t!("web-hospital-add-ward"), services::ADD_WARD_URL));
     }
     if let Some(ward) =
-        wards.iter().find(|it| beds::is_confirmed(it) && it.capacity.heard_time.is_none())
+        wards.iter().find(|it| it.is_confirmed() && it.capacity.heard_time.is_none())
     {
         let hint = t!("web-operator-beds-offered-once-ward");
         return Some(Action::new(hint, t!("web-hospital-count"), beds::count_url(ward)));
     }
 
-    let hint = match wards.iter().find(|ward| !beds::is_confirmed(ward))?.capacity.requested_beds {
+    let hint = match wards.iter().find(|ward| !ward.is_confirmed())?.capacity.requested_beds {
         Some(_) => t!("web-hospital-confirmation-step"),
         None => t!("web-hospital-beds-step"),
     };
