@@ -32,6 +32,7 @@ web-referral-earlier-version = Earlier version, now replaced
 web-referral-history = History
 web-referral-no-history = The history is unavailable for now.
 web-referral-request-corrected = Request corrected
+web-referral-arrival-undone = Arrival undone
 web-referral-request-repeated = Request repeated
 web-referral-step-discharged = Discharge
 web-referral-step-returned = Counter-referral

@@ -32,6 +32,7 @@ web-referral-earlier-version = Versión anterior, ya sustituida
 web-referral-history = Historial
 web-referral-no-history = El historial no está disponible por ahora.
 web-referral-request-corrected = Solicitud corregida
+web-referral-arrival-undone = Se deshizo la llegada
 web-referral-request-repeated = Solicitud repetida
 web-referral-step-discharged = Alta
 web-referral-step-returned = Contrarreferencia

@@ -85,6 +85,17 @@ fn restated_request(change: &v1::ReferralChange, earlier: &[v1::Event]) -> Optio
     })
 }
 
+/// Returns whether a change takes the same booking back to a stage before the patient's arrival.
+fn undoes_arrival(change: &v1::ReferralChange, earlier: &[v1::Event]) -> bool {
+    let previous = earlier.iter().rfind(|event| stage_entered(event).is_some()).and_then(change_of);
+    let had_arrived = previous.is_some_and(|it| {
+        matches!(it.stage(), Stage::Arrived | Stage::Admitted)
+            && it.commitment_id == change.commitment_id
+    });
+
+    had_arrived && change.kind() == Kind::Advanced && change.stage() < Stage::Arrived
+}
+
 fn describe(
     context: &RequestContext<'_>,
     change: &v1::ReferralChange,
@@ -92,6 +103,9 @@ fn describe(
 ) -> String {
     if let Some(title) = restated_request(change, earlier) {
         return context.translate(title).to_owned();
+    }
+    if undoes_arrival(change, earlier) {
+        return t!(context, "web-referral-arrival-undone").to_owned();
     }
 
     let title = context.cell_title(labels::referral_change(change.kind));
@@ -196,6 +210,23 @@ impl History {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn only_a_step_back_of_the_same_booking_undoes_an_arrival() {
+        let change = |stage: Stage, commitment_id: u64| v1::ReferralChange {
+            kind: Kind::Advanced.into(),
+            stage: stage.into(),
+            commitment_id,
+            ..Default::default()
+        };
+        let happening = v1::event::Happening::Referral(change(Stage::Arrived, 1));
+        let arrived = [v1::Event { happening: Some(happening), ..Default::default() }];
+
+        assert!(undoes_arrival(&change(Stage::Departed, 1), &arrived));
+        assert!(!undoes_arrival(&change(Stage::Departed, 1), &[]));
+        assert!(!undoes_arrival(&change(Stage::Accepted, 2), &arrived));
+        assert!(!undoes_arrival(&change(Stage::Admitted, 1), &arrived));
+    }
 
     #[test]
     fn restated_stage_keeps_its_first_time() {
