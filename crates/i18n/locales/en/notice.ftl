@@ -19,6 +19,8 @@ notice-configuration-valid = the configuration is valid; fingerprint { $fingerpr
 notice-warning-no-effect = warning: { $name } has no effect; did you mean { $nearest }?
 notice-bookings-differ = of { $listed } bookings in the list, { $differing } are missing or differ
 notice-active-feature-level = active feature level: { $level }
+notice-upgrade-not-ready = not every node reports level { $level }: start those that are down, and replace the binary of the older ones
+notice-upgrade-possible = without --dry-run, the level would be raised to { $level }
 # $name is another hold or booking; $at is its place and time in parentheses, or empty.
 notice-conflicting-booking = this person also has { $name }{ $at }, and cannot be at both; if it is not needed: cupo { $command } { $number }
 notice-other-open-referral = this person has another open referral: { $others }; close it if it is not needed: cupo referral close

@@ -21,7 +21,13 @@ pub async fn run(context: &Context, dry_run: bool) -> Result<Exit, CommandError>
         response.members.iter().map(|member| tables::member_level(member, newest)).collect();
     context.print_table(&tables::MEMBER_LEVEL, &rows)?;
     context.print_notice(t!("notice-active-feature-level", level = response.level));
+
     let ready = response.members.iter().all(|member| member.known_level >= newest);
+    if !ready {
+        context.print_notice(t!("notice-upgrade-not-ready", level = newest));
+    } else if response.level < newest {
+        context.print_notice(t!("notice-upgrade-possible", level = newest));
+    }
     Ok(if ready { Exit::Success } else { Exit::Conflict })
 }
 
