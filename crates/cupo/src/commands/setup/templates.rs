@@ -123,6 +123,7 @@ pub(super) fn install_script(config: &Configuration, cluster: &ClusterFile) -> S
         ("backup_to", cluster.backup_destination()),
         ("documents_to", cluster.documents.as_ref().map_or("", |store| store.to.as_str())),
         ("socket", &format!("{}/{}", listen.ip(), listen.port())),
+        ("language", language.code()),
         ("text_usage", t!(language, "setup-script-install-usage")),
         ("text_no_binary", t!(language, "setup-script-no-binary")),
         ("text_other_cluster", t!(language, "setup-script-other-cluster")),

@@ -109,7 +109,8 @@ start() {
 [[ $# = 0 || $* = --no-start ]] || fail "$text_usage"
 [[ ! -f $state.cluster || $(<"$state.cluster") = "$cluster" ]] || fail "$text_other_cluster"
 install_binary
-output=$("$binary" config check --config node.toml --offline 2>&1 >/dev/null) || fail "$output"
+output=$("$binary" --lang "$language" config check --config node.toml --offline 2>&1 >/dev/null) ||
+  fail "$output"
 select_files
 check_identity_keys
 install_files

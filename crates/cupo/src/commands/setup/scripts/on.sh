@@ -10,4 +10,5 @@ if [ $# -lt 2 ] || [ ! -f "$host_file" ]; then
   exit 2
 fi
 shift
+[ -z "${CUPO_LANG:-}" ] || set -- "CUPO_LANG=$CUPO_LANG" "$@"
 exec ssh "$(<"$host_file")" "sudo -u cupo env -C /var/lib/cupo/node-$node $(printf '%q ' "$@")"
