@@ -115,8 +115,8 @@ message-column-expires = expires
 message-phone-verified = phone verified
 
 message-test-text = { $code } is a test code. There is nothing to do.
-message-test-bad-address = give a mobile number of 10 digits, one with + and its country code, or an e-mail address
-message-test-no-provider = no such provider reaches that address; check [messages] in cluster.toml, then run cupo settings reload
+message-test-bad-address = must be a mobile number of 10 digits, one with + and its country code, or an e-mail address
+message-test-no-provider = matches no provider that reaches that address; check [messages] in cluster.toml, then run cupo settings reload
 message-test-timed-out = no response in time; check the URL and the firewall
 
 message-reply-confirmed = Thank you, appointment { $number } is confirmed.

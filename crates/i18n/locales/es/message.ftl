@@ -110,8 +110,8 @@ message-column-expires = vence
 message-phone-verified = teléfono verificado
 
 message-test-text = { $code } es un código de prueba. No tienes que hacer nada.
-message-test-bad-address = indica un celular de 10 dígitos, uno con + y su código de país, o un correo
-message-test-no-provider = no hay un proveedor así para ese destinatario; revisa [messages] en cluster.toml y ejecuta cupo settings reload
+message-test-bad-address = debe ser un celular de 10 dígitos, uno con + y su código de país, o un correo
+message-test-no-provider = no corresponde a ningún proveedor para ese destinatario; revisa [messages] en cluster.toml y ejecuta cupo settings reload
 message-test-timed-out = no respondió a tiempo; revisa la URL y el firewall
 
 message-reply-confirmed = Gracias, confirmaste la cita con folio { $number }.

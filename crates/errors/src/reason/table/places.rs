@@ -198,7 +198,7 @@ rows! {
     87 ALREADY_CANCELLED: FailedPrecondition, Conflict,
         t!("reason-already-cancelled"),
         t!("reason-already-cancelled-hint"),
-        "cupo booking correct BOOKING cancellation, cupo booking create";
+        "cupo booking correct BOOKING cancellation --reason TEXT, cupo booking create";
     88 ALREADY_ARRIVED: FailedPrecondition, Conflict,
         t!("reason-already-arrived"),
         t!("reason-already-arrived-hint"),
