@@ -80,7 +80,7 @@ pub fn cancellation_keeps_the_other_visit_of_a_group(world: &World) {
     const CLINIC: &str = "OCIMB900074";
     world.open_clinic(CLINIC, "geriatrics");
     let desk = world.staff("desk:65", CLINIC);
-    let (person, _) = world.citizen(94);
+    let (person, _) = world.citizen(98);
     let slots = desk.get(&format!("/v1/facilities/{CLINIC}/services/visits/slots")).ok();
     let legs = [0, 4].map(|at| json!({ "candidates": [{ "name": slots["slots"][at]["name"] }] }));
     desk.post("/v1/bookings", &json!({ "legs": legs, "person": person })).ok();
