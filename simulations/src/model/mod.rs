@@ -219,7 +219,12 @@ impl Model {
     pub fn apply(&mut self, moment: Moment, commands: &[Command]) -> Vec<Applied> {
         self.moment = moment;
         self.evict_requests(commands.len());
+
+        // Timers act for nobody, whoever sent the previous command.
+        self.author = None;
+        self.caller = CallerContext::default();
         self.fire_timers(commands.len());
+
         let finish = |command| {
             let applied = self.apply_command(command);
             self.completed_revision = self.revision;
