@@ -392,6 +392,17 @@ impl ApplyContext<'_> {
         true
     }
 
+    /// Accepts the offer whose hold became this booking, if there is one. An open offer would
+    /// expire and give the place away.
+    fn replay_acceptance(&mut self, booking: CommitmentId) {
+        if let Some(id) = self.state.commitments.get(booking.0).and_then(Commitment::referral)
+            && let Ok(referral) = self.state.referrals.find_open(id)
+            && let Some(number) = referral.offer_for_hold(booking).map(|offer| offer.number)
+        {
+            self.mark_accepted(id, number, booking);
+        }
+    }
+
     fn replay_commitment_change(&mut self, kind: &EventKind) -> bool {
         let Some(id) = kind.commitment().filter(|id| self.state.is_live(*id)) else { return false };
         match kind {
@@ -401,6 +412,7 @@ impl ApplyContext<'_> {
                 self.state.set_deadline(id, *deadline);
                 self.state.commitments.update(id.0, |held| held.status = Status::Booked);
                 self.state.index_by_person(id);
+                self.replay_acceptance(id);
             }
             EventKind::Extended { deadline, .. } => {
                 let fencing = self.revision;

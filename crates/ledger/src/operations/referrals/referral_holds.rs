@@ -91,10 +91,17 @@ impl ApplyContext<'_> {
             .or_else(|rejection| permit(Action::Hold, true).map_err(|_| rejection))
     }
 
-    /// Marks an offer as accepted and its place as booked. The referral's other open offers end as
-    /// `Lost`. If the referral is an emergency, the patient's other referrals give up any place of
-    /// the same kind.
+    /// Records an acceptance. If the referral is an emergency, the patient's other referrals give
+    /// up any place of the same kind.
     pub(crate) fn on_offer_accepted(&mut self, id: ReferralId, number: u32, booking: CommitmentId) {
+        self.mark_accepted(id, number, booking);
+        self.release_superseded_places(id);
+        self.review_related_alerts(id);
+    }
+
+    /// Marks an offer as accepted and its place as booked. The referral's other open offers end as
+    /// `Lost`.
+    pub(crate) fn mark_accepted(&mut self, id: ReferralId, number: u32, booking: CommitmentId) {
         let Some(record) = self.state.commitments.get(booking.0) else {
             unreachable!("the booking was just created")
         };
@@ -122,8 +129,6 @@ impl ApplyContext<'_> {
                 ReferralEvent::Accepted { offer: number, service, commitment: booking, basis };
             self.emit_referral_event(id, facility, accepted_event);
         }
-        self.release_superseded_places(id);
-        self.review_related_alerts(id);
     }
 
     /// Records that a facility accepted an offer that still awaits the patient's consent.

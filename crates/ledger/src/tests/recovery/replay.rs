@@ -47,6 +47,18 @@ pub fn check_replay(copy: &Ledger, events: &[Event], original: &Ledger) {
 }
 
 #[test]
+fn replay_accepts_the_offer_whose_hold_was_booked() {
+    const OFFERED: &str = "
+        1 d1 refer icu triage=green => referral 0 Searching round 0
+        2 - offer 0 OCIMS000015/icu => referral 0 Offered round 1 by 0
+    ";
+    let copy = check(OFFERED);
+    let script = check(&[OFFERED, "3 f2 accept 0 1 => referral 0 Accepted round 2 by 0"].concat());
+
+    check_replay(&copy.ledger, &script.events[copy.events.len()..], &script.ledger);
+}
+
+#[test]
 fn replay_reports_events_that_it_cannot_apply() {
     let script = check(
         "
