@@ -403,6 +403,8 @@ impl Model {
 
 /// Returns the lowest feature level that supports an operation.
 fn required_level(operation: &Operation) -> u16 {
+    let offering = referrals::offering_of(operation);
+
     match operation {
         Operation::LinkPerson(it) if it.grants_sign_in.0.is_some() => 11,
         Operation::RequestReferral(it) if it.summary.0.is_some() => 11,
@@ -448,7 +450,7 @@ fn required_level(operation: &Operation) -> u16 {
         Operation::SetIntake(it) if it.intake.order_required.0.is_some() => 10,
         Operation::VerifyPhone(it) if it.attestation.0.is_some() => 10,
         Operation::IssueSignInCode(_) | Operation::EnterSignInCode(_) => 10,
-        Operation::MakeOffers(it) if it.offering.decision.treatment.0.is_some() => 10,
+        _ if offering.is_some_and(|it| it.decision.treatment.0.is_some()) => 10,
         _ if referrals::emergency_queues::uses_queues(operation) => 10,
         Operation::QueueMessage(it) if it.message.links_revoked.0.is_some() => 10,
         Operation::RecordLineNotice(it) if it.audience.0.is_some() => 10,

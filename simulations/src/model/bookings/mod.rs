@@ -69,8 +69,9 @@ impl Model {
             && operation.allow_conflict.0 == Some(true)
             && self.author.is_some_and(|author| author.role == Role::Facility)
             && places.all(|place| {
+                let Place::Slot(slot) = place else { return false };
                 let service = self.service_of(*place).and_then(|id| self.services.get(&id));
-                matches!(place, Place::Slot(_))
+                self.agendas.get(&slot.agenda).is_some_and(|agenda| agenda.has_slot(slot.index))
                     && service.is_some_and(|service| booker.counter == Some(service.facility))
             });
         if is_external { Ok(None) } else { self.patient_to_check(operation.person) }

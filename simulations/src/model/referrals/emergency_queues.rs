@@ -10,15 +10,11 @@ use std::sync::Arc;
 
 /// Returns whether an operation carries anything about emergency queues.
 pub(crate) fn uses_queues(operation: &Operation) -> bool {
-    let offering = match operation {
-        Operation::SetEmergencyRate(_) => return true,
-        Operation::PutPolicy(it) => return it.policy.routing.queues.0.is_some(),
-        Operation::MakeOffers(it) => Some(&it.offering),
-        Operation::RequestReferral(it) => it.initial_offering.0.as_ref(),
-        Operation::TriageReferral(it) => it.initial_offering.0.as_ref(),
-        _ => None,
-    };
-    offering.is_some_and(|offering| offering.rerank_within.0.is_some())
+    match operation {
+        Operation::SetEmergencyRate(_) => true,
+        Operation::PutPolicy(it) => it.policy.routing.queues.0.is_some(),
+        _ => super::offering_of(operation).is_some_and(|it| it.rerank_within.0.is_some()),
+    }
 }
 
 impl Model {

@@ -22,14 +22,26 @@ use ledger::model::{
     AddedField, Author, Case, CloseReason, CommitmentId, Feature, Moment, OfferAnswer, PersonId,
     Referral, ReferralId, Role, Stage, Triage,
 };
-use ledger::operations::{CloseReferral, EarlyCloseReason, RequestReferral, TriageReferral};
-use ledger::{Done, Limit, Rejection};
+use ledger::operations::{
+    CloseReferral, EarlyCloseReason, Offering, RequestReferral, TriageReferral,
+};
+use ledger::{Done, Limit, Operation, Rejection};
 
 /// The roles that may act on a referral: all but auditors.
 pub(super) const ACTING_ROLES: [Role; 4] =
     [Role::Desk, Role::Facility, Role::Citizen, Role::Operator];
 /// The staff roles: `ACTING_ROLES` without citizens.
 pub(super) const STAFF_ROLES: [Role; 3] = [Role::Desk, Role::Facility, Role::Operator];
+
+/// Returns the offers that an operation makes, if any.
+pub(super) fn offering_of(operation: &Operation) -> Option<&Offering> {
+    match operation {
+        Operation::MakeOffers(it) => Some(&it.offering),
+        Operation::RequestReferral(it) => it.initial_offering.0.as_ref(),
+        Operation::TriageReferral(it) => it.initial_offering.0.as_ref(),
+        _ => None,
+    }
+}
 
 impl Model {
     /// Decides who has declared the emergency of a referral that `author` has just triaged.
