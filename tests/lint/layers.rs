@@ -24,65 +24,66 @@ const CRATE_DEPENDENCY_RULES: [(&str, &str, &str); 39] = [
     ("blobstore", "auth i18n", "openraft sled tonic tokio clap"),
     ("backup", "blobstore errors i18n ledger replica store", "openraft sled tonic clap"),
     ("api-generated", "", "openraft sled tokio axum chrono"),
-    ("api", "errors i18n ledger protocol triage", "openraft sled tokio axum chrono"),
-    ("notifications", "auth calendar geography i18n ledger wire", "openraft sled clap tonic tokio"),
+    ("api", "api-generated errors i18n ledger triage", "openraft sled tokio axum chrono"),
+    ("notifications", "api auth calendar geography i18n ledger", "openraft sled clap tonic tokio"),
     ("workers", "api calendar ledger notifications replica router", "openraft sled tonic"),
     (
         "gateway",
-        "audit auth blobstore calendar errors figures geography i18n identity ledger notifications \
-         occupancy replica router wire workers",
+        "api audit auth blobstore calendar errors figures geography i18n identity ledger \
+         notifications occupancy replica router workers",
         "openraft sled chrono-tz clap",
     ),
     ("configuration", "audit errors i18n occupancy", "tonic tokio openraft sled"),
-    ("client", "audit auth calendar configuration errors i18n ledger wire", "openraft sled clap"),
-    ("api-columns", "audit calendar i18n ledger wire", "tonic tokio clap comfy-table maud"),
-    ("output", "calendar errors i18n identity ledger records wire", "tonic tokio"),
+    ("client", "api audit auth calendar configuration errors i18n ledger", "openraft sled clap"),
+    ("api-columns", "api audit calendar i18n ledger", "tonic tokio clap comfy-table maud"),
+    ("output", "api api-columns calendar errors i18n identity ledger", "tonic tokio"),
     (
         "input",
-        "audit calendar errors geography i18n identity ledger records wire",
+        "api api-columns audit calendar errors geography i18n identity ledger",
         "openraft sled tokio",
     ),
     (
         "reminders",
-        "calendar client errors i18n input ledger notifications records wire",
+        "api api-columns calendar client errors i18n input ledger notifications",
         "openraft sled clap",
     ),
     (
         "web",
-        "auth calendar client errors geography i18n identity input ledger output wire",
+        "api auth calendar client errors geography i18n identity input ledger output",
         "openraft sled governor clap",
     ),
     (
         "fhir",
-        "audit auth calendar client errors geography i18n identity input ledger records wire",
+        "api api-columns audit auth calendar client errors geography i18n identity input ledger",
         "openraft sled governor clap",
     ),
     (
         "agent",
-        "auth calendar client errors i18n identity input ledger output wire",
+        "api auth calendar client errors i18n identity input ledger output",
         "openraft sled clap",
     ),
     (
         "node",
-        "audit auth backup blobstore configuration errors fhir gateway i18n identity input ledger \
-         notifications records replica router store web wire",
+        "api api-columns audit auth backup blobstore configuration errors fhir gateway i18n \
+         identity input ledger notifications replica router store web",
         "openraft sled governor clap",
     ),
     (
         "demo",
-        "agent auth calendar client configuration errors figures geography i18n identity input \
-         ledger occupancy output store synthetic wire",
+        "agent api auth calendar client configuration errors figures geography i18n identity \
+         input ledger occupancy output store synthetic",
         "openraft sled",
     ),
     (
         "bench",
-        "agent client configuration demo errors i18n identity input ledger node output replica \
-         router synthetic wire workers",
+        "agent api client configuration demo errors i18n identity input ledger node output \
+         replica router synthetic workers",
         "openraft sled",
     ),
     (
         "cupo",
-        "agent audit auth bench calendar client configuration demo errors i18n identity input ledger node notifications output reminders replica router store wire",
+        "agent api audit auth bench calendar client configuration demo errors i18n identity input \
+         ledger node notifications output reminders replica router store",
         "openraft sled governor",
     ),
     (

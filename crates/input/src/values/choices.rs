@@ -5,7 +5,7 @@ use super::error::{ValueError, invalid};
 use crate::normalize::normalize;
 use api::v1;
 use api_columns::Cell;
-use api_columns::tables::{accounts, labels};
+use api_columns::tables::{accounts, diversion, labels};
 use i18n::{Texts, t};
 
 /// Defines a parser for each enum. The unspecified value is never accepted. If cupo displays labels
@@ -152,7 +152,7 @@ enum_parsers! {
     parse_permission_reason(v1::PermissionReason, "PERMISSION_REASON", accounts::permission_reason;
         t!("account-permission-reason-format"));
     /// Parses the reason for a suspension.
-    suspension_reason(v1::SuspensionReason, "SUSPENSION_REASON", api_columns::tables::diversion::reason;
+    suspension_reason(v1::SuspensionReason, "SUSPENSION_REASON", diversion::reason;
         t!("diversion-reason-invalid"));
     /// Parses a study's status.
     study_status(v1::StudyStatus, "STUDY_STATUS", labels::study_status;
