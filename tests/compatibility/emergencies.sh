@@ -18,6 +18,14 @@ capabilities = ["catheterisation"]
 within = "120m"
 fallback = ["thrombolysis"]
 approved = false
+
+[[pathways]]
+pathway = "stroke"
+capabilities = ["ct"]
+within = "60m"
+within_onset = "270m"
+fallback = []
+approved = false
 END
 }
 

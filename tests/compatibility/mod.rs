@@ -19,7 +19,8 @@ use std::time::{Duration, Instant, SystemTime};
 const READY_TIMEOUT: Duration = Duration::from_secs(90);
 
 /// Fields whose values may change over time.
-const VOLATILE_FIELDS: [&str; 2] = ["age_seconds", "status"];
+const VOLATILE_FIELDS: [&str; 4] =
+    ["age_seconds", "offline_since_time", "offline_since_time_local", "status"];
 
 /// Fields that may become null: events omit places that were evicted and people who were erased.
 const EVICTABLE_FIELDS: [&str; 2] = ["place", "person"];
@@ -54,6 +55,7 @@ data_set_tests! {
     level_8_data_opens_and_accepts_writes: "level-8.tar.gz",
     level_9_data_opens_and_accepts_writes: "level-9.tar.gz",
     level_10_data_opens_and_accepts_writes: "level-10.tar.gz",
+    level_11_data_opens_and_accepts_writes: "level-11.tar.gz",
 }
 
 #[test]

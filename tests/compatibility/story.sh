@@ -246,6 +246,7 @@ audited_reads() {
 . "$here/care.sh"
 . "$here/emergencies.sh"
 . "$here/phones.sh"
+. "$here/reception.sh"
 
 # The demo creates facilities, beds, agendas, ward reports and some bookings.
 demo=("$program" demo --facilities 32 --rate 4 --data "$data" --keep)
@@ -275,13 +276,17 @@ run_scenario() {
   local part
   for part in people permissions bookings referrals facilities schedules appointments families \
     wards patient_contact staff medicines studies diversion emergencies incidents \
-    dependent_records results management audited_reads; do $part "$@"; done
+    dependent_records results management facility_edits imported_appointments study_orders \
+    corrections statements devices audited_reads; do $part "$@"; done
 }
 final_queries=() # The queries to run at the end.
 run_scenario 1 HEGG560427MVZRRL04 # RENAPO's example CURP and the generic one for foreigners: no real person's.
 [ "${3:-}" = once ] || phones 1
 cupo snapshot save
 if [ "${3:-}" != once ]; then
+  # The first round may have taken the last beds that the demo reported.
+  cupo facility confirm $home bed-general-adult --beds 60
+  ward cupo ward report $home bed-general-adult --free 40 --occupied 20
   run_scenario 2 XEXX010101HNEXXXA4
   phones 2
   sleep 6 # Let the pending expiries happen.

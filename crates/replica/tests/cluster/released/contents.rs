@@ -53,6 +53,9 @@ const LEVEL_9_TABLES: [&str; 12] = [
 /// The tables that level 10 adds.
 const LEVEL_10_TABLES: [&str; 3] = ["attachments", "opt-outs", "signins"];
 
+/// The tables that level 11 adds, apart from `worklist`, which only a restored cluster has.
+const LEVEL_11_TABLES: [&str; 5] = ["changes", "devices", "offline", "presence", "replies"];
+
 /// For each condition that no record in `$records` meets, adds the condition's source text to
 /// `$missing`.
 macro_rules! require {
@@ -96,6 +99,15 @@ pub fn missing_at_level_10(ledger: &Ledger) -> Vec<&'static str> {
         .iter()
         .flat_map(|missing| missing(ledger))
         .chain(tables(ledger, &LEVEL_10_TABLES))
+        .collect()
+}
+
+/// Like [`missing`], for what level 11 adds.
+pub fn missing_at_level_11(ledger: &Ledger) -> Vec<&'static str> {
+    [settings_at_level_11, patients_at_level_11]
+        .iter()
+        .flat_map(|missing| missing(ledger))
+        .chain(tables(ledger, &LEVEL_11_TABLES))
         .collect()
 }
 
@@ -292,6 +304,50 @@ fn referrals_at_level_10(ledger: &Ledger) -> Vec<&'static str> {
         decision.treatment.0.is_some(),
         decision.excluded_wards.0.is_some(),
     );
+
+    missing
+}
+
+fn settings_at_level_11(ledger: &Ledger) -> Vec<&'static str> {
+    let mut missing = Vec::new();
+
+    require!(missing, institution in ledger.institutions() => institution.1.changed.0.is_some());
+    require!(missing, facility in ledger.facilities_from(FacilityId(0)).map(|(_, record)| record) =>
+        facility.edited.0.is_some(),
+    );
+    require!(missing, service in ledger.services_from(ServiceId(0)).map(|(_, record)| record) =>
+        service.intake_changed.0.is_some(),
+        service.profile.preparation.0.is_some(),
+        service.ward.as_ref().is_some_and(|ward| ward.stated.0.is_some()),
+        service.waiting_entries().iter().any(|entry| entry.hours.0.is_some()),
+    );
+    require!(missing, policy in ledger.policies() => policy.1.enforce_jobs.0.is_some());
+    require!(missing, account in ledger.accounts() => account.1.permissions.0.is_some());
+
+    missing
+}
+
+fn patients_at_level_11(ledger: &Ledger) -> Vec<&'static str> {
+    let mut missing = Vec::new();
+    let people = || ledger.people_from(0).map(|(_, record)| record);
+    let commitments = || ledger.commitments_from(CommitmentId(0)).map(|(_, record)| record);
+
+    require!(missing, extras in people().filter_map(|record| record.extras.as_deref()) =>
+        extras.identification.0.is_some(),
+    );
+    require!(missing, details in ledger.all_details() => details.1.registrations.0.is_some());
+    require!(missing, extras in commitments().map(|record| record.extras()) =>
+        extras.sender.0.is_some(),
+        extras.agreed.0.is_some(),
+        extras.insurer.0.is_some(),
+        extras.visit.0.is_some(),
+    );
+    require!(missing, referral in ledger.referrals_from(ReferralId(0)).map(|(_, record)| record) =>
+        referral.need.onset.0.is_some(),
+        referral.watch.0.is_some(),
+    );
+    require!(missing, study in ledger.studies().iter() => study.1.order.0.is_some());
+    require!(missing, line in ledger.lines().iter() => line.1.follow_up.0.is_some());
 
     missing
 }

@@ -105,6 +105,21 @@ async fn level_10_data_set_is_complete_and_keeps_its_digest() {
     assert_eq!(restored.digest(), Digest(0x397e_3bdc_d7b6_05ea));
 }
 
+/// The digests were computed by release 1.1.0.
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn level_11_data_set_is_complete_and_keeps_its_digest() {
+    let set = unpack("level-11");
+    let ledger = replay(set.path()).await;
+    assert_eq!(ledger.level(), FeatureLevel(11));
+    assert_eq!(contents::missing_at_level_11(&ledger), [""; 0], "the data set lacks these");
+    assert_eq!(ledger.digest(), Digest(0xd343_2d72_2b6e_101a));
+
+    let restored = replay(&set.path().join("restored")).await;
+    assert_eq!(restored.meta().restorations.len(), 1);
+    assert!(restored.recovery_records().next().is_some(), "the data set lacks a worklist");
+    assert_eq!(restored.digest(), Digest(0x12a5_abe1_4ff8_b7f2));
+}
+
 /// Unpacks a data set of `tests/compatibility/`.
 fn unpack(name: &str) -> TempDir {
     let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../tests/compatibility");
