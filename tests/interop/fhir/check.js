@@ -83,7 +83,10 @@ async function bookAndCancel() {
   for await (const page of client.searchResourcePages("Location", { _count: 2 })) {
     locations.push(...page);
   }
-  assert.equal(locations.length, 11);
+  const onePage = await client.searchResources("Location", { _count: 100 });
+  const ids = (resources) => Array.from(resources, ({ id }) => id);
+  assert(onePage.length > 4, "the locations fill too few pages");
+  assert.deepEqual(ids(locations), ids(onePage));
   console.log("ok: Medplum's client found, held, booked, moved, cancelled and referred");
 }
 
