@@ -40,7 +40,11 @@ impl LaterChanges<'_> {
                 | EventKind::Ended { .. }
                 | EventKind::Corrected { .. }
                 | EventKind::Referral {
-                    event: ReferralEvent::Requested { .. } | ReferralEvent::Closed { .. },
+                    event: ReferralEvent::Requested { .. }
+                        | ReferralEvent::Accepted { .. }
+                        | ReferralEvent::Reopened { .. }
+                        | ReferralEvent::Advanced { stage: Stage::Searching, .. }
+                        | ReferralEvent::Closed { .. },
                     ..
                 }
         )
@@ -187,7 +191,10 @@ impl Reconciler<'_> {
         };
         let place = booked_place(self.later.state, newest);
         let own_place = booked_place(self.state(), restored);
-        let is_past_search = newest.stage > Stage::Offered && restored.stage <= Stage::Offered;
+        // A state that was replayed from the journal has the booking, but not the referral's stage.
+        let is_behind_journal = newest.round == restored.round && self.later.was_placed(id);
+        let is_placed = newest.stage > Stage::Offered || is_behind_journal;
+        let is_past_search = is_placed && restored.stage <= Stage::Offered;
         (is_past_search || (place.is_some() && place != own_place))
             .then_some(CloseReason::TakenElsewhere)
     }

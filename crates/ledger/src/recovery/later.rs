@@ -43,6 +43,8 @@ pub(super) struct Later<'a> {
     /// The later referrals, with the events that requested them.
     requested: BTreeMap<ReferralId, &'a Event>,
     closed: BTreeMap<ReferralId, CloseReason>,
+    /// The referrals that got a place, and did not lose it again.
+    placed: BTreeSet<ReferralId>,
     /// The time after which timers fired only because of a wrong clock.
     true_time: Moment,
     /// The time of the restored state.
@@ -59,6 +61,7 @@ impl<'a> Later<'a> {
         let mut traces = BTreeMap::<CommitmentId, Trace<'a>>::new();
         let mut requested = BTreeMap::new();
         let mut closed = BTreeMap::new();
+        let mut placed = BTreeSet::new();
 
         for event in events {
             let is_premature = event.moment > true_time && event.author.is_none();
@@ -86,10 +89,22 @@ impl<'a> Later<'a> {
                 } if !is_premature => {
                     closed.insert(*referral, *reason);
                 }
+                EventKind::Referral { referral, event: ReferralEvent::Accepted { .. }, .. } => {
+                    placed.insert(*referral);
+                }
+                EventKind::Referral {
+                    referral,
+                    event:
+                        ReferralEvent::Reopened { .. }
+                        | ReferralEvent::Advanced { stage: Stage::Searching, .. },
+                    ..
+                } => {
+                    placed.remove(referral);
+                }
                 _ => {}
             }
         }
-        Self { state, traces, requested, closed, true_time, moment }
+        Self { state, traces, requested, closed, placed, true_time, moment }
     }
 
     /// Whether the newest state may have evicted records only because its clock was ahead.
@@ -201,6 +216,11 @@ impl<'a> Later<'a> {
     /// Returns why a referral that the newest state does not have open was closed, if it was.
     pub fn closing_reason(&self, id: ReferralId) -> Option<CloseReason> {
         self.closed.get(&id).copied()
+    }
+
+    /// Whether the journal says that a referral's search ended with a place.
+    pub fn was_placed(&self, id: ReferralId) -> bool {
+        self.placed.contains(&id)
     }
 
     /// Returns an item for each referral that was open at the end.

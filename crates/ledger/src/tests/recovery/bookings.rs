@@ -3,8 +3,8 @@
 
 use crate::limits::RECOVERY_ITEM_SECONDS;
 use crate::model::{
-    Author, CommitmentId, Ending, Moment, RecoveryAction, RecoveryReason, RecoverySubject, Role,
-    Status,
+    Author, CommitmentId, Ending, Moment, RecoveryAction, RecoveryReason, RecoverySubject,
+    ReferralId, Role, Status,
 };
 use crate::operations::{ReportLostBooking, SettleRecoveryItem};
 use crate::tests::check;
@@ -253,4 +253,28 @@ fn silent_ward_stays_listed_until_it_reports() {
     );
     script.line(&line);
     assert_eq!(wards(&script), 1);
+}
+
+#[test]
+fn referral_that_the_journal_placed_does_not_search_for_a_second_bed() {
+    let referral = ReferralId(0);
+    let subject = RecoverySubject::AboutReferral { referral };
+
+    for (last_line, is_searching) in [("", false), ("4 d1 cancel 0 => ok", true)] {
+        let mut script = check("1 d1 refer icu triage=green => referral 0 Searching round 0");
+        let mut replayed = script.ledger.clone();
+        let count = script.events.len();
+        script.lines("2 - offer 0 OCIMS000015/icu => referral 0 Offered round 1 by 0");
+        script.lines("3 f2 accept 0 1 => referral 0 Accepted round 2 by 0");
+        script.lines(last_line);
+
+        let events = &script.events[count..];
+        replayed.replay(events, script.ledger.revision());
+        assert!(replayed.state().referrals.find_open(referral).is_ok());
+        script.ledger = restore(&replayed, events, None, false);
+
+        assert_eq!(script.ledger.state().referrals.find_open(referral).is_ok(), is_searching);
+        assert_eq!(script.ledger.open_recovery_item(subject).is_none(), is_searching);
+        assert_eq!(status(&script, 0) == Some(Status::Booked), !is_searching);
+    }
 }
