@@ -220,7 +220,7 @@ impl Model {
         self.moment = moment;
         self.evict_requests(commands.len());
 
-        // Timers act for nobody, whoever sent the previous command.
+        // A timer has no caller, so clear the previous command's.
         self.author = None;
         self.caller = CallerContext::default();
         self.fire_timers(commands.len());
