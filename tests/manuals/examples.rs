@@ -134,7 +134,7 @@ async fn guide_commands_succeed() {
     let files = std::fs::read_dir(root().join("crates/cupo/docs/guides")).expect("a directory");
     assert_eq!(guides.len(), files.count(), "the index lists every guide once");
     let count = run_pages(&guides).await;
-    assert!(count > 2 * guides.len(), "only {count} commands were found");
+    assert!(count > 80, "only {count} commands were found");
 }
 
 #[tokio::test]
