@@ -1,5 +1,12 @@
 # shellcheck shell=bash
-# Where the suites find what is not in the repository. Source it from the repository's root.
+# The environment of the checks. Source it from the repository's root.
+
+# Lets rustc's allocator use huge pages, which speeds up compilation on virtual machines.
+if [ -d /sys/kernel/mm/transparent_hugepage ]; then
+  export MALLOC_CONF=thp:always,metadata_thp:always
+fi
+
+# Where the suites find what is not in the repository.
 export PATH=$PWD/target/tools/bin:$PATH # filled by tests/install.sh
 export TEST_SHARED_DATA=${TEST_SHARED_DATA:-$PWD/../shared/data}
 export TEST_RELEASES=${TEST_RELEASES:-$PWD/../shared/released}
