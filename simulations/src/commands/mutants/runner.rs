@@ -16,10 +16,6 @@ use std::path::{Path, PathBuf};
 use std::process::{Child, Command, Stdio};
 use std::time::{Duration, Instant};
 
-/// The crates that are compiled with optimisation in the mutated copy of the source: those that use
-/// the most CPU. A mutant is caught within a few seeds, so optimising more crates would cost more
-/// build time than it saves in run time.
-const OPTIMIZED_CRATES: [&str; 3] = ["ledger", "replica", "store"];
 /// Number of seeds in the control run, which has no mutant and shows that the checkers pass on
 /// correct code. A few suffice, because other commands run many more seeds without a mutant.
 const CONTROL_RUN_SEED_COUNT: &str = "60";
@@ -228,8 +224,7 @@ fn build(copy: &Path, built: &Path, target_dir: &Path) -> Result<(), String> {
     let crates = fs::read_dir(copy.join("crates")).map_err(|error| format!("crates: {error}"))?;
     let crates = crates.flatten().map(|entry| entry.file_name().to_string_lossy().into_owned());
     for name in crates.filter(|name| !name.contains('.')).chain([String::from("simulations")]) {
-        let level = u8::from(OPTIMIZED_CRATES.contains(&name.as_str()));
-        for setting in [&format!("opt-level={level}"), "debug=false", "codegen-units=16"] {
+        for setting in ["opt-level=2", "debug=false", "codegen-units=16"] {
             command.args(["--config", &format!("profile.dev.package.{name}.{setting}")]);
         }
     }
