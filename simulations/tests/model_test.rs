@@ -153,11 +153,14 @@ fn shrunk_scenario_is_shorter_and_still_fails() {
     assert!(after * 2 <= before, "{after} of {before}");
 }
 
-/// Returns the first failure that a model mutant causes.
+/// Returns the first failure that a model mutant causes in a short scenario. Some seeds add a
+/// stress sequence of thousands of commands.
 fn first_failure(mutant: ModelMutant) -> Failure {
-    let mut reports = (0..10 * SEEDS_PER_MUTANT_MAX)
-        .map(|seed| run(seed, COMMANDS_IN_SCENARIO_TO_SHRINK, Some(mutant)));
-    reports.find_map(|report| report.failure).expect("the mutant is detected")
+    (0..10 * SEEDS_PER_MUTANT_MAX)
+        .map(|seed| run(seed, COMMANDS_IN_SCENARIO_TO_SHRINK, Some(mutant)))
+        .filter(|report| report.commands <= 2 * COMMANDS_IN_SCENARIO_TO_SHRINK)
+        .find_map(|report| report.failure)
+        .expect("the mutant is detected")
 }
 
 fn describe(failure: Option<Failure>) -> String {
