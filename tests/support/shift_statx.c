@@ -15,3 +15,15 @@ int statx(int directory, const char *path, int flags, unsigned int mask, struct 
     }
     return result;
 }
+
+// A time that a test sets is already shifted, so subtract what statx will add.
+int futimens(int file, const struct timespec times[2]) {
+    const char *offset = getenv("FAKETIME");
+    if (times == NULL || offset == NULL) {
+        return syscall(SYS_utimensat, file, NULL, times, 0);
+    }
+
+    struct timespec real[2] = {times[0], times[1]};
+    real[1].tv_sec -= atoll(offset);
+    return syscall(SYS_utimensat, file, NULL, real, 0);
+}
