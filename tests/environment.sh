@@ -1,7 +1,7 @@
 # shellcheck shell=bash
 # The environment of the checks. Source it from the repository's root.
 
-# Lets rustc's allocator use huge pages, which speeds up compilation on virtual machines.
+# Lets rustc's allocator, jemalloc, use huge pages, which saves some compile time.
 if [ -d /sys/kernel/mm/transparent_hugepage ]; then
   export MALLOC_CONF=thp:always,metadata_thp:always
 fi
