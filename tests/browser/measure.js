@@ -8,6 +8,8 @@ import { startBrowser, startDemo } from "./demo.js";
 import { createVisitor, PHONE, pageBytes } from "./visitor.js";
 
 const screens = Number(process.argv[2] ?? 5000);
+// The requests for a page must fit in a citizen's burst, or their times measure the rate limit.
+const SAMPLES = 21;
 // Run the demo at half of the booking rate expected nationwide at eight in the morning.
 const demo = await startDemo({ facilities: 3000, rate: 165 });
 
@@ -59,12 +61,14 @@ async function measureLatency() {
   ];
   for (const path of [search, ...pages.map((page) => `/web/${page}`)]) {
     const times = [];
-    while (times.length < 201) {
+    while (times.length < SAMPLES) {
       const start = performance.now();
       await once(await open(path), "end");
       times.push(performance.now() - start);
     }
-    console.log(`${path.split("?")[0]}: median ${times.sort((a, b) => a - b)[100].toFixed(1)} ms`);
+
+    const median = times.sort((a, b) => a - b)[Math.floor(SAMPLES / 2)];
+    console.log(`${path.split("?")[0]}: median ${median.toFixed(1)} ms`);
   }
 }
 
