@@ -256,7 +256,7 @@ features! {
     /// A corrected age changes the need of an open referral, and alerts the sender of a bed that no
     /// longer suits.
     AgeCorrections = 11,
-    /// An arrival at a bed can be recorded afterwards, with its time.
+    /// An arrival at a bed can be recorded afterwards, with its time. Undoing it clears that time.
     ArrivalTimes = 11,
     /// Walk-ins, visits without messages, promised times and overbooked moves. A visit records its
     /// arrival time, and an earlier overbooking of its slot does not prevent a correction. A

@@ -177,10 +177,16 @@ impl ApplyContext<'_> {
             self.reoccupy_place(id, &booking, number);
             self.on_visit_reopened(id, booking.person);
         }
+        let clears_arrival_time = ended.is_none()
+            && matches!(booking.place, Place::Bed(_))
+            && self.state.level.supports(Feature::ArrivalTimes);
         let closed_at = self.state.commitments.update(id.0, |booking| {
             booking.status = previous_status;
             booking.number = number;
             booking.overdue = false;
+            if clears_arrival_time {
+                booking.extras_mut().arrived = AddedField(None);
+            }
             let closed_at = booking.extras().referrals_closed_at.0;
             let closed_at = if previous_status == Status::Booked { closed_at } else { None };
             if closed_at.is_some() {

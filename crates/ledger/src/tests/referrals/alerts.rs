@@ -136,12 +136,17 @@ fn redirect_swaps_the_bed_or_changes_nothing() {
 #[test]
 fn hospital_learns_that_its_patient_is_no_longer_coming() {
     const AWAY: &str = "3 d1 redirect 0 OCIMS000015/icu";
+    const UNDO: &str = "2 f1 correct 0 arrival";
     for (lines, is_listed) in [
         (&[AWAY][..], true),
         (&["3 d1 exit 0 improved"], true),
         (&[AWAY, "4 d1 redirect 0 OCIMB000011/icu"], false),
         (&[AWAY, "7203 - tick"], false),
         (&["3 f1 arrive 0", "4 f1 discharge 0"], false),
+        (&["2 o1 level 11", "2 f1 arrive 0", UNDO, AWAY], true),
+        (&["2 o1 level 11", "2 f1 arrive 0", UNDO, "3 d1 exit 0 improved"], true),
+        // Level 10 keeps the time of an undone arrival.
+        (&["2 f1 arrive 0", UNDO, AWAY], false),
     ] {
         let mut script = check(BOOKED);
         for line in lines {
