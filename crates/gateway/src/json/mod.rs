@@ -36,7 +36,7 @@ use crate::site::Site;
 use crate::state::GatewayState;
 use api::v1::{ErrorReason, FILE_DESCRIPTOR_SET};
 use auth::RequestTarget;
-use futures::future::{BoxFuture, Either};
+use futures::future::{BoxFuture, Either, TryFutureExt};
 use i18n::{Language, t};
 use notifications::channels::CALLBACK_PATH;
 use paths::Bindings;
@@ -129,12 +129,19 @@ impl Service<Request<Body>> for ProtocolRouter {
         if is_grpc && fits && !request.headers().contains_key(header::ORIGIN) {
             return Either::Left(self.grpc.call(request));
         }
-        if request.version() == Version::HTTP_2 {
+        let is_http_2 = request.version() == Version::HTTP_2;
+        if is_http_2 {
             request = request.map(drain::drain_on_drop);
         }
+        // hyper omits the body of a response to HEAD only in HTTP/1.
+        let omits_body = is_http_2 && request.method() == Method::HEAD;
+        let finish = move |response: Response<Body>| {
+            response.map(|body| if omits_body { Body::empty() } else { body })
+        };
+
         let mut grpc = self.grpc.clone();
         let server = Arc::clone(&self.server);
-        Either::Right(Box::pin(async move {
+        let respond = async move {
             let site = server.site.as_ref().filter(|site| site.handles(&request));
             if let Some(site) = site
                 && fits
@@ -176,7 +183,8 @@ impl Service<Request<Body>> for ProtocolRouter {
                 cors::allow_origin(&mut response, origin);
             }
             Ok(response)
-        }))
+        };
+        Either::Right(Box::pin(respond.map_ok(finish)))
     }
 }
 
@@ -185,7 +193,7 @@ impl HttpServer {
         if request.uri().path().starts_with(CALLBACK_PATH) {
             return self.callbacks.handle(request).await;
         }
-        // HEAD is handled as GET; the transport omits the body.
+        // HEAD is handled as GET, and its body is omitted later.
         let method = match request.method() {
             &Method::HEAD => &Method::GET,
             method => method,

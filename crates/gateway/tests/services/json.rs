@@ -289,6 +289,26 @@ async fn json_is_served_over_http_2() {
     );
 }
 
+#[tokio::test]
+async fn head_response_has_no_body_over_http_2() {
+    let world = World::new(1).await;
+    let mut channel = world.channel(0).await;
+    for (path, status) in [("/readyz", 200), ("/v1/institutions", 200), ("/v1/nothing", 404)] {
+        let uri = format!("http://{}{path}", world.nodes[0].address);
+        let request = Request::head(uri).body(Body::empty()).expect("build the request");
+        std::future::poll_fn(|context| channel.poll_ready(context))
+            .await
+            .expect("the channel is ready");
+
+        let response = channel.call(request).await.expect("the node responds");
+        assert_eq!(response.status(), status, "{path}");
+
+        let body = axum::body::Body::new(response.into_body());
+        let bytes = axum::body::to_bytes(body, usize::MAX).await.expect("the stream ends cleanly");
+        assert!(bytes.is_empty(), "{path}");
+    }
+}
+
 /// Books `beds` beds at a node with an idempotency key and extra headers.
 async fn book_with_key(node: SocketAddr, key: &str, headers: &str, beds: usize) -> HttpResponse {
     let legs = vec![json!({ "candidates": [{ "name": ward(CLUES) }] }); beds];
