@@ -163,7 +163,10 @@ pub fn render_all(context: &RequestContext<'_>, wards: &[Ward]) -> Card {
     let facility = &context.caller.facility;
     let same = Button::submit(t!(context, "web-ward-all-unchanged")).icon(Icon::Ok);
     let aside = html! {
-        small { (t!(context, "web-ward-report-often")) } (same.post("same", with("ward", facility)))
+        small { (t!(context, "web-ward-report-often")) }
+        @if wards.iter().any(|ward| ward.capacity.beds.is_some()) {
+            (same.post("same", with("ward", facility)))
+        }
     };
 
     Card::new(t!(context, "web-ward-beds-by-ward")).aside(aside).part(html! {
