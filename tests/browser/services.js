@@ -48,6 +48,10 @@ export const serviceTasks = {
 
     await manager.activate("Agregar sala");
     await fill(manager, { beds: "6" });
+    await manager.open("/web/ward/");
+    await manager.expectText("Reportar");
+    assert.doesNotMatch(await manager.page.innerText("main"), /Todo sigue igual/);
+    await home();
     await next("Contar camas");
     await fill(manager, { free: "4", occupied: "2" });
     await home();
