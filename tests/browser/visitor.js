@@ -252,9 +252,7 @@ async function auditPage(page, devtools, name) {
     // Hiding the caret would leave style attributes, which the content security policy forbids.
     await page.screenshot({ path, fullPage: true, caret: "initial" });
   }
-  // Show the whole page, or axe takes a control that scrolls under a sticky bar for a small one.
-  const height = await page.evaluate(() => document.documentElement.scrollHeight);
-  await page.setViewportSize({ ...PHONE, height });
+  await showWholePage(page);
   // Unlike `page.evaluate`, this lets the browser reuse the code that it compiled for the last page.
   await devtools.send("Runtime.evaluate", { expression: AXE });
   const options = { runOnly: RULES, preload: false, resultTypes: ["violations"] };
@@ -269,6 +267,20 @@ async function auditPage(page, devtools, name) {
   const bytes = await pageBytes(page);
   if (page.url().includes("/citizen/") && bytes > CITIZEN_BYTES_MAX) found.push(`${bytes} bytes`);
   return found;
+}
+
+/**
+ * Makes a phone's screen as tall as the page. Otherwise axe takes a control that scrolls under a
+ * sticky bar for a small one.
+ * @param {import("playwright-core").Page} page
+ */
+async function showWholePage(page) {
+  const pageHeight = () => page.evaluate(() => document.documentElement.scrollHeight);
+  const height = await pageHeight();
+  await page.setViewportSize({ ...PHONE, height });
+
+  // The agenda's grid grows with the screen, and leaves a quarter of it to the rest of the page.
+  if ((await pageHeight()) > height) await page.setViewportSize({ ...PHONE, height: 4 * height });
 }
 
 /** The size of a page and its resources, in bytes. @param {import("playwright-core").Page} page */
