@@ -34,7 +34,7 @@ impl Marker {
 pub enum Violation {
     /// A marker reached a caller who had no right to its class.
     Leaked,
-    /// A marker reached a caller, and the patient's access log does not show it.
+    /// A marker reached a caller, and the journal does not show it.
     NotLogged,
     /// A marker is in one of the node's files.
     InClear,

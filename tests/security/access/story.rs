@@ -49,10 +49,12 @@ pub struct Call {
     pub person: Option<String>,
 }
 
-/// A marker that reached a suspect, and that the access log must therefore show.
+/// A marker that reached a suspect, and that the journal must therefore show.
 pub struct Receipt {
     marker: Marker,
     principals: Vec<String>,
+    /// Set if it was in a facility's list, whose own staff are journalled under the facility.
+    is_listed: bool,
     subject: String,
     example: String,
 }
@@ -126,6 +128,8 @@ impl Story<'_> {
         let Some(suspect) = &login.suspect else { return };
         // A facility's watch is journalled under the facility, not under each patient.
         let is_exempt = source == "Watch" || suspect.rights.contains("unlogged");
+        let is_listed =
+            matches!(source, "ListDocumentRequests" | "ListLines") && !request.contains(" person");
 
         for (marker, path) in self.markers_in(reply) {
             // An error may repeat what the caller sent.
@@ -140,7 +144,7 @@ impl Story<'_> {
                 self.report.add(&self.name, Violation::Leaked, subject, example);
             } else if marker.has("logged") && !is_exempt {
                 let principals = login.principals.clone();
-                self.receipts.push(Receipt { marker, principals, subject, example });
+                self.receipts.push(Receipt { marker, principals, is_listed, subject, example });
             }
         }
     }
@@ -161,7 +165,7 @@ impl Story<'_> {
         present.filter_map(locate).collect()
     }
 
-    /// Checks that the patient's access log shows every marker that was received so far.
+    /// Checks that the journal shows every marker that was received so far.
     pub async fn check_log(&mut self) {
         let deadline = Instant::now() + LOG_TIMEOUT;
         let mut pause = Duration::ZERO;
@@ -169,8 +173,10 @@ impl Story<'_> {
             tokio::time::sleep(pause).await;
             pause = pause * 2 + Duration::from_millis(50);
 
-            let events = self.read_log().await;
+            let patient = format!("person: \"{}\"", self.variables["patient"]);
+            let events = self.read_events("WhoSaw", &patient).await;
             self.receipts.retain(|receipt| !events.iter().any(|event| receipt.is_shown_by(event)));
+            self.clear_journalled_lists().await;
         }
 
         for receipt in self.receipts.drain(..) {
@@ -178,14 +184,27 @@ impl Story<'_> {
         }
     }
 
-    /// Returns the values of each event in the patient's access log.
-    async fn read_log(&mut self) -> Vec<Vec<String>> {
+    /// Removes the receipts from a facility's list, if the journal shows that their reader read one.
+    async fn clear_journalled_lists(&mut self) {
+        let listed = self.receipts.iter().filter(|receipt| receipt.is_listed);
+        let readers: BTreeSet<_> = listed.flat_map(|receipt| receipt.principals.clone()).collect();
+
+        for reader in readers {
+            let staff = format!("staff {{role: ROLE_FACILITY principal: {reader}}}");
+            let events = self.read_events("SearchEvents", &staff).await;
+            if events.iter().flatten().any(|value| value == "KIND_LIST_READ") {
+                self.receipts.retain(|it| !(it.is_listed && it.principals.contains(&reader)));
+            }
+        }
+    }
+
+    /// Returns the values of each event that an auditor's query finds.
+    async fn read_events(&mut self, rpc: &str, filter: &str) -> Vec<Vec<String>> {
         let mut events = Vec::new();
         let mut next_page = Some(String::new());
         while let Some(page) = next_page {
-            let patient = &self.variables["patient"];
-            let request = format!("person: \"{patient}\" page_size: 500 page_token: \"{page}\"");
-            let call = Call { rpc: rpcs::rpc("WhoSaw"), request, person: None };
+            let request = format!("{filter} page_size: 500 page_token: \"{page}\"");
+            let call = Call { rpc: rpcs::rpc(rpc), request, person: None };
             let reply = self.call("auditor", &call).await;
 
             let groups =
