@@ -153,6 +153,10 @@ impl Model {
             self.restore_other_beds(id, at);
         }
         self.restore_booking(id, &booking, restored, number);
+        if self.level.0 >= 11 && operation.ended.is_none() && matches!(booking.place, Place::Bed(_))
+        {
+            self.change_commitment(id, |booking| booking.extras.arrived = AddedField(None));
+        }
         if let Some((referral, stage)) = referral {
             self.restore_referral(referral, id, stage);
         }
