@@ -95,7 +95,9 @@ impl Model {
             referral.person = referral.person.map(|id| self.resolve_person(id).unwrap_or(id));
         }
         referral.acknowledgement.0 = self.next_acknowledgement(&self.referrals[&id], &referral);
-        referral.deadline = self.next_referral_deadline(&referral);
+        // Below level 11, a new origin's time limit applies only from the next change.
+        let origin = if self.level.0 >= 11 { referral.origin } else { self.referrals[&id].origin };
+        referral.deadline = self.next_referral_deadline(&Referral { origin, ..referral.clone() });
         self.referrals.insert(id, referral);
     }
 

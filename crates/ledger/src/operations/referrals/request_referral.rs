@@ -5,8 +5,8 @@ use crate::events::referral::ReferralEvent;
 use crate::limit_kind::Limit;
 use crate::limits::{REFERRALS_MAX, REFERRALS_PER_PERSON_MAX, URGENT_REFERRALS_PER_PERSON_MAX};
 use crate::model::{
-    AddedField, Author, Case, FacilityId, InitialSummary, Moment, Need, PersonId, Referral,
-    ReferralId, Role, Stage, Suggestion, Triage,
+    AddedField, Author, Case, FacilityId, Feature, InitialSummary, Moment, Need, PersonId,
+    Referral, ReferralId, Role, Stage, Suggestion, Triage,
 };
 use crate::outcome::Done;
 use crate::rejection::Rejection;
@@ -141,6 +141,10 @@ impl RequestReferral {
                 ReferralEvent::Triaged { triage: referral.triage, suggested: referral.suggested },
             ]
         });
+        if context.state.level.supports(Feature::OriginTimeLimits) {
+            // An update takes its time limits from the origin that the referral had before it.
+            context.state.update_referral(id, |_| ());
+        }
         for event in events {
             context.emit_referral_event(id, None, event);
         }

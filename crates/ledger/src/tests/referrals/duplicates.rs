@@ -21,6 +21,22 @@ fn colleague_repeats_the_referral_without_lowering_it() {
 }
 
 #[test]
+fn repeat_takes_the_time_limit_of_its_new_origin_from_level_11() {
+    for (level, escalated) in [(10, 0), (11, 1)] {
+        let script = check(&format!(
+            "0 o1 level {level} => ok
+            0 o1 policy within=60/60/60/60/60 at=IMS own=20/20/20/20/20 => policy 1
+            0 - register 1 registered => person 1
+            1 d1 refer icu triage=red person=1 => referral 0 Searching round 0
+            2 d1 refer icu triage=red person=1 from=OCIMS000015 => repeats 0 Searching
+            30 - tick => ok"
+        ));
+
+        assert_eq!(script.ledger.escalated_referrals().count(), escalated, "level {level}");
+    }
+}
+
+#[test]
 fn patient_who_moved_gets_a_nearer_bed_or_keeps_theirs() {
     check(&format!("{BOOKED} 2 d1 refer icu triage=red person=1 moved=1 => repeats 0 Accepted"));
     let script = check(&format!(
