@@ -298,7 +298,7 @@ features! {
     /// One visit of a group can be cancelled alone, as a link, a reply and a study's cancellation
     /// do. The rest of the group can still move.
     SingleVisitAnswers = 11,
-    /// An emergency that is repeated from another origin gets that institution's time limit at once.
+    /// An emergency that is repeated from another origin gets that origin's time limit at once.
     OriginTimeLimits = 11,
 }
 
