@@ -158,6 +158,10 @@ impl Model {
             self.change_commitment(id, |booking| booking.extras.arrived = AddedField(None));
         }
         if let Some((referral, stage)) = referral {
+            if matches!(stage, Stage::TransportArranged | Stage::Departed) {
+                let due = self.referrals[&referral].expected_arrival;
+                self.change_commitment(id, |booking| booking.deadline = booking.deadline.max(due));
+            }
             self.restore_referral(referral, id, stage);
         }
         for (other, reason) in settled.map_or_else(Vec::new, |at| self.referrals_closed_at(id, at))
@@ -330,7 +334,9 @@ impl Model {
             (Status::Booked, Stage::Closed(CloseReason::Unreturned)) => Stage::Returned,
             (Status::Booked, Stage::Closed(CloseReason::NoShow)) if offered => Stage::Accepted,
             (Status::Booked, Stage::Searching | Stage::Offered) if offered => Stage::Accepted,
-            (Status::Booked, Stage::Arrived | Stage::Admitted) if offered => Stage::Accepted,
+            (Status::Booked, Stage::Arrived | Stage::Admitted) if offered => {
+                referral.before_close.0.map_or(Stage::Accepted, |transport| transport.stage)
+            }
             (Status::Arrived, Stage::ReturnOwed) => Stage::Arrived,
             (Status::Arrived, Stage::Closed(CloseReason::Discharged)) => Stage::Arrived,
             _ => return Err(Rejection::WrongStage { stage }),

@@ -176,7 +176,14 @@ impl Model {
             return self.close_referral(id, CloseReason::Returned);
         }
         let now = self.moment;
+        let level = self.level.0;
         self.change_referral(id, |referral| {
+            if let (11.., stage @ (Stage::TransportArranged | Stage::Departed)) =
+                (level, referral.stage)
+            {
+                referral.before_close.0 =
+                    Some(EndedReferral { id, stage, commitment: Some(booking) });
+            }
             if is_in_transit(referral.stage) {
                 referral.stage = Stage::Arrived;
                 referral.since = now;
@@ -206,6 +213,7 @@ impl Model {
         let basis = self.commitments[&to].extras.basis;
         let service = self.service_of(place);
         self.change_referral(id, |referral| {
+            referral.before_close = AddedField(None);
             match &mut referral.watch.0 {
                 Some(watch) if referral.stage < Stage::Arrived => watch.next_review = Some(now),
                 watch => *watch = None,
@@ -372,6 +380,7 @@ impl Model {
     fn require_counter_referral(&mut self, id: ReferralId) {
         let now = self.moment;
         self.change_referral(id, |referral| {
+            referral.before_close = AddedField(None);
             referral.stage = Stage::ReturnOwed;
             referral.since = now;
             referral.expected_arrival = Moment::ZERO;
@@ -393,6 +402,7 @@ impl Model {
         self.end_offers(id, None, OfferAnswer::Ended);
         self.touch_details(self.referrals[&id].person);
         self.change_referral(id, |referral| {
+            referral.before_close = AddedField(None);
             if is_undoable && referral.stage.is_on_the_way() {
                 let ended = EndedReferral { id, stage: referral.stage, commitment: current };
                 referral.before_close = AddedField(Some(ended));

@@ -300,6 +300,8 @@ features! {
     SingleVisitAnswers = 11,
     /// An emergency that is repeated from another origin gets that origin's time limit at once.
     OriginTimeLimits = 11,
+    /// Undoing an arrival restores the transport's stage, estimate and deadline.
+    RestoredTransport = 11,
 }
 
 impl Default for FeatureLevel {

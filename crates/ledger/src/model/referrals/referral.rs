@@ -115,6 +115,7 @@ pub struct Referral {
     /// choose one.
     pub lost_ward: AddedField<ServiceId>,
     /// The stage and booking that an early close ended, so that a correction can restore them.
+    /// During the patient's stay, it holds the transport that their arrival ended.
     pub before_close: AddedField<EndedReferral>,
     /// The ward's acknowledgement, while an emergency patient is on the way to a bed.
     pub acknowledgement: AddedField<Acknowledgement>,

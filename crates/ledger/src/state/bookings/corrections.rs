@@ -114,9 +114,16 @@ impl ApplyContext<'_> {
 
     /// Returns the deadline that a booking gets when a correction returns it to `previous_status`.
     pub fn restored_deadline(&self, booking: &Commitment, previous_status: Status) -> Moment {
-        match previous_status {
-            Status::Arrived => Moment::MAX,
-            _ => self.state.booking_deadline(booking.place, self.moment, booking.arrival_seconds),
+        if previous_status == Status::Arrived {
+            return Moment::MAX;
+        }
+
+        let usual =
+            self.state.booking_deadline(booking.place, self.moment, booking.arrival_seconds);
+        let referral = booking.referral().and_then(|id| self.state.referrals.records.get(id.0));
+        match referral.filter(|it| it.transport_before_arrival().is_some()) {
+            Some(travelling) => usual.max(travelling.expected_arrival),
+            None => usual,
         }
     }
 
@@ -151,7 +158,7 @@ impl ApplyContext<'_> {
                 | Stage::Searching
                 | Stage::Offered
                 | Stage::Closed(CloseReason::NoShow),
-            ) if can_restore => Stage::Accepted,
+            ) if can_restore => referral.transport_before_arrival().unwrap_or(Stage::Accepted),
             _ => return Err(Rejection::WrongStage { stage }),
         };
         Ok(Some((referral_id, target)))

@@ -16,6 +16,19 @@ impl Referral {
         self.offers.iter_mut().find(|offer| offer.answer == OfferAnswer::Accepted)
     }
 
+    /// Returns the transport stage that the arrival ended, while the patient's stay lasts.
+    pub(crate) fn transport_before_arrival(&self) -> Option<Stage> {
+        let ended = self.before_close.0?;
+        matches!(self.stage, Stage::Arrived | Stage::Admitted).then_some(ended.stage)
+    }
+
+    /// Clears that stage. Call it before the stay ends.
+    fn clear_transport_before_arrival(&mut self) {
+        if self.transport_before_arrival().is_some() {
+            self.before_close = AddedField(None);
+        }
+    }
+
     /// Restarts the search after the place was lost.
     pub(crate) fn restart_search(&mut self, now: Moment) {
         self.stage = Stage::Searching;
@@ -229,6 +242,7 @@ impl ApplyContext<'_> {
     pub fn require_return_referral(&mut self, id: ReferralId) {
         let now = self.moment;
         let origin = self.state.update_referral(id, |referral| {
+            referral.clear_transport_before_arrival();
             referral.stage = Stage::ReturnOwed;
             referral.since = now;
             referral.expected_arrival = Moment::ZERO;
@@ -254,6 +268,7 @@ impl ApplyContext<'_> {
         let commitment = self.state.update_referral(id, |referral| referral.commitment.take());
         self.end_other_offers(id, None, OfferAnswer::Ended);
         self.state.update_referral(id, |referral| {
+            referral.clear_transport_before_arrival();
             if is_undoable && referral.stage.is_on_the_way() {
                 let ended = EndedReferral { id, stage: referral.stage, commitment };
                 referral.before_close = AddedField(Some(ended));
@@ -291,9 +306,16 @@ impl ApplyContext<'_> {
             // completes the referral, whatever the visit's outcome.
             return self.close_referral(id, CloseReason::Returned);
         }
+
+        let keeps_transport = self.state.level.supports(Feature::RestoredTransport);
         let arrived = self.state.update_referral(id, |referral| {
             if !referral.stage.is_on_the_way() {
                 return None;
+            }
+            if keeps_transport && referral.stage > Stage::Accepted {
+                let ended =
+                    EndedReferral { id, stage: referral.stage, commitment: Some(commitment) };
+                referral.before_close = AddedField(Some(ended));
             }
             referral.stage = Stage::Arrived;
             referral.since = now;
@@ -326,6 +348,7 @@ impl ApplyContext<'_> {
         let basis = AddedField(booking.basis().copied());
         let (service, ..) = self.locate_place(place);
         let stage = self.state.update_referral(id, |referral| {
+            referral.clear_transport_before_arrival();
             // A patient who moves on after arriving may have been treated already.
             referral.watch.0.take_if(|_| referral.stage >= Stage::Arrived);
             if let Some(watch) = &mut referral.watch.0 {

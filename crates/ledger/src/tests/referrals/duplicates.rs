@@ -158,6 +158,24 @@ fn undone_arrival_restores_the_other_transfer_or_alerts_its_sender() {
 }
 
 #[test]
+fn undone_arrival_restores_a_long_transport_from_level_11() {
+    let journey = |lines: &str| {
+        let script = check(lines);
+        let referral = script.ledger.referral(ReferralId(0)).unwrap();
+        let bed = script.ledger.commitment(CommitmentId(0)).unwrap();
+        (referral.stage, referral.announced_arrival, bed.deadline)
+    };
+    let departs = DEPARTS.replace("900", "25000");
+    let mistake = "3 f1 arrive 0 => ok\n4 f1 correct 0 arrival => ok";
+
+    let departed = format!("{BOOKED}2 o1 level 11 => ok\n{departs}");
+    assert_eq!(journey(&format!("{departed}\n{mistake}")), journey(&departed));
+
+    let (stage_at_level_10, ..) = journey(&format!("{BOOKED}{departs}\n{mistake}"));
+    assert_eq!(stage_at_level_10, Stage::Accepted);
+}
+
+#[test]
 fn undone_cancellation_reopens_the_closed_referral() {
     let departed = check(&format!("{BOOKED}{DEPARTS}"));
     let restored = check(&format!(
