@@ -47,12 +47,12 @@ fn stage_entered(event: &v1::Event) -> Option<Stage> {
     }
 }
 
-/// Returns the event with which a stage last began. A repeated request, a corrected arrival time
-/// and the end of an alert only restate a stage.
+/// Returns the event with which a stage last began. A repeated request, a corrected arrival time,
+/// an undone arrival and the end of an alert only restate a stage.
 fn stage_start(events: &[v1::Event], stage: Stage) -> Option<&v1::Event> {
     let mut current = None;
     let mut start = None;
-    for event in events {
+    for (index, event) in events.iter().enumerate() {
         let entered = stage_entered(event);
         let is_restated = match change_of(event).map(v1::ReferralChange::kind) {
             Some(Kind::Requested) => current.is_some(),
@@ -64,7 +64,8 @@ fn stage_start(events: &[v1::Event], stage: Stage) -> Option<&v1::Event> {
         }
 
         current = entered;
-        if entered == Some(stage) {
+        let is_undo = change_of(event).is_some_and(|it| undoes_arrival(it, &events[..index]));
+        if entered == Some(stage) && !is_undo {
             start = Some(event);
         }
     }
@@ -226,6 +227,22 @@ mod tests {
         assert!(!undoes_arrival(&change(Stage::Departed, 1), &[]));
         assert!(!undoes_arrival(&change(Stage::Accepted, 2), &arrived));
         assert!(!undoes_arrival(&change(Stage::Admitted, 1), &arrived));
+    }
+
+    #[test]
+    fn undone_arrival_keeps_the_time_of_departure() {
+        let event = |(stage, revision): (Stage, u64)| {
+            let change = v1::ReferralChange {
+                kind: Kind::Advanced.into(),
+                stage: stage.into(),
+                ..Default::default()
+            };
+            let happening = Some(v1::event::Happening::Referral(change));
+            v1::Event { revision, happening, ..Default::default() }
+        };
+        let events = [(Stage::Departed, 1), (Stage::Arrived, 2), (Stage::Departed, 3)].map(event);
+
+        assert_eq!(stage_start(&events, Stage::Departed).map(|event| event.revision), Some(1));
     }
 
     #[test]
