@@ -187,6 +187,33 @@ async fn sender_is_offered_another_ward_after_departure() {
 }
 
 #[tokio::test]
+async fn called_off_bed_names_its_closed_referral() {
+    for reason in [v1::CloseReason::Improved, v1::CloseReason::Died] {
+        let (world, mut client) = set_up_newest_level().await;
+        let (name, _) = book(&mut client, request(HOSPITALS[1], Triage::Red)).await;
+        let close = v1::CloseReferralRequest {
+            name: name.clone(),
+            reason: reason.into(),
+            death_confirmed: (reason == v1::CloseReason::Died).then_some(true),
+            author: create().author,
+            request_id: request_id(),
+            ..Default::default()
+        };
+        client.close_referral(close).await.expect("close");
+
+        let list = v1::ListBookingsRequest {
+            parent: format!("facilities/{}", HOSPITALS[1]),
+            called_off: true,
+            consistency: NEWEST,
+            ..Default::default()
+        };
+        let lost = world.booking().await.list_bookings(list).await.expect("list").into_inner();
+        let referrals: Vec<_> = lost.commitments.into_iter().map(|bed| bed.referral).collect();
+        assert_eq!(referrals, [name], "{reason:?}");
+    }
+}
+
+#[tokio::test]
 async fn nearest_hospitals_list_one_out_of_service_last() {
     let (world, _) = set_up_newest_level().await;
     flood(&world, HOSPITALS[0]).await;

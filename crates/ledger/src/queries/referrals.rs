@@ -103,6 +103,12 @@ impl Ledger {
         suspects.filter(|id| self.bed_alert(*id).is_some()).collect()
     }
 
+    /// Returns the referral of a called-off bed, also if closing that referral detached the bed.
+    #[must_use]
+    pub fn referral_of_called_off_bed(&self, bed: CommitmentId) -> Option<ReferralId> {
+        self.commitment(bed)?.referral().or_else(|| self.state().referral_that_ended(bed))
+    }
+
     /// Returns a facility's recently ended bed bookings whose patients are no longer coming to any
     /// of its wards.
     #[must_use]

@@ -110,7 +110,12 @@ pub(crate) async fn list_at_facility(
     for key in keys {
         let id = CommitmentId(key[1]);
         let Some(booking) = view.commitment(id) else { continue };
-        let message = commitment::message(gateway, &view, id, booking);
+        let mut message = commitment::message(gateway, &view, id, booking);
+        if input.called_off
+            && let Some(referral) = view.referral_of_called_off_bed(id)
+        {
+            message.referral = names::referral_name(referral);
+        }
         if !capacity.try_add(&message) {
             next = Some(key);
             break;

@@ -4,7 +4,8 @@ use crate::events::referral::ReferralEvent;
 use crate::limits::{CLOSED_REFERRAL_RETENTION_SECONDS, REPLY_RETENTION_SECONDS};
 use crate::model::{
     AddedField, Agenda, AgendaId, CloseReason, Commitment, CommitmentId, EndedReferral, Ending,
-    Feature, Moment, Offer, OfferAnswer, Place, Referral, ReferralId, SlotId, Stage, Status,
+    Feature, Moment, Offer, OfferAnswer, OfferKind, Place, Referral, ReferralId, SlotId, Stage,
+    Status,
 };
 use crate::rejection::Rejection;
 use crate::state::{ApplyContext, State, Timer, rejection_for_ending};
@@ -34,6 +35,24 @@ impl State {
             let ended = referral.before_close.0?;
             (ended.commitment == Some(id)).then_some((ended, referral.announced_arrival))
         })
+    }
+
+    /// Returns the referral whose close ended this booking, whether or not that can be undone.
+    pub fn referral_that_ended(&self, id: CommitmentId) -> Option<ReferralId> {
+        let booking = self.commitments.get(id.0).filter(|booking| !booking.status.is_live())?;
+        let is_its_offer = |offer: &Offer| match offer.kind {
+            OfferKind::Held(booked) | OfferKind::Notified(booked) => booked == id,
+            OfferKind::Invited => offer.place == booking.place,
+        };
+
+        let mut closed = self.referrals_closed_at(booking.deadline);
+        let (referral, _) = closed.find(|(_, referral)| match referral.before_close.0 {
+            Some(ended) => ended.commitment == Some(id),
+            None => {
+                referral.person == booking.person && referral.acceptance().is_some_and(is_its_offer)
+            }
+        })?;
+        Some(referral)
     }
 
     /// The slots of ended bookings that can still be corrected, within these agendas.
