@@ -97,7 +97,7 @@ web-ward-report-due = Report due
 # Follows a percentage.
 web-ward-of-occupancy = occupancy
 web-ward-unconfirmed = These beds are not offered, because their number is not confirmed. Ask your manager to confirm it or to close the ward.
-web-ward-not-bookable = Without a recent report, these beds are not offered. Count them, or confirm that they are unchanged.
+web-ward-not-bookable = Without a recent report, these beds are not offered. Report how many are free.
 web-ward-only-reserved-left = The empty beds are reserved. If you fill or block one, an incoming patient has no bed.
 
 web-ward-free = Free

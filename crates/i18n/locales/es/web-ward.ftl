@@ -95,7 +95,7 @@ web-ward-free-among =
 web-ward-report-due = Toca reportar
 web-ward-of-occupancy = de ocupación
 web-ward-unconfirmed = Estas camas no se ofrecen porque falta confirmar cuántas son. Pide a quien administra tu unidad que las confirme o dé de baja la sala.
-web-ward-not-bookable = Sin un reporte reciente, estas camas no se ofrecen. Cuéntalas o confirma que siguen igual.
+web-ward-not-bookable = Sin un reporte reciente, estas camas no se ofrecen. Reporta cuántas están libres.
 web-ward-only-reserved-left = Las camas vacías están reservadas. Si ocupas o bloqueas una, un paciente en camino se queda sin cama.
 
 web-ward-free = Libres
