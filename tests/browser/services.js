@@ -53,7 +53,19 @@ export const serviceTasks = {
     assert.doesNotMatch(await manager.page.innerText("main"), /Todo sigue igual/);
     await home();
     await next("Contar camas");
+    assert.equal(await manager.page.inputValue("[name=occupied]"), "");
+    await fill(manager, { free: "0", occupied: "0" });
+    await manager.expectText("Un conteo sin camas deja la sala fuera de servicio");
+    assert.equal(await manager.page.inputValue("[name=occupied]"), "0", "the form is shown again");
+
+    const name = await manager.page.inputValue("main [name=ward]");
+    await demo.call("operator", "capacities:report", { counts: [{ name, beds: {} }] });
+    await manager.open("/web/ward/");
+    await manager.expectUpdate("Un conteo sin camas deja la sala fuera de servicio");
+    await manager.open(`/web/ward/count?${new URLSearchParams({ ward: name })}`);
     await fill(manager, { free: "4", occupied: "2" });
+    await manager.expectText("Se reportó el conteo");
+    assert.doesNotMatch(await manager.page.innerText("main"), /Un conteo sin camas/);
     await home();
     await next("Agregar servicio");
     await fill(manager, { hours: "lun-vie 07:00-21:00" });

@@ -54,6 +54,7 @@ web-ward-count-each-bed-once =
         [one] { $registered } bed is registered. If its patient has not arrived, count it as empty: it stays held.
        *[other] { $registered } beds are registered. Count each once. If its patient has not arrived, count it as empty: it stays held.
     }
+web-ward-count-without-beds = A count without beds takes the ward out of service, even for emergencies. Count every bed, including the occupied and blocked ones.
 web-ward-enter-whole-number = { $label }: enter a whole number from 0 to { $beds_per_service_max }.
 # Button that submits the bed counts.
 web-ward-report = Report

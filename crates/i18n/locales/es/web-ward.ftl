@@ -54,6 +54,7 @@ web-ward-count-each-bed-once =
         [one] Hay { $registered } cama registrada. Si su paciente aún no llega, cuéntala como vacía: sigue apartada.
        *[other] Hay { $registered } camas registradas. Cuenta cada una solo una vez. Si su paciente aún no llega, cuéntala como vacía: sigue apartada.
     }
+web-ward-count-without-beds = Un conteo sin camas deja la sala fuera de servicio, incluso para urgencias. Cuenta todas las camas, también las ocupadas y las bloqueadas.
 web-ward-enter-whole-number = { $label }: escribe un número entero de 0 a { $beds_per_service_max }.
 web-ward-report = Reportar
 web-ward-arrived-without-free-bed =

@@ -159,11 +159,13 @@ fn count_field(context: &RequestContext<'_>, count: BedCounts, state: BedState) 
     let is_invalid = context.is_post() && typed_count(context, state).is_none();
     let error = t!(context, "web-ward-enter-whole-number", label, beds_per_service_max);
     let field = Field::text(name, label).input_mode("numeric").error(is_invalid.then_some(error));
+    let is_unknown = count.total() == 0 && matches!(state, BedState::Free | BedState::Occupied);
 
     // If the counts changed since the form was opened, show the current ones, so that stale input
     // is not resubmitted unnoticed.
     match count.version_token() == context.fields.text("seen") {
         true => field.value(context.fields.text(name)),
+        false if is_unknown => field,
         false => field.value(count.by_state[state as usize]),
     }
 }
@@ -203,7 +205,10 @@ pub async fn submit_count(context: &RequestContext<'_>) -> PageResult {
         return retry(&t!(context, "web-ward-arrival-another-count", entered));
     } else if by_state[BedState::Occupied as usize] < count.booked {
         return retry(&t!(context, "web-ward-patients-booking", booked = count.booked));
+    } else if by_state == [0; 6] {
+        return retry(t!(context, "web-ward-count-without-beds"));
     }
+
     // Offer undo only if the previous numbers were valid. If they were missing, expired or
     // inconsistent, restoring them would present them as current.
     let can_undo = ward.is_reporting() && count.unplaced_arrivals == 0;

@@ -246,8 +246,10 @@ fn render_notice(context: &RequestContext<'_>, ward: &Ward) -> Markup {
 fn render_remarks(context: &RequestContext<'_>, ward: &Ward) -> Markup {
     let v1::Capacity { overcommitted, registered, claimed_beds, .. } = ward.capacity;
     let unplaced = ward.count.unplaced_arrivals;
+    let reports_no_beds = ward.is_reporting() && ward.count.total() == 0;
     let problems = [
         (!ward.is_confirmed()).then(|| t!(context, "web-ward-unconfirmed").to_owned()),
+        reports_no_beds.then(|| t!(context, "web-ward-count-without-beds").to_owned()),
         (unplaced > 0).then(|| t!(context, "web-ward-arrived-without-free-bed", unplaced)),
         (overcommitted > 0).then(|| t!(context, "web-ward-bookings-without-bed", overcommitted)),
         claimed_beds
