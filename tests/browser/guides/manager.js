@@ -81,13 +81,19 @@ async function addShift(user) {
 /** Closes a day of a sample doctor who has patients. @param {Visitor} user @param {Demo} demo */
 async function closeDay(user, demo) {
   const { facility } = await demo.call("ward", "caller");
-  const path = `${facility}/services/family-medicine/slots?by_day=true`;
-  const { days } = await demo.call("ward", path);
+  /** @type {{commitments: any[]}} */
+  const { commitments } = await demo.call("ward", `${facility}/bookings?page_size=1000`);
+  // A new demo has filled less than 24 hours, so at night the doctor has no patient tomorrow.
+  const visit = commitments.find(
+    (it) => it.practitioner === 101 && Date.parse(it.slotStartTime) > Date.now() + 3_600_000,
+  );
+  const date = new Date(visit.slotStartTime).toLocaleDateString("sv", { timeZone: visit.timeZone });
+
   await user.activate("Mi hospital", "header");
   await user.activate("Medicina familiar");
   await user.activate("Cerrar días");
   const form = card(user, "Cerrar días");
-  await fillByLabel(form, { "Primer día": days[1].date, "esta matrícula": "101" });
+  await fillByLabel(form, { "Primer día": date, "esta matrícula": "101" });
   await user.activate("Guardar");
   await user.activate("Sí, hacer el cambio");
 }
