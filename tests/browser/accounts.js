@@ -40,7 +40,10 @@ export async function register(user, link, startPage = "", portal = "ward") {
   assert.doesNotMatch(user.page.url(), /secret/);
   const key = await shownKey(user);
   await fill(user, { password: PASSWORD, again: PASSWORD, code: appCode(key) });
-  assert.equal(new URL(user.page.url()).pathname, `/web/${portal}/${startPage}`);
+
+  const path = new URL(user.page.url()).pathname;
+  const content = await user.page.innerText("main");
+  assert.equal(path, `/web/${portal}/${startPage}`, `the invitation led to ${path}: ${content}`);
   return key;
 }
 

@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { execFile, spawn } from "node:child_process";
 import { once } from "node:events";
-import { mkdirSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
+import { appendFileSync, mkdirSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { request } from "node:https";
 import { connect, createServer } from "node:net";
 import { tmpdir } from "node:os";
@@ -53,6 +53,10 @@ export async function startPilot(context) {
   const documents = join(cwd, "documents");
   mkdirSync(documents);
   await run(binary, "setup", "pilot", "--machine", machine, "--documents-to", documents);
+  // At the default cost, a debug build on a busy machine times out while it hashes a password.
+  // The file's last section is `[accounts]`.
+  appendFileSync(join(cwd, "pilot/node-1/callers.toml"), "password_iterations = 10000\n");
+
   const node = spawn(binary, ["server", "run", "--config", "node.toml"], {
     cwd: join(cwd, "pilot/node-1"),
     env: { ...process.env, CUPO_NODE_LOG: "warn" },
