@@ -30,9 +30,8 @@ pub(super) async fn slots(hospital: &Hospital) -> Vec<Slot> {
 
 /// Waits until each slot has this many bookings, or is blocked (`x`).
 pub(super) async fn expect(hospital: &Hospital, expected: &str) {
-    let letter = |slot: &Slot| match slot.blocked {
-        true => "x".to_owned(),
-        false => (SLOT_CAPACITY - slot.available).to_string(),
+    let letter = |slot: &Slot| {
+        if slot.blocked { "x".to_owned() } else { (SLOT_CAPACITY - slot.available).to_string() }
     };
     let picture = async || slots(hospital).await.iter().map(letter).collect::<String>();
     wait_until(&format!("the slots are {expected}"), async || picture().await == expected).await;

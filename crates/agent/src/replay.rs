@@ -79,9 +79,10 @@ impl<'a> Replay<'a> {
             if location.bed.is_empty() {
                 continue;
             }
-            let state = match occupied.contains(&location) {
-                true => Some(BedStatus::Occupied),
-                false => board.empty_bed(&location, site.cleaning_time, board.feed_time),
+            let state = if occupied.contains(&location) {
+                Some(BedStatus::Occupied)
+            } else {
+                board.empty_bed(&location, site.cleaning_time, board.feed_time)
             };
             ward.counts[match state {
                 Some(BedStatus::Free) => 0,

@@ -168,9 +168,10 @@ fn trusted_roots(authorities: Option<&Path>) -> Result<Vec<Certificate<'static>>
         _ => None,
     });
     let certificates: Vec<_> = certificates.collect();
-    match certificates.is_empty() {
-        true => Err(t!("auth-contains-no-pem", file = file.display())),
-        false => Ok(certificates),
+    if certificates.is_empty() {
+        Err(t!("auth-contains-no-pem", file = file.display()))
+    } else {
+        Ok(certificates)
     }
 }
 

@@ -139,9 +139,10 @@ impl LoadGenerator {
         };
         self.history.record_sent(person);
         let started = Instant::now();
-        let response = match patient_request.hold_first {
-            true => self.hold_and_confirm(items, person).await,
-            false => self.book(items, person).await,
+        let response = if patient_request.hold_first {
+            self.hold_and_confirm(items, person).await
+        } else {
+            self.book(items, person).await
         };
         match response {
             Ok(granted) => {

@@ -86,10 +86,9 @@ impl Layout {
             fs::create_dir_all(&data)?;
             let data_lines = format!("data = \"{}\"\nidentity_keys = {keys:?}", data.display());
             let lines = with_ports(text, first);
-            let lines = lines.lines().map(|line| match line.starts_with("data = ") {
-                true => data_lines.as_str(),
-                false => line,
-            });
+            let lines = lines
+                .lines()
+                .map(|line| if line.starts_with("data = ") { data_lines.as_str() } else { line });
             fs::write(&config, lines.collect::<Vec<_>>().join("\n") + "\n")?;
             nodes.push(Node {
                 number,

@@ -205,9 +205,12 @@ impl Parameters {
     /// Returns the comma-separated codes of `status`; all of `known` if it is absent.
     pub fn statuses<'a>(&'a self, known: &[&'a str]) -> Result<Vec<&'a str>> {
         let Some(text) = self.get("status") else { return Ok(known.to_vec()) };
-        let check = |code| match known.contains(&code) {
-            true => Ok(code),
-            false => Err(Error::invalid("status", &known.join(" | "))),
+        let check = |code| {
+            if known.contains(&code) {
+                Ok(code)
+            } else {
+                Err(Error::invalid("status", &known.join(" | ")))
+            }
         };
         text.split(',').map(check).collect()
     }

@@ -35,9 +35,10 @@ pub fn read_text(file: &Path, bytes_max: usize) -> Result<String, LocalError> {
         Ok(text) => table::encoding::decode(text.as_bytes()).into_owned(),
         Err(other) => table::encoding::decode(other.as_bytes()).into_owned(),
     };
-    match text.contains(char::REPLACEMENT_CHARACTER) {
-        true => Err(invalid_file_error(file, t!("cli-corrupt-characters").into())),
-        false => Ok(table::encoding::to_nfc(text)),
+    if text.contains(char::REPLACEMENT_CHARACTER) {
+        Err(invalid_file_error(file, t!("cli-corrupt-characters").into()))
+    } else {
+        Ok(table::encoding::to_nfc(text))
     }
 }
 
@@ -50,9 +51,10 @@ pub fn read_file_or_line(file: &Path, bytes_max: usize) -> Result<String, LocalE
     let limit = u64::try_from(bytes_max).unwrap_or(u64::MAX).saturating_add(1);
     let mut reader = io::stdin().lock().take(limit);
     reader.read_line(&mut line).map_err(|error| unreadable_error(file, error))?;
-    match line.len() > bytes_max {
-        true => Err(LocalError::TooLong { file: display_name(file), bytes_max }),
-        false => Ok(line),
+    if line.len() > bytes_max {
+        Err(LocalError::TooLong { file: display_name(file), bytes_max })
+    } else {
+        Ok(line)
     }
 }
 

@@ -16,10 +16,7 @@ pub fn normalize(text: &str) -> String {
         }
     };
     for letter in text.chars() {
-        match letter.is_ascii() {
-            true => add(letter),
-            false => decompose_canonical(letter, &mut add),
-        }
+        if letter.is_ascii() { add(letter) } else { decompose_canonical(letter, &mut add) }
     }
     normalized.truncate(normalized.trim_end().len());
     normalized

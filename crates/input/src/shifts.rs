@@ -280,9 +280,10 @@ impl<'a> Cells<'a> {
             every_weeks: self.read(Column::EveryWeeks, parse_number::<1>)?,
             month_weeks: self.read(Column::MonthWeeks, parse_month_weeks)?,
             first_date: self.parse_date(Column::First)?,
-            last_date: match is_open_ended((self.cell_text)(Column::Last)) {
-                true => String::new(),
-                false => self.parse_date(Column::Last)?,
+            last_date: if is_open_ended((self.cell_text)(Column::Last)) {
+                String::new()
+            } else {
+                self.parse_date(Column::Last)?
             },
             on_holidays: self.read(Column::Holidays, parse_bool)?,
             practitioner: self.read(Column::Practitioner, parse_number::<1>)?,

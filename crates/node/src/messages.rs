@@ -26,11 +26,14 @@ pub(super) fn load(config: &Configuration) -> Result<Option<Arc<Messenger>>, Sta
     if config.node.identity_keys.as_os_str().is_empty() {
         return Err(invalid_setting("identity_keys", t!("message-settings-need-keys")));
     }
-    let secret = |key, file: &Path| match file.as_os_str().is_empty() {
-        true => Ok(None),
-        false => read_secret_text(file)
-            .map(Some)
-            .map_err(|error| invalid_setting(key, error.problem.texts())),
+    let secret = |key, file: &Path| {
+        if file.as_os_str().is_empty() {
+            Ok(None)
+        } else {
+            read_secret_text(file)
+                .map(Some)
+                .map_err(|error| invalid_setting(key, error.problem.texts()))
+        }
     };
     let routes = settings.providers.iter().map(|name| open_provider(config, name));
     let mut routes = routes.collect::<Result<Vec<_>, _>>()?;

@@ -23,9 +23,10 @@ impl Backoff {
         misconfigured: bool,
         retry_after: Option<Duration>,
     ) {
-        let ((shortest, longest), doublings) = match misconfigured {
-            true => (RETRY_MISCONFIGURED_SECONDS, Some(self.failures)),
-            false => (RETRY_SECONDS, self.failures.checked_sub(1)),
+        let ((shortest, longest), doublings) = if misconfigured {
+            (RETRY_MISCONFIGURED_SECONDS, Some(self.failures))
+        } else {
+            (RETRY_SECONDS, self.failures.checked_sub(1))
         };
         let delay = doublings.map_or(0, |doublings| longest.min(shortest << doublings.min(16)));
         let requested = retry_after.unwrap_or_default().as_secs().min(RETRY_AFTER_SECONDS_MAX);

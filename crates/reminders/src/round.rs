@@ -244,10 +244,7 @@ impl<E: RoundIo> Round<'_, E> {
         let Reminder { id, person, .. } = &message.reminder;
         // Mask the person's ID, because a mail server's reply often repeats the recipient address.
         let detail = detail.replace(person, "{person}");
-        let texts = match is_retried {
-            true => t!("cli-stays-outbox"),
-            false => t!("cli-not-retried"),
-        };
+        let texts = if is_retried { t!("cli-stays-outbox") } else { t!("cli-not-retried") };
         self.environment.warn(t!("cli-reminder-not-delivered", id, detail, outcome = texts));
         self.counts.unsent += 1;
     }

@@ -128,9 +128,10 @@ fn add_medicines(ledger: &mut Ledger, lines: u32, rng: &mut SeededRng) {
     for number in 0..lines {
         let pharmacy = number % PHARMACIES;
         let is_stocked = rng.percent_chance(50);
-        let medicine = match is_stocked {
-            true => stocked(pharmacy, rng.below(STOCKED_PER_PHARMACY)),
-            false => MedicineId((STOCKED + rng.below(SHORT)) as u16),
+        let medicine = if is_stocked {
+            stocked(pharmacy, rng.below(STOCKED_PER_PHARMACY))
+        } else {
+            MedicineId((STOCKED + rng.below(SHORT)) as u16)
         };
         let enter = Operation::EnterLine(EnterLine {
             person: person(number),

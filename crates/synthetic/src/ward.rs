@@ -298,9 +298,10 @@ impl SimulatedWard {
                 let accounted_for = (1..=census.accounted_through).contains(number)
                     && !census.exceptions.contains(number)
                     && census.beds.dirty == 0;
-                match accounted_for {
-                    true => events.push(WardEvent::Returned(*number)),
-                    false => *count_changed = true,
+                if accounted_for {
+                    events.push(WardEvent::Returned(*number))
+                } else {
+                    *count_changed = true
                 }
             }
             !clean

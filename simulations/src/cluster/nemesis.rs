@@ -245,9 +245,10 @@ impl Nemesis {
     fn power_cut(&mut self, world: &mut World, id: u64) -> bool {
         let mesh = world.mesh.clone();
         let lost = world.mutant == Some(Mutant::DiskLossHidden);
-        let was_running = match lost {
-            true => world.machine(id).lose_disk(&mesh),
-            false => world.machine(id).power_cut(&mesh),
+        let was_running = if lost {
+            world.machine(id).lose_disk(&mesh)
+        } else {
+            world.machine(id).power_cut(&mesh)
         };
         self.schedule_restart(world, id);
         was_running
@@ -256,9 +257,10 @@ impl Nemesis {
     /// Schedules a restart after a random delay. Half of the delays are short enough for the node
     /// to be back before an election starts.
     fn schedule_restart(&mut self, world: &mut World, id: u64) {
-        let millis = match self.rng.random_ratio(1, 2) {
-            true => self.rng.random_range(20..=400),
-            false => self.rng.random_range(400..=3_000),
+        let millis = if self.rng.random_ratio(1, 2) {
+            self.rng.random_range(20..=400)
+        } else {
+            self.rng.random_range(400..=3_000)
         };
         world.schedule_start(id, Duration::from_millis(millis));
     }

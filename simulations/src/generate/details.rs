@@ -101,9 +101,10 @@ impl CommandDraft<'_> {
     }
 
     pub fn put_summary(&mut self) -> Operation {
-        let case = match self.rng.once_in(2) {
-            true => Case::OfCommitment { commitment: self.pick_commitment(|c| c.status.is_live()) },
-            false => Case::OfReferral { referral: self.pick_referral(|_| true) },
+        let case = if self.rng.once_in(2) {
+            Case::OfCommitment { commitment: self.pick_commitment(|c| c.status.is_live()) }
+        } else {
+            Case::OfReferral { referral: self.pick_referral(|_| true) }
         };
         let value = (!self.rng.once_in(6)).then(|| self.random_encrypted_value());
         Operation::PutSummary(PutSummary { case, value, age: self.corrected_age() })

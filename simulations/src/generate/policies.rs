@@ -82,9 +82,10 @@ impl CommandDraft<'_> {
     }
 
     pub fn put_calendar(&mut self) -> Operation {
-        let owner = match self.rng.once_in(2) {
-            true => CalendarOwner::AtService { service: self.pick_service(|_| true) },
-            false => CalendarOwner::OfPerson { person: self.random_person() },
+        let owner = if self.rng.once_in(2) {
+            CalendarOwner::AtService { service: self.pick_service(|_| true) }
+        } else {
+            CalendarOwner::OfPerson { person: self.random_person() }
         };
         let hash = self.rng.one_of([None, Some([1; 32]), Some([2; 32])]);
         Operation::PutCalendar(PutCalendar { owner, hash })

@@ -74,9 +74,10 @@ impl CommandDraft<'_> {
 
     /// Generates a bed board that is unrelated to the counts, and sometimes at or above the limit.
     fn board(&mut self) -> Board {
-        let count = match self.rng.once_in(20) {
-            true => self.rng.one_of([BOARD_BEDS_MAX, BOARD_BEDS_MAX + 1]),
-            false => self.rng.one_of([1, 2, 5]),
+        let count = if self.rng.once_in(20) {
+            self.rng.one_of([BOARD_BEDS_MAX, BOARD_BEDS_MAX + 1])
+        } else {
+            self.rng.one_of([1, 2, 5])
         };
         let bed = |index: usize| Bed {
             label: Text::new(&index.to_string()).unwrap_or_default(),

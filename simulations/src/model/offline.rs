@@ -116,9 +116,10 @@ impl Model {
         parts.retain(|part| self.service_of(self.commitments[part].place) == service);
         parts.sort_by_key(|it| (*it != id, self.slot_start_or_zero(self.commitments[it].place)));
         for commitment in parts {
-            let result = match came {
-                true => self.arrive_at(&Arrive::now(commitment), entry.time),
-                false => self.no_show(&NoShow { commitment }),
+            let result = if came {
+                self.arrive_at(&Arrive::now(commitment), entry.time)
+            } else {
+                self.no_show(&NoShow { commitment })
             };
             if commitment == id {
                 result.map_err(|rejection| problem_of(&rejection))?;

@@ -81,9 +81,10 @@ impl Model {
         let ward = self.services.get(&service).and_then(|service| service.ward.as_ref());
         let last = ward.map_or(Moment::ZERO, |ward| ward.counted_at.unwrap_or(ward.reported_at));
         let [earliest, latest] = [last.micros().saturating_sub(300_000_000).max(1), 300_000_000];
-        match (earliest..=self.moment.micros() + latest).contains(&counted.micros()) {
-            true => Ok(()),
-            false => Err(Rejection::CountedOutside { from: last, until: self.moment }),
+        if (earliest..=self.moment.micros() + latest).contains(&counted.micros()) {
+            Ok(())
+        } else {
+            Err(Rejection::CountedOutside { from: last, until: self.moment })
         }
     }
 

@@ -59,9 +59,10 @@ impl Received {
     /// Reads a message that arrived at `now`. Its result is complete after [`Self::resolve`].
     pub fn read(frame: &Frame, site: &Site, now: Micros) -> Self {
         let (text, charset) = text::decode(&frame.bytes, site.charset);
-        let parsed = match frame.is_truncated {
-            true => Err(Fault::too_long(&text)),
-            false => Message::parse(&*text).map_err(|error| Fault::malformed(&error)),
+        let parsed = if frame.is_truncated {
+            Err(Fault::too_long(&text))
+        } else {
+            Message::parse(&*text).map_err(|error| Fault::malformed(&error))
         };
         let (message, result) = match parsed {
             Ok(message) => {

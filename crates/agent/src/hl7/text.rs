@@ -10,9 +10,10 @@ pub fn decode(bytes: &[u8], charset: Option<&'static Encoding>) -> (String, &'st
     let charset = charset.unwrap_or_else(|| if is_utf8() { UTF_8 } else { WINDOWS_1252 });
     let (text, _) = charset.decode_with_bom_removal(bytes);
     // If segments end with CR, a lone LF is part of a field.
-    let text = match text.trim_end().contains('\r') {
-        true => text.replace("\r\n", "\r").replace('\n', " "),
-        false => text.replace('\n', "\r"),
+    let text = if text.trim_end().contains('\r') {
+        text.replace("\r\n", "\r").replace('\n', " ")
+    } else {
+        text.replace('\n', "\r")
     };
     (text, charset)
 }
@@ -23,9 +24,10 @@ pub fn encode(text: &str, charset: &'static Encoding) -> Vec<u8> {
     for letter in text.chars() {
         let mut buffer = [0; 4];
         let (encoded, _, is_unmappable) = charset.encode(letter.encode_utf8(&mut buffer));
-        match is_unmappable || (letter.is_control() && letter != '\r') {
-            true => bytes.push(b'?'),
-            false => bytes.extend_from_slice(&encoded),
+        if is_unmappable || (letter.is_control() && letter != '\r') {
+            bytes.push(b'?')
+        } else {
+            bytes.extend_from_slice(&encoded)
         }
     }
     bytes

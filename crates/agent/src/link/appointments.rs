@@ -339,9 +339,10 @@ impl Link<'_> {
 
 /// Returns the step that takes the slots which a claim still lacks.
 pub(super) fn next_step(claim: &Claim) -> Step {
-    match claim.pending.is_empty() {
-        true => Step::Block,
-        false => Step::BookPlaceholder { request_id: Uuid::now_v7().to_string() },
+    if claim.pending.is_empty() {
+        Step::Block
+    } else {
+        Step::BookPlaceholder { request_id: Uuid::now_v7().to_string() }
     }
 }
 

@@ -217,9 +217,10 @@ impl State {
     fn update_appointment(&mut self, id: &str, update: impl FnOnce(&mut Appointment)) {
         let appointment = self.appointments.entry(id.to_owned()).or_default();
         update(appointment);
-        match appointment.is_settled() {
-            true => self.unsettled.remove(id),
-            false => self.unsettled.insert(id.to_owned()),
+        if appointment.is_settled() {
+            self.unsettled.remove(id)
+        } else {
+            self.unsettled.insert(id.to_owned())
         };
     }
 }

@@ -35,9 +35,12 @@ impl<'a> WardView<'a> {
             let mut patients: Vec<_> = patients.flatten().copied().filter(is_current).collect();
             patients.retain(|patient| site.wards.includes(ward, patient.location));
             let occupied: BTreeSet<_> = patients.iter().map(|patient| patient.location).collect();
-            let state = |(location, _): &(Location, String)| match occupied.contains(location) {
-                true => Some(BedStatus::Occupied),
-                false => board.empty_bed(location, site.cleaning_time, now),
+            let state = |(location, _): &(Location, String)| {
+                if occupied.contains(location) {
+                    Some(BedStatus::Occupied)
+                } else {
+                    board.empty_bed(location, site.cleaning_time, now)
+                }
             };
             let counted = ward.codes.iter().map(|code| board.count_time(code)).min();
             let beds: Vec<_> = ward.beds.iter().map(state).collect();

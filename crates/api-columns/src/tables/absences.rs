@@ -92,9 +92,10 @@ sheet! {
     /// An absence that an import adds or removes.
     pub ABSENCE absence(service: &str, entry: &v1::ScheduleException, is_added: bool) {
         "service" t!("column-exception-service") => Cell::text(last_segment(service));
-        "change" t!("column-absence-change") => match is_added {
-            true => Cell::Label { code: "added", names: t!("word-absence-added") },
-            false => Cell::Label { code: "removed", names: t!("word-absence-removed") },
+        "change" t!("column-absence-change") => if is_added {
+            Cell::Label { code: "added", names: t!("word-absence-added") }
+        } else {
+            Cell::Label { code: "removed", names: t!("word-absence-removed") }
         };
         "first_date" t!("column-exception-first-date") => Cell::text(&entry.first_date);
         "last_date" t!("column-exception-last-date") => Cell::text(&entry.last_date);

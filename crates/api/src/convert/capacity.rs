@@ -97,9 +97,10 @@ pub fn parse_count_commands(
     view: &View,
     input: &v1::WardCount,
 ) -> Vec<(String, Result<CountBeds, InputError>)> {
-    let wards = match input.as_before && !input.name.contains("/services/") {
-        true => reporting_wards(view, &input.name),
-        false => names::service(view, "name", &input.name).map(|service| vec![service]),
+    let wards = if input.as_before && !input.name.contains("/services/") {
+        reporting_wards(view, &input.name)
+    } else {
+        names::service(view, "name", &input.name).map(|service| vec![service])
     };
     let parse_count = |service| {
         let parsed = parse_ward_count(input)?;
@@ -128,9 +129,10 @@ fn reporting_wards(view: &View, name: &str) -> Result<Vec<ServiceId>, InputError
         ward.is_some_and(|ward| ward.current_report().is_some())
     };
     let wards: Vec<_> = services.map(|(_, id)| *id).filter(has_reported).collect();
-    match wards.is_empty() {
-        true => Err(InputError::unknown("name", name, Rejection::NeverReported)),
-        false => Ok(wards),
+    if wards.is_empty() {
+        Err(InputError::unknown("name", name, Rejection::NeverReported))
+    } else {
+        Ok(wards)
     }
 }
 

@@ -86,9 +86,12 @@ impl TrustedIssuer {
             Value::Array(values) => values.iter().filter_map(Value::as_str).collect(),
             value => vec![value.as_str()?],
         };
-        let parse_role = |name: &&str| match self.roles.is_empty() {
-            true => Role::parse(name),
-            false => self.roles.get(*name).map(|name| name.0),
+        let parse_role = |name: &&str| {
+            if self.roles.is_empty() {
+                Role::parse(name)
+            } else {
+                self.roles.get(*name).map(|name| name.0)
+            }
         };
         let held: Vec<Role> = names.iter().filter_map(parse_role).collect();
         ROLES_BY_PRECEDENCE.into_iter().find(|role| held.contains(role))

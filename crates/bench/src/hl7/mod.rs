@@ -51,9 +51,10 @@ async fn send(
     while started.elapsed() < duration {
         let message = system.step();
         let sent_at = Instant::now();
-        match exchange(&mut connection, &message).await? {
-            true => measured.operations += 1,
-            false => measured.rejected += 1,
+        if exchange(&mut connection, &message).await? {
+            measured.operations += 1
+        } else {
+            measured.rejected += 1
         }
         measured.record_latency(sent_at.elapsed());
     }

@@ -82,9 +82,12 @@ impl GlobalOptions {
         let author = self.author.as_ref().map(api::convert::request::author_text);
         // Store absolute paths, because the context is used from other directories too.
         let absolute = |file: &PathBuf| std::path::absolute(file).unwrap_or_else(|_| file.clone());
-        let cluster = self.cluster.as_ref().map(|name| match name.ends_with(".toml") {
-            true => absolute(&name.into()).display().to_string(),
-            false => name.clone(),
+        let cluster = self.cluster.as_ref().map(|name| {
+            if name.ends_with(".toml") {
+                absolute(&name.into()).display().to_string()
+            } else {
+                name.clone()
+            }
         });
         for (value, saved) in
             [(&self.authority, &mut saved.authority), (&self.certificate, &mut saved.certificate)]

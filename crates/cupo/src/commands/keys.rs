@@ -105,9 +105,10 @@ async fn rotate(context: &Context, path: &Path, to: Option<u8>) -> Result<(), Co
     if version != Keys::from(&file).current_version() {
         let check = PutIdentityKeysRequest { validate_only: true, ..Default::default() };
         send_key_file(context, &file, check).await?;
-        let rotated = match version == newest {
-            true => file.with_current(version),
-            false => file.with_new_key(version, RandomBytes::new(rand::random())),
+        let rotated = if version == newest {
+            file.with_current(version)
+        } else {
+            file.with_new_key(version, RandomBytes::new(rand::random()))
         };
         file = rotated.map_err(|error| LocalError::InvalidFile {
             file: name.to_string(),

@@ -111,9 +111,10 @@ pub struct Beds {
 pub struct RepeatLastReport;
 
 fn parse_repeat_last(text: &str) -> Result<RepeatLastReport, ValueError> {
-    match is_unchanged_keyword(text) {
-        true => Ok(RepeatLastReport),
-        false => Err(invalid(t!("cli-only-before-allowed"))),
+    if is_unchanged_keyword(text) {
+        Ok(RepeatLastReport)
+    } else {
+        Err(invalid(t!("cli-only-before-allowed")))
     }
 }
 
@@ -317,13 +318,15 @@ fn count_from_args(args: &WardReport) -> Result<ParsedWardCount, Texts<String>> 
     }
     let code = input::service::code_from_name(service);
     let service = code.as_ref().map_or(service.as_str(), ServiceCode::as_str);
-    let name = match is_whole_facility {
-        true => format!("facilities/{clues}"),
-        false => format!("facilities/{clues}/services/{service}"),
+    let name = if is_whole_facility {
+        format!("facilities/{clues}")
+    } else {
+        format!("facilities/{clues}/services/{service}")
     };
-    let message = match is_whole_facility || args.unchanged.is_some() {
-        true => WardCount { name, as_before: true, ..Default::default() },
-        false => counts::build_ward_count(name, numbers)?,
+    let message = if is_whole_facility || args.unchanged.is_some() {
+        WardCount { name, as_before: true, ..Default::default() }
+    } else {
+        counts::build_ward_count(name, numbers)?
     };
     Ok(ParsedWardCount {
         line: 0,
@@ -357,9 +360,10 @@ sheet! {
             number(beds.and_then(|beds| beds.reported_available));
         "bookable" t!("column-ward-report-bookable") => number(beds.map(|beds| beds.available));
         "committed" t!("column-ward-report-committed") => number(beds.map(|beds| beds.committed));
-        "reason" t!("column-ward-report-reason") => match is_rejected {
-            true => Cell::text(reason::name(outcome.reason())),
-            false => Cell::Empty,
+        "reason" t!("column-ward-report-reason") => if is_rejected {
+            Cell::text(reason::name(outcome.reason()))
+        } else {
+            Cell::Empty
         };
         "explanation" t!("column-ward-report-explanation") =>
             Cell::text(explain_outcome(ward, &outcome).into_language(context.language));

@@ -56,9 +56,10 @@ impl HospitalSystem {
         let mut messages = Vec::new();
         for ward in 0..self.wards.len() {
             for bed in 0..self.wards[ward].1.len() {
-                messages.push(match self.rng.percent_chance(OCCUPANCY_PERCENT as u32) {
-                    true => self.admit(ward, bed, ""),
-                    false => self.clean(ward, bed),
+                messages.push(if self.rng.percent_chance(OCCUPANCY_PERCENT as u32) {
+                    self.admit(ward, bed, "")
+                } else {
+                    self.clean(ward, bed)
                 });
             }
         }

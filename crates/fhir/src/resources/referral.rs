@@ -305,9 +305,10 @@ fn parse_kind(body: &Value, zone: Zone) -> Result<need::Kind> {
     let slot =
         v1::SlotNeed { specialty: SPECIALTY.parse(field, code)?, earliest_time, latest_time };
     let is_remote = |category| code_in(category, &system(SERVICE_KIND)) == Some("teleconsultation");
-    Ok(match items(&body["category"]).iter().any(is_remote) {
-        true => need::Kind::Teleconsultation(slot),
-        false => need::Kind::Outpatient(slot),
+    Ok(if items(&body["category"]).iter().any(is_remote) {
+        need::Kind::Teleconsultation(slot)
+    } else {
+        need::Kind::Outpatient(slot)
     })
 }
 

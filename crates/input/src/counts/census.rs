@@ -54,10 +54,11 @@ impl Census {
             let too_many = |available| i64::from(available) > (i64::from(vacant) - inside).max(0);
             others < 0 || inside < 0 || available.is_some_and(too_many)
         });
-        let warning = match contradicts_total {
-            true => Some(t!("input-counts-not-add-up").into()),
-            false => (usable < vacant)
-                .then(|| fewer_usable_beds_warning(vacant, usable, self.total.is_some())),
+        let warning = if contradicts_total {
+            Some(t!("input-counts-not-add-up").into())
+        } else {
+            (usable < vacant)
+                .then(|| fewer_usable_beds_warning(vacant, usable, self.total.is_some()))
         };
         let out_of_order = Some(sum(&[out_of_order, out_of_service]));
         let free = Some(free);
@@ -79,9 +80,10 @@ impl Census {
 }
 
 fn fewer_usable_beds_warning(vacant: u32, usable: u32, has_total: bool) -> Texts<String> {
-    let texts = match has_total {
-        true => t!("input-total-shows-others"),
-        false => t!("input-unusable-beds-subtracted"),
+    let texts = if has_total {
+        t!("input-total-shows-others")
+    } else {
+        t!("input-unusable-beds-subtracted")
     };
     t!("input-free-beds-offered", usable, vacant, detail = texts)
 }

@@ -131,9 +131,10 @@ impl FeedParser {
         let person = Some(parse_person(row)?);
         let coverage = row.parse(Column::Coverage, choices::coverage)?;
         let from = self.date_interpretations(row, Column::From)?;
-        let until = match date::is_open_ended(row.get(Column::Until)) {
-            true => None,
-            false => Some(self.date_interpretations(row, Column::Until)?),
+        let until = if date::is_open_ended(row.get(Column::Until)) {
+            None
+        } else {
+            Some(self.date_interpretations(row, Column::Until)?)
         };
         for (column, days) in [(Column::From, Some(from)), (Column::Until, until)] {
             match days {

@@ -24,9 +24,10 @@ impl Warnings {
         if self.shown.contains(&warning) {
             return;
         }
-        match self.shown.len() < SHOWN_WARNINGS_MAX {
-            true => self.shown.push(warning),
-            false => self.omitted += 1,
+        if self.shown.len() < SHOWN_WARNINGS_MAX {
+            self.shown.push(warning)
+        } else {
+            self.omitted += 1
         }
     }
 

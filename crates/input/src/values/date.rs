@@ -214,11 +214,12 @@ fn parse_both_orders<T: Copy>(
         return [day([first, second, third]); 2];
     }
     let interpretations = [day([third, second, first]), day([third, first, second])];
-    match is_number(first) && is_number(second) {
-        true => interpretations,
+    if is_number(first) && is_number(second) {
+        interpretations
+    } else {
         // The month is written as a name, so at most one interpretation is valid. Return it for
         // both orders.
-        false => [interpretations[0].or(interpretations[1]); 2],
+        [interpretations[0].or(interpretations[1]); 2]
     }
 }
 

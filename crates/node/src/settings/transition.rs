@@ -208,9 +208,10 @@ impl Controller {
 pub(super) fn unready_member(reports: &[MemberSettings]) -> Option<Rejection> {
     let MemberSettings { node_id: node, changing, .. } =
         reports.iter().find(|report| report.changing || !report.ready)?;
-    Some(Rejection::member_needed(match changing {
-        true => t!("settings-member-changing", node),
-        false => t!("settings-member-not-ready", node),
+    Some(Rejection::member_needed(if *changing {
+        t!("settings-member-changing", node)
+    } else {
+        t!("settings-member-not-ready", node)
     }))
 }
 

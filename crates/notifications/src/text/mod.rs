@@ -145,9 +145,10 @@ impl TemplateValues<'_> {
             let place = self.place.label(language);
             format!("{how} {}", t!(language, "message-text-place", place))
         };
-        let (go, before) = match facts.mode.is_from_home() {
-            true => (t!("reminder-attend"), t!("reminder-before")),
-            false => (t!("reminder-go"), t!("reminder-before-go")),
+        let (go, before) = if facts.mode.is_from_home() {
+            (t!("reminder-attend"), t!("reminder-before"))
+        } else {
+            (t!("reminder-go"), t!("reminder-before-go"))
         };
         let call = call_prompt(self.telephone, language);
         let cost = self
@@ -182,12 +183,12 @@ impl TemplateValues<'_> {
         let (day, time) = day_and_time(&facts.start, language)?;
         // Name the time zone for remote visits, because a patient who connects from home may live
         // in another zone.
-        let clocks = match facts.mode.is_unfetched() || facts.mode == AttendanceMode::Clinic {
-            false if facts.facility == self.facts.facility => {
-                let label = api::time::zone_label(parse_zone_or_default(self.zone).name());
-                format!(", {}", label.into_language(language))
-            }
-            _ => String::new(),
+        let is_remote = !facts.mode.is_unfetched() && facts.mode != AttendanceMode::Clinic;
+        let clocks = if is_remote && facts.facility == self.facts.facility {
+            let label = api::time::zone_label(parse_zone_or_default(self.zone).name());
+            format!(", {}", label.into_language(language))
+        } else {
+            String::new()
         };
         let number = if facts.number == 0 { self.facts.number } else { facts.number };
         Some(t!(language, "reminder-day-time-clocks", day, time, clocks, number))

@@ -210,9 +210,10 @@ impl Writer<'_> {
             return None;
         }
         let (day, time) = previous;
-        Some(match visit.expects_patient() {
-            true => t!(self.language, "reminder-instead", day, time).trim().to_owned(),
-            false => t!(self.language, "message-text-moved-from", day, time),
+        Some(if visit.expects_patient() {
+            t!(self.language, "reminder-instead", day, time).trim().to_owned()
+        } else {
+            t!(self.language, "message-text-moved-from", day, time)
         })
     }
 }

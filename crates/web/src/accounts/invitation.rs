@@ -64,9 +64,12 @@ fn open_link(context: &RequestContext<'_>, secret: &str) -> PageResult {
 /// Returns the invitation's secret and the authenticator app's key. A submitted form includes both,
 /// because opening another invitation may have replaced the cookies.
 fn secret_and_key(context: &RequestContext<'_>) -> [String; 2] {
-    ["invitation", "authenticator"].map(|name| match context.is_post() {
-        true => context.fields.text(name).to_owned(),
-        false => context.cookie(name).to_owned(),
+    ["invitation", "authenticator"].map(|name| {
+        if context.is_post() {
+            context.fields.text(name).to_owned()
+        } else {
+            context.cookie(name).to_owned()
+        }
     })
 }
 

@@ -71,9 +71,10 @@ pub(super) fn taken(
                 &context.cell_title(labels::permission_reason(taken.reason)),
                 &t!(context, "web-account-permission-expiry", time = context.date_time(end, zone)),
             ]);
-            let button = Button::submit(match context.now < datetime::moment(end) {
-                true => t!(context, "web-account-end-permission"),
-                false => t!(context, "web-account-acknowledge-permission"),
+            let button = Button::submit(if context.now < datetime::moment(end) {
+                t!(context, "web-account-end-permission")
+            } else {
+                t!(context, "web-account-acknowledge-permission")
             });
 
             let fields = facility_fields(context).with("username", &account.username);

@@ -107,11 +107,10 @@ fn row(
     let has_grown = finding.open && finding.reviews.first().is_some_and(|review| !review.reopened);
 
     let fields = scope(context).with("finding", &finding.name);
-    let (fields, label, action) = match finding.open {
-        true => (fields, t!("web-auditor-note"), t!("web-auditor-mark-reviewed")),
-        false => {
-            (fields.with("reopen", 1), t!("web-auditor-reopen-note"), t!("web-auditor-reopen"))
-        }
+    let (fields, label, action) = if finding.open {
+        (fields, t!("web-auditor-note"), t!("web-auditor-mark-reviewed"))
+    } else {
+        (fields.with("reopen", 1), t!("web-auditor-reopen-note"), t!("web-auditor-reopen"))
     };
     let note = Field::text("note", context.translate(label)).id(&finding.name);
     let note = if finding.open { note.required() } else { note }.max_length(REASON_BYTES_MAX);

@@ -24,9 +24,10 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
         return frame.render(title, to_send, to_receive);
     };
 
-    let [first, second] = match frame::is_citizen(context) {
-        true => [attachments::own_results(context, "").await?, html! {}],
-        false => worklists(context, Some(&person)).await?,
+    let [first, second] = if frame::is_citizen(context) {
+        [attachments::own_results(context, "").await?, html! {}]
+    } else {
+        worklists(context, Some(&person)).await?
     };
     let person = reference_by_id(&person);
     let found = rpc!(context, Documents.get_documents(GetDocumentsRequest { person }));

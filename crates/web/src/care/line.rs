@@ -274,11 +274,10 @@ pub async fn change(context: &RequestContext<'_>) -> PageResult {
         "dispense" => {
             let Handover { proof, packs } = context.form()?;
             let is_code = proof.trim().chars().all(|it| it.is_ascii_digit() || it == ' ');
-            let (pickup_code, collector) = match is_code {
-                true => (proof.trim().to_owned(), None),
-                false => {
-                    (String::new(), person_reference(card::identify(context, proof.trim())?.0))
-                }
+            let (pickup_code, collector) = if is_code {
+                (proof.trim().to_owned(), None)
+            } else {
+                (String::new(), person_reference(card::identify(context, proof.trim())?.0))
             };
             rpc_write!(
                 context,

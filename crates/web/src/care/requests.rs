@@ -64,9 +64,10 @@ pub fn row(
         Status::Sent => (Tag::good(label), None),
         _ => (Tag::plain(label), None),
     };
-    let (role, other) = match is_own(context, &request.custodian) {
-        true => (t!(context, "care-column-reader"), &request.reader),
-        false => (t!(context, "care-column-custodian"), &request.custodian),
+    let (role, other) = if is_own(context, &request.custodian) {
+        (t!(context, "care-column-reader"), &request.reader)
+    } else {
+        (t!(context, "care-column-custodian"), &request.custodian)
     };
     let date = request.document.as_ref().and_then(|it| context.format_iso_day(&it.date));
 

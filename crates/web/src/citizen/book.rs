@@ -55,9 +55,10 @@ impl Answers {
 
     /// Returns the link that switches between a visit in person and a remote one.
     pub fn remote_link(&self, context: &RequestContext<'_>) -> Item {
-        match self.remote.is_set() {
-            true => link(context, t!("web-citizen-i-prefer-go-person"), "remote", ""),
-            false => link(context, t!("web-citizen-i-prefer-remote"), "remote", 1),
+        if self.remote.is_set() {
+            link(context, t!("web-citizen-i-prefer-go-person"), "remote", "")
+        } else {
+            link(context, t!("web-citizen-i-prefer-remote"), "remote", 1)
         }
     }
 }

@@ -83,9 +83,10 @@ fn render(context: &RequestContext<'_>, answers: &Answers, results: &Results) ->
         (true, None) => nearer.is_empty().then_some(t!("web-citizen-no-appointments-available")),
         (false, _) => is_other_hour.then_some(t!("web-citizen-no-appointments-available-time")),
     };
-    let consent_advice = match context.caller.verified {
-        true => t!(context, "web-citizen-nearer-book-separately"),
-        false => t!(context, "web-citizen-nearer-ask-patient"),
+    let consent_advice = if context.caller.verified {
+        t!(context, "web-citizen-nearer-book-separately")
+    } else {
+        t!(context, "web-citizen-nearer-ask-patient")
     };
     let nearer_rows = nearer.iter().map(|(facility, place)| {
         let call = ui::optional(Button::call(&facility.telephone));

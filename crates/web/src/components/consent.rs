@@ -148,9 +148,10 @@ pub fn request_card(context: &RequestContext<'_>, hold: &BookingView) -> Markup 
     let fields = with("id", hold.commitment.id).with("question", number);
 
     let is_own = context.portal == Some(Portal::Citizen);
-    let (title, no) = match is_own {
-        true => (t!("web-consent-consent-needed"), t!("web-consent-i-not-consent")),
-        false => (t!("web-consent-ask-patient"), t!("web-consent-patient-declines")),
+    let (title, no) = if is_own {
+        (t!("web-consent-consent-needed"), t!("web-consent-i-not-consent"))
+    } else {
+        (t!("web-consent-ask-patient"), t!("web-consent-patient-declines"))
     };
     let yes = match (is_own, hold.offers_hold_changes(context)) {
         (true, _) => t!(context, "web-consent-yes-i-consent"),

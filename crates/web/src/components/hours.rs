@@ -299,9 +299,10 @@ pub fn slot_label(
     zone: &str,
 ) -> Result<String, PageError> {
     let start = slot.start_time.required("start_time")?;
-    let time = match local_date(start, zone) == local_date(start, &slot.time_zone) {
-        true => datetime::format_hour(start, zone),
-        false => context.date_time(start, zone),
+    let time = if local_date(start, zone) == local_date(start, &slot.time_zone) {
+        datetime::format_hour(start, zone)
+    } else {
+        context.date_time(start, zone)
     };
     Ok(time + &quota_suffix(context, slot.quota))
 }

@@ -236,9 +236,12 @@ fn account_menu(context: &RequestContext<'_>) -> Markup {
 
 fn language_links(context: &RequestContext<'_>) -> Markup {
     // A POST's fields may identify a person, so they must never go into a URL.
-    let url = |tag| match context.is_post() {
-        true => Fields::default().with("lang", tag).to_url(&context.home_path()),
-        false => context.fields.clone().with("lang", tag).to_url(""),
+    let url = |tag| {
+        if context.is_post() {
+            Fields::default().with("lang", tag).to_url(&context.home_path())
+        } else {
+            context.fields.clone().with("lang", tag).to_url("")
+        }
     };
 
     let built_in = [Language::Es, Language::En].map(|item| (item.tag(), t!(item, "web-english")));

@@ -100,11 +100,12 @@ impl RequestContext<'_> {
 
     /// Returns a patient's name, or a placeholder text if no name is available.
     pub fn patient_name<'a>(&self, patients: &'a PatientsByCase, case: &str) -> &'a str {
-        patients.name(case).unwrap_or(match patients.is_incomplete {
-            _ if patients.is_withheld(case) => t!(self, "web-patient-name-withheld"),
-            true => t!(self, "web-desk-name-unavailable"),
-            false => t!(self, "web-patient-no-name"),
-        })
+        match patients.name(case) {
+            Some(name) => name,
+            None if patients.is_withheld(case) => t!(self, "web-patient-name-withheld"),
+            None if patients.is_incomplete => t!(self, "web-desk-name-unavailable"),
+            None => t!(self, "web-patient-no-name"),
+        }
     }
 
     /// Formats an age and sex as `70 años · mujer`, omitting what is unknown.

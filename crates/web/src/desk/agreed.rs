@@ -117,9 +117,10 @@ fn render_hospital(
 
 /// Returns the reason for exceeding the ward's capacity; empty until the clerk has confirmed it.
 pub fn overcapacity_reason(context: &RequestContext<'_>) -> String {
-    match context.fields.has("overcapacity") {
-        true => t!(context, "web-desk-agreed-reason").to_owned(),
-        false => String::new(),
+    if context.fields.has("overcapacity") {
+        t!(context, "web-desk-agreed-reason").to_owned()
+    } else {
+        String::new()
     }
 }
 

@@ -288,9 +288,10 @@ impl CaseView<'_> {
             ..self.banner(context, &end)
         };
 
-        let answer = match results.needs_age() {
-            true => understood::age_question(context, text),
-            false => results.render_decision()?,
+        let answer = if results.needs_age() {
+            understood::age_question(context, text)
+        } else {
+            results.render_decision()?
         };
         Ok(html! {
             form.card.reading method="post" action="case" novalidate {

@@ -95,9 +95,10 @@ pub fn render(
         @if let Some(card) = card { (card.id("destinations").list(current)) }
         @if offers_chosen {
             @let name = &directory.get(chosen).display_name;
-            (Notice::warning(match tier != 0 && chosen_tier > tier {
-                true => t!(context, "pathway-chosen-is-worse"),
-                false => t!(context, "web-desk-destination-unchanged"),
+            (Notice::warning(if tier != 0 && chosen_tier > tier {
+                t!(context, "pathway-chosen-is-worse")
+            } else {
+                t!(context, "web-desk-destination-unchanged")
             }).action(button(chosen, chosen_tier, &t!(context, "web-desk-redirect-to", name))))
         }
         @if !item.own_ward.is_empty() { div.screen {

@@ -149,9 +149,10 @@ pub fn own_ward_notice<'a>(
 
     let ward = context.service_label(origin, ward);
     let capabilities = capability_names(context, &declared);
-    match declared.is_empty() {
-        true => Notice::success(t!(context, "web-decision-own-ward", ward)),
-        false => Notice::warning(t!(context, "web-decision-own-ward-with", ward, capabilities)),
+    if declared.is_empty() {
+        Notice::success(t!(context, "web-decision-own-ward", ward))
+    } else {
+        Notice::warning(t!(context, "web-decision-own-ward-with", ward, capabilities))
     }
 }
 

@@ -152,9 +152,12 @@ impl Understood<'_> {
     fn care(&self) -> Markup {
         let context = self.context;
         let bed = self.typed.bed;
-        let change = |name: &str, is_needed: bool| match is_needed {
-            true => Button::submit(t!(context, "web-decision-remove", name)),
-            false => Button::submit(t!(context, "web-decision-add", name)),
+        let change = |name: &str, is_needed: bool| {
+            if is_needed {
+                Button::submit(t!(context, "web-decision-remove", name))
+            } else {
+                Button::submit(t!(context, "web-decision-add", name))
+            }
         };
         let corrections = html! {
             @for area in AREAS.into_iter().map(i32::from).filter(|it| *it != bed.area) {

@@ -104,9 +104,10 @@ fn entries(context: &RequestContext<'_>, is_demo: bool) -> Markup {
             context.cell_title(output::tables::accounts::job(job.into()))
         });
         let fields = with("trial", 1).with("job", job.map_or(0, i32::from));
-        let control = match is_demo {
-            true => Button::submit(name).quiet().post(&(portal.path() + "sign-in"), fields),
-            false => Button::link(name, portal.path()).quiet().render(),
+        let control = if is_demo {
+            Button::submit(name).quiet().post(&(portal.path() + "sign-in"), fields)
+        } else {
+            Button::link(name, portal.path()).quiet().render()
         };
         ui::entry_card(icon, control, context.translate(purpose))
     };

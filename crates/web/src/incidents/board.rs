@@ -93,9 +93,10 @@ fn describe_added(
     let first = query.first.as_ref().filter(exists)?;
     let last = query.last.as_ref().filter(exists)?;
 
-    Some(match first == last {
-        true => t!(context, "incident-added-one", first),
-        false => t!(context, "incident-added", first, last),
+    Some(if first == last {
+        t!(context, "incident-added-one", first)
+    } else {
+        t!(context, "incident-added", first, last)
     })
 }
 

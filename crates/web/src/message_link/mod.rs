@@ -56,9 +56,10 @@ pub async fn page(context: &RequestContext<'_>, token: &str) -> PageResult {
     let zone = &booking.time_zone;
 
     let asks_to_move = step.moves.is_set() && is_changeable(context, &booking);
-    let (title, next_step) = match asks_to_move {
-        true => reschedule::step(context, token, &step, zone).await?,
-        false => next_step(context, &booking, &url, step.cancel.is_set())?,
+    let (title, next_step) = if asks_to_move {
+        reschedule::step(context, token, &step, zone).await?
+    } else {
+        next_step(context, &booking, &url, step.cancel.is_set())?
     };
     let is_active =
         matches!(booking.status(), Status::Booked | Status::Arrived) && !booking.stranded;
@@ -147,10 +148,13 @@ fn next_step(
         Status::Arrived if booking.patient_waiting => {
             (t!("web-message-title"), Notice::success(t!(context, "web-message-waiting")).render())
         }
-        Status::Booked if !is_changeable(context, booking) => match booking.stranded {
-            true => (t!("web-message-closed-title"), ended(t!("web-message-book-again"))),
-            false => (t!("web-message-title"), html! {}),
-        },
+        Status::Booked if !is_changeable(context, booking) => {
+            if booking.stranded {
+                (t!("web-message-closed-title"), ended(t!("web-message-book-again")))
+            } else {
+                (t!("web-message-title"), html! {})
+            }
+        }
         Status::Held if asks_to_cancel => {
             (t!("web-message-decline-title"), are_you_sure(t!("web-message-decline-yes")))
         }
@@ -178,9 +182,10 @@ fn next_step(
                     .main_if(booking.stranded))
                 (cancel(t!(context, "web-message-cancel")))
             };
-            match booking.stranded {
-                true => (t!("web-message-closed-title"), choices),
-                false => (t!("web-message-title"), choices),
+            if booking.stranded {
+                (t!("web-message-closed-title"), choices)
+            } else {
+                (t!("web-message-title"), choices)
             }
         }
         Status::Cancelled | Status::Withdrawn => {

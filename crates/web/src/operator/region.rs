@@ -188,9 +188,10 @@ fn table(
 pub async fn export_current(context: &RequestContext<'_>) -> PageResult {
     let selection = RegionSelection::parse(context)?;
     let found = selection.fetch_current(context).await?;
-    let parts = match context.fields.has("hospital") {
-        true => found.areas,
-        false => [found.states, found.hospitals].concat(),
+    let parts = if context.fields.has("hospital") {
+        found.areas
+    } else {
+        [found.states, found.hospitals].concat()
     };
     let rows = tables::REGION.with_rows(parts.iter().map(tables::region));
     download(context, "occupancy", &selection.region, &rows)

@@ -69,9 +69,10 @@ pub async fn save(context: &RequestContext<'_>) -> PageResult {
 impl Subject {
     async fn fetch(context: &RequestContext<'_>) -> Result<Self, PageError> {
         let has_booking = context.fields.has("id");
-        let person = match has_booking {
-            true => BookingView::from_id_field(context).await?.commitment.person,
-            false => require_case(context)?.person(),
+        let person = if has_booking {
+            BookingView::from_id_field(context).await?.commitment.person
+        } else {
+            require_case(context)?.person()
         };
         if person.is_empty() {
             return Err(context.input_error(t!("web-clinic-details-no-patient")));

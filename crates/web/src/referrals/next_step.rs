@@ -85,9 +85,12 @@ pub(super) fn raise_button(
 /// Says that the transfer note is missing, if the user's facility owes it.
 pub(super) fn missing_note(view: &ReferralView) -> Option<Message> {
     let is_owed = view.lacks(NoteKind::Transfer) && view.item.stage() < Stage::ReturnOwed;
-    is_owed.then(|| match view.is_for_bed() {
-        true => t!("web-referral-next-note"),
-        false => t!("web-referral-next-note-visit"),
+    is_owed.then(|| {
+        if view.is_for_bed() {
+            t!("web-referral-next-note")
+        } else {
+            t!("web-referral-next-note-visit")
+        }
     })
 }
 

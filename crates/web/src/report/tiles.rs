@@ -62,9 +62,10 @@ fn change(context: &RequestContext<'_>, figure: &Figure, previous: &[Figure]) ->
     };
     let has_risen = difference > 0.0;
     let is_worse = has_risen != (figure.kind() == FigureKind::PathwaysInTime);
-    let text = match has_risen {
-        true => t!(context, "web-report-more", size),
-        false => t!(context, "web-report-less", size),
+    let text = if has_risen {
+        t!(context, "web-report-more", size)
+    } else {
+        t!(context, "web-report-less", size)
     };
     Some(if is_worse { Tag::warning(text) } else { Tag::plain(text) })
 }

@@ -162,9 +162,12 @@ impl<'a> RequestContext<'a> {
     /// Parses the form, or the query of a GET request, into a struct. A URL with a missing or
     /// invalid field gives "not found".
     pub fn form<T: DeserializeOwned>(&self) -> Result<T, PageError> {
-        self.fields.deserialize().map_err(|field| match self.is_post() {
-            true => PageError::InvalidInput(t!(self, "web-form-field-invalid", field)),
-            false => PageError::NotFound,
+        self.fields.deserialize().map_err(|field| {
+            if self.is_post() {
+                PageError::InvalidInput(t!(self, "web-form-field-invalid", field))
+            } else {
+                PageError::NotFound
+            }
         })
     }
 

@@ -96,9 +96,10 @@ fn render_incident(context: &RequestContext<'_>, incident: &Incident<'_>) -> Mar
     let Incident { name, record, referrals } = incident;
     let count = referrals.len();
     let title = t!(context, "web-ward-incident-patients", count);
-    let kind = match record.as_ref().is_some_and(|it| !it.evacuated_facility.is_empty()) {
-        true => t!(context, "web-ward-evacuation"),
-        false => t!(context, "web-ward-mass-casualty"),
+    let kind = if record.as_ref().is_some_and(|it| !it.evacuated_facility.is_empty()) {
+        t!(context, "web-ward-evacuation")
+    } else {
+        t!(context, "web-ward-mass-casualty")
     };
     let description = record.as_ref().map_or(kind, |it| &it.title);
     let url = with("id", last_segment(name)).to_url("incident");

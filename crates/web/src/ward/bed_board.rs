@@ -34,9 +34,10 @@ pub async fn stream(context: &RequestContext<'_>) -> PageResult {
 /// Renders the board of the ward in the `ward` field.
 pub async fn page(context: &RequestContext<'_>) -> PageResult {
     let ward = beds::read_ward(context, context.fields.text("ward"), None).await?;
-    let content = match ward.capacity.board.is_empty() {
-        true => ui::empty_state(Icon::Bed, t!(context, "web-ward-board-empty"), ""),
-        false => render(context, &ward),
+    let content = if ward.capacity.board.is_empty() {
+        ui::empty_state(Icon::Bed, t!(context, "web-ward-board-empty"), "")
+    } else {
+        render(context, &ward)
     };
 
     let title = t!(context, "web-ward-board-link", ward = ward.label);

@@ -163,10 +163,12 @@ fn count_field(context: &RequestContext<'_>, count: BedCounts, state: BedState) 
 
     // If the counts changed since the form was opened, show the current ones, so that stale input
     // is not resubmitted unnoticed.
-    match count.version_token() == context.fields.text("seen") {
-        true => field.value(context.fields.text(name)),
-        false if is_unknown => field,
-        false => field.value(count.by_state[state as usize]),
+    if count.version_token() == context.fields.text("seen") {
+        field.value(context.fields.text(name))
+    } else if is_unknown {
+        field
+    } else {
+        field.value(count.by_state[state as usize])
     }
 }
 

@@ -159,9 +159,10 @@ pub fn render_called_off(context: &RequestContext<'_>, cases: &Cases) -> Markup 
     let row = |bed: &v1::Commitment| {
         let booked = context.format_short_time(bed.grant_time?, &bed.time_zone);
         let ended = context.format_short_time(bed.end_time?, &bed.time_zone);
-        let reason = match bed.status() == CommitmentStatus::Transferred {
-            true => t!(context, "web-ward-called-off-redirected", booked, ended),
-            false => t!(context, "web-ward-called-off-cancelled", booked, ended),
+        let reason = if bed.status() == CommitmentStatus::Transferred {
+            t!(context, "web-ward-called-off-redirected", booked, ended)
+        } else {
+            t!(context, "web-ward-called-off-cancelled", booked, ended)
         };
         let ward = context.service_label(&cases.facility, &bed.service);
         Some(Item::new(cases::case_number(context, &bed.referral, bed.id)).meta(&[&ward, &reason]))

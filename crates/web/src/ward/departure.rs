@@ -84,9 +84,10 @@ impl Stay {
 pub async fn confirm_withdrawal(context: &RequestContext<'_>) -> PageResult {
     let stay = Stay::fetch(context).await?;
     let question = t!(context, "web-ward-withdraw-question");
-    let effect = match stay.bed.referral.is_empty() {
-        true => t!(context, "web-ward-withdraw-booking"),
-        false => t!(context, "web-ward-withdraw-referral"),
+    let effect = if stay.bed.referral.is_empty() {
+        t!(context, "web-ward-withdraw-booking")
+    } else {
+        t!(context, "web-ward-withdraw-referral")
     };
 
     let confirmation = Confirmation {

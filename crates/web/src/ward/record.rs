@@ -306,9 +306,10 @@ fn confirm_resubmit(
     is_undo: bool,
 ) -> PageResult {
     let what = context.translate(step.texts().1);
-    let label = match is_undo {
-        true => t!(context, "web-ward-undo-again", what),
-        false => t!(context, "web-ward-record-again", what),
+    let label = if is_undo {
+        t!(context, "web-ward-undo-again", what)
+    } else {
+        t!(context, "web-ward-record-again", what)
     };
     let back = format!("{HOME}{}", context.fields.text("page"));
 

@@ -388,9 +388,10 @@ impl Desk {
             tokio::time::sleep(Duration::from_millis(200)).await;
             return false;
         };
-        let response = match self.rng.random_ratio(1, 16) {
-            true => self.send_twice(&replica, command).await,
-            false => replica.propose(vec![command.clone()], Instant::now() + ATTEMPT_TIMEOUT).await,
+        let response = if self.rng.random_ratio(1, 16) {
+            self.send_twice(&replica, command).await
+        } else {
+            replica.propose(vec![command.clone()], Instant::now() + ATTEMPT_TIMEOUT).await
         };
         let result = |response: &Vec<Applied>| CallResult::classify(&response[0].outcome);
         let result = response.as_ref().map_or(CallResult::Unknown, result);

@@ -126,9 +126,12 @@ impl Model {
         let institutions: BTreeSet<_> = accesses.iter().map(|access| access.institution).collect();
         // For a bed, ask for consent that lasts two hours longer. The hold may be confirmed up to
         // two hours from now, and the time allowed for the patient's arrival starts only then.
-        let longest = accesses.iter().map(|access| match access.valid_beyond == access.starts_at {
-            true => access.valid_beyond,
-            false => access.valid_beyond.plus_seconds(2 * 3_600),
+        let longest = accesses.iter().map(|access| {
+            if access.valid_beyond == access.starts_at {
+                access.valid_beyond
+            } else {
+                access.valid_beyond.plus_seconds(2 * 3_600)
+            }
         });
         let request = ConsentRequest {
             person,

@@ -111,12 +111,11 @@ impl Model {
         consent.dispute.0.get_or_insert(ConsentDispute { opened: self.moment, closed: None });
         consent.revoked = if was_revoked { consent.revoked } else { self.moment };
         self.consents.insert(operation.consent, consent);
-        Ok(match was_revoked {
-            true => Done::Withdrawn { kept: 0, released: 0, undecided: 0 },
-            false => {
-                self.withdraw_registrations(operation.consent);
-                self.on_basis_ended(BasisKind::Consent, operation.consent.0, operation.bookings)
-            }
+        Ok(if was_revoked {
+            Done::Withdrawn { kept: 0, released: 0, undecided: 0 }
+        } else {
+            self.withdraw_registrations(operation.consent);
+            self.on_basis_ended(BasisKind::Consent, operation.consent.0, operation.bookings)
         })
     }
 

@@ -86,9 +86,10 @@ pub async fn run(context: &Context, change: ClusterChange) -> Result<Exit, Comma
             context.print_notice(t!("member-notice-leader", leader));
         }
         (ClusterChange::Drain(ExistingNode { node }), leader) => {
-            context.print_notice(match leader == Some(*node) {
-                true => t!("member-notice-drained-still-leads", node),
-                false => t!("member-notice-drained", node),
+            context.print_notice(if leader == Some(*node) {
+                t!("member-notice-drained-still-leads", node)
+            } else {
+                t!("member-notice-drained", node)
             });
         }
         _ => {}

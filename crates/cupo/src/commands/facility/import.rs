@@ -235,9 +235,10 @@ async fn import_service_sheet(
         confirm_beds(&context.session, new_beds.0).await?;
     }
     let ImportCounts { imported, unchanged, .. } = ImportCounts::from_catalogue(catalogue);
-    Ok(match args.dry_run {
-        true => t!("setup-sheet-dry-run", contents, imported, unchanged),
-        false => t!("setup-sheet-imported", contents, imported, unchanged),
+    Ok(if args.dry_run {
+        t!("setup-sheet-dry-run", contents, imported, unchanged)
+    } else {
+        t!("setup-sheet-imported", contents, imported, unchanged)
     })
 }
 
@@ -339,10 +340,7 @@ impl ImportCounts {
     /// Formats the counts for display.
     fn summary(self, dry_run: bool) -> Texts<String> {
         let Self { rows, imported, unchanged, warned, skipped, rejected_rows, .. } = self;
-        let texts = match dry_run {
-            true => t!("cli-imported"),
-            false => t!("cli-imported-2"),
-        };
+        let texts = if dry_run { t!("cli-imported") } else { t!("cli-imported-2") };
         let old = match unchanged {
             0 => Texts::default(),
             _ => {

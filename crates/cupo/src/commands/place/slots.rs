@@ -101,9 +101,10 @@ pub async fn run(context: &Context, args: &SlotsArgs) -> Result<Exit, CommandErr
     let days: Vec<_> = page.days.iter().map(tables::free_day).collect();
     let slots: Vec<_> = page.slots.iter().map(tables::slot).collect();
     // Servers of the first release ignore `by_day` and return slots instead of days.
-    match args.day.is_none() && slots.is_empty() {
-        true => context.print_table(&tables::FREE_DAY, &days)?,
-        false => context.print_table(&tables::SLOT, &slots)?,
+    if args.day.is_none() && slots.is_empty() {
+        context.print_table(&tables::FREE_DAY, &days)?
+    } else {
+        context.print_table(&tables::SLOT, &slots)?
     }
     context.print_list_footer(days.len() + slots.len(), page.next_page_token);
     if let Some(day) = args.day

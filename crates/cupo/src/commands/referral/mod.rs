@@ -429,9 +429,10 @@ async fn time_in_destination_zone(
     let request = v1::GetReferralRequest { name: referral_name(id), consistency: None };
     let response = request!(context, read, ReferralServiceClient::get_referral, request)?;
     let commitment = response.referral.unwrap_or_default().commitment;
-    let zone = match commitment.is_empty() {
-        true => None,
-        false => Zone::parse(&context.get_commitment(&commitment, None).await?.time_zone).ok(),
+    let zone = if commitment.is_empty() {
+        None
+    } else {
+        Zone::parse(&context.get_commitment(&commitment, None).await?.time_zone).ok()
     };
     let moment = zone.map_or_else(|| time.resolve_near(None), |zone| time.resolve_in(zone));
     Ok(Some(moment.map_err(|error| LocalError::impossible(error.texts()))?))

@@ -33,9 +33,12 @@ pub(super) fn describe(
     // command names every member and changes none.
     let is_repeat = change.added.is_empty() && args.remove.is_empty() && !args.renew;
     let is_first = change.is_new || (is_repeat && change.named.len() == cluster.members.len());
-    let is_starting = |member: &&Member| match change.added.is_empty() {
-        true => change.named.contains(&member.node) && !args.renew,
-        false => change.added.contains(&member.node),
+    let is_starting = |member: &&Member| {
+        if change.added.is_empty() {
+            change.named.contains(&member.node) && !args.renew
+        } else {
+            change.added.contains(&member.node)
+        }
     };
     let starting: Vec<&Member> = cluster.members.iter().filter(is_starting).collect();
     let mut start = Vec::new();

@@ -80,11 +80,14 @@ pub(crate) async fn list_at_facility(
     let (view, from) = page.await?;
     let facility = names::facility(&view, "parent", &input.parent)?;
     gateway.check_access(call, &view, &Resource::Facility(facility))?;
-    let ids = match input.recently_ended {
-        true => super::recent::ended_at(gateway, &view, facility).await?,
-        false if input.outgoing_alerts => outgoing_alerts(gateway, call, &view, facility),
-        false if input.called_off => view.called_off_beds(facility),
-        false => live_commitments(&view, facility),
+    let ids = if input.recently_ended {
+        super::recent::ended_at(gateway, &view, facility).await?
+    } else if input.outgoing_alerts {
+        outgoing_alerts(gateway, call, &view, facility)
+    } else if input.called_off {
+        view.called_off_beds(facility)
+    } else {
+        live_commitments(&view, facility)
     };
 
     let now = gateway.now(&view);

@@ -148,9 +148,10 @@ impl BookingService for BookingHandler {
     ) -> Result<Response<v1::ChangeResponse>, Status> {
         let operation = |_: &View, input: &v1::DisputeBookingRequest| {
             let commitment = names::commitment("name", &input.name)?;
-            let reason = match input.withdraw {
-                true => Default::default(),
-                false => booking::parse_reason("reason", &input.reason)?,
+            let reason = if input.withdraw {
+                Default::default()
+            } else {
+                booking::parse_reason("reason", &input.reason)?
             };
             Ok(Operation::Dispute(Dispute { commitment, reason }))
         };

@@ -118,9 +118,10 @@ pub(super) async fn change_exception(
             (false, None) => hours.closures.push(when),
             (true, _) if hours == current && !before.is_retry => {
                 let is_imported = closures.contains(&when);
-                let texts = match is_imported {
-                    true => t!("icalendar-absence-is-imported").into(),
-                    false => t!("api-not-exist").into(),
+                let texts = if is_imported {
+                    t!("icalendar-absence-is-imported").into()
+                } else {
+                    t!("api-not-exist").into()
                 };
                 return Err(invalid(Problem::Inconsistent(texts)).into());
             }

@@ -150,12 +150,13 @@ fn nhsn_kinds(
     let is_by_age =
         [inpatient, icu].iter().all(|group| group.all.is_none() || group.parts.is_some());
     let part = |group: ByAge, at: usize| group.parts.map(|parts| parts[at]);
-    let nested = match is_by_age {
-        true => vec![
+    let nested = if is_by_age {
+        vec![
             (AgeGroup::Adult, [part(inpatient, 0), part(icu, 0), None]),
             (AgeGroup::Paediatric, [part(inpatient, 1), part(icu, 1), neonatal]),
-        ],
-        false => vec![(AgeGroup::Unspecified, [inpatient.all, icu.all, neonatal])],
+        ]
+    } else {
+        vec![(AgeGroup::Unspecified, [inpatient.all, icu.all, neonatal])]
     };
     let mut kinds = Kinds::new();
     for (age, groups) in nested {

@@ -109,9 +109,12 @@ impl RecordOfflineEntry {
         }
 
         let parts = context.state.visit_bookings_in_service(id);
-        let mut record = |commitment| match is_arrival {
-            true => Arrive::now(commitment).apply_at(context, Some(time)),
-            false => NoShow { commitment }.apply(context),
+        let mut record = |commitment| {
+            if is_arrival {
+                Arrive::now(commitment).apply_at(context, Some(time))
+            } else {
+                NoShow { commitment }.apply(context)
+            }
         };
         record(id).map_err(|rejection| problem_of(&rejection))?;
         for part in parts.into_iter().filter(|part| *part != id) {

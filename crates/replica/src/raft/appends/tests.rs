@@ -45,9 +45,10 @@ impl Network for SlowPeer {
         self.received.lock().unwrap().push((previous.index, indices));
         let delays = self.delays.lock().unwrap().pop().unwrap_or_default();
         tokio::time::sleep(delays).await;
-        let response = match self.conflicts {
-            true => AppendEntriesResponse::Conflict,
-            false => AppendEntriesResponse::Success,
+        let response = if self.conflicts {
+            AppendEntriesResponse::Conflict
+        } else {
+            AppendEntriesResponse::Success
         };
         Ok(AppendResponseMessage::new(&response, 1).encode_to_vec().into())
     }

@@ -46,9 +46,10 @@ impl Results<'_> {
 
     fn referral_step(&self) -> NextStep<'static> {
         let context = self.context;
-        let title = match self.found.candidates.is_empty() {
-            true => self.no_place_title(),
-            false => t!(context, "web-desk-acceptance-needed"),
+        let title = if self.found.candidates.is_empty() {
+            self.no_place_title()
+        } else {
+            t!(context, "web-desk-acceptance-needed")
         };
 
         let detail = html! { (t!(context, "web-desk-referral-explained")) };

@@ -135,9 +135,10 @@ impl<'a> Results<'a> {
 
     /// Says that the search found no place.
     fn no_place_title(&self) -> &'static str {
-        match self.remedies.nowhere && self.remedies.stabilising.is_none() {
-            true => t!(self.context, "web-desk-no-facility-country-offers"),
-            false => t!(self.context, "web-desk-no-place-type-available"),
+        if self.remedies.nowhere && self.remedies.stabilising.is_none() {
+            t!(self.context, "web-desk-no-facility-country-offers")
+        } else {
+            t!(self.context, "web-desk-no-place-type-available")
         }
     }
 

@@ -190,9 +190,10 @@ impl Results<'_> {
         let context = self.context;
         let query = need::query(context).with("service", &place.service);
         let other = Button::link(t!(context, "web-desk-another-day-time"), query.to_url("hours"));
-        let several = match places::is_remote(place.kind) {
-            true => t!(context, "web-desk-consulting-room-series"),
-            false => t!(context, "web-desk-series-visits"),
+        let several = if places::is_remote(place.kind) {
+            t!(context, "web-desk-consulting-room-series")
+        } else {
+            t!(context, "web-desk-series-visits")
         };
         let several = Button::link(several, query.with("several", 1).to_url("hours"));
 

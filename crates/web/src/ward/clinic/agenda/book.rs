@@ -213,9 +213,10 @@ fn awaits_consent(grant: &v1::Grant) -> bool {
 }
 
 fn show_grant(agenda: &Agenda<'_>, grant: &v1::Grant) -> Panel {
-    let fields = match awaits_consent(grant) {
-        true => agenda.filters().with("visit", grant.id),
-        false => agenda.filters().with("changed", grant.id).with("done", "booked"),
+    let fields = if awaits_consent(grant) {
+        agenda.filters().with("visit", grant.id)
+    } else {
+        agenda.filters().with("changed", grant.id).with("done", "booked")
     };
     Panel::Redirect(fields.to_url("day"))
 }
