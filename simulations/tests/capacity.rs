@@ -39,8 +39,9 @@ fn empty_directory(name: &str) -> PathBuf {
 }
 
 fn read_files(directory: &Path) -> BTreeMap<String, Vec<u8>> {
-    let entries = fs::read_dir(directory).expect("the report directory is readable");
-    let entries = entries.map(|entry| entry.expect("the entry is readable").path());
+    let entries = fs::read_dir(directory)
+        .expect("the report directory is readable")
+        .map(|entry| entry.expect("the entry is readable").path());
     let name = |path: &Path| path.file_name().expect("a file").to_string_lossy().into_owned();
     entries.map(|path| (name(&path), fs::read(&path).expect("the file is readable"))).collect()
 }
@@ -161,8 +162,8 @@ fn surges_add_demand_and_closures_stop_admissions() {
         surges: vec![surge],
         closures: vec![(clues.to_string(), 0)],
         ..options()
-    });
-    let modified = modified.expect("valid options");
+    })
+    .expect("valid options");
     let assumption_values: Vec<_> =
         modified.assumptions.iter().map(|assumption| assumption.value.as_str()).collect();
     assert!(

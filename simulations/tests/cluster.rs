@@ -31,8 +31,8 @@ fn same_seed_gives_the_same_trace() {
 #[test]
 #[ignore = "suite: simulations"]
 fn regression_seeds_are_documented_and_pass() {
-    let seeds = include_str!("../seeds.txt");
-    let seeds: Vec<&str> = seeds.lines().filter(|line| !line.starts_with('#')).collect();
+    let seeds: Vec<&str> =
+        include_str!("../seeds.txt").lines().filter(|line| !line.starts_with('#')).collect();
     for (nth, line) in seeds.iter().rev().enumerate() {
         let mut words = line.splitn(4, ' ');
         let mut word = || words.next().unwrap_or_default();

@@ -432,8 +432,11 @@ fn figures_match_a_recount_of_the_journal() {
             let events = &journal[..journal.partition_point(|event| event.moment < midnight)];
             let facts = recount(&ledger, events, now.min(midnight));
             for (scope, members) in scopes(&ledger) {
-                let own = facts.iter().filter(|(at, _)| at.is_some_and(|id| members.contains(&id)));
-                let own: Vec<Fact> = own.map(|(_, fact)| *fact).collect();
+                let own: Vec<Fact> = facts
+                    .iter()
+                    .filter(|(at, _)| at.is_some_and(|id| members.contains(&id)))
+                    .map(|(_, fact)| *fact)
+                    .collect();
                 let totals = recorder.totals(&ledger, &scope, first..=last, now).expect("add up");
                 compare(&totals, &own, &format!("seed {seed}, day {last}, {scope:?}"));
                 seen.extend(own);

@@ -128,8 +128,10 @@ impl Hospital {
 
     /// Waits for the agent's next message, answers it with these segments and returns it.
     pub async fn answer(&self, segments: &str) -> String {
-        let accepted = tokio::time::timeout(WAIT_TIMEOUT, self.inbox.accept()).await;
-        let accepted = accepted.expect("the agent sends a message").expect("the port works");
+        let accepted = tokio::time::timeout(WAIT_TIMEOUT, self.inbox.accept())
+            .await
+            .expect("the agent sends a message")
+            .expect("the port works");
         let mut connection = Mllp::new(accepted.0);
         let message = connection.read().await;
         let id = message.split('|').nth(9).expect("the message has a control ID");

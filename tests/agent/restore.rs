@@ -10,8 +10,9 @@ async fn restore(hospital: &mut Hospital, copies: &str) {
     let cluster = &mut hospital.cluster;
     cluster.nodes[0].kill();
     fs::remove_dir_all(&cluster.nodes[0].data_dir).expect("the directory is writable");
-    let text = fs::read_to_string(cluster.config_file()).expect("the cluster file exists");
-    let text = text.replace("incarnation = 1", "incarnation = 2");
+    let text = fs::read_to_string(cluster.config_file())
+        .expect("the cluster file exists")
+        .replace("incarnation = 1", "incarnation = 2");
     fs::write(cluster.config_file(), text).expect("the file is writable");
 
     let config = cluster.nodes[0].config.display().to_string();

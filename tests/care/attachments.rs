@@ -282,8 +282,9 @@ async fn restore_first_node(world: &mut World) {
     let lost = world.cluster.directory().join("lost");
     fs::rename(&node.data_dir, lost).expect("the directory is writable");
     let file = world.cluster.config_file();
-    let settings = fs::read_to_string(&file).expect("the cluster file exists");
-    let settings = settings.replace("incarnation = 1", "incarnation = 2");
+    let settings = fs::read_to_string(&file)
+        .expect("the cluster file exists")
+        .replace("incarnation = 1", "incarnation = 2");
     fs::write(file, settings).expect("the file is writable");
     let config = node.config.display().to_string();
     let restore = format!("snapshot restore --config {config} --from lost --accept-loss");

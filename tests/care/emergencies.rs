@@ -59,8 +59,11 @@ fn import_region(world: &World) {
     );
     for (name, kilometres, has, wards) in HOSPITALS {
         let declare = |it| if has.split(' ').any(|has| has == it) { "" } else { "no " };
-        let declared = CAPABILITIES.split(' ').map(|it| format!("{}{it}", declare(it)));
-        let declared = declared.collect::<Vec<_>>().join("; ");
+        let declared = CAPABILITIES
+            .split(' ')
+            .map(|it| format!("{}{it}", declare(it)))
+            .collect::<Vec<_>>()
+            .join("; ");
         let latitude = 24.0 + f64::from(kilometres) / 111.0;
         let start = format!("{},Muestra {name},2,10005,{latitude},-104.6,{declared}", clues(name));
 

@@ -72,9 +72,9 @@ pub async fn start() -> World {
 
 /// Applies the default policy with prescriptions permitted across institutions from `year`.
 pub fn permit_prescriptions_from(world: &World, year: u32) {
-    let policy = fs::read_to_string(root().join("crates/input/src/policy/shipped.toml"));
-    let policy =
-        policy.expect("the default policy exists").replace("\"2027-01-01T", "\"2020-01-01T");
+    let policy = fs::read_to_string(root().join("crates/input/src/policy/shipped.toml"))
+        .expect("the default policy exists")
+        .replace("\"2027-01-01T", "\"2020-01-01T");
     assert!(policy.contains("\"2028-01-01T"));
     let file =
         write(world, "policy.toml", &policy.replace("\"2028-01-01T", &format!("\"{year}-01-01T")));

@@ -6,8 +6,8 @@ use crate::fhir::world::{now, time_text};
 #[tokio::test]
 async fn report_counts_own_valid_lots_at_a_local_time() {
     let world = start().await;
-    let rows = [(HOME, 2090, 1), (HOME, 2020, 2), (OWN, 2090, 4)];
-    let rows = rows.map(|(clues, year, packs)| format!("{clues},{},01/{year},{packs}", CLAVES[0]));
+    let rows = [(HOME, 2090, 1), (HOME, 2020, 2), (OWN, 2090, 4)]
+        .map(|(clues, year, packs)| format!("{clues},{},01/{year},{packs}", CLAVES[0]));
     write(&world, "lots.csv", &format!("clues,clave,caducidad,packs\n{}", rows.join("\n")));
     // Mexico City is six hours behind UTC.
     let local = &time_text(now() - 6 * 3_600)[11..16];

@@ -111,8 +111,12 @@ async fn check_access_report(cluster: &Cluster) -> usize {
         .expect_success();
     let events: Vec<Value> =
         output.lines().map(|line| serde_json::from_str(line).expect("JSON")).collect();
-    let person = events.iter().rev().find_map(|event| event["person"].as_str());
-    let person = person.expect("a person was booked").to_owned();
+    let person = events
+        .iter()
+        .rev()
+        .find_map(|event| event["person"].as_str())
+        .expect("a person was booked")
+        .to_owned();
     let revisions = |events: &[Value]| -> Vec<u64> {
         let of_person = events.iter().filter(|event| event["person"] == person.as_str());
         of_person.map(|event| event["revision"].as_u64().expect("a number")).collect()
@@ -121,8 +125,10 @@ async fn check_access_report(cluster: &Cluster) -> usize {
     let args = ["audit", "tail", "--person", &person, "-o", "ndjson"];
     let filtered = cluster.cli(&args).await.expect_success();
     assert_eq!(filtered.lines().count(), expected.len(), "{filtered}");
-    let seen = cluster.cli(&["audit", "who-saw", &person, "-o", "json"]).await.json();
-    let mut seen: Vec<u64> = seen
+    let mut seen: Vec<u64> = cluster
+        .cli(&["audit", "who-saw", &person, "-o", "json"])
+        .await
+        .json()
         .as_array()
         .expect("a list")
         .iter()
@@ -156,8 +162,14 @@ fn check_tampering(whole: &Path) {
         let output = verify_export(&forged, &[]);
         assert_eq!(output.code, Some(1), "{}", output.err);
         assert_eq!(output.stderr_field("reason"), Some("EXPORT_DAMAGED"), "{}", output.err);
-        let offset = output.err.split("at byte ").nth(1).expect("the error has an offset");
-        let offset: String = offset.chars().take_while(char::is_ascii_digit).collect();
+        let offset: String = output
+            .err
+            .split("at byte ")
+            .nth(1)
+            .expect("the error has an offset")
+            .chars()
+            .take_while(char::is_ascii_digit)
+            .collect();
         let offset: usize = offset.parse().expect("a number");
         assert!(offset <= position && output.err.contains("revision"), "{}", output.err);
     }

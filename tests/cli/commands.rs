@@ -127,8 +127,13 @@ async fn check_add_service(cluster: &Cluster, clues: &str) {
 async fn check_close_and_reopen(cluster: &Cluster, place: &str) {
     let facility = place.split('/').nth(1).expect("a place name includes its facility");
     let booked = ["booking", "list", "--facility", facility, "-o", "ndjson"];
-    let booked = cluster.cli(&booked).await.expect_success();
-    let booked: Vec<Value> = booked.lines().filter_map(|l| serde_json::from_str(l).ok()).collect();
+    let booked: Vec<Value> = cluster
+        .cli(&booked)
+        .await
+        .expect_success()
+        .lines()
+        .filter_map(|l| serde_json::from_str(l).ok())
+        .collect();
     let number = text(&first_row(&Value::Array(booked))["name"]).replace("bookings/", "");
     assert_rejected(cluster, &["facility", "close", facility], 5, "HAS_COMMITMENTS").await;
     let output = cluster.cli(&["facility", "close", facility]).await;

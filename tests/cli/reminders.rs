@@ -336,8 +336,10 @@ async fn last_message_and_calendar_match_after_random_changes() {
     appointment.assert_matches_message(&fixture.last_message().await);
     let mut previous = fixture.calendar_events(0).pop();
     // Apply a fixed sequence that covers every kind of change, followed by a random sequence.
-    let actions = [0, 0, 0, 1, 1, 2, 1, 2, 3, 0].into_iter();
-    let actions: Vec<_> = actions.chain((0..15).map(|_| rng.random_range(0..4))).collect();
+    let actions: Vec<_> = [0, 0, 0, 1, 1, 2, 1, 2, 3, 0]
+        .into_iter()
+        .chain((0..15).map(|_| rng.random_range(0..4)))
+        .collect();
     for (step, action) in actions.into_iter().enumerate() {
         let other = &days[usize::from(days[0].contains(&appointment.slot))];
         appointment.change(&fixture, action, other[rng.random_range(0..other.len())].clone()).await;

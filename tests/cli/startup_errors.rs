@@ -31,9 +31,9 @@ impl NodeFiles {
         };
         fs::copy(cluster.config_file(), &copy.cluster).expect("a file to copy");
         copy_all(&node.data_dir, &copy.data);
-        let text = fs::read_to_string(&node.config).expect("a file to copy");
-        let text =
-            text.replace(&node.data_dir.display().to_string(), &copy.data.display().to_string());
+        let text = fs::read_to_string(&node.config)
+            .expect("a file to copy")
+            .replace(&node.data_dir.display().to_string(), &copy.data.display().to_string());
         fs::write(&copy.node, text).expect("the file is writable");
         copy
     }

@@ -103,8 +103,11 @@ impl ReleasedData {
         let data = directory.join("data");
         let file = data.join("cluster.toml");
         let text = fs::read_to_string(&file).expect("the archive contains cluster.toml");
-        let first = text.split("address = \"").nth(1).and_then(|rest| rest.split('"').next());
-        let first = first.expect("a cluster has members");
+        let first = text
+            .split("address = \"")
+            .nth(1)
+            .and_then(|rest| rest.split('"').next())
+            .expect("a cluster has members");
         fs::write(&file, text.replacen(first, &address, 1)).expect("the file is writable");
         let node = Node::new(1, address, &data, "node-1");
         let Node { address, data_dir, .. } = &node;
@@ -172,8 +175,8 @@ impl ReleasedData {
 
 /// Returns the lines of the release's `commands.txt` that start with `prefix`, without that prefix.
 fn released_command_lines(prefix: &str) -> Vec<String> {
-    let text = fs::read_to_string(root().join("tests/compatibility/commands.txt"));
-    let text = text.expect("commands.txt is readable");
+    let text = fs::read_to_string(root().join("tests/compatibility/commands.txt"))
+        .expect("commands.txt is readable");
     let lines: Vec<_> = text.lines().filter_map(|line| line.strip_prefix(prefix)).collect();
     assert!(lines.len() > 10, "{prefix:?} matches only {} lines", lines.len());
     lines.into_iter().map(str::to_owned).collect()

@@ -99,8 +99,11 @@ async fn destroy_disks_and_restore(scenario: &mut Scenario, desk: &Desk, load: L
     (1..=3).for_each(|node| scenario.terminal.destroy_node(node));
     drop(load);
     let restored = scenario.restore(2, "").await;
-    let live = live_commitments(&client(&scenario.terminal), 0, &desk.country).await;
-    let live: BTreeSet<u64> = live.iter().map(|commitment| commitment.id).collect();
+    let live: BTreeSet<u64> = live_commitments(&client(&scenario.terminal), 0, &desk.country)
+        .await
+        .iter()
+        .map(|commitment| commitment.id)
+        .collect();
     let lost: Vec<_> = acknowledged.difference(&live).collect();
     assert!(lost.is_empty(), "lost bookings: {lost:?}");
     restored

@@ -134,8 +134,9 @@ async fn restore(cluster: &mut Cluster, at: Timestamp) {
     }
     let lost = cluster.directory().join("lost");
     fs::rename(&cluster.nodes[0].data_dir, &lost).expect("the directory is writable");
-    let text = fs::read_to_string(cluster.config_file()).expect("the cluster file exists");
-    let text = text.replace("incarnation = 1", "incarnation = 2");
+    let text = fs::read_to_string(cluster.config_file())
+        .expect("the cluster file exists")
+        .replace("incarnation = 1", "incarnation = 2");
     fs::write(cluster.config_file(), text).expect("the file is writable");
     let config = cluster.nodes[0].config.display();
     let restore =

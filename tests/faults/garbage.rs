@@ -212,8 +212,9 @@ async fn call_with_raw_body(address: &str, path: &str, body: Bytes) -> Option<St
     let (sender, connection) = h2::client::handshake(stream).await.ok()?;
     let running = tokio::spawn(connection);
     let response =
-        tokio::time::timeout(Duration::from_secs(5), send_request(sender, address, path, body));
-    let response = response.await.expect("the node responds to garbage in time");
+        tokio::time::timeout(Duration::from_secs(5), send_request(sender, address, path, body))
+            .await
+            .expect("the node responds to garbage in time");
     running.abort();
     response
 }

@@ -131,8 +131,12 @@ async fn wait_for_new_leader(desk: &Desk, hung: usize) {
 async fn book_at_the_command_line(cluster: &Cluster, desk: &Desk, hung: usize) -> Duration {
     let order = [hung, (hung + 1) % 3, (hung + 2) % 3];
     let servers = order.map(|at| cluster.nodes[at].address.clone()).join(",");
-    let place = desk.country.capacities.keys().rfind(|name| name.contains("/services/"));
-    let place = place.expect("the country has wards");
+    let place = desk
+        .country
+        .capacities
+        .keys()
+        .rfind(|name| name.contains("/services/"))
+        .expect("the country has wards");
     let person = uuid::Uuid::from_slice(&desk.new_person().await).expect("a person ID is a UUID");
     let timeout = format!("{COMMAND_TIMEOUT_SECONDS}s");
     desk.history.record(person.as_bytes(), Outcome::Unknown);

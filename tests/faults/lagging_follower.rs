@@ -40,8 +40,11 @@ async fn follower_applies_the_write_of_a_form_before_it_redirects() {
     for day in 1..=FORM_COUNT {
         add_holiday(&cluster.nodes[follower].address, &operator, day);
         // Read with the default consistency, as many pages do.
-        let listed = catalogue.list_institutions(ListInstitutionsRequest::default()).await;
-        let mut listed = listed.expect("the follower serves reads").into_inner();
+        let mut listed = catalogue
+            .list_institutions(ListInstitutionsRequest::default())
+            .await
+            .expect("the follower serves reads")
+            .into_inner();
         let holidays = listed.institutions.remove(0).holidays.unwrap_or_default();
         assert_eq!(holidays.days.len(), day, "the follower lacks the holiday that it acknowledged");
     }

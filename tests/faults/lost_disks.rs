@@ -93,10 +93,15 @@ impl Scenario {
         assert_eq!(compared.code, Some(i32::from(!missing.is_empty())), "{}", compared.err);
 
         let facility = self.country.facilities[0].replace("facilities/", "");
-        let listed = self.terminal.run(&format!("cupo booking list --facility {facility} -o json"));
-        let listed = listed.json();
-        let names = listed.as_array().expect("a list").iter().map(|row| row["name"].as_str());
-        let names: Vec<&str> = names.map(|name| name.expect("a name")).collect();
+        let listed =
+            self.terminal.run(&format!("cupo booking list --facility {facility} -o json")).json();
+        let names: Vec<&str> = listed
+            .as_array()
+            .expect("a list")
+            .iter()
+            .map(|row| row["name"].as_str())
+            .map(|name| name.expect("a name"))
+            .collect();
         let present: BTreeSet<&str> = names.iter().copied().collect();
         assert_eq!(names.len(), present.len(), "duplicate booking: {names:?}");
         let all = self.booked.iter().filter(|name| !missing.contains(name)).map(String::as_str);

@@ -76,8 +76,8 @@ async fn check_quorum_loss(cluster: &mut Cluster, desk: &Desk, survivor: usize, 
     let hour = prost_types::Duration { seconds: 3_600, nanos: 0 };
     let stale = list_bookings(client, survivor, facility, Want::MaxStaleness(hour))
         .await
-        .expect("a stale read succeeds");
-    let stale = stale.into_inner();
+        .expect("a stale read succeeds")
+        .into_inner();
     assert!(stale.commitments.iter().any(|commitment| commitment.id == id), "{case}: {stale:?}");
     assert!(stale.revision > 0, "the response has no revision");
     let status = client.status(survivor).await.expect("an isolated node still returns its status");

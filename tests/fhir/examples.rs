@@ -9,8 +9,8 @@ use std::path::Path;
 fn example(name: &str) -> Value {
     let folder =
         std::env::var_os("TEST_SHARED_DATA").expect("TEST_SHARED_DATA is set to the data folder");
-    let file = std::fs::read_to_string(Path::new(&folder).join("exchange").join(name));
-    let file = file.expect("the example exists");
+    let file = std::fs::read_to_string(Path::new(&folder).join("exchange").join(name))
+        .expect("the example exists");
     let first =
         if name.ends_with(".ndjson") { file.lines().next().unwrap_or_default() } else { &file };
     serde_json::from_str(first).expect("the example is JSON")

@@ -51,9 +51,9 @@ impl World {
         cluster.bootstrap().await;
 
         // Apply the default policy as it is once all its dates have passed.
-        let policy = fs::read_to_string(root().join("crates/input/src/policy/shipped.toml"));
-        let policy =
-            policy.expect("the default policy exists").replace("\"2027-01-01T", "\"2020-01-01T");
+        let policy = fs::read_to_string(root().join("crates/input/src/policy/shipped.toml"))
+            .expect("the default policy exists")
+            .replace("\"2027-01-01T", "\"2020-01-01T");
         let pathways = fs::read_to_string(root().join("crates/input/src/policy/pathways.toml"));
         let policy = policy + &pathways.expect("the example pathways exist");
         let file = cluster.directory().join("policy.toml");

@@ -20,8 +20,12 @@ fn dependencies_are_allowed() {
         .iter()
         .map(|package| (string_field(package, "id"), string_field(package, "name")))
         .collect();
-    let licenses = rules["licenses"]["allow"].as_array().expect("licences are listed");
-    let licenses: Vec<&str> = licenses.iter().filter_map(toml::Value::as_str).collect();
+    let licenses: Vec<&str> = rules["licenses"]["allow"]
+        .as_array()
+        .expect("licences are listed")
+        .iter()
+        .filter_map(toml::Value::as_str)
+        .collect();
     let mut violations = Vec::new();
     for package in packages {
         let name = string_field(package, "name");

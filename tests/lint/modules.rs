@@ -40,8 +40,11 @@ fn top_level_modules_form_no_cycle() {
         let edges = graphs.entry(package.to_owned()).or_default().entry(parts[0].to_owned());
         edges.or_default().extend(used.filter(|module| module != parts[0]));
     }
-    let cycles = graphs.into_iter().map(|(package, graph)| (package, modules_in_cycles(graph)));
-    let cycles: Vec<_> = cycles.filter(|(_, graph)| !graph.is_empty()).collect();
+    let cycles: Vec<_> = graphs
+        .into_iter()
+        .map(|(package, graph)| (package, modules_in_cycles(graph)))
+        .filter(|(_, graph)| !graph.is_empty())
+        .collect();
     assert!(cycles.is_empty(), "{cycles:#?}");
 }
 

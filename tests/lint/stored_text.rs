@@ -48,8 +48,11 @@ fn every_stored_string_is_classified() {
         }
     }
 
-    let listed = [ENCRYPTED, IMPERSONAL, FOLIOS].into_iter().flat_map(str::split_whitespace);
-    let listed: BTreeSet<_> = listed.map(str::to_owned).collect();
+    let listed: BTreeSet<_> = [ENCRYPTED, IMPERSONAL, FOLIOS]
+        .into_iter()
+        .flat_map(str::split_whitespace)
+        .map(str::to_owned)
+        .collect();
     let differences: Vec<_> = stored.symmetric_difference(&listed).collect();
     assert!(differences.is_empty(), "list these here, and encrypt free text: {differences:?}");
 }

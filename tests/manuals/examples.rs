@@ -52,8 +52,9 @@ impl IdMap {
                 && suggested.starts_with("cupo ")
             {
                 let mut notices = output.err.lines();
-                let actual = notices.find_map(|it| it.strip_prefix(label)?.strip_prefix(": "));
-                let actual = actual.unwrap_or_else(|| panic!("no {label}: {output:?}"));
+                let actual = notices
+                    .find_map(|it| it.strip_prefix(label)?.strip_prefix(": "))
+                    .unwrap_or_else(|| panic!("no {label}: {output:?}"));
                 self.0.insert(suggested.to_owned(), actual.to_owned());
                 continue;
             }
@@ -63,11 +64,12 @@ impl IdMap {
             let (title, documented) =
                 line.rsplit_once(' ').expect("the line has a label and a value");
             let title = title.trim_end();
-            let actual = output.lines().find_map(|line| {
-                line.strip_prefix(title)?.strip_prefix(' ')?.split_whitespace().next_back()
-            });
-            let actual =
-                actual.unwrap_or_else(|| panic!("{}: no {title}: {output}", command.command));
+            let actual = output
+                .lines()
+                .find_map(|line| {
+                    line.strip_prefix(title)?.strip_prefix(' ')?.split_whitespace().next_back()
+                })
+                .unwrap_or_else(|| panic!("{}: no {title}: {output}", command.command));
             self.0.insert(id_of(documented), id_of(actual));
         }
     }
@@ -165,8 +167,9 @@ async fn run_pages(pages: &[String]) -> usize {
             data.display(),
         );
         for documented_command in documented_commands(manual) {
-            let command = ids.substitute(&documented_command.command);
-            let command = command.replace("/tmp/demo", &data.display().to_string());
+            let command = ids
+                .substitute(&documented_command.command)
+                .replace("/tmp/demo", &data.display().to_string());
             if command.starts_with("export ") {
                 session.push_str(&format!("{command}\n"));
             } else if !command.starts_with("cupo demo") {
@@ -219,8 +222,10 @@ async fn assert_examples_book(interpreters: &[(&str, &str, &[&str])]) {
     let _demo = Demo::start(&data);
     let cluster =
         std::fs::read_to_string(data.join("cluster.toml")).expect("the demo wrote cluster.toml");
-    let address = cluster.split('"').find(|text| text.starts_with("127.0.0.1:"));
-    let address = address.expect("a server has an address");
+    let address = cluster
+        .split('"')
+        .find(|text| text.starts_with("127.0.0.1:"))
+        .expect("a server has an address");
     for (language, program, arguments) in interpreters {
         let example = code_blocks("proto/README.md", language).remove(0);
         let mut command = Command::new(program);

@@ -37,8 +37,9 @@ impl MonitoredCluster {
         eventually(async || {
             let (code, problems) = health(&self.cluster).await;
             let mut found = problems.iter().filter(|problem| problem["condition"] == condition);
-            let problem = found.find(|problem| problem["node"].as_u64() == node);
-            let problem = problem.ok_or_else(|| format!("no {condition} in {problems:?}"))?;
+            let problem = found
+                .find(|problem| problem["node"].as_u64() == node)
+                .ok_or_else(|| format!("no {condition} in {problems:?}"))?;
             assert!(problem["remedy"].as_str().is_some_and(|remedy| !remedy.is_empty()));
             let code = code.filter(|code| *code != 0).expect("a problem fails the command");
             Ok((problem["cause"].as_str().unwrap_or_default().to_owned(), code))

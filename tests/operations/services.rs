@@ -92,8 +92,10 @@ async fn search_of_day_without_slots_suggests_next_free_date() {
     let days = days.as_array().expect("a list").iter();
     let dates: Vec<&str> = days.map(|day| day["date"].as_str().expect("a date")).collect();
 
-    let empty = [date_in(3), date_in(4)].into_iter().find(|date| !dates.contains(&date.as_str()));
-    let empty = empty.expect("two days in a row are not both Wednesdays");
+    let empty = [date_in(3), date_in(4)]
+        .into_iter()
+        .find(|date| !dates.contains(&date.as_str()))
+        .expect("two days in a row are not both Wednesdays");
     let next = dates.iter().find(|date| **date > empty.as_str()).expect("later weeks have slots");
     let hint = format!("the next date with a free slot is {next}");
     let output = read_until(&cluster, &format!("{slots} --day {empty}"), &hint).await;

@@ -221,8 +221,8 @@ impl Cluster {
         // Name the files by position, because some tests give two nodes the same ID.
         let name = format!("node-{}", self.nodes.len() + 1);
         let node = Node::new(number, address, self.directory.path(), &name);
-        let text = fs::read_to_string(root().join("cluster/three/node-1.toml"));
-        let text = text.expect("cluster/three exists");
+        let text = fs::read_to_string(root().join("cluster/three/node-1.toml"))
+            .expect("cluster/three exists");
         let lines = text.lines().map(|line| match line.split_once(" = ").map(|(key, _)| key) {
             Some("node") => format!("node = {number}"),
             Some("listen") => format!("listen = {:?}", node.address),

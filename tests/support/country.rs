@@ -228,8 +228,8 @@ async fn send_report_once(
     // Keep the stream open until the response arrives.
     let requests = tokio_stream::once(request).chain(tokio_stream::pending());
     let mut service = CapacityServiceClient::new(client.channel(0));
-    let responses = service.stream_capacity(requests).await.expect("the stream opens");
-    let mut responses = responses.into_inner();
+    let mut responses =
+        service.stream_capacity(requests).await.expect("the stream opens").into_inner();
     while let Some(response) = responses.next().await {
         if let Some(Message::Outcomes(batch)) = response.expect("the stream does not fail").message
         {

@@ -58,8 +58,10 @@ impl MailServer {
 
     /// Returns each message's headers and decoded body, oldest first.
     pub fn messages(&self) -> Vec<String> {
-        let files = fs::read_dir(self.directory.path().join(INBOX)).expect("the inbox exists");
-        let mut files: Vec<_> = files.map(|file| file.expect("an entry").path()).collect();
+        let mut files: Vec<_> = fs::read_dir(self.directory.path().join(INBOX))
+            .expect("the inbox exists")
+            .map(|file| file.expect("an entry").path())
+            .collect();
         files.sort();
 
         let decode = |file| {

@@ -133,8 +133,8 @@ impl Node {
     }
 
     fn memory_bytes(&self, label: &str) -> u64 {
-        let status = fs::read_to_string(format!("/proc/{}/status", self.pid()));
-        let status = status.expect("/proc has the status of a running process");
+        let status = fs::read_to_string(format!("/proc/{}/status", self.pid()))
+            .expect("/proc has the status of a running process");
         let line = status.lines().find_map(|line| line.strip_prefix(label));
         let kibibytes = line.and_then(|line| line.trim().strip_suffix(" kB")?.parse::<u64>().ok());
         kibibytes.expect("the status has that line") << 10

@@ -122,8 +122,10 @@ pub async fn live_commitments(
             let list = |channel, request| async move {
                 BookingServiceClient::new(channel).list_bookings(request).await
             };
-            let page = client.call_with_retry(request, READ_TIMEOUT, |_| {}, list).await;
-            let page = page.expect("a ready node lists its bookings");
+            let page = client
+                .call_with_retry(request, READ_TIMEOUT, |_| {}, list)
+                .await
+                .expect("a ready node lists its bookings");
             commitments.extend(page.commitments);
             page_token = page.next_page_token;
             if page_token.is_empty() {
@@ -233,8 +235,10 @@ async fn commitment_status(
     let get = |channel, request| async move {
         BookingServiceClient::new(channel).get_booking(request).await
     };
-    let response =
-        client.pinned_to(index).call_with_retry(request, READ_TIMEOUT, |_| {}, get).await;
-    let response = response.map_err(|status| super::error_reason(&status))?;
+    let response = client
+        .pinned_to(index)
+        .call_with_retry(request, READ_TIMEOUT, |_| {}, get)
+        .await
+        .map_err(|status| super::error_reason(&status))?;
     Ok(response.commitment.map_or(CommitmentStatus::Unspecified, |commitment| commitment.status()))
 }

@@ -70,8 +70,11 @@ impl Terminal {
         if let Some(server) = line.strip_suffix(" &") {
             // `exec` replaces the shell, so that signals reach the server.
             let mut shell = self.shell(&format!("exec {server}"));
-            let log = File::options().create(true).append(true).open(self.folder().join("log"));
-            let log = log.expect("a log");
+            let log = File::options()
+                .create(true)
+                .append(true)
+                .open(self.folder().join("log"))
+                .expect("a log");
             shell.stdin(Stdio::null()).stdout(Stdio::null()).stderr(log);
             self.servers.push((line, shell.spawn().expect("a shell")));
             return CommandOutput { code: Some(0), out: String::new(), err: String::new() };

@@ -96,8 +96,12 @@ impl<'a> Replay<'a> {
         }
         wards.remove(&Location::ELSEWHERE.ward);
         let named = |(code, ward): (String, WardSummary)| {
-            let services = site.wards.iter().filter(|mapped| mapped.codes.contains(&code));
-            let services = services.map(|mapped| mapped.service.clone()).collect();
+            let services = site
+                .wards
+                .iter()
+                .filter(|mapped| mapped.codes.contains(&code))
+                .map(|mapped| mapped.service.clone())
+                .collect();
             WardSummary { code, services, ..ward }
         };
         wards.into_iter().map(named).collect()
@@ -167,8 +171,11 @@ impl<'a> Replay<'a> {
             Event::VisitRenumbered { .. } => t!("agent-effect-visit-renumbered").into(),
             Event::PatientRenumbered { .. } => t!("agent-effect-patient-renumbered").into(),
             Event::Visit(event) => {
-                let known = self.state.board.find(&self.state.board.visit_id(event));
-                let known = known.and_then(|(_, visit)| visit.location.get());
+                let known = self
+                    .state
+                    .board
+                    .find(&self.state.board.visit_id(event))
+                    .and_then(|(_, visit)| visit.location.get());
                 let bed = name(event.location.as_ref().or(known)?);
                 let left = event.prior.as_ref().or(known).filter(|left| name(left) != bed);
                 match (event.movement, left) {

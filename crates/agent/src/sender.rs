@@ -58,8 +58,11 @@ async fn deliver_queue(
                 let patient = fetch_patient(&session, &notice).await?;
                 let sites = (&context.site, outbound);
                 let state = context.store.state();
-                let own = notice.entry.appointment.as_ref();
-                let own = own.and_then(|key| state.appointments.get(key)?.details.as_deref());
+                let own = notice
+                    .entry
+                    .appointment
+                    .as_ref()
+                    .and_then(|key| state.appointments.get(key)?.details.as_deref());
                 let message = hl7::write_notice(&notice, patient.as_ref(), own, sites, now());
                 prepared.insert(Prepared { message, refusals: 0 })
             }

@@ -38,8 +38,11 @@ fn generate(out_dir: &Path) {
         set.file.retain(|file| file.package() != "google.api");
         set.file.iter_mut().for_each(|file| file.source_code_info = None);
         // Ordered maps make the encoding deterministic, and `Bytes` avoids copying opaque fields.
-        let messages = tonic_prost_build::configure().btree_map(".").bytes(".");
-        let messages = messages.emit_rerun_if_changed(false).out_dir(out_dir);
+        let messages = tonic_prost_build::configure()
+            .btree_map(".")
+            .bytes(".")
+            .emit_rerun_if_changed(false)
+            .out_dir(out_dir);
         messages.compile_fds(set).expect("code generation succeeds");
     }
     let rewrite = |name: &str, transform: fn(&str) -> String| {
@@ -91,9 +94,9 @@ fn use_raw_codec(code: &str) -> String {
 fn mutating_request_list(set: &[u8]) -> String {
     let pool = DescriptorPool::decode(set).expect("the compiled descriptors are valid");
     let fields = ["request_id", "author", "policy_version"];
-    let all = pool.all_messages();
-    let all =
-        all.filter(|message| fields.iter().all(|name| message.get_field_by_name(name).is_some()));
+    let all = pool
+        .all_messages()
+        .filter(|message| fields.iter().all(|name| message.get_field_by_name(name).is_some()));
     let names: String = all.map(|message| format!("    {},\n", message.name())).collect();
     format!("// This file is @generated from proto/.\nchanging! {{\n{names}}}\n")
 }

@@ -69,8 +69,11 @@ pub fn read<const MAX: usize>(field: &str, input: &str) -> Result<Text<MAX>, Fie
 /// still identifies a person, so its check digit is ignored. An NSS's check digit is verified,
 /// because other kinds of number also have eleven digits.
 fn contains_identifier(text: &str) -> bool {
-    let words = text.split(|c: char| !c.is_ascii_alphanumeric()).filter(|word| !word.is_empty());
-    let words: Vec<&[u8]> = words.map(str::as_bytes).collect();
+    let words: Vec<&[u8]> = text
+        .split(|c: char| !c.is_ascii_alphanumeric())
+        .filter(|word| !word.is_empty())
+        .map(str::as_bytes)
+        .collect();
     let has_ungrouped = words.iter().any(|word| is_curp(word) || is_nss(word));
     has_ungrouped || (0..words.len()).any(|first| starts_with_grouped_identifier(&words[first..]))
 }

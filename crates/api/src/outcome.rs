@@ -86,8 +86,8 @@ pub fn invalid_input(sequence: u64, error: &InputError) -> v1::Outcome {
             (reason::from_rejection(rejection), field.clone(), format!("{name} does not exist"))
         }
     };
-    let metadata = [("field", field), ("problem", problem)];
-    let metadata = metadata.map(|(key, value)| (key.to_owned(), value)).into();
+    let metadata =
+        [("field", field), ("problem", problem)].map(|(key, value)| (key.to_owned(), value)).into();
     v1::Outcome { metadata, ..rejected_before_ledger(sequence, reason) }
 }
 

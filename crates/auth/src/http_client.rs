@@ -163,11 +163,12 @@ fn trusted_roots(authorities: Option<&Path>) -> Result<Vec<Certificate<'static>>
             .collect());
     };
     let text = std::fs::read(file).map_err(|error| file_error(file, &error))?;
-    let certificates = parse_pem(&text).filter_map(|item| match item {
-        Ok(PemItem::Certificate(certificate)) => Some(certificate),
-        _ => None,
-    });
-    let certificates: Vec<_> = certificates.collect();
+    let certificates: Vec<_> = parse_pem(&text)
+        .filter_map(|item| match item {
+            Ok(PemItem::Certificate(certificate)) => Some(certificate),
+            _ => None,
+        })
+        .collect();
     if certificates.is_empty() {
         Err(t!("auth-contains-no-pem", file = file.display()))
     } else {

@@ -55,8 +55,11 @@ impl Archive {
     ) -> Result<Vec<N>, ArchiveError> {
         let after = join_numbers(from);
         let before = join_numbers(until);
-        let names = self.read_with_retries(|| self.destination.list(N::FOLDER, &after, &before))?;
-        let mut names: Vec<N> = names.iter().filter_map(|name| N::parse(name)).collect();
+        let mut names: Vec<N> = self
+            .read_with_retries(|| self.destination.list(N::FOLDER, &after, &before))?
+            .iter()
+            .filter_map(|name| N::parse(name))
+            .collect();
         names.sort_unstable();
         Ok(names)
     }

@@ -99,9 +99,11 @@ impl Backfill {
         let note = oldest.summary_before.clone();
         let summary = JournalSummary::decode(&note);
         let base = summary.ok_or_else(|| ArchiveError::Corrupt(name.path()))?.end();
-        let batches = objects.iter().flat_map(|(_, object)| &object.batches);
-        let batches: Vec<_> =
-            batches.map(|batch| (batch.first, batch.last, &batch.payload[..])).collect();
+        let batches: Vec<_> = objects
+            .iter()
+            .flat_map(|(_, object)| &object.batches)
+            .map(|batch| (batch.first, batch.last, &batch.payload[..]))
+            .collect();
         let reserve = self.replica.backfill_reserve_bytes();
         let step = self.replica.journal_reader().prepare_backfill(base, note, &batches, reserve)?;
         self.replica.commit_backfill(step).map_err(ArchiveError::Local)?;

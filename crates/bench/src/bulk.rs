@@ -196,8 +196,8 @@ async fn run_stream(
             response_stream = Some(stream.into_inner());
         }
         let Some(responses) = response_stream.as_mut() else { break };
-        let response = responses.next().await;
-        let response = response.ok_or_else(|| Status::unavailable("the stream ended"))??;
+        let response =
+            responses.next().await.ok_or_else(|| Status::unavailable("the stream ended"))??;
         if let Some(millis) = response.retry_after_millis {
             // The server asked to retry the whole message later. Wait, then resend it with the same
             // sequence numbers.

@@ -23,9 +23,11 @@ pub async fn book(channel: &Channel, place: u64, person: &[u8]) -> Result<Option
         "author": { "principal": 1, "role": "ROLE_DESK" },
         "requestId": Uuid::now_v7().to_string(),
     });
-    let request = Request::post("/v1/bookings").header("content-type", "application/json");
-    let request = request.header("grpc-timeout", "10S").body(Body::new(booking.to_string()));
-    let request = request.map_err(|error| Status::internal(error.to_string()))?;
+    let request = Request::post("/v1/bookings")
+        .header("content-type", "application/json")
+        .header("grpc-timeout", "10S")
+        .body(Body::new(booking.to_string()))
+        .map_err(|error| Status::internal(error.to_string()))?;
     let mut channel = channel.clone();
     let failed = |error: tonic::transport::Error| Status::unavailable(error.to_string());
     poll_fn(|context| channel.poll_ready(context)).await.map_err(failed)?;

@@ -47,8 +47,11 @@ impl TestBed {
             .wards
             .first()
             .ok_or_else(|| Status::not_found("no facility has a ward"))?;
-        let clues = ward.facility.trim_start_matches("facilities/").parse();
-        let clues = clues.map_err(|_| Status::internal("a CLUES is not ASCII"))?;
+        let clues = ward
+            .facility
+            .trim_start_matches("facilities/")
+            .parse()
+            .map_err(|_| Status::internal("a CLUES is not ASCII"))?;
         let reception = Reception { connections: self.leader_connections().await?, clues };
 
         install_immediate_policy(&reception.connections).await?;

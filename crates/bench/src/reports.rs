@@ -65,14 +65,15 @@ async fn run_stream(
             while in_flight.len() < options.messages_in_flight as usize
                 && started.elapsed() < options.duration
             {
-                let items = (0..options.per_message).map(|_| {
-                    ward_index += 1;
-                    sequence += 1;
-                    let count = wards.len();
-                    let item = next_report(&mut wards[ward_index % count], incarnation);
-                    CapacityItem { sequence, item: Some(item) }
-                });
-                let items = items.collect();
+                let items = (0..options.per_message)
+                    .map(|_| {
+                        ward_index += 1;
+                        sequence += 1;
+                        let count = wards.len();
+                        let item = next_report(&mut wards[ward_index % count], incarnation);
+                        CapacityItem { sequence, item: Some(item) }
+                    })
+                    .collect();
                 let message = StreamCapacityRequest { items, ..Default::default() };
                 in_flight.push_back(Instant::now());
                 requests.send(message).await.map_err(closed)?;
@@ -81,8 +82,8 @@ async fn run_stream(
                 break;
             }
         }
-        let response = responses.next().await;
-        let response = response.ok_or_else(|| Status::unavailable("the stream ended"))??;
+        let response =
+            responses.next().await.ok_or_else(|| Status::unavailable("the stream ended"))??;
         match response.message {
             Some(Message::Opened(opened)) => {
                 incarnation = Some(opened.incarnation);

@@ -48,8 +48,8 @@ impl TestBed {
                         run_worker(channel, Arc::clone(&places), need, worker as u64, duration)
                     };
                     Ok(run_workers(&connections, in_flight, work).await)
-                });
-                let measured = measured.await?;
+                })
+                .await?;
                 report(&measured.to_json(
                     "search",
                     &json!({

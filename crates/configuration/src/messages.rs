@@ -183,8 +183,10 @@ impl Messages {
 pub(super) fn is_secure_origin(url: &str) -> bool {
     let Some((scheme, authority)) = url.split_once("://") else { return false };
     let is_allowed = |letter: char| letter.is_ascii_alphanumeric() || ".-:[]".contains(letter);
-    let host = authority.trim_end_matches(|letter: char| letter.is_ascii_digit());
-    let host = host.strip_suffix(':').unwrap_or(authority);
+    let host = authority
+        .trim_end_matches(|letter: char| letter.is_ascii_digit())
+        .strip_suffix(':')
+        .unwrap_or(authority);
     let is_local = ["localhost", "127.0.0.1", "[::1]"].contains(&host);
     !host.is_empty()
         && authority.chars().all(is_allowed)

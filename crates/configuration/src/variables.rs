@@ -69,9 +69,8 @@ pub fn reject_unknown() -> Result<(), ConfigurationError> {
 pub fn unknown_variables(names: impl Iterator<Item = String>) -> Vec<UnknownVariable> {
     let known = known_variables();
     let names = names.filter(|name| name != EXIT_WITH_STDIN_VARIABLE);
-    let unknown =
-        names.filter(|name| name.starts_with(CUPO_VARIABLE_PREFIX) && !known.contains(name));
-    let mut unknown: Vec<UnknownVariable> = unknown
+    let mut unknown: Vec<UnknownVariable> = names
+        .filter(|name| name.starts_with(CUPO_VARIABLE_PREFIX) && !known.contains(name))
         .map(|name| {
             let nearest = most_similar_name(known.iter(), &name.to_ascii_uppercase());
             UnknownVariable { name, nearest }

@@ -125,9 +125,12 @@ impl Contexts {
         let unwritable = |error| LocalError::Unwritable { file: file.display().to_string(), error };
         let folder = file.parent().unwrap_or(Path::new("."));
         let lock = DirBuilder::new().recursive(true).mode(0o700).create(folder).and_then(|()| {
-            let mut open = OpenOptions::new();
-            let open = open.write(true).create(true).truncate(true).mode(0o600);
-            let lock = open.open(folder.join("contexts.lock"))?;
+            let lock = OpenOptions::new()
+                .write(true)
+                .create(true)
+                .truncate(true)
+                .mode(0o600)
+                .open(folder.join("contexts.lock"))?;
             lock.lock()?;
             Ok(lock)
         });
@@ -258,7 +261,8 @@ fn parse_saved_value<T, E: ToString>(
 /// Returns the path of `cupo/contexts.toml` in the XDG configuration directory.
 fn contexts_file_path() -> Option<PathBuf> {
     let config_home = std::env::var_os("XDG_CONFIG_HOME").map(PathBuf::from);
-    let folder = config_home.filter(|folder| folder.is_absolute());
-    let folder = folder.or_else(|| std::env::home_dir().map(|home| home.join(".config")))?;
+    let folder = config_home
+        .filter(|folder| folder.is_absolute())
+        .or_else(|| std::env::home_dir().map(|home| home.join(".config")))?;
     Some(folder.join("cupo").join("contexts.toml"))
 }

@@ -50,8 +50,8 @@ impl Logins {
         if directory.exists() {
             fs::remove_dir_all(&directory)?;
         }
-        let cluster = configuration::read_cluster(&layout.cluster_file());
-        let cluster = cluster.map_err(ClientError::from)?.name;
+        let cluster =
+            configuration::read_cluster(&layout.cluster_file()).map_err(ClientError::from)?.name;
         let authority = Authority::create(&directory, &cluster).map_err(ClientError::from)?;
         let issuer = BuiltInIssuer::generate(&cluster).map_err(io::Error::other)?;
         write_private(&directory.join("token-keys.toml"), &issuer.to_text())?;

@@ -87,8 +87,9 @@ async fn serve(context: &Context, subject: Subject, content_type: &'static str) 
         Error::new(StatusCode::NOT_FOUND, "not-supported", t!("fhir-publishing-disabled"))
     })?;
     context.admit().await?;
-    let file = tokio::time::timeout(BUILD_TIMEOUT, fetch(context, cache, subject)).await;
-    let file = file.map_err(|_| busy())??;
+    let file = tokio::time::timeout(BUILD_TIMEOUT, fetch(context, cache, subject))
+        .await
+        .map_err(|_| busy())??;
     let is_unchanged = client_has(context, &file);
     let content = if is_unchanged { None } else { file.content };
     let mut reply = Reply::new(content.unwrap_or_default());

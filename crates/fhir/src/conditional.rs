@@ -75,8 +75,9 @@ fn parse_condition<'a>(context: &'a Context, condition: &str) -> Option<[&'a str
     // Some clients send the whole URL of the search.
     let path = format!("{}?", context.resource_type);
     let query = condition.split_once(&path).map_or(condition, |(_, query)| query);
-    let pairs = form_urlencoded::parse(query.trim_start_matches('?').as_bytes());
-    let pairs: Vec<_> = pairs.filter(|(name, _)| name != "_format" && name != "_pretty").collect();
+    let pairs: Vec<_> = form_urlencoded::parse(query.trim_start_matches('?').as_bytes())
+        .filter(|(name, _)| name != "_format" && name != "_pretty")
+        .collect();
     let token = match &pairs[..] {
         [(name, token)] if name == "identifier" => token,
         _ => return None,

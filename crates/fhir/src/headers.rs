@@ -42,8 +42,8 @@ fn check_accept(headers: &HeaderMap) -> Result<()> {
 
 /// Rejects a body that has none of these media types, or is of another FHIR release.
 pub fn check_content_type(headers: &HeaderMap, expected: &[&str]) -> Result<()> {
-    let header = headers.get(header::CONTENT_TYPE).and_then(|value| value.to_str().ok());
-    let header = header.unwrap_or_default();
+    let header =
+        headers.get(header::CONTENT_TYPE).and_then(|value| value.to_str().ok()).unwrap_or_default();
     let media_type = header.split(';').next().unwrap_or_default().trim();
     if allows_r4(header) && expected.iter().any(|it| it.eq_ignore_ascii_case(media_type)) {
         return Ok(());

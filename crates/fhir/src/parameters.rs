@@ -218,8 +218,9 @@ impl Parameters {
     /// Returns `_count`. As FHIR specifies, a value above `max` is lowered, not rejected.
     pub fn count(&self, default: i32, max: i32) -> Result<i32> {
         let Some(text) = self.get("_count") else { return Ok(default) };
-        let count = ids::number(text).filter(|count| *count > 0);
-        let count = count.ok_or_else(|| Error::invalid("_count", &format!("1…{max}")))?;
+        let count = ids::number(text)
+            .filter(|count| *count > 0)
+            .ok_or_else(|| Error::invalid("_count", &format!("1…{max}")))?;
         Ok(i32::try_from(count).unwrap_or(max).min(max))
     }
 

@@ -55,10 +55,11 @@ impl Recorder {
     /// Fails if the disk cannot be read.
     pub fn open(directory: Option<PathBuf>) -> io::Result<Self> {
         let storage = directory.map_or(Storage::Memory(BTreeMap::new()), Storage::Directory);
-        let state = storage.read(CHECKPOINT_NAME, 0)?;
-        let state = state.and_then(|bytes| Checkpoint::decode(bytes.as_slice()).ok());
-        let today = storage.read(CHECKPOINT_NAME, 1)?;
-        let today = today.and_then(|bytes| day_file::decode_unfinished(&bytes));
+        let state = storage
+            .read(CHECKPOINT_NAME, 0)?
+            .and_then(|bytes| Checkpoint::decode(bytes.as_slice()).ok());
+        let today =
+            storage.read(CHECKPOINT_NAME, 1)?.and_then(|bytes| day_file::decode_unfinished(&bytes));
         let (state, today) = state.zip(today).unwrap_or_default();
         Ok(Self { storage, saved_revision: state.revision, state, today })
     }

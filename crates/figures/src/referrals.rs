@@ -58,8 +58,7 @@ pub struct Progress {
 
 impl Progress {
     pub fn new(request: &Event) -> Self {
-        let origin = request.facility.or(request.caller_facility.0);
-        let origin = origin.map_or(NO_FACILITY, |id| id.0);
+        let origin = request.facility.or(request.caller_facility.0).map_or(NO_FACILITY, |id| id.0);
         Self { origin, requested: request.moment.seconds(), ..Self::default() }
     }
 

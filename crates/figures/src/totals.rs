@@ -90,8 +90,10 @@ impl Totals {
     #[must_use]
     pub fn specialties(&self, wait: Wait) -> BTreeSet<Specialty> {
         let measures = [Measure::Served(wait), Measure::Waiting(wait), Measure::Unserved(wait)];
-        let series = self.series.keys();
-        let series = series.filter(|(measure, detail)| measures.contains(measure) && *detail != 0);
+        let series = self
+            .series
+            .keys()
+            .filter(|(measure, detail)| measures.contains(measure) && *detail != 0);
         series.map(|(_, detail)| Specialty(*detail)).collect()
     }
 

@@ -167,8 +167,10 @@ impl ChangeNotifier {
         let bookings = facilities.flat_map(|facility| live_commitments(&view, *facility));
         let mut changed = Vec::new();
         for id in bookings.filter_map(|booking| view.commitment(booking)?.referral()) {
-            let origin = view.referral(id).and_then(|referral| referral.origin);
-            let origin = origin.map(|it| names::facility_name(&view, view.surviving_facility(it)));
+            let origin = view
+                .referral(id)
+                .and_then(|referral| referral.origin)
+                .map(|it| names::facility_name(&view, view.surviving_facility(it)));
             changed.extend(origin.map(|name| format!("{name}/referrals")));
             changed.push(names::referral_name(id));
         }
@@ -217,8 +219,10 @@ fn changed_resources(view: &View, event: &Event) -> Vec<String> {
         changed.extend(origin.map(|origin| format!("{}/referrals", facility(origin))));
         // Also notify the facilities that were asked for a place or that expect the patient,
         // because their pages show the referral too.
-        let asked = record.into_iter().flat_map(|record| record.open_offers());
-        let asked = asked.filter_map(|offer| Some(view.service(offer.service)?.facility));
+        let asked = record
+            .into_iter()
+            .flat_map(|record| record.open_offers())
+            .filter_map(|offer| Some(view.service(offer.service)?.facility));
         let receiver = record.and_then(|record| referral_message::receiving_facility(view, record));
         changed.extend(asked.chain(receiver).map(facility));
     }

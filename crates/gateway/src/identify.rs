@@ -81,9 +81,13 @@ impl IdentifierTokens {
             return None;
         }
         let person = view.find_person(&newest)?;
-        let older = self.links.iter().filter(|link| link.version < self.current_link.version);
-        let older = older.filter(|link| view.find_person(link) == Some(person));
-        let older: Vec<Link> = older.copied().collect();
+        let older: Vec<Link> = self
+            .links
+            .iter()
+            .filter(|link| link.version < self.current_link.version)
+            .filter(|link| view.find_person(link) == Some(person))
+            .copied()
+            .collect();
         (!older.is_empty()).then_some((person, older))
     }
 
@@ -174,8 +178,8 @@ fn parse_temporary_id(input: &v1::TemporaryIdentifier) -> Result<TemporaryId, Fi
             ));
         }
     };
-    let clues = Clues::parse(&input.clues);
-    let clues = clues.map_err(|error| FieldError::new("clues", Problem::InvalidClues(error)))?;
+    let clues = Clues::parse(&input.clues)
+        .map_err(|error| FieldError::new("clues", Problem::InvalidClues(error)))?;
     let invalid = |error| FieldError::new("label", temporary_id_problem(&error));
     TemporaryId::new(kind, clues, &input.label).map_err(invalid)
 }

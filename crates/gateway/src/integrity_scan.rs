@@ -31,8 +31,9 @@ impl IntegrityScan {
         deadline: Instant,
     ) -> Result<IntegrityReport, ApiError> {
         let mut current = self.current_or_start(check);
-        let finished = tokio::time::timeout_at(deadline, current.wait_for(Option::is_some)).await;
-        let finished = finished.map_err(|_| ErrorReason::Verifying)?;
+        let finished = tokio::time::timeout_at(deadline, current.wait_for(Option::is_some))
+            .await
+            .map_err(|_| ErrorReason::Verifying)?;
         // `report` is `None` if the check was aborted. The slot is cleared below, so the next
         // caller starts a new check.
         let report =

@@ -39,8 +39,10 @@ impl Reader<'_> {
         call: &CallContext,
         view: &View,
     ) -> Result<Option<InstitutionCode>, ApiError> {
-        let code = Some(self.institution_code).filter(|code| !code.is_empty());
-        let code = code.map(|code| person::institution("institution_code", code)).transpose()?;
+        let code = Some(self.institution_code)
+            .filter(|code| !code.is_empty())
+            .map(|code| person::institution("institution_code", code))
+            .transpose()?;
         call.caller.acting_institution(view, code)
     }
 }
@@ -92,8 +94,8 @@ impl GatewayState {
         author: Author,
     ) -> Result<(), ApiError> {
         let view = self.replica.view();
-        let registered = people.into_iter().filter(|person| view.person(*person).is_ok());
-        let registered: BTreeSet<PersonId> = registered.collect();
+        let registered: BTreeSet<PersonId> =
+            people.into_iter().filter(|person| view.person(*person).is_ok()).collect();
         if registered.is_empty() {
             return Ok(());
         }

@@ -81,9 +81,10 @@ impl Bundle {
         language: Language,
     ) -> Option<String> {
         let pattern = self.fluent.get_message(id)?.value()?;
-        let values =
-            arguments.iter().map(|(name, value)| (*name, to_value(value.render(language))));
-        let values: FluentArgs<'_> = values.collect();
+        let values: FluentArgs<'_> = arguments
+            .iter()
+            .map(|(name, value)| (*name, to_value(value.render(language))))
+            .collect();
         Some(self.fluent.format_pattern(pattern, Some(&values), &mut Vec::new()).into_owned())
     }
 

@@ -56,8 +56,8 @@ fn every_language_has_the_same_messages_and_variables() {
 fn every_message_is_embedded_and_has_text() {
     for language in [Language::Es, Language::En] {
         for (id, variables) in variables_by_message(language) {
-            let message = Message::find(&id);
-            let message = message.unwrap_or_else(|| panic!("{id}: wrong file, or unlisted area"));
+            let message =
+                Message::find(&id).unwrap_or_else(|| panic!("{id}: wrong file, or unlisted area"));
             let arguments: Vec<_> = variables.iter().map(|name| (&**name, &"x" as _)).collect();
             let text = message.with(&arguments).into_language(language);
             assert!(!text.trim().is_empty() && text != id, "{id} has no text in {language:?}");
@@ -162,8 +162,9 @@ fn find_macro_calls(source: &str) -> Vec<Call> {
     let is_name = |letter: char| letter.is_alphanumeric() || letter == '_';
     let starts = code.match_indices("t!(").filter(|(at, _)| !code[..*at].ends_with(is_name));
     let call = |(at, opening): (usize, &str)| {
-        let parts = split_arguments(&code[at + opening.len()..]);
-        let mut parts = parts.into_iter().skip_while(|part| !part.starts_with('"'));
+        let mut parts = split_arguments(&code[at + opening.len()..])
+            .into_iter()
+            .skip_while(|part| !part.starts_with('"'));
         let id = parts.next()?.trim_matches('"').to_owned();
         let names = parts.filter_map(|part| {
             let (name, rest) = part.split_at(part.find(|c| !is_name(c)).unwrap_or(part.len()));

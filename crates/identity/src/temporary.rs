@@ -119,8 +119,8 @@ mod tests {
 
     #[test]
     fn debug_and_display_redact_label() {
-        let identifier = TemporaryId::new(TemporaryKind::Unidentified, facility(), "RN-7");
-        let identifier = identifier.expect("valid label");
+        let identifier =
+            TemporaryId::new(TemporaryKind::Unidentified, facility(), "RN-7").expect("valid label");
         assert_eq!(
             format!("{identifier:?} {identifier}"),
             "Temporary(Unidentified, OCIMB001234, …) …"

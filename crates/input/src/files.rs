@@ -80,8 +80,8 @@ pub fn write_private(file: &Path, bytes: &[u8]) -> Result<(), LocalError> {
 pub fn replace(file: &Path, bytes: &[u8]) -> io::Result<()> {
     let mut temporary = file.as_os_str().to_owned();
     temporary.push(".tmp");
-    let mut open = OpenOptions::new();
-    let mut open = open.write(true).create(true).truncate(true).mode(0o600).open(&temporary)?;
+    let mut open =
+        OpenOptions::new().write(true).create(true).truncate(true).mode(0o600).open(&temporary)?;
     open.write_all(bytes)?;
     open.sync_all()?;
     fs::rename(&temporary, file)

@@ -139,8 +139,8 @@ fn add_row_holidays(
         ranges.map_err(|error| column_error(Column::Date, &error))?.into_iter().flat_map(expand)
     {
         let columns = [Column::Date, Column::Name, Column::Source];
-        let holiday = parse_holiday([&date.to_string(), row.get(Column::Name), source]);
-        let holiday = holiday.map_err(|(index, error)| column_error(columns[index], &error))?;
+        let holiday = parse_holiday([&date.to_string(), row.get(Column::Name), source])
+            .map_err(|(index, error)| column_error(columns[index], &error))?;
         if days.iter().any(|existing| existing.date == holiday.date) {
             return Err(column_error(Column::Date, t!("input-day-already-another-line")));
         }
@@ -217,8 +217,9 @@ mod tests {
         let days = read(text.as_bytes()).expect("valid table of holidays");
         let dates: Vec<_> = days.iter().map(|holiday| holiday.date.as_str()).collect();
         assert_eq!(dates, ["2027-05-10", "2027-03-25"]);
-        let error = read(format!("{text}26/03/2027;Viernes;\nmayo;x;y\n").as_bytes());
-        let error = error.expect_err("two lines are invalid").to_string();
+        let error = read(format!("{text}26/03/2027;Viernes;\nmayo;x;y\n").as_bytes())
+            .expect_err("two lines are invalid")
+            .to_string();
         assert!(
             error.contains("line 4: source: is required") && error.contains("line 5"),
             "{error}"

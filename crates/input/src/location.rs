@@ -45,8 +45,12 @@ pub fn parse_location(text: &str) -> Result<Location, ValueError> {
         Ok((position, _)) => Ok(position),
         Err(unresolved) if unresolved.suggestions.is_empty() => Err(unresolved.error),
         Err(unresolved) => {
-            let names: Vec<_> = unresolved.suggestions.iter().map(|it| format!("'{it}'")).collect();
-            let names = names.join("; ");
+            let names = unresolved
+                .suggestions
+                .iter()
+                .map(|it| format!("'{it}'"))
+                .collect::<Vec<_>>()
+                .join("; ");
             Err(ValueError::FormattedMessage(t!("input-location-write-one-of", names)))
         }
     }

@@ -28,8 +28,8 @@ pub fn resolve<'a>(
     warnings: &mut Warnings,
 ) -> Option<&'a String> {
     let (parent, wanted) = name.split_at(name.rfind('/')? + 1);
-    let codes = existing.into_iter().filter_map(|name| Some((name, name.strip_prefix(parent)?)));
-    let codes: Vec<_> = codes.collect();
+    let codes: Vec<_> =
+        existing.into_iter().filter_map(|name| Some((name, name.strip_prefix(parent)?))).collect();
     if let Some((name, _)) = codes.iter().find(|(_, code)| *code == wanted) {
         return Some(name);
     }

@@ -239,8 +239,9 @@ fn names_only_a_service(row: &table::Row<'_, Column>) -> bool {
 }
 
 fn parse_row(row: &table::Row<'_, Column>, date_order: DateOrder) -> Result<Shift, Texts<String>> {
-    let shift = Cells { cell_text: &|column| row.get(column), date_order }.parse_shift();
-    let shift = shift.map_err(|(column, error)| row.error(column, &error))?;
+    let shift = Cells { cell_text: &|column| row.get(column), date_order }
+        .parse_shift()
+        .map_err(|(column, error)| row.error(column, &error))?;
     api::convert::schedule::shift(&shift).map_err(|FieldError { field, problem }| {
         let mut columns = <Column as table::Column>::HEADINGS.iter();
         match columns.find(|(_, headings)| headings.contains(&field.as_str())) {

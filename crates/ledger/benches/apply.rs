@@ -177,8 +177,7 @@ fn book_batch(country: &mut SyntheticCountry, views: bool) -> Duration {
     let applied = country.ledger.apply(moment, &commands, &mut events);
     let elapsed = started.elapsed();
     drop(view);
-    let granted = applied.iter().filter_map(|applied| applied.outcome.granted());
-    let granted: Vec<_> = granted.collect();
+    let granted: Vec<_> = applied.iter().filter_map(|applied| applied.outcome.granted()).collect();
     // One slot in ten is taken, so about one booking in ten is rejected.
     assert!(
         granted.len() > COMMANDS_PER_BATCH * 3 / 4,

@@ -35,31 +35,33 @@ pub(super) fn load(config: &Configuration) -> Result<Option<Arc<Messenger>>, Sta
                 .map_err(|error| invalid_setting(key, error.problem.texts()))
         }
     };
-    let routes = settings.providers.iter().map(|name| open_provider(config, name));
-    let mut routes = routes.collect::<Result<Vec<_>, _>>()?;
+    let mut routes = settings
+        .providers
+        .iter()
+        .map(|name| open_provider(config, name))
+        .collect::<Result<Vec<_>, _>>()?;
     if !settings.smtp.is_empty() {
         if !SmtpClient::is_mailbox(&settings.mail_from) {
             return Err(invalid_setting("messages.mail_from", t!("auth-sender-not-mail-address")));
         }
         let login = secret("messages.smtp_login", &settings.smtp_login)?;
         let login = login.as_ref().map(|text| text.as_str());
-        let client = SmtpClient::new(&settings.smtp, login, &settings.mail_from);
-        let client = client.map_err(|problem| invalid_setting("messages.smtp", problem))?;
+        let client = SmtpClient::new(&settings.smtp, login, &settings.mail_from)
+            .map_err(|problem| invalid_setting("messages.smtp", problem))?;
         routes.push(Route::new(client, 0));
     }
     if !settings.gateway.is_empty() {
         let key = "messages.gateway_secret";
-        let secret = secret(key, &settings.gateway_secret)?;
-        let secret =
-            secret.ok_or_else(|| invalid_setting(key, t!("message-settings-need-secret")))?;
-        let webhook = Webhook::new(&settings.gateway, &secret);
-        let webhook = webhook.map_err(|problem| invalid_setting("messages.gateway", problem))?;
+        let secret = secret(key, &settings.gateway_secret)?
+            .ok_or_else(|| invalid_setting(key, t!("message-settings-need-secret")))?;
+        let webhook = Webhook::new(&settings.gateway, &secret)
+            .map_err(|problem| invalid_setting("messages.gateway", problem))?;
         routes.push(Route::new(webhook, settings.gateway_per_second));
     }
     let receipt_seconds = u64::from(settings.receipt_minutes) * 60;
     let providers = Providers { routes, invite_replies: settings.invite_replies, receipt_seconds };
-    let quiet = parse_quiet_hours(&settings.quiet_hours);
-    let quiet = quiet.map_err(|error| invalid_setting("messages.quiet_hours", error.texts()))?;
+    let quiet = parse_quiet_hours(&settings.quiet_hours)
+        .map_err(|error| invalid_setting("messages.quiet_hours", error.texts()))?;
     let sender = settings.sender_name.trim().to_owned();
     let public_url = settings.public_url.clone();
     let reminder_hours = settings.reminder_hours.clone();

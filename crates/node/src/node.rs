@@ -47,8 +47,9 @@ pub(super) async fn serve(loaded: &Configuration) -> Result<Exit, StartError> {
     let authenticator = keys::load_authenticator(loaded)?;
     let web_settings = web_ui::load_settings(loaded)?;
     let public = web_ui::public_certificate(loaded)?;
-    let tls = keys::tls_files_and_subject(loaded);
-    let tls = tls.map(|(files, node)| Tls::open(files, node)).transpose()?;
+    let tls = keys::tls_files_and_subject(loaded)
+        .map(|(files, node)| Tls::open(files, node))
+        .transpose()?;
     let data = DataDirectory::open(loaded)?;
     let config = &data.config_in_force(loaded);
     let documents = crate::documents::open(config)?;

@@ -199,9 +199,10 @@ pub fn plan(
         }
     }
     let node_keys = keys::read(&config.node.identity_keys)?;
-    let on_disks =
-        sources.iter().flat_map(|candidate| key_check::read_fingerprints(&*candidate.disk));
-    let on_disks: Fingerprints = on_disks.collect();
+    let on_disks: Fingerprints = sources
+        .iter()
+        .flat_map(|candidate| key_check::read_fingerprints(&*candidate.disk))
+        .collect();
     let (download, folder) = download_continuous(config, from)?.unzip();
     let backup::Download { sources: downloaded, damage } = download.unwrap_or_default();
     sources.extend(downloaded);
@@ -310,8 +311,10 @@ impl RestorePlan {
                 fs::remove_dir(target).map_err(|error| directory_error(target, error))?;
             }
             fs::rename(&staging, target).map_err(|error| directory_error(target, error))?;
-            let parent = target.parent().filter(|parent| !parent.as_os_str().is_empty());
-            let parent = parent.unwrap_or(Path::new("."));
+            let parent = target
+                .parent()
+                .filter(|parent| !parent.as_os_str().is_empty())
+                .unwrap_or(Path::new("."));
             let synced = fs::File::open(parent).and_then(|parent| parent.sync_all());
             synced.map_err(|error| directory_error(parent, error))?;
             Ok(RestoreSummary { recovered, first_number, key_warning: self.key_warning })

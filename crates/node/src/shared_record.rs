@@ -42,8 +42,9 @@ impl SettingsRecord {
             bytes => bytes?,
         };
         // The fingerprint serves as a checksum of the settings.
-        let record = Self::decode(&*bytes).ok();
-        let record = record.filter(|record| record.has_accepted(&fingerprint(&record.settings)));
+        let record = Self::decode(&*bytes)
+            .ok()
+            .filter(|record| record.has_accepted(&fingerprint(&record.settings)));
         let reason = "the record is invalid; `cupo config adopt` discards it";
         record.map(Some).ok_or(StoreError::Corrupt { file, offset: 0, reason })
     }

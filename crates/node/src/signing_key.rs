@@ -29,9 +29,9 @@ pub(super) fn open(directory: &Path, configured: &Path) -> Result<Signer, StartE
         }
         result => result,
     };
-    let seed = seed.map_err(|error| key_error(error.to_string()))?;
-    let seed =
-        seed.ok_or_else(|| key_error("it does not contain 64 hexadecimal digits".to_owned()))?;
+    let seed = seed
+        .map_err(|error| key_error(error.to_string()))?
+        .ok_or_else(|| key_error("it does not contain 64 hexadecimal digits".to_owned()))?;
     Ok(Signer::new(&seed))
 }
 

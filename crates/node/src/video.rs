@@ -16,8 +16,8 @@ pub(super) fn load(config: &Configuration) -> Result<Option<JitsiServer>, StartE
         return Ok(None);
     }
     let invalid = |problem| StartError::InvalidVideoSecret { problem };
-    let secret = read_secret_text(&settings.jitsi_secret);
-    let secret = secret.map_err(|error| invalid(error.problem.texts()))?;
+    let secret =
+        read_secret_text(&settings.jitsi_secret).map_err(|error| invalid(error.problem.texts()))?;
     if secret.trim().len() < JITSI_SECRET_BYTES_MIN {
         return Err(invalid(t!("node-video-secret-short", limit = JITSI_SECRET_BYTES_MIN)));
     }

@@ -179,8 +179,12 @@ impl<E: RoundIo> Round<'_, E> {
 
     /// Sends each patient's messages in order, and stops at a patient's first failure.
     fn deliver(&mut self, batch: Vec<Vec<Message>>) -> Result<(), LocalError> {
-        let previous = batch.iter().flatten().map(|message| self.outbox.begin_send(message));
-        let mut previous = previous.collect::<Vec<_>>().into_iter();
+        let mut previous = batch
+            .iter()
+            .flatten()
+            .map(|message| self.outbox.begin_send(message))
+            .collect::<Vec<_>>()
+            .into_iter();
         self.outbox.save()?;
         for messages in batch {
             let now = self.environment.now();

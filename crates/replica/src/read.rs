@@ -135,8 +135,10 @@ impl Reader {
             let view = self.core.published.view();
             // Fail if the revision that the caller saw was lost in a restore. The one just before
             // the first new revision was not: the restored state has it until the first change.
-            let lost = view.restoration_that_lost(requested).map(|lost| Revision(lost.first));
-            let lost = lost.filter(|first| requested.next() < *first);
+            let lost = view
+                .restoration_that_lost(requested)
+                .map(|lost| Revision(lost.first))
+                .filter(|first| requested.next() < *first);
             return lost
                 .map_or(Ok(view), |first| Err(ReadError::RevisionLost { requested, first }));
         }

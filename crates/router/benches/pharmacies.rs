@@ -155,25 +155,27 @@ fn add_medicines(ledger: &mut Ledger, lines: u32, rng: &mut SeededRng) {
 /// Returns the time of a batch of bookings, which it then cancels.
 fn book(ledger: &mut Ledger, people: u32, rng: &mut SeededRng) -> Duration {
     let first = rng.below(SLOTS.into()) as u16;
-    let holds = (first..).take(BATCH).map(|nth| {
-        let number = rng.below(people);
-        let index = nth % SLOTS;
-        let slot = SlotId { agenda: AgendaId(number % PHARMACIES), index };
-        Operation::Hold(Hold {
-            items: [HoldItem::new([Place::Slot(slot)])].into(),
-            terms: HoldOrBook::Book,
-            arrival_seconds: 0,
-            person: Some(person(number)),
-            triage: None,
-            request_consent: false,
-            allow_conflict: AddedField(Some(true)),
-            overcapacity: None,
-            agreed: AddedField(None),
-            visit: AddedField(None),
-            summary: AddedField(None),
+    let holds: Vec<_> = (first..)
+        .take(BATCH)
+        .map(|nth| {
+            let number = rng.below(people);
+            let index = nth % SLOTS;
+            let slot = SlotId { agenda: AgendaId(number % PHARMACIES), index };
+            Operation::Hold(Hold {
+                items: [HoldItem::new([Place::Slot(slot)])].into(),
+                terms: HoldOrBook::Book,
+                arrival_seconds: 0,
+                person: Some(person(number)),
+                triage: None,
+                request_consent: false,
+                allow_conflict: AddedField(Some(true)),
+                overcapacity: None,
+                agreed: AddedField(None),
+                visit: AddedField(None),
+                summary: AddedField(None),
+            })
         })
-    });
-    let holds: Vec<_> = holds.collect();
+        .collect();
     let (outcomes, elapsed) = timed(ledger, holds);
     let granted = outcomes.iter().filter_map(Outcome::granted);
     apply(ledger, granted.map(|it| Operation::Cancel(Cancel { commitment: it.first })));

@@ -50,8 +50,8 @@ pub fn find_pharmacies(
     query: &PharmacyQuery,
     now: Moment,
 ) -> Vec<PharmacyCandidate> {
-    let covering = query.person.and_then(|id| view.covering_institutions(id, now).ok());
-    let covering = covering.unwrap_or_default();
+    let covering =
+        query.person.and_then(|id| view.covering_institutions(id, now).ok()).unwrap_or_default();
     // Before this date a consent would not help, so staff should not be sent to ask for one.
     let rules = view.policy().into_iter().flat_map(|(_, policy)| &policy.rules);
     let consent_counts_from = rules
@@ -196,8 +196,10 @@ mod tests {
             expected.truncate(limit);
             let query =
                 PharmacyQuery { medicine: MEDICINE, person: None, near, radius_metres, limit };
-            let found = find_pharmacies(&index, &view, &query, NOW);
-            let found: Vec<_> = found.iter().map(|it| (it.distance_metres, it.pharmacy)).collect();
+            let found: Vec<_> = find_pharmacies(&index, &view, &query, NOW)
+                .iter()
+                .map(|it| (it.distance_metres, it.pharmacy))
+                .collect();
             assert_eq!(found, expected, "{query:?}");
         }
     }

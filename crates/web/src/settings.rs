@@ -121,8 +121,10 @@ impl Settings {
             Issuer::parse(&secret).map_err(|e| settings_error(&file, e.texts()))
         });
         let logo = resolve(&config.logo).map(|file| read_logo(&file)).transpose()?;
-        let translations = config.translations.iter().map(|entry| file.with_file_name(entry));
-        let translations = translations
+        let translations = config
+            .translations
+            .iter()
+            .map(|entry| file.with_file_name(entry))
             .map(|file| {
                 let is_fluent = file.extension().is_some_and(|extension| extension == "ftl");
                 let parse = if is_fluent { Translation::parse_fluent } else { Translation::parse };

@@ -122,8 +122,11 @@ fn to_fluent(texts: &BTreeMap<String, String>) -> String {
         let Some(translated) = texts.get(spanish).or_else(capitalized) else { continue };
         let mut variables = variables.into_iter();
         let parts = translated.split("{}").map(|part| {
-            let escaped = part.replace('\\', "\\\\").replace('"', "\\\"");
-            let escaped = escaped.replace('\n', "\\u000A").replace('\r', "\\u000D");
+            let escaped = part
+                .replace('\\', "\\\\")
+                .replace('"', "\\\"")
+                .replace('\n', "\\u000A")
+                .replace('\r', "\\u000D");
             let variable = variables.next().map(|name| format!("{{${name}}}"));
             format!("{{\"{escaped}\"}}{}", variable.unwrap_or_default())
         });

@@ -50,9 +50,10 @@ fn scan(
         let Some(service) = (due <= now).then(|| view.service(id)).flatten() else { continue };
         let mut failure = None;
         let next = || {
-            let rolled =
-                extend_schedule(view, id, service, now).map_err(|error| failure = Some(error));
-            let rolled = rolled.ok().flatten();
+            let rolled = extend_schedule(view, id, service, now)
+                .map_err(|error| failure = Some(error))
+                .ok()
+                .flatten();
             let due = rolled.into_iter().chain(waiting_list_operations(view, id, service, now));
             due.inspect(|_| tried += 1)
                 .find(|operation| view.dry_run(operation.clone(), now).is_ok())
@@ -159,9 +160,11 @@ fn candidate_slots(
         taken.iter().all(|other| start.seconds().abs_diff(other.seconds()) >= OFFER_SPACING_SECONDS)
     };
     let first = free_slots.partition_point(|(start, _)| *start < entry.earliest_offer_start(now));
-    let new = free_slots[first..].iter().filter(|(_, place)| !entry.offered.contains(place));
-    let new = new.filter(|(start, _)| entry.suits(*start));
-    let new = new.filter(|(start, _)| !view.offer_precedes_result(service, entry, *start));
+    let new = free_slots[first..]
+        .iter()
+        .filter(|(_, place)| !entry.offered.contains(place))
+        .filter(|(start, _)| entry.suits(*start))
+        .filter(|(start, _)| !view.offer_precedes_result(service, entry, *start));
     let [apart, close] =
         [true, false].map(|apart| new.clone().filter(move |(start, _)| is_apart(start) == apart));
     apart.chain(close).take(SLOTS_PER_WAITER_MAX).map(|(_, place)| *place).collect()

@@ -133,9 +133,9 @@ impl PublishedTables {
             // count may itself be derivable from another line.
             let is_revealed = |at: &CellIndex| *at == revealed;
             let is_suppressed = |at: &CellIndex| !matches!(published.cells[at], Cell::Count(_));
-            let next = published.next_to_suppress(cube, &lines, is_revealed);
-            let Some(next) =
-                next.or_else(|| published.next_to_suppress(cube, &lines, is_suppressed))
+            let Some(next) = published
+                .next_to_suppress(cube, &lines, is_revealed)
+                .or_else(|| published.next_to_suppress(cube, &lines, is_suppressed))
             else {
                 break;
             };

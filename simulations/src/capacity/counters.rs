@@ -191,8 +191,14 @@ impl Counters {
     /// Records a patient's arrival in the exchange balance, which counts how many patients of each
     /// institution were treated by each other one.
     fn on_arrival(&mut self, commitment: CommitmentId, view: &View) {
-        let case = self.booked.get(&commitment).and_then(|id| self.open.get(id));
-        let Some(case) = case.filter(|case| case.requested_at >= self.counted_from) else { return };
+        let Some(case) = self
+            .booked
+            .get(&commitment)
+            .and_then(|id| self.open.get(id))
+            .filter(|case| case.requested_at >= self.counted_from)
+        else {
+            return;
+        };
         let (Some(home), Some(placement)) = (case.home, case.place) else { return };
         let service = view.service(placement.service);
         let facility = service.and_then(|service| view.facility(service.facility));

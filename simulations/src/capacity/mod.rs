@@ -62,8 +62,8 @@ pub fn compare(scenario: &Scenario, on_result: impl Fn(&ModeResult) + Sync) -> V
     };
     let pairs = EXCHANGE_MODES.chunks(2).map(|pair| {
         thread::scope(|scope| {
-            let handles = pair.iter().map(|exchange| scope.spawn(|| run(*exchange)));
-            let handles: Vec<_> = handles.collect();
+            let handles: Vec<_> =
+                pair.iter().map(|exchange| scope.spawn(|| run(*exchange))).collect();
             let both = handles
                 .into_iter()
                 .map(|handle| handle.join().unwrap_or_else(|payload| resume_unwind(payload)));

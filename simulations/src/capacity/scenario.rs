@@ -42,9 +42,12 @@ impl Scenario {
     /// Returns the INEGI numbers of the states that have a facility.
     #[must_use]
     pub fn states(&self) -> Vec<u8> {
-        let all =
-            self.establishments.iter().map(|facility| facility.record.profile.municipality / 1_000);
-        let all: BTreeSet<u8> = all.filter_map(|state| u8::try_from(state).ok()).collect();
+        let all: BTreeSet<u8> = self
+            .establishments
+            .iter()
+            .map(|facility| facility.record.profile.municipality / 1_000)
+            .filter_map(|state| u8::try_from(state).ok())
+            .collect();
         all.into_iter().collect()
     }
 }

@@ -59,8 +59,8 @@ pub fn sealed_envelope() -> (Sealed, [u8; 32]) {
             Destination { subject: Subject::Booking(CommitmentId(0)), facility, person };
         let patient = format!("{{\"nombre\":\"Josefa {NAME_CANARY}\",\"curp\":\"{}\"}}", curp(0));
         let sealed =
-            seal(patient.as_bytes(), &key.public(), &destination, RandomBytes::new([12; 64]));
-        let sealed = sealed.expect("the plaintext is short and the key matches the facility");
+            seal(patient.as_bytes(), &key.public(), &destination, RandomBytes::new([12; 64]))
+                .expect("the plaintext is short and the key matches the facility");
         let bytes = Sealed::new(&sealed.to_bytes()).expect("the envelope's size is within limits");
         (bytes, sealed.hash())
     };

@@ -298,11 +298,11 @@ impl Machine {
             incarnation: u128::from(self.seed.stream_seed(&format!("store {}", self.id))),
             fingerprint: CLUSTER_IDENTITY.fingerprint,
         };
-        let claimed = claim_identity(&self.disk, "node", &identity);
-        let claimed = claimed.map_err(|error| match error {
-            IdentityError::Store(error) => StartError::Store(error),
-            error => StartError::InvalidSettings { reason: error.to_string() },
-        })?;
+        let claimed =
+            claim_identity(&self.disk, "node", &identity).map_err(|error| match error {
+                IdentityError::Store(error) => StartError::Store(error),
+                error => StartError::InvalidSettings { reason: error.to_string() },
+            })?;
         let mut settings = Settings::new(NodeId(self.id), CLUSTER_IDENTITY, 1, claimed.incarnation);
         settings.supported_level = self.level;
         settings.checkpoint = self.checkpoint;

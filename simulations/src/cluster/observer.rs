@@ -39,8 +39,12 @@ impl Observer {
             if self.terms.insert(status.term) {
                 self.counters.count(Activity::LeaderElected);
             }
-            let voters = status.members.iter().filter(|member| member.is_voter);
-            let voters: Vec<u64> = voters.map(|voter| voter.member.id.0).collect();
+            let voters: Vec<u64> = status
+                .members
+                .iter()
+                .filter(|member| member.is_voter)
+                .map(|voter| voter.member.id.0)
+                .collect();
             self.update_voters(status.term, voters);
         }
         let start_count = machine.start_count();

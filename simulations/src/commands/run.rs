@@ -140,8 +140,9 @@ impl Totals {
             .filter(|activity| !self.activities.contains_key(activity));
         let effective =
             |fault: &Fault| self.faults.get(fault).is_some_and(|counts| counts.effective > 0);
-        let faults = Fault::all().filter(|fault| !effective(fault));
-        let faults = faults.map(|fault| format!("a fault with an effect: {fault:?}"));
+        let faults = Fault::all()
+            .filter(|fault| !effective(fault))
+            .map(|fault| format!("a fault with an effect: {fault:?}"));
         activities.map(|activity| activity.to_string()).chain(faults).collect()
     }
 }

@@ -201,8 +201,8 @@ impl CommandDraft<'_> {
     /// Generates a `RecordDeath` operation. Most of these retract an earlier death as a mistake, so
     /// that the scenario does not run out of living people.
     pub fn record_death(&mut self) -> Operation {
-        let dead = self.model.people.iter().filter(|(_, person)| person.dead);
-        let dead: Vec<PersonId> = dead.map(|(id, _)| *id).collect();
+        let dead: Vec<PersonId> =
+            self.model.people.iter().filter(|(_, person)| person.dead).map(|(id, _)| *id).collect();
         let person = self.rng.pick(&dead).filter(|_| !self.rng.once_in(8));
         let mistake = person.is_some() || self.rng.once_in(3);
         let person = person.unwrap_or_else(|| self.random_person());

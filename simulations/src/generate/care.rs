@@ -414,9 +414,9 @@ impl CommandDraft<'_> {
                 Operation::RequestDocument(RequestDocument { document, person, reader, has_store })
             }
             12..15 => {
-                let key =
-                    record.and_then(|it| self.model.facilities[&it.reader].envelope_keys.last());
-                let key = key.filter(|_| !self.rng.once_in(6));
+                let key = record
+                    .and_then(|it| self.model.facilities[&it.reader].envelope_keys.last())
+                    .filter(|_| !self.rng.once_in(6));
                 let sealed_to = key.map_or(Fingerprint([99; 8]), |key| key.fingerprint);
                 let sealed = Sealed::new(&hash).expect("the envelope's size is within limits");
                 Operation::SendDocument(SendDocument { request, hash, sealed, sealed_to })

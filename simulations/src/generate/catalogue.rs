@@ -50,12 +50,13 @@ impl CommandDraft<'_> {
     }
 
     fn hospital(&mut self, number: u32) -> PutFacility {
-        let services = SERVICES.iter().take(4).filter(|(_, kind)| kind.is_bed() || number < 2);
-        let services = services.map(|(code, kind)| PutService {
-            beds: kind.is_bed().then(|| self.rng.between(1, 6)),
-            confirmed: number > 0,
-            ..PutService::new(code, *kind)
-        });
+        let services = SERVICES.iter().take(4).filter(|(_, kind)| kind.is_bed() || number < 2).map(
+            |(code, kind)| PutService {
+                beds: kind.is_bed().then(|| self.rng.between(1, 6)),
+                confirmed: number > 0,
+                ..PutService::new(code, *kind)
+            },
+        );
         let mut put = PutFacility::example(clues(number).as_str(), services.collect());
         put.profile.institution = institution_code(usual_institution(number));
         put
@@ -107,8 +108,11 @@ impl CommandDraft<'_> {
 
     /// Returns a facility's current institution, or occasionally a different one.
     fn owning_institution(&mut self, clues: Clues) -> InstitutionCode {
-        let existing = self.model.facility_by_clues.get(&clues);
-        let existing = existing.map(|id| self.model.facilities[id].profile.institution);
+        let existing = self
+            .model
+            .facility_by_clues
+            .get(&clues)
+            .map(|id| self.model.facilities[id].profile.institution);
         let another = self.rng.one_of(["IMB", "IMS"]);
         let changes = self.rng.once_in(8);
         match existing {

@@ -38,8 +38,13 @@ impl CommandDraft<'_> {
 
     /// Generates a consent's expiry: soon, at the start of a visit, or much later.
     fn consent_expiry(&mut self) -> Moment {
-        let ahead = self.model.agendas.values().map(|agenda| agenda.shape.start);
-        let ahead: Vec<_> = ahead.filter(|start| *start > self.now).collect();
+        let ahead: Vec<_> = self
+            .model
+            .agendas
+            .values()
+            .map(|agenda| agenda.shape.start)
+            .filter(|start| *start > self.now)
+            .collect();
         match self.rng.below(16) {
             0 => self.now,
             1..4 => self.now.plus_seconds(self.rng.between(1, 30).into()),
@@ -68,8 +73,13 @@ impl CommandDraft<'_> {
     /// if there is none to pick.
     fn pick_consent(&mut self, filter: fn(&Consent) -> bool) -> ConsentId {
         let any = self.rng.once_in(4);
-        let all = self.model.consents.iter().filter(|(_, consent)| any || filter(consent));
-        let all: Vec<_> = all.map(|(id, _)| *id).collect();
+        let all: Vec<_> = self
+            .model
+            .consents
+            .iter()
+            .filter(|(_, consent)| any || filter(consent))
+            .map(|(id, _)| *id)
+            .collect();
         self.rng.pick(&all).unwrap_or(ConsentId(self.model.next_consent))
     }
 
@@ -119,8 +129,10 @@ impl CommandDraft<'_> {
     pub fn revoke_consent(&mut self) -> Operation {
         let consents = self.model.consents.iter();
         let pick_any = self.rng.once_in(8);
-        let active = consents.filter(|(_, c)| pick_any || c.revoked == Moment::ZERO);
-        let active: Vec<_> = active.map(|(id, _)| id.0).collect();
+        let active: Vec<_> = consents
+            .filter(|(_, c)| pick_any || c.revoked == Moment::ZERO)
+            .map(|(id, _)| id.0)
+            .collect();
         let consent = self.pick_basis_id(BasisKind::Consent, &active, self.model.next_consent);
         let (channel, witness) = self.channel();
         let consent = ConsentId(consent);
@@ -178,10 +190,12 @@ impl CommandDraft<'_> {
         let all = self.model.orders.iter();
         let pick_any = self.rng.once_in(4);
         let now = self.now;
-        let in_force = all.filter(|(_, order)| {
-            pick_any || filter(order) && order.ended == Moment::ZERO && now < order.scope.until
-        });
-        let in_force: Vec<_> = in_force.map(|(id, _)| id.0).collect();
+        let in_force: Vec<_> = all
+            .filter(|(_, order)| {
+                pick_any || filter(order) && order.ended == Moment::ZERO && now < order.scope.until
+            })
+            .map(|(id, _)| id.0)
+            .collect();
         let next = self.model.next_order;
         if self.rng.once_in(20) {
             return OrderId(next);

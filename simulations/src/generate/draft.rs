@@ -36,8 +36,10 @@ impl CommandDraft<'_> {
         }
         let open = |facility| self.model.facilities[&facility].status as u8 == 0;
         let services = self.model.services.iter();
-        let matching = services.filter(|(_, s)| filter(s) && s.open && open(s.facility));
-        let matching: Vec<_> = matching.map(|(id, _)| *id).collect();
+        let matching: Vec<_> = services
+            .filter(|(_, s)| filter(s) && s.open && open(s.facility))
+            .map(|(id, _)| *id)
+            .collect();
         let pick_any = self.rng.once_in(12);
         match self.rng.pick(&matching) {
             Some(service) if !pick_any => service,
@@ -62,8 +64,10 @@ impl CommandDraft<'_> {
             return SlotId { agenda, index: 0 };
         }
         let agendas = self.model.agendas.iter();
-        let ahead = agendas.filter(|(_, agenda)| agenda.last_start() > self.now);
-        let ahead: Vec<_> = ahead.map(|(id, _)| *id).collect();
+        let ahead: Vec<_> = agendas
+            .filter(|(_, agenda)| agenda.last_start() > self.now)
+            .map(|(id, _)| *id)
+            .collect();
         let all: Vec<_> = self.model.agendas.keys().copied().collect();
         let pool = if self.rng.once_in(10) { &all } else { &ahead };
         let agenda = self.rng.pick(pool).filter(|_| !self.rng.once_in(40));
@@ -154,9 +158,12 @@ impl CommandDraft<'_> {
         let facility =
             self.requested_facility(operation).filter(|_| self.rng.once_in(2)).or(facility);
         let existing = facility.filter(|id| self.model.facilities.contains_key(id));
-        let mut acting = self.model.representations.iter();
-        let acting =
-            acting.rfind(|item| Some(item.person) == person).map(|item| item.representative);
+        let acting = self
+            .model
+            .representations
+            .iter()
+            .rfind(|item| Some(item.person) == person)
+            .map(|item| item.representative);
         let representative = AddedField(acting.filter(|_| self.rng.once_in(3)));
         let session = AddedField(self.citizen_session(existing));
         CallerContext {

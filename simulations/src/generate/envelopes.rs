@@ -29,8 +29,9 @@ impl CommandDraft<'_> {
     /// booking `id` has published.
     fn pick_facility_key(&mut self, id: CommitmentId) -> Fingerprint {
         let place = self.model.commitments.get(&id).map(|booking| booking.place);
-        let service = place.and_then(|place| self.model.service_of(place));
-        let service = service.and_then(|id| self.model.services.get(&id));
+        let service = place
+            .and_then(|place| self.model.service_of(place))
+            .and_then(|id| self.model.services.get(&id));
         let facility = service.and_then(|service| self.model.facilities.get(&service.facility));
         let keys = facility.map_or(&[][..], |facility| &facility.envelope_keys);
         let published = self.rng.pick(keys).map(|key| key.fingerprint);

@@ -336,17 +336,27 @@ impl Generator {
         let deadlines = model.commitments.values().map(|c| c.deadline);
         let begins = model.agendas.values().map(|agenda| agenda.shape.start);
         let wards = model.services.values().filter_map(|service| service.ward.as_ref());
-        let silent = wards.map(|ward| ward.reported_at.plus_seconds(SILENT_AFTER_SECONDS));
-        let silent: Vec<_> = silent.filter(|_| self.rng.once_in(6)).collect();
+        let silent: Vec<_> = wards
+            .map(|ward| ward.reported_at.plus_seconds(SILENT_AFTER_SECONDS))
+            .filter(|_| self.rng.once_in(6))
+            .collect();
         let consents = model.consents.values().map(|consent| consent.scope.until);
         let ends: Vec<_> = consents.filter(|_| self.rng.once_in(4)).collect();
-        let rules = model.policies.last().into_iter().flat_map(|policy| &policy.rules);
-        let rules = rules.map(|rule| rule.from);
+        let rules = model
+            .policies
+            .last()
+            .into_iter()
+            .flat_map(|policy| &policy.rules)
+            .map(|rule| rule.from);
         let due = deadlines.chain(begins).chain(silent).chain(model.next_timer_deadline());
         let referrals = model.referrals.values().map(|referral| referral.deadline);
-        let due = due.chain(ends).chain(rules).chain(referrals);
-        let due = due.filter(|at| *at > now);
-        let mut due: Vec<_> = due.filter(|at| *at < horizon).collect();
+        let mut due: Vec<_> = due
+            .chain(ends)
+            .chain(rules)
+            .chain(referrals)
+            .filter(|at| *at > now)
+            .filter(|at| *at < horizon)
+            .collect();
         due.sort_unstable();
         due.truncate(4);
         let at = self.rng.pick(&due).unwrap_or(now).micros();

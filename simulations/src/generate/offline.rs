@@ -73,8 +73,9 @@ impl CommandDraft<'_> {
     }
 
     fn put_offline_device(&mut self, facility: FacilityId, device: u64) -> Operation {
-        let name = Text::new(self.rng.one_of(["Ventanilla", "Urgencias"])).ok();
-        let name = name.filter(|_| !self.rng.once_in(6));
+        let name = Text::new(self.rng.one_of(["Ventanilla", "Urgencias"]))
+            .ok()
+            .filter(|_| !self.rng.once_in(6));
         Operation::PutOfflineDevice(PutOfflineDevice { facility, device, name })
     }
 }

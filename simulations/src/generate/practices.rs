@@ -135,8 +135,9 @@ impl CommandDraft<'_> {
     pub fn transfer_series(&mut self) -> Operation {
         let commitment = self.pick_series_visit();
         let own = self.model.commitments.get(&commitment).map(|visit| visit.place);
-        let service = own.and_then(|place| self.model.service_of(place));
-        let service = service.unwrap_or_else(|| self.pick_clinic_service());
+        let service = own
+            .and_then(|place| self.model.service_of(place))
+            .unwrap_or_else(|| self.pick_clinic_service());
         let place = self.upcoming_slots(service, 1)[0];
         Operation::TransferSeries(TransferSeries { commitment, place })
     }
@@ -172,8 +173,11 @@ impl CommandDraft<'_> {
         // Often pick a service at a facility that already has practitioners, so that the same
         // practitioners work in two of its services.
         let staffed = self.staffed_services();
-        let facility = self.rng.pick(&staffed).map(|id| self.model.services[&id].facility);
-        let facility = facility.filter(|_| !self.rng.once_in(3));
+        let facility = self
+            .rng
+            .pick(&staffed)
+            .map(|id| self.model.services[&id].facility)
+            .filter(|_| !self.rng.once_in(3));
         let service = self.pick_service(|item| {
             item.ward.is_none() && facility.is_none_or(|id| id == item.facility)
         });
@@ -191,8 +195,9 @@ impl CommandDraft<'_> {
             capacity: 1,
         };
         let mut shapes: Vec<_> = (1..4).map(row).collect();
-        let offsets = [(day(0), 0), (day(3), self.rng.one_of([0, 0, 3_600]))];
-        let offsets = offsets.map(|(from, seconds)| Offset { from, seconds }).into();
+        let offsets = [(day(0), 0), (day(3), self.rng.one_of([0, 0, 3_600]))]
+            .map(|(from, seconds)| Offset { from, seconds })
+            .into();
         let horizon = Horizon { until: Moment::MAX, next: self.now, offsets };
         let timetable = Arc::new(Timetable { horizon, version, ..Timetable::default() });
         let mut sessions = AddedField(None);
@@ -252,11 +257,15 @@ impl CommandDraft<'_> {
 
     /// Generates another visit for a booked patient, in a slot near their existing one.
     fn same_day_visit(&mut self) -> Operation {
-        let booked = self.model.commitments.values().filter_map(|item| match item.place {
-            Place::Slot(slot) if item.status == Status::Booked => Some((slot, item.person?)),
-            _ => None,
-        });
-        let booked: Vec<_> = booked.collect();
+        let booked: Vec<_> = self
+            .model
+            .commitments
+            .values()
+            .filter_map(|item| match item.place {
+                Place::Slot(slot) if item.status == Status::Booked => Some((slot, item.person?)),
+                _ => None,
+            })
+            .collect();
         let newest = &booked[booked.len().saturating_sub(2)..];
         let Some((slot, person)) = self.rng.pick(newest) else { return self.book_in_session() };
         let near = slot.index.saturating_sub(2)..slot.index + 3;
@@ -275,8 +284,8 @@ impl CommandDraft<'_> {
     /// Generates an operation that books a series of two visits, at the same time on consecutive
     /// days.
     fn two_day_series(&mut self, service: ServiceId) -> Operation {
-        let first = self.rng.pick(&self.model.slots_of(service));
-        let first = first.map_or(self.now, |(_, time)| time.start);
+        let first =
+            self.rng.pick(&self.model.slots_of(service)).map_or(self.now, |(_, time)| time.start);
         Operation::BookSeries(BookSeries {
             service,
             person: self.rng.once_in(2).then(|| self.pick_returning_patient(service)),

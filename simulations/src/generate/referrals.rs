@@ -273,9 +273,12 @@ impl CommandDraft<'_> {
 
         let existing = self.model.referrals.get(&id);
         let last = existing.map_or(0, |referral| referral.last_offer);
-        let open =
-            existing.map(|existing| existing.offers.iter().filter(|offer| offer.answer.is_open()));
-        let open: Vec<u32> = open.into_iter().flatten().map(|offer| offer.number).collect();
+        let open: Vec<u32> = existing
+            .map(|existing| existing.offers.iter().filter(|offer| offer.answer.is_open()))
+            .into_iter()
+            .flatten()
+            .map(|offer| offer.number)
+            .collect();
         let any = self.rng.below(last.saturating_add(2));
         let offer = match self.rng.pick(&open) {
             Some(offer) if !self.rng.once_in(8) => offer,
@@ -455,8 +458,13 @@ impl CommandDraft<'_> {
     /// referral, with an author whose role permits that. The entry is timestamped now or near the
     /// referral's deadline.
     pub fn referral_step(&mut self) -> Entry {
-        let open = self.model.referrals.iter().filter(|(_, r)| r.stage.is_open());
-        let open: Vec<_> = open.map(|(id, _)| *id).collect();
+        let open: Vec<_> = self
+            .model
+            .referrals
+            .iter()
+            .filter(|(_, r)| r.stage.is_open())
+            .map(|(id, _)| *id)
+            .collect();
         let newest = &open[open.len().saturating_sub(6)..];
         let picked = self.rng.pick(newest).filter(|_| !self.rng.once_in(5));
         let Some(id) = picked else {
@@ -531,8 +539,8 @@ impl CommandDraft<'_> {
 
     fn entry_as(&self, role: Role, operations: Vec<Operation>) -> Entry {
         let author = Some(Author { principal: 1, role });
-        let commands = operations.into_iter();
-        let commands = commands
+        let commands = operations
+            .into_iter()
             .map(|operation| Command { author, ..Command::without_request_id(operation) })
             .collect();
         Entry { moment: self.now, commands }

@@ -304,8 +304,14 @@ impl CommandDraft<'_> {
     /// Generates weekly rows of slots. Takes up to two of the service's existing agenda shapes and
     /// one new shape, repeats each for a few weeks, and drops some rows at random.
     fn weekly_shapes(&mut self, service: ServiceId) -> Vec<AgendaShape> {
-        let previous = self.model.agendas.values().filter(|item| item.service == service);
-        let previous = previous.map(|item| item.shape).filter(|shape| shape.columns < 9).take(2);
+        let previous = self
+            .model
+            .agendas
+            .values()
+            .filter(|item| item.service == service)
+            .map(|item| item.shape)
+            .filter(|shape| shape.columns < 9)
+            .take(2);
         let mut rows = Vec::new();
         for shape in previous.chain([self.random_agenda_shape()]) {
             let weeks = shape.rows.min(3) + self.rng.below(3) as u16;

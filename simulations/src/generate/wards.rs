@@ -125,8 +125,8 @@ impl CommandDraft<'_> {
     /// Generates a consistent report.
     pub fn valid_report(&mut self, service: ServiceId) -> Report {
         let blank = Ward::default();
-        let ward = self.model.services.get(&service).and_then(|s| s.ward.as_ref());
-        let ward = ward.unwrap_or(&blank);
+        let ward =
+            self.model.services.get(&service).and_then(|s| s.ward.as_ref()).unwrap_or(&blank);
         let mut total = match ward.registered {
             Registered::Confirmed(beds) | Registered::Proposed(beds) => beds,
             Registered::Unknown => self.rng.between(0, 6),

@@ -74,8 +74,11 @@ impl Model {
     pub(super) fn take_permission(&mut self, take: &TakePermission) -> Result<Done, Rejection> {
         let TakePermission { permission, reason } = *take;
         let caller = self.staff_caller()?;
-        let account = self.account_for_login(caller).filter(|it| it.secrets.is_some());
-        let mut account = account.ok_or(Rejection::UnknownAccount)?.clone();
+        let mut account = self
+            .account_for_login(caller)
+            .filter(|it| it.secrets.is_some())
+            .ok_or(Rejection::UnknownAccount)?
+            .clone();
         if account.granted_permissions().has(permission) {
             return Ok(Done::Empty);
         }

@@ -220,9 +220,10 @@ impl Model {
     pub(super) fn issue_code(&mut self, operation: &IssueCode) -> Result<Done, Rejection> {
         let person = self.resolve_person(operation.person)?;
         let issued = self.moment;
-        let counted = self.codes.get(&person);
-        let counted =
-            counted.filter(|code| issued < code.counted_since.plus_seconds(CODE_PERIOD_SECONDS));
+        let counted = self
+            .codes
+            .get(&person)
+            .filter(|code| issued < code.counted_since.plus_seconds(CODE_PERIOD_SECONDS));
         let (counted_since, count) =
             counted.map_or((issued, 1), |code| (code.counted_since, code.count + 1));
         if count > CODES_PER_PERIOD_MAX {

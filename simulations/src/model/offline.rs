@@ -17,8 +17,10 @@ use std::sync::Arc;
 
 impl Model {
     pub(super) fn put_offline_device(&mut self, put: &PutOfflineDevice) -> Result<Done, Rejection> {
-        let caller = self.author.filter(|by| matches!(by.role, Role::Facility | Role::Operator));
-        let caller = caller.ok_or(Rejection::RoleMissing)?;
+        let caller = self
+            .author
+            .filter(|by| matches!(by.role, Role::Facility | Role::Operator))
+            .ok_or(Rejection::RoleMissing)?;
         if self.account_for_login(caller).is_some_and(|account| !account.profile.manager) {
             return Err(Rejection::NotDeviceManager);
         }
@@ -180,10 +182,15 @@ impl Model {
         settle: &SettleOfflineEntry,
     ) -> Result<Done, Rejection> {
         self.author.filter(|by| by.role == Role::Facility).ok_or(Rejection::RoleMissing)?;
-        let record = self.offline_records.get(&settle.entry).filter(|it| {
-            it.problem.is_some() && self.responsible_facility(it.entry.facility) == settle.facility
-        });
-        let mut record = record.ok_or(Rejection::UnknownOfflineConflict)?.clone();
+        let mut record = self
+            .offline_records
+            .get(&settle.entry)
+            .filter(|it| {
+                it.problem.is_some()
+                    && self.responsible_facility(it.entry.facility) == settle.facility
+            })
+            .ok_or(Rejection::UnknownOfflineConflict)?
+            .clone();
 
         record.closed = if settle.reopen { None } else { record.closed.or(Some(self.moment)) };
         self.offline_records.insert(settle.entry, record);

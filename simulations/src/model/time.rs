@@ -90,15 +90,21 @@ impl Model {
         let live = || self.commitments.iter().filter(|(_, c)| c.status.is_live());
         let commitments = live().map(|(id, c)| (c.deadline, Timer::Commitment(*id)));
         let decides = !self.has_mutant(ModelMutant::UndecidedNeverDue);
-        let undecided = decides.then(live).into_iter().flatten();
-        let undecided = undecided.filter_map(|(id, c)| Some((c.extras.decision_deadline?, *id)));
-        let undecided = undecided.map(|(until, id)| (until, Timer::Undecided(id)));
+        let undecided = decides
+            .then(live)
+            .into_iter()
+            .flatten()
+            .filter_map(|(id, c)| Some((c.extras.decision_deadline?, *id)))
+            .map(|(until, id)| (until, Timer::Undecided(id)));
         let requests = self
             .consent_requests
             .iter()
             .map(|(id, requests)| (requests.deadline, Timer::ConsentRequest(*id)));
-        let pending = self.justifications.iter().filter(|(_, pending)| !pending.overdue);
-        let pending = pending.map(|(id, pending)| (pending.due, Timer::Justification(*id)));
+        let pending = self
+            .justifications
+            .iter()
+            .filter(|(_, pending)| !pending.overdue)
+            .map(|(id, pending)| (pending.due, Timer::Justification(*id)));
         let agendas = self.agendas.iter().map(|(id, a)| (a.eviction_time(), Timer::Agenda(*id)));
         let referrals = self.referrals.iter().map(|(id, r)| (r.deadline, Timer::Referral(*id)));
         let due = commitments.chain(agendas).chain(undecided).chain(requests).chain(pending);

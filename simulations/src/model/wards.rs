@@ -59,8 +59,7 @@ impl Model {
         if let Some(limit) = find_report_inconsistency(operation) {
             return Err(Rejection::Inconsistent { bound: limit });
         }
-        let before = ward.last_report.as_ref();
-        let before = before.map_or(0, |last_report| {
+        let before = ward.last_report.as_ref().map_or(0, |last_report| {
             last_report.reported_through.unwrap_or(last_report.accounted_through)
         });
         if operation.accounted_through < before {

@@ -113,8 +113,10 @@ impl ModelChecker {
         events.clear();
         let apply = || ledger.apply(entry.moment, &entry.commands, events);
         let actual = catch_unwind(AssertUnwindSafe(apply)).map_err(|payload| {
-            let text = payload.downcast_ref::<String>().map(String::as_str);
-            let text = text.or_else(|| payload.downcast_ref::<&str>().copied());
+            let text = payload
+                .downcast_ref::<String>()
+                .map(String::as_str)
+                .or_else(|| payload.downcast_ref::<&str>().copied());
             format!("the ledger panicked: {}", text.unwrap_or("(the payload is not a string)"))
         })?;
         for (index, (actual, expected)) in actual.iter().zip(&expected).enumerate() {

@@ -57,8 +57,8 @@ pub fn run(seed: u64, commands: u64, mutant: Option<ModelMutant>) -> Report {
             return Report { commands: checker.commands(), coverage: checker.coverage(), failure };
         }
     }
-    let failure = checker.final_check().err();
-    let failure = failure.map(|mismatch| Failure { seed, commands, mismatch, scenario });
+    let failure =
+        checker.final_check().err().map(|mismatch| Failure { seed, commands, mismatch, scenario });
     Report { commands: checker.commands(), coverage: checker.coverage(), failure }
 }
 

@@ -554,9 +554,10 @@ const RARE_OUTCOMES: &[(&str, &str)] = &[
 /// Returns the pairs of operation and outcome that may be reached but are not required.
 #[must_use]
 pub fn rare_outcomes() -> BTreeSet<OutcomePair> {
-    let others =
-        OUTCOMES_BY_OPERATION.iter().filter(|(_, lists)| !lists.contains(&STREAM_LIMIT_REJECTION));
-    let others = others.map(|(operation, _)| (*operation, STREAM_LIMIT_REJECTION));
+    let others = OUTCOMES_BY_OPERATION
+        .iter()
+        .filter(|(_, lists)| !lists.contains(&STREAM_LIMIT_REJECTION))
+        .map(|(operation, _)| (*operation, STREAM_LIMIT_REJECTION));
     let by_representative = OUTCOMES_BY_OPERATION
         .iter()
         .map(|(operation, _)| (*operation, "NotRepresented OnlyThePerson"));

@@ -94,8 +94,11 @@ impl<R> ClinicFixture<R> {
     /// Books the clinic's slot number `index` for `person`, and returns the booking's resource
     /// name.
     async fn book(&self, person: &str, index: u32) -> String {
-        let slot = self.country.slots().find(|name| name.ends_with(&format!("-{index}")));
-        let slot = slot.expect("the slot exists");
+        let slot = self
+            .country
+            .slots()
+            .find(|name| name.ends_with(&format!("-{index}")))
+            .expect("the slot exists");
         let booked = self.run(&format!("booking create {slot} --person {person}")).await;
         text(&booked.get(0).unwrap_or(&booked)["name"])
     }

@@ -60,8 +60,9 @@ fn car_profile() -> PathBuf {
     let program = env::split_paths(&path)
         .find_map(|folder| folder.join("osrm-extract").canonicalize().ok())
         .expect("OSRM is installed");
-    let profiles = ["../share/profiles/car.lua", "../share/osrm/profiles/car.lua"];
-    let mut profiles = profiles.into_iter().map(|profile| program.with_file_name(profile));
+    let mut profiles = ["../share/profiles/car.lua", "../share/osrm/profiles/car.lua"]
+        .into_iter()
+        .map(|profile| program.with_file_name(profile));
     profiles.find(|profile| profile.exists()).expect("OSRM has a car profile")
 }
 

@@ -57,8 +57,10 @@ pub async fn run_in_namespaces(test: &'static str, scenario: impl Future<Output 
     let test_exe = std::env::current_exe().expect("the path of the test executable is available");
     let script = root().join("tests/faults/network/check.sh");
     let run = move || Command::new(script).arg(test).env("CUPO_TESTS", test_exe).output();
-    let output = tokio::task::spawn_blocking(run).await.expect("the blocking task does not panic");
-    let output = output.expect("the script can be run");
+    let output = tokio::task::spawn_blocking(run)
+        .await
+        .expect("the blocking task does not panic")
+        .expect("the script can be run");
     let stderr = String::from_utf8_lossy(&output.stderr);
     let status = output.status;
     let out = String::from_utf8_lossy(&output.stdout);

@@ -169,8 +169,9 @@ impl Nemesis {
         let node = &mut self.cluster.nodes[index];
         node.id = highest.expect("the cluster has nodes") + 1;
         fs::remove_dir_all(&node.data_dir).expect("the data directory exists");
-        let text = fs::read_to_string(&node.config).expect("the node's configuration exists");
-        let text = text.replace(&format!("node = {dead}\n"), &format!("node = {}\n", node.id));
+        let text = fs::read_to_string(&node.config)
+            .expect("the node's configuration exists")
+            .replace(&format!("node = {dead}\n"), &format!("node = {}\n", node.id));
         fs::write(&node.config, text).expect("the file is writable");
         self.start_node(index);
         self.replica = index;

@@ -56,8 +56,9 @@ impl Shell {
 
     /// Runs a command line and waits for it. A line that ends with `&` runs in the background.
     pub fn run(&mut self, line: &str) -> CommandOutput {
-        let line = line.replace("127.0.0.1:7", &format!("{}100:7", self.network));
-        let line = line.replace("10.0.0.", &self.network);
+        let line = line
+            .replace("127.0.0.1:7", &format!("{}100:7", self.network))
+            .replace("10.0.0.", &self.network);
         let Some(line) = line.strip_suffix(" &") else {
             let save = r#"{ export -p; printf 'cd %q\n' "$PWD"; } >"$SESSION""#;
             let script = format!("set -a\n{line}\nstatus=$?\n{save}\nexit $status");

@@ -24,8 +24,9 @@ pub fn list(subfolder: &str) -> Vec<String> {
 
 /// Returns a file's lines without comments. An indented line continues the previous one.
 pub fn lines(name: &str) -> Vec<String> {
-    let text = fs::read_to_string(folder().join(format!("{name}.txt")));
-    let text = text.unwrap_or_else(|error| panic!("{name}: {error}")).replace("\n  ", " ");
+    let text = fs::read_to_string(folder().join(format!("{name}.txt")))
+        .unwrap_or_else(|error| panic!("{name}: {error}"))
+        .replace("\n  ", " ");
     text.lines().filter(|line| !line.starts_with('#')).map(str::to_owned).collect()
 }
 

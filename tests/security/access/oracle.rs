@@ -75,8 +75,8 @@ impl Report {
 
     /// Searches the files under a directory for the markers that must be encrypted.
     pub fn scan(&mut self, directory: &Path) {
-        let secret = self.planted.iter().filter(|marker| marker.has("encrypted"));
-        let secret: Vec<_> = secret.cloned().collect();
+        let secret: Vec<_> =
+            self.planted.iter().filter(|marker| marker.has("encrypted")).cloned().collect();
         let texts: Vec<_> = secret.iter().map(|marker| marker.text.clone()).collect();
         let scanner = SecretScanner::for_strings("a marker", &texts);
 

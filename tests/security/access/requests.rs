@@ -118,8 +118,10 @@ impl Generator<'_> {
         let patterns = options.split(&opening).skip(1).filter_map(|rest| rest.split('}').next());
 
         let known = || self.variables.values().chain(self.pool.values("name"));
-        let names = patterns.flat_map(|pattern| known().filter(move |name| fits(name, pattern)));
-        let names: Vec<_> = names.cloned().collect();
+        let names: Vec<_> = patterns
+            .flat_map(|pattern| known().filter(move |name| fits(name, pattern)))
+            .cloned()
+            .collect();
         names.choose(self.rng).cloned()
     }
 }

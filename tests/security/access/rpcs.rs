@@ -123,8 +123,9 @@ async fn exchange(
     request: Request<DynamicMessage>,
     reply: &mut Reply,
 ) -> Result<(), Status> {
-    let path = format!("/{}/{}", rpc.parent_service().full_name(), rpc.name());
-    let path = path.parse().expect("a valid path");
+    let path = format!("/{}/{}", rpc.parent_service().full_name(), rpc.name())
+        .parse()
+        .expect("a valid path");
     let mut client = Grpc::new(channel);
     client.ready().await.expect("the node is running");
     let response = client.server_streaming(request, path, DynamicCodec(rpc.output())).await?;

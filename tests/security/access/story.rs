@@ -153,8 +153,11 @@ impl Story<'_> {
     pub fn markers_in(&self, reply: &Reply) -> Vec<(Marker, String)> {
         let text: String =
             reply.fields.iter().flat_map(|(_, value)| [value.as_str(), "\n"]).collect();
-        let present = self.markers.iter().filter(|marker| text.contains(&marker.text));
-        let present = present.filter(|marker| !(reply.is_ok && marker.has("errors-only")));
+        let present = self
+            .markers
+            .iter()
+            .filter(|marker| text.contains(&marker.text))
+            .filter(|marker| !(reply.is_ok && marker.has("errors-only")));
         let locate = |marker: &Marker| {
             let (path, _) = reply.fields.iter().find(|(_, value)| value.contains(&marker.text))?;
             // The public watch of capacity shows when a place was taken, but not by whom.

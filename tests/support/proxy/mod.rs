@@ -35,8 +35,9 @@ impl Proxy {
         for to in 0..cluster.nodes.len() {
             let proxy_port = cluster.proxy_peer_port(to);
             let target = cluster.peer_port(to);
-            let listener = TcpListener::bind((Ipv4Addr::LOCALHOST, proxy_port)).await;
-            let listener = listener.expect("the proxy port is free");
+            let listener = TcpListener::bind((Ipv4Addr::LOCALHOST, proxy_port))
+                .await
+                .expect("the proxy port is free");
             let pids = pids.clone();
             let links = links.clone();
             listeners.spawn(listen(listener, target, to, pids, links));

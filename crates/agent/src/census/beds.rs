@@ -70,8 +70,10 @@ impl Row {
 /// Warns of each row that disagrees with the updated board on whether its bed is free.
 pub fn warn_of_overridden(rows: &[Row], wards: &[WardView<'_>], warnings: &mut Warnings) {
     let beds = wards.iter().flat_map(|view| view.ward.beds.iter().zip(&view.beds));
-    let free = beds.filter(|(_, status)| **status == Some(BedStatus::Free));
-    let free: BTreeSet<_> = free.map(|((location, _), _)| location).collect();
+    let free: BTreeSet<_> = beds
+        .filter(|(_, status)| **status == Some(BedStatus::Free))
+        .map(|((location, _), _)| location)
+        .collect();
     for row in rows {
         if free.contains(&row.location) != (row.status == BedStatus::Free) {
             warnings.add_at(row.line, t!("agent-census-overridden").into());

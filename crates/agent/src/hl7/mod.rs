@@ -132,8 +132,8 @@ impl Received {
 
     /// Returns a value of the header, shortened and without control characters.
     fn header(&self, path: &str) -> String {
-        let value = self.message.as_ref().and_then(|message| message.get_decoded(path));
-        let value = value.unwrap_or_default();
+        let value =
+            self.message.as_ref().and_then(|message| message.get_decoded(path)).unwrap_or_default();
         let printable = value.chars().filter(|letter| !letter.is_control());
         printable.take(crate::limits::CODE_BYTES_MAX).collect()
     }

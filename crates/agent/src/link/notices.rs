@@ -23,8 +23,9 @@ impl Link<'_> {
             if is_behind || state.outbox.queue.len() >= OUTBOX_MAX {
                 return Ok(());
             }
-            let touched = std::mem::take(&mut mirror.touched).into_iter();
-            let touched = touched.filter(|id| !mirror.lost.contains(id));
+            let touched = std::mem::take(&mut mirror.touched)
+                .into_iter()
+                .filter(|id| !mirror.lost.contains(id));
             let changed: Vec<_> = touched.map(|id| (id, mirror.live.get(&id).cloned())).collect();
             (changed, incarnation, revision)
         };

@@ -96,8 +96,9 @@ impl Stream {
 
     /// Waits for the next message; `None` is one of a newer release. It is safe to cancel.
     pub async fn receive(&mut self, session: &Session) -> Result<Option<Message>, Interruption> {
-        let received = timeout_at(self.last_heard + PEER_TIMEOUT, self.responses.message()).await;
-        let received = received.map_err(|_| Interruption("the stream is silent".to_owned()))?;
+        let received = timeout_at(self.last_heard + PEER_TIMEOUT, self.responses.message())
+            .await
+            .map_err(|_| Interruption("the stream is silent".to_owned()))?;
         let response = received.map_err(|status| session.stream_error(status))?;
         self.last_heard = Instant::now();
         Ok(response.ok_or_else(|| Interruption("the stream ended".to_owned()))?.message)

@@ -66,8 +66,11 @@ impl Fields {
                 None => default.split(' ').collect(),
             };
             let parse = |text| Path::parse(text).ok().filter(|path| path.field.is_some());
-            let paths: Option<Vec<_>> = texts.into_iter().map(parse).collect();
-            let paths = paths.filter(|paths| !paths.is_empty());
+            let paths = texts
+                .into_iter()
+                .map(parse)
+                .collect::<Option<Vec<_>>>()
+                .filter(|paths| !paths.is_empty());
             paths.ok_or_else(|| t!("agent-site-bad-position", name))
         };
         Ok(Self {

@@ -41,11 +41,13 @@ pub fn guess_service(code: &str, is_ward: bool, services: &[&str]) -> String {
 
 /// Returns the bed area that a code names, and whether it is for children.
 fn ward_kind(code: &str) -> Option<(i32, bool)> {
-    let words = code.split(|letter: char| !letter.is_ascii_alphabetic());
-    let words = words.filter(|word| word.len() > 1 && *word != "bed").flat_map(|word| {
-        let known = ABBREVIATIONS.iter().find(|(short, _)| *short == word);
-        known.map_or(word, |(_, long)| long).split(' ')
-    });
+    let words = code
+        .split(|letter: char| !letter.is_ascii_alphabetic())
+        .filter(|word| word.len() > 1 && *word != "bed")
+        .flat_map(|word| {
+            let known = ABBREVIATIONS.iter().find(|(short, _)| *short == word);
+            known.map_or(word, |(_, long)| long).split(' ')
+        });
     let mut area = Vec::new();
     let mut is_paediatric = false;
     for word in words {

@@ -99,10 +99,15 @@ impl Site {
     /// Returns the first problem and its remedy.
     pub fn parse(text: &str, folder: &Path) -> Result<Self, Texts<String>> {
         let file: SiteFile = i18n::from_toml(text, &[])?;
-        let listen = file.hl7.listen.as_deref().map(|text| parse_address("hl7.listen", text));
-        let listen = listen.transpose()?;
-        let allow = file.hl7.allow.iter().map(|text| text.parse()).collect::<Result<Vec<_>, _>>();
-        let allow = allow.map_err(|_| t!("agent-site-bad-allow"))?;
+        let listen =
+            file.hl7.listen.as_deref().map(|text| parse_address("hl7.listen", text)).transpose()?;
+        let allow = file
+            .hl7
+            .allow
+            .iter()
+            .map(|text| text.parse())
+            .collect::<Result<Vec<_>, _>>()
+            .map_err(|_| t!("agent-site-bad-allow"))?;
         if listen.is_some_and(|address| !address.ip().is_loopback()) && allow.is_empty() {
             return Err(t!("agent-site-allow-needed").into());
         }
@@ -116,8 +121,10 @@ impl Site {
             return Err(t!("agent-site-bad-components").into());
         }
         check_clinics(&file.clinic)?;
-        let statuses = BED_STATUSES.map(|(text, status)| (text.to_owned(), status));
-        let statuses = statuses.into_iter().chain(file.bed_status);
+        let statuses = BED_STATUSES
+            .map(|(text, status)| (text.to_owned(), status))
+            .into_iter()
+            .chain(file.bed_status);
         let filler_statuses = FILLER_STATUSES
             .into_iter()
             .flat_map(|(status, words)| words.split(' ').map(move |word| (word.to_owned(), status)))

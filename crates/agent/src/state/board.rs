@@ -28,8 +28,10 @@ pub struct Board {
 impl Board {
     /// Returns the visits of any patient that have this number, with their keys.
     pub fn visits_numbered(&self, id: &VisitId) -> impl Iterator<Item = (u64, &Visit)> {
-        let visits = self.visits.range(id.number..=id.number.saturating_add(VISITS_PER_NUMBER_MAX));
-        let visits = visits.filter(|(_, visit)| agree(visit.id.authority, id.authority));
+        let visits = self
+            .visits
+            .range(id.number..=id.number.saturating_add(VISITS_PER_NUMBER_MAX))
+            .filter(|(_, visit)| agree(visit.id.authority, id.authority));
         visits.map(|(key, visit)| (*key, visit))
     }
 

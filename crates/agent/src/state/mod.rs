@@ -200,8 +200,9 @@ impl State {
             visit.id.patient.add(new);
         }
         for (key, appointment) in &mut self.appointments {
-            let details = appointment.details.as_mut();
-            let Some(details) = details.filter(|known| known.patient.overlaps(old)) else {
+            let Some(details) =
+                appointment.details.as_mut().filter(|known| known.patient.overlaps(old))
+            else {
                 continue;
             };
             details.patient.add(new);

@@ -31,8 +31,14 @@ impl<'a> WardView<'a> {
             let is_current = |patient: &Patient<'_>| {
                 is_listed(patient) || board.count_time(&patient.location.ward) <= patient.time
             };
-            let patients = ward.codes.iter().filter_map(|code| by_code.get(code.as_str()));
-            let mut patients: Vec<_> = patients.flatten().copied().filter(is_current).collect();
+            let mut patients: Vec<_> = ward
+                .codes
+                .iter()
+                .filter_map(|code| by_code.get(code.as_str()))
+                .flatten()
+                .copied()
+                .filter(is_current)
+                .collect();
             patients.retain(|patient| site.wards.includes(ward, patient.location));
             let occupied: BTreeSet<_> = patients.iter().map(|patient| patient.location).collect();
             let state = |(location, _): &(Location, String)| {

@@ -109,9 +109,9 @@ fn header(format: u8, facility: &str) -> String {
 fn replay(path: &Path, bytes: &[u8], facility: &str) -> Result<State, LocalError> {
     let file = path.display();
     let corrupt = |line: usize| LocalError::impossible(t!("agent-journal-corrupt", file, line));
-    let body =
-        (1..=FORMAT).find_map(|format| bytes.strip_prefix(header(format, facility).as_bytes()));
-    let body = body.ok_or_else(|| LocalError::impossible(t!("agent-journal-other", file)))?;
+    let body = (1..=FORMAT)
+        .find_map(|format| bytes.strip_prefix(header(format, facility).as_bytes()))
+        .ok_or_else(|| LocalError::impossible(t!("agent-journal-other", file)))?;
     let mut lines = body.split_inclusive(|byte| *byte == b'\n');
     let mut state: State = lines.next().and_then(parse).ok_or_else(|| corrupt(2))?;
     for (number, line) in (3..).zip(lines) {

@@ -130,8 +130,8 @@ fn health_problems(status: &v1::GetStatusResponse) -> Option<Texts<String>> {
         (is_flagged("state.diverged"), t!("output-state-diverged")),
         (status.leader_id.is_none(), t!("output-no-quorum")),
     ];
-    let active = problems.iter().filter(|(is_present, _)| *is_present);
-    let active = active.map(|(_, texts)| Texts::from(*texts));
+    let active =
+        problems.iter().filter(|(is_present, _)| *is_present).map(|(_, texts)| Texts::from(*texts));
     let failures = status.task_failures.iter().filter(|failure| failure.node_id == status.node_id);
     let active: Vec<_> = active.chain(failures.map(task_failure)).collect();
     let text = |language| {

@@ -117,8 +117,8 @@ pub fn parse_reason(field: &str, input: &str) -> Result<Text<REASON_BYTES_MAX>, 
 fn parse_legs<C: FromIterator<HoldItem>>(view: &View, input: &[v1::Leg]) -> Result<C, InputError> {
     check_count("legs", input.len(), HOLD_ITEMS_MAX)?;
     let parse = |(index, item): (usize, &v1::Leg)| {
-        let candidates = parse_candidates(view, &item.candidates);
-        let candidates = candidates.map_err(|error| error.within_item("legs", index))?;
+        let candidates = parse_candidates(view, &item.candidates)
+            .map_err(|error| error.within_item("legs", index))?;
         Ok(HoldItem::new(candidates))
     };
     input.iter().enumerate().map(parse).collect()

@@ -20,8 +20,10 @@ use v1::operation::Operation as Asked;
 /// # Errors
 /// Fails if no operation is set or a field is invalid.
 pub fn operation(operation: &v1::Operation) -> Result<Operation, FieldError> {
-    let kind = operation.operation.as_ref();
-    let kind = kind.ok_or_else(|| FieldError::new("operation", Problem::Missing))?;
+    let kind = operation
+        .operation
+        .as_ref()
+        .ok_or_else(|| FieldError::new("operation", Problem::Missing))?;
     let commitment = |id: &u64| CommitmentId(*id);
     Ok(match kind {
         Asked::Book(input) => Operation::Hold(parse_hold("book", input, HoldOrBook::Book)?),
@@ -69,8 +71,8 @@ fn parse_hold(outer: &str, input: &v1::BulkTake, terms: HoldOrBook) -> Result<Ho
     }
     let first = HoldItem { candidates: parse_places(outer, &input.candidates)? };
     let others = input.further_legs.iter().enumerate().map(|(index, item)| {
-        let candidates = parse_places(outer, &item.candidates);
-        let candidates = candidates.map_err(|error| error.within_item("further_legs", index))?;
+        let candidates = parse_places(outer, &item.candidates)
+            .map_err(|error| error.within_item("further_legs", index))?;
         Ok(HoldItem { candidates })
     });
     Ok(Hold {

@@ -65,11 +65,12 @@ fn parse_bed(input: &v1::Bed) -> Result<Bed, FieldError> {
     }
     let label = Text::new(&input.label)
         .map_err(|error| FieldError::new("label", Problem::InvalidText(error)))?;
-    let state = u8::try_from(input.state).ok().and_then(BedState::from_number);
-    let state = state.ok_or_else(|| match input.state {
-        0 => FieldError::new("state", Problem::Missing),
-        actual => FieldError::new("state", Problem::UndefinedEnumValue { actual }),
-    })?;
+    let state = u8::try_from(input.state).ok().and_then(BedState::from_number).ok_or_else(
+        || match input.state {
+            0 => FieldError::new("state", Problem::Missing),
+            actual => FieldError::new("state", Problem::UndefinedEnumValue { actual }),
+        },
+    )?;
     Ok(Bed { label, state, number: input.number })
 }
 

@@ -161,8 +161,10 @@ fn parse_clues(field: &str, input: &str) -> Result<Clues, FieldError> {
 }
 
 fn read_alias(input: &v1::Alias) -> Result<Alias, FieldError> {
-    let since = input.since_time.as_ref();
-    let since = since.map_or(Ok(Moment::ZERO), |since| time::moment("since_time", since))?;
+    let since = input
+        .since_time
+        .as_ref()
+        .map_or(Ok(Moment::ZERO), |since| time::moment("since_time", since))?;
     Ok(Alias { clues: parse_clues("clues", &input.clues)?, since })
 }
 

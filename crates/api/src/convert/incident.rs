@@ -105,8 +105,8 @@ pub fn group_need(bed: Option<v1::Need>, age_group: Option<i32>, pathway: Option
 }
 
 fn parse_group(view: &View, group: &v1::PatientGroup) -> Result<(Triage, Need), FieldError> {
-    let triage = request::parse_triage("triage", group.triage)?;
-    let triage = triage.ok_or_else(|| FieldError::new("triage", Problem::Missing))?;
+    let triage = request::parse_triage("triage", group.triage)?
+        .ok_or_else(|| FieldError::new("triage", Problem::Missing))?;
     let mut input = group.need.clone().unwrap_or_default();
     input.kind.get_or_insert_with(default_bed);
     let need = need::read(&input, view.moment()).map_err(|error| error.within("need"))?;

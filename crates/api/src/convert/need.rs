@@ -296,8 +296,8 @@ fn parse_slot_need(
     remote: bool,
     now: Moment,
 ) -> Result<NeedKind, FieldError> {
-    let earliest = input.earliest_time.as_ref();
-    let earliest = earliest.map_or(Ok(now), |from| time::moment("earliest_time", from))?;
+    let earliest =
+        input.earliest_time.as_ref().map_or(Ok(now), |from| time::moment("earliest_time", from))?;
     let latest = input.latest_time.as_ref();
     let default = earliest.plus_seconds(SLOT_WINDOW_SECONDS_DEFAULT);
     let latest = latest.map_or(Ok(default), |to| time::moment("latest_time", to))?;

@@ -123,8 +123,8 @@ fn read_scope(input: &v1::Scope) -> Result<Scope, FieldError> {
     check_max_count("institution_codes", codes.len(), SCOPE_INSTITUTIONS_MAX)?;
     let institutions = codes.iter().map(|code| institution("institution_codes", code));
     let from = input.from_time.as_ref();
-    let until = input.until_time.as_ref();
-    let until = until.ok_or_else(|| FieldError::new("until_time", Problem::Missing))?;
+    let until =
+        input.until_time.as_ref().ok_or_else(|| FieldError::new("until_time", Problem::Missing))?;
     Ok(Scope {
         purposes: purposes("purposes", &input.purposes)?,
         institutions: institutions.collect::<Result<_, _>>()?,
@@ -285,8 +285,10 @@ pub fn consent_request_message(
     id: ConsentRequestId,
     consent_request: &ConsentRequest,
 ) -> v1::ConsentRequest {
-    let held = view.commitments_with_basis(BasisKind::ConsentRequest, id.0).next();
-    let held = held.and_then(|id| view.service_of(view.commitment(id)?.place));
+    let held = view
+        .commitments_with_basis(BasisKind::ConsentRequest, id.0)
+        .next()
+        .and_then(|id| view.service_of(view.commitment(id)?.place));
     let facility = held.map(|(_, service)| service.facility);
     v1::ConsentRequest {
         id: id.0,

@@ -66,11 +66,11 @@ pub fn read(input: Option<&v1::Policy>) -> Result<Policy, FieldError> {
 fn parse_policy(input: &v1::Policy) -> Result<Policy, FieldError> {
     check_max_count("rules", input.rules.len(), POLICY_RULES_MAX)?;
     check_max_count("cohorts", input.cohorts.len(), COHORTS_MAX)?;
-    let rules = input.rules.iter().enumerate();
-    let rules = rules
-        .map(|(index, input)| parse_rule(input).map_err(|error| error.within_item("rules", index)));
-    let cohorts = input.cohorts.iter().enumerate();
-    let cohorts = cohorts.map(|(index, input)| {
+    let rules =
+        input.rules.iter().enumerate().map(|(index, input)| {
+            parse_rule(input).map_err(|error| error.within_item("rules", index))
+        });
+    let cohorts = input.cohorts.iter().enumerate().map(|(index, input)| {
         parse_cohort(input).map_err(|error| error.within_item("cohorts", index))
     });
     let unaffiliated = &input.unaffiliated_institution_code;
@@ -142,8 +142,7 @@ fn parse_feeders(input: &[v1::Author]) -> Result<AddedField<Arc<Feeders>>, Field
 fn parse_routing(input: &v1::Routing) -> Result<Routing, FieldError> {
     let read = || {
         check_max_count("detours", input.detours.len(), MEXICAN_STATE_COUNT)?;
-        let detours = input.detours.iter().enumerate();
-        let detours = detours.map(|(index, input)| {
+        let detours = input.detours.iter().enumerate().map(|(index, input)| {
             parse_detour(input).map_err(|error| error.within_item("detours", index))
         });
         Ok(Routing {
@@ -234,8 +233,9 @@ fn moment(
 #[must_use]
 pub fn message(policy: &Policy) -> v1::Policy {
     let length = |seconds: u32| Some(Duration { seconds: seconds.into(), nanos: 0 });
-    let roles = [Role::Desk, Role::Facility, Role::Citizen, Role::Operator, Role::Auditor];
-    let roles = roles.into_iter().filter(|role| policy.order_roles.has(*role));
+    let roles = [Role::Desk, Role::Facility, Role::Citizen, Role::Operator, Role::Auditor]
+        .into_iter()
+        .filter(|role| policy.order_roles.has(*role));
     let unaffiliated = policy.unaffiliated.as_ref();
     v1::Policy {
         source: policy.source.to_string(),
@@ -309,8 +309,9 @@ fn routing_message(routing: &Routing) -> v1::Routing {
 }
 
 fn rule_message(rule: &Rule) -> v1::Rule {
-    let actions = [Action::Hold, Action::Book, Action::Receive, Action::Disclose];
-    let actions = actions.into_iter().filter(|action| rule.actions.has(*action));
+    let actions = [Action::Hold, Action::Book, Action::Receive, Action::Disclose]
+        .into_iter()
+        .filter(|action| rule.actions.has(*action));
     v1::Rule {
         basis: rule.basis as i32,
         deeds: actions.map(|action| action as i32).collect(),

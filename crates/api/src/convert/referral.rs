@@ -226,9 +226,10 @@ fn parse_reply(
 pub fn parse_advance(input: &v1::AdvanceReferralRequest) -> Result<AdvanceReferral, FieldError> {
     let referral = names::referral("name", &input.name)?;
     let expected = || {
-        let expected = input.expected_time.as_ref();
-        let expected =
-            expected.ok_or_else(|| FieldError::new("expected_time", Problem::Missing))?;
+        let expected = input
+            .expected_time
+            .as_ref()
+            .ok_or_else(|| FieldError::new("expected_time", Problem::Missing))?;
         time::moment("expected_time", expected)
     };
     let progress = match input.stage() {

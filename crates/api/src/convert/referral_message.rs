@@ -240,8 +240,9 @@ fn owner_facility(
 #[must_use]
 pub fn receiving_facility(view: &View, referral: &Referral) -> Option<FacilityId> {
     let booked = referral.commitment.and_then(|id| view.commitment(id));
-    let booked_facility = booked.and_then(|booking| view.service_of(booking.place));
-    let booked_facility = booked_facility.map(|(_, service)| service.facility);
+    let booked_facility = booked
+        .and_then(|booking| view.service_of(booking.place))
+        .map(|(_, service)| service.facility);
     let accepted = |offer: &&Offer| offer.answer == OfferAnswer::Accepted;
     booked_facility
         .or_else(|| service_facility(view, referral.offers.iter().rev().find(accepted)?.service))
@@ -325,8 +326,9 @@ const fn decline_reason_number(answer: OfferAnswer) -> i32 {
 /// Converts a routing decision, which explains why one place was offered over others.
 #[must_use]
 pub fn decision_message(view: &View, routing_decision: &Decision) -> v1::Decision {
-    let exclusions = routing_decision.excluded.iter();
-    let exclusions = exclusions
+    let exclusions = routing_decision
+        .excluded
+        .iter()
         .map(|excluded| v1::Exclusion { reason: excluded.reason.into(), count: excluded.count });
     let wards = routing_decision.excluded_wards().iter().map(|ward| v1::ExcludedWard {
         service: names::service_name(view, ward.service),

@@ -24,8 +24,7 @@ pub(crate) fn read(input: Option<&v1::ReferralTimes>) -> Result<ReferralTimes, F
 fn parse_times(input: &v1::ReferralTimes) -> Result<ReferralTimes, FieldError> {
     let count = input.institutions.len();
     check_max_count("institutions", count, REFERRAL_INSTITUTIONS_MAX)?;
-    let institutions = input.institutions.iter().enumerate();
-    let institutions = institutions.map(|(index, input)| {
+    let institutions = input.institutions.iter().enumerate().map(|(index, input)| {
         parse_institution_times(input).map_err(|error| error.within_item("institutions", index))
     });
     let reach = input.reach.as_ref().map(parse_search_radius).transpose();

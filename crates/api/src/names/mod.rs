@@ -33,10 +33,10 @@ const INSTITUTION_PATTERN: &str = "institutions/{code}";
 /// # Errors
 /// Fails if the name is malformed.
 pub fn clues(field: &str, name: &str) -> Result<Clues, FieldError> {
-    let code = name.strip_prefix("facilities/").filter(|code| !code.contains('/'));
-    let code = code.ok_or_else(|| {
-        FieldError::new(field, Problem::MalformedName { pattern: FACILITY_PATTERN })
-    })?;
+    let code =
+        name.strip_prefix("facilities/").filter(|code| !code.contains('/')).ok_or_else(|| {
+            FieldError::new(field, Problem::MalformedName { pattern: FACILITY_PATTERN })
+        })?;
     Clues::parse(code).map_err(|error| FieldError::new(field, Problem::InvalidClues(error)))
 }
 
@@ -211,8 +211,7 @@ pub fn numbered_name<T: Numbered>(id: T) -> String {
 /// # Errors
 /// Fails if the name is malformed.
 pub fn institution(field: &str, name: &str) -> Result<InstitutionCode, FieldError> {
-    let code = name.strip_prefix("institutions/");
-    let code = code.ok_or_else(|| {
+    let code = name.strip_prefix("institutions/").ok_or_else(|| {
         FieldError::new(field, Problem::MalformedName { pattern: INSTITUTION_PATTERN })
     })?;
     InstitutionCode::parse(code).ok_or_else(|| FieldError::new(field, Problem::InvalidInstitution))

@@ -106,8 +106,9 @@ impl TestRng {
 /// Generates a random message of type `T`.
 fn random_message<T: Message + Default>(seed: u64) -> T {
     let name = std::any::type_name::<T>().rsplit("::").next().expect("a type has a name");
-    let descriptor = DESCRIPTOR_POOL.get_message_by_name(&format!("cupo.v1.{name}"));
-    let descriptor = descriptor.unwrap_or_else(|| panic!("unknown message {name}"));
+    let descriptor = DESCRIPTOR_POOL
+        .get_message_by_name(&format!("cupo.v1.{name}"))
+        .unwrap_or_else(|| panic!("unknown message {name}"));
     let dynamic = TestRng(seed).message(&descriptor, 4);
     T::decode(dynamic.encode_to_vec().as_slice())
         .expect("messages with the same descriptor are compatible")
@@ -221,8 +222,8 @@ fn many_random_messages_are_accepted() {
 
 #[test]
 fn batch_rows_get_distinct_request_ids() {
-    let batch = request::parse_uuid("request_id", "0197a1b2-c3d4-7fff-bfff-ffffffffffff");
-    let batch = batch.expect("valid UUID");
+    let batch = request::parse_uuid("request_id", "0197a1b2-c3d4-7fff-bfff-ffffffffffff")
+        .expect("valid UUID");
     let rows: std::collections::BTreeSet<u128> =
         (0..500).map(|row| request::row_uuid(batch, row)).collect();
     assert_eq!(rows.len(), 500);

@@ -72,8 +72,9 @@ fn mutating_requests_have_request_id_and_author() {
     assert_eq!(mutating.len(), 142);
     for method in mutating {
         let request = method.input();
-        let field = request.get_field_by_name("request_id");
-        let field = field.unwrap_or_else(|| panic!("{} has no request_id", request.name()));
+        let field = request
+            .get_field_by_name("request_id")
+            .unwrap_or_else(|| panic!("{} has no request_id", request.name()));
         assert_eq!((field.number(), field.kind()), (15, Kind::String), "{}", request.name());
         let numbers = [("author", 14), ("policy_version", 13)];
         for (name, number) in numbers {
@@ -117,7 +118,7 @@ fn every_list_method_is_paginated() {
 fn every_read_response_has_a_revision() {
     let reads: Vec<_> =
         methods().into_iter().filter(|m| is_read(m) && !is_stateless_method(m)).collect();
-    assert_eq!(reads.len(), 94);
+    assert_eq!(reads.len(), 95);
     for read in reads {
         let revision = read.output().get_field_by_name("revision").map(|field| field.kind());
         assert_eq!(revision, Some(Kind::Uint64), "{}", read.full_name());

@@ -138,8 +138,8 @@ fn verify_frames<R: Read>(
             Kind::End => break,
         }
     }
-    let end = Trailer::parse(frame_text(&frames.content)?);
-    let end = end.map_err(|error| FrameError::Invalid(Problem::MalformedText(error)))?;
+    let end = Trailer::parse(frame_text(&frames.content)?)
+        .map_err(|error| FrameError::Invalid(Problem::MalformedText(error)))?;
     let complete =
         progress.state.revision == header.last_revision && end.batch_count == progress.batches;
     if !complete || end.header_hash != hash {

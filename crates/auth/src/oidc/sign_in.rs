@@ -156,8 +156,10 @@ impl Provider {
     ) -> Result<Tokens, SignInError> {
         let deadline =
             Instant::now() + Duration::from_secs(authorization.expires_in).min(DEVICE_CODE_TIMEOUT);
-        let interval = authorization.interval.map_or(POLL_INTERVAL, Duration::from_secs);
-        let mut interval = interval.clamp(Duration::from_secs(1), DEVICE_CODE_TIMEOUT);
+        let mut interval = authorization
+            .interval
+            .map_or(POLL_INTERVAL, Duration::from_secs)
+            .clamp(Duration::from_secs(1), DEVICE_CODE_TIMEOUT);
         let kind = "urn:ietf:params:oauth:grant-type:device_code";
         let mut failure = SignInError::Expired;
         while Instant::now() + interval < deadline {

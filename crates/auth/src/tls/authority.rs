@@ -95,16 +95,19 @@ impl Authority {
         let key = read_key(&file)?;
         let ca_certificate: Vec<CertificateDer<'_>> =
             files::pem_items(&certificate, &files::read(&certificate)?)?;
-        let cluster = ca_certificate.first().and_then(|der| {
-            let parsed = EndEntityCert::try_from(der).ok()?;
-            let cluster_name = |name: &str| {
-                Some(name.strip_prefix("cupo://")?.strip_suffix("/authority")?.to_owned())
-            };
-            parsed.valid_uri_names().find_map(cluster_name)
-        });
-        let cluster = cluster.ok_or_else(|| {
-            FileProblem::InvalidCertificate(CertificateRejection::WrongUsage).in_file(&certificate)
-        })?;
+        let cluster = ca_certificate
+            .first()
+            .and_then(|der| {
+                let parsed = EndEntityCert::try_from(der).ok()?;
+                let cluster_name = |name: &str| {
+                    Some(name.strip_prefix("cupo://")?.strip_suffix("/authority")?.to_owned())
+                };
+                parsed.valid_uri_names().find_map(cluster_name)
+            })
+            .ok_or_else(|| {
+                FileProblem::InvalidCertificate(CertificateRejection::WrongUsage)
+                    .in_file(&certificate)
+            })?;
         let params = ca_params(&cluster).map_err(|error| generation_error(&certificate, &error))?;
         let issuer = Issuer::new(params, key);
         Ok(Self { directory: directory.to_path_buf(), cluster, issuer })
@@ -155,8 +158,9 @@ impl Authority {
             created
         };
         let serial = Uuid::now_v7();
-        let issued = self.sign(&certified, &key, serial, addresses, days);
-        let issued = issued.map_err(|error| generation_error(&file, &error))?;
+        let issued = self
+            .sign(&certified, &key, serial, addresses, days)
+            .map_err(|error| generation_error(&file, &error))?;
         let archive_name = format!("{}.{}.pem", subject_file_stem(&certified), serial.simple());
         files::write(
             &self.directory.join(ISSUED_DIRECTORY).join(archive_name),
@@ -164,9 +168,8 @@ impl Authority {
             0o644,
         )?;
         files::write(&file, issued.pem().as_bytes(), 0o644)?;
-        let certificate = Certificate::from_der(issued.der());
-        let certificate =
-            certificate.map_err(|reason| FileProblem::InvalidCertificate(reason).in_file(&file))?;
+        let certificate = Certificate::from_der(issued.der())
+            .map_err(|reason| FileProblem::InvalidCertificate(reason).in_file(&file))?;
         Ok(IssuedCertificate { certificate, is_revoked: false, file })
     }
 
@@ -240,8 +243,10 @@ impl Authority {
             }
         }
         paths.sort_unstable();
-        let parsed = paths.iter().map(|file| files::pem_items(file, &files::read(file)?));
-        let parsed: Vec<Vec<_>> = parsed.collect::<Result<_, _>>()?;
+        let parsed: Vec<Vec<_>> = paths
+            .iter()
+            .map(|file| files::pem_items(file, &files::read(file)?))
+            .collect::<Result<_, _>>()?;
         Ok(parsed.into_iter().flatten().collect())
     }
 
@@ -301,8 +306,10 @@ impl Authority {
             revoked_certs,
             key_identifier_method: KeyIdMethod::Sha256,
         };
-        let list = list.signed_by(&self.issuer).and_then(|list| list.pem());
-        let list = list.map_err(|error| generation_error(&file, &error))?;
+        let list = list
+            .signed_by(&self.issuer)
+            .and_then(|list| list.pem())
+            .map_err(|error| generation_error(&file, &error))?;
         files::write(&file, list.as_bytes(), 0o644)
     }
 }

@@ -176,8 +176,10 @@ impl Certificate {
     /// If the certificate cannot be parsed, or has no `cupo://` subject.
     pub fn from_der(der: &CertificateDer<'_>) -> Result<Self, CertificateRejection> {
         let leaf = EndEntityCert::try_from(der)?;
-        let subject = leaf.valid_uri_names().find_map(|name| name.parse().ok());
-        let subject = subject.ok_or(CertificateRejection::WrongCluster)?;
+        let subject = leaf
+            .valid_uri_names()
+            .find_map(|name| name.parse().ok())
+            .ok_or(CertificateRejection::WrongCluster)?;
         Ok(Self { subject, thumbprint: Sha256::digest(der).into(), expires_at: expires_at(&leaf)? })
     }
 }

@@ -213,11 +213,13 @@ impl ClientTls {
     /// If the connection fails, or the server's certificate is not trusted for this host.
     pub async fn connect(&self, address: &str) -> io::Result<Stream> {
         let host = address.rsplit_once(':').map_or(address, |(host, _)| host);
-        let name = ServerName::try_from(host.trim_matches(['[', ']']).to_owned());
-        let name = name.map_err(|error| io::Error::new(io::ErrorKind::InvalidInput, error))?;
+        let name = ServerName::try_from(host.trim_matches(['[', ']']).to_owned())
+            .map_err(|error| io::Error::new(io::ErrorKind::InvalidInput, error))?;
         let stream = connect(address).await?;
-        let stream = TlsConnector::from(Arc::clone(&self.config)).connect(name, stream).await;
-        let mut stream = stream.map_err(clarify_tls_error)?;
+        let mut stream = TlsConnector::from(Arc::clone(&self.config))
+            .connect(name, stream)
+            .await
+            .map_err(clarify_tls_error)?;
         if self.has_certificate {
             await_certificate_check(&mut stream).await.map_err(clarify_tls_error)?;
         }

@@ -104,8 +104,8 @@ pub(crate) fn read(file: &Path) -> Result<Vec<u8>, FileError> {
 /// If other users have access, or it cannot be read.
 pub fn read_secret_text(file: &Path) -> Result<Zeroizing<String>, FileError> {
     let bytes = read_secret(file)?;
-    let text = std::str::from_utf8(&bytes);
-    let text = text.map_err(|error| FileProblem::Io(io::Error::other(error)).in_file(file))?;
+    let text = std::str::from_utf8(&bytes)
+        .map_err(|error| FileProblem::Io(io::Error::other(error)).in_file(file))?;
     Ok(Zeroizing::new(text.to_owned()))
 }
 
@@ -129,8 +129,12 @@ pub(crate) fn pem_items<T: PemObject>(file: &Path, bytes: &[u8]) -> Result<Vec<T
 pub(crate) fn write(file: &Path, bytes: &[u8], mode: u32) -> Result<(), FileError> {
     let temporary = file.with_extension("unfinished");
     let replace = || {
-        let mut open = OpenOptions::new();
-        let mut open = open.write(true).create(true).truncate(true).mode(mode).open(&temporary)?;
+        let mut open = OpenOptions::new()
+            .write(true)
+            .create(true)
+            .truncate(true)
+            .mode(mode)
+            .open(&temporary)?;
         open.write_all(bytes)?;
         open.sync_all()?;
         std::fs::rename(&temporary, file)

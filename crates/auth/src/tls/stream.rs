@@ -134,9 +134,14 @@ impl Stream {
         tls: &Tls,
         usage: CertificateUsage,
     ) -> io::Result<Self> {
-        let chain = stream.get_ref().1.peer_certificates().unwrap_or_default();
-        let chain: Vec<CertificateDer<'static>> =
-            chain.iter().map(|item| item.clone().into_owned()).collect();
+        let chain: Vec<CertificateDer<'static>> = stream
+            .get_ref()
+            .1
+            .peer_certificates()
+            .unwrap_or_default()
+            .iter()
+            .map(|item| item.clone().into_owned())
+            .collect();
         let mut certificate = None;
         let mut invalidated = None;
         if !chain.is_empty() {

@@ -277,8 +277,8 @@ async fn public_certificate_is_chosen_by_host_name_and_reloaded() {
 
     let author = Author { principal: 1, role: Role::Operator };
     let own = issue(&three, Subject::Author { cluster: "three".into(), author });
-    let operator = ClientTls::new(Some(&certificate), Some((&own.certificate, &own.key)));
-    let operator = operator.expect("valid files");
+    let operator = ClientTls::new(Some(&certificate), Some((&own.certificate, &own.key)))
+        .expect("valid files");
     assert_eq!(
         check_connection(operator.connect(&by_name).await).await,
         Ok(()),

@@ -146,9 +146,10 @@ impl Verifier {
             .map(|certificate| CertificateDer::from(&**certificate))
             .collect();
         self.trust.verify(&chain, usage, now).map(drop).map_err(|rejection| {
-            let subject = Certificate::from_der(leaf).ok();
-            let subject = subject.map(|certificate| certificate.subject.to_string());
-            let subject = subject.unwrap_or_default();
+            let subject = Certificate::from_der(leaf)
+                .ok()
+                .map(|certificate| certificate.subject.to_string())
+                .unwrap_or_default();
             let reason = rejection.texts().into_language(i18n::Language::En);
             let mut logged_rejections =
                 self.trust.logged_rejections.lock().unwrap_or_else(PoisonError::into_inner);

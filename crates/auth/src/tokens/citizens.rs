@@ -70,8 +70,9 @@ impl CitizenSignIn {
 
     pub(crate) fn open(settings: Settings) -> Result<Self, Texts<String>> {
         let issuer =
-            BuiltInIssuer::parse(&read_secret_text(&settings.keys).map_err(|error| error.texts())?);
-        let issuer = issuer.map_err(|error| error.texts())?.for_citizens();
+            BuiltInIssuer::parse(&read_secret_text(&settings.keys).map_err(|error| error.texts())?)
+                .map_err(|error| error.texts())?
+                .for_citizens();
         if !(1..=24).contains(&settings.hours) {
             return Err(t!("auth-hours-must-1-24").into());
         }

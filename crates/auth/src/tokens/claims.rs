@@ -41,9 +41,9 @@ impl TrustedIssuer {
         let is_built_in = self.issuer.starts_with(BUILT_IN_PREFIX);
         let is_staff_account = is_built_in && self.issuer.ends_with(ACCOUNTS_SUFFIX);
         let author = if is_built_in {
-            let author =
-                Author::parse(subject).filter(|author| author.principal < EXTERNAL_PRINCIPAL_MIN);
-            let author = author.ok_or(AuthError::BadClaim)?;
+            let author = Author::parse(subject)
+                .filter(|author| author.principal < EXTERNAL_PRINCIPAL_MIN)
+                .ok_or(AuthError::BadClaim)?;
             if self.issuer.ends_with(CITIZENS_SUFFIX) && author.role != Role::Citizen {
                 return Err(AuthError::NoRole);
             }

@@ -330,8 +330,8 @@ impl Key {
 
     /// Returns the public key, with its thumbprint (RFC 7638) as key id.
     fn public_jwk(&self) -> Result<Jwk, IssuerError> {
-        let pair = Ed25519KeyPair::from_seed_unchecked(&self.secret[..]);
-        let pair = pair.map_err(|_| IssuerError::InvalidKeys)?;
+        let pair = Ed25519KeyPair::from_seed_unchecked(&self.secret[..])
+            .map_err(|_| IssuerError::InvalidKeys)?;
         let public = DecodingKey::from_ed_der(pair.public_key().as_ref());
         let build_jwk = || {
             let mut jwk = Jwk::from_decoding_key(&public, Some(Algorithm::EdDSA))?;

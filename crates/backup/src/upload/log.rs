@@ -123,9 +123,13 @@ impl Uploader {
     /// Uploads one object of entries from index `first` on. Returns their number, which is 0 if the
     /// first one was purged.
     fn upload_entries(&self, first: u64) -> Result<u64, ArchiveError> {
-        let entries = self.replica.applied_entries(first, OBJECT_BYTES_TARGET as u64)?;
-        let entries: Vec<_> =
-            entries.iter().take(OBJECT_ENTRIES_MAX).map(|entry| entry.to_vec()).collect();
+        let entries: Vec<_> = self
+            .replica
+            .applied_entries(first, OBJECT_BYTES_TARGET as u64)?
+            .iter()
+            .take(OBJECT_ENTRIES_MAX)
+            .map(|entry| entry.to_vec())
+            .collect();
         let count = entries.len() as u64;
         if count > 0 {
             let ChainPosition { revision, head } = self.replica.with_latest_view(|view| {

@@ -191,8 +191,8 @@ impl Uploader {
             }
         }
         let export = |replica: replica::Replica| async move { replica.backup_checkpoint().await };
-        let checkpoint = self.call_replica(4 * REQUEST_TIMEOUT, export)?;
-        let checkpoint = checkpoint.map_err(ArchiveError::Local)?;
+        let checkpoint =
+            self.call_replica(4 * REQUEST_TIMEOUT, export)?.map_err(ArchiveError::Local)?;
         checkpoint.ok_or_else(|| ArchiveError::local("this node has no checkpoint yet"))
     }
 
@@ -208,9 +208,11 @@ impl Uploader {
         let recent = Moment::from_seconds(now.seconds().saturating_sub(SNAPSHOT_SECONDS_MAX));
         let until = now.plus_seconds(SNAPSHOT_SECONDS_MAX).micros();
         let recent: Vec<ChunkName> = self.archive.list_range(&[recent.micros()], &[until])?;
-        let reusable = recent.into_iter().chain(previous.chunks.iter().map(ChunkReference::object));
-        let reusable: BTreeMap<_, _> =
-            reusable.map(|name| ([name.id_high, name.id_low], name.created_micros)).collect();
+        let reusable: BTreeMap<_, _> = recent
+            .into_iter()
+            .chain(previous.chunks.iter().map(ChunkReference::object))
+            .map(|name| ([name.id_high, name.id_low], name.created_micros))
+            .collect();
 
         let mut references = Vec::new();
         let mut planned = Vec::new();

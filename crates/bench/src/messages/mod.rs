@@ -62,8 +62,11 @@ impl TestBed {
             tokio::time::sleep(duration).await;
             (provider.count("confirmation"), started.elapsed())
         };
-        let probing = booked.iter().take(probes).enumerate();
-        let probing = probing.map(|(index, booking)| patients.probe(&provider, index, booking));
+        let probing = booked
+            .iter()
+            .take(probes)
+            .enumerate()
+            .map(|(index, booking)| patients.probe(&provider, index, booking));
         let ((sent, elapsed), probed) =
             tokio::join!(counting, futures::future::try_join_all(probing));
         let probed = probed?;

@@ -125,8 +125,9 @@ impl NationalCluster<'_> {
     /// Kills node 3, and replaces it with an empty node 4 at the same address.
     async fn replace_third_node(&self, address: &str) -> Result<(), DemoError> {
         let node = &self.layout.nodes()[2];
-        let config = std::fs::read_to_string(&node.config)?.replace("node = 3", "node = 4");
-        let config = config.replace("/node-3\"", "/node-4\"");
+        let config = std::fs::read_to_string(&node.config)?
+            .replace("node = 3", "node = 4")
+            .replace("/node-3\"", "/node-4\"");
         std::fs::write(&node.config, config)?;
         self.servers.kill(node.number).await;
         tokio::time::sleep(RESTART_PAUSE).await;

@@ -37,8 +37,8 @@ pub async fn run_in_child(config: &Path, size: CountryArgs) -> io::Result<()> {
 
 /// Generates the data of the node with this configuration file, and reports its size.
 pub fn run(config: &Path, size: CountryArgs, now: Moment) -> io::Result<()> {
-    let config = configuration::read(config, None, &NodeFlags::default());
-    let config = config.map_err(io::Error::other)?;
+    let config =
+        configuration::read(config, None, &NodeFlags::default()).map_err(io::Error::other)?;
     if std::fs::read_dir(&config.node.data)?.next().is_some() {
         return Err(io::Error::other(format!("{} is not empty", config.node.data.display())));
     }

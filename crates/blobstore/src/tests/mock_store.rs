@@ -102,11 +102,12 @@ impl State {
 
     fn list(&self, query: &BTreeMap<String, String>) -> String {
         let after = query.get("continuation-token").or(query.get("start-after"));
-        let keys = self
+        let keys: Vec<&String> = self
             .objects
             .keys()
-            .filter(|key| key.starts_with(&query["prefix"]) && Some(*key) > after);
-        let keys: Vec<&String> = keys.take(3).collect();
+            .filter(|key| key.starts_with(&query["prefix"]) && Some(*key) > after)
+            .take(3)
+            .collect();
         let entry =
             |key| format!("<Contents><Key>{key}</Key><Generation>1</Generation></Contents>");
         let contents = String::from_iter(keys.iter().take(2).map(entry));

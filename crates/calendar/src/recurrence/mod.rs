@@ -71,8 +71,8 @@ impl Rule {
             }
             let period = self.period(origin, index).filter(|(from, _)| *from <= last.0);
             let Some((from, length)) = period else { break };
-            let days = from.iter_days().take(length).filter(|day| self.matches(*day, origin));
-            let days: Vec<_> = days.collect();
+            let days: Vec<_> =
+                from.iter_days().take(length).filter(|day| self.matches(*day, origin)).collect();
             let size = days.len() * times.len();
             *budget = budget.checked_sub(length + size + self.positions.len())?;
             let starts = self

@@ -19,8 +19,11 @@ impl Rule {
     /// Fails if a part is invalid, or the frequency is shorter than a day.
     pub fn parse(text: &str) -> Result<Self, RuleError> {
         let text = text.to_ascii_uppercase();
-        let parts = text.split(';').map(str::trim).filter(|part| !part.is_empty());
-        let parts = parts.map(|part| part.split_once('=').unwrap_or((part, "")));
+        let parts = text
+            .split(';')
+            .map(str::trim)
+            .filter(|part| !part.is_empty())
+            .map(|part| part.split_once('=').unwrap_or((part, "")));
         let frequency = match parts.clone().find(|(name, _)| *name == "FREQ").map(|part| part.1) {
             Some("DAILY") => Frequency::Daily,
             Some("WEEKLY") => Frequency::Weekly,
@@ -102,8 +105,10 @@ fn parse_weekday(text: &str) -> Option<Weekday> {
 /// Parses a list of numbers in `min..=max`, and sorts it. A range with negative numbers excludes 0.
 fn parse_numbers(text: &str, min: i32, max: i32) -> Option<Vec<i32>> {
     let is_valid = |number: &i32| (min..=max).contains(number) && (*number != 0 || min == 0);
-    let numbers = text.split(',').map(|number| number.trim().parse().ok().filter(is_valid));
-    let mut numbers: Vec<i32> = numbers.collect::<Option<_>>()?;
+    let mut numbers: Vec<i32> = text
+        .split(',')
+        .map(|number| number.trim().parse().ok().filter(is_valid))
+        .collect::<Option<_>>()?;
     numbers.sort_unstable();
     numbers.dedup();
     Some(numbers)

@@ -15,8 +15,9 @@ pub fn series_start_times(
     let local = zone.to_local(first);
     let weekdays = if weekdays == 0 { 1 << local.date.weekday() as u8 } else { weekdays };
     let days = (1..u16::MAX).filter(move |days| (days / 7).is_multiple_of(every_weeks.max(1)));
-    let dates = days.filter_map(move |days| local.date.plus_days(days));
-    let dates = dates.filter(move |date| weekdays & 1 << date.weekday() as u8 != 0);
+    let dates = days
+        .filter_map(move |days| local.date.plus_days(days))
+        .filter(move |date| weekdays & 1 << date.weekday() as u8 != 0);
     let later = dates.filter_map(move |date| zone.to_moment_lenient(date, local.time).ok());
     std::iter::once(first).chain(later)
 }

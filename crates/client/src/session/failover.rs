@@ -119,8 +119,9 @@ impl<'a> Failover<'a> {
         let servers = self.session.servers.len();
         let keep_trying = self.futile_attempts < servers
             || self.started.elapsed() < limits::CONNECTION_REFUSED_TIMEOUT;
-        let pause = status::retry_delay(&status, self.turn + 1, servers);
-        let Some(pause) = pause.filter(|pause| *pause < self.remaining() && keep_trying) else {
+        let Some(pause) = status::retry_delay(&status, self.turn + 1, servers)
+            .filter(|pause| *pause < self.remaining() && keep_trying)
+        else {
             return Err(self.final_error(status));
         };
 

@@ -138,8 +138,9 @@ impl Session {
     /// # Errors
     /// Fails if the token is malformed or would be sent unencrypted to another machine.
     pub fn with_token(mut self, token: &str) -> Result<Self, ClientError> {
-        let bearer: Result<MetadataValue<Ascii>, _> = format!("Bearer {token}").parse();
-        let mut bearer = bearer.map_err(|_| ClientError::BadToken)?;
+        let mut bearer = format!("Bearer {token}")
+            .parse::<MetadataValue<Ascii>>()
+            .map_err(|_| ClientError::BadToken)?;
         bearer.set_sensitive(true);
         self.caller_metadata.insert(TOKEN_METADATA_KEY, bearer);
         self.check_token_transport()

@@ -96,9 +96,12 @@ async fn feed(context: &Context, args: &FeedArgs) -> Result<Exit, CommandError> 
     let bytes = read_table(&args.file).map_err(|error| with_file_name(&args.file, error))?;
     let lines = context.with_warnings(|warnings| read_feed(&bytes, warnings))?;
     drop(bytes);
-    let newest = get_feeds(context).await?;
-    let newest = newest.feeds.iter().find(|feed| feed.institution_code == args.institution);
-    let newest = newest.map_or(0, |feed| feed.sequence);
+    let newest = get_feeds(context)
+        .await?
+        .feeds
+        .iter()
+        .find(|feed| feed.institution_code == args.institution)
+        .map_or(0, |feed| feed.sequence);
     let first = args.from_part.unwrap_or(newest + 1);
 
     let unsent = (first..).zip(lines.chunks(FEED_LINES_MAX)).filter(|part| part.0 > newest);

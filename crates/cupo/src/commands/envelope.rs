@@ -213,11 +213,14 @@ async fn public_key(
     let request = GetFacilityRequest { name: name.join("/"), consistency: LATEST };
     let response = request!(context, read, CatalogueServiceClient::get_facility, request)?;
     let facility = response.facility.ok_or(ClientError::IncompleteResponse { what: "facility" })?;
-    let newest = facility.envelope_keys.first();
-    let newest = newest.ok_or(LocalError::NoFacilityKey { facility: facility.name })?;
+    let newest = facility
+        .envelope_keys
+        .first()
+        .ok_or(LocalError::NoFacilityKey { facility: facility.name })?;
     let clues = Clues::parse(&newest.clues).ok();
-    let key = clues.zip(newest.public_key[..].try_into().ok());
-    let key = key.and_then(|(clues, key)| FacilityPublicKey::new(clues, key));
+    let key = clues
+        .zip(newest.public_key[..].try_into().ok())
+        .and_then(|(clues, key)| FacilityPublicKey::new(clues, key));
     Ok(key.ok_or(ClientError::IncompleteResponse { what: "envelope_keys" })?)
 }
 
@@ -229,8 +232,8 @@ fn seal(
     to: &Path,
 ) -> Result<Exit, CommandError> {
     let destination = destination(binding, public.facility())?;
-    let sealed = identity::seal(plaintext, public, &destination, random_bytes()?);
-    let sealed = sealed.map_err(|error| LocalError::impossible(error.texts()))?;
+    let sealed = identity::seal(plaintext, public, &destination, random_bytes()?)
+        .map_err(|error| LocalError::impossible(error.texts()))?;
     files::write(to, &sealed.to_bytes())?;
     context
         .print_record(&SEALED, &sealed_row(&booking_name(binding.booking), &sealed.hash(), None))?;

@@ -123,8 +123,11 @@ async fn mock_cluster(
     State(tokens): State<Recorded<Option<String>>>,
     headers: HeaderMap,
 ) -> StatusCode {
-    let bearer = headers.get("authorization").and_then(|value| value.to_str().ok());
-    let bearer = bearer.and_then(|bearer| bearer.strip_prefix("Bearer ")).map(str::to_owned);
+    let bearer = headers
+        .get("authorization")
+        .and_then(|value| value.to_str().ok())
+        .and_then(|bearer| bearer.strip_prefix("Bearer "))
+        .map(str::to_owned);
     tokens.lock().expect("the lock is not poisoned").push(bearer);
     StatusCode::FORBIDDEN
 }
@@ -142,8 +145,9 @@ impl Fixture {
         };
         let provider = format!("http://{}", at(&one));
         let cluster = at(&other);
-        let router = Router::new().fallback(mock_provider);
-        let router = router.with_state((provider.clone(), Arc::clone(&forms)));
+        let router = Router::new()
+            .fallback(mock_provider)
+            .with_state((provider.clone(), Arc::clone(&forms)));
         runtime.spawn(axum::serve(one, router).into_future());
         let router = Router::new().fallback(mock_cluster).with_state(Arc::clone(&tokens));
         runtime.spawn(axum::serve(other, router).into_future());

@@ -111,13 +111,21 @@ impl<'a> Reception<'a> {
         let listed = self.counter.read(call!(Capacities::list_slots, request)).await?;
 
         let names = ["Irma Muestra Libreta", "Joel Ejemplo Libreta"];
-        let rows = listed.slots.iter().rev().zip(names).map(|(slot, name)| v1::AppointmentRow {
-            start_time: slot.start_time,
-            service: slot.service.clone(),
-            details: Some(v1::PersonDetails { full_name: name.to_owned(), ..Default::default() }),
-            ..Default::default()
-        });
-        let rows = rows.collect();
+        let rows = listed
+            .slots
+            .iter()
+            .rev()
+            .zip(names)
+            .map(|(slot, name)| v1::AppointmentRow {
+                start_time: slot.start_time,
+                service: slot.service.clone(),
+                details: Some(v1::PersonDetails {
+                    full_name: name.to_owned(),
+                    ..Default::default()
+                }),
+                ..Default::default()
+            })
+            .collect();
         let parent = self.facility.clone();
         send!(
             self.counter,

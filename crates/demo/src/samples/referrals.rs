@@ -83,8 +83,11 @@ pub(super) async fn refer_patients(
         outgoing(3, Stage::Departed),
         outgoing(1, Stage::Arrived),
     ];
-    let short = others.iter().filter(|other| SHORTAGE_STATES.contains(&other.record.clues.state()));
-    let short: Vec<_> = short.take(3).collect();
+    let short: Vec<_> = others
+        .iter()
+        .filter(|other| SHORTAGE_STATES.contains(&other.record.clues.state()))
+        .take(3)
+        .collect();
 
     let mut rng = SeededRng::new(seed, 1 << 43);
     let mut running = FuturesUnordered::from_iter(first.map(|case| refer(session, case)));

@@ -39,9 +39,12 @@ pub async fn search(context: &Context) -> Result<Page> {
     let of = Some(match context.parameters.exactly_one(&names)? {
         "site" => Of::Facility(context.facility_parameter("site", "Location")?),
         by @ "agent.identifier" => {
-            let login = context.parameters.get(by).and_then(|it| token_code(it, LOGIN_SYSTEM));
-            let login =
-                login.and_then(Author::parse).ok_or_else(|| Error::invalid(by, "desk:17"))?;
+            let login = context
+                .parameters
+                .get(by)
+                .and_then(|it| token_code(it, LOGIN_SYSTEM))
+                .and_then(Author::parse)
+                .ok_or_else(|| Error::invalid(by, "desk:17"))?;
             Of::Staff(author_message(login))
         }
         by => {
@@ -84,8 +87,10 @@ fn resource(event: &v1::Event, language: Language) -> Value {
         _ => (None, None),
     };
     let kind = change.map(v1::PersonChange::kind);
-    let purposes = change.iter().flat_map(|change| &change.purposes);
-    let purposes = purposes.map(|purpose| PURPOSE.concept(*purpose, language));
+    let purposes = change
+        .iter()
+        .flat_map(|change| &change.purposes)
+        .map(|purpose| PURPOSE.concept(*purpose, language));
     let basis = basis.map(|basis| LEGAL_BASIS.concept(basis.kind, language));
     let who = match &event.author {
         Some(author) => {

@@ -17,8 +17,11 @@ pub fn parse_id(id: &str) -> Option<(String, u64)> {
 
 /// Reads a bed.
 pub async fn read(context: &Context, ward: &str, position: u64) -> Result<Value> {
-    let found = fetch(context, ward).await?.into_iter().find(|(at, _)| *at == position);
-    let found = found.ok_or_else(|| Error::not_found("Location"))?;
+    let found = fetch(context, ward)
+        .await?
+        .into_iter()
+        .find(|(at, _)| *at == position)
+        .ok_or_else(|| Error::not_found("Location"))?;
     Ok(resource(ward, found))
 }
 

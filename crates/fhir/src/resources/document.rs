@@ -95,17 +95,19 @@ pub async fn create(context: &Context) -> Result<Value> {
     ELEMENTS.check(context, &context.body)?;
     let body = &context.body;
     let field = "DocumentReference.type";
-    let kind = code_in(&body["type"], &DOCUMENT_KIND.url());
-    let kind = kind.ok_or_else(|| Error::required(field, &DOCUMENT_KIND.expected()))?;
+    let kind = code_in(&body["type"], &DOCUMENT_KIND.url())
+        .ok_or_else(|| Error::required(field, &DOCUMENT_KIND.expected()))?;
     let kind = DOCUMENT_KIND.parse(field, kind)?;
     let hash = identifier_in(body, HASH).and_then(audit::from_hex::<32>).ok_or_else(|| {
         let expected = format!("{}|[0-9a-f]{{64}}", identifier_system(HASH));
         Error::required("DocumentReference.identifier", &expected)
     })?;
-    let date = body["content"][0]["attachment"]["creation"].as_str();
-    let date = date.and_then(|date| date.split('T').next()).ok_or_else(|| {
-        Error::required("DocumentReference.content.attachment.creation", "2027-03-01")
-    })?;
+    let date = body["content"][0]["attachment"]["creation"]
+        .as_str()
+        .and_then(|date| date.split('T').next())
+        .ok_or_else(|| {
+            Error::required("DocumentReference.content.attachment.creation", "2027-03-01")
+        })?;
     let facility =
         context.referenced_organization("DocumentReference.custodian", &body["custodian"])?;
     let response = rpc!(

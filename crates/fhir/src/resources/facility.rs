@@ -83,8 +83,9 @@ pub async fn read_location(context: &Context) -> Result<Value> {
     }
     let name = context.parse_id(ids::service_name)?;
     let facility = context.facility(&name).await?;
-    let found = service::find(&facility, &name).filter(|it| service::bed_type(it).is_some());
-    let found = found.ok_or_else(|| Error::not_found("Location"))?;
+    let found = service::find(&facility, &name)
+        .filter(|it| service::bed_type(it).is_some())
+        .ok_or_else(|| Error::not_found("Location"))?;
     Ok(ward(&facility, found, context.language()))
 }
 
@@ -116,9 +117,9 @@ async fn search_facilities(
     let (page_size, token) = context.parameters.page()?;
     if let Some(identifier) = context.parameters.get("identifier") {
         context.parameters.exclude("identifier", &[institution_parameter, "address-state"])?;
-        let name = token_code(identifier, CLUES_SYSTEM).and_then(ids::facility_name);
-        let name =
-            name.ok_or_else(|| Error::invalid("identifier", &format!("{CLUES_SYSTEM}|CLUES")))?;
+        let name = token_code(identifier, CLUES_SYSTEM)
+            .and_then(ids::facility_name)
+            .ok_or_else(|| Error::invalid("identifier", &format!("{CLUES_SYSTEM}|CLUES")))?;
         let found = find(context, &name).await?;
         return Ok(Page::new(found.iter().map(convert), String::new()));
     }

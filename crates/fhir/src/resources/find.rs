@@ -53,8 +53,10 @@ pub async fn find(context: &Context) -> Result<Reply> {
 }
 
 fn parse_kind(context: &Context) -> Result<Kind> {
-    let specialty = context.parameters.get("specialty");
-    let specialty = specialty.ok_or_else(|| Error::required("specialty", &SPECIALTY.expected()))?;
+    let specialty = context
+        .parameters
+        .get("specialty")
+        .ok_or_else(|| Error::required("specialty", &SPECIALTY.expected()))?;
     let specialty = SPECIALTY.parse("specialty", specialty)?;
     let visit_type = context.parameters.get("visit-type").unwrap_or("outpatient");
     match token_code(visit_type, &system(SERVICE_KIND)) {
@@ -95,11 +97,17 @@ async fn rank(
     let [earliest_time, latest_time] = parse_window(context, Zone::MEXICO_CITY)?.timestamps();
     let slot_need = |specialty| v1::SlotNeed { specialty, earliest_time, latest_time };
     let invalid = || Error::invalid("near", "17.06|-96.72 | 17.06|-96.72|25|km");
-    let near = context.parameters.get("near").map(|text| parse_near(text).ok_or_else(invalid));
-    let (near, radius_metres) = near.transpose()?.unzip();
+    let (near, radius_metres) = context
+        .parameters
+        .get("near")
+        .map(|text| parse_near(text).ok_or_else(invalid))
+        .transpose()?
+        .unzip();
     let institutions = context.parameters.all("organization").map(|text| {
-        let code = context.referenced_id("Organization", text).and_then(ids::institution_code);
-        let code = code.ok_or_else(|| Error::invalid("organization", "Organization/IMB"))?;
+        let code = context
+            .referenced_id("Organization", text)
+            .and_then(ids::institution_code)
+            .ok_or_else(|| Error::invalid("organization", "Organization/IMB"))?;
         Ok(format!("institutions/{code}"))
     });
     let need = Some(v1::Need {

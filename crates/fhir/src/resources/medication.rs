@@ -223,9 +223,9 @@ pub async fn create_dispense(context: &Context) -> Result<Value> {
     check_not_future(context, "whenHandedOver", Zone::MEXICO_CITY)?;
     let line = prescription_id(context)?;
     check_matches_line(context, &fetch(context, line).await?).await?;
-    let receiver = items(&body["receiver"]).first();
-    let receiver =
-        receiver.map(|it| Patient::from_reference(context, "MedicationDispense.receiver", it));
+    let receiver = items(&body["receiver"])
+        .first()
+        .map(|it| Patient::from_reference(context, "MedicationDispense.receiver", it));
     let actor = &body["performer"][0]["actor"];
     let response = rpc!(
         context,

@@ -271,8 +271,10 @@ fn parse_onset(body: &Value, zone: Zone) -> Result<Option<Moment>> {
     }
 
     // A date alone would count from midnight.
-    let text = onset["valueDateTime"].as_str().filter(|text| text.contains('T'));
-    let text = text.ok_or_else(|| Error::invalid(field, "YYYY-MM-DDThh:mm:ss+zz:zz"))?;
+    let text = onset["valueDateTime"]
+        .as_str()
+        .filter(|text| text.contains('T'))
+        .ok_or_else(|| Error::invalid(field, "YYYY-MM-DDThh:mm:ss+zz:zz"))?;
     let [start, _] = time::span(field, text, zone)?;
     Ok(Some(start))
 }
@@ -356,8 +358,9 @@ impl NeedConcepts {
         details.extend(need.pregnant.then(|| concept(BED_ATTRIBUTE, "pregnant")));
 
         let coded =
-            [(TRIAGE, urgency), (SEX, need.sex), (CARE_LEVEL, need.level), (PATHWAY, need.pathway)];
-        let coded = coded.into_iter().filter(|(_, number)| *number != 0);
+            [(TRIAGE, urgency), (SEX, need.sex), (CARE_LEVEL, need.level), (PATHWAY, need.pathway)]
+                .into_iter()
+                .filter(|(_, number)| *number != 0);
         details.extend(coded.map(|(system, number)| system.concept(number, language)));
         details.extend(need.capabilities.iter().map(|code| concept(CAPABILITY, code)));
         Self { category: kind_concept(kind, language), code, details }

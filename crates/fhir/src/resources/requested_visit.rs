@@ -67,8 +67,11 @@ impl<'a> RequestedVisit<'a> {
         };
         let slot =
             |it: &Value| SlotId::parse(context.referenced_id("Slot", it["reference"].as_str()?)?);
-        let slots: Option<Vec<SlotId>> = items(&resource["slot"]).iter().map(slot).collect();
-        let mut slots = slots.ok_or_else(|| Error::invalid(SLOT, "Slot/ID"))?;
+        let mut slots = items(&resource["slot"])
+            .iter()
+            .map(slot)
+            .collect::<Option<Vec<SlotId>>>()
+            .ok_or_else(|| Error::invalid(SLOT, "Slot/ID"))?;
         slots.sort_by_key(|slot| slot.start_seconds);
         let seconds = resource["minutesDuration"].as_u64().unwrap_or(0).saturating_mul(60);
         Ok(Self {

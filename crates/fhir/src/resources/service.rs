@@ -90,8 +90,10 @@ pub async fn search_schedules(context: &Context) -> Result<Page> {
     let actor =
         context.parameters.get("actor").ok_or_else(|| Error::required("actor", expected))?;
     let only = context.referenced_id("HealthcareService", actor).and_then(ids::service_name);
-    let name = only.clone().or_else(|| context.facility_parameter("actor", "Location").ok());
-    let name = name.ok_or_else(|| Error::invalid("actor", expected))?;
+    let name = only
+        .clone()
+        .or_else(|| context.facility_parameter("actor", "Location").ok())
+        .ok_or_else(|| Error::invalid("actor", expected))?;
     let is_match = |service: &v1::Service| {
         let is_named = |name: &String| last_segment(name) == last_segment(&service.name);
         specialty(service).is_some() && only.as_ref().is_none_or(is_named)
@@ -108,8 +110,9 @@ async fn read(
 ) -> Result<Value> {
     let name = context.parse_id(ids::service_name)?;
     let facility = context.facility(&name).await?;
-    let service = find(&facility, &name).filter(|service| exists(service));
-    let service = service.ok_or_else(|| Error::not_found(context.resource_type))?;
+    let service = find(&facility, &name)
+        .filter(|service| exists(service))
+        .ok_or_else(|| Error::not_found(context.resource_type))?;
     Ok(convert(&facility, service, context.language()))
 }
 
@@ -119,12 +122,16 @@ async fn search(
     convert: Convert,
     is_match: impl Fn(&v1::Service) -> bool,
 ) -> Result<Page> {
-    let wanted = context.parameters.get("specialty");
-    let wanted = wanted.map(|token| SPECIALTY.parse("specialty", token)).transpose()?;
+    let wanted = context
+        .parameters
+        .get("specialty")
+        .map(|token| SPECIALTY.parse("specialty", token))
+        .transpose()?;
     let facility = facility::find(context, name).await?.unwrap_or_default();
-    let services = facility.services.iter();
-    let services =
-        services.filter(|it| is_match(it) && (wanted.is_none() || specialty(it) == wanted));
+    let services = facility
+        .services
+        .iter()
+        .filter(|it| is_match(it) && (wanted.is_none() || specialty(it) == wanted));
     let (services, next) = select_page(context, services.collect(), |it| it.number.into())?;
     let resources = services.into_iter().map(|it| convert(&facility, it, context.language()));
     Ok(Page::new(resources, next))

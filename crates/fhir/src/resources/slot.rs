@@ -32,10 +32,14 @@ pub async fn read(context: &Context) -> Result<Value> {
 
 /// Searches the slots of one schedule, from now on unless `start` has a lower bound.
 pub async fn search(context: &Context) -> Result<Page> {
-    let schedule = context.parameters.get("schedule");
-    let schedule = schedule.ok_or_else(|| Error::required("schedule", "Schedule/ID"))?;
-    let parent = context.referenced_id("Schedule", schedule).and_then(ids::service_name);
-    let parent = parent.ok_or_else(|| Error::invalid("schedule", "Schedule/ID"))?;
+    let schedule = context
+        .parameters
+        .get("schedule")
+        .ok_or_else(|| Error::required("schedule", "Schedule/ID"))?;
+    let parent = context
+        .referenced_id("Schedule", schedule)
+        .and_then(ids::service_name)
+        .ok_or_else(|| Error::invalid("schedule", "Schedule/ID"))?;
     let wanted = context.parameters.statuses(&STATUSES)?;
     let (page_size, page_token) = context.parameters.page()?;
     let facility = facility::find(context, &parent).await?.unwrap_or_default();

@@ -161,8 +161,10 @@ fn resource(context: &Context, study: &v1::Study) -> Value {
     };
     let zone = study.performer.as_ref().map_or("", |it| &it.time_zone);
     let start = study.booking.as_ref().and_then(|it| time::instant(it.slot_start_time, zone));
-    let appointments = [&study.booking, &study.visit].into_iter().flatten();
-    let appointments = appointments.map(|it| reference("Appointment", it.id));
+    let appointments = [&study.booking, &study.visit]
+        .into_iter()
+        .flatten()
+        .map(|it| reference("Appointment", it.id));
     let concepts = |text: &str| (!text.is_empty()).then(|| json!([{ "text": text }]));
     json!({
         "resourceType": "ServiceRequest",

@@ -103,8 +103,10 @@ pub async fn search(context: &Context) -> Result<Page> {
         return Ok(Page::new(tasks, page.next_page_token));
     }
     let focus = context.parameters.get("focus").unwrap_or_default();
-    let id = context.referenced_id("ServiceRequest", focus).and_then(ids::number);
-    let id = id.ok_or_else(|| Error::invalid("focus", "ServiceRequest/ID"))?;
+    let id = context
+        .referenced_id("ServiceRequest", focus)
+        .and_then(ids::number)
+        .ok_or_else(|| Error::invalid("focus", "ServiceRequest/ID"))?;
     let referral = referral::fetch(context, id).await?;
     let numbers = referral.offers.iter().map(|offer| offer.number).collect();
     let (numbers, next) = select_page(context, numbers, |number| (*number).into())?;
@@ -165,8 +167,8 @@ pub async fn update(context: &Context) -> Result<Value> {
         Some("accepted") => (true, 0),
         Some("rejected") => {
             let field = "Task.statusReason";
-            let code = code_in(&context.body["statusReason"], &REFUSAL.url());
-            let code = code.ok_or_else(|| Error::required(field, &REFUSAL.expected()))?;
+            let code = code_in(&context.body["statusReason"], &REFUSAL.url())
+                .ok_or_else(|| Error::required(field, &REFUSAL.expected()))?;
             (false, REFUSAL.parse(field, code)?)
         }
         _ => return Err(Error::invalid("Task.status", "accepted | rejected")),
@@ -234,9 +236,10 @@ fn resource(asked: &v1::AskedOffer, language: Language) -> Value {
     };
     let need = NeedConcepts::new(&asked.need.clone().unwrap_or_default(), asked.urgency, language);
     let details = need.details.into_iter().map(|detail| ("orderDetail", detail));
-    let inputs = [("category", need.category), ("code", need.code)].into_iter().chain(details);
-    let inputs =
-        inputs.map(|(name, it)| json!({ "type": { "text": name }, "valueCodeableConcept": it }));
+    let inputs = [("category", need.category), ("code", need.code)]
+        .into_iter()
+        .chain(details)
+        .map(|(name, it)| json!({ "type": { "text": name }, "valueCodeableConcept": it }));
     let is_visit = offer.place.contains("/slots/");
     let appointment = (is_visit && offer.answer() == OfferAnswer::Accepted)
         .then(|| reference("Appointment", last_segment(&offer.commitment)))

@@ -55,8 +55,8 @@ pub fn parse(context: &Context) -> Result<Vec<Include<'_>>> {
     let mut parsed = Vec::new();
     for (name, iterates) in [("_include", false), ("_include:iterate", true)] {
         for text in context.parameters.all(name) {
-            let include = Include::parse(text, iterates);
-            let include = include.filter(|it| iterates || it.source == context.resource_type);
+            let include = Include::parse(text, iterates)
+                .filter(|it| iterates || it.source == context.resource_type);
             let expected = || include_values(context.resource_type).join(" | ");
             parsed.push(include.ok_or_else(|| Error::invalid(name, &expected()))?);
         }

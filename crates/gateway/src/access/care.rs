@@ -83,8 +83,8 @@ pub(super) fn accessed_resources(view: &View, op: &Operation) -> Result<Vec<Reso
 /// Returns the patient, the replaced study, the slots that are newly booked, and the bookings that
 /// are moved or adopted.
 fn booked_resources(view: &View, op: &BookStudy) -> Result<Vec<Resource>, Rejection> {
-    let old = op.replaces.map(|id| view.studies().get(id).ok_or(Rejection::UnknownStudy));
-    let old = old.transpose()?;
+    let old =
+        op.replaces.map(|id| view.studies().get(id).ok_or(Rejection::UnknownStudy)).transpose()?;
     let mut resources = vec![Resource::Patient(op.person)];
     resources.extend(old.map(study_parties));
     let study = op.study.map(|slot| (slot, old.map(|it| it.booking)));

@@ -222,8 +222,10 @@ impl<'a> Viewer<'a> {
             let is_void = matches!(booking.status, Status::Ended(end) if end != Ending::Fulfilled);
             !is_void && self.hosts(booking) && !self.view.has_incident_emergency_ended(booking)
         });
-        let booked = received.and_then(Commitment::effective_basis).copied();
-        let booked = booked.or_else(|| self.owed_return_basis(case));
+        let booked = received
+            .and_then(Commitment::effective_basis)
+            .copied()
+            .or_else(|| self.owed_return_basis(case));
         disclosure.or(booked.filter(is_emergency).map(Some))
     }
 

@@ -30,8 +30,10 @@ pub(super) fn for_staff(viewer: &Viewer<'_>, resource: &Resource) -> ApiError {
 
     match *resource {
         Resource::Facility(facility) | Resource::Place(facility) => {
-            let own = caller.facility.map(|own| own.to_string());
-            let own = own.or_else(|| caller.institution.map(|own| own.to_string()));
+            let own = caller
+                .facility
+                .map(|own| own.to_string())
+                .or_else(|| caller.institution.map(|own| own.to_string()));
             let login = own.unwrap_or_else(|| author.to_string());
             let name = names::facility_name(view, facility);
             let asked = name.trim_start_matches("facilities/");

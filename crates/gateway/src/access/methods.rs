@@ -423,10 +423,11 @@ impl AccessRule {
             _ if self.scope(author) != AccessScope::Never => Ok(()),
             None => Err(ErrorReason::LoginMissing.into()),
             Some(author) => {
-                let allowed = Role::ALL.iter();
-                let allowed =
-                    allowed.filter(|role| self.scope[**role as usize] != AccessScope::Never);
-                let allowed: Vec<&str> = allowed.map(|role| role.as_str()).collect();
+                let allowed: Vec<&str> = Role::ALL
+                    .iter()
+                    .filter(|role| self.scope[**role as usize] != AccessScope::Never)
+                    .map(|role| role.as_str())
+                    .collect();
                 let facts: [(&str, &dyn Display); 2] =
                     [("login", &author), ("roles", &allowed.join(", "))];
                 Err(ApiError::with_metadata(ErrorReason::OtherRole, &facts))
@@ -467,11 +468,13 @@ mod tests {
     #[test]
     fn every_method_has_one_row() {
         assert_eq!(method_without_rule(), None);
-        let listed = ACCESS_TABLE.iter().flat_map(|(service, rows)| {
-            let methods = rows.iter().flat_map(|(_, methods)| methods.iter());
-            methods.map(move |method| format!("{service}/{method}"))
-        });
-        let listed: Vec<String> = listed.collect();
+        let listed: Vec<String> = ACCESS_TABLE
+            .iter()
+            .flat_map(|(service, rows)| {
+                let methods = rows.iter().flat_map(|(_, methods)| methods.iter());
+                methods.map(move |method| format!("{service}/{method}"))
+            })
+            .collect();
         let served_methods: BTreeSet<String> = served_methods().into_iter().collect();
         assert_eq!(listed.iter().cloned().collect::<BTreeSet<_>>(), served_methods);
         assert_eq!(listed.len(), served_methods.len(), "no method has two rows");

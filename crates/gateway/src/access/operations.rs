@@ -436,8 +436,10 @@ impl ResourceResolver<'_> {
     fn identification(&self, op: &IdentifyPatient) -> Result<Vec<Resource>, Rejection> {
         let view = self.0;
         let referral = self.referral(op.referral)?;
-        let patient = view.referral(op.referral).and_then(|it| it.person);
-        let patient = patient.ok_or(Rejection::AlreadyIdentified)?;
+        let patient = view
+            .referral(op.referral)
+            .and_then(|it| it.person)
+            .ok_or(Rejection::AlreadyIdentified)?;
         let treating = view.treating_facility(op.referral);
         let identity = match op.identity {
             PatientIdentity::Known(person) if view.is_reversible_merge(patient, person) => {
@@ -485,9 +487,12 @@ impl ResourceResolver<'_> {
     /// Returns the resource for justifying an emergency. Its parties are the patient and the author
     /// who declared the emergency.
     fn pending_justification(&self, id: JustificationId) -> Result<Resource, Rejection> {
-        let owed =
-            self.0.justifications_from(id).next().filter(|(candidate_id, _)| *candidate_id == id);
-        let (_, owed) = owed.ok_or(Rejection::UnknownJustification)?;
+        let (_, owed) = self
+            .0
+            .justifications_from(id)
+            .next()
+            .filter(|(candidate_id, _)| *candidate_id == id)
+            .ok_or(Rejection::UnknownJustification)?;
         let person = Some(owed.person);
         let author = Some(owed.author);
         Ok(Resource::CareParties(CareParties { person, author, ..CareParties::default() }))

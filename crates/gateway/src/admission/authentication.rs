@@ -35,8 +35,8 @@ impl Authentication {
         let certificate = connection.and_then(|connection| connection.certificate.as_deref());
         let certificate_caller = certificate
             .map(|certificate| caller_from_certificate(settings, certificate, now))
-            .transpose()?;
-        let certificate_caller = certificate_caller.flatten();
+            .transpose()?
+            .flatten();
         if let Some((token, proof)) = token_and_proof(headers)? {
             // Without a `callers` file no issuer is trusted.
             let authenticator =

@@ -26,8 +26,10 @@ impl Origin {
         headers: &HeaderMap,
         proxies: &[IpAddr],
     ) -> Self {
-        let peer = connection.and_then(|connection| connection.address).map(|address| address.ip());
-        let peer = peer.map(|peer| peer.to_canonical());
+        let peer = connection
+            .and_then(|connection| connection.address)
+            .map(|address| address.ip())
+            .map(|peer| peer.to_canonical());
         let trusted = |address: &IpAddr| proxies.contains(address);
         let forwarded_by_proxy =
             ["x-forwarded-for", "forwarded"].iter().any(|key| headers.contains_key(*key));

@@ -82,8 +82,10 @@ impl BedMonitor {
             time_without_reports = Duration::ZERO;
             let directory = data.map(PathBuf::from);
             let (history, saved) = run_blocking(move || {
-                let wards = snapshot.wards.iter();
-                let wards = wards.map(|ward| (ward.clues.as_str(), ward.area, ward.totals.beds));
+                let wards = snapshot
+                    .wards
+                    .iter()
+                    .map(|ward| (ward.clues.as_str(), ward.area, ward.totals.beds));
                 Arc::make_mut(&mut history).record(now.seconds(), wards);
                 let saved = directory.map(|directory| occupancy::file::save(&directory, &history));
                 (history, saved)

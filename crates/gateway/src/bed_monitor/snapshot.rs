@@ -141,8 +141,9 @@ impl Snapshot {
 
         let at = |stages: [Stage; 3]| stages.into_iter().flat_map(|it| view.referrals_at_stage(it));
         let searching = count_referrals(at([Stage::Requested, Stage::Searching, Stage::Offered]));
-        let on_the_way = at([Stage::Accepted, Stage::TransportArranged, Stage::Departed]);
-        let on_the_way: Vec<_> = on_the_way.filter(|(_, it)| it.awaits_bed()).collect();
+        let on_the_way: Vec<_> = at([Stage::Accepted, Stage::TransportArranged, Stage::Departed])
+            .filter(|(_, it)| it.awaits_bed())
+            .collect();
         let unacknowledged = on_the_way.iter().filter(|(_, it)| it.awaits_acknowledgement());
 
         Self {

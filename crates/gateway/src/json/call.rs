@@ -194,8 +194,8 @@ fn json_response(
     message: Bytes,
     headers: &HeaderMap,
 ) -> Result<Response<axum::body::Body>, Status> {
-    let message = DynamicMessage::decode(rpc.output(), message);
-    let message = message.map_err(|error| Status::internal(error.to_string()))?;
+    let message = DynamicMessage::decode(rpc.output(), message)
+        .map_err(|error| Status::internal(error.to_string()))?;
     let mut response = super::serialize_response(&write::JsonMessage(&message));
     let cupo_headers = headers.iter().filter(|(name, _)| name.as_str().starts_with("x-cupo-"));
     response.headers_mut().extend(cupo_headers.map(|(name, value)| (name.clone(), value.clone())));

@@ -99,8 +99,7 @@ pub(super) fn error_body(status: &Status) -> Value {
         );
     }
     if let Some(violation) = source.bad_request() {
-        let fields = violation.field_violations.iter();
-        let fields: Vec<_> = fields
+        let fields: Vec<_> = violation.field_violations.iter()
             .map(|violation| {
                 json!({ "field": violation.field, "description": violation.description })
             })

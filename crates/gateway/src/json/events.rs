@@ -22,17 +22,18 @@ pub(super) fn event_stream_response(
     length_max: Duration,
 ) -> Response<axum::body::Body> {
     let kind = rpc.output();
-    let events = messages.map(move |message| {
-        let decoded = message.and_then(|message| {
-            let message = DynamicMessage::decode(kind.clone(), message);
-            message.map_err(|error| Status::internal(error.to_string()))
-        });
-        Ok::<_, Infallible>(match decoded {
-            Ok(message) => event(&message),
-            Err(status) => error_event(&status),
+    let events = messages
+        .map(move |message| {
+            let decoded = message.and_then(|message| {
+                let message = DynamicMessage::decode(kind.clone(), message);
+                message.map_err(|error| Status::internal(error.to_string()))
+            });
+            Ok::<_, Infallible>(match decoded {
+                Ok(message) => event(&message),
+                Err(status) => error_event(&status),
+            })
         })
-    });
-    let events = events.take_until(Box::pin(tokio::time::sleep(length_max)));
+        .take_until(Box::pin(tokio::time::sleep(length_max)));
     Sse::new(events).keep_alive(KeepAlive::default()).into_response()
 }
 

@@ -77,8 +77,13 @@ async fn claim(
         return Ok(Uuid::now_v7());
     }
     gateway.check_credentials(&CallerIdentity { authentication, ..CallerIdentity::default() })?;
-    let applied = gateway.replica.propose(vec![key.claim(gateway.clock.now())], deadline).await?;
-    let applied = applied.into_iter().next().ok_or(ErrorReason::OutcomeUnknown)?;
+    let applied = gateway
+        .replica
+        .propose(vec![key.claim(gateway.clock.now())], deadline)
+        .await?
+        .into_iter()
+        .next()
+        .ok_or(ErrorReason::OutcomeUnknown)?;
     let view = gateway.replica.read(Consistency::AtLeast(applied.revision), deadline).await?;
     key.resolve(&view).ok_or_else(|| match applied.outcome {
         Outcome::Rejected(rejection) => rejection.into(),

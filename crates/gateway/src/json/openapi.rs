@@ -55,11 +55,13 @@ fn document() -> Value {
         let verbs = paths.entry(path).or_insert_with(|| json!({}));
         verbs[binding.method.as_str().to_ascii_lowercase()] = operation;
     }
-    let tags = DESCRIPTOR_POOL.services().map(|service| {
-        let comment = comments.lookup(&service.parent_file(), service.path());
-        json!({ "name": service.name(), "description": comment })
-    });
-    let tags: Vec<Value> = tags.collect();
+    let tags: Vec<Value> = DESCRIPTOR_POOL
+        .services()
+        .map(|service| {
+            let comment = comments.lookup(&service.parent_file(), service.path());
+            json!({ "name": service.name(), "description": comment })
+        })
+        .collect();
     schemas.generated.insert("Error".to_owned(), error_schema());
     let error_responses = STATUSES.iter().map(|(status, comment)| {
         let schema = json!({ "$ref": "#/components/schemas/Error" });

@@ -15,8 +15,8 @@ fn empty_message(name: &str) -> DynamicMessage {
 /// Parses a message and serializes it again, or returns the field error.
 fn round_trip(name: &str, input: &Value) -> Result<Value, String> {
     use prost_reflect::ReflectMessage;
-    let read = read::parse_message(&empty_message(name).descriptor(), input);
-    let read = read.map_err(|error| error.to_string())?;
+    let read = read::parse_message(&empty_message(name).descriptor(), input)
+        .map_err(|error| error.to_string())?;
     Ok(serde_json::from_str(&to_json_text(&write::JsonMessage(&read)))
         .expect("the output is valid JSON"))
 }

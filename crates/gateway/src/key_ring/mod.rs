@@ -183,8 +183,12 @@ impl KeyRing {
     /// version, marks its keys as outdated instead.
     fn make_current(&self, version: u32) -> Option<Arc<Keys>> {
         let mut state = self.state();
-        let keys = state.keys.as_ref().zip(u8::try_from(version).ok());
-        let keys = keys.and_then(|(keys, version)| keys.with_current(version)).map(Arc::new);
+        let keys = state
+            .keys
+            .as_ref()
+            .zip(u8::try_from(version).ok())
+            .and_then(|(keys, version)| keys.with_current(version))
+            .map(Arc::new);
         state.is_outdated = keys.is_none();
         state.keys = keys.clone().or(state.keys.take());
         keys

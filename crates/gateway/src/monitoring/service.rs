@@ -48,8 +48,11 @@ fn add_state_metrics(samples: &mut Samples, state: &str, wards: &[&WardRow]) {
         *areas.entry(ward.area).or_default() += ward.totals.beds;
     }
     for (area, beds) in areas {
-        let area = BedArea::try_from(i32::from(area)).unwrap_or_default().as_str_name();
-        let area = area.trim_start_matches("BED_AREA_").to_ascii_lowercase();
+        let area = BedArea::try_from(i32::from(area))
+            .unwrap_or_default()
+            .as_str_name()
+            .trim_start_matches("BED_AREA_")
+            .to_ascii_lowercase();
         samples.add(BEDS_FREE, &[state, &area], beds.free);
         samples.add(BEDS_REPORTING, &[state, &area], beds.reporting);
     }

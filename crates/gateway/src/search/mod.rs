@@ -227,13 +227,13 @@ fn build_query(
             let problem = Problem::TooManyItems { actual: count, max: INSTITUTIONS_MAX };
             return Err(FieldError::new("institutions", problem));
         }
-        let institutions = need_input.institutions.iter();
-        let institutions = institutions.map(|name| names::institution("institutions", name));
+        let institutions =
+            need_input.institutions.iter().map(|name| names::institution("institutions", name));
         Ok((need::read(need_input, now)?, institutions.collect::<Result<_, _>>()?))
     };
     let (mut need, institutions) = read().map_err(|error: FieldError| error.within("need"))?;
-    let origin = referral::resolve_facility(view, "origin", &input.origin)?;
-    let origin = origin.map(|id| view.surviving_facility(id));
+    let origin = referral::resolve_facility(view, "origin", &input.origin)?
+        .map(|id| view.surviving_facility(id));
     need.near = need.near.or_else(|| Some(view.facility(origin?)?.profile.position));
     if let Some(required) = need.capabilities.0 {
         diversion::check_known(view, "need.capabilities", required.iter())?;

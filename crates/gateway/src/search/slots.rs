@@ -208,8 +208,10 @@ pub(crate) fn free_days(
     let Some(zone) = zone else { return Default::default() };
     // The openings say nothing about slots that have already started.
     let latest_opening = if earliest >= now { Moment::MAX } else { Moment::ZERO };
-    let openings = view.agenda_openings(id, booker);
-    let mut openings = openings.map(|(opens, id)| (opens.min(latest_opening), id)).peekable();
+    let mut openings = view
+        .agenda_openings(id, booker)
+        .map(|(opens, id)| (opens.min(latest_opening), id))
+        .peekable();
     let earliest = openings.peek().map_or(latest, |(opens, _)| earliest.max(*opens));
     let mut days = Vec::new();
     let mut agendas = Vec::new();

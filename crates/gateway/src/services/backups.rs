@@ -62,8 +62,8 @@ async fn list(
     input: &v1::ListBackupsRequest,
 ) -> Result<v1::ListBackupsResponse, ApiError> {
     let size = pagination::page_size(input.page_size, PAGE_SIZE_MAX)?;
-    let listing = gateway.settings.backup_listing.clone();
-    let listing = listing.ok_or(ErrorReason::BackupNotConfigured)?;
+    let listing =
+        gateway.settings.backup_listing.clone().ok_or(ErrorReason::BackupNotConfigured)?;
     let listed = tokio::task::spawn_blocking(move || listing.list());
     let listed = match tokio::time::timeout_at(call.deadline, listed).await {
         Ok(listed) => listed.map_err(|_| ErrorReason::Stopping)?,
@@ -99,8 +99,9 @@ async fn verify(
             return Err(ErrorReason::Stopping.into());
         }
         let journal = gateway.replica.journal_reader();
-        let head = tokio::task::spawn_blocking(move || journal.head_at(revision.0));
-        let head = head.await.map_err(|_| ErrorReason::Stopping)?;
+        let head = tokio::task::spawn_blocking(move || journal.head_at(revision.0))
+            .await
+            .map_err(|_| ErrorReason::Stopping)?;
         head.is_some_and(|head| input.journal_head[..] == head)
     };
     Ok(v1::VerifyBackupResponse { equal, revision: view.revision().0 })

@@ -220,15 +220,15 @@ async fn list_slots(
     };
     let unknown = || InputError::unknown("parent", &input.parent, Rejection::UnknownAgenda);
     let service = service.ok_or_else(unknown)?;
-    let earliest = input.earliest_time.as_ref();
-    let earliest = earliest.map(|from| time::moment("earliest_time", from)).transpose()?;
+    let earliest =
+        input.earliest_time.as_ref().map(|from| time::moment("earliest_time", from)).transpose()?;
     let booker = slots::booker_for_caller(&view, call, call.caller.author);
     let now = gateway.now(&view);
-    let earliest =
-        earliest.unwrap_or_else(|| slots::earliest_bookable_time(&view, service, booker, now));
-    let earliest = earliest.max(Moment::from_micros(start_key[0]));
-    let latest = input.latest_time.as_ref();
-    let latest = latest.map_or(Ok(Moment::MAX), |to| time::moment("latest_time", to))?;
+    let earliest = earliest
+        .unwrap_or_else(|| slots::earliest_bookable_time(&view, service, booker, now))
+        .max(Moment::from_micros(start_key[0]));
+    let latest =
+        input.latest_time.as_ref().map_or(Ok(Moment::MAX), |to| time::moment("latest_time", to))?;
     let hours = slots::parse_hours(input.hours.as_ref())?;
     let revision = view.revision().0;
     let practitioner = (input.practitioner > 0).then_some(input.practitioner);
@@ -276,8 +276,12 @@ async fn list_slots(
 
 /// Counts the holds on a slot.
 fn held_places(view: &View, agenda: &Agenda, index: u16) -> u32 {
-    let in_slot = agenda.taken.live().iter().filter(|(_, at)| *at == index);
-    let in_slot = in_slot.take(agenda.taken.count_at(index).into());
+    let in_slot = agenda
+        .taken
+        .live()
+        .iter()
+        .filter(|(_, at)| *at == index)
+        .take(agenda.taken.count_at(index).into());
     let commitments = in_slot.filter_map(|(id, _)| view.commitment(*id));
     commitments.map(|it| u32::from(it.status == ledger::model::Status::Held)).sum()
 }

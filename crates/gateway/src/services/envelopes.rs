@@ -59,9 +59,8 @@ pub(super) fn parse_envelope(bytes: &[u8]) -> Result<(Sealed, Envelope), FieldEr
     if actual == 0 {
         return Err(invalid(Problem::Missing));
     }
-    let sealed = Sealed::new(bytes);
-    let sealed =
-        sealed.ok_or_else(|| invalid(Problem::TooManyItems { actual, max: ENVELOPE_BYTES_MAX }))?;
+    let sealed = Sealed::new(bytes)
+        .ok_or_else(|| invalid(Problem::TooManyItems { actual, max: ENVELOPE_BYTES_MAX }))?;
     let envelope = Envelope::from_bytes(bytes)
         .map_err(|_| invalid(Problem::InvalidIdentifier(t!("api-not-sealed-envelope").into())))?;
     Ok((sealed, envelope))

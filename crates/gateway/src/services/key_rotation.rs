@@ -25,11 +25,13 @@ impl GatewayState {
         let view = self.replica.view();
         let identities: Vec<_> = identities.into_iter().collect();
         self.rewrap_details(call, author, &view, &identities).await?;
-        let outdated = identities.into_iter().filter_map(|identity| {
-            let (person, older) = identity.outdated_links(&view)?;
-            Some((person, identity.current_link, older))
-        });
-        let outdated: Vec<_> = outdated.collect();
+        let outdated: Vec<_> = identities
+            .into_iter()
+            .filter_map(|identity| {
+                let (person, older) = identity.outdated_links(&view)?;
+                Some((person, identity.current_link, older))
+            })
+            .collect();
         if outdated.is_empty() {
             return Ok(());
         }
@@ -39,8 +41,10 @@ impl GatewayState {
         };
         let linked = self.apply_idempotent(call, author, outdated.iter().map(link)).await?;
         // Remove an old token only after the new one is linked.
-        let migrated = outdated.into_iter().zip(&linked);
-        let migrated = migrated.filter(|(_, applied)| matches!(applied.outcome, Outcome::Done(_)));
+        let migrated = outdated
+            .into_iter()
+            .zip(&linked)
+            .filter(|(_, applied)| matches!(applied.outcome, Outcome::Done(_)));
         let unlink = migrated
             .map(|((person, _, links), _)| Operation::UnlinkPerson(UnlinkPerson { person, links }));
         let unlinked = self.apply_idempotent(call, author, unlink).await?;
@@ -58,8 +62,10 @@ impl GatewayState {
         view: &View,
         identities: &[&IdentifierTokens],
     ) -> Result<(), ApiError> {
-        let keys = self.settings.identity_keys.get();
-        let Some(keys) = keys.filter(|keys| keys.versions().len() > 1) else { return Ok(()) };
+        let Some(keys) = self.settings.identity_keys.get().filter(|keys| keys.versions().len() > 1)
+        else {
+            return Ok(());
+        };
         let people = identities.iter().filter_map(|identity| identity.find(view));
         let operations: Vec<_> = people.flat_map(|id| rewrap_operations(&keys, view, id)).collect();
         for batch in operations.chunks(COMMANDS_PER_ENTRY_MAX) {
@@ -83,8 +89,7 @@ impl GatewayState {
         let caller = self.caller_context(call)?;
         let command =
             |operation| Command { request, not_after, author, caller, policy: None, operation };
-        let commands = operations.into_iter().map(command);
-        let commands: Vec<Command> = commands.collect();
+        let commands: Vec<Command> = operations.into_iter().map(command).collect();
         if commands.is_empty() {
             return Ok(Vec::new());
         }

@@ -97,8 +97,10 @@ async fn get_identity_keys(
     let view = gateway.read(call, None).await?;
     let revision = view.revision().0;
     let dependents = Executor::BlockingPool.run(move || count_dependents(&view)).await;
-    let held = members.iter().flat_map(|member| &member.key_versions);
-    let held = held.filter_map(|version| u8::try_from(*version).ok());
+    let held = members
+        .iter()
+        .flat_map(|member| &member.key_versions)
+        .filter_map(|version| u8::try_from(*version).ok());
     let versions: BTreeSet<u8> = held.chain(dependents.keys().copied()).collect();
     let node_ids = |is_listed: &dyn Fn(&v1::MemberSettings) -> bool| {
         members.iter().filter(|member| is_listed(member)).map(|member| member.node_id).collect()

@@ -273,18 +273,22 @@ async fn apply_feed(
     }
     let institution = person::institution("institution_code", &input.institution_code)?;
     let request = request::parse_uuid("request_id", &input.request_id)?;
-    let lines = input.lines.iter().enumerate();
-    let lines = lines.map(|(index, count)| parse_feed_line(gateway, index, count));
-    let lines: Vec<FeedLine> = lines.collect::<Result<_, _>>()?;
+    let lines: Vec<FeedLine> = input
+        .lines
+        .iter()
+        .enumerate()
+        .map(|(index, count)| parse_feed_line(gateway, index, count))
+        .collect::<Result<_, _>>()?;
     let identity = lines.iter().filter_map(|line| match &line.subject {
         PersonRef::IdentifierTokens(identity) => Some(identity),
         PersonRef::Number(_) => None,
     });
     gateway.migrate_tokens(call, input.author.as_ref(), identity).await?;
     let operation = |view: &View, input: &v1::FeedAffiliationsRequest| {
-        let lines = lines.iter().zip(0_u32..);
-        let lines =
-            lines.map(|(line, row)| line.to_affiliation(view, request::row_uuid(request, row)));
+        let lines = lines
+            .iter()
+            .zip(0_u32..)
+            .map(|(line, row)| line.to_affiliation(view, request::row_uuid(request, row)));
         let sequence = input.sequence;
         let lines = lines.collect();
         Ok(Operation::FeedAffiliations(FeedAffiliations { institution, sequence, lines }))
@@ -303,11 +307,13 @@ async fn apply_feed(
     // If the newest feed batch is sent again, store its personal details again, because the first
     // attempt may have failed halfway. Skip the details of an older batch, which are outdated.
     let is_newest = response.newest_sequence.is_none_or(|newest| newest == input.sequence);
-    let detailed = lines.iter().filter(|line| is_newest && !line.details.is_empty());
-    let detailed: Vec<&FeedLine> = detailed.collect();
+    let detailed: Vec<&FeedLine> =
+        lines.iter().filter(|line| is_newest && !line.details.is_empty()).collect();
     if !detailed.is_empty() {
-        let view = gateway.view_at_least(call, changed.revision).await;
-        let view = view.ok_or(ErrorReason::OutcomeUnknown)?;
+        let view = gateway
+            .view_at_least(call, changed.revision)
+            .await
+            .ok_or(ErrorReason::OutcomeUnknown)?;
         let author = call.caller.resolve_author(input.author.as_ref())?;
         let sender = (author.ok_or(Rejection::RoleMissing)?, institution);
         let people = detailed.iter().map(|line| line.subject.find("person", &view).ok());

@@ -167,8 +167,7 @@ async fn list_orders(
 ) -> Result<v1::ListOrdersResponse, ApiError> {
     let orders = |view: &View, from: u64, size: usize| {
         let mut result = view.orders_from(OrderId(from));
-        let page = result.by_ref().take(size);
-        let page = page.map(|(id, order)| {
+        let page = result.by_ref().take(size).map(|(id, order)| {
             (Some(order.person), person::order_message(gateway, view, id, order))
         });
         (page.collect(), result.next().map(|(id, _)| id.0))

@@ -101,8 +101,8 @@ pub(super) async fn report(
     input: &v1::ReportLostBookingRequest,
 ) -> Result<v1::ReportLostBookingResponse, ApiError> {
     let commitment = names::commitment("name", &input.name)?;
-    let start = input.slot_start_time.as_ref().map(|it| time::moment("slot_start_time", it));
-    let start = start.transpose()?;
+    let start =
+        input.slot_start_time.as_ref().map(|it| time::moment("slot_start_time", it)).transpose()?;
     let mut view = gateway.replica.read(Consistency::Linearizable, call.deadline).await?;
     let service = names::service(&view, "service", &input.service)?;
     let facility = view.service(service).ok_or(ledger::Rejection::UnknownService)?.facility;

@@ -53,11 +53,11 @@ pub(super) async fn add(
     };
     let changed = gateway.change(call, input, operation).await?;
 
-    let view = gateway.view_at_least(call, changed.revision).await;
-    let view = view.ok_or(ErrorReason::OutcomeUnknown)?;
+    let view =
+        gateway.view_at_least(call, changed.revision).await.ok_or(ErrorReason::OutcomeUnknown)?;
     let (person, _) = view.person(subject.find("person", &view)?)?;
-    let author = call.caller.resolve_author(input.author.as_ref())?;
-    let author = author.ok_or(Rejection::RoleMissing)?;
+    let author =
+        call.caller.resolve_author(input.author.as_ref())?.ok_or(Rejection::RoleMissing)?;
     tag_contacts_of_representatives(gateway, call, author, &view, person).await?;
 
     let entry = view.representation(person, agent.find("representative", &view)?, view.moment());

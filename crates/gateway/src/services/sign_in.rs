@@ -202,8 +202,11 @@ async fn sign_in_at_counter(
 ) -> Result<(PersonId, SessionOrigin), ApiError> {
     let call = call.with_author(input.author.as_ref())?;
     let is_staff = |role| matches!(role, Role::Desk | Role::Facility | Role::Operator);
-    let staff = call.caller.author.filter(|author| is_staff(author.role));
-    let staff = staff.ok_or(ErrorReason::LoginMissing)?;
+    let staff = call
+        .caller
+        .author
+        .filter(|author| is_staff(author.role))
+        .ok_or(ErrorReason::LoginMissing)?;
     let view = gateway.read(&call, None).await?;
     permissions::check(&view, Some(staff), gateway.now(&view), methods::BOOKING)?;
 

@@ -181,8 +181,9 @@ impl EligibilityCheck {
         // A denied caller gets the reason and no further data.
         let permitted = |action| view.legal_basis(id, self.institution, action, self.purpose, now);
         let is_statement = |basis: &Option<Basis>| {
-            let consent = basis.filter(|basis| basis.kind == BasisKind::Consent);
-            let consent = consent.and_then(|basis| view.consent(ConsentId(basis.reference)));
+            let consent = basis
+                .filter(|basis| basis.kind == BasisKind::Consent)
+                .and_then(|basis| view.consent(ConsentId(basis.reference)));
             consent.is_some_and(|it| it.is_lone_staff_statement())
         };
         // A consent backed only by one staff member's statement allows just one booking. If the

@@ -30,8 +30,7 @@ pub(crate) async fn open(
     let checkpoint = newest.ok_or_else(|| failed("this node has no checkpoint yet".to_owned()))?;
     let first = Revision::ZERO;
     let last = checkpoint.revision();
-    let to = Text::new(to.as_str());
-    let to = to.unwrap_or_default();
+    let to = Text::new(to.as_str()).unwrap_or_default();
     gateway
         .record_export(call, None, RecordExport { kind: ExportKind::Backup, first, last, to })
         .await?;

@@ -125,14 +125,15 @@ fn find_conflicts(
     results: &[Result<Applied, ApiError>],
     confirmed: Vec<Option<CommitmentId>>,
 ) -> Vec<Vec<u64>> {
-    let commitments = results.iter().zip(confirmed).map(|(result, confirmed)| {
-        match &result.as_ref().ok()?.outcome {
+    let commitments: Vec<_> = results
+        .iter()
+        .zip(confirmed)
+        .map(|(result, confirmed)| match &result.as_ref().ok()?.outcome {
             Outcome::Done(Done::Granted(granted)) => Some(granted.first),
             Outcome::Done(_) => confirmed,
             Outcome::Rejected(_) => None,
-        }
-    });
-    let commitments: Vec<_> = commitments.collect();
+        })
+        .collect();
     gateway.replica.with_latest_view(|view| {
         view.prefetch_conflicts(commitments.iter().flatten().copied());
         let conflicts = |id| view.conflicts_of(id).into_iter().map(|other| other.0).collect();

@@ -235,19 +235,23 @@ async fn facility_cannot_act_for_another_facility() {
         (HOSPITAL, NEIGHBOUR)
     );
 
-    let items = vec![report(HOSPITAL, 2, 3), report(NEIGHBOUR, 2, 3)];
-    let items = items.into_iter().zip(1..);
-    let items = items.map(|(item, sequence)| v1::CapacityItem { sequence, ..item }).collect();
+    let items = vec![report(HOSPITAL, 2, 3), report(NEIGHBOUR, 2, 3)]
+        .into_iter()
+        .zip(1..)
+        .map(|(item, sequence)| v1::CapacityItem { sequence, ..item })
+        .collect();
     let message =
         v1::StreamCapacityRequest { stream_id: request_id(), items, ..Default::default() };
     let incoming =
         ward_clerk.stream_capacity(tokio_stream::once(message)).await.expect("open the stream");
-    let outcomes =
-        incoming.into_inner().filter_map(async |message| match message.ok()?.message? {
+    let outcomes: Vec<_> = incoming
+        .into_inner()
+        .filter_map(async |message| match message.ok()?.message? {
             v1::stream_capacity_response::Message::Outcomes(reported) => Some(reported.outcomes),
             _ => None,
-        });
-    let outcomes: Vec<_> = outcomes.concat().await;
+        })
+        .concat()
+        .await;
     let reasons: Vec<_> = outcomes.iter().map(v1::Outcome::reason).collect();
     assert_eq!(reasons, [v1::ErrorReason::Unspecified, v1::ErrorReason::NotYourFacility]);
 

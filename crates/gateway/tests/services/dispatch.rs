@@ -52,11 +52,14 @@ async fn wait_for_history(client: &mut Client, name: &str) -> Vec<v1::ReferralCh
             .expect("list the referral history")
             .into_inner();
         assert!(response.next_page_token.is_empty());
-        let changes = response.events.into_iter().filter_map(|event| match event.happening {
-            Some(v1::event::Happening::Referral(change)) => Some(change),
-            _ => None,
-        });
-        let changes: Vec<_> = changes.collect();
+        let changes: Vec<_> = response
+            .events
+            .into_iter()
+            .filter_map(|event| match event.happening {
+                Some(v1::event::Happening::Referral(change)) => Some(change),
+                _ => None,
+            })
+            .collect();
         if changes.iter().any(|change| change.kind() == v1::referral_change::Kind::Accepted) {
             return changes;
         }
@@ -69,8 +72,13 @@ async fn wait_for_history(client: &mut Client, name: &str) -> Vec<v1::ReferralCh
 async fn wait_for_stage(client: &mut Client, name: &str, stage: v1::ReferralStage) -> v1::Referral {
     for _ in 0..200 {
         let request = v1::GetReferralRequest { name: name.into(), consistency: None };
-        let referral = client.get_referral(request).await.expect("get the referral").into_inner();
-        let referral = referral.referral.expect("the response has the referral");
+        let referral = client
+            .get_referral(request)
+            .await
+            .expect("get the referral")
+            .into_inner()
+            .referral
+            .expect("the response has the referral");
         if referral.stage == stage as i32 {
             return referral;
         }

@@ -37,8 +37,11 @@ async fn chosen_ward_is_booked_once() {
         let booked = book(&mut client, first.clone()).await;
         assert_eq!(booked.1, ward(clues));
         assert_eq!(book(&mut client, first).await, booked, "a retry changes nothing");
-        let second = client.create_referral(request(clues, Triage::Red)).await;
-        let second = second.expect("repeat the request").into_inner();
+        let second = client
+            .create_referral(request(clues, Triage::Red))
+            .await
+            .expect("repeat the request")
+            .into_inner();
         assert!(second.repeated);
         assert_eq!(second.name, booked.0);
     }

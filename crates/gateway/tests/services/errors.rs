@@ -155,8 +155,12 @@ async fn write_without_a_quorum_is_unavailable() {
 async fn calls_and_streams_are_limited_but_health_is_not() {
     let settings = Settings { calls_max: 0, ..Settings::default() };
     let world = World::uninitialized(1, settings).await;
-    let full = world.cluster().await.get_status(v1::GetStatusRequest {}).await;
-    let full = full.expect_err("the call limit is zero");
+    let full = world
+        .cluster()
+        .await
+        .get_status(v1::GetStatusRequest {})
+        .await
+        .expect_err("the call limit is zero");
     assert_eq!((full.code(), reason(&full).as_str()), (Code::Unavailable, "OVERLOADED"));
     assert!(full.get_details_retry_info().is_some());
     let mut health = tonic_health::pb::health_client::HealthClient::new(world.channel(0).await);

@@ -179,9 +179,11 @@ async fn multi_facility_stream_gets_no_commitments() {
     let message =
         v1::StreamCapacityRequest { stream_id: request_id(), items, ..Default::default() };
     let mut capacity = world.capacity().await;
-    let incoming =
-        capacity.stream_capacity(tokio_stream::once(message)).await.expect("open the stream");
-    let mut incoming = incoming.into_inner();
+    let mut incoming = capacity
+        .stream_capacity(tokio_stream::once(message))
+        .await
+        .expect("open the stream")
+        .into_inner();
     let mut received = Vec::new();
     while let Some(message) = incoming.message().await.expect("the stream has no error") {
         received.push(message.message.expect("the response has a message"));

@@ -38,8 +38,8 @@ async fn status_reports_how_far_the_history_is_indexed() {
     world.hospital("OCIMB000011", 10).await;
     let revision = world.nodes[0].replica.status().revision.0;
     let has_caught_up = async || {
-        let status = world.cluster().await.get_status(v1::GetStatusRequest {}).await.ok()?;
-        let status = status.into_inner();
+        let status =
+            world.cluster().await.get_status(v1::GetStatusRequest {}).await.ok()?.into_inner();
         let indexed: u64 = status.figures.get("history.revision")?.parse().expect("a number");
         (indexed >= revision).then_some(indexed)
     };

@@ -135,8 +135,11 @@ async fn corrected_onset_keeps_the_bed_and_selects_the_limit() {
         assert_eq!(field(client.set_referral_pathway(correction(name, onset)).await), "onset_time");
     }
 
-    let corrected = client.set_referral_pathway(correction(&stroke.name, onset)).await;
-    let corrected = corrected.expect("correct the onset").into_inner();
+    let corrected = client
+        .set_referral_pathway(correction(&stroke.name, onset))
+        .await
+        .expect("correct the onset")
+        .into_inner();
     assert_eq!(corrected.commitment, stroke.commitment);
     assert_eq!(corrected.treatment.expect("a treatment").limit_seconds, 270 * 60);
     assert_eq!(get(&mut client, &stroke.name).await.need.expect("the need").onset_time, onset);

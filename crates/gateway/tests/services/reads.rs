@@ -25,9 +25,14 @@ pub async fn wait_for_readers(world: &World, count: usize) -> Vec<u64> {
     eventually(async || {
         let request =
             with_headers(&[("x-cupo-author", "auditor:1")], v1::TailEventsRequest::default());
-        let received =
-            AuditServiceClient::new(world.channel(0).await).tail_events(request).await.ok()?;
-        let received: Vec<_> = received.into_inner().try_collect().await.ok()?;
+        let received: Vec<_> = AuditServiceClient::new(world.channel(0).await)
+            .tail_events(request)
+            .await
+            .ok()?
+            .into_inner()
+            .try_collect()
+            .await
+            .ok()?;
         let all: Vec<_> =
             received.into_iter().flat_map(|part| part.events).filter_map(reader).collect();
         (all.len() >= count).then_some(all)
@@ -42,8 +47,14 @@ async fn read_without_quorum_is_journalled_once_after_recovery() {
     world.upgrade_to_newest().await;
     world.hospital(HOSPITAL, 4).await;
     world.report(HOSPITAL, 1, 4).await;
-    let ana = world.people().await.register_person(register(&curp("XEXA400413MOCXXXA"))).await;
-    let ana = ana.expect("register the person").into_inner().number;
+    let ana = world
+        .people()
+        .await
+        .register_person(register(&curp("XEXA400413MOCXXXA")))
+        .await
+        .expect("register the person")
+        .into_inner()
+        .number;
     let booking = v1::BookRequest { person: ana.clone(), ..book(&ward(HOSPITAL)) };
     world.booking().await.book(booking).await.expect("book a bed");
     let list = async |author: &str| {

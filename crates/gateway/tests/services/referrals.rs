@@ -224,8 +224,11 @@ async fn agenda(world: &World) -> String {
 /// referral created with a triage level is offered a place immediately.
 async fn create_searching_referral(client: &mut Client) -> v1::ReferralChangeResponse {
     let created = client.create_referral(create()).await.expect("create the referral").into_inner();
-    let triaged = client.triage_referral(triage(&created.name)).await.expect("triage the referral");
-    let triaged = triaged.into_inner();
+    let triaged = client
+        .triage_referral(triage(&created.name))
+        .await
+        .expect("triage the referral")
+        .into_inner();
     assert_eq!(triaged.stage(), v1::ReferralStage::Searching);
     triaged
 }
@@ -246,8 +249,11 @@ async fn referral_created_with_triage_gets_a_place_at_once() {
         [(Triage::Red, "bookings/"), (Triage::Yellow, ""), (Triage::Green, "holds/")]
     {
         let request = request(triage);
-        let created = client.create_referral(request.clone()).await.expect("create the referral");
-        let created = created.into_inner();
+        let created = client
+            .create_referral(request.clone())
+            .await
+            .expect("create the referral")
+            .into_inner();
         assert!(
             created.commitment.starts_with(expected)
                 && created.commitment.is_empty() == expected.is_empty()
@@ -449,8 +455,12 @@ async fn declining_ward_is_skipped_and_lists_filter_by_stage() {
     let created = create_searching_referral(&mut client).await;
     propose_offer(&world, created.id, created.round, OfferMode::Invited, HOSPITAL).await;
     let second = v1::CreateReferralRequest { person: Vec::new().into(), ..create() };
-    let second = client.create_referral(second).await.expect("create a referral without a patient");
-    let second = second.into_inner().id;
+    let second = client
+        .create_referral(second)
+        .await
+        .expect("create a referral without a patient")
+        .into_inner()
+        .id;
 
     let by = |stage: v1::ReferralStage| v1::ListReferralsRequest {
         stage: stage.into(),

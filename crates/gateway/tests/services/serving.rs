@@ -87,21 +87,31 @@ async fn cluster_reports_status_and_verifies_its_data() {
     world.report("OCIMB000010", 1, 2).await;
     world.booking().await.book(book(&ward("OCIMB000010"))).await.expect("book a bed");
     let mut cluster = world.cluster().await;
-    let status = cluster.get_status(v1::GetStatusRequest {}).await.expect("get the status");
-    let status = status.into_inner();
+    let status =
+        cluster.get_status(v1::GetStatusRequest {}).await.expect("get the status").into_inner();
     assert_eq!((status.node_id, status.role()), (1, v1::NodeRole::Leader));
     assert_eq!((status.facility_count, status.live_commitment_count), (1, 1));
     assert!(status.ready);
     let members = cluster.list_members(v1::ListMembersRequest::default()).await;
     assert_eq!(members.expect("list the members").into_inner().members.len(), 1);
-    let verified = cluster.verify_snapshot(v1::VerifySnapshotRequest {}).await;
-    let verified = verified.expect("verify the snapshot").into_inner();
+    let verified = cluster
+        .verify_snapshot(v1::VerifySnapshotRequest {})
+        .await
+        .expect("verify the snapshot")
+        .into_inner();
     assert!(verified.equal && verified.digest == verified.recomputed_digest);
-    let saved = cluster.save_snapshot(v1::SaveSnapshotRequest {}).await.expect("save a snapshot");
-    let saved = saved.into_inner().revision;
+    let saved = cluster
+        .save_snapshot(v1::SaveSnapshotRequest {})
+        .await
+        .expect("save a snapshot")
+        .into_inner()
+        .revision;
     assert!(saved >= status.revision);
-    let verified = cluster.verify_snapshot(v1::VerifySnapshotRequest {}).await;
-    let verified = verified.expect("verify the snapshot").into_inner();
+    let verified = cluster
+        .verify_snapshot(v1::VerifySnapshotRequest {})
+        .await
+        .expect("verify the snapshot")
+        .into_inner();
     assert_eq!(verified.damage, "");
     assert_eq!(verified.journal_revision, saved);
     assert_eq!(verified.checkpoint_bytes > 0, saved > 0);
@@ -123,10 +133,13 @@ async fn snapshot_backup_is_complete() {
     let none = cluster.copy_snapshot(to("MX")).await;
     assert_eq!(reason(&none.expect_err("there is no checkpoint yet")), "SNAPSHOT_FAILED");
     world.hospital("OCIMB000010", 2).await;
-    let saved = cluster.save_snapshot(v1::SaveSnapshotRequest {}).await.expect("save a snapshot");
-    let saved = saved.into_inner();
-    let parts = cluster.copy_snapshot(to("MX")).await;
-    let mut parts = parts.expect("open the backup stream").into_inner();
+    let saved = cluster
+        .save_snapshot(v1::SaveSnapshotRequest {})
+        .await
+        .expect("save a snapshot")
+        .into_inner();
+    let mut parts =
+        cluster.copy_snapshot(to("MX")).await.expect("open the backup stream").into_inner();
     let mut bytes = 0;
     let mut remaining = None;
     let mut end = None;
@@ -184,8 +197,8 @@ async fn node_that_loads_a_checkpoint_serves_only_its_status() {
     let channel = world.channel(index).await;
     let mut desk = v1::booking_service_client::BookingServiceClient::new(channel.clone());
     let mut cluster = v1::cluster_service_client::ClusterServiceClient::new(channel);
-    let stream = desk.stream_bookings(tokio_stream::pending()).await;
-    let mut stream = stream.expect("open the stream").into_inner();
+    let mut stream =
+        desk.stream_bookings(tokio_stream::pending()).await.expect("open the stream").into_inner();
 
     world.disconnect(index as u64 + 1);
     let deadline = replica::Instant::now() + Duration::from_secs(120);

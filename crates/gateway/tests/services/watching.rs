@@ -73,8 +73,8 @@ async fn watch_resumes_without_gaps_and_rejects_future_revisions() {
     let second = desk.book(book(&ward(HOSPITAL))).await.expect("book a bed").into_inner();
     let after =
         |revision| v1::WatchRequest { resume_after_revision: Some(revision), ..Default::default() };
-    let incoming = cluster.watch(after(first.revision - 1)).await.expect("open the watch");
-    let mut incoming = incoming.into_inner();
+    let mut incoming =
+        cluster.watch(after(first.revision - 1)).await.expect("open the watch").into_inner();
     let mut revisions = Vec::new();
     while revisions.last() != Some(&second.revision) {
         let message = incoming

@@ -153,8 +153,8 @@ impl Credential {
             (CwtClaimName::Exp, midnight(i64::from(self.expires.0) + 1, expiry)),
             (CwtClaimName::Iat, midnight(i64::from(self.issued.0), ExpiryTimeZone::Utc)),
             (CwtClaimName::Cti, Value::Bytes(token_id)),
-        ];
-        let claims = claims.map(|(label, value)| (Value::from(label.to_i64()), value));
+        ]
+        .map(|(label, value)| (Value::from(label.to_i64()), value));
         Value::Map(claims.into()).to_vec().expect("integers and bytes always encode as CBOR")
     }
 

@@ -25,8 +25,9 @@ pub(super) fn parse(
     let date = parse_date(date, order, warnings).map_err(|it| row.error(Column::Date, &it))?;
 
     // Exports append midnight to a plain date.
-    let appended = parse_time(appended.trim_start_matches([' ', 'T'])).ok();
-    let appended = appended.filter(|time| time.daytime_minute() != 0);
+    let appended = parse_time(appended.trim_start_matches([' ', 'T']))
+        .ok()
+        .filter(|time| time.daytime_minute() != 0);
     let time = match (row.get(Column::Time), appended) {
         ("", Some(time)) => time,
         (text, _) => parse_clock(text).map_err(|it| row.error(Column::Time, &it))?,

@@ -317,8 +317,8 @@ fn parse_count_time(
     };
     match parse_cut_off_time(text).map_err(|error| column_error(column, &error))? {
         TimeInput::Last(time) if !date.is_empty() => {
-            let day = parse_census_date(date, Zone::MEXICO_CITY.to_local(tables::now()).date);
-            let day = day.map_err(|error| column_error(Column::CountedDate, &error))?;
+            let day = parse_census_date(date, Zone::MEXICO_CITY.to_local(tables::now()).date)
+                .map_err(|error| column_error(Column::CountedDate, &error))?;
             Ok(Some(TimeInput::Local(day, time)))
         }
         time => Ok(Some(time)),
@@ -394,9 +394,10 @@ pub fn match_wards(
         if count.from_printed_list
             && capacity::parse_ward_count(&last) == capacity::parse_ward_count(&count.message)
         {
-            let previous_time = ward.counted_time.or(ward.heard_time);
-            let previous_time =
-                previous_time.and_then(|previous_time| api::time::moment("", &previous_time).ok());
+            let previous_time = ward
+                .counted_time
+                .or(ward.heard_time)
+                .and_then(|previous_time| api::time::moment("", &previous_time).ok());
             count.counted_at = count.counted_at.or(previous_time.map(TimeInput::Moment));
         }
     }

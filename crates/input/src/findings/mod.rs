@@ -86,8 +86,14 @@ pub fn read(text: &str) -> Result<v1::Findings, FindingsError> {
     let file: FindingsFile = toml::from_str(text).map_err(|error| {
         let from = error.span().map_or(0, |span| span.start);
         let before = text.bytes().take(from).filter(|byte| *byte == b'\n').count();
-        let line_text = text.lines().nth(before).unwrap_or_default().trim();
-        let line_text = line_text.chars().take(ERROR_LINE_CHARS_MAX).collect();
+        let line_text = text
+            .lines()
+            .nth(before)
+            .unwrap_or_default()
+            .trim()
+            .chars()
+            .take(ERROR_LINE_CHARS_MAX)
+            .collect();
         let message = error.message().to_owned();
         FindingsError::Malformed { line: before + 1, text: line_text, message }
     })?;
@@ -144,8 +150,8 @@ mod tests {
         assert_eq!(findings.pregnancy(), v1::Pregnancy::No);
         for number in 1..=255 {
             let Ok(sign) = v1::Sign::try_from(number) else { continue };
-            let name = sign.as_str_name().trim_start_matches("SIGN_").to_lowercase();
-            let name = name.replace('_', "-");
+            let name =
+                sign.as_str_name().trim_start_matches("SIGN_").to_lowercase().replace('_', "-");
             let line = format!("\n#   {name} ");
             assert!(SAMPLE.contains(&line), "the sample does not list {name}");
             let only = read(&format!("signs = [{name:?}]")).expect("valid sign");

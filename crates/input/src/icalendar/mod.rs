@@ -74,8 +74,9 @@ pub fn read_absences(
     let occurrences = series::busy_occurrences(&mut expander, &file.events)?;
     // `Day::MAX` means "no end" in messages, so the last date is the day before.
     let until = until.unwrap_or(Day::MAX).min(Day(Day::MAX.0 - 1));
-    let spans = occurrences.iter().flat_map(|occurrence| local_spans(occurrence, window.zone));
-    let spans = spans
+    let spans = occurrences
+        .iter()
+        .flat_map(|occurrence| local_spans(occurrence, window.zone))
         .map(|span| Span { first: span.first.max(since), last: span.last.min(until), ..span })
         .filter(|span| span.first <= span.last);
     let mut spans = merge(spans.collect());
@@ -97,8 +98,10 @@ pub fn read_absences(
 fn local_spans(&Occurrence { line, start, length }: &Occurrence<'_>, zone: Zone) -> Vec<Span> {
     let span = |first, last, minutes| Span { minutes, first: Day(first), last: Day(last), line };
     if start.is_date {
-        let last = start.date.plus_days(length.whole_days().max(1) - 1);
-        let last = last.map_or(Day::MAX, LocalDate::day_number);
+        let last = start
+            .date
+            .plus_days(length.whole_days().max(1) - 1)
+            .map_or(Day::MAX, LocalDate::day_number);
         return vec![span(start.date.day_number().0, last.0, [0, 0])];
     }
     let local = |moment| {

@@ -170,8 +170,8 @@ impl<'a, 'w> Expander<'a, 'w> {
             RuleError::TooFrequent => reject(t!("icalendar-rule-too-frequent").into()),
         })?;
         let start = first.start;
-        let until = rule.until.as_deref().map(|text| self.time(property, text, start.zone));
-        let until = until.transpose()?;
+        let until =
+            rule.until.as_deref().map(|text| self.time(property, text, start.zone)).transpose()?;
         let last = until.map(|until| until.day()).into_iter().chain(self.until).min();
         if last.is_none() && rule.count.is_none() {
             return Err(reject(t!("icalendar-endless-rule").into()));

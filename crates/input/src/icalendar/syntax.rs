@@ -204,8 +204,10 @@ impl<'a> ContentLine<'a> {
 /// Iterates over the non-empty lines and their numbers, with folded lines joined.
 fn unfolded_lines(text: &str) -> impl Iterator<Item = (u64, Cow<'_, str>)> {
     let separator = if text.contains('\n') { '\n' } else { '\r' };
-    let lines = (1..).zip(text.split(separator).map(|line| line.trim_end_matches('\r')));
-    let mut lines = lines.filter(|(_, line)| !line.is_empty()).peekable();
+    let mut lines = (1..)
+        .zip(text.split(separator).map(|line| line.trim_end_matches('\r')))
+        .filter(|(_, line)| !line.is_empty())
+        .peekable();
     std::iter::from_fn(move || {
         let (number, first) = lines.next()?;
         let mut line = Cow::Borrowed(first);

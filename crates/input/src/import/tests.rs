@@ -426,8 +426,8 @@ fn state_filter_ignores_invalid_rows_of_other_states_only() {
         (row(&[(0, "Ñ"), (2, "")]), 0, true),
     ] {
         let text = format!("{HEADING}\n{}\n{second}\n", row(&[]));
-        let catalogue = Catalogue::read_states(text.as_bytes(), ALIASES_VALID_SINCE, &states);
-        let catalogue = catalogue.expect("valid heading");
+        let catalogue = Catalogue::read_states(text.as_bytes(), ALIASES_VALID_SINCE, &states)
+            .expect("valid heading");
         assert_eq!(catalogue.accepted_count(), 1, "{second}");
         assert_eq!(catalogue.states.excluded_count, excluded, "{second}");
         assert_eq!(catalogue.has_rejections(), is_rejected, "{second}");
@@ -439,8 +439,8 @@ fn state_filter_ignores_invalid_rows_of_other_states_only() {
 fn state_filter_applies_to_a_service_sheet() {
     let sheet = b"CLUES,Facility name,Bed type,Beds\nPLIMB000123,Other,hammock,4\n\
         OCIMB000123,Hospital,general,40\nOCIMB000123,,intensive,6\n";
-    let catalogue = Catalogue::read_states(sheet, ALIASES_VALID_SINCE, &["OC".to_owned()]);
-    let catalogue = catalogue.expect("valid heading");
+    let catalogue = Catalogue::read_states(sheet, ALIASES_VALID_SINCE, &["OC".to_owned()])
+        .expect("valid heading");
     assert!(!catalogue.has_rejections(), "{:?}", catalogue.diagnostics);
     assert_eq!(catalogue.states.excluded_count, 1);
     assert_eq!(catalogue.facilities[0].1.services.len(), 2);

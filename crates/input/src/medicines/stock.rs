@@ -184,8 +184,8 @@ impl Reader<'_> {
         }
         let text = row.get(Column::Packs);
         let packs =
-            parse_count(text.strip_suffix(".00").or(text.strip_suffix(".0")).unwrap_or(text));
-        let packs = packs.ok_or_else(|| error(t!("care-input-packs")))?;
+            parse_count(text.strip_suffix(".00").or(text.strip_suffix(".0")).unwrap_or(text))
+                .ok_or_else(|| error(t!("care-input-packs")))?;
         Ok(Some(if packs > 0 && self.is_usable(row)? { packs } else { 0 }))
     }
 
@@ -220,8 +220,8 @@ impl Reader<'_> {
             self.tally.unusable += 1;
             return Ok(false);
         }
-        let is_valid = expiry::is_valid_on(row.get(Column::Expiry), self.last_day, self.order);
-        let is_valid = is_valid.map_err(|error| row.error(Column::Expiry, &error))?;
+        let is_valid = expiry::is_valid_on(row.get(Column::Expiry), self.last_day, self.order)
+            .map_err(|error| row.error(Column::Expiry, &error))?;
         if is_valid == Some(false) {
             self.tally.expired += 1;
             return Ok(false);

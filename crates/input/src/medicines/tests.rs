@@ -16,8 +16,8 @@ fn stock(text: &str) -> Result<(u32, String), String> {
     let now = rfc3339::parse("2027-03-10T18:00:00Z").expect("a valid time");
     let text = text.replace('@', "010.000.9001.00");
     let mut warnings = Warnings::default();
-    let counts = read_stock(text.as_bytes(), &pharmacy, now, &mut warnings);
-    let counts = counts.map_err(|error| error.texts().en)?;
+    let counts = read_stock(text.as_bytes(), &pharmacy, now, &mut warnings)
+        .map_err(|error| error.texts().en)?;
     assert_eq!(counts.len(), 1);
     Ok((counts[0].packs, warnings.to_english_text()))
 }

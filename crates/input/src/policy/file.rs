@@ -463,8 +463,10 @@ mod tests {
     fn emergency_rule_cannot_permit_disclosure() {
         let mut policy = default_policy();
         let rules = &mut policy.rules;
-        let at = rules.iter().position(|rule| rule.basis() == v1::BasisKind::Emergency);
-        let at = at.expect("the policy has an emergency rule");
+        let at = rules
+            .iter()
+            .position(|rule| rule.basis() == v1::BasisKind::Emergency)
+            .expect("the policy has an emergency rule");
         rules[at].deeds.push(v1::Deed::Disclose.into());
         let error = api::convert::policy::read(Some(&policy))
             .expect_err("the policy fails server validation");

@@ -68,8 +68,12 @@ fn normalize_heading<C: Column>(heading: &str) -> String {
     let plain = normalize(&heading.replace('%', " percent "));
     // Drop "No. de" ("number of"), but keep a plain "No", which is a negation, as in "No
     // disponibles".
-    let words = plain.strip_prefix("NO DE ").unwrap_or(&plain).split(' ');
-    let words: Vec<_> = words.filter(|word| !C::HEADING_STOP_WORDS.contains(word)).collect();
+    let words: Vec<_> = plain
+        .strip_prefix("NO DE ")
+        .unwrap_or(&plain)
+        .split(' ')
+        .filter(|word| !C::HEADING_STOP_WORDS.contains(word))
+        .collect();
     let separator = if C::IGNORES_HEADING_SPACES { "" } else { " " };
     if words.is_empty() { plain.clone() } else { words.join(separator) }
 }

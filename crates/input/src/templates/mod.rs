@@ -68,8 +68,9 @@ pub fn hours(language: Language, facilities: &[(Facility, Vec<Schedule>)]) -> io
         t!("setup-template-name"),
         t!("setup-template-service"),
         t!("import-template-service-kind"),
-    ];
-    let headings = headings.into_iter().chain(SHIFT_COLUMNS.map(|(_, heading)| heading));
+    ]
+    .into_iter()
+    .chain(SHIFT_COLUMNS.map(|(_, heading)| heading));
     write_rows(language, headings.map(|it| SheetColumn::new(it, language)).collect(), &rows)
 }
 

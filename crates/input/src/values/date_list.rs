@@ -77,8 +77,10 @@ pub(crate) fn parse_ranges(
 fn complete_date(date: &str, next: Option<LocalDate>, year: Option<&str>) -> String {
     let next = next.map(|next| next.to_string());
     let year = next.as_deref().map(|next| &next[..4]).or(year).unwrap_or_default();
-    let month = next.as_deref().and_then(|next| MONTHS.get(next[5..7].parse::<usize>().ok()? - 1));
-    let month = month.map_or("", |names| names[0]);
+    let month = next
+        .as_deref()
+        .and_then(|next| MONTHS.get(next[5..7].parse::<usize>().ok()? - 1))
+        .map_or("", |names| names[0]);
     let forms = [date.to_owned(), format!("{date} {month} {year}"), format!("{date} {year}")];
     forms
         .into_iter()

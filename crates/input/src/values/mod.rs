@@ -65,8 +65,10 @@ pub fn parse_result_time(text: &str) -> Result<Duration, ValueError> {
     let in_unit = |(suffix, seconds): (char, u32)| {
         text.strip_suffix(suffix)?.parse::<u32>().ok()?.checked_mul(seconds)
     };
-    let seconds = [('m', 60), ('h', 3_600), ('d', 86_400)].into_iter().find_map(in_unit);
-    let seconds = seconds.filter(|seconds| *seconds <= ledger::limits::RESULT_SECONDS_MAX);
+    let seconds = [('m', 60), ('h', 3_600), ('d', 86_400)]
+        .into_iter()
+        .find_map(in_unit)
+        .filter(|seconds| *seconds <= ledger::limits::RESULT_SECONDS_MAX);
     seconds.map(|it| Duration::from_secs(it.into())).ok_or(invalid(t!("care-input-result-time")))
 }
 
@@ -129,8 +131,11 @@ pub fn parse_referral_id(text: &str) -> Result<u64, ValueError> {
 /// Parses the number of a study, line, document or document request, with or without its prefix,
 /// and returns its resource name.
 pub fn parse_numbered<Id: api::names::Numbered>(text: &str) -> Result<String, ValueError> {
-    let number = text.strip_prefix(Id::prefix()).unwrap_or(text).parse::<u64>();
-    let number = number.map_err(|_| invalid(t!("care-input-number")))?;
+    let number = text
+        .strip_prefix(Id::prefix())
+        .unwrap_or(text)
+        .parse::<u64>()
+        .map_err(|_| invalid(t!("care-input-number")))?;
     Ok(api::names::numbered_name(Id::from(number)))
 }
 

@@ -29,8 +29,8 @@ pub(crate) fn parse_minutes(text: &str) -> Option<u32> {
         rest.split_at(rest.find(|letter: char| letter.is_ascii_digit()).unwrap_or(rest.len()));
     let unit = unit.trim_matches([' ', '.']);
     let is_hours = ["h", "hr", "hrs", "hora", "horas", "hour", "hours"].contains(&unit);
-    let is_minutes = ["", "m", "min", "mins", "minuto", "minutos", "minute", "minutes", "'"];
-    let is_minutes = is_minutes.contains(&unit);
+    let is_minutes =
+        ["", "m", "min", "mins", "minuto", "minutos", "minute", "minutes", "'"].contains(&unit);
     match (number.split_once(':'), rest) {
         _ if text == "media hora" => Some(30),
         _ if text == "una hora" => Some(60),

@@ -62,8 +62,10 @@ fn check_availability(state: &State) -> Option<Violation> {
         let id = ServiceId(u32::try_from(number).unwrap_or(u32::MAX));
         let is_available = service.availability().is_available();
         available_count += usize::from(is_available);
-        let listed = state.availability.available(service.profile.kind.class());
-        let listed = listed.is_some_and(|listed| listed.contains(&id));
+        let listed = state
+            .availability
+            .available(service.profile.kind.class())
+            .is_some_and(|listed| listed.contains(&id));
         let indexed = state.availability.summary_of(id) == service.availability()
             && listed == is_available
             && state.is_service_listed(id);

@@ -32,12 +32,18 @@ fn check_envelopes(state: &State) -> Option<Violation> {
 
 fn check_basis_index(state: &State) -> Option<Violation> {
     let permissions = &state.legal_bases;
-    let consents = permissions.consents.iter_from(0);
-    let consents = consents.map(|(number, c)| (c.person, BasisRecord::Consent(ConsentId(number))));
-    let orders = permissions.orders.iter_from(0);
-    let orders = orders.map(|(number, o)| (o.person, BasisRecord::Order(OrderId(number))));
-    let requests = permissions.requests.iter_from(0);
-    let requests = requests.map(|(n, r)| (r.person, BasisRecord::Request(ConsentRequestId(n))));
+    let consents = permissions
+        .consents
+        .iter_from(0)
+        .map(|(number, c)| (c.person, BasisRecord::Consent(ConsentId(number))));
+    let orders = permissions
+        .orders
+        .iter_from(0)
+        .map(|(number, o)| (o.person, BasisRecord::Order(OrderId(number))));
+    let requests = permissions
+        .requests
+        .iter_from(0)
+        .map(|(n, r)| (r.person, BasisRecord::Request(ConsentRequestId(n))));
     let mut count = 0;
     let indexed = consents.chain(orders).chain(requests).all(|entry| {
         count += 1;

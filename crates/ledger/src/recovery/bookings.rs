@@ -345,8 +345,8 @@ impl Reconciler<'_> {
             // A journal can restore a booking, but not its patient's registration.
             let is_unknown = self.state().legal_bases.policy().is_some()
                 && booking.person.is_some_and(|it| self.state().people.record(it).is_none());
-            let earlier = self.later.state.worklist.booking(id);
-            let earlier = earlier.filter(|item| !item.awaits_entry()).cloned();
+            let earlier =
+                self.later.state.worklist.booking(id).filter(|item| !item.awaits_entry()).cloned();
 
             if is_unknown && booking.status == Status::Booked {
                 self.list(self.state().item_for(id, booking, now), RecoveryReason::PatientUnknown);

@@ -258,8 +258,8 @@ impl ApplyContext<'_> {
             }
             EventKind::ConsentAnswered { request, consent: None, .. } => {
                 let dependents = &self.state.legal_bases.dependents;
-                let holds = dependents.commitments_of(BasisKind::ConsentRequest, request.0);
-                let holds: Vec<CommitmentId> = holds.collect();
+                let holds: Vec<CommitmentId> =
+                    dependents.commitments_of(BasisKind::ConsentRequest, request.0).collect();
                 self.expire_consent_request(*request);
                 for hold in holds {
                     self.withdraw_group(hold);
@@ -380,8 +380,11 @@ impl ApplyContext<'_> {
     }
 
     fn detach_basis_or_withdraw(&mut self, id: CommitmentId, latest: &State) {
-        let commitment = self.state.commitments.get(id.0);
-        let Some(commitment) = commitment.filter(|found| found.status.is_live()) else { return };
+        let Some(commitment) =
+            self.state.commitments.get(id.0).filter(|found| found.status.is_live())
+        else {
+            return;
+        };
         let status = commitment.status;
         let basis = self.basis_for_kept_booking(commitment.basis());
         self.set_basis(id, Some(basis));

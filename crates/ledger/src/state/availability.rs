@@ -191,8 +191,12 @@ impl State {
     /// Sets the opening of one agenda. Must be called whenever an agenda is added or removed, or
     /// the availability of many of its slots may have changed.
     pub fn on_agenda_changed(&mut self, service: ServiceId, id: AgendaId, now: Moment) {
-        let others = self.availability.agenda_openings(service).iter();
-        let others = others.filter(|(_, other)| *other != id).copied();
+        let others = self
+            .availability
+            .agenda_openings(service)
+            .iter()
+            .filter(|(_, other)| *other != id)
+            .copied();
         let agenda = self.agendas.get(u64::from(id.0));
         let openings = others.chain(agenda.map(|agenda| (next_opening(agenda, now), id)));
         self.set_openings(service, openings.collect());

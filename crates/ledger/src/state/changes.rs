@@ -199,17 +199,20 @@ impl Changes {
 
     /// Iterates over all records, for a checkpoint.
     pub fn records(&self) -> impl Iterator<Item = ChangeRecord> {
-        let periods = self.grace_periods.records.iter();
-        let periods =
-            periods.map(|(&version, &until)| ChangeRecord::GracePeriod { version, until });
-        let changes = self.changes.records.iter();
-        let changes = changes.map(|(&id, it)| ChangeRecord::ChangeRow { id, change: it.clone() });
-        let steps = self.steps.iter().flat_map(|table| &table.records);
-        let steps = steps.map(|(&(id, subject), it)| ChangeRecord::StepRow {
-            id,
-            subject,
-            step: it.clone(),
-        });
+        let periods = self
+            .grace_periods
+            .records
+            .iter()
+            .map(|(&version, &until)| ChangeRecord::GracePeriod { version, until });
+        let changes = self
+            .changes
+            .records
+            .iter()
+            .map(|(&id, it)| ChangeRecord::ChangeRow { id, change: it.clone() });
+        let steps =
+            self.steps.iter().flat_map(|table| &table.records).map(|(&(id, subject), it)| {
+                ChangeRecord::StepRow { id, subject, step: it.clone() }
+            });
         periods.chain(changes).chain(steps)
     }
 

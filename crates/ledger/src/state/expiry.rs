@@ -35,8 +35,11 @@ pub(crate) enum Timer {
 impl State {
     /// Returns the time at which the next timer fires.
     pub fn next_timer_due(&self) -> Option<Moment> {
-        let deadline = self.deadlines.get_min().map(|(moment, _)| *moment);
-        let deadline = deadline.filter(|moment| *moment < Moment::MAX);
+        let deadline = self
+            .deadlines
+            .get_min()
+            .map(|(moment, _)| *moment)
+            .filter(|moment| *moment < Moment::MAX);
         // If an overdue booking has not been given a deadline yet, report a timer as due now. The
         // leader then proposes a log entry, and applying that entry assigns the deadline.
         let needs_deadline = self.overdue_booking_to_expire().map(|_| self.moment);

@@ -91,8 +91,11 @@ impl State {
     fn check_not_rebooked(&self, id: CommitmentId, item: &RecoveryItem) -> Result<(), Rejection> {
         let is_listed_appointment = item.reason.is_some() && item.start.is_some();
         let restoration = self.restorations.iter().find(|it| it.first > id.0);
-        let person = item.person.filter(|_| is_listed_appointment);
-        let Some((person, restoration)) = person.zip(restoration) else { return Ok(()) };
+        let Some((person, restoration)) =
+            item.person.filter(|_| is_listed_appointment).zip(restoration)
+        else {
+            return Ok(());
+        };
 
         let person = self.people.person(person).map_or(person, |(current, _)| current);
         let service = self.service_of_item(item);

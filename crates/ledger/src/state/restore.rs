@@ -247,8 +247,8 @@ impl Restorer {
         number: u64,
         id: CommitmentId,
     ) -> Result<(), RestoreError> {
-        let ended = self.state.commitments.get(id.0);
-        let ended = ended.is_some_and(|c| matches!(c.status, Status::Ended(_)));
+        let ended =
+            self.state.commitments.get(id.0).is_some_and(|c| matches!(c.status, Status::Ended(_)));
         ensure_valid("ended", number, ended && self.state.ended.get(number).is_none())?;
         self.state.ended.insert(number, id);
         Ok(())

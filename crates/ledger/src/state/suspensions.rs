@@ -170,8 +170,10 @@ impl ApplyContext<'_> {
 
     pub(super) fn review_alerts_at(&mut self, facility: FacilityId) {
         let state = &*self.state;
-        let wards = state.ward_ids_of(facility).into_iter();
-        let wards = wards.filter_map(|id| state.services.get(id.0.into()));
+        let wards = state
+            .ward_ids_of(facility)
+            .into_iter()
+            .filter_map(|id| state.services.get(id.0.into()));
         let beds = wards.flat_map(|ward| state.live_commitments_of(ward));
         let referrals: Vec<_> =
             beds.filter_map(|bed| state.commitments.get(bed.0)?.referral()).collect();

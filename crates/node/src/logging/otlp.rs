@@ -50,9 +50,11 @@ pub(super) fn layer<S: Subscriber + for<'a> LookupSpan<'a>>(
     let client = HttpClient::new(authorities.as_deref(), &endpoint).map_err(
         |_| "the endpoint must be an HTTPS URL or on localhost, and its CA file must be readable",
     )?;
-    let exporter =
-        SpanExporter::builder().with_http().with_http_client(ExportClient(client)).build();
-    let exporter = exporter.map_err(|_| "an OTEL_EXPORTER_OTLP_ variable is invalid")?;
+    let exporter = SpanExporter::builder()
+        .with_http()
+        .with_http_client(ExportClient(client))
+        .build()
+        .map_err(|_| "an OTEL_EXPORTER_OTLP_ variable is invalid")?;
     let service = std::env::var("OTEL_SERVICE_NAME").unwrap_or_else(|_| "cupo".to_owned());
     let resource = Resource::builder().with_service_name(service).with_attributes([
         KeyValue::new("service.instance.id", node.node.to_string()),

@@ -23,8 +23,14 @@ pub(super) struct Coordinator<'a> {
 
 impl<'a> Coordinator<'a> {
     pub fn new(controller: &'a Controller, call: ControlCall) -> Self {
-        let members = controller.parts.replica.status().members.into_iter();
-        let mut members: Vec<Member> = members.map(|status| status.member).collect();
+        let mut members: Vec<Member> = controller
+            .parts
+            .replica
+            .status()
+            .members
+            .into_iter()
+            .map(|status| status.member)
+            .collect();
         if members.is_empty() {
             let address = controller.parts.config.node.listen.to_string();
             members.push(Member { id: NodeId(controller.node_id()), address });
@@ -60,8 +66,10 @@ impl<'a> Coordinator<'a> {
             return self.run_locally(request).await.into_result();
         }
         let body = request.encode_to_vec().into();
-        let response = self.network.call_settings(member, body, deadline).await;
-        let response = response
+        let response = self
+            .network
+            .call_settings(member, body, deadline)
+            .await
             .map_err(|error| error.to_string())
             .and_then(|body| StepResponse::decode(body).map_err(|error| error.to_string()));
         let silent = |cause: String| t!("settings-no-response", node = member.id, cause);
@@ -118,8 +126,8 @@ impl<'a> Coordinator<'a> {
         let mut reloaded = self.reports().await;
         reloaded.retain(|report| !report.problem.is_empty());
         self.members.retain(|member| reloaded.iter().all(|silent| silent.node_id != member.id.0));
-        let errors = self.broadcast(Step::Reload(()), true).await.into_iter();
-        let mut errors = errors.filter_map(Result::err);
+        let mut errors =
+            self.broadcast(Step::Reload(()), true).await.into_iter().filter_map(Result::err);
         if let Some(error) = errors.find(|error| error.reason != ErrorReason::MemberNeeded) {
             return Err(error);
         }

@@ -24,8 +24,9 @@ impl Controller {
         validate_only: bool,
     ) -> Result<(), Rejection> {
         let path = &self.parts.config.node.identity_keys;
-        let stored = keys::read(path).map_err(Rejection::from_error)?;
-        let stored = stored.ok_or_else(|| Rejection::invalid(t!("settings-no-keys")))?;
+        let stored = keys::read(path)
+            .map_err(Rejection::from_error)?
+            .ok_or_else(|| Rejection::invalid(t!("settings-no-keys")))?;
         let file = parse_key_file(request.key_file)?;
         let wanted = Keys::from(&file);
         self.check_keys(&wanted, request.force.then_some(request.retire_version)).await?;
@@ -67,8 +68,10 @@ impl Controller {
         let wanted = keys.fingerprints();
         let agreement = replica.agreement();
         let members = replica.status().members;
-        let reports = members.iter().filter_map(|status| agreement.key_report(status.member.id));
-        let reports = reports.map(|report| (report.keys, report.current));
+        let reports = members
+            .iter()
+            .filter_map(|status| agreement.key_report(status.member.id))
+            .map(|report| (report.keys, report.current));
         for (held, current) in reports.chain([(agreement.identity_keys(), agreement.current_key())])
         {
             let differs = |(version, key): &(&u32, &u64)| {

@@ -19,8 +19,8 @@ impl Coordinator<'_> {
         &self,
         mut request: PutIdentityKeysRequest,
     ) -> Result<(), ControlError> {
-        let file = parse_key_file(std::mem::take(&mut request.key_file));
-        let file = file.map_err(|rejection| self.reject(rejection))?;
+        let file = parse_key_file(std::mem::take(&mut request.key_file))
+            .map_err(|rejection| self.reject(rejection))?;
         let reports = self.try_broadcast(Step::Report(()), false).await?;
         let checked = self.check_key_file(&file, &reports, request.retire_version);
         checked.map_err(|rejection| self.reject(rejection))?;
@@ -29,9 +29,12 @@ impl Coordinator<'_> {
             Step::InstallKeys(PutIdentityKeysRequest { key_file, ..request.clone() })
         };
         let in_force = self.controller.parts.identity_keys.get().map(|keys| keys.current_version());
-        let in_use =
-            reports.iter().filter_map(|report| u8::try_from(report.current_key_version).ok());
-        let in_use = in_use.chain(in_force).max().unwrap_or(0);
+        let in_use = reports
+            .iter()
+            .filter_map(|report| u8::try_from(report.current_key_version).ok())
+            .chain(in_force)
+            .max()
+            .unwrap_or(0);
         let wanted = Keys::from(&file).current_version().max(in_use);
         let with_current = |version: u8| {
             let missing = Rejection::invalid(t!("settings-key-is-current", version));

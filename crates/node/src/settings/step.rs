@@ -116,8 +116,8 @@ impl Controller {
                 StepResponse { settings, ..StepResponse::default() }
             }
             Err(Rejection { reason, problem }) => {
-                let problem = t!("settings-on-node", node = self.node_id(), problem);
-                let problem = problem.into_language(language);
+                let problem =
+                    t!("settings-on-node", node = self.node_id(), problem).into_language(language);
                 StepResponse { settings: None, reason: reason.into(), problem }
             }
         }

@@ -118,13 +118,16 @@ impl PeerClient {
     }
 
     fn new_peer_channels(&self, to: &Member) -> Result<PeerChannels, Unreachable> {
-        let address = to.address.rsplit_once(':').and_then(|(host, port)| {
-            let port: u16 = port.parse().ok()?;
-            Some(format!("{host}:{}", port.checked_add(self.port_offset)?))
-        });
-        let address = address.ok_or_else(|| {
-            not_sent_error(format!("{} is not of the form host:port", to.address))
-        })?;
+        let address = to
+            .address
+            .rsplit_once(':')
+            .and_then(|(host, port)| {
+                let port: u16 = port.parse().ok()?;
+                Some(format!("{host}:{}", port.checked_add(self.port_offset)?))
+            })
+            .ok_or_else(|| {
+                not_sent_error(format!("{} is not of the form host:port", to.address))
+            })?;
         let channel = |kind| {
             let channel =
                 PeerChannel::new(&address, &self.identity, to.id.0, kind, self.tls.clone());

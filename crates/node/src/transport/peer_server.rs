@@ -110,9 +110,10 @@ impl PeerServer {
     ) -> Result<ConverseResponse, Status> {
         let ConverseRequest { number, kind, wait_micros, body, .. } = request;
         let response = self.dispatch(kind, body, caller);
-        let outcome = tokio::time::timeout(Duration::from_micros(wait_micros), response).await;
-        let outcome =
-            outcome.ok().map(|result| result.map_or_else(Outcome::Refusal, Outcome::Body));
+        let outcome = tokio::time::timeout(Duration::from_micros(wait_micros), response)
+            .await
+            .ok()
+            .map(|result| result.map_or_else(Outcome::Refusal, Outcome::Body));
         Ok(ConverseResponse { number, outcome })
     }
 

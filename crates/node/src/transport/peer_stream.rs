@@ -59,12 +59,15 @@ impl PeerStream {
         let reader = Arc::clone(&pending);
         tokio::spawn(async move {
             // After a panic the stream must still end, so that the next call opens a new one.
-            let closed =
-                AssertUnwindSafe(reader.read_responses(client, requests)).catch_unwind().await;
-            let closed = closed.unwrap_or_else(|_| {
-                tracing::error!("peer stream reader panicked; reconnecting");
-                Unreachable::OutcomeUnknown { reason: String::from("the stream reader panicked") }
-            });
+            let closed = AssertUnwindSafe(reader.read_responses(client, requests))
+                .catch_unwind()
+                .await
+                .unwrap_or_else(|_| {
+                    tracing::error!("peer stream reader panicked; reconnecting");
+                    Unreachable::OutcomeUnknown {
+                        reason: String::from("the stream reader panicked"),
+                    }
+                });
             reader.close(&closed);
         });
         Self { calls, pending }

@@ -67,8 +67,10 @@ async fn three_nodes_reach_consensus_over_sockets() {
     });
     for (replica, member) in &nodes {
         let command = Command::without_request_id(operation.clone());
-        let applied = replica.propose(vec![command], deadline_in(10)).await;
-        let applied = applied.unwrap_or_else(|error| panic!("{}: {error}", member.id));
+        let applied = replica
+            .propose(vec![command], deadline_in(10))
+            .await
+            .unwrap_or_else(|error| panic!("{}: {error}", member.id));
         assert!(matches!(applied[0].outcome, Outcome::Done(_)), "{applied:?}");
     }
     for (replica, _) in &nodes {

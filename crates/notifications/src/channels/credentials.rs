@@ -12,8 +12,11 @@ impl Credentials<'_> {
     /// Returns a value, which is safe in an HTTP header.
     pub(super) fn get(self, name: &str) -> Result<Secret, Texts<String>> {
         let mut pairs = self.0.lines().filter_map(|line| line.split_once('='));
-        let value = pairs.find(|(key, _)| key.trim() == name).map_or("", |(_, value)| value);
-        let value = value.trim().trim_matches('"');
+        let value = pairs
+            .find(|(key, _)| key.trim() == name)
+            .map_or("", |(_, value)| value)
+            .trim()
+            .trim_matches('"');
         if value.is_empty() || !value.bytes().all(|byte| byte.is_ascii_graphic()) {
             return Err(t!("message-settings-need-line", name));
         }

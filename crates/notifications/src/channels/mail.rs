@@ -87,8 +87,9 @@ impl SmtpClient {
     pub fn send(&self, id: &str, to: &str, subject: &str, text: &str) -> Result<(), DeliveryError> {
         let invalid = |detail: String| DeliveryError::Rejected { detail };
         let to: Address = to.parse().map_err(|error| invalid(format!("{error}")))?;
-        let message = self.build_message(id, &to, subject, text);
-        let message = message.map_err(|error| invalid(error.to_string()))?;
+        let message = self
+            .build_message(id, &to, subject, text)
+            .map_err(|error| invalid(error.to_string()))?;
         let mut connection = self.connect().map_err(|error| classify_session_error(&error))?;
         let sent = self.send_smtp_commands(&mut connection, to, &message);
         // Close the connection with QUIT. The server's reply to it does not affect the result of

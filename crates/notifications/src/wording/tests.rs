@@ -106,8 +106,11 @@ fn longest_sms_fits_in_three_gsm7_segments() {
 #[test]
 fn every_code_fits_in_one_gsm7_segment() {
     let catalogue = include_str!("../../../i18n/locales/es/message.ftl");
-    let ids = catalogue.lines().filter_map(|line| line.split(' ').next());
-    let ids: Vec<_> = ids.filter(|id| id.starts_with("message-text-code-")).collect();
+    let ids: Vec<_> = catalogue
+        .lines()
+        .filter_map(|line| line.split(' ').next())
+        .filter(|id| id.starts_with("message-text-code-"))
+        .collect();
     assert!(!ids.is_empty());
     for language in [Language::Es, Language::En] {
         let writer = Writer { language, ..WRITER };

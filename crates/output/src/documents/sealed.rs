@@ -26,10 +26,16 @@ pub fn seal(
     fresh: RandomBytes<64>,
 ) -> Result<Vec<u8>, Texts<String>> {
     check(request, document)?;
-    let key = request.reader_key.as_ref().and_then(|key| {
-        FacilityPublicKey::new(Clues::parse(&key.clues).ok()?, key.public_key[..].try_into().ok()?)
-    });
-    let key = key.ok_or_else(|| Texts::from(t!("care-reason-reader-key-missing")))?;
+    let key = request
+        .reader_key
+        .as_ref()
+        .and_then(|key| {
+            FacilityPublicKey::new(
+                Clues::parse(&key.clues).ok()?,
+                key.public_key[..].try_into().ok()?,
+            )
+        })
+        .ok_or_else(|| Texts::from(t!("care-reason-reader-key-missing")))?;
     let seal = if request.accepts_upload { identity::seal_file } else { identity::seal };
     let envelope = seal(document, &key, &destination(request, key.facility())?, fresh);
     Ok(envelope.map_err(|error| error.texts())?.to_bytes())

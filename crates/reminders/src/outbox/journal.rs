@@ -126,10 +126,11 @@ impl Outbox {
         let ended =
             self.stored.appointments.get(&id).filter(|entry| entry.ended && entry.number == id);
         let Some(ended) = ended else { return };
-        let later = self.appointments_of(ended.patient).filter(|(_, entry)| entry.booked);
-        let later = later.filter(|(_, entry)| {
-            entry.granted > ended.granted || (entry.offered && entry.version == revision)
-        });
+        let later = self.appointments_of(ended.patient).filter(|(_, entry)| entry.booked).filter(
+            |(_, entry)| {
+                entry.granted > ended.granted || (entry.offered && entry.version == revision)
+            },
+        );
         let newest =
             later.max_by_key(|(id, entry)| (entry.granted, Reverse(*id))).map(|(id, _)| id);
         self.update(newest.as_slice(), |entry| {
@@ -266,8 +267,9 @@ impl Outbox {
     fn apply_grant(&mut self, change: &Change<'_>, origins: &BTreeMap<u64, &str>, now: Moment) {
         let Change { details, event, is_notifiable } = *change;
         let from_id = last_segment(&details.transferred_from).parse().ok();
-        let from = from_id.and_then(|id| self.remove_moved(id, event.revision));
-        let from = from.filter(|from| is_notifiable || from.is_announced());
+        let from = from_id
+            .and_then(|id| self.remove_moved(id, event.revision))
+            .filter(|from| is_notifiable || from.is_announced());
         let Some(mut new) = new_appointment(change) else { return };
         if new.start <= now.seconds() && from.is_none() {
             return;

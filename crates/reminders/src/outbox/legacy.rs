@@ -38,8 +38,8 @@ struct LegacyEntry {
 /// Converts a legacy outbox, preserving which messages were sent and which are pending.
 pub fn parse(bytes: &[u8]) -> Option<OutboxData> {
     let LegacyOutbox { facility, next, appointments } = serde_json::from_slice(bytes).ok()?;
-    let appointments = appointments.into_iter().map(|(id, entry)| (id, convert(id, entry)));
-    let appointments = appointments.collect();
+    let appointments =
+        appointments.into_iter().map(|(id, entry)| (id, convert(id, entry))).collect();
     Some(OutboxData { facility, next, appointments, lacks_patients: true, ..OutboxData::default() })
 }
 

@@ -96,8 +96,9 @@ impl Outbox {
             })
         };
         let mismatch = t!("cli-cupo-remind-not-create");
-        let stored = stored.filter(|stored: &OutboxData| stored.facility == facility);
-        let stored = stored.ok_or_else(|| files::invalid_file_error(file, mismatch.into()))?;
+        let stored = stored
+            .filter(|stored: &OutboxData| stored.facility == facility)
+            .ok_or_else(|| files::invalid_file_error(file, mismatch.into()))?;
         let by_patient =
             stored.appointments.iter().map(|(id, entry)| (entry.patient, *id)).collect();
         Ok(Self { file: file.to_owned(), stored, by_patient, lock })
@@ -158,8 +159,10 @@ impl Outbox {
 
     /// Returns the appointments of a patient, or none if `patient` is 0 (unknown).
     pub fn appointments_of(&self, patient: u64) -> impl Iterator<Item = (u64, &Appointment)> {
-        let ids = self.by_patient.range((patient, 0)..=(patient, u64::MAX));
-        let ids = ids.take_while(move |_| patient != 0);
+        let ids = self
+            .by_patient
+            .range((patient, 0)..=(patient, u64::MAX))
+            .take_while(move |_| patient != 0);
         ids.map(|(_, id)| (*id, &self.stored.appointments[id]))
     }
 
@@ -220,8 +223,8 @@ pub fn hash(bytes: &[u8]) -> u64 {
 
 /// Locks a separate file next to the outbox, because the outbox file itself gets replaced.
 fn lock(file: &Path) -> Result<File, LocalError> {
-    let lock = File::create(file.with_added_extension("lock"));
-    let lock = lock.map_err(|error| unwritable_error(file, error))?;
+    let lock = File::create(file.with_added_extension("lock"))
+        .map_err(|error| unwritable_error(file, error))?;
     match lock.try_lock() {
         Ok(()) => Ok(lock),
         Err(TryLockError::Error(error)) => Err(unwritable_error(file, error)),

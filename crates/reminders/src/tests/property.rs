@@ -225,9 +225,10 @@ fn simulate(facilities: &[Option<&'static str>]) -> Vec<&'static str> {
     let mut kinds = std::collections::BTreeSet::new();
     for seed in (0..SEED_COUNT).chain(REGRESSION_SEEDS) {
         let folder = tempfile::tempdir().expect("a temporary directory");
-        let outboxes = facilities.iter().enumerate();
-        let outboxes =
-            outboxes.map(|(index, facility)| (folder.path().join(index.to_string()), *facility));
+        let outboxes = facilities
+            .iter()
+            .enumerate()
+            .map(|(index, facility)| (folder.path().join(index.to_string()), *facility));
         let mut world = World {
             // Choose the start so that some runs pass the time of the first reminder, but none
             // reaches the first slot.

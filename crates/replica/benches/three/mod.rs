@@ -90,11 +90,16 @@ impl Network for Mesh {
         body: Bytes,
         until: Instant,
     ) -> Result<Bytes, Unreachable> {
-        let peer = self.0.lock().expect("the lock is not poisoned").get(&to.id.0).cloned();
-        let peer = peer.ok_or_else(|| Unreachable::NotSent { reason: String::from("down") })?;
-        let response = tokio::time::timeout_at(until, peer.handle_peer_call(call, body)).await;
-        let response =
-            response.map_err(|_| Unreachable::OutcomeUnknown { reason: String::from("late") })?;
+        let peer = self
+            .0
+            .lock()
+            .expect("the lock is not poisoned")
+            .get(&to.id.0)
+            .cloned()
+            .ok_or_else(|| Unreachable::NotSent { reason: String::from("down") })?;
+        let response = tokio::time::timeout_at(until, peer.handle_peer_call(call, body))
+            .await
+            .map_err(|_| Unreachable::OutcomeUnknown { reason: String::from("late") })?;
         response.map_err(|error| Unreachable::NotSent { reason: error.to_string() })
     }
 }

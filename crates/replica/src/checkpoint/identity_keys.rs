@@ -69,9 +69,10 @@ pub fn compare_fingerprints(
     let mut unreadable = BTreeMap::new();
     let values = details.chain(summaries).map(|(person, value)| (person, value.key_version()));
     let notes = view.all_referral_notes().map(|(person, note)| (person, note.key_version()));
-    let files = view.attachments().iter();
-    let files =
-        files.filter_map(|(_, it)| Some((Some(it.person), it.file.as_ref()?.key.key_version())));
+    let files = view
+        .attachments()
+        .iter()
+        .filter_map(|(_, it)| Some((Some(it.person), it.file.as_ref()?.key.key_version())));
     for (person, version) in values.chain(notes).chain(files) {
         let version = u32::from(version);
         if differs(&version) {
@@ -222,8 +223,10 @@ mod tests {
 
     #[test]
     fn person_depends_on_every_version_of_their_tokens() {
-        let counts = count_dependents(&people(&[&[1], &[1, 2], &[2], &[2]]));
-        let counts: Vec<_> = counts.iter().map(|(version, all)| (*version, all.people)).collect();
+        let counts: Vec<_> = count_dependents(&people(&[&[1], &[1, 2], &[2], &[2]]))
+            .iter()
+            .map(|(version, all)| (*version, all.people))
+            .collect();
         assert_eq!(counts, [(1, 2), (2, 3)]);
     }
 

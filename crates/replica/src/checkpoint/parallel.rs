@@ -46,8 +46,8 @@ impl CheckpointRestorer {
         chunks: &[C],
         read: impl Fn(&C) -> Result<Vec<u8>, E> + Sync,
     ) -> Result<Ledger, E> {
-        let threads = thread::available_parallelism().map_or(1, usize::from);
-        let threads = threads.min(DECODER_THREADS_MAX);
+        let threads =
+            thread::available_parallelism().map_or(1, usize::from).min(DECODER_THREADS_MAX);
         let decode = |chunk| Ok::<_, E>(DecodedChunk::decode(&read(chunk)?)?);
 
         thread::scope(|scope| {

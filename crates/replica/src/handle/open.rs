@@ -103,9 +103,8 @@ fn check_compatibility(
             place: format!("checkpoint {number}"),
             reason,
         };
-        let metadata = CheckpointMetaMessage::from_checkpoint(&newest);
-        let metadata =
-            metadata.map_err(|reason| StartError::UnusableCheckpoint { number, reason })?;
+        let metadata = CheckpointMetaMessage::from_checkpoint(&newest)
+            .map_err(|reason| StartError::UnusableCheckpoint { number, reason })?;
         match checkpoint::read_checkpoint_meta(&metadata.ledger) {
             Ok(meta) => crate::raft::level_check::check_level(meta.level, settings.supported_level)
                 .map_err(newer)?,
@@ -130,8 +129,8 @@ fn restore(
     };
     let to_error = |reason| StartError::UnusableCheckpoint { number: newest.number, reason };
     let metadata = CheckpointMetaMessage::from_checkpoint(&newest).map_err(to_error)?;
-    let ledger = checkpoint_worker::restore(checkpoints, &metadata, &newest.chunks);
-    let ledger = ledger.map_err(|error| to_error(error.to_string()))?;
+    let ledger = checkpoint_worker::restore(checkpoints, &metadata, &newest.chunks)
+        .map_err(|error| to_error(error.to_string()))?;
     Ok((ledger, metadata.meta()))
 }
 

@@ -230,8 +230,9 @@ async fn start_raft(
         on_fatal: dependencies.on_fatal.clone(),
     };
     let metrics_cell = network.metrics.clone();
-    let raft = Raft::new(node.0, config, network, log, machine).await;
-    let raft = raft.map_err(|error| StartError::Raft { reason: error.to_string() })?;
+    let raft = Raft::new(node.0, config, network, log, machine)
+        .await
+        .map_err(|error| StartError::Raft { reason: error.to_string() })?;
     metrics_cell.set(raft.metrics()).expect("raft starts only once");
     let gate = Arc::new(AdmissionGate::new());
     let published = context.published.clone();

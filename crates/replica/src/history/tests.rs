@@ -552,8 +552,12 @@ fn index_with_a_mismatched_journal_position_is_rebuilt() {
 #[test]
 fn index_is_rebuilt_after_a_reader_finds_corruption() {
     let world = World::with_bookings();
-    let first = world.reader().read_from(1).next().expect("there are events");
-    let first = first.expect("the journal is readable");
+    let first = world
+        .reader()
+        .read_from(1)
+        .next()
+        .expect("there are events")
+        .expect("the journal is readable");
     let (history, mut follower) =
         open(StaleIndexStorage(IndexedPosition { revision: first.last, head: first.head }));
     let steps = catch_up(&mut follower, &world.reader());

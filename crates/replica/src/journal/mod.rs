@@ -208,8 +208,11 @@ mod tests {
         };
         // Some revisions have no events, and one has very many.
         let at = [(5, 1), (5, 2), (7, 3), (8, 90), (9, 4), (12, 5)];
-        let events = at.iter().flat_map(|(revision, many)| (0..*many).map(|at| (*revision, at)));
-        let events: Vec<Event> = events.map(event).collect();
+        let events: Vec<Event> = at
+            .iter()
+            .flat_map(|(revision, many)| (0..*many).map(|at| (*revision, at)))
+            .map(event)
+            .collect();
         let whole = Page::split(5, 13, events.clone(), usize::MAX);
         assert_eq!(whole.len(), 1);
         let bytes_max = whole[0].0.payload.len() / 4;

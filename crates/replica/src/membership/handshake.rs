@@ -147,14 +147,14 @@ pub(crate) async fn request_handshake(
     core: &Core,
     member: &Member,
 ) -> Result<HandshakeMessage, MembershipError> {
-    let response = core
+    let response: HandshakeMessage = core
         .peers
         .call(member, PeerCall::Handshake, &HandshakeRequestMessage {}, HANDSHAKE_TIMEOUT)
-        .await;
-    let response: HandshakeMessage = response.map_err(|error| {
-        let reason = error.to_string();
-        MembershipError::Unreachable { id: member.id, reason }
-    })?;
+        .await
+        .map_err(|error| {
+            let reason = error.to_string();
+            MembershipError::Unreachable { id: member.id, reason }
+        })?;
     let current_level = core.published.position().level;
     response.check(
         member,

@@ -34,8 +34,11 @@ pub(crate) async fn query_members(core: &Core) -> Vec<MemberLevel> {
 pub(crate) fn common_level(members: &[MemberLevel]) -> Result<FeatureLevel, RaiseLevelError> {
     let levels = members.iter().filter_map(|member_level| member_level.supported.as_ref().ok());
     let level = levels.max().copied().unwrap_or_default();
-    let behind = members.iter().filter(|member_level| member_level.supported != Ok(level));
-    let behind: Vec<MemberLevel> = behind.cloned().collect();
+    let behind: Vec<MemberLevel> = members
+        .iter()
+        .filter(|member_level| member_level.supported != Ok(level))
+        .cloned()
+        .collect();
     if members.is_empty() {
         Err(RaiseLevelError::Propose(ProposeError::NotReady))
     } else if behind.is_empty() {

@@ -128,12 +128,15 @@ impl MembershipManager {
             return self.apply_on_leader(change).await;
         }
         let request = ChangeMessage::from(change);
-        let response =
-            self.core.peers.call(&leader, PeerCall::Membership, &request, CHANGE_TIMEOUT).await;
-        let response: ChangeResponseMessage = response.map_err(|error| {
-            let reason = error.to_string();
-            MembershipError::Unreachable { id: leader.id, reason }
-        })?;
+        let response: ChangeResponseMessage = self
+            .core
+            .peers
+            .call(&leader, PeerCall::Membership, &request, CHANGE_TIMEOUT)
+            .await
+            .map_err(|error| {
+                let reason = error.to_string();
+                MembershipError::Unreachable { id: leader.id, reason }
+            })?;
         response.into_result()
     }
 
@@ -231,8 +234,9 @@ impl MembershipManager {
         id: NodeId,
         update: impl FnOnce(&mut Node),
     ) -> Result<(), MembershipError> {
-        let recorded = members::record(&self.core.metrics.borrow(), id).cloned();
-        let recorded = recorded.ok_or(MembershipError::NotAMember { id })?;
+        let recorded = members::record(&self.core.metrics.borrow(), id)
+            .cloned()
+            .ok_or(MembershipError::NotAMember { id })?;
         let mut node = recorded.clone();
         update(&mut node);
         if node == recorded {

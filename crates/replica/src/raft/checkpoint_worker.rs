@@ -234,8 +234,8 @@ impl Worker for CheckpointWorker {
                     completions.push(move || drop(reply.send(result)));
                 }
                 Request::Accept(hash, bytes, reply) => {
-                    let result = self.checkpoints.accept_chunk(&hash, &bytes);
-                    let result = result.map_err(WorkerError::other);
+                    let result =
+                        self.checkpoints.accept_chunk(&hash, &bytes).map_err(WorkerError::other);
                     completions.push(move || drop(reply.send(result)));
                 }
                 Request::Inspect(manifest, reply) => {

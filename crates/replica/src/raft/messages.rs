@@ -185,10 +185,11 @@ impl From<VoteMessage> for Vote {
 
 impl From<&Membership<u64, Node>> for MembershipMessage {
     fn from(membership: &Membership<u64, Node>) -> Self {
-        let voters = membership.get_joint_config().iter();
-        let voters = voters.map(|ids| VotersMessage { ids: ids.iter().copied().collect() });
-        let members = membership.nodes();
-        let members = members.map(|(id, node)| MemberRecordMessage {
+        let voters = membership
+            .get_joint_config()
+            .iter()
+            .map(|ids| VotersMessage { ids: ids.iter().copied().collect() });
+        let members = membership.nodes().map(|(id, node)| MemberRecordMessage {
             id: *id,
             address: node.address.clone(),
             store: encode_store_id(node.store_id),

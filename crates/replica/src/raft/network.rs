@@ -166,8 +166,11 @@ impl RaftNetwork<RaftTypes> for RaftClient {
         option: RPCOption,
     ) -> Result<VoteResponse<u64>, CallError> {
         let message = VoteRequestMessage::from(request);
-        let response = self.peers.call(&self.to, PeerCall::Vote, &message, option.hard_ttl()).await;
-        let response: VoteResponseMessage = response.map_err(|error| unreachable(&error))?;
+        let response: VoteResponseMessage = self
+            .peers
+            .call(&self.to, PeerCall::Vote, &message, option.hard_ttl())
+            .await
+            .map_err(|error| unreachable(&error))?;
         response.into_response().ok_or_else(invalid_response)
     }
 

@@ -119,11 +119,13 @@ impl StateMachine {
         let last = ledger.revision();
         let moment = ledger.moment();
         let chained = journal::split_and_chain_events(ledger, commands, events);
-        let pages = chained.into_iter().map(|(page, events)| {
-            self.context.published.recent_events.push(&page, events.len(), moment);
-            page
-        });
-        let pages = pages.collect();
+        let pages = chained
+            .into_iter()
+            .map(|(page, events)| {
+                self.context.published.recent_events.push(&page, events.len(), moment);
+                page
+            })
+            .collect();
         self.context.digests.record_entry_end(last, || ledger.digest());
         pages
     }

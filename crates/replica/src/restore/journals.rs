@@ -58,8 +58,9 @@ impl Recovery {
         let journals =
             opened.iter().filter_map(|source| Some((&source.name, source.journal.as_ref()?)));
         let position = journal_end_of(&self.ledger);
-        let further = journals.filter(|(_, journal)| journal.end().revision > position.revision);
-        let further = further.filter(|(_, journal)| chain_includes(journal, position));
+        let further = journals
+            .filter(|(_, journal)| journal.end().revision > position.revision)
+            .filter(|(_, journal)| chain_includes(journal, position));
         let Some((name, journal)) = further.max_by_key(|(_, journal)| journal.end().revision)
         else {
             return Ok(());

@@ -247,12 +247,16 @@ fn open(
     let mut report_problem = |part: &str, error: &StoreError| {
         problems.push(format!("{name}/{part}: {}", error.describe()));
     };
-    let checkpoints = Checkpoints::open(disk.clone(), "checkpoints");
-    let checkpoints = checkpoints.inspect_err(|error| report_problem("checkpoints", error)).ok();
-    let log = Log::open(disk.clone(), "log", &LogOptions::default());
-    let log = log.inspect_err(|error| report_problem("log", error)).ok();
-    let journal = Journal::open_salvaged(&disk, "journal", &JournalOptions::default());
-    let journal = journal.inspect_err(|error| report_problem("journal", error)).ok().flatten();
+    let checkpoints = Checkpoints::open(disk.clone(), "checkpoints")
+        .inspect_err(|error| report_problem("checkpoints", error))
+        .ok();
+    let log = Log::open(disk.clone(), "log", &LogOptions::default())
+        .inspect_err(|error| report_problem("log", error))
+        .ok();
+    let journal = Journal::open_salvaged(&disk, "journal", &JournalOptions::default())
+        .inspect_err(|error| report_problem("journal", error))
+        .ok()
+        .flatten();
     let checkpoints = checkpoints.map(|checkpoints| checkpoints.reader());
     let newest = checkpoints.as_ref().and_then(CheckpointReader::latest);
     let metadata = newest.and_then(|newest| CheckpointMetaMessage::from_checkpoint(&newest).ok());
@@ -321,8 +325,7 @@ fn recover_until(
     for source in opened {
         let Some(reader) = &source.checkpoints else { continue };
         let Some(checkpoint) = reader.latest() else { continue };
-        let metadata = CheckpointMetaMessage::from_checkpoint(&checkpoint);
-        let metadata = metadata
+        let metadata = CheckpointMetaMessage::from_checkpoint(&checkpoint)
             .map_err(|reason| RecoveryError::Corrupt { name: source.name.clone(), reason })?;
         let ledger_meta = checkpoint::read_checkpoint_meta(&metadata.ledger)
             .map_err(|error| decode_error(&source.name, &error))?;
@@ -337,8 +340,8 @@ fn recover_until(
             Ok(ledger) => {
                 let last = metadata.meta().last_log_id;
                 let note = metadata.note.to_vec();
-                let recovery = Recovery::new(ledger, last, note, name, problems.clone());
-                let recovery = recovery.replay(opened, until)?;
+                let recovery = Recovery::new(ledger, last, note, name, problems.clone())
+                    .replay(opened, until)?;
                 let reached = without_history.as_ref().map(|newer| newer.report.revision);
                 if recovery.report.has_history && reached <= Some(recovery.report.revision) {
                     return Ok(recovery);

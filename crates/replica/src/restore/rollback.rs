@@ -82,8 +82,8 @@ impl Recovery {
         let first = self.first_number(rehearsal.incarnation() + 1, Moment::ZERO);
         rehearsal.begin_incarnation(rehearsal.incarnation() + 1, first, Moment::ZERO);
         rehearsal.adopt_newest_level();
-        let repeated = catch_panic(|| self.repeat_later_changes(&mut rehearsal));
-        let repeated = repeated.ok_or(RecoveryError::WithdrawalsUnknown)?;
+        let repeated = catch_panic(|| self.repeat_later_changes(&mut rehearsal))
+            .ok_or(RecoveryError::WithdrawalsUnknown)?;
 
         let mut open = rehearsal.recovery_items(None);
         open.retain(|item| !item.dismissed);
@@ -163,9 +163,13 @@ impl Recovery {
         let mut position = journals::journal_end_of(earlier);
         let first = position.revision + 1;
         let base = self.journal_base.revision;
-        let stored = self.history.iter().flat_map(|history| history.read_from(first));
-        let stored = stored.map_while(Result::ok).take_while(|batch| batch.last <= base);
-        let stored = stored.map(Page::from);
+        let stored = self
+            .history
+            .iter()
+            .flat_map(|history| history.read_from(first))
+            .map_while(Result::ok)
+            .take_while(|batch| batch.last <= base)
+            .map(Page::from);
         let replayed = self.pages.iter().filter(|page| page.last >= first).cloned();
         let mut needed = Vec::new();
         for Page { first, last, payload } in stored.chain(replayed) {

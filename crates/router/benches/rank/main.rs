@@ -90,11 +90,13 @@ fn search(
 ) -> String {
     let mut random = Random(7);
     // Reading the clock has a cost of its own. Subtract its minimum from each sample.
-    let clock = (0..1_000).map(|_| {
-        let before = thread_time();
-        thread_time() - before
-    });
-    let clock = clock.min().unwrap_or_default();
+    let clock = (0..1_000)
+        .map(|_| {
+            let before = thread_time();
+            thread_time() - before
+        })
+        .min()
+        .unwrap_or_default();
     let mut nanos = Vec::with_capacity(searches as usize);
     let mut found = 0;
     for _ in 0..searches {

@@ -64,8 +64,9 @@ pub fn find_alternatives(
     // The search already visited every service that could beat its best candidate. So unless it
     // excluded one for lack of a legal basis, searching again as if the patient had consented would
     // find nothing better.
-    let denied = [Exclusion::NeedsPermission, Exclusion::NotPermitted];
-    let denied = denied.into_iter().any(|reason| ranking.excluded.count(reason) > 0);
+    let denied = [Exclusion::NeedsPermission, Exclusion::NotPermitted]
+        .into_iter()
+        .any(|reason| ranking.excluded.count(reason) > 0);
     // Search again without a bed requirement (isolation or ventilator). The results are only
     // suggestions for the requester to decide on; a bed that does not meet the need is never booked
     // automatically.

@@ -99,8 +99,8 @@ impl<'a> Search<'a> {
 
     fn enqueue(&self, queue: &mut RegionQueue<'a>, regions: impl Iterator<Item = Region<'a>>) {
         regions.for_each(|region| {
-            let metres = sphere::min_metres_to_box(queue.near, &queue.from, region.corners());
-            let metres = metres.max(queue.visited_metres);
+            let metres = sphere::min_metres_to_box(queue.near, &queue.from, region.corners())
+                .max(queue.visited_metres);
             let around = queue.detour.map_or(0, |it| it.min_metres_to_box(region.corners()));
             let opens = region.opens.max(self.earliest());
             let cost = self.evaluator.min_score(Some(metres.max(around)), 0, opens).1;

@@ -54,11 +54,14 @@ impl FreedPlaceScanner {
             let waiting = view
                 .referral_queue_for(service, QUEUE_SCAN_MAX)
                 .take(REFERRALS_CHECKED_MAX - checked);
-            let others = waiting.inspect(|_| checked += 1);
-            let others = others.filter(|(id, _)| !next.contains(id) && !served.contains(id));
-            let eligible = others
-                .filter(|(id, referral)| could_get_place(index, view, *id, referral, service, now));
-            let eligible: Vec<_> = eligible.take(places).map(|(id, _)| id).collect();
+            let others = waiting
+                .inspect(|_| checked += 1)
+                .filter(|(id, _)| !next.contains(id) && !served.contains(id));
+            let eligible: Vec<_> = others
+                .filter(|(id, referral)| could_get_place(index, view, *id, referral, service, now))
+                .take(places)
+                .map(|(id, _)| id)
+                .collect();
             next.extend(eligible);
         }
         next.into_iter().collect()

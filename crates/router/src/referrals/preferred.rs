@@ -73,9 +73,10 @@ pub fn plan_preferred_ward(
     let treatment = offering.decision.treatment;
     let others = usual
         .0
-        .filter(|it| !is_full && it.overcapacity.is_none() && it.decision.treatment == treatment);
-    let others = others.into_iter().flat_map(|offering| offering.candidates);
-    let others = others.filter(|place| *place != Place::Bed(ward));
+        .filter(|it| !is_full && it.overcapacity.is_none() && it.decision.treatment == treatment)
+        .into_iter()
+        .flat_map(|offering| offering.candidates)
+        .filter(|place| *place != Place::Bed(ward));
     offering.candidates.extend(others.take(OFFER_CANDIDATES_MAX - 1));
     InitialOffering(Some(offering))
 }
@@ -118,8 +119,11 @@ pub fn find_new_destination(
     let alert = view.bed_alert(referral.pending_booking()?)?;
     let found = search_elsewhere(index, view, referral, now)?;
     let current = view.destination(referral)?;
-    let others = found.ranked.iter().filter(|it| it.service != current);
-    let mut others = others.map(|it| to_ranked_candidate(view, it));
+    let mut others = found
+        .ranked
+        .iter()
+        .filter(|it| it.service != current)
+        .map(|it| to_ranked_candidate(view, it));
     if alert != BedAlert::PastTimeLimit {
         return others.next();
     }

@@ -147,8 +147,10 @@ pub(super) fn retain_offerable(
 
     // If the first place is taken before the offer is applied, it is better to search again than
     // to skip a better ward, or to send the patient hours away.
-    let margin = query.overcapacity(view).filter(|_| query.casualty.is_none());
-    let margin = margin.map_or(u32::MAX, |policy| policy.extra_travel_seconds);
+    let margin = query
+        .overcapacity(view)
+        .filter(|_| query.casualty.is_none())
+        .map_or(u32::MAX, |policy| policy.extra_travel_seconds);
     let latest = first.seconds_to_treatment().saturating_add(margin);
     let is_offerable = |it: &&Candidate| has_same_terms(it) && it.seconds_to_treatment() <= latest;
     let count = candidates.iter().take_while(is_offerable).count();

@@ -64,8 +64,8 @@ impl Checkpoints {
     pub fn accept_chunk(&mut self, hash: &Hash, bytes: &[u8]) -> Result<(), InstallError> {
         self.check_usable()?;
         let what = || "a chunk".to_owned();
-        let install = self.install.as_mut();
-        let mut install = install.ok_or_else(|| InstallError::UnexpectedData { what: what() })?;
+        let mut install =
+            self.install.as_mut().ok_or_else(|| InstallError::UnexpectedData { what: what() })?;
         let Some(length) = install.missing.get(hash).copied() else {
             return Err(InstallError::UnexpectedData { what: what() });
         };

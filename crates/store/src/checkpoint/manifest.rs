@@ -96,8 +96,8 @@ impl Manifest {
         let mut chunks = Vec::with_capacity(count.min(cursor.rest.len() / 40));
         for _ in 0..count {
             let name_length = cursor.read_length(CHUNK_NAME_BYTES_MAX)?;
-            let name = String::from_utf8(cursor.take(name_length)?.to_vec());
-            let name = name.map_err(|_| "a chunk's name is not valid UTF-8")?;
+            let name = String::from_utf8(cursor.take(name_length)?.to_vec())
+                .map_err(|_| "a chunk's name is not valid UTF-8")?;
             let hash = array_at(cursor.take(32)?, 0);
             let length = cursor.read_length(CHUNK_BYTES_MAX)? as u32;
             chunks.push(Chunk { name, hash, length });

@@ -85,8 +85,7 @@ impl Disk for RealDisk {
     }
 
     fn size(&self, file: &str) -> Result<u64, StoreError> {
-        let metadata = fs::metadata(self.path(file));
-        let metadata = metadata
+        let metadata = fs::metadata(self.path(file))
             .map_err(|source| StoreError::from_io(&self.display_path(file), "size", source))?;
         Ok(metadata.len())
     }
@@ -150,8 +149,10 @@ fn create_durably(directory: &Path) -> std::io::Result<()> {
     if directory.is_dir() {
         return Ok(());
     }
-    let parent = directory.parent().filter(|parent| !parent.as_os_str().is_empty());
-    let parent = parent.unwrap_or(Path::new("."));
+    let parent = directory
+        .parent()
+        .filter(|parent| !parent.as_os_str().is_empty())
+        .unwrap_or(Path::new("."));
     create_durably(parent)?;
     match fs::create_dir(directory) {
         Err(error) if error.kind() != std::io::ErrorKind::AlreadyExists => return Err(error),

@@ -33,8 +33,11 @@ impl SledWindow {
         action: impl FnOnce(&sled::Db) -> sled::Result<T>,
     ) -> Result<T, StoreError> {
         let open = || open_database(&self.path, INDEX_WINDOW_SEGMENT_BYTES);
-        let database = self.database.take().map_or_else(open, Ok);
-        let database = database.map_err(|error| sled_error(&self.path, error))?;
+        let database = self
+            .database
+            .take()
+            .map_or_else(open, Ok)
+            .map_err(|error| sled_error(&self.path, error))?;
         let result = catch_panic(|| action(&database));
         self.database = Some(database);
         result.map_err(|error| sled_error(&self.path, error))
@@ -90,9 +93,9 @@ impl LegacySled {
             return Err(io::Error::other("values have spilled into separate files").into());
         }
         let database = open_database(path, INDEX_LEGACY_SEGMENT_BYTES)?;
-        let mark = catch_panic(|| database.get(LEGACY_POSITION_KEY))?;
-        let mark = mark.and_then(|bytes| IndexedPosition::decode(&bytes));
-        let mark = mark.ok_or_else(|| io::Error::other("its journal position is missing"))?;
+        let mark = catch_panic(|| database.get(LEGACY_POSITION_KEY))?
+            .and_then(|bytes| IndexedPosition::decode(&bytes))
+            .ok_or_else(|| io::Error::other("its journal position is missing"))?;
         Ok(Self { path: path.to_owned(), database, mark })
     }
 }

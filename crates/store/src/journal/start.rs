@@ -127,8 +127,8 @@ impl Journal {
     pub fn remove_through(&mut self, revision: u64, note: Vec<u8>) -> Result<(), StoreError> {
         self.segments.check_usable()?;
         StoreError::check_limit("a journal's note", note.len() as u64, NOTE_BYTES_MAX as u64)?;
-        let later = self.segments.sealed().skip(1);
-        let mut later = later.chain(std::iter::once(self.segments.active()));
+        let mut later =
+            self.segments.sealed().skip(1).chain(std::iter::once(self.segments.active()));
         let first = later.find(|header| header.base == revision).cloned();
         drop(later);
         let first = first.filter(|first| first.number > self.beginning.segment);

@@ -327,9 +327,12 @@ impl Model {
         assert_eq!(bounds(&state), bounds_expected);
         assert_eq!((state.vote, state.committed), (self.vote.clone(), self.committed.clone()));
         let start = first.copied().unwrap_or(0);
-        let read = reader.read(start..u64::MAX, u64::MAX).expect("sound");
-        let read: BTreeMap<u64, Payload> =
-            read.into_iter().map(|entry| (entry.index, entry.payload)).collect();
+        let read: BTreeMap<u64, Payload> = reader
+            .read(start..u64::MAX, u64::MAX)
+            .expect("sound")
+            .into_iter()
+            .map(|entry| (entry.index, entry.payload))
+            .collect();
         assert_eq!(read, self.entries);
     }
 }

@@ -270,8 +270,12 @@ impl Segments {
         self.write()?;
         assert!(offset >= HEADER_BYTES as u64);
         if self.active.header.number != number {
-            let header = self.sealed.iter().find(|header| header.number == number);
-            let header = header.expect("the segment belongs to this stream").clone();
+            let header = self
+                .sealed
+                .iter()
+                .find(|header| header.number == number)
+                .expect("the segment belongs to this stream")
+                .clone();
             for later in (number + 1..=self.active.header.number).rev() {
                 self.disk.remove(&self.stream.file(later))?;
                 let synced = self.disk.sync_directory(&self.stream.directory);

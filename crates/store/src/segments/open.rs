@@ -68,12 +68,13 @@ impl ScannedSegments {
             }
             sealed.push_back(header);
         }
-        let last = last.map(|number| {
-            let header = read_header(&*disk, &stream, number)?;
-            let end = replay_segment(&disk, &stream.file(number), number, true, visit)?;
-            Ok::<_, StoreError>((header, end))
-        });
-        let last = last.transpose()?;
+        let last = last
+            .map(|number| {
+                let header = read_header(&*disk, &stream, number)?;
+                let end = replay_segment(&disk, &stream.file(number), number, true, visit)?;
+                Ok::<_, StoreError>((header, end))
+            })
+            .transpose()?;
         Ok(Self { disk, stream, sealed, last })
     }
 

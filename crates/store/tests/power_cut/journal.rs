@@ -84,8 +84,8 @@ impl StorageUnderTest for JournalUnderTest {
         if beginning.note != note(beginning.base.revision) {
             return Err("the note does not match the journal's start".to_owned());
         }
-        let first = journal.reader().read_from(0).next();
-        let first = first.transpose().map_err(|error| error.to_string())?;
+        let first =
+            journal.reader().read_from(0).next().transpose().map_err(|error| error.to_string())?;
         if first.is_some_and(|batch| batch.first != beginning.base.revision + 1) {
             return Err("the first batch does not follow the journal's start".to_owned());
         }

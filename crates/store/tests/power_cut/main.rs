@@ -151,9 +151,11 @@ fn log_state(log: &Log) -> Result<LogGuarantee, StoreError> {
     let reader = log.reader();
     let state = reader.state();
     let first = state.first.unwrap_or(0);
-    let entries = reader.read(first..u64::MAX, u64::MAX)?;
-    let entries: BTreeMap<u64, Payload> =
-        entries.into_iter().map(|entry| (entry.index, entry.payload)).collect();
+    let entries: BTreeMap<u64, Payload> = reader
+        .read(first..u64::MAX, u64::MAX)?
+        .into_iter()
+        .map(|entry| (entry.index, entry.payload))
+        .collect();
     let purged = state.purge.map(|(index, _)| index);
     let next = state.last.or(purged).map_or(0, |last| last + 1);
     let vote = decode_u64(state.vote);

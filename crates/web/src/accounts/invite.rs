@@ -42,8 +42,8 @@ pub(super) fn forms(
     let error = error.map(|it| it.message_with_label(context, label));
     let error_at = |name| error.as_ref().filter(|_| name == rejected);
 
-    let roles = [Role::Facility, Role::Desk];
-    let roles = roles.map(|role| (i32::from(role), context.cell_title(labels::role(role))));
+    let roles = [Role::Facility, Role::Desk]
+        .map(|role| (i32::from(role), context.cell_title(labels::role(role))));
     let role = || Field::select("role", t!(context, "web-account-role"), roles.clone());
     let one = html! {
         (Field::text("name", t!(context, "web-account-name")).value(&typed.name).required()

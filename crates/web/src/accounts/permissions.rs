@@ -77,8 +77,9 @@ pub(super) fn taken(
                 t!(context, "web-account-acknowledge-permission")
             });
 
-            let fields = facility_fields(context).with("username", &account.username);
-            let fields = fields.with("permission", taken.permission);
+            let fields = facility_fields(context)
+                .with("username", &account.username)
+                .with("permission", taken.permission);
             rows.push(item.status(button.post("accounts-end-permission", fields)));
         }
     }

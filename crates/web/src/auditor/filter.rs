@@ -72,8 +72,8 @@ pub fn form(
     });
     let bases = accesses::LEGAL_BASES.map(|it| (it, context.cell_title(accesses::basis(it))));
     let kinds = accesses::ACCESS_KINDS.map(|it| (it, context.cell_title(accesses::kind(it))));
-    let login = events::parse_login(context, typed("author"));
-    let login = login.map_or(typed("author").into(), |it| events::login_label(context, it));
+    let login = events::parse_login(context, typed("author"))
+        .map_or(typed("author").into(), |it| events::login_label(context, it));
     let mut fields = vec![
         date("first", t!(context, "web-auditor-first-day"), coverage.map(|it| &*it.first_day)),
         date("last_day", t!(context, "web-auditor-last-day"), coverage.map(|it| &*it.last_day)),

@@ -64,8 +64,12 @@ async fn worklist(
     let filter = filter::read(context)?;
     let found = rpc!(context, Audit.get_findings(GetFindingsRequest { filter }))?;
     let is_open = !form.reviewed.is_set() && !form.reopen.is_set();
-    let shown = found.findings.iter().filter(|finding| finding.open == is_open);
-    let shown: Vec<_> = shown.take(FINDINGS_SHOWN).collect();
+    let shown: Vec<_> = found
+        .findings
+        .iter()
+        .filter(|finding| finding.open == is_open)
+        .take(FINDINGS_SHOWN)
+        .collect();
     let facilities = shown.iter().filter_map(|finding| Some(&finding.viewer.as_ref()?.facility));
     let directory = context.fetch_directory(facilities.collect()).await?;
 

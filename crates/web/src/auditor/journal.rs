@@ -85,9 +85,9 @@ async fn last_revision(context: &RequestContext<'_>) -> Result<Option<u64>, Page
     if !context.fields.has("until") {
         return Ok(context.fields.parsed("last"));
     }
-    let until = values::time::parse_time(&context.fields.text("until").replace('T', " "));
-    let until = until.and_then(|time| time.resolve_in(Zone::MEXICO_CITY));
-    let until = until.map_err(|error| context.invalid_input(&error))?;
+    let until = values::time::parse_time(&context.fields.text("until").replace('T', " "))
+        .and_then(|time| time.resolve_in(Zone::MEXICO_CITY))
+        .map_err(|error| context.invalid_input(&error))?;
     let mut low = 0;
     let mut high = rpc!(context, Audit.get_head(GetHeadRequest {}))?.revision;
     while low < high {

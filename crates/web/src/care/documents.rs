@@ -122,8 +122,9 @@ fn row(context: &RequestContext<'_>, document: &v1::Document) -> Result<Item, Pa
 
 fn publish_form(context: &RequestContext<'_>) -> Markup {
     use DocumentKind::{Discharge, Laboratory, StudyReport, Summary};
-    let kinds = [Summary, Laboratory, StudyReport, Discharge].map(i32::from);
-    let kinds = kinds.map(|kind| (kind, context.cell_title(labels::document_kind(kind))));
+    let kinds = [Summary, Laboratory, StudyReport, Discharge]
+        .map(i32::from)
+        .map(|kind| (kind, context.cell_title(labels::document_kind(kind))));
     let today = datetime::zone("").to_local(context.now).date;
 
     let fields = html! {

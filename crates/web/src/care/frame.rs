@@ -123,8 +123,10 @@ impl<'a> Frame<'a> {
     pub async fn name_patient(&mut self, person: &[u8], records: Vec<&String>) {
         if is_worklist(self.context) {
             let patients = self.context.fetch_patients(records.clone()).await;
-            let name = records.iter().find_map(|record| patients.name(record));
-            let name = name.unwrap_or(t!(self.context, "web-desk-name-unavailable"));
+            let name = records
+                .iter()
+                .find_map(|record| patients.name(record))
+                .unwrap_or(t!(self.context, "web-desk-name-unavailable"));
             let end = patient_button(self.context, person, self.section);
             let banner = PatientBanner { name, chips: html! {}, facts: Facts::default(), end };
             self.patient = Some(banner.render());

@@ -39,8 +39,11 @@ impl MedicineForm {
         &mut self,
         context: &RequestContext<'_>,
     ) -> Result<v1::StockCount, PageError> {
-        let packs = self.packs.trim().parse();
-        let packs = packs.map_err(|_| context.input_error(t!("web-care-packs-invalid")))?;
+        let packs = self
+            .packs
+            .trim()
+            .parse()
+            .map_err(|_| context.input_error(t!("web-care-packs-invalid")))?;
         let query = self.medicine.trim().to_owned();
         let page_size = MATCHES_SHOWN;
 

@@ -54,12 +54,13 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
 }
 
 fn list(context: &RequestContext<'_>, facility: &v1::Facility, is_saved: bool) -> PageResult {
-    let rows = places::clinics(facility).map(|service| {
-        let url = with("service", &service.name).to_url("preparation");
-        Item::link(context.service_label(facility, &service.name), url)
-            .meta(&[&service.preparation])
-    });
-    let rows: Vec<_> = rows.collect();
+    let rows: Vec<_> = places::clinics(facility)
+        .map(|service| {
+            let url = with("service", &service.name).to_url("preparation");
+            Item::link(context.service_label(facility, &service.name), url)
+                .meta(&[&service.preparation])
+        })
+        .collect();
 
     let body = html! {
         @if is_saved { (Notice::success(t!(context, "web-care-preparation-saved"))) }

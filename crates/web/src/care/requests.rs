@@ -190,8 +190,8 @@ async fn send_sealed(
     }
     let start = client::attachments::answer_to(&request, None);
     let seal = move || sealed::seal(&request, &document, RandomBytes::new(rand::random()));
-    let sealed = tokio::task::spawn_blocking(seal).await;
-    let sealed = sealed
+    let sealed = tokio::task::spawn_blocking(seal)
+        .await
         .map_err(|_| context.input_error(t!("attachment-interrupted")))?
         .map_err(|it| PageError::InvalidInput(it.into_language(context.language)))?;
     // Each attempt has a new envelope, so it needs a new request ID. Sending twice only replaces

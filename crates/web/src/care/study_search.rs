@@ -133,8 +133,9 @@ async fn origin(context: &RequestContext<'_>) -> Result<v1::Position, PageError>
         name = none_if_forbidden(found)?.and_then(|it| Some(it.details?.home_facility));
     }
 
-    let name = name.filter(|it| !it.is_empty());
-    let name = name.ok_or_else(|| context.input_error(t!("web-care-no-origin")))?;
+    let name = name
+        .filter(|it| !it.is_empty())
+        .ok_or_else(|| context.input_error(t!("web-care-no-origin")))?;
     context.facility(&name).await?.position.required("position")
 }
 
@@ -248,11 +249,12 @@ impl Search {
             "" => Some(zone.to_local(context.now).date),
             date => LocalDate::parse(date).ok(),
         };
-        let time = parse_time_of_day(if self.time.is_empty() { "00:00" } else { &self.time });
-        let time = time.map_err(|error| context.invalid_input(&error))?;
+        let time = parse_time_of_day(if self.time.is_empty() { "00:00" } else { &self.time })
+            .map_err(|error| context.invalid_input(&error))?;
 
-        let start = date.and_then(|date| zone.to_moment_lenient(date, time).ok());
-        let start = start.ok_or_else(|| context.input_error(t!("web-clinic-date-invalid")))?;
+        let start = date
+            .and_then(|date| zone.to_moment_lenient(date, time).ok())
+            .ok_or_else(|| context.input_error(t!("web-clinic-date-invalid")))?;
         Ok(api::time::timestamp(start))
     }
 }

@@ -93,8 +93,10 @@ pub async fn next_question(context: &RequestContext<'_>) -> PageResult {
         let form = location::form(context, &query(context), details.as_ref(), clinic);
         context.page(t!(context, "web-citizen-where-should-we-search"), form)
     } else if answers.part.is_none() {
-        let parts = hours::TIME_PREFERENCES.into_iter().enumerate();
-        let parts = parts.map(|(index, text)| link(context, text, "part", index));
+        let parts = hours::TIME_PREFERENCES
+            .into_iter()
+            .enumerate()
+            .map(|(index, text)| link(context, text, "part", index));
         context.page(t!(context, "web-citizen-when-come"), Card::default().list(parts))
     } else {
         results::page(context, &answers).await

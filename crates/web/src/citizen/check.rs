@@ -58,8 +58,9 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
     let facility = context.facility(&query.service).await?;
     let day = hours::local_date(start.ok_or(PageError::NotFound)?, &facility.time_zone);
     let choice = query.choice(context).with("day", day);
-    let slot = hours::find_slot(context).await?;
-    let Some(slot) = slot.filter(|slot| !slot.blocked && slot.available > 0) else {
+    let Some(slot) =
+        hours::find_slot(context).await?.filter(|slot| !slot.blocked && slot.available > 0)
+    else {
         return layout::redirect(&choice.with("taken", 1).to_url("hours"));
     };
 

@@ -37,8 +37,12 @@ fn is_denied_to_helpers(page: &str) -> bool {
 /// Switches the request to act for the represented person that its `for-KEY/` path identifies.
 /// Returns whether the requested page is available to representatives.
 pub async fn act_as_representative(context: &mut RequestContext<'_>) -> Result<bool, PageError> {
-    let found = context.caller.represents.iter().find(|it| url_key(it) == context.subject_key);
-    let found = found.ok_or_else(|| context.input_error(t!("web-citizen-not-represent-person")))?;
+    let found = context
+        .caller
+        .represents
+        .iter()
+        .find(|it| url_key(it) == context.subject_key)
+        .ok_or_else(|| context.input_error(t!("web-citizen-not-represent-person")))?;
     switch_to(context, found.clone())?;
 
     if !context.caller.verified && is_denied_to_helpers(&context.page) {

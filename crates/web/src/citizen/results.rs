@@ -156,8 +156,12 @@ fn place_card(
     part: Option<usize>,
 ) -> Result<Markup, PageError> {
     let ask = (place.basis() == BasisKind::ConsentRequest).then_some(1);
-    let query = context.fields.only(&["move"]).with("service", &place.service);
-    let query = query.with_some("part", part).with_some("ask", ask);
+    let query = context
+        .fields
+        .only(&["move"])
+        .with("service", &place.service)
+        .with_some("part", part)
+        .with_some("ask", ask);
     let start = |visit: &v1::Candidate| visit.start_time.required("start_time");
     let slot = |visit: &v1::Candidate| -> Result<_, PageError> {
         Ok(with("service", &visit.service).with("start", datetime::moment(start(visit)?).micros()))

@@ -83,8 +83,11 @@ impl FreeTimes {
         let kept = query.choice(context).with_some("part", query.part);
         let these_days = kept.clone().with_some("since", query.since);
         let chosen = self.doctors.iter().find(|(_, number)| query.by == Some(*number));
-        let doctors = self.doctors.iter().map(|(name, by)| Button::submit(name).value("by", by));
-        let doctors = doctors.chain([Button::submit(t!(context, "web-citizen-any-doctor"))]);
+        let doctors = self
+            .doctors
+            .iter()
+            .map(|(name, by)| Button::submit(name).value("by", by))
+            .chain([Button::submit(t!(context, "web-citizen-any-doctor"))]);
 
         let body = html! {
             (query.notices(context))

@@ -57,13 +57,16 @@ async fn nearby_facilities(context: &RequestContext<'_>) -> PageResult {
             && !service.intake.is_some_and(|intake| intake.order_required())
             && context.kind_label(service.kind) == need_label
     };
-    let rows = all.iter().filter_map(|facility| {
-        let service = &facility.services.iter().find(offers)?.name;
-        let url = context.fields.only(&["part"]).with("service", service).to_url("wait");
-        let join = Button::link(t!(context, "web-citizen-join-list"), url);
-        Some(hours::facility_row(facility, false).end(join))
-    });
-    let rows: Vec<_> = rows.take(PLACES_SHOWN as usize).collect();
+    let rows: Vec<_> = all
+        .iter()
+        .filter_map(|facility| {
+            let service = &facility.services.iter().find(offers)?.name;
+            let url = context.fields.only(&["part"]).with("service", service).to_url("wait");
+            let join = Button::link(t!(context, "web-citizen-join-list"), url);
+            Some(hours::facility_row(facility, false).end(join))
+        })
+        .take(PLACES_SHOWN as usize)
+        .collect();
     let any_time = book::query(context).with("part", 0).with("before", "").to_url("book");
 
     let body = html! {

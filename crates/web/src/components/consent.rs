@@ -127,8 +127,11 @@ pub fn summary(
 
 /// Returns when the consent that a hold requests would end.
 pub fn requested_expiry(context: &RequestContext<'_>, hold: &BookingView) -> Moment {
-    let ends = hold.commitment.slot_end_time.or(hold.commitment.grant_time);
-    let ends = ends.map_or(context.now, datetime::moment);
+    let ends = hold
+        .commitment
+        .slot_end_time
+        .or(hold.commitment.grant_time)
+        .map_or(context.now, datetime::moment);
     let acting_for = context.acting_for.as_ref();
     let last = acting_for.and_then(|entry| api::time::parse_day("", &entry.until_date).ok());
     consent_term::within_representation(consent_term::after_visit(ends), last)

@@ -327,7 +327,10 @@ pub async fn find_slot(context: &RequestContext<'_>) -> Result<Option<v1::Slot>,
         })
     )?;
 
-    let slots = response.slots.into_iter().filter(|slot| slot.start_time == timestamp(start));
-    let slots = slots.filter(|slot| by.is_none_or(|number| number == slot.practitioner));
+    let slots = response
+        .slots
+        .into_iter()
+        .filter(|slot| slot.start_time == timestamp(start))
+        .filter(|slot| by.is_none_or(|number| number == slot.practitioner));
     Ok(slots.max_by_key(|slot| (!slot.blocked, slot.available)))
 }

@@ -12,8 +12,8 @@ use maud::{Markup, html};
 
 /// Returns the requested position.
 pub fn position(context: &RequestContext<'_>) -> Result<Position, PageError> {
-    let found = location::parse_location(context.fields.text("near"));
-    let found = found.map_err(|error| context.invalid_input(&error))?;
+    let found = location::parse_location(context.fields.text("near"))
+        .map_err(|error| context.invalid_input(&error))?;
     Ok(Position { latitude: found.latitude, longitude: found.longitude })
 }
 

@@ -92,8 +92,7 @@ async fn verify(context: &RequestContext<'_>) -> Result<String, PageError> {
     let valid_message = t!(context, "web-receipt-valid", revision);
     let Some(id) = booking else { return Ok(valid_message) };
     let all = events::booking_history(context, id).await?;
-    let event = all.iter().find(|event| event.revision == revision);
-    let event = event.ok_or_else(invalid)?;
+    let event = all.iter().find(|event| event.revision == revision).ok_or_else(invalid)?;
     let when = context.date_time(event.time.required("time")?, &event.time_zone);
     let status = events::describe(context, event).to_lowercase();
     Ok(format!("{valid_message} {}", t!(context, "web-number-id-when", id, when, status)))

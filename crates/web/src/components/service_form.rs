@@ -107,8 +107,9 @@ impl Kind {
 
 fn ward_inputs(context: &RequestContext<'_>, code: &Field) -> Markup {
     let form = &context.fields;
-    let areas = (1..).take_while(|area| v1::BedArea::try_from(*area).is_ok());
-    let areas = areas.map(|area| (area, context.cell_title(labels::area(area))));
+    let areas = (1..)
+        .take_while(|area| v1::BedArea::try_from(*area).is_ok())
+        .map(|area| (area, context.cell_title(labels::area(area))));
     let ages = (0..).take_while(|age| v1::AgeGroup::try_from(*age).is_ok()).map(|age_group| {
         match labels::attributes(&v1::BedType { age_group, ..Default::default() }) {
             none if none.is_empty() => (age_group, t!(context, "web-operator-all").to_owned()),

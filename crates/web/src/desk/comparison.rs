@@ -136,19 +136,20 @@ impl Comparison<'_> {
     /// Returns the reasons against a hospital.
     pub fn warnings(&self, hospital: &Hospital<'_>) -> Vec<String> {
         let context = self.context;
-        let lesser = hospital.treatment.filter(|it| it.tier() != TreatmentTier::Primary);
-        let lesser = lesser.map(|treatment| {
-            let offered = capability_names(context, &treatment.capabilities);
-            let mut missing = self.preferred.to_vec();
-            missing.retain(|code| !treatment.capabilities.contains(code));
-            let preferred = capability_names(context, &missing);
-            if offered.is_empty() || preferred.is_empty() {
-                return context.cell_title(pathways::tier(treatment.tier));
-            }
-            t!(context, "pathway-fallback-only", offered, preferred)
-        });
-        let late = self.minutes_late(hospital);
-        let late = late.map(|late| t!(context, "pathway-late", duration = format_duration(late)));
+        let lesser =
+            hospital.treatment.filter(|it| it.tier() != TreatmentTier::Primary).map(|treatment| {
+                let offered = capability_names(context, &treatment.capabilities);
+                let mut missing = self.preferred.to_vec();
+                missing.retain(|code| !treatment.capabilities.contains(code));
+                let preferred = capability_names(context, &missing);
+                if offered.is_empty() || preferred.is_empty() {
+                    return context.cell_title(pathways::tier(treatment.tier));
+                }
+                t!(context, "pathway-fallback-only", offered, preferred)
+            });
+        let late = self
+            .minutes_late(hospital)
+            .map(|late| t!(context, "pathway-late", duration = format_duration(late)));
         let undeclared = hospital.capabilities().1.into_iter().map(|code| {
             let name = context.cell_text(diversion::capability(code));
             t!(context, "pathway-alternative-undeclared", name)

@@ -89,8 +89,12 @@ pub fn link(context: &RequestContext<'_>, id: u64) -> Markup {
 }
 
 async fn fetch_consent(context: &RequestContext<'_>) -> Result<v1::Consent, PageError> {
-    let id = context.fields.text("id").trim().parse();
-    let id = id.map_err(|_| context.input_error(t!("web-desk-enter-only-number")))?;
+    let id = context
+        .fields
+        .text("id")
+        .trim()
+        .parse()
+        .map_err(|_| context.input_error(t!("web-desk-enter-only-number")))?;
     rpc!(context, Consents.get_consent(GetConsentRequest { id }))?.consent.required("consent")
 }
 
@@ -146,8 +150,11 @@ fn render_actions(context: &RequestContext<'_>, record: &v1::Consent, is_covered
 fn lookup_page(context: &RequestContext<'_>, error: Option<&str>) -> PageResult {
     let field = Field::text("id", t!(context, "web-desk-consent-number"))
         .hint(t!(context, "web-desk-ask-colleague-recorded"))
-        .button(Button::submit(t!(context, "web-desk-open")).main());
-    let field = field.value(context.fields.text("id")).error(error).required().autofocus(true);
+        .button(Button::submit(t!(context, "web-desk-open")).main())
+        .value(context.fields.text("id"))
+        .error(error)
+        .required()
+        .autofocus(true);
 
     let form = ui::filter_form("permit", &Fields::default(), field);
     context.page(t!(context, "web-desk-countersign-withdraw"), ui::panel(form))

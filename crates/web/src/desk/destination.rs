@@ -69,17 +69,18 @@ pub fn render(
     let tier = item.treatment.as_ref().map_or(0, |it| it.tier);
     let treated = item.treatment.iter().flat_map(|it| &it.capabilities);
 
-    let current = referral::accepted_offer(item).map(|offer| {
-        let facility = directory.get(&offer.service);
-        (facility, render_limitations(context, item, facility, &offer.service, preferred))
-    });
-    let current = current.filter(|(_, limitations)| advice.is_some() || !limitations.0.is_empty());
-    let current = current.map(|(facility, limitations)| {
-        Item::new(t!(context, "web-desk-current-destination"))
-            .meta(&[&ui::optional(advice.map(|_| &facility.display_name))])
-            .detail(html! { div.chips { (limitations) } })
-            .end(ui::optional(Button::call(&facility.telephone)))
-    });
+    let current = referral::accepted_offer(item)
+        .map(|offer| {
+            let facility = directory.get(&offer.service);
+            (facility, render_limitations(context, item, facility, &offer.service, preferred))
+        })
+        .filter(|(_, limitations)| advice.is_some() || !limitations.0.is_empty())
+        .map(|(facility, limitations)| {
+            Item::new(t!(context, "web-desk-current-destination"))
+                .meta(&[&ui::optional(advice.map(|_| &facility.display_name))])
+                .detail(html! { div.chips { (limitations) } })
+                .end(ui::optional(Button::call(&facility.telephone)))
+        });
     let card = match &item.alternative {
         Some(ward) => Some(alternative_card(context, item, ward, directory, preferred)),
         None if has_no_bed(item) => Some(Card::new(t!(context, "web-desk-no-alternative"))),

@@ -124,8 +124,11 @@ impl PatientFacts {
 
     /// Returns the time from which a pathway's limit runs, from the clerk or else the referral.
     pub fn onset(&self, case: &Case, pathway: i32) -> Option<Timestamp> {
-        let referred = self.referral.as_ref().and_then(|it| it.need.as_ref());
-        let referred = referred.filter(|need| need.pathway == pathway);
+        let referred = self
+            .referral
+            .as_ref()
+            .and_then(|it| it.need.as_ref())
+            .filter(|need| need.pathway == pathway);
         onset::of_case(case, pathway).or_else(|| referred?.onset_time)
     }
 

@@ -169,8 +169,10 @@ pub fn justification_row(
     referral: &str,
     zone: &str,
 ) -> Markup {
-    let to = with("id", entry.id).with("booking", entry.commitment_id);
-    let to = to.with("referral", last_segment(referral)).to_url("justify");
+    let to = with("id", entry.id)
+        .with("booking", entry.commitment_id)
+        .with("referral", last_segment(referral))
+        .to_url("justify");
     let mut text = case_number(context, referral, entry.commitment_id);
     if let Some(deadline) = entry.due_time.map(|time| context.date_time(time, zone)) {
         text = t!(context, "web-desk-case-justify", number = text, deadline);
@@ -195,8 +197,8 @@ pub async fn justification_form(context: &RequestContext<'_>) -> PageResult {
         (Reason::NoneNearer, t!("web-desk-no-nearer-place")),
         (Reason::OwnInstitutionFull, t!("web-desk-own-institution-full")),
         (Reason::DeclaredInError, t!("web-desk-declared-emergency-error")),
-    ];
-    let reasons = reasons.map(|(reason, text)| (reason as i32, context.translate(text)));
+    ]
+    .map(|(reason, text)| (reason as i32, context.translate(text)));
 
     let Justification { id, booking, referral } = context.form()?;
     let number = match referral {

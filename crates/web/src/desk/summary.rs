@@ -105,8 +105,10 @@ struct Correction {
 /// Replaces the summary of the hold, booking or referral in the `item` field.
 pub async fn save(context: &RequestContext<'_>) -> PageResult {
     let Correction { ref item, age, sex, reason } = context.form()?;
-    let age_years = age.map(|age| age.trim().parse()).transpose();
-    let age_years = age_years.map_err(|_| context.input_error(t!("web-desk-age-not-number")))?;
+    let age_years = age
+        .map(|age| age.trim().parse())
+        .transpose()
+        .map_err(|_| context.input_error(t!("web-desk-age-not-number")))?;
     let summary = v1::CaseSummary { age_years, sex, reason: reason.trim().into() };
     let revision = put(context, item, summary.clone()).await?;
 

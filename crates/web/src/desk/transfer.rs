@@ -55,8 +55,11 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
         {
             return view.form_page(context, title, Card::new(title).id(name).body(form));
         }
-        let preferred = Box::pin(pathways::preferred_capabilities(context, &view.item)).await;
-        let preferred: Vec<_> = preferred.into_iter().flatten().collect();
+        let preferred: Vec<_> = Box::pin(pathways::preferred_capabilities(context, &view.item))
+            .await
+            .into_iter()
+            .flatten()
+            .collect();
         sender_parts(context, &view, render_alerts(context, &view, &query, &preferred))
     };
     view.load_history_and_files(context).await;

@@ -111,8 +111,8 @@ impl Worklists {
 
         let title = t!(context, "web-desk-pending-work");
         let justify = ("justify", Icon::Shield, t!("web-desk-emergencies-justify"));
-        let lists = REFERRAL_WORKLISTS.into_iter().zip(sizes);
-        let lists = lists.chain([(justify, self.unjustified.len())]);
+        let lists =
+            REFERRAL_WORKLISTS.into_iter().zip(sizes).chain([(justify, self.unjustified.len())]);
         let sidebar = html! { nav.card.side.screen id="counts" data-live aria-label=(title) {
             small { (title) }
             @for ((anchor, icon, label), count) in lists {
@@ -219,8 +219,8 @@ impl Home {
             (t!(context, "web-care-all"), "medicines", Icon::Pill),
             (t!(context, "web-desk-countersign-withdraw"), "permit", Icon::Shield),
             (t!(context, "web-downtime-sheet"), "downtime", Icon::Offline),
-        ];
-        let tools = tools.map(|(label, page, icon)| Item::link(label, page).lead(icon));
+        ]
+        .map(|(label, page, icon)| Item::link(label, page).lead(icon));
         let recent = self.cases.iter().map(|case| self.case_row(context, case));
 
         html! { div.split {
@@ -246,8 +246,11 @@ impl Home {
     fn referral_row(&self, context: &RequestContext<'_>, item: &v1::Referral) -> Item {
         let url = referral::url(item.id);
         let case = self.cases.iter().find(|case| case.0.text("made") == url);
-        let name = self.patients.name(&item.name).or(case.map(|case| case.0.text("mark")));
-        let name = name.map(|name| format!("{name}, "));
+        let name = self
+            .patients
+            .name(&item.name)
+            .or(case.map(|case| case.0.text("mark")))
+            .map(|name| format!("{name}, "));
         let ward = item.acknowledgement.as_ref().map(|it| self.directory.get(&it.ward));
         // The status names the facility that must act next, unless it is the desk's own.
         let is_own_turn = item.owner_facility == context.caller.facility;

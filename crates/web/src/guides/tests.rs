@@ -38,8 +38,12 @@ fn pictures_are_exactly_those_that_the_guides_show() {
         Event::Start(Tag::Image { dest_url, .. }) => Some(dest_url.to_string()),
         _ => None,
     });
-    let stored = FILES.get_dir("pictures").unwrap().files();
-    let stored: BTreeSet<_> = stored.map(|file| file.path().display().to_string()).collect();
+    let stored: BTreeSet<_> = FILES
+        .get_dir("pictures")
+        .unwrap()
+        .files()
+        .map(|file| file.path().display().to_string())
+        .collect();
     assert_eq!(shown.collect::<BTreeSet<_>>(), stored);
     assert!(picture("desk.md").is_none());
 }
@@ -47,8 +51,10 @@ fn pictures_are_exactly_those_that_the_guides_show() {
 #[test]
 fn bold_text_is_a_label_of_the_ui() {
     let files = fs::read_dir(crate_folder().join("../i18n/locales/es")).unwrap();
-    let messages = files.map(|file| fs::read_to_string(file.unwrap().path()).unwrap());
-    let messages = messages.collect::<String>().to_lowercase();
+    let messages = files
+        .map(|file| fs::read_to_string(file.unwrap().path()).unwrap())
+        .collect::<String>()
+        .to_lowercase();
     let mut unknown = Vec::new();
     for guide in GUIDES.iter() {
         for label in source(guide).split("**").skip(1).step_by(2) {
@@ -66,8 +72,8 @@ fn bold_text_is_a_label_of_the_ui() {
 fn every_page_of_a_portal_has_a_section() {
     let mut missing = Vec::new();
     for portal in Portal::ALL.iter().map(|portal| portal.code()) {
-        let routes = fs::read_to_string(crate_folder().join(format!("src/{portal}/mod.rs")));
-        let routes = routes.unwrap();
+        let routes =
+            fs::read_to_string(crate_folder().join(format!("src/{portal}/mod.rs"))).unwrap();
         let pages = routes.split("GET \"").skip(1).filter_map(|rest| rest.split('"').next());
         let is_html = |page: &&str| !page.contains('.') && !page.ends_with("live");
         let pages: Vec<_> = pages.filter(is_html).chain(["sign-in"]).collect();

@@ -81,8 +81,10 @@ async fn compare(context: &RequestContext<'_>, sheet: Shifts, mut preview: Previ
     if stranded > 0 {
         preview.notices.push(t!(context, "web-import-stranded-total", count = stranded));
     }
-    let fields = Sheet::Hours.fields().with("schedules", encode(&requests));
-    let fields = fields.with("impacts", impacts.join(" "));
+    let fields = Sheet::Hours
+        .fields()
+        .with("schedules", encode(&requests))
+        .with("impacts", impacts.join(" "));
     preview.render(context, (!requests.is_empty()).then_some(fields))
 }
 

@@ -65,8 +65,10 @@ pub(super) async fn fetch(
     name: &str,
 ) -> Result<v1::Facility, PageError> {
     let clues = last_segment(name);
-    let facility = context.facility_at(name, linearizable()).await;
-    let facility = facility.map_err(|failure| with_subject(context, clues, failure))?;
+    let facility = context
+        .facility_at(name, linearizable())
+        .await
+        .map_err(|failure| with_subject(context, clues, failure))?;
     let is_own = match only_facility(context) {
         Some(_) => context.own_facility().await?.name == facility.name,
         None => includes_institution(context, &facility.institution),

@@ -91,8 +91,10 @@ pub(super) async fn preview(context: &RequestContext<'_>) -> PageResult {
     if unconfirmed > 0 {
         preview.notices.push(t!(context, "web-import-may-need-operator", count = unconfirmed));
     }
-    let fields = Sheet::Services.fields().with("additions", encode(&additions));
-    let fields = fields.with("confirmations", encode(&confirmations));
+    let fields = Sheet::Services
+        .fields()
+        .with("additions", encode(&additions))
+        .with("confirmations", encode(&confirmations));
     preview.render(context, (!preview.changes.is_empty()).then_some(fields))
 }
 

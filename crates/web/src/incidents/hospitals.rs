@@ -74,12 +74,15 @@ impl Distribution {
     }
 
     pub fn map(&self, context: &RequestContext<'_>) -> Markup {
-        let pins = self.by_hospital().into_iter().map(|(hospital, _)| v1::Candidate {
-            facility_display_name: hospital.display_name.clone(),
-            position: hospital.position,
-            ..Default::default()
-        });
-        let pins: Vec<_> = pins.collect();
+        let pins: Vec<_> = self
+            .by_hospital()
+            .into_iter()
+            .map(|(hospital, _)| v1::Candidate {
+                facility_display_name: hospital.display_name.clone(),
+                position: hospital.position,
+                ..Default::default()
+            })
+            .collect();
         nearby_map::render(context, self.incident.site, &self.incident.title, &pins)
     }
 }
@@ -98,8 +101,12 @@ fn row(
         *by_level.entry(patient.triage()).or_default() += 1;
     }
 
-    let longest = patients.iter().copied().filter_map(incidents::minutes_to_treatment).max();
-    let longest = longest.map(datetime::format_duration);
+    let longest = patients
+        .iter()
+        .copied()
+        .filter_map(incidents::minutes_to_treatment)
+        .max()
+        .map(datetime::format_duration);
     let longest = ui::optional(longest.map(|time| t!(context, "incident-treated-within", time)));
     let institution = places::institution_label(&hospital.institution);
     let notice = patients.iter().find_map(|it| patient::warning(context, it)).or_else(|| {

@@ -23,8 +23,11 @@ pub(super) fn curp_form(
 ) -> Markup {
     let field = Field::text("curp", t!(context, "web-login-curp"))
         .hint(t!(context, "web-login-curp-hint"))
-        .button(Button::submit(t!(context, "web-citizen-send-code")).main_if(is_main));
-    let field = field.value(&form.curp).error(error).required().autofocus(is_main);
+        .button(Button::submit(t!(context, "web-citizen-send-code")).main_if(is_main))
+        .value(&form.curp)
+        .error(error)
+        .required()
+        .autofocus(is_main);
     ui::panel(ui::form("sign-in", context.fields.only(&["next"]), field))
 }
 
@@ -57,8 +60,10 @@ fn code_form(context: &RequestContext<'_>, error: Option<String>) -> Markup {
     let fields = context.fields.only(&["next", "curp"]);
     let code = Field::text("code", t!(context, "web-login-code"))
         .hint(t!(context, "web-login-code-hint", minutes = CODE_VALID_SECONDS / 60))
-        .button(Button::submit(t!(context, "web-login-sign")).main());
-    let code = code.input_mode("numeric").autocomplete("one-time-code").error(error);
+        .button(Button::submit(t!(context, "web-login-sign")).main())
+        .input_mode("numeric")
+        .autocomplete("one-time-code")
+        .error(error);
 
     html! {
         (ui::panel(ui::form("sign-in", fields.clone(), code.required().autofocus(true))))

@@ -92,9 +92,11 @@ async fn page(context: &RequestContext<'_>, portal: Portal, error: Option<&str>)
     let title = t!(context, "web-login-sign");
     let label = t!(context, "web-login-access-token");
     let needs_token = !form.token.is_empty() || !has_buttons && !has_accounts && !has_codes;
-    let token = Field::text("token", label).hint(t!(context, "web-login-paste-token-service"));
-    let token = token.required().autofocus(needs_token);
-    let token = token.button(Button::submit(title).main_if(needs_token));
+    let token = Field::text("token", label)
+        .hint(t!(context, "web-login-paste-token-service"))
+        .required()
+        .autofocus(needs_token)
+        .button(Button::submit(title).main_if(needs_token));
     let body = html! {
         @if form.ended.is_set() { (Notice::warning(t!(context, "web-login-session-expired"))) }
         (ui::optional(error.map(Notice::error)))
@@ -196,8 +198,11 @@ async fn choose_facility(context: &RequestContext<'_>) -> PageResult {
 
     let field = Field::text("clues", t!(context, "web-login-facility-clues"))
         .hint(t!(context, "web-login-eleven-characters"))
-        .button(Button::submit(t!(context, "web-login-sign")).main());
-    let field = field.value(value).error(error).required().autofocus(true);
+        .button(Button::submit(t!(context, "web-login-sign")).main())
+        .value(value)
+        .error(error)
+        .required()
+        .autofocus(true);
     let form = ui::form(HOME, Fields::default(), field);
     context.page(t!(context, "web-login-facility-working-today"), ui::panel(form))
 }

@@ -50,8 +50,12 @@ pub async fn start_sign_in(context: &RequestContext<'_>, portal: Portal) -> Page
     let state = BASE64.encode(rand::random::<[u8; 32]>());
     let pkce = Pkce::new(rand::random());
     let verifier = pkce.verifier();
-    let login_state = context.fields.only(&["next"]).with("workplace", portal.code());
-    let login_state = login_state.with("state", &state).with("verifier", verifier);
+    let login_state = context
+        .fields
+        .only(&["next"])
+        .with("workplace", portal.code())
+        .with("state", &state)
+        .with("verifier", verifier);
     context.set_cookie(&callback_path(number), "trip", login_state);
     if number == LLAVE_MX_NUMBER {
         return layout::redirect(&llave_mx_url(context, &state).await?);
@@ -76,8 +80,11 @@ pub async fn start_sign_in(context: &RequestContext<'_>, portal: Portal) -> Page
 
 /// Handles the provider's callback, which carries a code or an error.
 pub async fn callback(context: &RequestContext<'_>) -> PageResult {
-    let number = context.page.strip_prefix("back/").and_then(|number| number.parse().ok());
-    let number: usize = number.ok_or(PageError::NotFound)?;
+    let number: usize = context
+        .page
+        .strip_prefix("back/")
+        .and_then(|number| number.parse().ok())
+        .ok_or(PageError::NotFound)?;
     let login_state = Fields::read(context.cookie("trip").as_bytes());
     context.set_cookie(&callback_path(number), "trip", "");
     let code = context.fields.text("code").to_owned();
@@ -109,8 +116,8 @@ pub async fn callback(context: &RequestContext<'_>) -> PageResult {
     let redirect_uri = redirect_uri(context, number);
     let tokens = call_provider(context, number, move |provider, config| {
         provider.redeem_code([&code, &verifier, &redirect_uri], config.resource.as_deref())
-    });
-    let tokens = tokens.await?;
+    })
+    .await?;
     let signed_in = start_session(context, portal, tokens.access.reveal(), next);
     signed_in.await.inspect(|_| store_refresh_token(context, &portal.path(), number, &tokens))
 }

@@ -95,8 +95,12 @@ impl Alerts {
         let count = self.unacknowledged();
         let title =
             html! { (t!(context, "web-operator-unacknowledged")) (ui::badge(count, count > 0)) };
-        let calls = self.calls.iter().take(ROWS_MAX).enumerate();
-        let calls = calls.map(|(index, call)| self.call_row(context, call, index == 0));
+        let calls = self
+            .calls
+            .iter()
+            .take(ROWS_MAX)
+            .enumerate()
+            .map(|(index, call)| self.call_row(context, call, index == 0));
         let suspensions = self.suspensions.iter().map(|it| {
             Item::link(&it.facility_display_name, status_url(&it.facility))
                 .meta(&[&suspensions::describe(context, it)])

@@ -42,8 +42,11 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
         let rows = all.institutions.iter().map(|it| Item::link(&it.display_name, url(it)));
         return context.page(t!(context, "web-operator-holidays"), Card::default().list(rows));
     };
-    let current = all.institutions.iter().find(|it| last_segment(&it.name) == code);
-    let current = current.ok_or(PageError::NotFound)?;
+    let current = all
+        .institutions
+        .iter()
+        .find(|it| last_segment(&it.name) == code)
+        .ok_or(PageError::NotFound)?;
     if !context.is_post() {
         return render(context, current, None);
     }

@@ -91,8 +91,9 @@ struct Place<'a> {
 
 /// Renders the page. It shows every hospital, whichever bed area is selected.
 pub async fn page(context: &RequestContext<'_>, selection: RegionSelection) -> PageResult {
-    let outline = geography::outlines().find(|it| it.state.clues_prefix == selection.region);
-    let outline = outline.ok_or(PageError::NotFound)?;
+    let outline = geography::outlines()
+        .find(|it| it.state.clues_prefix == selection.region)
+        .ok_or(PageError::NotFound)?;
     let found = RegionSelection { area: 0, ..selection }.fetch_current(context).await?;
     let alerts = Alerts::load(context, &found, ROWS_MAX).await?;
     let health = Health::load(context).await?;

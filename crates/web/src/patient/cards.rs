@@ -95,8 +95,12 @@ pub async fn waiting_lists(
 
     let mut rows = Vec::new();
     for service in services {
-        let entry = none_if_rejected(waiting::fetch_entry(context, service, &case.person()).await)?;
-        let Some(entry) = entry.flatten() else { continue };
+        let Some(entry) =
+            none_if_rejected(waiting::fetch_entry(context, service, &case.person()).await)?
+                .flatten()
+        else {
+            continue;
+        };
         let facility = context.facility(service).await?;
 
         let url = case.query().with("service", service).to_url("waiting-list");
@@ -176,11 +180,13 @@ pub fn contact(
 /// Lists the consents that can still be used, if there are any.
 pub fn consents(context: &RequestContext<'_>, all: &[v1::Consent]) -> Option<Card> {
     let usable = all.iter().filter(|it| consent::is_usable(context, it));
-    let rows = usable.filter_map(|it| it.scope.as_ref()).map(|scope| {
-        let terms = ui::optional(consent::terms(context, scope));
-        Item::new(consent::grantees(context, scope)).lead(Icon::Shield).meta(&[&terms])
-    });
-    let rows: Vec<_> = rows.collect();
+    let rows: Vec<_> = usable
+        .filter_map(|it| it.scope.as_ref())
+        .map(|scope| {
+            let terms = ui::optional(consent::terms(context, scope));
+            Item::new(consent::grantees(context, scope)).lead(Icon::Shield).meta(&[&terms])
+        })
+        .collect();
 
     (!rows.is_empty()).then(|| Card::new(t!(context, "web-patient-consents")).list(rows))
 }

@@ -50,8 +50,8 @@ pub fn open_button(button: Button, person: &[u8]) -> Markup {
 /// Returns this browser's case for a patient, opening one if needed. `mark` stands for a name that
 /// the user cannot read.
 fn open_case(context: &RequestContext<'_>, person: &[u8], mark: &str) -> Case {
-    let case = Case::find_by_person(context, person);
-    let case = case.unwrap_or_else(|| Case::new(context, person).with("mark", mark));
+    let case = Case::find_by_person(context, person)
+        .unwrap_or_else(|| Case::new(context, person).with("mark", mark));
     case.save(context);
     case
 }

@@ -71,9 +71,12 @@ pub async fn render(context: &RequestContext<'_>) -> PageResult {
 }
 
 async fn open_booking(context: &RequestContext<'_>, id: u64) -> PageResult {
-    let booking = context.fetch_booking(&format!("bookings/{id}"), linearizable()).await?;
-    let booking =
-        booking.commitment.filter(|it| !it.person.is_empty()).ok_or(PageError::NotFound)?;
+    let booking = context
+        .fetch_booking(&format!("bookings/{id}"), linearizable())
+        .await?
+        .commitment
+        .filter(|it| !it.person.is_empty())
+        .ok_or(PageError::NotFound)?;
 
     let mark = format!("{} {id}", t!(context, "web-booking-number"));
     layout::redirect(&open_case(context, &booking.person, &mark).query().to_url("patient"))

@@ -37,8 +37,8 @@ impl PatientPicker {
 
     /// Returns the submitted patient, and marks them as present.
     pub fn chosen(context: &RequestContext<'_>) -> Result<Bytes, PageError> {
-        let person = person_in(context, "person");
-        let person = person.ok_or_else(|| context.input_error(t!("web-patient-choose")))?;
+        let person = person_in(context, "person")
+            .ok_or_else(|| context.input_error(t!("web-patient-choose")))?;
         context.mark_present(&person);
         Ok(person)
     }

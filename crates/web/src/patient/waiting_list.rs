@@ -44,8 +44,9 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
         context.facility(if is_waiting { service } else { &context.caller.facility }).await?;
     let patient = context.fetch_patient(&person).await?;
 
-    let services = places::clinics(&facility).filter(|it| !is_waiting || it.name == service);
-    let services = services.map(|it| (&it.name, context.service_label(&facility, &it.name)));
+    let services = places::clinics(&facility)
+        .filter(|it| !is_waiting || it.name == service)
+        .map(|it| (&it.name, context.service_label(&facility, &it.name)));
     let content = ui::panel(html! {
         (ui::optional(failure))
         (Field::select("service", t!(context, "web-patient-service"), services).value(service))

@@ -13,8 +13,9 @@ use output::tables::labels;
 /// Renders the reasons for closing, which are posted to `action` in the field `close`. A death
 /// also cancels the patient's other bookings, so it needs a confirmation.
 pub fn render(context: &RequestContext<'_>, action: &str, fields: Fields) -> Markup {
-    let reasons = [Withdrawn, Improved, TakenElsewhere].map(i32::from);
-    let reasons = reasons.map(|reason| (reason, context.cell_title(labels::close_reason(reason))));
+    let reasons = [Withdrawn, Improved, TakenElsewhere]
+        .map(i32::from)
+        .map(|reason| (reason, context.cell_title(labels::close_reason(reason))));
     html! {
         (ui::answer_form(action, fields.clone(), "close", reasons))
         (render_death(context, action, fields))

@@ -172,8 +172,8 @@ pub async fn submit(context: &RequestContext<'_>) -> PageResult {
     let changed = rpc_write!(
         context,
         Referrals.return_referral(ReturnReferralRequest { name, candidates, reason })
-    );
-    let changed = changed.map_err(|failure| match failure.reason() {
+    )
+    .map_err(|failure| match failure.reason() {
         Some(v1::ErrorReason::NeedsPermission) => {
             context.input_error(t!("web-referral-return-needs-consent"))
         }

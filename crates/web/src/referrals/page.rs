@@ -153,9 +153,10 @@ impl ReferralView {
         let facts = Facts::default()
             .with(t!(context, "web-desk-referral"), item.id)
             .with(t!(context, "incident-wristband"), &item.wristband);
-        let facts = self.patients.add_facts(context, facts, &item.name);
-        let facts =
-            facts.with(t!(context, "web-referral-need"), context.need_label(item.need.as_ref()));
+        let facts = self
+            .patients
+            .add_facts(context, facts, &item.name)
+            .with(t!(context, "web-referral-need"), context.need_label(item.need.as_ref()));
 
         let name = self.patients.name(&item.name).unwrap_or(&self.alias);
         PatientBanner { name, chips, facts, end }
@@ -245,8 +246,11 @@ impl ReferralView {
 pub(super) async fn printout(context: &RequestContext<'_>) -> PageResult {
     let view = ReferralView::from_id_field(context).await?;
     let title = t!(context, "web-referral-sheet");
-    let limit = view.item.expected_time.filter(|_| view.is_due() && view.is_for_bed());
-    let limit = limit.map(|time| context.date_time(time, &view.item.time_zone));
+    let limit = view
+        .item
+        .expected_time
+        .filter(|_| view.is_due() && view.is_for_bed())
+        .map(|time| context.date_time(time, &view.item.time_zone));
     let facts =
         status::facts(context, &view, "").with_some(t!(context, "web-booking-arrive"), limit);
 

@@ -30,8 +30,9 @@ pub fn deadline(context: &RequestContext<'_>, view: &ReferralView) -> Option<Cou
 
     // A missed treatment limit is a warning on the status, and must not hide when the bed is lost.
     let limit = treatment_limit(view).filter(|it| *it > context.now).and_then(api::time::timestamp);
-    let all = [of_stage, (limit, t!("web-referral-due-treatment"))].into_iter();
-    let all = all.filter_map(|(time, label)| Some((time?, context.translate(label))));
+    let all = [of_stage, (limit, t!("web-referral-due-treatment"))]
+        .into_iter()
+        .filter_map(|(time, label)| Some((time?, context.translate(label))));
     let (time, label) = all.min_by_key(|(time, _)| time.seconds)?;
     let clock = format!("{label}: {}", context.format_short_time(time, &item.time_zone));
     Some(Countdown { clock, ..context.deadline(time, &item.time_zone) })
@@ -73,8 +74,12 @@ pub fn card(context: &RequestContext<'_>, view: &ReferralView, notes: &Markup) -
     };
 
     let is_open = |it: &&v1::Offer| matches!(it.answer(), OfferAnswer::Open | OfferAnswer::Agreed);
-    let proposed = item.offers.iter().find(is_open).filter(|_| item.routine);
-    let proposed = proposed.and_then(|it| Some(context.date_time(it.start_time?, &it.time_zone)));
+    let proposed = item
+        .offers
+        .iter()
+        .find(is_open)
+        .filter(|_| item.routine)
+        .and_then(|it| Some(context.date_time(it.start_time?, &it.time_zone)));
     let facts = facts(context, view, &context.caller.facility)
         .with_some(t!(context, "web-inbox-proposed"), proposed);
 

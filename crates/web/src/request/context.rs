@@ -81,8 +81,8 @@ impl<'a> RequestContext<'a> {
         let portal_page =
             path.split_once('/').and_then(|(part, page)| Some((Portal::from_code(part)?, page)));
         let page = portal_page.map_or(path, |(_, page)| page);
-        let subject_key = page.strip_prefix("for-").and_then(|rest| rest.split_once('/'));
-        let (subject_key, page) = subject_key.unwrap_or(("", page));
+        let (subject_key, page) =
+            page.strip_prefix("for-").and_then(|rest| rest.split_once('/')).unwrap_or(("", page));
         let mut context = Self {
             portal: portal_page.map(|(portal, _)| portal),
             page: page.to_owned(),
@@ -140,8 +140,8 @@ impl<'a> RequestContext<'a> {
             self.upload = Mutex::new(Some(body));
             return Ok(());
         }
-        let read = tokio::time::timeout(FORM_TIMEOUT, Limited::new(body, FORM_BYTES_MAX).collect());
-        let read = read.await;
+        let read =
+            tokio::time::timeout(FORM_TIMEOUT, Limited::new(body, FORM_BYTES_MAX).collect()).await;
         let message = || t!(self, "web-form-incomplete-exceeds", form_bytes_max = FORM_BYTES_MAX);
         let form = match read {
             Ok(Ok(form)) => form,

@@ -70,8 +70,10 @@ pub fn badge(count: impl Render, is_urgent: bool) -> Markup {
 pub fn initials(name: &str) -> Markup {
     // A title such as "Dra." is not part of the name.
     let words = name.split_whitespace().filter(|word| !word.ends_with('.'));
-    let letters = words.filter_map(|word| word.chars().next().filter(|it| it.is_uppercase()));
-    let letters: String = letters.take(2).collect();
+    let letters: String = words
+        .filter_map(|word| word.chars().next().filter(|it| it.is_uppercase()))
+        .take(2)
+        .collect();
 
     // A placeholder such as "Unidentified patient" has only one capital.
     if letters.chars().count() < 2 { disc(Icon::User) } else { disc(letters) }

@@ -153,8 +153,8 @@ mod tests {
                 bed(3, "", Status::Arrived),
             ],
         );
-        let requests = cases.offers_by_patient();
-        let requests: Vec<_> = requests.iter().map(|all| (&*all[0].referral, all.len())).collect();
+        let requests: Vec<_> =
+            cases.offers_by_patient().iter().map(|all| (&*all[0].referral, all.len())).collect();
         assert_eq!(requests, [("c", 1), ("a", 2), ("b", 1)]);
         assert_eq!(cases.incoming_bookings().map(|bed| bed.id).collect::<Vec<_>>(), [2]);
     }

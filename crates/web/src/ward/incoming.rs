@@ -75,8 +75,11 @@ pub fn acknowledge_button(context: &RequestContext<'_>, referral: &v1::Referral)
 impl Incoming<'_> {
     fn row(&self, context: &RequestContext<'_>, facility: &v1::Facility) -> Item {
         let Self { bed, patient } = self;
-        let receipt = patient.referral.as_ref().and_then(|it| it.acknowledgement.as_ref());
-        let receipt = receipt.map(|it| context.cell_title(labels::acknowledgement(it.status)));
+        let receipt = patient
+            .referral
+            .as_ref()
+            .and_then(|it| it.acknowledgement.as_ref())
+            .map(|it| context.cell_title(labels::acknowledgement(it.status)));
         let is_emergency = bed.basis.is_some_and(|it| it.kind() == v1::BasisKind::Emergency);
 
         let details = html! {

@@ -20,8 +20,8 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
     });
     let sheet = Item::link(t!(context, "web-downtime-sheet"), "downtime").lead(Icon::Print);
     let review = Item::link(t!(context, "web-offline-conflicts"), conflicts::PAGE);
-    let downtime = [sheet, review.lead(Icon::Warning)].into_iter();
-    let downtime = downtime.chain(devices::menu_item(context).await);
+    let downtime =
+        [sheet, review.lead(Icon::Warning)].into_iter().chain(devices::menu_item(context).await);
     let job = i32::from(tabs::current_job(context));
 
     let account = ui::panel(html! {

@@ -168,9 +168,10 @@ impl Patient {
 
     /// Names the facility and the staff member that send the patient.
     pub fn sent_by(&self, context: &RequestContext<'_>) -> Markup {
-        let origin = self.origin.iter();
-        let origin =
-            origin.flat_map(|it| [&it.display_name, places::institution_label(&it.institution)]);
+        let origin = self
+            .origin
+            .iter()
+            .flat_map(|it| [&it.display_name, places::institution_label(&it.institution)]);
         let sender = origin.chain(self.sender.as_deref()).collect::<Vec<_>>().join(", ");
 
         html! { @if !sender.is_empty() {
@@ -196,8 +197,12 @@ impl Patient {
     ) -> Markup {
         let is_wrong_age = self.is_wrong_age(facility, &bed.service);
         let age = is_wrong_age.then(|| t!(context, "web-ward-age-mismatch").to_owned());
-        let fit = self.referral.as_ref().map(v1::Referral::ward_fit);
-        let fit = fit.and_then(|fit| ward_fit::receiver_warning(context, fit)).map(str::to_owned);
+        let fit = self
+            .referral
+            .as_ref()
+            .map(v1::Referral::ward_fit)
+            .and_then(|fit| ward_fit::receiver_warning(context, fit))
+            .map(str::to_owned);
         let suspension = suspensions::ward_warning(context, bed);
 
         html! { @for text in age.or(fit).into_iter().chain(suspension) {

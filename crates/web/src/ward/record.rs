@@ -113,8 +113,9 @@ pub fn main_button(
 
 /// Renders the form that records an earlier arrival at a bed, and returns to the page `back`.
 pub fn earlier_arrival_form(context: &RequestContext<'_>, booking: &str, back: &str) -> Markup {
-    let field = Field::input("datetime-local", "arrived", t!(context, "web-ward-arrival-time"));
-    let field = field.required().button(Button::submit(t!(context, "web-ward-record-with-time")));
+    let field = Field::input("datetime-local", "arrived", t!(context, "web-ward-arrival-time"))
+        .required()
+        .button(Button::submit(t!(context, "web-ward-record-with-time")));
     let form = ui::form("record", BookingAction::Arrival.fields(booking, back), field);
     ui::disclosure("earlier-arrival", t!(context, "web-ward-earlier-arrival"), false, form)
 }

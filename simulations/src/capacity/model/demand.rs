@@ -60,21 +60,23 @@ impl DemandModel {
         surges: Vec<Surge>,
         start: Moment,
     ) -> Self {
-        let origins = establishments.iter().map(|item| {
-            let wards = item
-                .record
-                .services
-                .iter()
-                .filter(|put| matches!(put.profile.kind, ServiceKind::Bed(_)));
-            let profile = &item.record.profile;
-            Origin {
-                home: profile.institution,
-                state: u8::try_from(profile.municipality / 1_000).unwrap_or(0),
-                zone: item.zone,
-                beds: wards.filter_map(|put| put.beds).sum(),
-            }
-        });
-        let origins: Vec<Origin> = origins.collect();
+        let origins: Vec<Origin> = establishments
+            .iter()
+            .map(|item| {
+                let wards = item
+                    .record
+                    .services
+                    .iter()
+                    .filter(|put| matches!(put.profile.kind, ServiceKind::Bed(_)));
+                let profile = &item.record.profile;
+                Origin {
+                    home: profile.institution,
+                    state: u8::try_from(profile.municipality / 1_000).unwrap_or(0),
+                    zone: item.zone,
+                    beds: wards.filter_map(|put| put.beds).sum(),
+                }
+            })
+            .collect();
         Self {
             seed: options.seed,
             scale_permille: options.scale_permille.into(),

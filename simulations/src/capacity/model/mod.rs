@@ -57,15 +57,19 @@ pub fn scenario(options: &Options) -> Result<Scenario, String> {
     let country = SyntheticCountry { seed: options.seed, facilities: options.facilities };
     let establishments: Vec<Establishment> =
         country.establishments().filter_map(assign_institution).collect();
-    let closures = options.closures.iter().map(|(clues, day)| {
-        let position =
-            establishments.iter().position(|facility| facility.record.clues.to_string() == *clues);
-        let establishment = position.ok_or_else(|| {
-            format!("facility {clues} does not exist in the three institutions of this country")
-        })?;
-        Ok(FacilityClosure { establishment, day: day + WARM_UP_DAYS })
-    });
-    let closures: Result<Vec<_>, String> = closures.collect();
+    let closures: Result<Vec<_>, String> = options
+        .closures
+        .iter()
+        .map(|(clues, day)| {
+            let position = establishments
+                .iter()
+                .position(|facility| facility.record.clues.to_string() == *clues);
+            let establishment = position.ok_or_else(|| {
+                format!("facility {clues} does not exist in the three institutions of this country")
+            })?;
+            Ok(FacilityClosure { establishment, day: day + WARM_UP_DAYS })
+        })
+        .collect();
     let surges = options.surges.iter().map(|surge| Surge {
         first: surge.first.saturating_add(WARM_UP_DAYS),
         last: surge.last.saturating_add(WARM_UP_DAYS),

@@ -75,8 +75,11 @@ impl Arrivals {
     /// twice the mean.
     pub fn initial_patients(&self) -> Vec<InitialPatient> {
         let mut rng = SeededRng::new(self.seed, OCCUPANCY_RNG_STREAM);
-        let all = self.hospitals.iter().enumerate();
-        let all = all.flat_map(|(at, hospital)| (0..hospital.initial_patients).map(move |_| at));
+        let all = self
+            .hospitals
+            .iter()
+            .enumerate()
+            .flat_map(|(at, hospital)| (0..hospital.initial_patients).map(move |_| at));
         let initial_patients = all.map(|establishment| {
             let remaining_seconds = rng.below(2 * self.stay_seconds);
             InitialPatient { establishment, service: 0, remaining_seconds }

@@ -82,9 +82,13 @@ pub fn read(
     let mut series: BTreeMap<String, OccupancySeries> = BTreeMap::new();
     for row in read_rows::<OccupancyRow>(data, "red_irag_occupancy_by_hospital.csv")? {
         let date = LocalDate::parse(&row.date).map_err(|error| format!("{}: {error}", row.date))?;
-        let day =
-            super::day_number(date).checked_sub(first).and_then(|day| u32::try_from(day).ok());
-        let Some(day) = day.filter(|day| *day < days) else { continue };
+        let Some(day) = super::day_number(date)
+            .checked_sub(first)
+            .and_then(|day| u32::try_from(day).ok())
+            .filter(|day| *day < days)
+        else {
+            continue;
+        };
         let percent = match beds {
             BedCategory::Ventilator => row.pct_vent,
             BedCategory::Intensive => row.pct_uci,

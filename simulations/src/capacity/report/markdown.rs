@@ -134,11 +134,17 @@ fn write_row(
     if requests == 0 {
         return;
     }
-    let value = all.iter().map(|counts| {
-        let unmet = counts.unmet_count();
-        format!("{} ({})", format_thousands(unmet), format_percent(unmet.into(), counts.requests))
-    });
-    let value: Vec<String> = value.collect();
+    let value: Vec<String> = all
+        .iter()
+        .map(|counts| {
+            let unmet = counts.unmet_count();
+            format!(
+                "{} ({})",
+                format_thousands(unmet),
+                format_percent(unmet.into(), counts.requests)
+            )
+        })
+        .collect();
     write_line(
         text,
         &format!("| {name} | {} | {} |", format_thousands(requests), value.join(" | ")),

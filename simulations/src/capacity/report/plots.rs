@@ -67,8 +67,10 @@ pub fn plot_days(scenario: &Scenario, results: &[ModeResult]) -> Result<String, 
     let days: Vec<u32> = (scenario.warm_up..scenario.days).collect();
     let max_count = results
         .iter()
-        .flat_map(|result| days.iter().map(|day| result.counters.daily_counts(category, *day)[1]));
-    let max_count = max_count.max().unwrap_or(0).max(1);
+        .flat_map(|result| days.iter().map(|day| result.counters.daily_counts(category, *day)[1]))
+        .max()
+        .unwrap_or(0)
+        .max(1);
     let last = u32::try_from(days.len()).unwrap_or(u32::MAX);
     // If the plot covers only one day, there is no line to draw, so give its point a visible size.
     let point = if last == 1 { 4 } else { 0 };
@@ -140,10 +142,10 @@ pub fn plot_states(results: &[ModeResult]) -> Result<String, String> {
     render_svg(110 + STATE_ROW_HEIGHT_PIXELS * count, |area| {
         let title =
             format!("Without a timely, nearby place, by state: {}", category_label(category));
-        let area = area
+        let (legend, area) = area
             .titled(&title, (FONT, 20).into_font().color(&TEXT_COLOUR))
-            .map_err(plot_error_message)?;
-        let (legend, area) = area.split_vertically(26);
+            .map_err(plot_error_message)?
+            .split_vertically(26);
         let bar_end = |percent: f64| 200 + (percent * (f64::from(WIDTH) - 290.0) / 100.0) as i32;
         let text = (FONT, 14, &TEXT_COLOUR).into_text_style(&area);
         for (index, result) in shown.iter().enumerate() {

@@ -38,8 +38,12 @@ impl World<'_> {
         loop {
             let view = self.ledger.clone();
             let planned = self.dispatch_queue.plan(&self.service_index, &view, now, clock);
-            let commands = planned.proposals.into_iter().map(Operation::MakeOffers);
-            let commands: Vec<Command> = commands.map(Command::without_request_id).collect();
+            let commands: Vec<Command> = planned
+                .proposals
+                .into_iter()
+                .map(Operation::MakeOffers)
+                .map(Command::without_request_id)
+                .collect();
             if !commands.is_empty() {
                 self.apply(now, &commands);
             }

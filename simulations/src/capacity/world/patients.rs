@@ -104,9 +104,9 @@ impl World<'_> {
         if self.ledger.is_emergency(patient.triage) {
             request.origin = facility.filter(|id| !self.has_free_place(*id, &request.need));
         }
-        let operations =
-            [Operation::RegisterPerson(register), Operation::FeedAffiliations(feed)].into_iter();
-        let operations = operations.chain(consent.map(Operation::GrantConsent));
+        let operations = [Operation::RegisterPerson(register), Operation::FeedAffiliations(feed)]
+            .into_iter()
+            .chain(consent.map(Operation::GrantConsent));
         operations
             .chain([Operation::RequestReferral(request)])
             .map(|operation| command_as(Role::Desk, operation))

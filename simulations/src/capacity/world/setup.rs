@@ -71,9 +71,12 @@ impl<'a> World<'a> {
         let policy =
             Operation::PutPolicy(PutPolicy { replaces: None, policy: ExchangeMode::policy() });
         let operations: Vec<Operation> = institutions.chain([policy]).collect();
-        let facilities = self.scenario.establishments.iter();
-        let facilities: Vec<Operation> =
-            facilities.map(|item| Operation::PutFacility(item.record.clone())).collect();
+        let facilities: Vec<Operation> = self
+            .scenario
+            .establishments
+            .iter()
+            .map(|item| Operation::PutFacility(item.record.clone()))
+            .collect();
         self.apply_all(now, operations);
         for outcome in self.apply_all(now, facilities) {
             let Outcome::Done(Done::Facility(id)) = outcome else {
@@ -97,17 +100,20 @@ impl<'a> World<'a> {
 
     /// Makes all appointment services accept offers automatically.
     fn enable_automatic_acceptance(&mut self, now: Moment) {
-        let visits = self.ledger.services_from(ServiceId(0));
-        let visits = visits.filter(|(_, service)| !service.profile.kind.is_bed());
+        let visits = self
+            .ledger
+            .services_from(ServiceId(0))
+            .filter(|(_, service)| !service.profile.kind.is_bed());
         let intake = Intake { accepts: Acceptance::Automatic, ..Intake::default() };
-        let operations = visits.map(|(service, _)| {
-            Operation::SetIntake(SetIntake {
-                service,
-                intake,
-                expected: ledger::model::AddedField(None),
+        let operations = visits
+            .map(|(service, _)| {
+                Operation::SetIntake(SetIntake {
+                    service,
+                    intake,
+                    expected: ledger::model::AddedField(None),
+                })
             })
-        });
-        let operations = operations.collect();
+            .collect();
         self.apply_all(now, operations);
         self.service_index = ServiceIndex::build(&self.ledger);
     }

@@ -43,8 +43,12 @@ impl World<'_> {
                     ward.closed = true;
                     self.changed_wards.insert(*service);
                 }
-                let agendas = self.ledger.service(*service).map(|service| &service.agendas);
-                let agendas = agendas.into_iter().flat_map(|agendas| agendas.iter());
+                let agendas = self
+                    .ledger
+                    .service(*service)
+                    .map(|service| &service.agendas)
+                    .into_iter()
+                    .flat_map(|agendas| agendas.iter());
                 blocked.extend(agendas.filter_map(|agenda| self.block_agenda(*agenda)));
             }
             self.apply_all(now, blocked);
@@ -73,8 +77,10 @@ impl World<'_> {
             };
             for pattern in &establishment.patterns {
                 let put = establishment.record.services.iter().zip(services);
-                let service = put.filter(|(put, _)| put.code == pattern.service);
-                let service = service.map(|(_, service)| *service).next();
+                let service = put
+                    .filter(|(put, _)| put.code == pattern.service)
+                    .map(|(_, service)| *service)
+                    .next();
                 operations.extend(publish_operations(
                     service,
                     first,
@@ -95,11 +101,15 @@ impl World<'_> {
             beds && !self.closed_facilities.contains(index)
                 && !(self.scenario.is_silent)(self.day, *index)
         });
-        let heartbeats = reporting.map(|(index, _)| {
-            let facility = self.facilities[index];
-            command_as(Role::Facility, Operation::Heartbeat(Heartbeat { facility, incarnation }))
-        });
-        let heartbeats: Vec<_> = heartbeats.collect();
+        let heartbeats: Vec<_> = reporting
+            .map(|(index, _)| {
+                let facility = self.facilities[index];
+                command_as(
+                    Role::Facility,
+                    Operation::Heartbeat(Heartbeat { facility, incarnation }),
+                )
+            })
+            .collect();
         if !heartbeats.is_empty() {
             self.apply(now, &heartbeats);
         }
@@ -139,8 +149,7 @@ fn publish_operations(
     zone: calendar::Zone,
 ) -> Vec<Operation> {
     let (Some(service), Some(first)) = (service, first) else { return Vec::new() };
-    let shapes = pattern.weekly.agendas(zone, first, days);
-    let shapes = shapes.expect("a facility's schedule is valid");
+    let shapes = pattern.weekly.agendas(zone, first, days).expect("a facility's schedule is valid");
     let operations = shapes.into_iter().map(|shape| PublishAgenda { service, shape });
     operations.map(Operation::PublishAgenda).collect()
 }

@@ -107,9 +107,10 @@ fn check_grant(request: &RecordedRequest, granted: &[(u64, CommitmentId)]) -> Op
     let returned = applied.revision.0;
     match &applied.outcome {
         Outcome::Done(Done::Granted(grant)) => {
-            let expected =
-                (0..u64::from(grant.items)).map(|item| CommitmentId(grant.first.0 + item));
-            let expected: Vec<_> = expected.map(|entry| (returned, entry)).collect();
+            let expected: Vec<_> = (0..u64::from(grant.items))
+                .map(|item| CommitmentId(grant.first.0 + item))
+                .map(|entry| (returned, entry))
+                .collect();
             (expected != granted).then(|| {
                 format!("client {} was granted {expected:?}, but has {granted:?}", request.client)
             })

@@ -155,8 +155,7 @@ impl LegalState {
             EventKind::ConsentGranted {
                 consent, person, purposes, institutions, until, ..
             } => {
-                let institutions = (institutions > 0).then(|| institution(0));
-                let institutions = institutions.into_iter().collect();
+                let institutions = (institutions > 0).then(|| institution(0)).into_iter().collect();
                 let granted = Consent { person, purposes, institutions, until, ended: false };
                 self.consents.insert(consent.0, granted);
             }

@@ -198,14 +198,19 @@ impl ReferralTracker {
                 .chain(&state.current_commitment)
                 .copied()
                 .collect();
-            let own = self.referral_of.iter().filter(|(_, owner)| **owner == id);
-            let own = own.map(|(commitment, _)| *commitment).filter(|c| self.live.contains(c));
+            let own = self
+                .referral_of
+                .iter()
+                .filter(|(_, owner)| **owner == id)
+                .map(|(commitment, _)| *commitment)
+                .filter(|c| self.live.contains(c));
             // A patient who has arrived keeps the bed, whatever happens to the referral.
-            let left = own.filter(|own| {
-                let is_occupied = state.arrived && state.current_commitment == Some(*own);
-                !is_occupied && (state.closed || !held.contains(own))
-            });
-            let left: Vec<_> = left.collect();
+            let left: Vec<_> = own
+                .filter(|own| {
+                    let is_occupied = state.arrived && state.current_commitment == Some(*own);
+                    !is_occupied && (state.closed || !held.contains(own))
+                })
+                .collect();
             if !left.is_empty() {
                 violations
                     .push(format!("{left:?} is still live for {id:?}, which does not use it"));
@@ -225,8 +230,10 @@ fn check_requests(
     for request in
         sent.iter().filter(|request| matches!(request.operation, Operation::RequestReferral(_)))
     {
-        let own = requested.range((request.principal, 0)..=(request.principal, u64::MAX));
-        let own: Vec<_> = own.map(|((_, revision), id)| (*revision, *id)).collect();
+        let own: Vec<_> = requested
+            .range((request.principal, 0)..=(request.principal, u64::MAX))
+            .map(|((_, revision), id)| (*revision, *id))
+            .collect();
         if own.len() > 1 {
             violations.push(format!("{:?} was applied more than once: {own:?}", request.operation));
         }

@@ -39,8 +39,8 @@ fn generate(view: &View, rng: &mut ChaCha8Rng) -> Option<(Author, Operation)> {
         21..23 => (citizen, random_decision(view, rng)?),
         23..25 => (officer(700), random_judicial_order(rng)),
         25..28 => {
-            let unsigned = view.orders_from(OrderId(0));
-            let unsigned = unsigned.filter(|(_, order)| order.countersigned_by.is_none());
+            let unsigned =
+                view.orders_from(OrderId(0)).filter(|(_, order)| order.countersigned_by.is_none());
             let orders: Vec<_> = unsigned.map(|(id, _)| id).collect();
             let order = *orders.choose(rng)?;
             // One time in six, countersign as officer 700. The ledger must reject that, because the
@@ -91,8 +91,11 @@ fn random_consent_grant(view: &View, rng: &mut ChaCha8Rng) -> Operation {
 
 fn random_revocation(view: &View, rng: &mut ChaCha8Rng) -> Option<Operation> {
     let newest = ConsentId(view.meta().next_consent.saturating_sub(RECENT_CONSENT_COUNT));
-    let active = view.consents_from(newest).filter(|(_, c)| c.revoked == Moment::ZERO);
-    let active: Vec<_> = active.map(|(id, _)| id).collect();
+    let active: Vec<_> = view
+        .consents_from(newest)
+        .filter(|(_, c)| c.revoked == Moment::ZERO)
+        .map(|(id, _)| id)
+        .collect();
     // Prefer a consent that a commitment depends on.
     let has_dependants =
         |id: &ConsentId| view.commitments_with_basis(BasisKind::Consent, id.0).next().is_some();
@@ -126,8 +129,8 @@ fn random_consent_answer(view: &View, rng: &mut ChaCha8Rng) -> Option<Operation>
 /// `None` if no booking awaits such a decision.
 fn random_decision(view: &View, rng: &mut ChaCha8Rng) -> Option<Operation> {
     let all = view.commitments_from(CommitmentId(0));
-    let waiting = all.filter(|(_, commitment)| commitment.is_undecided());
-    let waiting: Vec<_> = waiting.map(|(id, _)| id).collect();
+    let waiting: Vec<_> =
+        all.filter(|(_, commitment)| commitment.is_undecided()).map(|(id, _)| id).collect();
     let disposition = if rng.random_ratio(1, 2) { Disposition::Keep } else { Disposition::Release };
     Some(Operation::DecideBooking(DecideBooking {
         commitment: *waiting.choose(rng)?,

@@ -253,12 +253,13 @@ impl Desk {
             return;
         }
         let items = if self.rng.random_ratio(1, 6) { 2 } else { 1 };
-        let items = (0..items).map(|_| {
-            let count = self.rng.random_range(1..=3);
-            let all = places();
-            HoldItem::new(all.choose_multiple(&mut self.rng, count).copied())
-        });
-        let items: Vec<_> = items.collect();
+        let items: Vec<_> = (0..items)
+            .map(|_| {
+                let count = self.rng.random_range(1..=3);
+                let all = places();
+                HoldItem::new(all.choose_multiple(&mut self.rng, count).copied())
+            })
+            .collect();
         let held = self.rng.random_ratio(1, 2);
         let terms = if held { HoldOrBook::Hold { seconds: 10 } } else { HoldOrBook::Book };
         let has_person = !self.rng.random_ratio(1, 8);

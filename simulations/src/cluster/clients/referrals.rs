@@ -82,9 +82,10 @@ fn generate(view: &View, rng: &mut ChaCha8Rng) -> Option<(Author, Operation)> {
     if view.level().supports(Feature::Diversion) && rng.random_ratio(1, 14) {
         return Some((receiver, random_diversion(rng)));
     }
-    let open = view.referrals_from(ReferralId(0));
-    let open: Vec<_> =
-        open.filter(|(_, referral)| !matches!(referral.stage, Stage::Closed(_))).collect();
+    let open: Vec<_> = view
+        .referrals_from(ReferralId(0))
+        .filter(|(_, referral)| !matches!(referral.stage, Stage::Closed(_)))
+        .collect();
     let (id, referral) = *open.choose(rng)?;
     if rng.random_ratio(1, 24) {
         let exits = [

@@ -89,16 +89,18 @@ pub fn run(arguments: &Arguments) -> ExitCode {
     let started = Instant::now();
     let mut totals = Totals { mutants: 0, missed: 0 };
     if *only != Some(MutantKind::Source) {
-        let seams = seams::all().filter(|(mutant, ..)| wanted(&seams::name(*mutant)));
-        let seams = seams.take_while(|_| bounds.has_time_left(started));
+        let seams = seams::all()
+            .filter(|(mutant, ..)| wanted(&seams::name(*mutant)))
+            .take_while(|_| bounds.has_time_left(started));
         seams.for_each(|seam| totals.add(&seams::run_mutant(seam)));
     }
-    let mutants =
-        mutants.into_iter().filter(|source_mutant| wanted(&source_mutant.name)).zip(*turn..);
-    let mutants = mutants
+    let mut mutants: Vec<SourceMutant> = mutants
+        .into_iter()
+        .filter(|source_mutant| wanted(&source_mutant.name))
+        .zip(*turn..)
         .filter(|(_, position)| position.is_multiple_of(*every))
-        .map(|(source_mutant, _)| source_mutant);
-    let mut mutants: Vec<SourceMutant> = mutants.collect();
+        .map(|(source_mutant, _)| source_mutant)
+        .collect();
     if *only != Some(MutantKind::Seams) && !mutants.is_empty() {
         let first = turn % mutants.len() as u64;
         mutants.rotate_left(first as usize);

@@ -221,8 +221,10 @@ fn build(copy: &Path, built: &Path, target_dir: &Path) -> Result<(), String> {
     // The copy shares a build directory with the original, and would overwrite the artefacts of any
     // crate that has the same profile in both. The original never sets `codegen-units` to 16, so
     // that setting makes every profile differ.
-    let crates = fs::read_dir(copy.join("crates")).map_err(|error| format!("crates: {error}"))?;
-    let crates = crates.flatten().map(|entry| entry.file_name().to_string_lossy().into_owned());
+    let crates = fs::read_dir(copy.join("crates"))
+        .map_err(|error| format!("crates: {error}"))?
+        .flatten()
+        .map(|entry| entry.file_name().to_string_lossy().into_owned());
     for name in crates.filter(|name| !name.contains('.')).chain([String::from("simulations")]) {
         for setting in ["opt-level=2", "debug=false", "codegen-units=16"] {
             command.args(["--config", &format!("profile.dev.package.{name}.{setting}")]);

@@ -109,8 +109,11 @@ fn read(path: &Path) -> Result<SourceMutant, String> {
         judges,
         edit: edits,
     } = file;
-    let judges = judges.iter().map(|name| Checker::from_str(name, false));
-    let judges: Vec<Checker> = judges.collect::<Result<_, _>>().map_err(|error| failed(&error))?;
+    let judges: Vec<Checker> = judges
+        .iter()
+        .map(|name| Checker::from_str(name, false))
+        .collect::<Result<_, _>>()
+        .map_err(|error| failed(&error))?;
     let tier = match (tier.as_str(), judges.is_empty()) {
         ("model", true) => SimulationTier::Model,
         ("cluster", false) => SimulationTier::Cluster(judges),

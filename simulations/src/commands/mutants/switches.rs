@@ -77,8 +77,10 @@ fn add_mutant_switches(mut text: String, edits: &[(usize, &Edit)]) -> Result<Str
     // Replace from the end, so that earlier offsets stay valid.
     for (nth, variants) in variants.into_iter().rev() {
         let body = bodies[nth].clone();
-        let arms = variants.iter().map(|(mutant, variant)| format!("{mutant} => {{{variant}}}\n"));
-        let arms: String = arms.collect();
+        let arms: String = variants
+            .iter()
+            .map(|(mutant, variant)| format!("{mutant} => {{{variant}}}\n"))
+            .collect();
         let all = format!("match crate::planted() {{\n{arms}_ => {{{}}}\n}}", &text[body.clone()]);
         text.replace_range(body, &all);
     }

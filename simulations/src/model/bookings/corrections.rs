@@ -67,8 +67,11 @@ impl Model {
                 && item.fencing != booking.fencing
         });
         let since = others.clone().filter(|(_, item)| item.granted_at >= booking.deadline);
-        let conflicts = since.filter(|(_, item)| self.conflicts(item.place, booking.place));
-        let conflicts: Vec<_> = conflicts.map(|(id, _)| *id).take(32).collect();
+        let conflicts: Vec<_> = since
+            .filter(|(_, item)| self.conflicts(item.place, booking.place))
+            .map(|(id, _)| *id)
+            .take(32)
+            .collect();
         if !conflicts.is_empty() {
             return Err(Rejection::HasAnother { booking: conflicts });
         }
@@ -382,8 +385,8 @@ impl Model {
     pub(crate) fn resume_search(&mut self, id: ReferralId) {
         let now = self.moment;
         self.change_referral(id, |referral| {
-            let accepted = referral.offers.iter_mut();
-            let accepted = accepted.filter(|offer| offer.answer == OfferAnswer::Accepted);
+            let accepted =
+                referral.offers.iter_mut().filter(|offer| offer.answer == OfferAnswer::Accepted);
             accepted.for_each(|offer| offer.answer = OfferAnswer::Ended);
             let triaged = referral.triage.is_some();
             referral.stage = if triaged { Stage::Searching } else { Stage::Requested };

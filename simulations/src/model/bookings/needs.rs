@@ -49,13 +49,16 @@ impl Model {
         }
         let resolve = |id| if self.people.contains_key(&id) { self.merge_target(id) } else { id };
         let begins = |place| matches!(place, Place::Slot(_)).then(|| self.start_time(place));
-        let ahead = self.commitments.iter().filter(|(_, item)| {
-            (self.level.0 >= 7 && !matches!(item.status, Status::Ended(_)))
-                && item.person.map(resolve) == Some(resolve(person))
-                && begins(item.place).is_none_or(|start| start > self.moment)
-        });
-        let mut ahead: Vec<_> =
-            ahead.map(|(id, item)| (begins(item.place), *id, item.place)).collect();
+        let mut ahead: Vec<_> = self
+            .commitments
+            .iter()
+            .filter(|(_, item)| {
+                (self.level.0 >= 7 && !matches!(item.status, Status::Ended(_)))
+                    && item.person.map(resolve) == Some(resolve(person))
+                    && begins(item.place).is_none_or(|start| start > self.moment)
+            })
+            .map(|(id, item)| (begins(item.place), *id, item.place))
+            .collect();
         ahead.sort();
         self.end_searches(person, CloseReason::Died, |_, _, _| true);
         for (_, id, _) in &ahead {
@@ -110,14 +113,18 @@ impl Model {
             return;
         }
         let resolve = |id| if self.people.contains_key(&id) { self.merge_target(id) } else { id };
-        let held = self.commitments.iter().filter(|(_, hold)| {
-            hold.status == Status::Held
-                && hold.deadline > self.moment
-                && hold.extras.referral.is_none()
-                && hold.person.map(resolve) == Some(resolve(person))
-                && is_needless(self, Some(hold.place), None)
-        });
-        let held: Vec<_> = held.flat_map(|(id, hold)| hold.group(*id)).collect();
+        let held: Vec<_> = self
+            .commitments
+            .iter()
+            .filter(|(_, hold)| {
+                hold.status == Status::Held
+                    && hold.deadline > self.moment
+                    && hold.extras.referral.is_none()
+                    && hold.person.map(resolve) == Some(resolve(person))
+                    && is_needless(self, Some(hold.place), None)
+            })
+            .flat_map(|(id, hold)| hold.group(*id))
+            .collect();
         for id in self.referrals_of(self.resolve_person(person).unwrap_or(person)) {
             if is_needless(self, None, Some(id)) {
                 self.close_referral(id, reason);

@@ -28,8 +28,10 @@ impl Care {
     }
 
     fn attached_file(&self, id: AttachmentId) -> Result<(Attachment, StoredFile), Rejection> {
-        let found = self.live_attachments().find(|(other, _)| *other == id);
-        let found = found.and_then(|(_, it)| Some((it.clone(), it.file.clone()?)));
+        let found = self
+            .live_attachments()
+            .find(|(other, _)| *other == id)
+            .and_then(|(_, it)| Some((it.clone(), it.file.clone()?)));
         found.ok_or(Rejection::UnknownAttachment)
     }
 

@@ -90,9 +90,12 @@ impl Model {
     }
 
     pub(super) fn request_document(&mut self, new: &RequestDocument) -> Result<Done, Rejection> {
-        let document = self.care.documents.get(&new.document);
-        let document = document.filter(|it| self.is_same_person(it.person, new.person));
-        let document = document.ok_or(Rejection::UnknownDocument)?;
+        let document = self
+            .care
+            .documents
+            .get(&new.document)
+            .filter(|it| self.is_same_person(it.person, new.person))
+            .ok_or(Rejection::UnknownDocument)?;
         let request = DocumentRequest {
             person: document.person,
             source: DocumentSource::Indexed { document: new.document },

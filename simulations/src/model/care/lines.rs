@@ -179,9 +179,11 @@ impl Model {
 
     pub(super) fn release_line(&mut self, operation: &ReleaseLine) -> Result<(), Rejection> {
         let line = self.open_line(operation.line)?;
-        let at = line.reservation.map(|it| it.pharmacy);
-        let at = at.filter(|at| operation.out_of_stock.is_none_or(|named| named == *at));
-        let at = at.ok_or(Rejection::NotReserved)?;
+        let at = line
+            .reservation
+            .map(|it| it.pharmacy)
+            .filter(|at| operation.out_of_stock.is_none_or(|named| named == *at))
+            .ok_or(Rejection::NotReserved)?;
         self.release_packs(operation.line);
         if operation.out_of_stock.is_some() {
             let packs = self.reserved_packs(at, line.medicine);
@@ -295,10 +297,12 @@ impl Model {
         let last = self.care.lines.get(&id).and_then(|line| line.supplies.last());
         let is_own = last.is_some_and(|it| self.responsible_facility(it.pharmacy) == pharmacy);
         let line = self.care.lines.get_mut(&id).ok_or(Rejection::UnknownLine)?;
-        let supply = line.supplies.pop_if(|it| {
-            is_own && it.number == number && now < it.at.plus_seconds(CORRECTION_WINDOW_SECONDS)
-        });
-        let supply = supply.ok_or(Rejection::NothingToUndo)?;
+        let supply = line
+            .supplies
+            .pop_if(|it| {
+                is_own && it.number == number && now < it.at.plus_seconds(CORRECTION_WINDOW_SECONDS)
+            })
+            .ok_or(Rejection::NothingToUndo)?;
         if line.status == LineStatus::Supplied {
             line.status = LineStatus::Open;
         }

@@ -42,8 +42,8 @@ impl Model {
         let person = self.resolve_person(new.person)?;
         let old = new
             .replaces
-            .map(|id| self.care.studies.get(&id).cloned().ok_or(Rejection::UnknownStudy));
-        let old = old.transpose()?;
+            .map(|id| self.care.studies.get(&id).cloned().ok_or(Rejection::UnknownStudy))
+            .transpose()?;
         let own = self.care.studies.iter().filter(|(_, it)| self.is_same_person(it.person, person));
         let repeats = old.as_ref().is_some_and(|it| self.may_repeat(it));
         let is_new = old.is_none() || repeats;
@@ -376,8 +376,12 @@ impl Model {
     }
 
     pub(super) fn on_study_due(&mut self, id: StudyId) {
-        let study = self.care.studies.remove(&id);
-        let Some(study) = study.filter(|it| it.cancelled.0.is_none() || it.result.is_some()) else {
+        let Some(study) = self
+            .care
+            .studies
+            .remove(&id)
+            .filter(|it| it.cancelled.0.is_none() || it.result.is_some())
+        else {
             return;
         };
         let is_restorable = self.check_alive(Some(study.person)).is_err()

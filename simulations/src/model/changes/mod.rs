@@ -197,10 +197,10 @@ impl Model {
 
     fn observe_service(&self, service: ServiceId) -> Vec<(UndoSubject, Value)> {
         let Ok(record) = self.require_open_service(service) else { return Vec::new() };
-        let agendas = self.agendas.iter().filter(|(_, it)| it.service == service);
-        let agendas = agendas.map(|(&agenda, it)| {
-            (UndoSubject::ClosedAgenda { service, agenda }, Value::Agenda(it.clone()))
-        });
+        let agendas =
+            self.agendas.iter().filter(|(_, it)| it.service == service).map(|(&agenda, it)| {
+                (UndoSubject::ClosedAgenda { service, agenda }, Value::Agenda(it.clone()))
+            });
         let own = Value::OpenService(record.timetable.clone());
         agendas.chain([(UndoSubject::ClosedService { service }, own)]).collect()
     }
@@ -253,8 +253,12 @@ impl Model {
         });
         let now = self.moment;
         let author = self.author;
-        let mut latest = self.changes.all.iter().rev();
-        let latest = latest.find(|(_, it)| it.record.kind == kind && it.record.author == author);
+        let latest = self
+            .changes
+            .all
+            .iter()
+            .rev()
+            .find(|(_, it)| it.record.kind == kind && it.record.author == author);
         let open = latest.filter(|(_, Change { record, .. })| {
             record.is_open
                 && now.seconds_since(record.started) < IMPORT_SECONDS_MAX

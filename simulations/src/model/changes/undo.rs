@@ -14,8 +14,13 @@ impl Model {
     pub(crate) fn undo_change(&mut self, operation: &UndoChange) -> Result<Done, Rejection> {
         self.check_role(&[Role::Desk, Role::Facility, Role::Operator])?;
         let id = Revision(operation.change);
-        let change = self.changes.all.get(&id).filter(|it| self.moment < it.record.deadline());
-        let change = change.ok_or(Rejection::UnknownChange)?.clone();
+        let change = self
+            .changes
+            .all
+            .get(&id)
+            .filter(|it| self.moment < it.record.deadline())
+            .ok_or(Rejection::UnknownChange)?
+            .clone();
         match change.record.kind {
             ChangeKind::FeedImported { .. } => {}
             ChangeKind::ServiceClosure { .. } => {

@@ -53,8 +53,12 @@ impl Model {
     }
 
     fn insert_consent(&mut self, consent: Consent) -> Result<ConsentId, Rejection> {
-        let own = self.consents.iter().filter(|(_, existing)| existing.person == consent.person);
-        let own: Vec<_> = own.map(|(id, _)| *id).collect();
+        let own: Vec<_> = self
+            .consents
+            .iter()
+            .filter(|(_, existing)| existing.person == consent.person)
+            .map(|(id, _)| *id)
+            .collect();
         if own.len() == CONSENTS_PER_PERSON_MAX {
             let mut evictable = own.clone();
             evictable.retain(|id| self.may_evict_consent(*id));
@@ -64,9 +68,12 @@ impl Model {
                 let ended = existing.revoked != Moment::ZERO || existing.scope.until <= self.moment;
                 ended || statement(id).is_some_and(|statement| statement.used)
             };
-            let evicted = evictable.iter().find(is_spent);
-            let evicted = evicted.or(evictable.iter().find(|id| statement(id).is_some())).copied();
-            let evicted = evicted.ok_or(Rejection::OutOfBounds { bound: Limit::Consents })?;
+            let evicted = evictable
+                .iter()
+                .find(is_spent)
+                .or(evictable.iter().find(|id| statement(id).is_some()))
+                .copied()
+                .ok_or(Rejection::OutOfBounds { bound: Limit::Consents })?;
             self.consents.remove(&evicted);
         }
         let id = ConsentId(self.next_consent);
@@ -82,8 +89,8 @@ impl Model {
     }
 
     fn sweep_consents(&mut self) {
-        let all = self.retaining_policies().map(|policy| policy.ended_consent_days.0);
-        let all: Option<Vec<u16>> = all.collect();
+        let all: Option<Vec<u16>> =
+            self.retaining_policies().map(|policy| policy.ended_consent_days.0).collect();
         let Some(days) = all.into_iter().flatten().max() else { return };
         let rest = self.consents.range(ConsentId(self.consent_sweep.unwrap_or(0))..);
         let swept: Vec<_> = rest.map(|(id, _)| *id).take(CONSENTS_SWEPT_PER_GRANT).collect();
@@ -108,17 +115,23 @@ impl Model {
         person: PersonId,
         accesses: &[AccessRequest],
     ) -> Result<(ConsentRequestId, Moment), Rejection> {
-        let waiting = self.consent_requests.iter().filter(|(_, request)| request.person == person);
-        let waiting: Vec<_> = waiting.map(|(id, _)| *id).collect();
+        let waiting: Vec<_> = self
+            .consent_requests
+            .iter()
+            .filter(|(_, request)| request.person == person)
+            .map(|(id, _)| *id)
+            .collect();
         if waiting.len() >= CONSENT_REQUESTS_PER_PERSON_MAX {
             // The person is at the limit of open consent requests, so make room by evicting one
             // that no hold depends on any more.
             let idle = |id: &&ConsentRequestId| {
                 self.commitments_on_basis(BasisKind::ConsentRequest, id.0).is_empty()
             };
-            let evicted = waiting.iter().find(idle).copied();
-            let evicted =
-                evicted.ok_or(Rejection::OutOfBounds { bound: Limit::ConsentRequests })?;
+            let evicted = waiting
+                .iter()
+                .find(idle)
+                .copied()
+                .ok_or(Rejection::OutOfBounds { bound: Limit::ConsentRequests })?;
             self.consent_requests.remove(&evicted);
         }
         let seconds = self.policies.last().map_or(0, |policy| policy.answer_seconds);
@@ -151,9 +164,12 @@ impl Model {
         operation: &AnswerConsentRequest,
     ) -> Result<Done, Rejection> {
         self.check_channel(operation.channel, operation.witness)?;
-        let pending = self.consent_requests.get(&operation.request).cloned();
-        let pending = pending.filter(|pending| pending.deadline > self.moment);
-        let pending = pending.ok_or(Rejection::UnknownConsentRequest)?;
+        let pending = self
+            .consent_requests
+            .get(&operation.request)
+            .cloned()
+            .filter(|pending| pending.deadline > self.moment)
+            .ok_or(Rejection::UnknownConsentRequest)?;
         let dependants = self.commitments_on_basis(BasisKind::ConsentRequest, operation.request.0);
         self.check_acts_for(Some(pending.person), &dependants)?;
         let until = match operation.answer {

@@ -82,8 +82,10 @@ impl Model {
         &mut self,
         operation: &CountersignConsent,
     ) -> Result<Done, Rejection> {
-        let signer = self.author.filter(|item| !matches!(item.role, Role::Citizen | Role::Auditor));
-        let signer = signer.ok_or(Rejection::RoleMissing)?;
+        let signer = self
+            .author
+            .filter(|item| !matches!(item.role, Role::Citizen | Role::Auditor))
+            .ok_or(Rejection::RoleMissing)?;
         let consent = self.consents.get(&operation.consent).ok_or(Rejection::UnknownConsent)?;
         if consent.revoked != Moment::ZERO || self.moment >= consent.scope.until {
             return Err(Rejection::ConsentOver);

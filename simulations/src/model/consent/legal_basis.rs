@@ -63,8 +63,10 @@ impl Model {
         action: Action,
         arrival_seconds: u32,
     ) -> AccessRequest {
-        let service = self.service_of(place).and_then(|id| self.services.get(&id));
-        let service = service.expect("the place's service exists");
+        let service = self
+            .service_of(place)
+            .and_then(|id| self.services.get(&id))
+            .expect("the place's service exists");
         let begins = match place {
             Place::Bed(_) => self.moment,
             Place::Slot(slot) => self.agendas[&slot.agenda].slot_start(slot.index),
@@ -261,9 +263,12 @@ impl Model {
 
     fn find_valid_order(&self, id: PersonId, access: &AccessRequest) -> BasisLookup {
         let about = |signed: bool| {
-            let about = self.orders.iter().filter(move |(_, order)| order.person == id);
-            let about = about.filter(|(_, order)| order.ended == Moment::ZERO);
-            let about = about.filter(move |(_, order)| order.countersigned_by.is_some() == signed);
+            let about = self
+                .orders
+                .iter()
+                .filter(move |(_, order)| order.person == id)
+                .filter(|(_, order)| order.ended == Moment::ZERO)
+                .filter(move |(_, order)| order.countersigned_by.is_some() == signed);
             self.newest_covering_basis(
                 about.map(|(number, order)| (number.0, &order.scope)),
                 access,

@@ -88,8 +88,9 @@ impl Model {
 }
 
 fn policy_violation(policy: &Policy) -> Option<Limit> {
-    let times = [policy.answer_seconds, policy.decide_seconds, policy.justify_seconds];
-    let mut times = times.into_iter().chain(policy.overdue_seconds.0);
+    let mut times = [policy.answer_seconds, policy.decide_seconds, policy.justify_seconds]
+        .into_iter()
+        .chain(policy.overdue_seconds.0);
     if policy.rules.len() > POLICY_RULES_MAX || policy.rules.iter().any(is_rule_invalid) {
         Some(Limit::Rules)
     } else if policy.cohorts.len() > COHORTS_MAX

@@ -31,8 +31,10 @@ impl Model {
         let operator = Some(author).filter(|it| it.role == Role::Operator);
         new.witnesses.0 = Some(Witnesses { recorded_by: author, confirmed_by: operator });
 
-        let old = self.representation(new.person, new.representative);
-        let Some(old) = old.filter(|old| old.kind == new.kind && operator.is_none()) else {
+        let Some(old) = self
+            .representation(new.person, new.representative)
+            .filter(|old| old.kind == new.kind && operator.is_none())
+        else {
             return new;
         };
         if let Some(Witnesses { recorded_by, confirmed_by: None }) = old.witnesses.0 {

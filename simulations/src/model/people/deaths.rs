@@ -67,8 +67,11 @@ impl Model {
         let mut lost_bookings = Vec::new();
         let mut lost_referrals = Vec::new();
         for id in ids {
-            let effects = self.people.get_mut(&id).and_then(|record| record.death_effects.take());
-            let mut effects = effects.unwrap_or_default();
+            let mut effects = self
+                .people
+                .get_mut(&id)
+                .and_then(|record| record.death_effects.take())
+                .unwrap_or_default();
             let mut wristband_beds = Vec::new();
             effects.referrals.retain(|ended| {
                 let referral = self.referrals.get(&ended.id);

@@ -236,8 +236,10 @@ impl Model {
     }
 
     fn needs_details(&self, person: PersonId) -> bool {
-        let pairs = self.valid_representations().into_iter();
-        let pairs = pairs.map(|entry| [entry.person, entry.representative]);
+        let pairs = self
+            .valid_representations()
+            .into_iter()
+            .map(|entry| [entry.person, entry.representative]);
         let relatives = pairs.filter(|pair| pair.contains(&person)).flatten();
         relatives.chain([person]).any(|id| self.has_ongoing_care(id))
     }

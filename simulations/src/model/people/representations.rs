@@ -133,8 +133,11 @@ impl Model {
         &mut self,
         operation: &EndRepresentation,
     ) -> Result<Done, Rejection> {
-        let role = self.author.map(|author| author.role).filter(|role| *role != Role::Auditor);
-        let role = role.ok_or(Rejection::RoleMissing)?;
+        let role = self
+            .author
+            .map(|author| author.role)
+            .filter(|role| *role != Role::Auditor)
+            .ok_or(Rejection::RoleMissing)?;
         let pair = [
             self.resolve_person(operation.person)?,
             self.resolve_person(operation.representative)?,

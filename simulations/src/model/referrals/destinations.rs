@@ -223,8 +223,11 @@ impl Model {
             return Err(Rejection::WardUnsuitable);
         }
         self.check_in_service(Place::Bed(ward))?;
-        let planned = operation.initial_offering.0.clone();
-        let planned = planned.ok_or(Rejection::ReferralMoved { round: before.round })?;
+        let planned = operation
+            .initial_offering
+            .0
+            .clone()
+            .ok_or(Rejection::ReferralMoved { round: before.round })?;
         let offering =
             Offering { mode: OfferMode::Notified, candidates: vec![Place::Bed(ward)], ..planned };
         if let Some(bound) = self.offering_limit_exceeded(&offering) {

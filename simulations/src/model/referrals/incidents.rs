@@ -43,8 +43,14 @@ impl Model {
         if ordinary.is_ok() || booking.extras.basis.is_some() {
             return ordinary;
         }
-        let referral = booking.extras.referral.and_then(|id| self.referrals.get(&id));
-        let Some(referral) = referral.filter(|it| it.incident().is_some()) else { return ordinary };
+        let Some(referral) = booking
+            .extras
+            .referral
+            .and_then(|id| self.referrals.get(&id))
+            .filter(|it| it.incident().is_some())
+        else {
+            return ordinary;
+        };
         let Some(person) = self.patient_to_check(booking.person)? else { return ordinary };
         let triage = self.urgency(referral);
         let access = self.commitment_access_request(id, Action::Receive);
@@ -268,10 +274,11 @@ impl Model {
         let id = operation.referral;
         let referral = self.referral_for_staff(id)?;
         let has_died = referral.stage == Stage::Closed(CloseReason::Died);
-        let person = referral.person.and_then(|it| self.resolve_person(it).ok());
-        let person =
-            person.filter(|it| has_died && self.referrals_ended_by_death(*it).contains(&id));
-        let person = person.ok_or(Rejection::NothingToCorrect)?;
+        let person = referral
+            .person
+            .and_then(|it| self.resolve_person(it).ok())
+            .filter(|it| has_died && self.referrals_ended_by_death(*it).contains(&id))
+            .ok_or(Rejection::NothingToCorrect)?;
         if operation.mistake.is_empty() {
             return Err(Rejection::ReasonMissing);
         }

@@ -27,23 +27,25 @@ impl Model {
         let priority = |other: &Referral| {
             QueuePriority::new(self.urgency(other).unwrap_or(Triage::Blue), other.requested)
         };
-        let own = referral.map(|id| priority(&self.referrals[&id]));
-        let own =
-            own.unwrap_or_else(|| QueuePriority::new(triage.unwrap_or(Triage::Blue), requested_at));
+        let own = referral
+            .map(|id| priority(&self.referrals[&id]))
+            .unwrap_or_else(|| QueuePriority::new(triage.unwrap_or(Triage::Blue), requested_at));
         let open = |offer: &Offer| {
             let waits = offer.answer.is_open() && offer.deadline > self.moment;
             waits && offer.kind == OfferKind::Invited && offer.place == place
         };
-        let invited = self.referrals.iter().filter(|(_, other)| other.offers.iter().any(open));
-        let invited: Vec<_> = invited.collect();
+        let invited: Vec<_> =
+            self.referrals.iter().filter(|(_, other)| other.offers.iter().any(open)).collect();
         if invited.iter().any(|(id, _)| Some(**id) == referral) {
             return Ok(());
         }
         let person = person.map(|person| self.resolve_person(person).unwrap_or(person));
-        let ahead = invited.iter().filter(|(_, other)| {
-            priority(other) < own && (other.person.is_none() || other.person != person)
-        });
-        let ahead = ahead.count();
+        let ahead = invited
+            .iter()
+            .filter(|(_, other)| {
+                priority(other) < own && (other.person.is_none() || other.person != person)
+            })
+            .count();
         let in_command = together.iter().filter(|taken| **taken == place).count();
         let free = match place {
             Place::Bed(service) => self.free_beds_and_excess(service).0 as usize,

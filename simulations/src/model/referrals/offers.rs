@@ -77,8 +77,12 @@ impl Model {
         overcapacity: Option<OvercapacityReason>,
     ) -> Result<(), Rejection> {
         let referral = self.require_open_referral(id)?;
-        let offer = referral.offers.iter().find(|offer| offer.number == number).copied();
-        let offer = offer.ok_or(Rejection::UnknownOffer)?;
+        let offer = referral
+            .offers
+            .iter()
+            .find(|offer| offer.number == number)
+            .copied()
+            .ok_or(Rejection::UnknownOffer)?;
         let hold = match offer.kind {
             OfferKind::Invited => {
                 return self.accept_invitation(id, &referral, &offer, overcapacity);
@@ -128,8 +132,11 @@ impl Model {
         if !lacks_legal_basis(&rejection) {
             return Err(rejection);
         }
-        let seconds = self.policies.last().map_or(0, |policy| policy.answer_seconds);
-        let seconds = seconds.clamp(HOLD_SECONDS_MIN, HOLD_SECONDS_MAX);
+        let seconds = self
+            .policies
+            .last()
+            .map_or(0, |policy| policy.answer_seconds)
+            .clamp(HOLD_SECONDS_MIN, HOLD_SECONDS_MAX);
         let attempt =
             self.hold_for_referral(id, &place, HoldOrBook::Hold { seconds }, waits, overcapacity);
         let granted = attempt.map_err(|_| rejection)?;
@@ -250,8 +257,11 @@ impl Model {
 
     /// Ends all open offers except `except`, and releases their holds.
     pub(crate) fn end_offers(&mut self, id: ReferralId, except: Option<u32>, answer: OfferAnswer) {
-        let open = self.referrals[&id].offers.clone().into_iter();
-        let open = open.filter(|offer| offer.answer.is_open() && Some(offer.number) != except);
+        let open = self.referrals[&id]
+            .offers
+            .clone()
+            .into_iter()
+            .filter(|offer| offer.answer.is_open() && Some(offer.number) != except);
         for offer in open {
             self.end_offer(id, offer.number, answer);
             if let OfferKind::Held(hold) = offer.kind {

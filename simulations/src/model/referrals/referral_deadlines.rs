@@ -29,8 +29,12 @@ impl Model {
 
     /// Returns a referral's next deadline.
     pub(crate) fn next_referral_deadline(&self, referral: &Referral) -> Moment {
-        let offers = referral.offers.iter().filter(|offer| offer.answer.is_open());
-        let offers = offers.map(|offer| offer.deadline).min();
+        let offers = referral
+            .offers
+            .iter()
+            .filter(|offer| offer.answer.is_open())
+            .map(|offer| offer.deadline)
+            .min();
         let acknowledgement = acknowledgements::running(referral).map_or(Moment::MAX, |it| it.due);
         let review = super::watch::review_time(referral).unwrap_or(Moment::MAX);
         offers

@@ -356,8 +356,8 @@ impl Model {
         let declined = is_consent_declined(was, ending);
         let answer = if declined { OfferAnswer::Declined } else { OfferAnswer::Ended };
         self.change_referral(id, |referral| {
-            let accepted = referral.offers.iter_mut();
-            let accepted = accepted.filter(|offer| offer.answer == OfferAnswer::Accepted);
+            let accepted =
+                referral.offers.iter_mut().filter(|offer| offer.answer == OfferAnswer::Accepted);
             accepted.for_each(|offer| offer.answer = answer);
             referral.stage = Stage::Searching;
             referral.since = now;

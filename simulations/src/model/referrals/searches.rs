@@ -125,17 +125,20 @@ impl Model {
         let deadline = self.moment.plus_seconds(u64::from(seconds));
         let kind = OfferKind::Invited;
         let answer = OfferAnswer::Open;
-        let offers = services.iter().zip(&offering.candidates).map(|(service, place)| Offer {
-            number: 0,
-            service: *service,
-            place: *place,
-            kind,
-            deadline,
-            arrival_seconds: offering.arrival_seconds,
-            answer,
-            basis: AddedField(None),
-        });
-        let mut offers: Vec<_> = offers.collect();
+        let mut offers: Vec<_> = services
+            .iter()
+            .zip(&offering.candidates)
+            .map(|(service, place)| Offer {
+                number: 0,
+                service: *service,
+                place: *place,
+                kind,
+                deadline,
+                arrival_seconds: offering.arrival_seconds,
+                answer,
+                basis: AddedField(None),
+            })
+            .collect();
         if offering.mode == OfferMode::Invited {
             offers = self.filter_lawful_offers(referral, offers)?;
         } else if !offers.is_empty() {
@@ -280,8 +283,14 @@ impl Model {
     fn accept_automatically(&mut self, id: ReferralId, numbers: &[u32]) {
         for number in numbers {
             let offers = &self.referrals[&id].offers;
-            let offer = offers.iter().find(|offer| offer.number == *number).copied();
-            let Some(offer) = offer.filter(|offer| offer.answer.is_open()) else { continue };
+            let Some(offer) = offers
+                .iter()
+                .find(|offer| offer.number == *number)
+                .copied()
+                .filter(|offer| offer.answer.is_open())
+            else {
+                continue;
+            };
             let accepts = self.services[&offer.service].intake.accepts;
             if accepts != Acceptance::Automatic
                 || self.has_mutant(ModelMutant::AutomaticAcceptanceIgnored)

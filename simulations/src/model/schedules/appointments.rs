@@ -46,8 +46,11 @@ impl Model {
                 from < own.1 && own.0 < until && matches!(kind, ServiceKind::Teleconsultation(_))
             })
         };
-        let id = booking.group(operation.commitment).into_iter().find(is_specialist);
-        let id = id.ok_or(Rejection::NotRemote)?;
+        let id = booking
+            .group(operation.commitment)
+            .into_iter()
+            .find(is_specialist)
+            .ok_or(Rejection::NotRemote)?;
         if !self.commitments[&id].status.is_live() {
             return Err(Rejection::AlreadyEnded);
         }
@@ -155,8 +158,11 @@ impl Model {
 
     pub(crate) fn offer_place(&mut self, operation: &OfferPlace) -> Result<Done, Rejection> {
         let Place::Slot(slot) = operation.place else { return Err(Rejection::NotWaiting) };
-        let agenda = self.agendas.get(&slot.agenda).filter(|item| item.has_slot(slot.index));
-        let agenda = agenda.ok_or(Rejection::NotWaiting)?;
+        let agenda = self
+            .agendas
+            .get(&slot.agenda)
+            .filter(|item| item.has_slot(slot.index))
+            .ok_or(Rejection::NotWaiting)?;
         let service = agenda.service;
         let begins = agenda.slot_start(slot.index);
         let position =

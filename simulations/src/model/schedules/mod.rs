@@ -51,9 +51,11 @@ impl Model {
             self.with_schedule(operation.service, given.clone(), wanted, given.horizon.until)?;
         let loses = |place| after.has_own_block(place) && !self.has_own_block(place);
         let waits = |status| matches!(status, Status::Held | Status::Booked);
-        let lost =
-            self.commitments.iter().filter(|(_, item)| waits(item.status) && loses(item.place));
-        let lost = lost.filter(|(id, _)| !self.is_waitlist_offer(operation.service, **id));
+        let lost = self
+            .commitments
+            .iter()
+            .filter(|(_, item)| waits(item.status) && loses(item.place))
+            .filter(|(id, _)| !self.is_waitlist_offer(operation.service, **id));
         let count = lost.clone().count() as u32;
         if count > 0 && !operation.allow_stranding {
             let named = lost.map(|(id, _)| *id).take(LISTED_CONFLICTS_MAX).collect();
@@ -127,10 +129,11 @@ impl Model {
     #[must_use]
     pub fn slots_of(&self, service: ServiceId) -> Vec<(SlotId, PlannedSlot)> {
         let agendas = self.agendas.iter().filter(|(_, agenda)| agenda.service == service);
-        let slots = agendas.flat_map(|(&agenda, existing)| {
-            (0..).map(move |index| SlotId { agenda, index }).zip(existing.shape.planned_slots())
-        });
-        let slots = slots.filter(|(id, _)| self.agendas[&id.agenda].has_slot(id.index));
+        let slots = agendas
+            .flat_map(|(&agenda, existing)| {
+                (0..).map(move |index| SlotId { agenda, index }).zip(existing.shape.planned_slots())
+            })
+            .filter(|(id, _)| self.agendas[&id.agenda].has_slot(id.index));
         slots.collect()
     }
 
@@ -181,8 +184,12 @@ impl Model {
                 .values()
                 .any(|item| item.status.is_live() && item.place == Place::Slot(*id))
         };
-        let arrived = self.commitments.values().filter(|item| item.status == Status::Arrived);
-        let mut arrived: Vec<Place> = arrived.map(|item| item.place).collect();
+        let mut arrived: Vec<Place> = self
+            .commitments
+            .values()
+            .filter(|item| item.status == Status::Arrived)
+            .map(|item| item.place)
+            .collect();
         if self.level.0 >= 11 {
             for (id, slot) in &slots {
                 let place = Place::Slot(*id);

@@ -222,8 +222,10 @@ impl Model {
 
     pub(crate) fn withdraw_offers(&mut self, service: ServiceId, closed: impl Fn(SlotId) -> bool) {
         for position in 0..self.waiting_list_mut(service).len() {
-            let hold = self.waiting_list_mut(service)[position].hold;
-            let Some(hold) = hold.filter(|hold| self.is_waitlist_offer(service, *hold)) else {
+            let Some(hold) = self.waiting_list_mut(service)[position]
+                .hold
+                .filter(|hold| self.is_waitlist_offer(service, *hold))
+            else {
                 continue;
             };
             let place = self.commitments[&hold].place;

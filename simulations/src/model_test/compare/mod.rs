@@ -72,8 +72,10 @@ pub fn compare_full_state(ledger: &Ledger, model: &Model) -> Result<(), Differen
     compare_counters(ledger, model)?;
     let institutions = ledger.institutions().map(|(code, i)| (code, i.clone())).collect();
     expect_equal("institutions", &institutions, &model.institutions)?;
-    let changes = ledger.recent_changes(model.revision, model.moment);
-    let changes: Vec<_> = changes.map(|(id, change)| (id, change.clone())).collect();
+    let changes: Vec<_> = ledger
+        .recent_changes(model.revision, model.moment)
+        .map(|(id, change)| (id, change.clone()))
+        .collect();
     expect_equal("recent changes", &changes, &model.changes.list(model.moment))?;
     compare_facilities(ledger, model)?;
     compare_services(ledger, model)?;

@@ -159,8 +159,11 @@ fn compare_authorisations(ledger: &Ledger, model: &Model) -> Result<(), Differen
         let subject = format!("dependants of {kind:?} {number}");
         expect_equal(&subject, &dependants, &model.commitments_on_basis(kind, number))?;
     }
-    let own = model.people.iter().filter(|(_, person)| person.merged_into.is_none());
-    let own = own.filter(|(_, person)| person.status != PersonStatus::Erased);
+    let own = model
+        .people
+        .iter()
+        .filter(|(_, person)| person.merged_into.is_none())
+        .filter(|(_, person)| person.status != PersonStatus::Erased);
     let institutions: BTreeSet<_> =
         model.facilities.values().map(|facility| facility.profile.institution).collect();
     for (id, _) in own {
@@ -186,21 +189,30 @@ fn compare_authorisations(ledger: &Ledger, model: &Model) -> Result<(), Differen
 
 fn compare_person(ledger: &Ledger, model: &Model, id: PersonId) -> Result<(), Difference> {
     let subject = format!("person {id:?}");
-    let covering = ledger.covering_institutions(id, model.moment);
-    let covering = covering.map(|all| all.into_iter().map(|(code, _)| code).collect());
+    let covering = ledger
+        .covering_institutions(id, model.moment)
+        .map(|all| all.into_iter().map(|(code, _)| code).collect());
     expect_equal(
         &subject,
         &covering,
         &Ok(model.covering_institutions(id).into_iter().collect::<BTreeSet<_>>()),
     )?;
-    let own_records = model.consents.iter().filter(|(_, consent)| consent.person == id);
-    let own_records: Vec<_> = own_records.map(|(consent, _)| *consent).collect();
+    let own_records: Vec<_> = model
+        .consents
+        .iter()
+        .filter(|(_, consent)| consent.person == id)
+        .map(|(consent, _)| *consent)
+        .collect();
     let found: Vec<_> = ledger.consents_of(id).map(|(consent, _)| consent).collect();
     expect_equal(&subject, &found, &own_records)?;
     let undecided: BTreeSet<_> = ledger.undecided_bookings_of(id).collect();
     expect_equal(&subject, &undecided, &model.undecided_bookings(id))?;
-    let requests = model.consent_requests.iter().filter(|(_, request)| request.person == id);
-    let requests: Vec<_> = requests.map(|(request, _)| *request).collect();
+    let requests: Vec<_> = model
+        .consent_requests
+        .iter()
+        .filter(|(_, request)| request.person == id)
+        .map(|(request, _)| *request)
+        .collect();
     let waiting = ledger.consent_requests_of(id).map(|(request, _)| request);
     expect_equal(&subject, &waiting.collect(), &requests)?;
     let ends = model.orders.iter().filter(|(_, order)| order.person == id);

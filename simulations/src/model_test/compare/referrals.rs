@@ -54,11 +54,15 @@ fn compare_service_referrals(
     model: &Model,
     service: ServiceId,
 ) -> Result<(), Difference> {
-    let offered = model.referrals.iter().filter(|(_, referral)| {
-        let mut offers = referral.offers.iter();
-        offers.any(|offer| offer.service == service && offer.answer.is_open())
-    });
-    let offered: Vec<ReferralId> = offered.map(|(id, _)| *id).collect();
+    let offered: Vec<ReferralId> = model
+        .referrals
+        .iter()
+        .filter(|(_, referral)| {
+            let mut offers = referral.offers.iter();
+            offers.any(|offer| offer.service == service && offer.answer.is_open())
+        })
+        .map(|(id, _)| *id)
+        .collect();
     expect_equal(
         &format!("offered to {service}"),
         &ids(ledger.referrals_offered_to(service)),

@@ -105,8 +105,8 @@ impl Meaning {
                 reader.site.wards.is_listed(at) || (is_inpatient_bed && !at.bed.is_empty())
             });
         }
-        let discharged = reader.time_at(&path("PV1-45")).ok().flatten();
-        let discharged = discharged.filter(|at| at.start <= self.time);
+        let discharged =
+            reader.time_at(&path("PV1-45")).ok().flatten().filter(|at| at.start <= self.time);
         let is_empty = location.is_none() && booking.is_none() && discharged.is_none();
         if !is_own || (movement == Movement::Update && is_empty) {
             return Ok(());

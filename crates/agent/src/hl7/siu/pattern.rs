@@ -37,8 +37,11 @@ impl Pattern {
             "D" => DAY,
             "W" => 7 * DAY,
             _ => {
-                let days = unit.strip_prefix('J').filter(|days| !days.is_empty())?.bytes();
-                let days = days.map(|day| day.checked_sub(b'1').filter(|day| *day < 7));
+                let days = unit
+                    .strip_prefix('J')
+                    .filter(|days| !days.is_empty())?
+                    .bytes()
+                    .map(|day| day.checked_sub(b'1').filter(|day| *day < 7));
                 return Some(Self::Weekdays(every, days.collect::<Option<_>>()?));
             }
         };

@@ -57,13 +57,15 @@ fn bookings_follow_their_patients() {
         let plan = plan(script, statuses, START);
         let undone: Vec<_> =
             plan.corrections.iter().map(|correction| correction.recorded).collect();
-        let parts = [
+        let parts: Vec<_> = [
             format!("undo {undone:?}"),
             format!("arrive {:?}", plan.arrivals),
             format!("discharge {:?}", plan.discharges),
             format!("except {:?}", plan.reports[0].1.exceptions),
-        ];
-        let parts: Vec<_> = parts.into_iter().filter(|part| !part.ends_with("[]")).collect();
+        ]
+        .into_iter()
+        .filter(|part| !part.ends_with("[]"))
+        .collect();
         assert_eq!(parts.join(" "), expected, "{script}");
         assert_eq!(plan.reports[0].1.accounted_through, statuses.len() as u64);
     }

@@ -88,8 +88,9 @@ pub fn message(
     let status = view.study_status(study, now);
     let booking = view.commitment(study.booking);
     let visit = view.commitment(study.visit);
-    let planned = booking.filter(|booking| booking.status.is_live());
-    let planned = planned.map(|booking| view.result_ready_at(booking.place, study.result_seconds));
+    let planned = booking
+        .filter(|booking| booking.status.is_live())
+        .map(|booking| view.result_ready_at(booking.place, study.result_seconds));
     let owed = study.result.and_then(|id| view.document_requests().get(id));
     let visit_service = view.visit_service_of(study).and_then(|id| view.service(id));
     v1::Study {

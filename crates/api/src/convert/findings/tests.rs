@@ -5,10 +5,11 @@ use super::*;
 #[test]
 fn proto_signs_match_rule_signs() {
     for number in 1..=u8::MAX {
-        let proto_sign = v1::Sign::try_from(i32::from(number)).ok();
-        let proto_sign = proto_sign.map(|sign| sign.as_str_name().replace('_', "").to_lowercase());
-        let rule_sign = Sign::from_number(number);
-        let rule_sign = rule_sign.map(|sign| format!("sign{sign:?}").to_lowercase());
+        let proto_sign = v1::Sign::try_from(i32::from(number))
+            .ok()
+            .map(|sign| sign.as_str_name().replace('_', "").to_lowercase());
+        let rule_sign =
+            Sign::from_number(number).map(|sign| format!("sign{sign:?}").to_lowercase());
         assert_eq!(proto_sign, rule_sign, "{number}");
     }
 }

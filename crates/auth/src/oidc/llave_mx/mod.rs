@@ -218,8 +218,10 @@ impl LlaveMxSettings {
             "clientId": self.client,
             "clientSecret": self.secret,
         });
-        let request = agent.post(&self.token).header("authorization", self.basic_auth());
-        let request = request.header("content-type", "application/json");
+        let request = agent
+            .post(&self.token)
+            .header("authorization", self.basic_auth())
+            .header("content-type", "application/json");
         let fields = parse_response(request.send(body.to_string()))?;
         let token =
             field_text(&fields, &self.fields.token).ok_or(CitizenSignInError::InvalidCode)?;

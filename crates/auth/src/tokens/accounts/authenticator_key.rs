@@ -59,8 +59,10 @@ impl AuthenticatorKey {
     }
 
     fn totp(&self) -> Totp {
-        let builder = Builder::new().with_secret(Secret::new_stack(*self.0));
-        let builder = builder.with_skew(1).with_step_duration(AUTHENTICATOR_STEP_SECONDS);
+        let builder = Builder::new()
+            .with_secret(Secret::new_stack(*self.0))
+            .with_skew(1)
+            .with_step_duration(AUTHENTICATOR_STEP_SECONDS);
         builder.build().expect("160 bits and six digits comply with RFC 6238")
     }
 }

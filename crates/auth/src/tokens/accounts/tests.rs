@@ -79,8 +79,10 @@ async fn credentials_and_links_survive_a_key_rotation() {
     let plain = Credentials { authenticator, password };
     let secrets = old.encrypt(ACCOUNT, &plain).expect("encrypted credentials");
     let link = old.invitation_link(ACCOUNT, Revision(9));
-    let secret = link.split_once('=').and_then(|(_, secret)| InvitationSecret::parse(secret));
-    let secret = secret.expect("the link has a secret");
+    let secret = link
+        .split_once('=')
+        .and_then(|(_, secret)| InvitationSecret::parse(secret))
+        .expect("the link has a secret");
     assert!(!old.needs_upgrade(&secrets, &plain));
     assert!(accounts(&keys, 20_000).needs_upgrade(&secrets, &plain));
 

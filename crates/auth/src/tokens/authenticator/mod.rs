@@ -254,9 +254,12 @@ impl CallersConfig {
             decode_unverified(token).ok_or(AuthError::Malformed)?;
         let trusted = self.issuers.iter().find(|(issuer, _)| issuer.issuer == claim.iss);
         let (issuer, keyring) = trusted.ok_or(AuthError::UnknownIssuer)?;
-        let algorithm: Option<Algorithm> = header.alg.parse().ok();
-        let algorithm = algorithm.filter(|algorithm| issuer.algorithms.contains(algorithm));
-        let algorithm = algorithm.ok_or(AuthError::DisallowedAlgorithm)?;
+        let algorithm = header
+            .alg
+            .parse::<Algorithm>()
+            .ok()
+            .filter(|algorithm| issuer.algorithms.contains(algorithm))
+            .ok_or(AuthError::DisallowedAlgorithm)?;
         if header.crit.is_some() || !issuer.accepts_type(header.typ.as_deref()) {
             // cupo supports no critical header extensions, so any token with a `crit` header is
             // rejected.

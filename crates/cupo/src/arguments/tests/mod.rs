@@ -71,9 +71,12 @@ fn commands_in_the_manual_parse() {
             let mut shell = Command::new("bash");
             shell.args(["-c", &script]).current_dir(folder.path());
             let split = shell.output().expect("bash runs");
-            let words = String::from_utf8(split.stdout).expect("the arguments are UTF-8");
-            let words: Vec<String> =
-                words.trim_end_matches('\x1f').split('\x1f').map(Into::into).collect();
+            let words: Vec<String> = String::from_utf8(split.stdout)
+                .expect("the arguments are UTF-8")
+                .trim_end_matches('\x1f')
+                .split('\x1f')
+                .map(Into::into)
+                .collect();
             assert_eq!(conventions::find_alias(&definition, &words), None, "{page}: cupo {line}");
             match parse(&words) {
                 Ok(_) => count += 1,

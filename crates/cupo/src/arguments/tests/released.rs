@@ -36,8 +36,11 @@ fn released_command_lines_still_parse() {
     for line in &lines {
         assert_accepted(&mut root, line);
     }
-    let globals = lines.iter().find(|line| line.contains("--request-id")).expect("global options");
-    let globals = globals.trim_end_matches(" --version");
+    let globals = lines
+        .iter()
+        .find(|line| line.contains("--request-id"))
+        .expect("global options")
+        .trim_end_matches(" --version");
     for command in ["cupo whoami", "cupo booking get", "cupo person details show"] {
         assert_accepted(&mut root, &globals.replacen("cupo", command, 1));
     }

@@ -93,8 +93,8 @@ fn read(
     args: &ReplayArgs,
     replay: &mut Replay<'_>,
 ) -> Result<(u64, u64), CommandError> {
-    let file = table_files::open(&args.file);
-    let file = file.map_err(|error| table_files::with_file_name(&args.file, error))?;
+    let file = table_files::open(&args.file)
+        .map_err(|error| table_files::with_file_name(&args.file, error))?;
     let mut total = 0;
     let mut rejected = 0;
     let mut printer = context.printer();

@@ -124,16 +124,18 @@ async fn print_heads(context: &Context, revision: Option<u64>) -> Result<Exit, C
         })
         .collect();
     let mut heads: Vec<SignedHead> = Vec::new();
-    let rows = results.iter().map(|(address, head)| {
-        let verified = head.as_ref().map(|head| {
-            let signed = verified_head(head);
-            let is_valid = signed.is_some();
-            heads.extend(signed);
-            (head, is_valid)
-        });
-        tables::head(address, verified.map_err(String::as_str))
-    });
-    let rows: Vec<_> = rows.collect();
+    let rows: Vec<_> = results
+        .iter()
+        .map(|(address, head)| {
+            let verified = head.as_ref().map(|head| {
+                let signed = verified_head(head);
+                let is_valid = signed.is_some();
+                heads.extend(signed);
+                (head, is_valid)
+            });
+            tables::head(address, verified.map_err(String::as_str))
+        })
+        .collect();
     context.print_table(&tables::HEAD, &rows)?;
     let is_consistent = heads.len() == responses.len() && heads_agree(&heads);
     Ok(if is_consistent { Exit::Success } else { Exit::Other })

@@ -57,8 +57,9 @@ enum LookupResult {
 /// Fails if the file is not a valid list or the cluster does not respond.
 pub async fn run(context: &Context, file: &Path) -> Result<Exit, CommandError> {
     let bytes = crate::commands::table_files::read_table_or_json(file, LIST_BYTES_MAX)?;
-    let listed = context.with_warnings(|warnings| read(&bytes, warnings));
-    let listed = listed.map_err(|problem| files::invalid_file_error(file, problem))?;
+    let listed = context
+        .with_warnings(|warnings| read(&bytes, warnings))
+        .map_err(|problem| files::invalid_file_error(file, problem))?;
     let mut rows = Vec::new();
     for booking in &listed {
         let lookup = context.look_up(booking).await?;

@@ -61,8 +61,9 @@ pub async fn write_slip(
         booking.service.clone_from(&participant.service);
     }
     let facility = booking.service.split_once("/services/").map_or("", |(facility, _)| facility);
-    let destination = sheet::fetch_party(context, facility).await?;
-    let destination = destination.ok_or(ClientError::IncompleteResponse { what: "service" })?;
+    let destination = sheet::fetch_party(context, facility)
+        .await?
+        .ok_or(ClientError::IncompleteResponse { what: "service" })?;
     files::write_private(
         to,
         &output::drawing::pdf(&slip::render_pages(&booking, &teleconsultation.sides, &destination)),

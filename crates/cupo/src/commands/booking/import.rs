@@ -115,8 +115,9 @@ async fn import(context: &Context, args: &ImportArgs) -> Result<Exit, CommandErr
     let in_file = |error| with_file_name(&args.file, error);
     let bytes = read_table(&args.file).map_err(in_file)?;
     let clinic = fetch_clinic(context, &args.facility).await?;
-    let sheet = context.with_warnings(|it| AppointmentSheet::read(&bytes, &clinic, now(), it));
-    let sheet = sheet.map_err(in_file)?;
+    let sheet = context
+        .with_warnings(|it| AppointmentSheet::read(&bytes, &clinic, now(), it))
+        .map_err(in_file)?;
 
     let (author, request_id) = context.author_and_request_id();
     let request = &v1::ImportAppointmentsRequest {
@@ -131,8 +132,8 @@ async fn import(context: &Context, args: &ImportArgs) -> Result<Exit, CommandErr
     let session = context.session.with_min_timeout(IMPORT_TIMEOUT);
     let attempt = client::call!(BookingServiceClient::import_appointments, request);
     let response = session.send_with_kind(CallKind::SlowChange, attempt).await?;
-    let report = sheet.into_report(response.results, context.language);
-    let report = report.ok_or_else(incomplete_response)?;
+    let report =
+        sheet.into_report(response.results, context.language).ok_or_else(incomplete_response)?;
 
     print_report(context, &report, clinic.time_zone())?;
     if args.dry_run {

@@ -207,10 +207,11 @@ async fn answer(
             warnings.push(t!("care-sync-unfinished", name, file = file.display()));
         }
         Step::Send => {
-            let sent = send_answer(context, request, &document, Uuid::now_v7().to_string());
-            let sent = sent.await.inspect_err(|_| {
-                warnings.push(t!("care-sync-not-sent", name, file = file.display()));
-            });
+            let sent = send_answer(context, request, &document, Uuid::now_v7().to_string())
+                .await
+                .inspect_err(|_| {
+                    warnings.push(t!("care-sync-not-sent", name, file = file.display()));
+                });
             let sent = require(sent?)?;
             context.print_notice(match sent.correction {
                 0 => t!("care-sync-sent", name),

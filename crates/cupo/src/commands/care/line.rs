@@ -175,9 +175,11 @@ pub(super) async fn run(context: &Context, command: LineCommand) -> Result<Exit,
             request!(context, send, Medicines::dispense_line, request)?
         }
         LineCommand::Undo(LineName { name }) => {
-            let last = get(context, name.clone()).await?.line.and_then(|mut it| it.supplies.pop());
-            let last =
-                last.ok_or_else(|| LocalError::impossible(t!("care-reason-nothing-to-undo")))?;
+            let last = get(context, name.clone())
+                .await?
+                .line
+                .and_then(|mut it| it.supplies.pop())
+                .ok_or_else(|| LocalError::impossible(t!("care-reason-nothing-to-undo")))?;
             let facility = last.pharmacy.unwrap_or_default().name;
             let number = last.number;
             let request = v1::UndoDispenseRequest {

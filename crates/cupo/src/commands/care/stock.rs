@@ -159,8 +159,11 @@ async fn report(context: &Context, args: &ReportArgs) -> Result<Exit, CommandErr
     let bytes = read_table(&args.file).map_err(|error| with_file_name(&args.file, error))?;
     let pharmacy = args.facility.fetch(context).await?;
     let zone = Zone::parse(&pharmacy.time_zone).unwrap_or(Zone::MEXICO_CITY);
-    let counted = args.counted_at.map(|time| time.resolve_in(zone)).transpose();
-    let counted = counted.map_err(|error| LocalError::impossible(error.texts()))?;
+    let counted = args
+        .counted_at
+        .map(|time| time.resolve_in(zone))
+        .transpose()
+        .map_err(|error| LocalError::impossible(error.texts()))?;
     let counts = context
         .with_warnings(|warnings| medicines::read_stock(&bytes, &pharmacy, now(), warnings))?;
     let file = args.file.metadata().ok().filter(std::fs::Metadata::is_file);

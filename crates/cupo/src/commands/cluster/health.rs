@@ -66,8 +66,11 @@ pub async fn run(context: &Context, args: HealthArgs) -> Result<Exit, CommandErr
         return Err(rejection.into());
     }
     let members = membership(&replies);
-    let unqueried = members.iter().filter(|member| member_reply(member, &replies).is_none());
-    let unqueried: Vec<_> = unqueried.map(|member| member.address.clone()).collect();
+    let unqueried: Vec<_> = members
+        .iter()
+        .filter(|member| member_reply(member, &replies).is_none())
+        .map(|member| member.address.clone())
+        .collect();
     if !unqueried.is_empty() {
         replies.extend(query_all(&context.session.with_servers(unqueried)?).await);
     }

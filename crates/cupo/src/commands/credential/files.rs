@@ -191,8 +191,9 @@ pub(crate) async fn sign(context: &Context, args: &SignArgs) -> Result<Exit, Com
         expires: expires.ok_or(LocalError::NoCredential)?,
     };
     let midnight = if args.for_others { ExpiryTimeZone::Mexico } else { ExpiryTimeZone::Utc };
-    let signed = issuer.issue_until(credential, midnight);
-    let signed = signed.map_err(|error| LocalError::impossible(error.texts()))?;
+    let signed = issuer
+        .issue_until(credential, midnight)
+        .map_err(|error| LocalError::impossible(error.texts()))?;
     writeln!(std::io::stdout(), "{}", signed.to_text())?;
     Ok(Exit::Success)
 }
@@ -223,9 +224,9 @@ pub(crate) fn verify(context: &Context, args: &VerifyArgs) -> Result<Exit, Comma
     }
     let at_seconds = output::tables::now().seconds();
     let presented = PresentationTime { day: day_or_today(args.on)?, at_seconds };
-    let verified = verifier.verify(&read_signed_credential(&args.text)?, presented);
-    let verified =
-        verified.map_err(|error| LocalError::InvalidCredential { problem: error.texts() })?;
+    let verified = verifier
+        .verify(&read_signed_credential(&args.text)?, presented)
+        .map_err(|error| LocalError::InvalidCredential { problem: error.texts() })?;
     context.print_record(&VERIFIED, &verified_row(&verified))?;
     match verified.revocations {
         RevocationStatus::NoList => {
@@ -279,8 +280,8 @@ pub(crate) async fn sign_revocation_list(
     }
     let now = output::tables::now().seconds();
     let count = revoked.len();
-    let list = RevocationList::new(now, now + next.as_secs().max(1), revoked);
-    let list = list.map_err(|error| LocalError::impossible(error.texts()))?;
+    let list = RevocationList::new(now, now + next.as_secs().max(1), revoked)
+        .map_err(|error| LocalError::impossible(error.texts()))?;
     let signed = list.sign(&issuer);
     files::write(to, &signed)?;
     context.print_record(&SIGNED_LIST, &signed_list(count, signed.len()))?;

@@ -225,8 +225,8 @@ pub fn run_context_command(
     match command {
         ContextCommand::List => {
             let Contexts { current, all } = Contexts::load()?;
-            let rows = all.iter().map(|(name, saved)| context(name, *name == current, saved));
-            let rows: Vec<_> = rows.collect();
+            let rows: Vec<_> =
+                all.iter().map(|(name, saved)| context(name, *name == current, saved)).collect();
             common.printer().print_table(&CONTEXT, &rows)?;
             if rows.is_empty() {
                 print_stderr(&localize(t!("notice-no-results")));

@@ -132,11 +132,12 @@ impl NeedArgs {
             _ => None,
         };
 
-        let onset =
-            zone.map_or_else(|| typed.resolve_near(self.near), |it| typed.resolve_in(it)).and_then(
-                |onset| values::pathways::check_onset_day(typed, onset, output::tables::now()),
-            );
-        let onset = onset.map_err(|error| LocalError::impossible(error.texts()))?;
+        let onset = zone
+            .map_or_else(|| typed.resolve_near(self.near), |it| typed.resolve_in(it))
+            .and_then(|onset| {
+                values::pathways::check_onset_day(typed, onset, output::tables::now())
+            })
+            .map_err(|error| LocalError::impossible(error.texts()))?;
         need.onset_time = api::time::timestamp(onset);
         Ok(())
     }

@@ -45,8 +45,10 @@ pub(super) async fn add(
     args: &AddNoteArgs,
     request_id: String,
 ) -> Result<Exit, CommandError> {
-    let allowed = note::fields(v1::NoteKind::try_from(args.kind).unwrap_or_default());
-    let allowed: Vec<_> = allowed.iter().map(|field| field.name).collect();
+    let allowed: Vec<_> = note::fields(v1::NoteKind::try_from(args.kind).unwrap_or_default())
+        .iter()
+        .map(|field| field.name)
+        .collect();
     let file = files::read_text(&args.from, ENVELOPE_BYTES_MAX)?;
     let mut texts: BTreeMap<&str, String> = BTreeMap::new();
     for (line, text) in (1_usize..).zip(file.lines()).filter(|(_, text)| !text.trim().is_empty()) {

@@ -40,11 +40,15 @@ pub(super) async fn send(
     let found = request!(context, read, ReferralServiceClient::get_referral, request)?;
     let zone = found.referral.and_then(|referral| Zone::parse(&referral.time_zone).ok());
 
-    let onset = args.onset.map(|typed| {
-        let onset = zone.map_or_else(|| typed.resolve_near(None), |zone| typed.resolve_in(zone))?;
-        check_onset_day(typed, onset, tables::now())
-    });
-    let onset = onset.transpose().map_err(|error| LocalError::impossible(error.texts()))?;
+    let onset = args
+        .onset
+        .map(|typed| {
+            let onset =
+                zone.map_or_else(|| typed.resolve_near(None), |zone| typed.resolve_in(zone))?;
+            check_onset_day(typed, onset, tables::now())
+        })
+        .transpose()
+        .map_err(|error| LocalError::impossible(error.texts()))?;
 
     let request = v1::SetReferralPathwayRequest {
         name,

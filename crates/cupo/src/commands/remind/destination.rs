@@ -54,8 +54,12 @@ impl Destination {
                 Ok(Channel::Webhook(Box::new(webhook)))
             }
             Self { smtp: Some(server), mail_from: Some(from), mail_to: Some(to), .. } => {
-                let login = self.secret.as_deref().map(read_secret_text).transpose();
-                let login = login.map_err(ClientError::from)?;
+                let login = self
+                    .secret
+                    .as_deref()
+                    .map(read_secret_text)
+                    .transpose()
+                    .map_err(ClientError::from)?;
                 let mail = mail_channel(server, login.as_ref().map(|text| text.as_str()), from, to);
                 Ok(mail.map_err(LocalError::impossible)?)
             }

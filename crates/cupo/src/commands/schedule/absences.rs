@@ -44,8 +44,8 @@ pub struct AbsencesArgs {
 /// Fails if the file is invalid, or a call fails or is rejected.
 pub async fn run(context: &Context, args: &AbsencesArgs) -> Result<Exit, CommandError> {
     let practitioner = args.practitioner;
-    let zone = Zone::parse(&context.get_facility(args.of.clues).await?.time_zone);
-    let zone = zone.unwrap_or(Zone::MEXICO_CITY);
+    let zone = Zone::parse(&context.get_facility(args.of.clues).await?.time_zone)
+        .unwrap_or(Zone::MEXICO_CITY);
     let today = zone.to_local(tables::now()).date;
     let window = Window { zone, today, until: args.until };
     let absences = args.file.as_ref().map(|file| read(context, file, window)).transpose()?;

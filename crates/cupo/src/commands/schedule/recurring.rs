@@ -424,8 +424,10 @@ impl PublishArgs {
             practitioner: self.practitioner.unwrap_or_default(),
             quotas: Some(self.quotas.to_message()),
         };
-        let name = self.clues.zip(self.service.as_ref());
-        let name = name.map(|(clues, code)| format!("facilities/{clues}/services/{code}"));
+        let name = self
+            .clues
+            .zip(self.service.as_ref())
+            .map(|(clues, code)| format!("facilities/{clues}/services/{code}"));
         Ok(BTreeMap::from([(name.unwrap_or_default(), vec![shift])]))
     }
 }

@@ -245,8 +245,9 @@ pub(super) fn parse_toml(text: &str, file: &Path) -> Result<toml::Table, LocalEr
 
 /// Returns the names of the files in a node's folder that `cupo setup` does not generate.
 pub(super) fn own_files(directory: &Path) -> Result<BTreeSet<String>, LocalError> {
-    let entries = fs::read_dir(directory).and_then(Iterator::collect::<io::Result<Vec<_>>>);
-    let entries = entries.map_err(|error| unreadable_error(directory, error))?;
+    let entries = fs::read_dir(directory)
+        .and_then(Iterator::collect::<io::Result<Vec<_>>>)
+        .map_err(|error| unreadable_error(directory, error))?;
     let files = entries.iter().filter(|entry| entry.path().is_file());
     let names = files.filter_map(|entry| entry.file_name().into_string().ok());
     Ok(names.filter(|name| !GENERATED_FILES.contains(&name.as_str())).collect())

@@ -68,8 +68,8 @@ impl BackupDirectory {
             .map_err(|error| directory_error(directory, &error))?;
         let disk = RealDisk::open(directory).map_err(|error| directory_error(directory, &error))?;
         let path = directory.display().to_string();
-        let checkpoints = Checkpoints::open(Arc::new(disk), BACKUP_DIR);
-        let checkpoints = checkpoints.map_err(|error| store_error(&path, &error))?;
+        let checkpoints = Checkpoints::open(Arc::new(disk), BACKUP_DIR)
+            .map_err(|error| store_error(&path, &error))?;
         Ok(Self { path, checkpoints, _lock: lock })
     }
 
@@ -104,8 +104,8 @@ pub(crate) async fn download(
     let open_stream = |attempt: Attempt| {
         let request = attempt
             .streaming_request(CopySnapshotRequest { jurisdiction: jurisdiction.to_string() });
-        let client = ClusterServiceClient::new(attempt.channel);
-        let mut client = client.max_decoding_message_size(CHUNK_MESSAGE_BYTES_MAX);
+        let mut client = ClusterServiceClient::new(attempt.channel)
+            .max_decoding_message_size(CHUNK_MESSAGE_BYTES_MAX);
         async move { client.copy_snapshot(request).await }
     };
     let mut parts = session.read(open_stream).await?;

@@ -114,9 +114,9 @@ const fn withdrawal_label(kind: Withdrawal) -> (&'static str, Message) {
 /// of `KIND=COUNT`.
 fn withdrawals_cell(restored: &RestoreSummary) -> Cell {
     let counts = restored.recovered.reapplied.iter();
-    let cells =
-        counts.map(|(kind, count)| Cell::Text(format!("{}={count}", withdrawal_label(*kind).0)));
-    let cells: Vec<Cell> = cells.collect();
+    let cells: Vec<Cell> = counts
+        .map(|(kind, count)| Cell::Text(format!("{}={count}", withdrawal_label(*kind).0)))
+        .collect();
     if cells.is_empty() { Cell::Empty } else { Cell::List(cells) }
 }
 
@@ -148,8 +148,12 @@ pub enum RestoreRejection {
 pub async fn run(context: &Context, args: &RestoreArgs) -> Result<Exit, CommandError> {
     let configuration = config::read(&args.files)?;
     ensure_no_leader(context, &configuration).await?;
-    let known_curp = args.known_curp.as_deref().map(person_args::read_curp).transpose()?;
-    let known_curp = known_curp.map(|text| Curp::parse(&text).expect("it was validated"));
+    let known_curp = args
+        .known_curp
+        .as_deref()
+        .map(person_args::read_curp)
+        .transpose()?
+        .map(|text| Curp::parse(&text).expect("it was validated"));
     let options = KeyCheckOptions { known_curp, accept_other_keys: args.accept_other_keys };
     let sources = RestoreSources {
         directories: args.from.clone(),

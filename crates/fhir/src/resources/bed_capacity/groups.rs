@@ -108,8 +108,10 @@ fn count(report: &Value, category: &Category) -> Result<Option<Count>> {
 }
 
 fn group_count(report: &Value, code: &str) -> Result<Option<u32>> {
-    let groups = items(&report["group"]).iter().enumerate();
-    let mut groups = groups.filter(|(_, group)| code_in(&group["code"], LOINC) == Some(code));
+    let mut groups = items(&report["group"])
+        .iter()
+        .enumerate()
+        .filter(|(_, group)| code_in(&group["code"], LOINC) == Some(code));
     let Some((index, group)) = groups.next() else { return Ok(None) };
     if groups.next().is_some() {
         return Err(Error::unprocessable(GROUP, t!("fhir-count-repeated", code)));

@@ -69,9 +69,9 @@ impl Subject {
 
     /// Fetches the subject that a reference or a CLUES token names.
     async fn referenced(context: &Context, field: &str, text: &str) -> Result<Self> {
-        let id =
-            token_code(text, CLUES_SYSTEM).and_then(|it| context.referenced_id("Location", it));
-        let id = id.filter(|id| ids::facility_name(id).or_else(|| ids::service_name(id)).is_some());
+        let id = token_code(text, CLUES_SYSTEM)
+            .and_then(|it| context.referenced_id("Location", it))
+            .filter(|id| ids::facility_name(id).or_else(|| ids::service_name(id)).is_some());
         Self::fetch(context, id.ok_or_else(|| Error::invalid(field, "Location/ID"))?).await
     }
 
@@ -170,9 +170,10 @@ pub async fn create(context: &Context) -> Result<Value> {
     ELEMENTS.check(context, body)?;
     // The beds were counted at some time in the period. Its start is the safe choice, because
     // patients who arrived after the count are subtracted from the free beds.
-    let counted = body["period"]["start"].as_str().and_then(|text| rfc3339::parse(text).ok());
-    let counted = counted.filter(|counted| *counted > Moment::ZERO);
-    let counted = counted
+    let counted = body["period"]["start"]
+        .as_str()
+        .and_then(|text| rfc3339::parse(text).ok())
+        .filter(|counted| *counted > Moment::ZERO)
         .ok_or_else(|| Error::invalid("MeasureReport.period.start", "2027-03-01T09:00:00-06:00"))?;
     let text = reference_text(&body["subject"]).unwrap_or_default();
     let subject = Subject::referenced(context, "MeasureReport.subject", &text).await?;
@@ -184,13 +185,15 @@ pub async fn create(context: &Context) -> Result<Value> {
         context.warn(t!("fhir-count-partial"));
     }
     check_not_outdated(&subject.capacities(context, linearizable()).await?, &counts, counted)?;
-    let counts = counts.into_iter().map(|(name, Count { occupied, unoccupied })| v1::WardCount {
-        name: name.to_owned(),
-        beds: Some(v1::BedCount { free: unoccupied, occupied, ..Default::default() }),
-        counted_time: api::time::timestamp(counted),
-        ..Default::default()
-    });
-    let counts = counts.collect();
+    let counts = counts
+        .into_iter()
+        .map(|(name, Count { occupied, unoccupied })| v1::WardCount {
+            name: name.to_owned(),
+            beds: Some(v1::BedCount { free: unoccupied, occupied, ..Default::default() }),
+            counted_time: api::time::timestamp(counted),
+            ..Default::default()
+        })
+        .collect();
     let request_id = context.request_id().await?;
     let response =
         rpc!(context, Capacities.report_capacity(ReportCapacityRequest { counts, request_id }))?;

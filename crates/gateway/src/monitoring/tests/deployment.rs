@@ -74,8 +74,8 @@ fn differing_setting_is_named_with_its_nodes() {
     let own = deployment(&[("measured_ways", 1 << 32 | 9), ("pages", 2 << 32)]);
     let other_roads = deployment(&[("measured_ways", 1 << 32 | 8), ("pages", 2 << 32)]);
     let other_release = deployment(&[("unknown", 3 << 32)]);
-    let nodes = [(1, &own), (2, &other_roads), (3, &own), (4, &other_release)];
-    let nodes = nodes.map(|(node, deployment)| (node, SettingDigests::new(deployment)));
+    let nodes = [(1, &own), (2, &other_roads), (3, &own), (4, &other_release)]
+        .map(|(node, deployment)| (node, SettingDigests::new(deployment)));
 
     let mut samples = Samples::default();
     add_differing_settings(&mut samples, &own, &nodes.into());

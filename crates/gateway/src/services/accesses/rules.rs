@@ -140,8 +140,10 @@ pub(super) fn is_at_night(view: &View, event: &Event) -> bool {
     let zone = facility.and_then(|facility| Zone::parse(&facility.profile.zone).ok());
     let hour =
         zone.unwrap_or(Zone::MEXICO_CITY).to_local(event.moment).time.second_of_day() / 3_600;
-    let services = facility.into_iter().flat_map(|facility| &facility.services);
-    let mut services = services.filter_map(|(_, id)| view.service(*id));
+    let mut services = facility
+        .into_iter()
+        .flat_map(|facility| &facility.services)
+        .filter_map(|(_, id)| view.service(*id));
     hour < THRESHOLDS.night_end_hour && !services.any(|service| service.profile.kind.is_bed())
 }
 

@@ -48,12 +48,13 @@ fn selected_facility(
     view: &View,
     name: &str,
 ) -> Result<Option<FacilityId>, ApiError> {
-    let requested = (!name.is_empty()).then(|| names::facility(view, "facility", name));
-    let requested = requested.transpose()?;
+    let requested =
+        (!name.is_empty()).then(|| names::facility(view, "facility", name)).transpose()?;
     if !call.caller.own_resources_only {
         return Ok(requested);
     }
-    let own = AccountManager::from_caller(&call.caller, view).and_then(|manager| manager.facility);
-    let own = own.filter(|own| requested.is_none_or(|requested| requested == *own));
+    let own = AccountManager::from_caller(&call.caller, view)
+        .and_then(|manager| manager.facility)
+        .filter(|own| requested.is_none_or(|requested| requested == *own));
     Ok(Some(own.ok_or(Rejection::NotAccountManager)?))
 }

@@ -233,8 +233,11 @@ pub(super) async fn take_permission(
     let revision = gateway.change(call, input, operation).await?.revision;
 
     let view = gateway.view_at_least(call, revision).await.ok_or(ErrorReason::OutcomeUnknown)?;
-    let account = call.caller.author.and_then(|login| view.account_by_login(login));
-    let account = account.ok_or(Rejection::UnknownAccount)?;
+    let account = call
+        .caller
+        .author
+        .and_then(|login| view.account_by_login(login))
+        .ok_or(Rejection::UnknownAccount)?;
     respond(gateway, call, revision, &account.profile.username, None).await
 }
 

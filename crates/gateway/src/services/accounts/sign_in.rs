@@ -52,9 +52,9 @@ pub(super) async fn accept_invitation(
     let password = Password::new(&input.password);
     let strength = password.check_strength(&account.profile.username);
     strength.map_err(|problem| malformed_field("password", problem))?;
-    let step = authenticator.check(&input.code, gateway.clock.now().seconds());
-    let step =
-        step.ok_or_else(|| malformed_field("code", t!("account-first-code-wrong").into()))?;
+    let step = authenticator
+        .check(&input.code, gateway.clock.now().seconds())
+        .ok_or_else(|| malformed_field("code", t!("account-first-code-wrong").into()))?;
 
     let credentials = Credentials { authenticator, password: accounts.hash(password).await? };
     let invitation = account.invitation;
@@ -81,8 +81,9 @@ pub(super) async fn sign_in(
     let view = gateway.replica.read(Consistency::Linearizable, call.deadline).await?;
     let now = gateway.now(&view);
     let username = parse_username("username", &input.username).ok();
-    let found = username.and_then(|username| view.account_by_username(&username));
-    let found = found.filter(|(_, account)| account.status(now) == AccountStatus::Active);
+    let found = username
+        .and_then(|username| view.account_by_username(&username))
+        .filter(|(_, account)| account.status(now) == AccountStatus::Active);
     let credentials = found.and_then(|(id, account)| decrypt(&accounts, id, account));
     let password = Password::new(&input.password);
     let hash = credentials.as_ref().map(|credentials| credentials.password.clone());
@@ -148,8 +149,9 @@ async fn start_session(
     operation: Operation,
 ) -> Result<v1::AccountSession, ApiError> {
     let author = account.profile.login(id);
-    let facility = view.facility(view.surviving_facility(account.profile.facility));
-    let facility = facility.ok_or(Rejection::UnknownFacility)?;
+    let facility = view
+        .facility(view.surviving_facility(account.profile.facility))
+        .ok_or(Rejection::UnknownFacility)?;
     let name = view.display_name(StaffMember::Login { author }).map(|name| &name.text);
     // Issue the token before the commit, so that it predates any later revocation.
     let workplace = (facility.clues, facility.profile.institution);
@@ -173,8 +175,13 @@ async fn commit(
 ) -> Result<Revision, ApiError> {
     let not_after = call.not_after;
     let command = Command { author, not_after, ..Command::without_request_id(operation) };
-    let applied = gateway.replica.propose(vec![command], call.deadline).await?;
-    let applied = applied.into_iter().next().ok_or(ErrorReason::OutcomeUnknown)?;
+    let applied = gateway
+        .replica
+        .propose(vec![command], call.deadline)
+        .await?
+        .into_iter()
+        .next()
+        .ok_or(ErrorReason::OutcomeUnknown)?;
     match applied.outcome {
         Outcome::Done(_) => Ok(applied.revision),
         Outcome::Rejected(rejection) => Err(rejection.into()),

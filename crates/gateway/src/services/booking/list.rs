@@ -182,8 +182,8 @@ pub(crate) async fn list_practitioner_day(
     let id = names::facility(&view, "parent", &input.parent)?;
     gateway.check_access(call, &view, &Resource::Facility(id))?;
     let facility = view.facility(id).ok_or(ledger::Rejection::UnknownFacility)?;
-    let zone = Zone::parse(&facility.profile.zone);
-    let zone = zone.map_err(|_| FieldError::new("facility.time_zone", Problem::InvalidTimeZone))?;
+    let zone = Zone::parse(&facility.profile.zone)
+        .map_err(|_| FieldError::new("facility.time_zone", Problem::InvalidTimeZone))?;
     let day = match input.date.as_str() {
         "" => zone.to_local(gateway.now(&view)).date.day_number(),
         date => time::parse_day("date", date)?,

@@ -280,8 +280,13 @@ async fn transfer_routes(
     }
 
     let view = gateway.replica.read(replica::Consistency::Linearizable, call.deadline).await?;
-    let referral = view.commitment(id).and_then(|booking| view.referral(booking.referral()?));
-    let Some(referral) = referral.filter(|it| it.awaits_bed()) else { return Ok(None) };
+    let Some(referral) = view
+        .commitment(id)
+        .and_then(|booking| view.referral(booking.referral()?))
+        .filter(|it| it.awaits_bed())
+    else {
+        return Ok(None);
+    };
 
     let places = booking::parse_transfer(&view, input)?.candidates;
     let index = gateway.service_index.get(&view).await;

@@ -82,8 +82,9 @@ async fn joint_slots(
             limit: PAGE_ENTRIES_MAX,
         })
     };
-    let pages = tokio::task::spawn_blocking(|| members.map(read).collect::<Result<Vec<_>, _>>());
-    let pages = pages.await.map_err(|_| ErrorReason::Stopping)??;
+    let pages = tokio::task::spawn_blocking(|| members.map(read).collect::<Result<Vec<_>, _>>())
+        .await
+        .map_err(|_| ErrorReason::Stopping)??;
     let events = pages.iter().flat_map(|page| &page.entries).flat_map(|entry| &entry.events);
     let slots = events.filter_map(|event| match event.kind {
         EventKind::Granted { place, service, start, .. }

@@ -32,8 +32,9 @@ pub(super) async fn book(
     let (service, service_record) = view.service_of(place).ok_or(Rejection::UnknownSlot)?;
     let zone = service_zone(&view, service_record)?;
     let first_start = view.slot_start_of(place);
-    let starts = calendar::schedule::series_start_times(zone, first_start, weekdays, every_weeks);
-    let starts = starts.take(count.into()).collect();
+    let starts = calendar::schedule::series_start_times(zone, first_start, weekdays, every_weeks)
+        .take(count.into())
+        .collect();
     let best_effort = input.best_effort;
     let practitioner = AddedField(view.practitioner(place));
     let operation = BookSeries { service, person, starts, best_effort, practitioner };
@@ -50,9 +51,10 @@ pub(super) async fn book(
         moving: &[],
     };
 
-    let changed =
-        gateway.change(call, input, |_, _| Ok(Operation::BookSeries(operation.clone()))).await;
-    let changed = changed.map_err(|error| series.explain(error))?;
+    let changed = gateway
+        .change(call, input, |_, _| Ok(Operation::BookSeries(operation.clone())))
+        .await
+        .map_err(|error| series.explain(error))?;
     let Done::Series { first, booked } = changed.done else {
         return Err(Rejection::Internal.into());
     };
@@ -111,8 +113,10 @@ pub(super) async fn transfer(
     };
 
     let operation = Operation::TransferSeries(TransferSeries { commitment, place });
-    let changed = gateway.change(call, input, |_, _| Ok(operation.clone())).await;
-    let changed = changed.map_err(|error| series.explain(error))?;
+    let changed = gateway
+        .change(call, input, |_, _| Ok(operation.clone()))
+        .await
+        .map_err(|error| series.explain(error))?;
     let Done::Series { first, booked } = changed.done else {
         return Err(Rejection::Internal.into());
     };

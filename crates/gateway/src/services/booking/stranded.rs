@@ -266,27 +266,31 @@ impl Rescheduling<'_> {
             && agenda.quota(own.index) == Some(Quota::FollowUp);
         let booker = Booker { counter: None, is_follow_up, ..caller };
         let in_time = view.result_window(id);
-        let free = self.allowed_periods(service).into_iter().flat_map(|(earliest, latest)| {
-            let earliest = earliest.max(in_time.earliest_start.unwrap_or(earliest)).min(latest);
-            let window = SlotFilter {
-                hours,
-                practitioner: None,
-                earliest,
-                latest,
-                start_key: [0; 2],
-                show_full,
-                booker,
-                now,
-            };
-            window.slots(view, service, ALTERNATIVE_SLOTS_MAX + suggested.len())
-        });
-        let free = free.map(|(_, slot)| slot).filter(|slot| *slot != own);
-        let free = free.filter(|slot| {
-            let shape = view.agenda(slot.agenda).map(|agenda| agenda.shape);
-            shape.is_some_and(|it| {
-                in_time.contains(it.slot_start(slot.index), it.slot_end(slot.index))
+        let free = self
+            .allowed_periods(service)
+            .into_iter()
+            .flat_map(|(earliest, latest)| {
+                let earliest = earliest.max(in_time.earliest_start.unwrap_or(earliest)).min(latest);
+                let window = SlotFilter {
+                    hours,
+                    practitioner: None,
+                    earliest,
+                    latest,
+                    start_key: [0; 2],
+                    show_full,
+                    booker,
+                    now,
+                };
+                window.slots(view, service, ALTERNATIVE_SLOTS_MAX + suggested.len())
             })
-        });
+            .map(|(_, slot)| slot)
+            .filter(|slot| *slot != own)
+            .filter(|slot| {
+                let shape = view.agenda(slot.agenda).map(|agenda| agenda.shape);
+                shape.is_some_and(|it| {
+                    in_time.contains(it.slot_start(slot.index), it.slot_end(slot.index))
+                })
+            });
         let open = free.filter(|slot| has_capacity(view, *slot, suggested));
         open.filter(|slot| view.can_move_to(id, Place::Slot(*slot), caller, now))
             .take(ALTERNATIVES_MAX)
@@ -347,8 +351,9 @@ fn min_series_gap_days(view: &View, series: CommitmentId, day_of: impl Fn(Place)
         view.service_of(visit.place).is_some() && visit.extras().transferred_from.is_none()
     };
     let days_of = |only_original: bool| -> BTreeSet<u16> {
-        let visits = view.series_visits(series).map(|(_, visit)| visit);
-        let visits = visits
+        let visits = view
+            .series_visits(series)
+            .map(|(_, visit)| visit)
             .filter(|item| if only_original { is_original(item) } else { item.status.is_live() });
         visits.map(|visit| day_of(visit.place)).collect()
     };

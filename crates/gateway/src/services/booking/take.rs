@@ -37,8 +37,10 @@ pub(super) async fn hold(
     };
     let changed = gateway.change(call, &input, operation).await?;
 
-    let view = gateway.view_at_least(call, changed.revision).await;
-    let view = view.unwrap_or_else(|| gateway.replica.view());
+    let view = gateway
+        .view_at_least(call, changed.revision)
+        .await
+        .unwrap_or_else(|| gateway.replica.view());
     let requested_place = |item: usize, choice: usize| input.legs.get(item)?.candidates.get(choice);
     let mut response = grant_response(&view, &changed, Status::Held, requested_place)?;
     response.expire_time = hold_expiry(&view, &changed.done).and_then(time::timestamp);

@@ -70,8 +70,11 @@ impl<'a> WardChoice<'a> {
 
     /// Rejects a transfer that lists a ward for another age. A referral's bed gets an alert.
     pub fn check_transfer(&self, transfer: &Transfer) -> Result<(), FieldError> {
-        let booking = self.view.commitment(transfer.commitment);
-        let Some(booking) = booking.filter(|it| it.referral().is_none()) else { return Ok(()) };
+        let Some(booking) =
+            self.view.commitment(transfer.commitment).filter(|it| it.referral().is_none())
+        else {
+            return Ok(());
+        };
 
         let age_years = || self.stored_age(booking.person, None);
         match self.first_excluded(&transfer.candidates, age_years) {

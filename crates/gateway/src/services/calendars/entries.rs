@@ -73,9 +73,10 @@ fn candidate_bookings(
         matches!(booking.place, Place::Slot(_)).then(|| (view.visit_start(booking), id))
     });
     let history = index.query(by)?;
-    let recent = history.iter().filter_map(|entry| Booking::replay(&entry.events));
-    let recent =
-        recent.filter(|item| item.start >= from && only.is_none_or(|only| only == item.service));
+    let recent = history
+        .iter()
+        .filter_map(|entry| Booking::replay(&entry.events))
+        .filter(|item| item.start >= from && only.is_none_or(|only| only == item.service));
     let all = live.chain(recent.map(|item| (item.start, item.id)));
     Ok(all.filter(|(start, _)| *start < until).collect())
 }

@@ -60,8 +60,8 @@ pub(super) async fn index(
     input: &v1::GetDocumentsRequest,
 ) -> Result<v1::GetDocumentsResponse, ApiError> {
     let call = &call.with_author(input.author.as_ref())?;
-    let patient = person_or_self(gateway, call, input.person.as_ref())?;
-    let patient = patient.ok_or_else(|| FieldError::new("person", Problem::Missing))?;
+    let patient = person_or_self(gateway, call, input.person.as_ref())?
+        .ok_or_else(|| FieldError::new("person", Problem::Missing))?;
     let (view, reader) = if is_citizen(call) {
         let reader = Reader { author: input.author.as_ref(), institution_code: "" };
         (gateway.view_after_audited_read(call, &patient, reader, Purpose::Records).await?, None)

@@ -54,8 +54,10 @@ fn parse_expiry(
     sent: Moment,
 ) -> Result<Moment, FieldError> {
     let invalid = |problem| FieldError::new("last_date", problem);
-    let zone = view.facility(issuer).and_then(|it| Zone::parse(&it.profile.zone).ok());
-    let zone = zone.ok_or_else(|| FieldError::new("facility", Problem::InvalidTimeZone))?;
+    let zone = view
+        .facility(issuer)
+        .and_then(|it| Zone::parse(&it.profile.zone).ok())
+        .ok_or_else(|| FieldError::new("facility", Problem::InvalidTimeZone))?;
     let today = zone.to_local(sent).date;
     let last = match last {
         "" => today.plus_days(LINE_DAYS_DEFAULT),
@@ -235,8 +237,8 @@ pub(super) async fn list(
     input: &v1::ListLinesRequest,
 ) -> Result<v1::ListLinesResponse, ApiError> {
     let call = &call.with_author(input.author.as_ref())?;
-    let code = Some(&input.pickup_code[..]).filter(|code| !code.is_empty());
-    let code = code.map(parse_code).transpose()?;
+    let code =
+        Some(&input.pickup_code[..]).filter(|code| !code.is_empty()).map(parse_code).transpose()?;
     let person = person_or_self(gateway, call, input.person.as_ref())?;
     // Staff who name the patient see all their lines, once the legal basis is checked and recorded.
     let is_disclosed = person.is_some() && call.caller.own_resources_only;

@@ -77,8 +77,8 @@ pub(super) async fn report(
     let report = ReportStock { pharmacy, counted, rows, complete: input.complete };
     let operation = |_: &View, _: &_| Ok(Operation::ReportStock(report.clone()));
     let changed = gateway.change(call, input, operation).await?;
-    let view = gateway.view_at_least(call, changed.revision).await;
-    let view = view.ok_or(ErrorReason::OutcomeUnknown)?;
+    let view =
+        gateway.view_at_least(call, changed.revision).await.ok_or(ErrorReason::OutcomeUnknown)?;
     let unaccounted = view.pharmacy(pharmacy).map(|it| medicine::unaccounted_messages(&view, it));
     Ok(v1::ReportStockResponse {
         unknown_claves,
@@ -138,13 +138,16 @@ pub(super) async fn shortages(
         view.shortages().filter(|(_, state, _)| [0, (*state).into()].contains(&input.state));
     let mut large: Vec<_> = in_state.filter(|(.., it)| it.lines >= SHORTAGE_LINES_MIN).collect();
     large.sort_by_key(|(.., it)| Reverse(it.lines));
-    let shortages = large.into_iter().take(limit).map(|(id, state, it)| v1::Shortage {
-        medicine: view.medicine(id).map(medicine::message),
-        state: state.into(),
-        lines: it.lines,
-        packs: it.packs,
-    });
-    let shortages = shortages.collect();
+    let shortages = large
+        .into_iter()
+        .take(limit)
+        .map(|(id, state, it)| v1::Shortage {
+            medicine: view.medicine(id).map(medicine::message),
+            state: state.into(),
+            lines: it.lines,
+            packs: it.packs,
+        })
+        .collect();
     let revision = view.revision().0;
     Ok(v1::GetShortagesResponse { shortages, min_lines: SHORTAGE_LINES_MIN, revision })
 }
@@ -176,8 +179,9 @@ pub(super) async fn search(
     if view.medicine(medicine).is_some_and(Medicine::is_controlled) {
         return Err(Rejection::ControlledMedicine.into());
     }
-    let radius_metres = Some(input.radius_metres).filter(|metres| *metres > 0);
-    let radius_metres = radius_metres.unwrap_or(PHARMACY_RADIUS_METRES_DEFAULT);
+    let radius_metres = Some(input.radius_metres)
+        .filter(|metres| *metres > 0)
+        .unwrap_or(PHARMACY_RADIUS_METRES_DEFAULT);
     let query = PharmacyQuery { medicine, person, near, radius_metres, limit };
     let index = gateway.service_index.get(&view).await;
     let found = router::find_pharmacies(&index, &view, &query, gateway.now(&view));

@@ -21,8 +21,10 @@ pub(super) async fn book(
     let call = &call.with_author(input.author.as_ref())?;
     let patient = person_or_self(gateway, call, input.person.as_ref())?;
     let result_seconds = study::parse_result_seconds(input.result_duration.as_ref())?;
-    let replaces = Some(&input.replaces).filter(|name| !name.is_empty());
-    let replaces = replaces.map(|name| names::numbered("replaces", name)).transpose()?;
+    let replaces = Some(&input.replaces)
+        .filter(|name| !name.is_empty())
+        .map(|name| names::numbered("replaces", name))
+        .transpose()?;
     let mut order = AddedField(None);
     if let Some(input) = &input.order {
         let view = gateway.replica.view();

@@ -93,8 +93,9 @@ fn parse_wanted(
     }
     match (&input.visit_need, &input.visit[..], &input.study[..]) {
         (Some(visit_need), "", "") => {
-            let person = person_or_self(gateway, call, input.person.as_ref())?;
-            let person = person.map(|it| it.find("person", view)).transpose()?;
+            let person = person_or_self(gateway, call, input.person.as_ref())?
+                .map(|it| it.find("person", view))
+                .transpose()?;
             person
                 .map(|id| gateway.check_access(call, view, &Resource::Patient(id)))
                 .transpose()?;
@@ -232,13 +233,16 @@ impl PairSearch<'_> {
     /// Returns the consultations for a completed study.
     async fn visits_only(&self, ready: Moment) -> Result<v1::SearchStudySlotsResponse, ApiError> {
         let found = self.visits_after(ready, self.limit).await?;
-        let options = found.candidates.into_iter().map(|visit| v1::StudyOption {
-            visit: Some(visit),
-            ready_time: time::timestamp(ready),
-            keeps_study: true,
-            ..Default::default()
-        });
-        let options = options.collect();
+        let options = found
+            .candidates
+            .into_iter()
+            .map(|visit| v1::StudyOption {
+                visit: Some(visit),
+                ready_time: time::timestamp(ready),
+                keeps_study: true,
+                ..Default::default()
+            })
+            .collect();
         let revision = found.revision;
         Ok(v1::SearchStudySlotsResponse {
             options,

@@ -209,9 +209,11 @@ pub(crate) async fn list_disputes(
     call: &CallContext,
     request: &v1::ListConsentDisputesRequest,
 ) -> Result<v1::ListConsentDisputesResponse, ApiError> {
-    let author = call.caller.resolve_author(request.author.as_ref())?;
-    let author = author.filter(|author| matches!(author.role, Role::Auditor | Role::Operator));
-    let author = author.ok_or(Rejection::RoleMissing)?;
+    let author = call
+        .caller
+        .resolve_author(request.author.as_ref())?
+        .filter(|author| matches!(author.role, Role::Auditor | Role::Operator))
+        .ok_or(Rejection::RoleMissing)?;
     let read = |view: &View, from: u64, size: usize| {
         let mut ids = view.disputed_consents(ConsentId(from));
         let page = ids.by_ref().take(size).filter_map(|id| {

@@ -120,8 +120,10 @@ async fn answer_consent_request(
     let consent_id = changed_consent_id(&changed);
     let revision = changed.revision.0;
     let view = gateway.view_at_least(call, changed.revision).await;
-    let holds = view.zip(consent_id).map(|(view, id)| dependent_commitments(&view, ConsentId(id)));
-    let holds = holds.unwrap_or_default();
+    let holds = view
+        .zip(consent_id)
+        .map(|(view, id)| dependent_commitments(&view, ConsentId(id)))
+        .unwrap_or_default();
     Ok(v1::AnswerConsentRequestResponse { consent_id, released, revision, holds })
 }
 
@@ -194,8 +196,8 @@ fn parse_consent_answer(
     if !input.granted {
         return Ok(ConsentAnswer::No);
     }
-    let until = consent_end(call, view, &input.request_id, input.until_time, input.term)?;
-    let until = until.ok_or_else(|| FieldError::new("until_time", Problem::Missing))?;
+    let until = consent_end(call, view, &input.request_id, input.until_time, input.term)?
+        .ok_or_else(|| FieldError::new("until_time", Problem::Missing))?;
     Ok(ConsentAnswer::Yes { until: time::moment("until_time", &until)? })
 }
 

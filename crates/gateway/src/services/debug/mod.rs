@@ -58,8 +58,12 @@ impl DebugHandler {
         request: Request<T>,
     ) -> Result<(CallContext, T, Arc<dyn Diagnostics>), Status> {
         let (call, input) = self.0.begin(request)?;
-        let process = self.0.settings.diagnostics.clone();
-        let process = process.ok_or_else(|| Status::unimplemented("this is not a server process"));
+        let process = self
+            .0
+            .settings
+            .diagnostics
+            .clone()
+            .ok_or_else(|| Status::unimplemented("this is not a server process"));
         Ok((call, input, process?))
     }
 }

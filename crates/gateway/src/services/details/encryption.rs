@@ -26,8 +26,11 @@ impl DetailValues {
     /// Validates the fields that a message sets.
     pub fn parse(input: Option<&v1::PersonDetails>, now: Moment) -> Result<Self, FieldError> {
         let Some(input) = input else { return Ok(Self::default()) };
-        let values = DetailField::ALL.into_iter().map(|field| parse_field(input, field, now));
-        let values = values.filter_map(Result::transpose).collect::<Result<_, _>>();
+        let values = DetailField::ALL
+            .into_iter()
+            .map(|field| parse_field(input, field, now))
+            .filter_map(Result::transpose)
+            .collect::<Result<_, _>>();
         values.map(Self).map_err(|error| error.within("details"))
     }
 
@@ -357,8 +360,11 @@ pub(in crate::services) fn rewrap_operations(
         Some(Operation::RewrapDetail(RewrapDetail { person, old, new }))
     };
 
-    let copies = view.details(person).into_iter().flat_map(model::PersonDetails::copies);
-    let copies = copies.filter(|value| value.key_version() < keys.current_version());
+    let copies = view
+        .details(person)
+        .into_iter()
+        .flat_map(model::PersonDetails::copies)
+        .filter(|value| value.key_version() < keys.current_version());
     let rewrap_copy = |value: &Encrypted| {
         let new = encrypt_copy(keys, person, &decrypt_copy(keys, view, person, value)?);
         let old = Detail { field: DetailField::FullName, value: value.clone() };

@@ -152,10 +152,14 @@ pub(super) async fn get_patients(
     if input.names.len() > DISCLOSURES_MAX {
         return Err(ApiError::batch_too_large(input.names.len(), DISCLOSURES_MAX));
     }
-    let cases = input.names.iter().enumerate().map(|(index, name)| {
-        Record::parse(&format!("names[{index}]"), name).map(|case| (name, case))
-    });
-    let mut cases: Vec<(&String, Record)> = cases.collect::<Result<_, _>>()?;
+    let mut cases: Vec<(&String, Record)> = input
+        .names
+        .iter()
+        .enumerate()
+        .map(|(index, name)| {
+            Record::parse(&format!("names[{index}]"), name).map(|case| (name, case))
+        })
+        .collect::<Result<_, _>>()?;
     let mut view = gateway.view_for_access_check(call, input.consistency.as_ref()).await?;
 
     for (_, case) in &mut cases {
@@ -171,11 +175,13 @@ pub(super) async fn get_patients(
 
     loop {
         let viewer = Viewer::new(&call.caller, input.author.as_ref(), &view, gateway.now(&view))?;
-        let visible = cases.iter().filter_map(|(name, case)| {
-            let (access, patient) = case.patient(gateway, &viewer)?;
-            Some((*name, access, patient))
-        });
-        let visible: Vec<_> = visible.collect();
+        let visible: Vec<_> = cases
+            .iter()
+            .filter_map(|(name, case)| {
+                let (access, patient) = case.patient(gateway, &viewer)?;
+                Some((*name, access, patient))
+            })
+            .collect();
         let reads: Vec<_> = visible.iter().map(|(_, access, _)| *access).collect();
         if let Some(newer) = gateway.record_details_reads(call, &viewer, reads).await? {
             view = newer;

@@ -48,8 +48,10 @@ async fn store_missing(
     registered: &v1::PersonResponse,
     details: &v1::PersonDetails,
 ) -> Result<(), ApiError> {
-    let view = gateway.view_at_least(call, Revision(registered.revision)).await;
-    let view = view.ok_or(v1::ErrorReason::OutcomeUnknown)?;
+    let view = gateway
+        .view_at_least(call, Revision(registered.revision))
+        .await
+        .ok_or(v1::ErrorReason::OutcomeUnknown)?;
     let person = request::parse_person_id("person", &registered.number)?;
     let (person, _) = view.person(person.ok_or(Rejection::UnknownPerson)?)?;
     let viewer = Viewer::new(&call.caller, author, &view, gateway.now(&view))?;
@@ -163,8 +165,9 @@ pub(in crate::services) async fn store_from_feed(
     let mut skipped = 0;
     let mut operations = Vec::new();
     for (person, values) in lines {
-        let person = person.and_then(|id| view.person(id).ok()).map(|(id, _)| id);
-        let Some(person) = person.filter(is_wanted) else {
+        let Some(person) =
+            person.and_then(|id| view.person(id).ok()).map(|(id, _)| id).filter(is_wanted)
+        else {
             skipped += 1;
             continue;
         };

@@ -101,13 +101,19 @@ impl CodeContext {
             not_after: call.not_after,
             ..Command::without_request_id(Operation::EnterCode(EnterCode { person, hash, request }))
         };
-        let applied = gateway.propose(&call.caller, vec![command], call.deadline).await?;
-        let applied = applied.into_iter().next().ok_or(ErrorReason::OutcomeUnknown)??;
+        let applied = gateway
+            .propose(&call.caller, vec![command], call.deadline)
+            .await?
+            .into_iter()
+            .next()
+            .ok_or(ErrorReason::OutcomeUnknown)??;
         if let Outcome::Rejected(rejection) = applied.outcome {
             return Err(rejection.into());
         }
-        let view = gateway.view_at_least(call, applied.revision).await;
-        let view = view.ok_or(ErrorReason::OutcomeUnknown)?;
+        let view = gateway
+            .view_at_least(call, applied.revision)
+            .await
+            .ok_or(ErrorReason::OutcomeUnknown)?;
         let stored = view.one_time_code(person).filter(|code| gateway.now(&view) < code.expires());
         let is_right =
             stored.is_some_and(|code| code.used_by == Some(request) && code.hash == hash);
@@ -141,9 +147,13 @@ pub(super) async fn send(
 ) -> Result<v1::SendCodeResponse, ApiError> {
     let call = &call.with_author(input.author.as_ref())?;
     let subject = gateway.person_ref("person", input.person.as_ref())?;
-    let messenger = gateway.settings.messenger.borrow().clone();
-    let messenger = messenger.filter(|messenger| messenger.supports(Medium::Phone));
-    let messenger = messenger.ok_or(ErrorReason::CodeNotSent)?;
+    let messenger = gateway
+        .settings
+        .messenger
+        .borrow()
+        .clone()
+        .filter(|messenger| messenger.supports(Medium::Phone))
+        .ok_or(ErrorReason::CodeNotSent)?;
     let view = gateway.replica.read(Consistency::Linearizable, call.deadline).await?;
     let person = subject.find("person", &view)?;
     let binding = CodeContext::new(gateway, call, &view, person, input.code_use())?;

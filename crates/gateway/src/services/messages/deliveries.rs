@@ -57,8 +57,9 @@ pub(super) async fn list(
         let rows = view.rows_at(view.attachments(), facility, from);
         Box::new(rows.map(|(id, row)| (id.0, results::delivery_status(gateway, &view, id, row))))
     } else if input.medicines {
-        let rows = view.rows_at(view.lines(), facility, from);
-        let rows = rows.filter(|(_, line)| view.surviving_facility(line.issuer) == facility);
+        let rows = view
+            .rows_at(view.lines(), facility, from)
+            .filter(|(_, line)| view.surviving_facility(line.issuer) == facility);
         Box::new(rows.map(|(id, row)| (id.0, pickups::delivery_status(gateway, &view, id, row))))
     } else {
         let mut ids = live_commitments(&view, facility);

@@ -54,8 +54,8 @@ pub(crate) fn parse_region(
         (Region::Hospital(clues.unwrap_or_default()), Some(id))
     } else {
         let problem = || Problem::MalformedValue(t!("occupancy-region-unknown").into());
-        let state = geography::find_state(&region.to_ascii_uppercase());
-        let state = state.ok_or_else(|| FieldError::new("region", problem()))?;
+        let state = geography::find_state(&region.to_ascii_uppercase())
+            .ok_or_else(|| FieldError::new("region", problem()))?;
         (Region::State(state.clues_prefix.to_owned()), None)
     })
 }

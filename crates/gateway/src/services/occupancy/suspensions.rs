@@ -13,9 +13,11 @@ use std::collections::BTreeSet;
 impl Selection {
     /// Returns the region's suspensions, newest first.
     pub fn suspensions(&self) -> Vec<v1::Suspension> {
-        let hospitals = self.all_wards().map(|ward| ward.facility);
-        let hospitals: BTreeSet<_> =
-            hospitals.filter(|id| !self.stored_suspensions(*id).is_empty()).collect();
+        let hospitals: BTreeSet<_> = self
+            .all_wards()
+            .map(|ward| ward.facility)
+            .filter(|id| !self.stored_suspensions(*id).is_empty())
+            .collect();
         let mut all = Vec::new();
         for id in hospitals {
             all.extend(self.stored_suspensions(id).iter().map(|suspension| (id, suspension)));

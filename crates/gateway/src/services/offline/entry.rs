@@ -58,8 +58,10 @@ fn parse(
     let missing = |field| FieldError::new(field, Problem::Missing);
     let moment = |field, value: Option<_>| time::moment(field, &value.ok_or(missing(field))?);
     let facility = own_facility(gateway, call, view, &input.parent)?;
-    let kind = u8::try_from(input.kind).ok().and_then(OfflineKind::from_number);
-    let kind = kind.ok_or_else(|| missing("kind"))?;
+    let kind = u8::try_from(input.kind)
+        .ok()
+        .and_then(OfflineKind::from_number)
+        .ok_or_else(|| missing("kind"))?;
 
     let last_contact = moment("last_contact_time", input.last_contact_time)?;
     let age = input.age.map(|age| time::duration("age", &age)).transpose()?;
@@ -146,8 +148,8 @@ fn walk_in_slots(
     }
     slots.sort_by_key(|(start, ..)| *start);
 
-    let first = slots.iter().position(|(_, end, _)| *end > time);
-    let first = first.unwrap_or(slots.len().saturating_sub(1));
+    let first =
+        slots.iter().position(|(_, end, _)| *end > time).unwrap_or(slots.len().saturating_sub(1));
     Ok(slots[first..].iter().take(CANDIDATES_MAX).map(|(.., place)| *place).collect())
 }
 
@@ -168,8 +170,8 @@ async fn add_patient(
         return Ok(());
     }
 
-    let details = input.details.as_ref();
-    let details = details.ok_or_else(|| FieldError::new("details", Problem::Missing))?;
+    let details =
+        input.details.as_ref().ok_or_else(|| FieldError::new("details", Problem::Missing))?;
     if view.offline_device(facility, device).is_some() {
         match identify(gateway, call, input, details).await? {
             Ok(person) => operation.person = Some(person),

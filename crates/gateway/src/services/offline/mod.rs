@@ -138,24 +138,26 @@ async fn list_conflicts(
     }
     gateway.record_list_read(call, facility);
 
-    let conflicts = records.into_iter().map(|record| {
-        let entry = record.entry;
-        let person = request::person_bytes(person_of(record));
-        let device = view.offline_device(entry.facility, entry.device);
-        v1::OfflineConflict {
-            entry: entry.id,
-            kind: entry.kind as i32,
-            problem: record.problem.map_or(0, |problem| problem as i32),
-            time: time::timestamp(entry.time),
-            device_name: device.map(|it| it.name.to_string()).unwrap_or_default(),
-            booking_id: entry.booking.map(|id| id.0),
-            service: entry.service.map(|id| names::service_name(&view, id)).unwrap_or_default(),
-            quantity: entry.quantity,
-            patient: patients.iter().find(|patient| patient.person == person).cloned(),
-            typed_details: free_text::reveal(gateway, &view, None, &record.note),
-        }
-    });
-    let conflicts = conflicts.collect();
+    let conflicts = records
+        .into_iter()
+        .map(|record| {
+            let entry = record.entry;
+            let person = request::person_bytes(person_of(record));
+            let device = view.offline_device(entry.facility, entry.device);
+            v1::OfflineConflict {
+                entry: entry.id,
+                kind: entry.kind as i32,
+                problem: record.problem.map_or(0, |problem| problem as i32),
+                time: time::timestamp(entry.time),
+                device_name: device.map(|it| it.name.to_string()).unwrap_or_default(),
+                booking_id: entry.booking.map(|id| id.0),
+                service: entry.service.map(|id| names::service_name(&view, id)).unwrap_or_default(),
+                quantity: entry.quantity,
+                patient: patients.iter().find(|patient| patient.person == person).cloned(),
+                typed_details: free_text::reveal(gateway, &view, None, &record.note),
+            }
+        })
+        .collect();
     Ok(v1::GetOfflineConflictsResponse { conflicts, total, revision: view.revision().0 })
 }
 

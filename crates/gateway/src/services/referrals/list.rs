@@ -168,8 +168,12 @@ pub(crate) async fn list_offers(
     let (view, from) = page.await?;
     let facility = names::facility(&view, "parent", &input.parent)?;
     gateway.check_access(call, &view, &Resource::Facility(facility))?;
-    let services = view.facility(facility).into_iter().flat_map(|record| record.services.iter());
-    let services: BTreeSet<_> = services.map(|(_, service)| *service).collect();
+    let services: BTreeSet<_> = view
+        .facility(facility)
+        .into_iter()
+        .flat_map(|record| record.services.iter())
+        .map(|(_, service)| *service)
+        .collect();
     let now = gateway.now(&view);
     let calendar = Calendar::of_facility(&view, facility);
     let listed = services.into_iter().flat_map(|service| offers_to(&view, service, &query, now));

@@ -164,8 +164,9 @@ impl Query {
         let first_recorded = recorder.first_day().unwrap_or(Day::from_moment(self.now));
         let history = self.data_directory.as_deref().map_or(Ok(None), SampleHistory::load)?;
         let sample = history.and_then(|history| {
-            let all = view.facilities_from(FacilityId(0));
-            let all = all.map(|(id, it)| (id, it.clues, &*it.profile.name));
+            let all = view
+                .facilities_from(FacilityId(0))
+                .map(|(id, it)| (id, it.clues, &*it.profile.name));
             history.select(view, all, &self.scope, first_recorded)
         });
         Ok((sample.as_ref().map_or(first_recorded, |it| *it.days.start()), sample))

@@ -50,10 +50,10 @@ pub(super) fn replace(
 /// Restores the absences that a practitioner's last import replaced.
 pub(super) fn undo(schedule: &mut Schedule, practitioner: u32) -> Result<(), FieldError> {
     let mut list = schedule.absence_imports().to_vec();
-    let import = list.iter_mut().find(|one| one.practitioner == practitioner && one.can_undo);
-    let import = import.ok_or_else(|| {
-        FieldError::inconsistent("undo", t!("icalendar-nothing-to-undo", practitioner))
-    })?;
+    let import =
+        list.iter_mut().find(|one| one.practitioner == practitioner && one.can_undo).ok_or_else(
+            || FieldError::inconsistent("undo", t!("icalendar-nothing-to-undo", practitioner)),
+        )?;
     import.absences = std::mem::take(&mut import.replaced);
     import.can_undo = false;
     store(schedule, list);

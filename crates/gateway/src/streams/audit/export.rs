@@ -69,8 +69,8 @@ pub(crate) async fn open(
             Ok(next) => next.map(|(chunk, exporter)| (Ok(chunk), Some(exporter))),
             Err(error) => Some((Err(error), None)),
         }
-    });
-    let chunks = chunks.map(move |chunk| {
+    })
+    .map(move |chunk| {
         let _permit = &permit;
         let content = chunk.map_err(|error: ApiError| error.status(language))?;
         Ok(v1::ExportResponse { content: content.into() })

@@ -78,8 +78,8 @@ pub(crate) async fn open_event_stream(
             Ok(next) => next.map(|(message, reader)| (Ok(message), Some(reader))),
             Err(error) => Some((Err(error), None)),
         }
-    });
-    let messages = messages.map(move |message| {
+    })
+    .map(move |message| {
         let _permit = &permit;
         message.map_err(|error| error.status(language))
     });

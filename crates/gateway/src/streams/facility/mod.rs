@@ -41,13 +41,16 @@ pub(crate) fn open(
     let shared = Arc::clone(gateway);
     let opening = stream::once(async move {
         let language = call.language;
-        let first = messages.message().await;
-        let first = first.map_err(|status| receive_error(status, language, CAPACITY_BYTES_MAX))?;
+        let first = messages
+            .message()
+            .await
+            .map_err(|status| receive_error(status, language, CAPACITY_BYTES_MAX))?;
         let Some(first) = first else {
             return Ok(stream::empty().left_stream());
         };
-        let start = StreamStart::read(&shared, &call, rate_limit_key, &first).await;
-        let start = start.map_err(|error| error.status(language))?;
+        let start = StreamStart::read(&shared, &call, rate_limit_key, &first)
+            .await
+            .map_err(|error| error.status(language))?;
         Ok::<_, Status>(start.run(first, messages, language).right_stream())
     });
     let responses = opening.try_flatten().map(move |message| {
@@ -176,10 +179,12 @@ impl StreamStart {
                 async move { Ok(Down::Outcomes(message?.propose(&gateway).await)) }
             })
             .buffered(STREAM_MESSAGES_IN_FLIGHT_MAX)
-            .try_filter(|response| ready(!is_empty(response)));
-        let outcome_messages = outcome_messages.map(Some).chain(stream::once(ready(None)));
-        let body = stream::select(outcome_messages, changes.map(Some));
-        let body = body.take_while(|item| ready(item.is_some())).filter_map(ready);
+            .try_filter(|response| ready(!is_empty(response)))
+            .map(Some)
+            .chain(stream::once(ready(None)));
+        let body = stream::select(outcome_messages, changes.map(Some))
+            .take_while(|item| ready(item.is_some()))
+            .filter_map(ready);
         stream::iter(initial_messages.into_iter().map(Ok)).chain(body)
     }
 }

@@ -128,8 +128,11 @@ async fn streams_end_first_when_the_node_stops() {
         .send(message(&stream, 1, vec![book_operation(WARD_PLACE_NUMBER)]))
         .await
         .expect("the stream is open");
-    let incoming = desk.stream_bookings(ReceiverStream::new(messages)).await;
-    let mut incoming = incoming.expect("open the stream").into_inner();
+    let mut incoming = desk
+        .stream_bookings(ReceiverStream::new(messages))
+        .await
+        .expect("open the stream")
+        .into_inner();
     let first = incoming
         .message()
         .await

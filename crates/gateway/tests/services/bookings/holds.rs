@@ -63,8 +63,10 @@ async fn bed_is_found_held_confirmed_and_discharged() {
         request_id,
         ..Default::default()
     };
-    let wrong = desk.confirm_hold(confirm(held.fencing + 1, request_id())).await;
-    let wrong = wrong.expect_err("the fencing token is wrong");
+    let wrong = desk
+        .confirm_hold(confirm(held.fencing + 1, request_id()))
+        .await
+        .expect_err("the fencing token is wrong");
     assert_eq!(reason(&wrong), "FENCING_MISMATCH");
     let details = format!("{:?}", wrong.get_error_details());
     assert!(
@@ -75,8 +77,13 @@ async fn bed_is_found_held_confirmed_and_discharged() {
 
     let booking = name.replace("holds", "bookings");
     let get = v1::GetBookingRequest { name: booking.clone(), ..Default::default() };
-    let current = desk.get_booking(get.clone()).await.expect("get the booking").into_inner();
-    let current = current.commitment.expect("the response has the booking");
+    let current = desk
+        .get_booking(get.clone())
+        .await
+        .expect("get the booking")
+        .into_inner()
+        .commitment
+        .expect("the response has the booking");
     assert_eq!(current.status(), v1::CommitmentStatus::Booked);
     assert_eq!((current.name, current.time_zone), (booking.clone(), "America/Mexico_City".into()));
 
@@ -87,8 +94,13 @@ async fn bed_is_found_held_confirmed_and_discharged() {
     let discharge =
         v1::RecordDischargeRequest { name, request_id: request_id(), ..Default::default() };
     desk.record_discharge(discharge).await.expect("record the discharge");
-    let current = desk.get_booking(get).await.expect("the ended booking is retained").into_inner();
-    let current = current.commitment.expect("the response has the booking");
+    let current = desk
+        .get_booking(get)
+        .await
+        .expect("the ended booking is retained")
+        .into_inner()
+        .commitment
+        .expect("the response has the booking");
     assert_eq!(current.status(), v1::CommitmentStatus::Fulfilled);
 }
 

@@ -44,8 +44,8 @@ async fn import_reports_each_row_and_supports_dry_runs() {
     };
     assert_eq!(fields(&validated.outcomes), ["", "clues", "time_zone", "", ""]);
     let real = v1::ImportFacilitiesRequest { validate_only: false, ..dry_run };
-    let done = catalogue.import_facilities(real.clone()).await.expect("apply the import");
-    let done = done.into_inner();
+    let done =
+        catalogue.import_facilities(real.clone()).await.expect("apply the import").into_inner();
     let reasons: Vec<_> = done.outcomes.iter().map(v1::Outcome::reason).collect();
     use v1::ErrorReason::{InvalidArgument, UnknownInstitution, Unspecified};
     assert_eq!(
@@ -124,8 +124,15 @@ async fn facilities_are_filtered_and_found_by_alias() {
     world.import(vec![renamed]).await;
     let get =
         v1::GetFacilityRequest { name: "facilities/OCSSA000999".into(), ..Default::default() };
-    let response = world.catalogue().await.get_facility(get).await.expect("the alias resolves");
-    let response = response.into_inner().facility.expect("the response has the facility");
+    let response = world
+        .catalogue()
+        .await
+        .get_facility(get)
+        .await
+        .expect("the alias resolves")
+        .into_inner()
+        .facility
+        .expect("the response has the facility");
     assert_eq!(response.name, format!("facilities/{}", hospital_codes(1)[0]));
     assert_eq!(response.services.len(), 2);
 }

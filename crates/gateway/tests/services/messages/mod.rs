@@ -91,8 +91,13 @@ async fn closing_the_second_slot_strands_the_whole_visit() {
     clinic.apply(close_slot(2)).await;
     let sms = clinic.take_sms(PHONE, "has to be rescheduled").await;
     assert!(clinic.open_link(&sms).await.expect("a valid link").stranded);
-    let entries = clinic.calendar(&secret).await.expect("a valid secret");
-    let entries: Vec<_> = entries.iter().map(|entry| (entry.stranded, entry.sequence)).collect();
+    let entries: Vec<_> = clinic
+        .calendar(&secret)
+        .await
+        .expect("a valid secret")
+        .iter()
+        .map(|entry| (entry.stranded, entry.sequence))
+        .collect();
     assert_eq!(entries, [(true, 1); 2]);
 }
 

@@ -39,8 +39,12 @@ async fn book_video_visit(slot_count: usize) -> (Clinic, Sms) {
     });
     let mut capacity = clinic.world.capacity().await;
     capacity.publish_schedule(schedule).await.expect("publish the schedule");
-    let slots = capacity.list_slots(v1::ListSlotsRequest { parent, ..Default::default() }).await;
-    let slots = slots.expect("list the slots").into_inner().slots;
+    let slots = capacity
+        .list_slots(v1::ListSlotsRequest { parent, ..Default::default() })
+        .await
+        .expect("list the slots")
+        .into_inner()
+        .slots;
     let single = |slot: &v1::Slot| {
         let place = api::names::place(&clinic.world.nodes[0].replica.view(), "place", &slot.name);
         Hold::with_defaults(vec![place.expect("a slot")], HoldOrBook::Book, Some(patient))

@@ -97,8 +97,11 @@ async fn outsider_learns_nothing_of_an_adults_details() {
     assert_eq!(put_details(&desk, details).await, "");
 
     let request = emergency(&scenario);
-    let created = Referrals::new(scenario.outsider()).create_referral(request).await;
-    let created = created.expect("create a referral").into_inner();
+    let created = Referrals::new(scenario.outsider())
+        .create_referral(request)
+        .await
+        .expect("create a referral")
+        .into_inner();
     let view = scenario.node.world.nodes[0].replica.view();
     let stored = view.referral(ReferralId(created.id)).expect("the referral is stored");
     assert!(created.adult_assumed);
@@ -284,16 +287,22 @@ async fn curp_gives_its_age_and_is_stored_only_for_a_covered_minor() {
 
         let registrar = if is_covered { desk.clone() } else { scenario.outsider() };
         let request = v1::RegisterPersonRequest { author: None, ..register(&curp) };
-        let registered = People::new(registrar).register_person(request).await;
-        let registered = registered.expect("register the CURP").into_inner();
+        let registered = People::new(registrar)
+            .register_person(request)
+            .await
+            .expect("register the CURP")
+            .into_inner();
         assert!(i64::from(registered.age_years.expect("an age")).abs_diff(years) <= 1);
         assert_eq!(registered.sex(), v1::Sex::Female);
 
         let person = registered.number;
         let request =
             v1::CreateReferralRequest { person, ..referral(&scenario, AgeGroup::Unspecified) };
-        let created = Referrals::new(desk).create_referral(request).await;
-        let created = created.expect("create a referral").into_inner();
+        let created = Referrals::new(desk)
+            .create_referral(request)
+            .await
+            .expect("create a referral")
+            .into_inner();
         let view = scenario.node.world.nodes[0].replica.view();
         let stored = view.referral(ReferralId(created.id)).expect("the referral is stored");
         let stored = api::convert::need::message(&stored.need);

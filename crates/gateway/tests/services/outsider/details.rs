@@ -471,8 +471,11 @@ async fn caller_learns_whether_details_and_codes_are_enabled() {
     let scenario = Scenario::new().await;
     let enabled = async || {
         let mut client = v1::access_service_client::AccessServiceClient::new(scenario.own.clone());
-        let caller = client.get_caller(v1::GetCallerRequest {}).await;
-        let caller = caller.expect("the token is valid").into_inner();
+        let caller = client
+            .get_caller(v1::GetCallerRequest {})
+            .await
+            .expect("the token is valid")
+            .into_inner();
         (caller.details_enabled, caller.codes_enabled)
     };
     assert_eq!(enabled().await, (false, false));

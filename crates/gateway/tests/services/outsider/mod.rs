@@ -231,9 +231,11 @@ async fn staff_stated_consent_allows_one_booking_until_countersigned() {
     let person = by_curp(&curp(ANA_CURP_PREFIX));
     let purpose = Purpose::Booking.into();
     let verify = v1::VerifyRequest { person, purpose, ..Default::default() };
-    let verified =
-        People::new(scenario.outsider()).verify(verify).await.expect("verify the person");
-    let verified = verified.into_inner();
+    let verified = People::new(scenario.outsider())
+        .verify(verify)
+        .await
+        .expect("verify the person")
+        .into_inner();
     assert!(verified.permitted && verified.institution_codes.is_empty(), "{verified:?}");
 
     for (principal, clues, expected) in

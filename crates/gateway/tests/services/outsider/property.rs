@@ -34,8 +34,8 @@ const CALLS_PER_SEED: usize = 400;
 fn mutating_methods() -> Vec<MethodDescriptor> {
     let pool = DescriptorPool::decode(v1::FILE_DESCRIPTOR_SET)
         .expect("the generated descriptors are valid");
-    let services = ["Booking", "Consent", "People", "Policy", "Referral"];
-    let services = services.map(|name| pool.get_service_by_name(&format!("cupo.v1.{name}Service")));
+    let services = ["Booking", "Consent", "People", "Policy", "Referral"]
+        .map(|name| pool.get_service_by_name(&format!("cupo.v1.{name}Service")));
     let methods = services.iter().flatten().flat_map(|service| service.methods());
     let changes = |method: &MethodDescriptor| {
         !method.is_client_streaming() && method.input().get_field_by_name("request_id").is_some()

@@ -36,9 +36,10 @@ impl<'a> RequestGenerator<'a> {
         people: &'a [Bytes],
         rng: &'a mut StdRng,
     ) -> DynamicMessage {
-        let live =
-            view.commitments_from(CommitmentId(0)).filter(|(_, record)| record.status.is_live());
-        let live: Vec<_> = live.collect();
+        let live: Vec<_> = view
+            .commitments_from(CommitmentId(0))
+            .filter(|(_, record)| record.status.is_live())
+            .collect();
         let (id, commitment) = live.choose(rng).expect("the patient's own booking is live");
         let name = match method.parent_service().name() {
             "ReferralService" => format!("referrals/{}", rng.random_range(0..3)),

@@ -175,11 +175,13 @@ impl Scenario {
                     .expect("the stream has no error")
                     .expect("the stream is still open")
                     .events;
-                let matching = events.into_iter().filter(|event| is_match(event));
-                let mut matching = matching.filter_map(|event| match event.happening {
-                    Some(v1::event::Happening::Person(change)) => Some(change),
-                    _ => None,
-                });
+                let mut matching =
+                    events.into_iter().filter(|event| is_match(event)).filter_map(|event| {
+                        match event.happening {
+                            Some(v1::event::Happening::Person(change)) => Some(change),
+                            _ => None,
+                        }
+                    });
                 if let Some(change) = matching.next() {
                     return change;
                 }
@@ -222,8 +224,14 @@ impl Scenario {
             request_id: request_id(),
             ..Default::default()
         };
-        let answered = self.world.consents().await.answer_consent_request(yes).await;
-        let answered = answered.expect("grant the consent request").into_inner();
+        let answered = self
+            .world
+            .consents()
+            .await
+            .answer_consent_request(yes)
+            .await
+            .expect("grant the consent request")
+            .into_inner();
         let held = held.into_inner();
         assert!(answered.consent_id.is_some());
         assert_eq!(answered.holds, [held.grants[0].name.clone()]);
@@ -236,8 +244,10 @@ fn app_statement() -> v1::Utterance {
 }
 
 pub fn from_now(seconds: i64) -> Timestamp {
-    let now = std::time::SystemTime::now().duration_since(std::time::UNIX_EPOCH);
-    let now = now.expect("the clock is after 1970").as_secs();
+    let now = std::time::SystemTime::now()
+        .duration_since(std::time::UNIX_EPOCH)
+        .expect("the clock is after 1970")
+        .as_secs();
     Timestamp { seconds: i64::try_from(now).expect("the time fits in i64") + seconds, nanos: 0 }
 }
 
@@ -313,8 +323,15 @@ async fn failed_verification_does_not_fail_the_batch() {
         verify_request(&scenario.ana, "IMS"),
     ];
     let request = v1::VerifyManyRequest { requests, consistency: None };
-    let batch = scenario.world.people().await.verify_many(request).await.expect("verify the batch");
-    let batch = batch.into_inner().responses;
+    let batch = scenario
+        .world
+        .people()
+        .await
+        .verify_many(request)
+        .await
+        .expect("verify the batch")
+        .into_inner()
+        .responses;
     let reasons: Vec<_> = batch.iter().map(|item| (item.permitted, item.reason())).collect();
     use v1::ErrorReason::{InvalidArgument, RoleMissing, UnknownPerson, Unspecified};
     let received = [
@@ -473,9 +490,13 @@ async fn emergency_crosses_institutions_and_needs_justification() {
     let id = owed.justifications[0].id;
     let error = v1::JustifyRequest { id, reason, request_id: request_id(), ..justify };
     policies.justify(error).await.expect("report the declaration as an error");
-    let waiting = scenario.permissions().await.undecided;
-    let waiting: Vec<_> =
-        waiting.iter().map(|item| (item.id, item.undecided_time.is_some())).collect();
+    let waiting: Vec<_> = scenario
+        .permissions()
+        .await
+        .undecided
+        .iter()
+        .map(|item| (item.id, item.undecided_time.is_some()))
+        .collect();
     assert_eq!(waiting, [(held.grants[0].id, true)]);
 }
 

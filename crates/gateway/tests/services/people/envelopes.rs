@@ -85,12 +85,21 @@ async fn envelope_must_be_sealed_to_a_published_key() {
     attach(&old).await.expect("the older key is still accepted");
     let request =
         v1::GetFacilityRequest { name: format!("facilities/{HOSPITAL}"), consistency: None };
-    let published =
-        scenario.world.catalogue().await.get_facility(request).await.expect("get the facility");
-    let published =
-        published.into_inner().facility.expect("the response has the facility").envelope_keys;
-    let published: Vec<_> =
-        published.iter().map(|key| (&key.public_key[..], &*key.fingerprint)).collect();
+    let published = scenario
+        .world
+        .catalogue()
+        .await
+        .get_facility(request)
+        .await
+        .expect("get the facility")
+        .into_inner()
+        .facility
+        .expect("the response has the facility");
+    let published: Vec<_> = published
+        .envelope_keys
+        .iter()
+        .map(|key| (&key.public_key[..], &*key.fingerprint))
+        .collect();
     let names = [&new, &old].map(|key| key.fingerprint().to_string());
     assert_eq!(published, [(&new.as_bytes()[..], &*names[0]), (&old.as_bytes()[..], &*names[1])]);
 }
@@ -201,9 +210,11 @@ async fn returned_envelope_matches_the_journalled_release() {
                 request_id: request_id(),
                 ..Default::default()
             };
-            let released =
-                other.release_envelope(request).await.expect("an envelope is always attached");
-            let released = released.into_inner();
+            let released = other
+                .release_envelope(request)
+                .await
+                .expect("an envelope is always attached")
+                .into_inner();
             returned.push((released.revision, released.sha256));
         }
         returned

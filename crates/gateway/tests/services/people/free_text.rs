@@ -208,8 +208,9 @@ async fn cluster_without_keys_accepts_reasons_but_no_ciphertext() {
 async fn judicial_order_is_stored_encrypted() {
     let world = full_hospital(keys(1)).await;
     world.upgrade_to_newest().await;
-    let ana = api::convert::request::parse_person_id("person", &registered(&world, ANA).await);
-    let ana = ana.expect("a valid ID").expect("an ID");
+    let ana = api::convert::request::parse_person_id("person", &registered(&world, ANA).await)
+        .expect("a valid ID")
+        .expect("an ID");
     let scope = v1::Scope {
         purposes: vec![v1::Purpose::Booking.into()],
         until_time: Some(from_now(3_600)),

@@ -46,8 +46,10 @@ impl Phone {
 
     /// Waits for the next message, and returns its code.
     pub async fn next_code(&mut self) -> String {
-        let sms = tokio::time::timeout(Duration::from_secs(60), self.inbox.recv()).await;
-        let sms = sms.expect("a code arrives").expect("the server runs");
+        let sms = tokio::time::timeout(Duration::from_secs(60), self.inbox.recv())
+            .await
+            .expect("a code arrives")
+            .expect("the server runs");
         sms.text.chars().take_while(char::is_ascii_digit).collect()
     }
 

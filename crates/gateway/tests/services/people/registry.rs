@@ -254,8 +254,8 @@ async fn feed_parts_are_applied_in_sequence() {
     let first = people
         .feed_affiliations(feed(1, v1::Coverage::Active))
         .await
-        .expect("apply the first part");
-    let first = first.into_inner();
+        .expect("apply the first part")
+        .into_inner();
     assert_eq!((first.changed, first.unknown, first.newest_sequence), (1, 0, None));
     let repeated = people.feed_affiliations(feed(1, v1::Coverage::Active)).await;
     assert_eq!(repeated.expect("repeat the first part").into_inner().newest_sequence, Some(1));

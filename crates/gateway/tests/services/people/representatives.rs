@@ -114,8 +114,9 @@ async fn helper_can_book_only_while_the_representation_lasts() {
         .remove(0)
         .name;
     let get = v1::GetBookingRequest { name, ..Default::default() };
-    let seen = BookingServiceClient::new(hers.clone()).get_booking(get.clone()).await;
-    let seen = seen
+    let seen = BookingServiceClient::new(hers.clone())
+        .get_booking(get.clone())
+        .await
         .expect("she reads her own booking")
         .into_inner()
         .commitment

@@ -149,8 +149,9 @@ async fn booking_of_a_removed_agenda_has_no_time_or_zone() {
     hours.shifts[0].last_date = first.plus_days(7).expect("a day").to_string();
     hours.request_id = request_id();
     world.capacity().await.publish_schedule(hours).await.expect("no booking is affected");
-    let fetched = desk.get_booking(v1::GetBookingRequest { name, consistency: None }).await;
-    let fetched = fetched
+    let fetched = desk
+        .get_booking(v1::GetBookingRequest { name, consistency: None })
+        .await
         .expect("the ended hold is retained")
         .into_inner()
         .commitment

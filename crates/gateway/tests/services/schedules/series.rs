@@ -64,8 +64,13 @@ async fn series_is_moved_cancelled_and_restored_in_one_step_each() {
         .bookings;
     let hours: Vec<_> = moved.iter().map(|item| hour(ZONE, item.slot_start_time)).collect();
     assert_eq!(hours, [9; 39]);
-    let old = desk.get_booking(v1::GetBookingRequest { name, consistency: None }).await;
-    let old = old.expect("the old booking is retained").into_inner().commitment.unwrap_or_default();
+    let old = desk
+        .get_booking(v1::GetBookingRequest { name, consistency: None })
+        .await
+        .expect("the old booking is retained")
+        .into_inner()
+        .commitment
+        .unwrap_or_default();
     assert_eq!((old.transferred_to, old.series), (moved[0].name.clone(), moved[0].series.clone()));
 
     let name = moved[1].name.clone();

@@ -62,10 +62,11 @@ async fn summary_counts_what_each_filter_selects() {
         (AccessFilter { role, facility: format!("facilities/{HOSPITAL}"), ..all() }, &[]),
         (AccessFilter { last_day: "2020-01-01".into(), ..all() }, &[]),
     ] {
-        let rows =
-            access_summary(&mut client, filter.clone()).await.expect("a valid filter").into_iter();
-        let rows =
-            rows.map(|it| (it.viewer.and_then(|it| it.login), it.people, it.reads, it.rejected));
+        let rows = access_summary(&mut client, filter.clone())
+            .await
+            .expect("a valid filter")
+            .into_iter()
+            .map(|it| (it.viewer.and_then(|it| it.login), it.people, it.reads, it.rejected));
         assert_eq!(Vec::from_iter(rows), expected, "{filter:?}");
     }
     for filter in [

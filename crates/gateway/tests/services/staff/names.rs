@@ -32,8 +32,13 @@ async fn get_names(by: &Connection, names: &[&str]) -> Vec<String> {
     let consistency =
         Some(v1::Consistency { want: Some(v1::consistency::Want::Linearizable(true)) });
     let mut client = StaffServiceClient::new(by.clone());
-    let found = client.get_display_names(v1::GetDisplayNamesRequest { names, consistency }).await;
-    let found = found.expect("get the names").into_inner().display_names.into_iter();
+    let found = client
+        .get_display_names(v1::GetDisplayNamesRequest { names, consistency })
+        .await
+        .expect("get the names")
+        .into_inner()
+        .display_names
+        .into_iter();
     let mut all: Vec<_> =
         found.map(|(name, it)| format!("{name}={} {}", it.text, it.room)).collect();
     all.sort();
@@ -79,8 +84,11 @@ async fn each_role_sets_only_its_own_display_names() {
     let expected = [format!("{DOCTOR}=Dra. Prueba 4"), "staff/desk:1=Elena Muestra ".into()];
     assert_eq!(get_names(&auditor, &names).await, expected);
 
-    let caller = AccessServiceClient::new(desk).get_caller(v1::GetCallerRequest {}).await;
-    let caller = caller.expect("get the caller").into_inner();
+    let caller = AccessServiceClient::new(desk)
+        .get_caller(v1::GetCallerRequest {})
+        .await
+        .expect("get the caller")
+        .into_inner();
     assert_eq!(caller.display_name, "Elena Muestra");
     let of = caller.author.map(v1::search_events_request::Of::Staff);
     let mut audit = AuditServiceClient::new(auditor);

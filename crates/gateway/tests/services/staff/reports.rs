@@ -64,8 +64,11 @@ async fn waiting_patients_are_suppressed_until_there_are_five() {
         let referral = v1::CreateReferralRequest { person, ..crate::referrals::create() };
         referrals.create_referral(referral).await.expect("refer");
         let report = reports.get_report(request("OC")).await.expect("report").into_inner();
-        let bed = report.figures.iter().find(|it| it.kind() == v1::FigureKind::TimeToBed);
-        let bed = bed.expect("the time to a bed");
+        let bed = report
+            .figures
+            .iter()
+            .find(|it| it.kind() == v1::FigureKind::TimeToBed)
+            .expect("the time to a bed");
         let suppressed = patients < 5;
         let count = Some(v1::FigureCount { value: if suppressed { 0 } else { 5 }, suppressed });
         assert_eq!((bed.count, bed.waiting, bed.median.is_none()), (count, count, suppressed));

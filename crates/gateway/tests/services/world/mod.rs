@@ -119,8 +119,9 @@ impl World {
     }
 
     pub async fn channel(&self, node: usize) -> Channel {
-        let endpoint = Endpoint::from_shared(format!("http://{}", self.nodes[node].address));
-        let endpoint = endpoint.expect("a valid URI").tcp_nodelay(true);
+        let endpoint = Endpoint::from_shared(format!("http://{}", self.nodes[node].address))
+            .expect("a valid URI")
+            .tcp_nodelay(true);
         endpoint.connect().await.expect("connect to the node")
     }
 

@@ -53,10 +53,12 @@ impl RevocationList {
             (CwtClaimName::Iat.to_i64(), Value::from(self.issued_at_seconds)),
             (COUNT_CLAIM, Value::from(self.entries.len() as u64)),
             (ENTRIES_CLAIM, Value::Bytes(rice::encode(&self.entries))),
-        ];
-        let claims = claims.into_iter().map(|(label, value)| (Value::from(label), value));
-        let payload = Value::Map(claims.collect()).to_vec();
-        let payload = payload.expect("integer and byte claims always serialize");
+        ]
+        .into_iter()
+        .map(|(label, value)| (Value::from(label), value));
+        let payload = Value::Map(claims.collect())
+            .to_vec()
+            .expect("integer and byte claims always serialize");
         issuer.sign(ContentKind::Revocations, payload)
     }
 

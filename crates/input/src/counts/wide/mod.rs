@@ -125,16 +125,20 @@ fn parse_row(
 fn count_time(row: &HospitalRow, order: DateOrder) -> Result<Option<TimeInput>, Texts<String>> {
     let (column, date, hour) = &row.when;
     let invalid_date = |error: ValueError| column_error(*column, &error);
-    let hour = (!hour.is_empty()).then(|| super::parse_cut_off_time(hour)).transpose();
-    let hour = hour.map_err(|error| column_error(Column::Time, &error))?;
+    let hour = (!hour.is_empty())
+        .then(|| super::parse_cut_off_time(hour))
+        .transpose()
+        .map_err(|error| column_error(Column::Time, &error))?;
     if date.is_empty() {
         return Ok(hour);
     } else if date.contains(':') && date::interpretations(date) == [None; 2] {
         return time::parse_time(date).map(Some).map_err(invalid_date);
     }
     let today = Zone::MEXICO_CITY.to_local(tables::now()).date;
-    let day = order.parse_date(date).or_else(|_| super::parse_census_date(date, today));
-    let mut day = day.map_err(invalid_date)?;
+    let mut day = order
+        .parse_date(date)
+        .or_else(|_| super::parse_census_date(date, today))
+        .map_err(invalid_date)?;
     if *column == Column::WeekEnd {
         day = LocalDate::from_day(Day(day.day_number().0.saturating_sub(DAYS_TO_WEEK_END)));
     }
@@ -278,15 +282,16 @@ fn find_ward<'a>(
     }
     let parent = &name[..=name.rfind('/')?];
     let own = wards.range(parent.to_owned()..).take_while(|(name, _)| name.starts_with(parent));
-    let suitable = own.filter_map(|(name, ward)| {
-        let Some(Kind::Bed(bed)) = ward.kind?.kind else { return None };
-        let is_equipped = match bed.area() {
-            BedArea::General => bed.ventilator == wanted.ventilator && !bed.isolation,
-            _ => bed.ventilator || !wanted.ventilator,
-        };
-        (bed.area == wanted.area && is_equipped).then_some((name, bed.age_group))
-    });
-    let mut suitable: Vec<_> = suitable.collect();
+    let mut suitable: Vec<_> = own
+        .filter_map(|(name, ward)| {
+            let Some(Kind::Bed(bed)) = ward.kind?.kind else { return None };
+            let is_equipped = match bed.area() {
+                BedArea::General => bed.ventilator == wanted.ventilator && !bed.isolation,
+                _ => bed.ventilator || !wanted.ventilator,
+            };
+            (bed.area == wanted.area && is_equipped).then_some((name, bed.age_group))
+        })
+        .collect();
     if wanted.age_group != 0 {
         let has_own = suitable.iter().any(|(_, age)| *age == wanted.age_group);
         suitable.retain(|(_, age)| *age == if has_own { wanted.age_group } else { 0 });

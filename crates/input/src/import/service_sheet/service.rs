@@ -59,8 +59,11 @@ fn read_ward(row: &Row<'_>) -> Result<ServiceRecord, RowRejection> {
         .ok_or_else(|| {
             reject(Column::WardBeds, t!("setup-sheet-beds", most = BEDS_PER_SERVICE_MAX))
         })?;
-    let words = [labels::area(bed.area)].into_iter().chain(tables::attributes(&bed));
-    let words: Vec<String> = words.map(|label| label_code(&label)).collect();
+    let words: Vec<String> = [labels::area(bed.area)]
+        .into_iter()
+        .chain(tables::attributes(&bed))
+        .map(|label| label_code(&label))
+        .collect();
     Ok(ward_record(&format!("bed-{}", words.join("-")), bed, beds))
 }
 

@@ -135,8 +135,10 @@ pub fn compare(
                 errors.add(line, t!("setup-sheet-kind-fixed", code));
             }
             Some(stored) => {
-                let ward = wards.iter().find(|ward| ward.name == stored.name);
-                let ward = ward.filter(|ward| ward.registration() == RegistrationStatus::Confirmed);
+                let ward = wards
+                    .iter()
+                    .find(|ward| ward.name == stored.name)
+                    .filter(|ward| ward.registration() == RegistrationStatus::Confirmed);
                 let confirmed = ward.map(|ward| ward.registered);
                 if record.beds.is_some() && record.beds != confirmed {
                     let difference = confirmed.map_or(Difference::Unconfirmed, Difference::Beds);

@@ -121,8 +121,8 @@ fn templates_are_valid_but_their_samples_are_skipped() {
             );
             assert_eq!((catalogue.facilities.len(), catalogue.warnings.texts().len()), (0, 0));
         }
-        let filled = Catalogue::read(csv.replace(SAMPLE_CLUES, CLUES).as_bytes(), Moment::ZERO);
-        let filled = filled.expect("a table");
+        let filled = Catalogue::read(csv.replace(SAMPLE_CLUES, CLUES).as_bytes(), Moment::ZERO)
+            .expect("a table");
         assert_eq!((diagnostic_summaries(&filled), services(&filled).len()), (vec![], 4));
     }
 }

@@ -133,8 +133,8 @@ fn merged_cell_applies_to_each_of_its_rows() {
         ["", "Dos", "", ""],
         ["", "", "", "only a note"],
         ["", "Tres", "", ""],
-    ];
-    let rows = rows.map(|row| row.map(Value::Text));
+    ]
+    .map(|row| row.map(Value::Text));
     let merges = ["A1:A2", "B1:C1", "A3:A5", "C3:C4", "B4:B5"];
     let book = xlsx(&rows.each_ref().map(|row| &row[..]), &merges);
     check(&book, &["3 1/Uno/5", "4 1/Dos/5", "6 /Tres/"]);

@@ -241,9 +241,11 @@ fn sentences_from_desks_are_understood() {
     let describe = |text| {
         let typed = ParsedNeed::parse(text)?;
         let need = typed.to_need()?;
-        let pathways = typed.unanswered_pathways(&crate::policy::example_pathways());
-        let pathways: Vec<_> =
-            pathways.iter().map(|it| name(it.as_str_name(), "PATHWAY_")).collect();
+        let pathways: Vec<_> = typed
+            .unanswered_pathways(&crate::policy::example_pathways())
+            .iter()
+            .map(|it| name(it.as_str_name(), "PATHWAY_"))
+            .collect();
         let columns = [
             name(typed.bed.area().as_str_name(), "BED_AREA_"),
             yes_or_no(typed.bed.ventilator),

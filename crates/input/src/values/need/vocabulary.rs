@@ -280,8 +280,13 @@ impl Vocabulary {
     /// Adds an entry's phrases. `added` has the keys that its file has defined so far.
     fn add_entry(&mut self, entry: &Entry, added: &mut BTreeSet<String>) -> Result<(), ValueError> {
         let term = entry.to_term()?;
-        let phrases = entry.words.split([',', '\n']).map(str::trim).filter(|it| !it.is_empty());
-        let mut phrases = phrases.flat_map(genders).peekable();
+        let mut phrases = entry
+            .words
+            .split([',', '\n'])
+            .map(str::trim)
+            .filter(|it| !it.is_empty())
+            .flat_map(genders)
+            .peekable();
         if phrases.peek().is_none() {
             return Err(ValueError::FixedMessage(t!("input-vocabulary-no-words")));
         }

@@ -216,8 +216,11 @@ pub(super) fn is_lacked(phrases: &[Phrase<'_>], index: usize) -> bool {
     let is_part = |it: &Phrase<'_>| it.is(Role::Link) || it.is(Role::Bed);
     let start = phrases[..=index].iter().rposition(|it| it.gap == Gap::Pause).unwrap_or(0);
     let before = phrases[start..index].iter().rfind(|it| !is_part(it));
-    let after = phrases[index + 1..].iter().take_while(|it| it.gap != Gap::Pause).take(3);
-    let mut after = after.skip_while(|it| is_part(it) || it.term.area.is_some());
+    let mut after = phrases[index + 1..]
+        .iter()
+        .take_while(|it| it.gap != Gap::Pause)
+        .take(3)
+        .skip_while(|it| is_part(it) || it.term.area.is_some());
 
     before.is_some_and(|it| {
         it.is(Role::Lack)

@@ -281,8 +281,8 @@ impl Person {
 
     /// Removes the affiliation with an institution.
     pub(crate) fn remove_affiliation(&mut self, institution: InstitutionCode) {
-        let others = self.affiliations().filter(|it| it.institution != institution);
-        let others: Vec<Affiliation> = others.copied().collect();
+        let others: Vec<Affiliation> =
+            self.affiliations().filter(|it| it.institution != institution).copied().collect();
 
         self.affiliation = others.first().copied();
         self.extras_mut().affiliations = others.into_iter().skip(1).collect();

@@ -53,8 +53,11 @@ impl Agenda {
             last = index;
             total += u32::from(places);
         }
-        let counts = self.taken.slot_counts_from(last + 1).iter();
-        let counts = counts.take_while(|(index, _)| *index < plain.end);
+        let counts = self
+            .taken
+            .slot_counts_from(last + 1)
+            .iter()
+            .take_while(|(index, _)| *index < plain.end);
         let taken: u32 = counts.map(|(_, count)| u32::from(self.shape.capacity.min(*count))).sum();
         let places = u32::from(plain.end - last - 1) * u32::from(self.shape.capacity);
         Some((first, total + places - taken))

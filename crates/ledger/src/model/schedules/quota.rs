@@ -177,8 +177,10 @@ impl Agenda {
         let last = begun.last()?;
         let weeks = start.seconds_since(last.from) / u64::from(WEEK_SECONDS);
         let session = last.weeks_later(weeks.min(last.repeat_count()));
-        let next = later.first().map_or(Moment::MAX, |next| next.from);
-        let next = next.min(session.from.plus_seconds(WEEK_SECONDS.into()));
+        let next = later
+            .first()
+            .map_or(Moment::MAX, |next| next.from)
+            .min(session.from.plus_seconds(WEEK_SECONDS.into()));
         (start < session.until).then(|| (session, session.until.min(next)))
     }
 
@@ -209,8 +211,11 @@ impl Agenda {
             return self.shape.capacity;
         }
         let extra = session.and_then(|(session, seconds)| {
-            let percent = session.weekly.0.map(|weekly| weekly.overbooking);
-            let percent = percent.unwrap_or_else(|| self.overbooking_percent());
+            let percent = session
+                .weekly
+                .0
+                .map(|weekly| weekly.overbooking)
+                .unwrap_or_else(|| self.overbooking_percent());
             let step = u64::from(session.step_seconds);
             if !seconds.is_multiple_of(step) {
                 return None;

@@ -112,14 +112,17 @@ pub(crate) fn free_slots_at(
     preferred: Option<u32>,
 ) -> Vec<Place> {
     let after = Moment::from_micros(start.micros().saturating_add(1));
-    let free = service.agendas.iter().filter_map(|&agenda| {
-        let record = state.agendas.get(u64::from(agenda.0))?;
-        let index = record
-            .slots_between(start, after)
-            .find(|index| record.free_places_ignoring_busy(*index) > 0)?;
-        Some(Place::Slot(SlotId { agenda, index }))
-    });
-    let mut free: Vec<_> = free.collect();
+    let mut free: Vec<_> = service
+        .agendas
+        .iter()
+        .filter_map(|&agenda| {
+            let record = state.agendas.get(u64::from(agenda.0))?;
+            let index = record
+                .slots_between(start, after)
+                .find(|index| record.free_places_ignoring_busy(*index) > 0)?;
+            Some(Place::Slot(SlotId { agenda, index }))
+        })
+        .collect();
     free.sort_by_key(|place| preferred.is_some() && state.practitioner(*place) != preferred);
     free.truncate(CANDIDATES_MAX);
     free

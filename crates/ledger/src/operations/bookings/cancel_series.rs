@@ -16,8 +16,10 @@ impl CancelSeries {
     /// Rejections: those of [`ApplyContext::rest_of_series`].
     pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
         let visits = context.rest_of_series(self.commitment)?;
-        let places = visits.iter().map(|id| Ok(context.state.find_commitment(*id)?.place));
-        let places = places.collect::<Result<Vec<_>, Rejection>>()?;
+        let places = visits
+            .iter()
+            .map(|id| Ok(context.state.find_commitment(*id)?.place))
+            .collect::<Result<Vec<_>, Rejection>>()?;
 
         visits.into_iter().for_each(|id| context.end_commitment(id, Ending::Cancelled));
         places.into_iter().for_each(|place| context.offer_to_waiting_list(place));

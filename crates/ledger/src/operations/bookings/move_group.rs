@@ -69,9 +69,9 @@ impl ApplyContext<'_> {
             let hands_over = taken == 0 && self.state.level.supports(Feature::GroupMoves);
             let mut group =
                 places.iter().filter_map(|(id, _)| self.state.find_commitment(*id).ok());
-            let holder = Some(participant).filter(|participant| participant.place == place);
-            let holder =
-                holder.or_else(|| group.find(|member| hands_over && member.place == place));
+            let holder = Some(participant)
+                .filter(|participant| participant.place == place)
+                .or_else(|| group.find(|member| hands_over && member.place == place));
             let mut overcapacity = holder.and_then(|member| member.extras().overcapacity.clone());
             if holder.is_none() {
                 if let Some(requester) = self.queued_requester(

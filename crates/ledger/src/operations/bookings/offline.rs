@@ -160,8 +160,12 @@ impl RecordOfflineEntry {
         let OfflineEntry { time, quantity, .. } = self.entry;
         let service = self.own_service(context)?;
         let beds = self.beds.ok_or(Problem::Rejected)?;
-        let ward = context.state.services.get(service.0.into()).and_then(|it| it.ward.as_ref());
-        let ward = ward.ok_or(Problem::Rejected)?;
+        let ward = context
+            .state
+            .services
+            .get(service.0.into())
+            .and_then(|it| it.ward.as_ref())
+            .ok_or(Problem::Rejected)?;
 
         // `CountBeds` tolerates a count that is a few minutes older than the last one.
         if time < ward.last_counted() {
@@ -209,11 +213,15 @@ pub struct SettleOfflineEntry {
 impl SettleOfflineEntry {
     /// Rejects with [`Rejection::UnknownOfflineConflict`]. Idempotent.
     pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
-        let record = context.state.offline.record(self.entry).filter(|record| {
-            let owner = context.state.responsible_facility(record.entry.facility);
-            record.problem.is_some() && owner == self.facility
-        });
-        let record = record.ok_or(Rejection::UnknownOfflineConflict)?;
+        let record = context
+            .state
+            .offline
+            .record(self.entry)
+            .filter(|record| {
+                let owner = context.state.responsible_facility(record.entry.facility);
+                record.problem.is_some() && owner == self.facility
+            })
+            .ok_or(Rejection::UnknownOfflineConflict)?;
 
         if record.closed.is_some() == self.reopen {
             context.put_offline_entry(record.entry, record.problem, self.reopen);

@@ -99,8 +99,8 @@ impl Transfer {
 impl ApplyContext<'_> {
     /// Returns a booking's flags after a move to `place`. Moving it back restores its old ones.
     pub(super) fn flags_after_move(&self, booking: &Commitment, place: Place) -> VisitFlags {
-        let previous = booking.extras().transferred_from;
-        let previous = previous.and_then(|id| self.state.commitments.get(id.0));
+        let previous =
+            booking.extras().transferred_from.and_then(|id| self.state.commitments.get(id.0));
         if let Some(previous) = previous.filter(|previous| previous.place == place) {
             return previous.visit_flags();
         }

@@ -29,8 +29,10 @@ impl TransferSeries {
         let clinic = context.state.require_open_clinic(service)?;
         let horizon = clinic.timetable.0.as_ref().map(|timetable| timetable.horizon.clone());
         let clock = LocalTime(horizon.unwrap_or_default());
-        let places = visits.iter().map(|id| Ok(context.state.find_commitment(*id)?.place));
-        let places = places.collect::<Result<Vec<_>, Rejection>>()?;
+        let places = visits
+            .iter()
+            .map(|id| Ok(context.state.find_commitment(*id)?.place))
+            .collect::<Result<Vec<_>, Rejection>>()?;
         let local = |state: &State, place| clock.to_local_micros(state.slot_start_of(place));
         let shift = local(context.state, to) - local(context.state, places[0]);
         let mut order: Vec<usize> = (0..visits.len()).collect();

@@ -14,10 +14,13 @@ impl ApplyContext<'_> {
         self.empty_pharmacy(facility);
         self.offer_due_stock();
         let state = &*self.state;
-        let owed = state.rows_at(&state.care.requests, facility, 0).filter(|(_, request)| {
-            request.is_owed() && state.surviving_facility(request.custodian) == facility
-        });
-        let owed: Vec<_> = owed.map(|(id, request)| (id, request.clone())).collect();
+        let owed: Vec<_> = state
+            .rows_at(&state.care.requests, facility, 0)
+            .filter(|(_, request)| {
+                request.is_owed() && state.surviving_facility(request.custodian) == facility
+            })
+            .map(|(id, request)| (id, request.clone()))
+            .collect();
         for (id, request) in owed {
             self.decline_request(id, request);
         }

@@ -37,9 +37,12 @@ impl RequestDocument {
     pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
         let state = &*context.state;
         let now = context.moment;
-        let document = state.care.documents.get(self.document);
-        let document = document.filter(|it| state.is_same_person(it.person, self.person));
-        let document = document.ok_or(Rejection::UnknownDocument)?;
+        let document = state
+            .care
+            .documents
+            .get(self.document)
+            .filter(|it| state.is_same_person(it.person, self.person))
+            .ok_or(Rejection::UnknownDocument)?;
         let request = DocumentRequest {
             person: document.person,
             source: DocumentSource::Indexed { document: self.document },

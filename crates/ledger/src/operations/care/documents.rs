@@ -104,10 +104,9 @@ impl ReadDocuments {
         let now = context.moment;
         let institution = state.institution_of(self.reader)?;
         let (person, _) = state.people.person(self.person)?;
-        let basis =
-            state.legal_basis(person, institution, Action::Disclose, Purpose::Records, now)?;
-        let basis =
-            basis.or_else(|| state.express_basis(person, institution, Purpose::Records, now));
+        let basis = state
+            .legal_basis(person, institution, Action::Disclose, Purpose::Records, now)?
+            .or_else(|| state.express_basis(person, institution, Purpose::Records, now));
         let event = CareEvent::new(CareChange::DocumentsListed, 0_u64, Some(person));
         context.emit_care(None, CareEvent { basis, ..event });
         Ok(Done::Empty)

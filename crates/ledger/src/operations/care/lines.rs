@@ -261,8 +261,11 @@ impl ApplyContext<'_> {
         line: &PrescriptionLine,
         pharmacy: FacilityId,
     ) -> Result<(u16, Option<Basis>), Rejection> {
-        let own = line.reservation.as_ref().filter(|own| own.pharmacy == pharmacy);
-        let own = own.map_or(0, |own| own.packs);
+        let own = line
+            .reservation
+            .as_ref()
+            .filter(|own| own.pharmacy == pharmacy)
+            .map_or(0, |own| own.packs);
         let available = self.state.available_packs(pharmacy, line.medicine, self.moment);
         let packs = line.owed().min(available.saturating_add(own));
         if packs == own {

@@ -38,8 +38,11 @@ impl PutMedicines {
         let care = context.state.care_mut();
         let mut steps = Vec::new();
         for medicine in &self.medicines {
-            let id = care.claves.get(&medicine.clave).copied();
-            let id = id.unwrap_or(MedicineId(care.medicines.len() as u16));
+            let id = care
+                .claves
+                .get(&medicine.clave)
+                .copied()
+                .unwrap_or(MedicineId(care.medicines.len() as u16));
             let stored = care.medicines.get(id.0.into());
             let group = match stored {
                 Some(stored) if medicine.group == 0 => stored.group,

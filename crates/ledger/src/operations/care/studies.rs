@@ -182,8 +182,14 @@ impl CancelStudy {
     /// Rejections, in order: [`Rejection::UnknownStudy`], [`Rejection::StudyCompleted`], those of
     /// [`CancelVisit`].
     pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
-        let study = context.state.care.studies.get(self.study).cloned();
-        let study = study.filter(|it| it.cancelled.0.is_none()).ok_or(Rejection::UnknownStudy)?;
+        let study = context
+            .state
+            .care
+            .studies
+            .get(self.study)
+            .cloned()
+            .filter(|it| it.cancelled.0.is_none())
+            .ok_or(Rejection::UnknownStudy)?;
         if study.result.is_some() && !context.state.is_study_repeatable(&study) {
             return Err(Rejection::StudyCompleted);
         }

@@ -17,8 +17,11 @@ pub struct ReopenService {
 impl ReopenService {
     /// Rejections, in order: [`Rejection::UnknownService`], [`Rejection::FacilityClosed`].
     pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
-        let service = context.state.services.get(u64::from(self.service.0));
-        let service = service.ok_or(Rejection::UnknownService)?;
+        let service = context
+            .state
+            .services
+            .get(u64::from(self.service.0))
+            .ok_or(Rejection::UnknownService)?;
         let facility = service.facility;
         let status = service.status;
         context.state.require_open_facility(facility)?;

@@ -152,8 +152,9 @@ impl ApplyContext<'_> {
     /// Withdraws an unused service. It gives up its code, so that a corrected catalogue can use it
     /// for a service of any kind.
     pub(super) fn remove_service(&mut self, id: ServiceId) -> bool {
-        let service = self.state.services.get(id.0.into());
-        let Some(service) = service.filter(|_| self.state.is_service_unused(id)) else {
+        let Some(service) =
+            self.state.services.get(id.0.into()).filter(|_| self.state.is_service_unused(id))
+        else {
             return false;
         };
         let facility = service.facility;

@@ -13,8 +13,10 @@ impl StartChange {
     /// Has no rejections of its own.
     pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
         let all = context.state.changes.newest_first(context.revision);
-        let open = all.filter(|(_, change)| change.is_open && change.author == context.author);
-        let open: Vec<Revision> = open.map(|(id, _)| id).collect();
+        let open: Vec<Revision> = all
+            .filter(|(_, change)| change.is_open && change.author == context.author)
+            .map(|(id, _)| id)
+            .collect();
 
         for id in open {
             context.state.changes.update(id, |change| change.is_open = false);

@@ -26,8 +26,12 @@ impl UndoChange {
     /// that cannot make such a change.
     pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
         let id = Revision(self.change);
-        let change = context.state.changes.get(id).filter(|it| context.moment < it.deadline());
-        let change = change.ok_or(Rejection::UnknownChange)?;
+        let change = context
+            .state
+            .changes
+            .get(id)
+            .filter(|it| context.moment < it.deadline())
+            .ok_or(Rejection::UnknownChange)?;
         match (change.kind, context.author.map(|author| author.role)) {
             (_, Some(Role::Operator))
             | (ChangeKind::FeedImported { .. }, _)
@@ -37,9 +41,13 @@ impl UndoChange {
 
         let kind = change.kind;
         let before = change.remaining;
-        let steps = context.state.changes.steps_from(id, change.cursor.unwrap_or(FIRST_SUBJECT));
-        let steps = steps.take(UNDO_STEPS_PER_COMMAND + 1);
-        let mut steps: Vec<_> = steps.map(|(subject, step)| (subject, step.clone())).collect();
+        let mut steps: Vec<_> = context
+            .state
+            .changes
+            .steps_from(id, change.cursor.unwrap_or(FIRST_SUBJECT))
+            .take(UNDO_STEPS_PER_COMMAND + 1)
+            .map(|(subject, step)| (subject, step.clone()))
+            .collect();
         let next = if steps.len() > UNDO_STEPS_PER_COMMAND { steps.pop() } else { None };
         let mut count = 0;
         for (subject, step) in steps {
@@ -109,8 +117,11 @@ impl ApplyContext<'_> {
 
     fn restore_policy(&mut self, version: PolicyVersion) -> bool {
         let policies = &self.state.legal_bases.policies;
-        let policy = policies.get(version.0.into()).filter(|_| policies.len() < POLICIES_MAX);
-        let Some(policy) = policy.cloned() else { return false };
+        let Some(policy) =
+            policies.get(version.0.into()).filter(|_| policies.len() < POLICIES_MAX).cloned()
+        else {
+            return false;
+        };
 
         self.install_policy(policy);
         true

@@ -49,12 +49,17 @@ impl AnswerConsentRequest {
     /// if the consent would end before the visit or the person has too many consents.
     pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
         context.check_channel(self.channel, self.witness)?;
-        let request = context.state.legal_bases.requests.get(self.request.0);
-        let request = request.filter(|request| context.moment < request.deadline);
-        let request = request.ok_or(Rejection::UnknownConsentRequest)?.clone();
+        let request = context
+            .state
+            .legal_bases
+            .requests
+            .get(self.request.0)
+            .filter(|request| context.moment < request.deadline)
+            .ok_or(Rejection::UnknownConsentRequest)?
+            .clone();
         let dependents = &context.state.legal_bases.dependents;
-        let dependents = dependents.commitments_of(BasisKind::ConsentRequest, self.request.0);
-        let dependents: Vec<CommitmentId> = dependents.collect();
+        let dependents: Vec<CommitmentId> =
+            dependents.commitments_of(BasisKind::ConsentRequest, self.request.0).collect();
         context.check_may_answer_for(Some(request.person), dependents.iter().copied())?;
         let ConsentAnswer::Yes { until } = self.answer else {
             context.close_consent_request(self.request);

@@ -19,8 +19,8 @@ impl CountersignOrder {
     /// [`Rejection::OrderOver`], [`Rejection::SameOfficer`].
     pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
         let officer = context.require_order_officer()?;
-        let order = context.state.legal_bases.orders.get(self.order.0);
-        let order = order.ok_or(Rejection::UnknownOrder)?;
+        let order =
+            context.state.legal_bases.orders.get(self.order.0).ok_or(Rejection::UnknownOrder)?;
         if has_ended(order, context.moment) {
             return Err(Rejection::OrderOver);
         }

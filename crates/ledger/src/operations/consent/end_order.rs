@@ -22,8 +22,8 @@ impl EndOrder {
     /// [`Rejection::UnknownOrder`], [`Rejection::OrderOver`].
     pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
         context.require_order_officer()?;
-        let order = context.state.legal_bases.orders.get(self.order.0);
-        let order = order.ok_or(Rejection::UnknownOrder)?;
+        let order =
+            context.state.legal_bases.orders.get(self.order.0).ok_or(Rejection::UnknownOrder)?;
         let person = order.person;
         let moment = context.moment;
         let erased = context.state.people.person(person) == Err(Rejection::PersonErased);

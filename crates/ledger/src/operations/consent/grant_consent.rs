@@ -105,8 +105,9 @@ impl ApplyContext<'_> {
     pub(crate) fn grant_consent(&mut self, consent: Consent) -> Result<ConsentId, Rejection> {
         let person = consent.person;
         if self.state.legal_bases.consents_of(person).count() >= CONSENTS_PER_PERSON_MAX {
-            let oldest = self.consent_to_evict(person);
-            let oldest = oldest.ok_or(Rejection::OutOfBounds { bound: Limit::Consents })?;
+            let oldest = self
+                .consent_to_evict(person)
+                .ok_or(Rejection::OutOfBounds { bound: Limit::Consents })?;
             self.state.legal_bases.evict_consent(oldest);
         }
         if self.state.legal_bases.consents.len() >= CONSENTS_MAX.at(self.state.level) {

@@ -99,8 +99,9 @@ fn validate(policy: &Policy) -> Result<(), Rejection> {
             && rule.purposes.is_valid()
             && rule.from < rule.until
     };
-    let seconds = [policy.answer_seconds, policy.decide_seconds, policy.justify_seconds];
-    let mut seconds = seconds.into_iter().chain(policy.overdue_seconds.0);
+    let mut seconds = [policy.answer_seconds, policy.decide_seconds, policy.justify_seconds]
+        .into_iter()
+        .chain(policy.overdue_seconds.0);
     let bound = if policy.rules.len() > POLICY_RULES_MAX
         || !policy.rules.iter().all(is_valid_rule)
         || policy.feed_senders().len() > FEED_SENDERS_MAX

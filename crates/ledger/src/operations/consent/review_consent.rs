@@ -19,8 +19,12 @@ impl CountersignConsent {
     /// [`Rejection::SameOfficer`].
     pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
         let signer = context.author.ok_or(Rejection::RoleMissing)?;
-        let consent = context.state.legal_bases.consents.get(self.consent.0);
-        let consent = consent.ok_or(Rejection::UnknownConsent)?;
+        let consent = context
+            .state
+            .legal_bases
+            .consents
+            .get(self.consent.0)
+            .ok_or(Rejection::UnknownConsent)?;
         if consent.revoked > Moment::ZERO || consent.scope.until <= context.moment {
             return Err(Rejection::ConsentOver);
         }
@@ -53,8 +57,12 @@ impl DisputeConsent {
     /// in order: [`Rejection::RoleMissing`], [`Rejection::UnknownConsent`],
     /// [`Rejection::OtherPerson`].
     pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
-        let consent = context.state.legal_bases.consents.get(self.consent.0);
-        let consent = consent.ok_or(Rejection::UnknownConsent)?;
+        let consent = context
+            .state
+            .legal_bases
+            .consents
+            .get(self.consent.0)
+            .ok_or(Rejection::UnknownConsent)?;
         context.check_may_answer_for(Some(consent.person), core::iter::empty())?;
         let is_new = consent.dispute.0.is_none();
         let is_revoked = consent.revoked > Moment::ZERO;

@@ -26,8 +26,12 @@ impl RevokeConsent {
     /// [`Rejection::ConsentOver`].
     pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
         context.check_channel(self.channel, self.witness)?;
-        let consent = context.state.legal_bases.consents.get(self.consent.0);
-        let consent = consent.ok_or(Rejection::UnknownConsent)?;
+        let consent = context
+            .state
+            .legal_bases
+            .consents
+            .get(self.consent.0)
+            .ok_or(Rejection::UnknownConsent)?;
         let resting =
             context.state.legal_bases.dependents.commitments_of(BasisKind::Consent, self.consent.0);
         context.check_may_answer_for(Some(consent.person), resting)?;

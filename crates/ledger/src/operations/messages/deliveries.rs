@@ -20,8 +20,11 @@ impl QueueMessage {
     /// Does nothing unless the message's sequence number directly follows that of the previous
     /// message. Rejections: [`Rejection::UnknownCommitment`], [`Rejection::Forgotten`].
     pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
-        let previous = context.state.find_commitment(self.commitment)?.delivery();
-        let previous = previous.map_or(0, |delivery| delivery.message.sequence);
+        let previous = context
+            .state
+            .find_commitment(self.commitment)?
+            .delivery()
+            .map_or(0, |delivery| delivery.message.sequence);
 
         if previous.checked_add(1) == Some(self.message.sequence) {
             let message = self.message;
@@ -58,10 +61,10 @@ impl RecordDelivery {
     /// Has no effect if the message was replaced or this medium already has a result. Rejections:
     /// [`Rejection::UnknownCommitment`], [`Rejection::Forgotten`].
     pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
-        let delivery = context.state.find_commitment(self.commitment)?.delivery();
-        let delivery = delivery.filter(|delivery| {
-            delivery.message.sequence == self.sequence && delivery.is_pending(self.medium)
-        });
+        let delivery =
+            context.state.find_commitment(self.commitment)?.delivery().filter(|delivery| {
+                delivery.message.sequence == self.sequence && delivery.is_pending(self.medium)
+            });
 
         if let Some(mut delivery) = delivery {
             delivery.pending &= !(self.medium as u8);

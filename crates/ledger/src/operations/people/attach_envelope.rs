@@ -66,8 +66,8 @@ impl AttachEnvelope {
 impl ApplyContext<'_> {
     /// Whether the facility of a commitment published this key.
     fn has_envelope_key(&self, id: CommitmentId, key: Fingerprint) -> bool {
-        let facility = self.facility_of(id);
-        let facility = facility.and_then(|id| self.state.facilities.get(u64::from(id.0)));
+        let facility =
+            self.facility_of(id).and_then(|id| self.state.facilities.get(u64::from(id.0)));
         let mut keys = facility.iter().flat_map(|facility| facility.envelope_keys());
         keys.any(|published| published.fingerprint == key)
     }

@@ -104,8 +104,10 @@ fn issue_next_credential(
     current: Option<Credential>,
     today: Day,
 ) -> Result<Credential, Rejection> {
-    let generation = current.map_or(0, |current| current.generation).checked_add(1);
-    let generation = generation.ok_or(Rejection::OutOfBounds { bound: Limit::Generations })?;
+    let generation = current
+        .map_or(0, |current| current.generation)
+        .checked_add(1)
+        .ok_or(Rejection::OutOfBounds { bound: Limit::Generations })?;
     let policy = context.state.legal_bases.policy();
     let days = policy.map_or(0, |(_, policy)| policy.credential_days);
     let until = Day(today.0.saturating_add(days).min(Day::MAX.0 - 1));

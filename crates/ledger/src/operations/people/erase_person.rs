@@ -72,14 +72,21 @@ impl ErasePerson {
         context.state.calendars.put(CalendarOwner::OfPerson { person: id }, None);
         context.revoke_credential(id);
         let permissions = &context.state.legal_bases;
-        let active = permissions.consents_of(id).filter(|(_, c)| c.revoked == Moment::ZERO);
-        let active: Vec<ConsentId> = active.map(|(consent, _)| consent).collect();
+        let active: Vec<ConsentId> = permissions
+            .consents_of(id)
+            .filter(|(_, c)| c.revoked == Moment::ZERO)
+            .map(|(consent, _)| consent)
+            .collect();
         for consent in active {
             context.revoke_consent(consent);
         }
-        let orders =
-            context.state.legal_bases.orders_of(id).filter(|(_, o)| has_ended(o, context.moment));
-        let orders: Vec<OrderId> = orders.map(|(order, _)| order).collect();
+        let orders: Vec<OrderId> = context
+            .state
+            .legal_bases
+            .orders_of(id)
+            .filter(|(_, o)| has_ended(o, context.moment))
+            .map(|(order, _)| order)
+            .collect();
         for order in orders {
             context.state.legal_bases.orders.update(order.0, JudicialOrder::redact);
         }

@@ -167,9 +167,12 @@ fn check_mergeable(
 impl ApplyContext<'_> {
     /// Revokes a person's credential, if they have one.
     pub(crate) fn revoke_credential(&mut self, id: PersonId) {
-        let credential = self.state.people.record(id).and_then(|person| person.credential);
-        let Some(credential) =
-            credential.filter(|credential| credential.status != CredentialStatus::Revoked)
+        let Some(credential) = self
+            .state
+            .people
+            .record(id)
+            .and_then(|person| person.credential)
+            .filter(|credential| credential.status != CredentialStatus::Revoked)
         else {
             return;
         };

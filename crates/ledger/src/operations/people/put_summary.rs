@@ -44,8 +44,8 @@ impl PutSummary {
         context.state.details_retention()?;
         let case = self.case;
         let patient = context.state.patient_of_case(self.case)?;
-        let person = patient.map(|id| context.state.people.person(id)).transpose()?;
-        let person = person.map(|(id, _)| id);
+        let person =
+            patient.map(|id| context.state.people.person(id)).transpose()?.map(|(id, _)| id);
 
         let summary =
             |value| CaseSummary { person, written_for: case, value, request: AddedField(request) };

@@ -33,8 +33,11 @@ impl Representation {
         }
 
         let today = Day::from_moment(context.moment);
-        let earlier = state.people.representation(self.person, self.representative, today);
-        let Some(earlier) = earlier.filter(|earlier| earlier.kind == self.kind) else {
+        let Some(earlier) = state
+            .people
+            .representation(self.person, self.representative, today)
+            .filter(|earlier| earlier.kind == self.kind)
+        else {
             return signed(author, None);
         };
         match earlier.sole_witness() {
@@ -107,8 +110,8 @@ impl EndRepresentation {
         if is_citizen && !both.iter().any(|one| context.caller_acts_for(Some(*one))) {
             return Err(Rejection::OtherPerson);
         }
-        let ended = people.representation(both[0], both[1], today);
-        let ended = ended.ok_or(Rejection::NotRepresented)?;
+        let ended =
+            people.representation(both[0], both[1], today).ok_or(Rejection::NotRepresented)?;
 
         context.end_representation(ended);
         Ok(Done::Person(ended.person))

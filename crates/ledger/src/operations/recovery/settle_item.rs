@@ -23,9 +23,13 @@ impl SettleRecoveryItem {
     /// or cancelling anything but a missing booking; [`Rejection::UnknownService`]; and for
     /// entering, those of the booking's place and legal basis.
     pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
-        let item = context.state.worklist.get(self.subject);
-        let item = item.filter(|item| context.state.is_item_current(item));
-        let item = item.ok_or(Rejection::NotOnWorklist)?.clone();
+        let item = context
+            .state
+            .worklist
+            .get(self.subject)
+            .filter(|item| context.state.is_item_current(item))
+            .ok_or(Rejection::NotOnWorklist)?
+            .clone();
 
         match (self.action, self.subject) {
             (RecoveryAction::Dismiss, _) => set_dismissed(context, item, true),

@@ -186,8 +186,10 @@ impl ApplyContext<'_> {
         let record = self.state.commitments.get(hold.0);
         let Some(id) = record.and_then(crate::model::Commitment::referral) else { return };
         let referral = self.state.referrals.records.get(id.0);
-        let agreed = referral.and_then(|referral| referral.offer_for_hold(hold)).copied();
-        let agreed = agreed.filter(|offer| offer.answer == OfferAnswer::Agreed);
+        let agreed = referral
+            .and_then(|referral| referral.offer_for_hold(hold))
+            .copied()
+            .filter(|offer| offer.answer == OfferAnswer::Agreed);
         if let Some(offer) = agreed {
             // Ignore a rejection: the policy may not accept this consent for booking, and the place
             // then simply stays held.

@@ -26,11 +26,12 @@ impl OfferPlace {
         let Self { place, person } = self.clone();
         let (service, record) =
             context.state.service_of(place).map_err(|_| Rejection::NotWaiting)?;
-        let entry = context
+        let mut entry = context
             .state
             .waiting_entry(record, person)
-            .filter(|candidate| context.entry_accepts_place(candidate, place));
-        let mut entry = entry.ok_or(Rejection::NotWaiting)?.clone();
+            .filter(|candidate| context.entry_accepts_place(candidate, place))
+            .ok_or(Rejection::NotWaiting)?
+            .clone();
         let hold = Hold::with_defaults(
             vec![place],
             HoldOrBook::Hold { seconds: WAITING_HOLD_SECONDS },

@@ -17,8 +17,8 @@ pub struct WithdrawAgenda {
 impl WithdrawAgenda {
     /// Rejections, in order: [`Rejection::UnknownAgenda`], [`Rejection::HasCommitments`].
     pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
-        let agenda = context.state.agendas.get(u64::from(self.agenda.0));
-        let agenda = agenda.ok_or(Rejection::UnknownAgenda)?;
+        let agenda =
+            context.state.agendas.get(u64::from(self.agenda.0)).ok_or(Rejection::UnknownAgenda)?;
         if !agenda.taken.live().is_empty() {
             let count = u32::try_from(agenda.taken.live().len()).unwrap_or(u32::MAX);
             let named = agenda.taken.ids().take(LISTED_CONFLICTS_MAX).collect();

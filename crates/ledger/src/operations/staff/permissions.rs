@@ -42,8 +42,12 @@ impl TakePermission {
     pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
         let now = context.moment;
         let login = context.author.ok_or(Rejection::RoleMissing)?;
-        let account = context.state.accounts.by_login(login).filter(|it| it.secrets.is_some());
-        let account = account.ok_or(Rejection::UnknownAccount)?;
+        let account = context
+            .state
+            .accounts
+            .by_login(login)
+            .filter(|it| it.secrets.is_some())
+            .ok_or(Rejection::UnknownAccount)?;
         if account.has_permission(self.permission, now) {
             return Ok(Done::Empty);
         }

@@ -88,20 +88,22 @@ impl ApplyContext<'_> {
                 && !self.state.bed_serves(referral, record);
             self.state.is_bed_emergency(referral) && (record.stage == Stage::Departed || needs_more)
         };
-        let others = self.state.other_placed_referrals(id, referral);
-        let others = others.filter(|(other, record)| !keeps_bed(*other, record));
-        let others = others.filter_map(|(other, record)| {
-            let overdue = if self.state.level.supports(Feature::DestinationAlerts) {
-                record.is_overdue(self.moment)
-            } else {
-                record.stage.is_on_the_way() && record.escalated.is_some()
-            };
-            let duplicate =
-                self.state.is_emergency_referral(record).then_some(CloseReason::TakenElsewhere);
-            let close_reason = if overdue { Some(CloseReason::Expired) } else { duplicate };
-            Some((other, record.stage, close_reason, record.commitment?))
-        });
-        let others: Vec<_> = others.collect();
+        let others: Vec<_> = self
+            .state
+            .other_placed_referrals(id, referral)
+            .filter(|(other, record)| !keeps_bed(*other, record))
+            .filter_map(|(other, record)| {
+                let overdue = if self.state.level.supports(Feature::DestinationAlerts) {
+                    record.is_overdue(self.moment)
+                } else {
+                    record.stage.is_on_the_way() && record.escalated.is_some()
+                };
+                let duplicate =
+                    self.state.is_emergency_referral(record).then_some(CloseReason::TakenElsewhere);
+                let close_reason = if overdue { Some(CloseReason::Expired) } else { duplicate };
+                Some((other, record.stage, close_reason, record.commitment?))
+            })
+            .collect();
         for (other, stage, close_reason, commitment) in others {
             match (close_reason, stage) {
                 (Some(reason), _) => self.close_referral(other, reason),

@@ -74,12 +74,15 @@ impl ApplyContext<'_> {
             self.leave_waiting_lists(person);
         }
         // Leave out visits that have already started, because they may have taken place.
-        let upcoming = self.state.live_commitments_of_person(person).filter_map(|id| {
-            let record = self.state.commitments.get(id.0)?;
-            let start = self.slot_start(record.place);
-            start.is_none_or(|start| start > self.moment).then_some((start, id, record.place))
-        });
-        let mut upcoming: Vec<_> = upcoming.collect();
+        let mut upcoming: Vec<_> = self
+            .state
+            .live_commitments_of_person(person)
+            .filter_map(|id| {
+                let record = self.state.commitments.get(id.0)?;
+                let start = self.slot_start(record.place);
+                start.is_none_or(|start| start > self.moment).then_some((start, id, record.place))
+            })
+            .collect();
         let held = self.state.held_service_classes(person, self.moment).into_iter();
         let holds = held.filter_map(|(_, hold)| hold).collect();
         self.close_referrals_and_holds(person, CloseReason::Died, |_, _, _| true, holds);
@@ -123,11 +126,12 @@ impl ApplyContext<'_> {
         }
         let person = self.state.people.person(person).map_or(person, |(now, _)| now);
         let state = &*self.state;
-        let open = state
+        let open: Vec<ReferralId> = state
             .referrals
             .open_referrals_of(person)
-            .filter(|(id, record)| should_close(state, *id, record));
-        let open: Vec<ReferralId> = open.map(|(id, _)| id).collect();
+            .filter(|(id, record)| should_close(state, *id, record))
+            .map(|(id, _)| id)
+            .collect();
         open.into_iter().for_each(|id| self.close_referral(id, reason));
         holds.sort_unstable();
         for hold in holds {

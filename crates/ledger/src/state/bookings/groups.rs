@@ -62,8 +62,11 @@ impl State {
             member if let Place::Slot(slot) = member.place => Some((id, slot)),
             _ => None,
         };
-        let group: Option<Vec<_>> = self.moving_members(id).map(booked_slot).collect();
-        let group = group.ok_or(Rejection::GrantedTogether)?;
+        let group = self
+            .moving_members(id)
+            .map(booked_slot)
+            .collect::<Option<Vec<_>>>()
+            .ok_or(Rejection::GrantedTogether)?;
         if matches!(to, Place::Bed(_)) || self.is_remote(to)? != self.is_remote(commitment.place)? {
             return Err(Rejection::WrongKind);
         }

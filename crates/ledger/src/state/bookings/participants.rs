@@ -97,8 +97,10 @@ impl State {
             let shifted = self.slots_starting_at(participant.place, Moment::from_micros(start));
             let unchanged = (from == until).then_some(participant.place);
             let allows_longer = self.level.supports(Feature::MoveIntoLongerSlot);
-            let around = allows_longer.then(|| self.slots_spanning(participant.place, to));
-            let around = around.into_iter().flatten();
+            let around = allows_longer
+                .then(|| self.slots_spanning(participant.place, to))
+                .into_iter()
+                .flatten();
             let new_place = unchanged.into_iter().chain(shifted).chain(around).find(has_capacity);
             places.push((member, new_place.ok_or(Rejection::SideCannotFollow)?));
         }

@@ -141,16 +141,19 @@ impl State {
         let Some((taken, person)) = record.and_then(|record| Some((record, record.person?))) else {
             return Vec::new();
         };
-        let others = self.live_commitments_of_person(person).filter(|other| {
-            let record = self.commitments.get(other.0);
-            let is_expired =
-                |item: &Commitment| item.status == Status::Held && item.deadline <= self.moment;
-            !taken.group_ids(id).any(|joined| joined == *other)
-                && record.is_some_and(|item| {
-                    !is_expired(item) && self.places_conflict(item.place, taken.place)
-                })
-        });
-        let mut others: Vec<CommitmentId> = others.take(LISTED_CONFLICTS_MAX).collect();
+        let mut others: Vec<CommitmentId> = self
+            .live_commitments_of_person(person)
+            .filter(|other| {
+                let record = self.commitments.get(other.0);
+                let is_expired =
+                    |item: &Commitment| item.status == Status::Held && item.deadline <= self.moment;
+                !taken.group_ids(id).any(|joined| joined == *other)
+                    && record.is_some_and(|item| {
+                        !is_expired(item) && self.places_conflict(item.place, taken.place)
+                    })
+            })
+            .take(LISTED_CONFLICTS_MAX)
+            .collect();
         others.sort_unstable();
         others
     }

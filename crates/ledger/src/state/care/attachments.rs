@@ -42,8 +42,8 @@ impl State {
     ) -> Result<(PersonId, [Option<FacilityId>; 2]), Rejection> {
         let (person, parties) = match parent {
             AttachmentParent::ToReferral { referral } => {
-                let referral = self.referrals.records.get(referral.0);
-                let referral = referral.ok_or(Rejection::UnknownReferral)?;
+                let referral =
+                    self.referrals.records.get(referral.0).ok_or(Rejection::UnknownReferral)?;
                 let person = referral.person.ok_or(Rejection::PersonMissing)?;
                 (person, [self.sending_facility_of(referral), self.booked_facility_of(referral)])
             }

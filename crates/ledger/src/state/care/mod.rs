@@ -81,8 +81,9 @@ impl Care {
             self.requests.digest(recompute),
         ];
         let attachments = self.attachments.digest(recompute);
-        let used = (1..).zip(tables.into_iter().chain(stock).chain([attachments]));
-        let used = used.filter(|(_, digest)| *digest != Digest::default());
+        let used = (1..)
+            .zip(tables.into_iter().chain(stock).chain([attachments]))
+            .filter(|(_, digest)| *digest != Digest::default());
         let offers = self.offers_due.iter().map(|offer| record_hash(0, offer));
         let hashes = used.map(|(number, digest)| record_hash(number, &digest)).chain(offers);
         hashes.fold(Digest::default(), Digest::plus)
@@ -203,9 +204,11 @@ impl State {
         let mut ids = Vec::from([id]);
         // A merge leaves an alias, so most facilities need no scan.
         if self.facilities.get(id.0.into()).is_some_and(|facility| !facility.aliases.is_empty()) {
-            let merged =
-                self.facilities.iter_from(0).filter(|(_, it)| it.status == FacilityStatus::Merged);
-            let merged = merged.map(|(number, _)| FacilityId(number as u32));
+            let merged = self
+                .facilities
+                .iter_from(0)
+                .filter(|(_, it)| it.status == FacilityStatus::Merged)
+                .map(|(number, _)| FacilityId(number as u32));
             ids.extend(merged.filter(|other| self.surviving_facility(*other) == id));
         }
         ids

@@ -34,8 +34,11 @@ impl State {
     /// of the current command are ignored, so that places granted together, such as a series, count
     /// as one booking.
     fn is_consent_in_use(&self, id: ConsentId) -> bool {
-        let dependents = self.legal_bases.dependents.commitments_of(BasisKind::Consent, id.0);
-        let mut dependents = dependents.filter_map(|id| self.commitments.get(id.0));
+        let mut dependents = self
+            .legal_bases
+            .dependents
+            .commitments_of(BasisKind::Consent, id.0)
+            .filter_map(|id| self.commitments.get(id.0));
         dependents.any(|commitment| commitment.fencing <= self.revision)
     }
 

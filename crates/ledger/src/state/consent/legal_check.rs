@@ -194,8 +194,8 @@ impl State {
         arrival_seconds: u32,
     ) -> Result<AccessRequest, Rejection> {
         let (_, service) = self.service_of(place)?;
-        let facility = self.facilities.get(u64::from(service.facility.0));
-        let facility = facility.ok_or(Rejection::UnknownFacility)?;
+        let facility =
+            self.facilities.get(u64::from(service.facility.0)).ok_or(Rejection::UnknownFacility)?;
         let purpose = match service.profile.kind {
             ServiceKind::Teleconsultation(_) => Purpose::Teleconsultation,
             _ => Purpose::Booking,
@@ -302,9 +302,9 @@ impl ApplyContext<'_> {
             return Ok(commitment.basis().copied());
         };
         let request = self.state.access_request_of(commitment, action, self.moment)?;
-        let resolved = patient.authorise(&AccessRequest { current, triage, ..request });
-        let resolved =
-            resolved.map_err(|rejection| self.explain_pending_decision(id, rejection))?;
+        let resolved = patient
+            .authorise(&AccessRequest { current, triage, ..request })
+            .map_err(|rejection| self.explain_pending_decision(id, rejection))?;
         let same = |basis: &Basis| (basis.kind, basis.reference);
         let other = resolved.filter(|resolved| current.as_ref().map(same) != Some(same(resolved)));
         // Skip the limit on commitments per legal basis for an arrival, so that it never turns away

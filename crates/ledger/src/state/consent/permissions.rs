@@ -99,13 +99,16 @@ impl LegalBases {
 
     /// Builds `by_person` from the records.
     pub fn rebuild_person_index(&mut self) {
-        let consents = self.consents.iter_from(0);
-        let consents = consents.map(|(id, it)| (it.person, BasisRecord::Consent(ConsentId(id))));
-        let orders = self.orders.iter_from(0);
-        let orders = orders.map(|(id, it)| (it.person, BasisRecord::Order(OrderId(id))));
-        let requests = self.requests.iter_from(0);
-        let requests =
-            requests.map(|(id, it)| (it.person, BasisRecord::Request(ConsentRequestId(id))));
+        let consents = self
+            .consents
+            .iter_from(0)
+            .map(|(id, it)| (it.person, BasisRecord::Consent(ConsentId(id))));
+        let orders =
+            self.orders.iter_from(0).map(|(id, it)| (it.person, BasisRecord::Order(OrderId(id))));
+        let requests = self
+            .requests
+            .iter_from(0)
+            .map(|(id, it)| (it.person, BasisRecord::Request(ConsentRequestId(id))));
         self.by_person = consents.chain(orders).chain(requests).collect();
     }
 
@@ -335,9 +338,9 @@ impl ApplyContext<'_> {
     /// Destroys all of a person's envelopes, including those under the IDs of merged duplicates.
     pub fn destroy_envelopes_of(&mut self, person: PersonId) {
         let numbers = self.state.people.ids_of(person);
-        let entries = numbers
-            .flat_map(|number| indexed_commitments_of(&self.state.envelopes_by_person, number));
-        let entries: Vec<CommitmentId> = entries.collect();
+        let entries: Vec<CommitmentId> = numbers
+            .flat_map(|number| indexed_commitments_of(&self.state.envelopes_by_person, number))
+            .collect();
         for id in entries {
             self.destroy_envelope(id);
         }
@@ -429,8 +432,11 @@ impl ApplyContext<'_> {
         let idle = |id: &ConsentRequestId| {
             permissions.dependents.commitments_of(BasisKind::ConsentRequest, id.0).next().is_none()
         };
-        let oldest = permissions.consent_requests_of(person).map(|(id, _)| id).find(idle);
-        let oldest = oldest.ok_or(Rejection::OutOfBounds { bound: Limit::ConsentRequests })?;
+        let oldest = permissions
+            .consent_requests_of(person)
+            .map(|(id, _)| id)
+            .find(idle)
+            .ok_or(Rejection::OutOfBounds { bound: Limit::ConsentRequests })?;
         self.expire_consent_request(oldest);
         Ok(())
     }

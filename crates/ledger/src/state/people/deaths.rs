@@ -55,10 +55,14 @@ impl ApplyContext<'_> {
             EndedReferral { id, stage: referral.stage, commitment: referral.commitment }
         });
         let waiting = state.waiting_entries_of(person).into_iter().take(DEATH_EFFECTS_MAX);
-        let lines = state.rows_of(&state.care.lines, person).into_iter();
-        let lines = lines.filter(|(_, line)| line.status == LineStatus::Open).map(|(id, line)| {
-            EndedLine { id, pharmacy: line.reservation.map(|reservation| reservation.pharmacy) }
-        });
+        let lines = state
+            .rows_of(&state.care.lines, person)
+            .into_iter()
+            .filter(|(_, line)| line.status == LineStatus::Open)
+            .map(|(id, line)| EndedLine {
+                id,
+                pharmacy: line.reservation.map(|reservation| reservation.pharmacy),
+            });
         let effects = DeathEffects {
             bookings: self.bookings_ended_by_death(person),
             referrals: referrals.collect(),
@@ -74,14 +78,23 @@ impl ApplyContext<'_> {
 
     /// Returns the bookings that have not started, and those that end with their referral.
     fn bookings_ended_by_death(&self, person: PersonId) -> Vec<EndedBooking> {
-        let ended = self.state.live_commitments_of_person(person).filter_map(|id| {
-            let booking = self.state.commitments.get(id.0)?;
-            let is_ahead = self.slot_start(booking.place).is_none_or(|start| start > self.moment);
-            let group = booking.group_ids(id).next()?;
-            (booking.status == Status::Booked && (is_ahead || booking.referral().is_some()))
-                .then_some(EndedBooking { id, group, place: booking.place, author: booking.author })
-        });
-        let mut ended: Vec<_> = ended.collect();
+        let mut ended: Vec<_> = self
+            .state
+            .live_commitments_of_person(person)
+            .filter_map(|id| {
+                let booking = self.state.commitments.get(id.0)?;
+                let is_ahead =
+                    self.slot_start(booking.place).is_none_or(|start| start > self.moment);
+                let group = booking.group_ids(id).next()?;
+                (booking.status == Status::Booked && (is_ahead || booking.referral().is_some()))
+                    .then_some(EndedBooking {
+                        id,
+                        group,
+                        place: booking.place,
+                        author: booking.author,
+                    })
+            })
+            .collect();
         ended.sort_unstable_by_key(|booking| booking.id);
         ended.truncate(DEATH_EFFECTS_MAX);
         ended

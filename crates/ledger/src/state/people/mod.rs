@@ -195,15 +195,17 @@ impl People {
 
     /// Removes and returns all of a person's identifier tokens.
     pub fn remove_all_links(&mut self, id: PersonId) -> alloc::vec::Vec<Link> {
-        let links = self.records.update(id.key(), |person| {
-            let links: alloc::vec::Vec<Link> = person.links().copied().collect();
-            person.link = None;
-            if person.extras.is_some() {
-                person.extras_mut().links.clear();
-            }
-            links
-        });
-        let links = links.unwrap_or_default();
+        let links = self
+            .records
+            .update(id.key(), |person| {
+                let links: alloc::vec::Vec<Link> = person.links().copied().collect();
+                person.link = None;
+                if person.extras.is_some() {
+                    person.extras_mut().links.clear();
+                }
+                links
+            })
+            .unwrap_or_default();
         for link in &links {
             self.remove_index_key(index_key(link, id));
         }
@@ -266,8 +268,11 @@ impl People {
     }
 
     pub fn recomputed_digest(&self) -> Digest {
-        let voided = self.revoked_credentials.iter().map(|entry| record_hash(0, entry));
-        let voided = voided.fold(Digest::default(), Digest::plus);
+        let voided = self
+            .revoked_credentials
+            .iter()
+            .map(|entry| record_hash(0, entry))
+            .fold(Digest::default(), Digest::plus);
         self.combine_digests(self.records.recomputed_digest(), voided)
     }
 

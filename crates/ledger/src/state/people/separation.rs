@@ -60,8 +60,11 @@ impl State {
             self.ids_of(person).flat_map(|id| self.details.cases_of(id)).collect();
         for case in cases {
             if self.patient_of_case(case) == Ok(Some(patient)) {
-                let summary = self.details.summary(case).cloned();
-                let summary = summary.map(|it| CaseSummary { person: Some(patient), ..it });
+                let summary = self
+                    .details
+                    .summary(case)
+                    .cloned()
+                    .map(|it| CaseSummary { person: Some(patient), ..it });
                 self.details.put_summary(case, summary);
             }
         }

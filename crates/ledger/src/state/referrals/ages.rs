@@ -42,8 +42,11 @@ impl ApplyContext<'_> {
     /// Applies a corrected age to all of a person's cases, except an incident's, whose patient may
     /// have been misidentified.
     pub fn correct_age_of_person(&mut self, person: PersonId, age: AgeGroup) {
-        let open = self.state.referrals.open_referrals_of(person);
-        let open = open.filter(|(_, referral)| referral.incident().is_none());
+        let open = self
+            .state
+            .referrals
+            .open_referrals_of(person)
+            .filter(|(_, referral)| referral.incident().is_none());
         for id in open.map(|(id, _)| id).collect::<Vec<_>>() {
             self.correct_age_of_referral(id, age);
         }

@@ -22,8 +22,10 @@ impl State {
     ) -> impl Iterator<Item = (ReferralId, &'a Referral)> + use<'a> {
         let class = referral.need.kind.class();
         let patient = if referral.incident().is_some() { None } else { referral.person };
-        let open = patient.into_iter().flat_map(|person| self.referrals.open_referrals_of(person));
-        let open = open.filter(|(_, record)| record.incident().is_none());
+        let open = patient
+            .into_iter()
+            .flat_map(|person| self.referrals.open_referrals_of(person))
+            .filter(|(_, record)| record.incident().is_none());
         open.filter(move |(other, record)| {
             *other != id && record.need.kind.class() == class && record.stage < Stage::Arrived
         })
@@ -175,8 +177,8 @@ impl ApplyContext<'_> {
     /// Withdraws the duplicates that a merge or a new triage level revealed. If the patient is
     /// left with two beds, the earlier referral is escalated.
     pub fn resolve_duplicate_referrals(&mut self, person: PersonId) {
-        let open = self.state.referrals.open_referrals_of(person);
-        let open: Vec<ReferralId> = open.map(|(id, _)| id).collect();
+        let open: Vec<ReferralId> =
+            self.state.referrals.open_referrals_of(person).map(|(id, _)| id).collect();
         for id in &open {
             if self.state.is_redundant(*id, self.moment) {
                 self.close_referral(*id, CloseReason::Withdrawn);

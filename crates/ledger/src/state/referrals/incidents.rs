@@ -112,8 +112,13 @@ impl ApplyContext<'_> {
             Err(rejection) => rejection,
         };
         let booking = self.state.find_commitment(id)?;
-        let referral = booking.referral().and_then(|id| self.state.referrals.records.get(id.0));
-        let Some((referral, person)) = referral.zip(booking.person) else { return Err(rejection) };
+        let Some((referral, person)) = booking
+            .referral()
+            .and_then(|id| self.state.referrals.records.get(id.0))
+            .zip(booking.person)
+        else {
+            return Err(rejection);
+        };
         // A basis that was revoked, or declared in error, must not come back as a new emergency.
         if referral.incident().is_none() || booking.basis().is_some() {
             return Err(rejection);
@@ -129,8 +134,15 @@ impl ApplyContext<'_> {
     pub fn justify_by_incident(&mut self, referral: &Referral, booking: CommitmentId) {
         let patient = self.state.wristband_patient(referral);
         let Some((incident, person)) = referral.incident().zip(patient) else { return };
-        let basis = self.state.commitments.get(booking.0).and_then(|it| it.basis().copied());
-        let Some(basis) = basis.filter(|basis| basis.kind == BasisKind::Emergency) else { return };
+        let Some(basis) = self
+            .state
+            .commitments
+            .get(booking.0)
+            .and_then(|it| it.basis().copied())
+            .filter(|basis| basis.kind == BasisKind::Emergency)
+        else {
+            return;
+        };
         let justification = JustificationId(basis.reference);
         if self.close_justification(justification).is_some() {
             let reason = incident.profile.justification;

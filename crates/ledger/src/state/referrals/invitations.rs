@@ -59,8 +59,9 @@ impl State {
         }
         let Ok(service) = self.service_id_of(place) else { return 0 };
         let from = self.referrals.by_offered_service.range((service, ReferralId(0))..);
-        let offered = from.take_while(|(other, _)| *other == service);
-        let offered = offered.filter_map(|(_, id)| Some((*id, self.referrals.records.get(id.0)?)));
+        let offered = from
+            .take_while(|(other, _)| *other == service)
+            .filter_map(|(_, id)| Some((*id, self.referrals.records.get(id.0)?)));
         let open = |offer: &Offer| {
             offer.kind == OfferKind::Invited && offer.place == place && offer.deadline > now
         };

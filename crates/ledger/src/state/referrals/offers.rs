@@ -148,8 +148,8 @@ impl ApplyContext<'_> {
     /// Ends all open offers other than `except`.
     pub fn end_other_offers(&mut self, id: ReferralId, except: Option<u32>, answer: OfferAnswer) {
         let Some(referral) = self.state.referrals.records.get(id.0) else { return };
-        let others = referral.open_offers().filter(|offer| Some(offer.number) != except);
-        let others: Vec<Offer> = others.copied().collect();
+        let others: Vec<Offer> =
+            referral.open_offers().filter(|offer| Some(offer.number) != except).copied().collect();
         for offer in others {
             self.end_offer(id, &offer, answer, false);
             if let OfferKind::Held(hold) = offer.kind {

@@ -145,8 +145,11 @@ fn has_slots(agenda: &Agenda, session: &Session) -> bool {
 /// one exceeds `wanted`.
 fn overbooking_rate(agenda: &Agenda, session: &Session, wanted: u8) -> u8 {
     let slots = agenda.slots_between(session.from, session.until);
-    let taken = agenda.taken.slot_counts_from(slots.start).iter();
-    let mut taken = taken.take_while(|(slot, _)| slots.contains(slot));
+    let mut taken = agenda
+        .taken
+        .slot_counts_from(slots.start)
+        .iter()
+        .take_while(|(slot, _)| slots.contains(slot));
     let Some((slot, _)) = taken.find(|(_, count)| *count > agenda.shape.capacity) else {
         return wanted;
     };

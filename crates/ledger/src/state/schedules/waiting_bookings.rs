@@ -67,8 +67,10 @@ impl State {
     /// Whether `booking` is the visit that the patient was waiting to bring forward, moved to
     /// before the entry's first date.
     fn is_moved_before_window(&self, booking: &Commitment, entry: &WaitingEntry) -> bool {
-        let old = booking.extras().transferred_from;
-        let Some(old) = old.and_then(|id| self.commitments.get(id.0)) else { return false };
+        let Some(old) = booking.extras().transferred_from.and_then(|id| self.commitments.get(id.0))
+        else {
+            return false;
+        };
         self.level.supports(Feature::NoDuplicateVisits)
             && self.slot_start_of(booking.place) < entry.earliest
             && self.slot_start_of(old.place) >= entry.earliest
@@ -181,8 +183,12 @@ impl ApplyContext<'_> {
     /// Withdraws the waiting-list offers of the slots for which `closes` returns true. A withdrawn
     /// offer does not count against the patient's limit of offers.
     pub fn withdraw_offers(&mut self, service: ServiceId, closes: impl Fn(SlotId) -> bool) {
-        let offers = self.state.open_offers(service, self.moment).filter(|offer| closes(offer.2));
-        let offers: Vec<_> = offers.map(|(entry, id, slot)| (entry.clone(), id, slot)).collect();
+        let offers: Vec<_> = self
+            .state
+            .open_offers(service, self.moment)
+            .filter(|offer| closes(offer.2))
+            .map(|(entry, id, slot)| (entry.clone(), id, slot))
+            .collect();
         for (mut entry, hold, slot) in offers {
             self.end_commitment(hold, Ending::Released);
             entry.hold = None;

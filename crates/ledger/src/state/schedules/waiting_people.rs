@@ -10,11 +10,14 @@ impl State {
     /// Returns a person's entries, including those of their merged duplicates, by service.
     pub fn waiting_entries_of(&self, person: PersonId) -> Vec<(ServiceId, WaitingEntry)> {
         let lists = |id| self.waiting.range((id, ServiceId(0))..=(id, ServiceId(u32::MAX)));
-        let entries = self.ids_of(person).flat_map(lists).filter_map(|&(id, service)| {
-            let entry = self.waiting_entry(self.services.get(service.0.into())?, id)?;
-            Some((service, entry.clone()))
-        });
-        let mut entries: Vec<_> = entries.collect();
+        let mut entries: Vec<_> = self
+            .ids_of(person)
+            .flat_map(lists)
+            .filter_map(|&(id, service)| {
+                let entry = self.waiting_entry(self.services.get(service.0.into())?, id)?;
+                Some((service, entry.clone()))
+            })
+            .collect();
         entries.sort_unstable_by_key(|(service, entry)| (*service, entry.since, entry.person));
         entries
     }

@@ -258,11 +258,14 @@ impl Scenario {
     }
 
     fn count(&mut self) {
-        let with_bed = self.beds.iter().filter_map(|bed| match bed {
-            Bed::For(number) => Some(*number),
-            _ => None,
-        });
-        let with_bed: BTreeSet<u64> = with_bed.collect();
+        let with_bed: BTreeSet<u64> = self
+            .beds
+            .iter()
+            .filter_map(|bed| match bed {
+                Bed::For(number) => Some(*number),
+                _ => None,
+            })
+            .collect();
         let free = self.beds.iter().filter(|bed| **bed == Bed::Free).count();
         let counts = [free, self.beds.len()].map(|beds| u32::try_from(beds).unwrap_or(u32::MAX));
         let exceptions = (1..=self.highest_known).filter(|n| !with_bed.contains(n)).collect();

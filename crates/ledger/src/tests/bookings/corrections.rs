@@ -42,13 +42,16 @@ fn slot_booking_is_restored_unless_slot_was_rebooked() {
         18100 f3 correct 0 noshow => Forgotten
         ",
     );
-    let corrections = script.events.iter().filter_map(|event| match &event.kind {
-        EventKind::Corrected { commitment, reason, .. } => {
-            Some((commitment.0, event.author?.principal, &**reason))
-        }
-        _ => None,
-    });
-    let corrections: alloc::vec::Vec<_> = corrections.collect();
+    let corrections: alloc::vec::Vec<_> = script
+        .events
+        .iter()
+        .filter_map(|event| match &event.kind {
+            EventKind::Corrected { commitment, reason, .. } => {
+                Some((commitment.0, event.author?.principal, &**reason))
+            }
+            _ => None,
+        })
+        .collect();
     assert_eq!(corrections.first(), Some(&(0, 3, "otro paciente")));
     assert_eq!(corrections.len(), 5);
 }

@@ -92,11 +92,14 @@ fn hold_ends_exactly_once() {
         660 d1 confirm 1 => Forgotten
         ",
     );
-    let endings = script.events.iter().filter_map(|event| match &event.kind {
-        EventKind::Ended { commitment, ending, .. } => Some((commitment.0, *ending)),
-        _ => None,
-    });
-    let endings: alloc::vec::Vec<_> = endings.collect();
+    let endings: alloc::vec::Vec<_> = script
+        .events
+        .iter()
+        .filter_map(|event| match &event.kind {
+            EventKind::Ended { commitment, ending, .. } => Some((commitment.0, *ending)),
+            _ => None,
+        })
+        .collect();
     assert_eq!(endings, [(1, Ending::Expired), (2, Ending::Released)]);
 }
 

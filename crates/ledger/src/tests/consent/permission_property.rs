@@ -339,8 +339,11 @@ impl Scenario {
             .chain(&self.model.orders)
             .any(|model_basis| model_basis.ended);
         for (number, taken) in self.model.taken.iter_mut().enumerate() {
-            let basis = self.script.ledger.commitment(CommitmentId(number as u64));
-            let basis = basis.and_then(|commitment| commitment.basis());
+            let basis = self
+                .script
+                .ledger
+                .commitment(CommitmentId(number as u64))
+                .and_then(|commitment| commitment.basis());
             taken.kept = basis.is_some_and(|basis| basis.kind == BasisKind::Kept);
             assert!(
                 !taken.kept || withdrawn,

@@ -16,8 +16,11 @@ pub fn check_replay(copy: &Ledger, events: &[Event], original: &Ledger) {
     assert_eq!(replayed.find_violation(), None);
     assert_eq!(replayed.digest(), replayed.recomputed_digest());
     assert_eq!(replayed.revision(), original.revision());
-    let lost = skipped.iter().filter(|event| matches!(event.kind, EventKind::Granted { .. }));
-    let lost: BTreeSet<_> = lost.filter_map(|event| event.kind.commitment()).collect();
+    let lost: BTreeSet<_> = skipped
+        .iter()
+        .filter(|event| matches!(event.kind, EventKind::Granted { .. }))
+        .filter_map(|event| event.kind.commitment())
+        .collect();
     let live = |ledger: &Ledger| -> Vec<_> {
         let all = ledger.commitments_from(CommitmentId(0));
         let live = all.filter(|(id, commitment)| commitment.status.is_live() && !lost.contains(id));

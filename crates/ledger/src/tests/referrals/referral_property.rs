@@ -128,11 +128,15 @@ impl Scenario {
         assert_eq!(open(&self.script.ledger), 0, "a referral never ended");
         let commitments = self.script.ledger.commitments_from(crate::model::CommitmentId(0));
         // Arrived patients may stay. All other commitments made for referrals must have ended.
-        let leaked = commitments.filter(|(_, c)| {
-            let referred = c.author.is_some_and(|author| author.principal == REFERRING_DESK);
-            c.referral().is_some() || referred && matches!(c.status, Status::Held | Status::Booked)
-        });
-        let leaked: Vec<_> = leaked.filter(|(_, c)| c.status.is_live()).map(|(id, _)| id).collect();
+        let leaked: Vec<_> = commitments
+            .filter(|(_, c)| {
+                let referred = c.author.is_some_and(|author| author.principal == REFERRING_DESK);
+                c.referral().is_some()
+                    || referred && matches!(c.status, Status::Held | Status::Booked)
+            })
+            .filter(|(_, c)| c.status.is_live())
+            .map(|(id, _)| id)
+            .collect();
         assert_eq!(leaked, [], "a place leaked");
     }
 }

@@ -99,9 +99,14 @@ fn nearer_place_replaces_the_held_one_atomically() {
         ",
     );
     assert_eq!(commitment_status(&script, 0), Some(Status::Ended(Ending::Released)));
-    let answers =
-        script.ledger.referral(ReferralId(1)).expect("the referral is open").offers.iter();
-    let answers: Vec<_> = answers.map(|offer| offer.answer).collect();
+    let answers: Vec<_> = script
+        .ledger
+        .referral(ReferralId(1))
+        .expect("the referral is open")
+        .offers
+        .iter()
+        .map(|offer| offer.answer)
+        .collect();
     assert_eq!(answers, [OfferAnswer::Lost, OfferAnswer::Accepted]);
 }
 

@@ -57,8 +57,12 @@ fn service_operation(
 ) -> Option<Operation> {
     let option = |name: &str, default: u64| options.get(name).map_or(default, |n| number(n));
     let person = options.get("person").map(|text| super::people::person(text));
-    let staff = options.get("staff").into_iter().flat_map(|list| list.split(','));
-    let staff: Vec<u32> = staff.map(|item| number(item) as u32).collect();
+    let staff: Vec<u32> = options
+        .get("staff")
+        .into_iter()
+        .flat_map(|list| list.split(','))
+        .map(|item| number(item) as u32)
+        .collect();
     let service = script.service(words[1]);
     let starts = words[2..].iter().map(|word| hour(number(word)));
     let shapes = || {

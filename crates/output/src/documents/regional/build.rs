@@ -97,8 +97,10 @@ impl Region {
         kind: &v1::BedType,
         language: Language,
     ) -> Ward {
-        let attributes = tables::attributes(kind).into_iter();
-        let attributes: Vec<_> = attributes.map(|cell| cell.to_display_text(language)).collect();
+        let attributes: Vec<_> = tables::attributes(kind)
+            .into_iter()
+            .map(|cell| cell.to_display_text(language))
+            .collect();
         let time = moment(beds.heard_time).map(|it| zone(facility).to_local(it).time.to_string());
         Ward {
             hospital: self.hospital(facility, language),

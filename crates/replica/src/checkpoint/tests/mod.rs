@@ -48,8 +48,11 @@ fn restored_on_one_thread(written: &EncodedCheckpoint) -> Result<Ledger, Restora
 fn country() -> SyntheticCountry {
     let mut country = SyntheticCountry::new(40);
     country.book(6_000);
-    let first = country.ledger.commitments_from(ledger::model::CommitmentId(0)).next();
-    let first = first.map_or(0, |(id, _)| id.0);
+    let first = country
+        .ledger
+        .commitments_from(ledger::model::CommitmentId(0))
+        .next()
+        .map_or(0, |(id, _)| id.0);
     country.cancel(first..first + 500);
     country.book(3_000);
     country

@@ -41,8 +41,8 @@ static PUBLISHED_SCHEMA: LazyLock<DescriptorPool> = LazyLock::new(|| {
     let set = protox::compile(
         [stored_proto_path()],
         [stored_proto_path().ancestors().nth(4).expect("the file is under proto/")],
-    );
-    let set = set.unwrap_or_else(|error| panic!("{error:?}"));
+    )
+    .unwrap_or_else(|error| panic!("{error:?}"));
     DescriptorPool::from_file_descriptor_set(set).expect("the descriptor set was just compiled")
 });
 

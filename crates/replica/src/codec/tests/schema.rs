@@ -222,9 +222,11 @@ fn published_name(path: &str) -> &str {
 
 /// Returns the schema's name for an enum value, given its `Debug` output.
 fn enum_value_name(of: &str, debug: &str) -> String {
-    let names = debug.trim_end_matches(')').split('(');
-    let mut names: Vec<_> =
-        names.map(|name| published_name(&format!("{of}.{name}")).to_owned()).collect();
+    let mut names: Vec<_> = debug
+        .trim_end_matches(')')
+        .split('(')
+        .map(|name| published_name(&format!("{of}.{name}")).to_owned())
+        .collect();
     // These variants wrap a reason, and are named after that reason alone.
     if names.len() > 1 && ["Refused", "Ended"].contains(&names[0].as_str()) {
         names.remove(0);
@@ -276,8 +278,10 @@ fn read_documentation(folder: &Path, into: &mut BTreeMap<String, String>) {
             if line.starts_with("//") || line.is_empty() {
                 continue;
             }
-            let visible = line.trim_start_matches("pub(crate) ").trim_start_matches("pub(super) ");
-            let visible = visible.trim_start_matches("pub ");
+            let visible = line
+                .trim_start_matches("pub(crate) ")
+                .trim_start_matches("pub(super) ")
+                .trim_start_matches("pub ");
             let item = visible.trim_start_matches("struct ").trim_start_matches("enum ");
             let is_type = item.len() < visible.len();
             // In the tables passed to macros, a field's number and encoding mode come before its

@@ -56,8 +56,9 @@ fn merge_event_is_listed_for_both_people() {
     let mut collected = Vec::new();
     let mut after = None;
     loop {
-        let page = history.person_events(into, &[duplicate], after.as_ref(), 1);
-        let page = page.expect("the index is readable");
+        let page = history
+            .person_events(into, &[duplicate], after.as_ref(), 1)
+            .expect("the index is readable");
         collected.extend(page.events);
         after = page.next;
         if after.is_none() {
@@ -116,8 +117,8 @@ fn trails_are_newest_first() {
     };
     let desk = Author { principal: 5, role: Role::Desk };
     let all = Revision(u64::MAX);
-    let by_desk = world.events.iter().rev().filter(|event| event.author == Some(desk));
-    let by_desk: Vec<Event> = by_desk.cloned().collect();
+    let by_desk: Vec<Event> =
+        world.events.iter().rev().filter(|event| event.author == Some(desk)).cloned().collect();
     assert_eq!(read(AuditTrailKey::Author(desk), all).unwrap(), by_desk);
     assert_eq!(read(AuditTrailKey::Author(desk), by_desk[1].revision).unwrap(), by_desk[1..]);
     let at = AuditTrailKey::Facility(

@@ -168,8 +168,8 @@ impl AppendStream {
         self.in_flight = None;
         let timed = response.map_err(|_| unknown("the append task was dropped"))?;
         let (message, at) = timed?;
-        let response = message.into_response();
-        let response = response.ok_or_else(|| unknown("the peer's response is invalid"))?;
+        let response =
+            message.into_response().ok_or_else(|| unknown("the peer's response is invalid"))?;
         if response == AppendEntriesResponse::Success {
             self.matched = last.max(before).map(|last| (last, at));
             self.acknowledged = self.acknowledged.max(last);

@@ -240,13 +240,14 @@ impl RaftLogStorage<RaftTypes> for LogStore {
 
     async fn get_log_state(&mut self) -> Result<LogState<RaftTypes>, RaftStorageError> {
         let state = self.reader.state();
-        let purged = state.purge.map(|(_, mark)| decode_log_id(&mark)).transpose();
-        let purged = purged.map_err(read_error)?;
+        let purged =
+            state.purge.map(|(_, mark)| decode_log_id(&mark)).transpose().map_err(read_error)?;
         let last = match state.last {
             None => purged,
             Some(last) => {
-                let entries = EntryReader::new(self.reader.clone()).read(last, last + 1, u64::MAX);
-                let entries = entries.map_err(read_error)?;
+                let entries = EntryReader::new(self.reader.clone())
+                    .read(last, last + 1, u64::MAX)
+                    .map_err(read_error)?;
                 entries.first().map(|entry| entry.log_id)
             }
         };

@@ -203,11 +203,12 @@ fn with_capabilities(
         && matches!(passed.reason, LacksCapability | OutsideHours | Suspended | CapabilityUnknown)
     {
         let alone = wanted.iter().filter_map(|it| CapabilitySet::default().with(it));
-        let missing = alone.filter_map(|alone| match arrival.caveats(alone) {
-            Ok(caveats) => caveats.capability_unknown.then_some((CapabilityUnknown, alone)),
-            Err(reason) => Some((reason, alone)),
-        });
-        let missing: Vec<_> = missing.collect();
+        let missing: Vec<_> = alone
+            .filter_map(|alone| match arrival.caveats(alone) {
+                Ok(caveats) => caveats.capability_unknown.then_some((CapabilityUnknown, alone)),
+                Err(reason) => Some((reason, alone)),
+            })
+            .collect();
 
         // The reason that lasts longest comes first.
         let reasons = [LacksCapability, Suspended, OutsideHours, CapabilityUnknown];

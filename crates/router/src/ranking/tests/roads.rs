@@ -127,8 +127,10 @@ fn unreachable_hospital_is_listed_as_an_override() {
     let index = ServiceIndex::build(&world.ledger).with_travel_times(Arc::new(table));
     let query = query_from(CLINIC);
     let ranking = rank(&index, &world.ledger, &query, world.now);
-    let found = find_overrides(&index, &world.ledger, &query, world.now, &ranking);
-    let found: Vec<_> = found.iter().map(|it| (it.service.0, it.is_unreachable)).collect();
+    let found: Vec<_> = find_overrides(&index, &world.ledger, &query, world.now, &ranking)
+        .iter()
+        .map(|it| (it.service.0, it.is_unreachable))
+        .collect();
     assert_eq!(found, [(0, true)]);
 }
 

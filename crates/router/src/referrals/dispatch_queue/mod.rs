@@ -86,8 +86,11 @@ impl DispatchQueue {
         for id in self.freed.next_referrals(index, view, now, &self.last_proposed) {
             self.attempts.remove(&id);
         }
-        let due = queued_referrals(view).into_iter().filter(|id| self.is_due(view, *id, clock));
-        let due: Vec<ReferralId> = due.take(REFERRALS_PLANNED_MAX).collect();
+        let due: Vec<ReferralId> = queued_referrals(view)
+            .into_iter()
+            .filter(|id| self.is_due(view, *id, clock))
+            .take(REFERRALS_PLANNED_MAX)
+            .collect();
         // Forget old attempts: the expired ones if no referral is due, or those of referrals that
         // stopped searching if the map is too large.
         if due.is_empty() {

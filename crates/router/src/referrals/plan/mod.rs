@@ -48,9 +48,9 @@ pub fn plan_initial_offers(
     let referral = request.build_referral(author, now);
     let result = search(index, view, &referral, now);
     let id = ReferralId(view.meta().next_referral);
-    let result =
-        result.and_then(|result| retain_nearer_candidates(index, view, id, &referral, result, now));
-    let result = result.map(|found| limit_rerank(view, &referral.need, found, now));
+    let result = result
+        .and_then(|result| retain_nearer_candidates(index, view, id, &referral, result, now))
+        .map(|found| limit_rerank(view, &referral.need, found, now));
     InitialOffering(result.filter(|offering| {
         let first = offering.decision.rows.first();
         first.is_none_or(|row| !has_competing_referral(index, view, &referral, row.service, now))
@@ -77,11 +77,14 @@ pub fn recompute_costs(view: &View, decision: &Decision) -> Option<Vec<Recompute
         None => Routing::standard(),
         Some(version) => routing_weights(view, version)?.clone(),
     };
-    let rows = decision.rows.iter().map(|row| {
-        let cost = Cost::compute(&cost_inputs(row), &routing, decision.emergency);
-        RecomputedCandidate { row: *row, cost, matches: cost.total() == row.cost }
-    });
-    let rows: Vec<RecomputedCandidate> = rows.collect();
+    let rows: Vec<RecomputedCandidate> = decision
+        .rows
+        .iter()
+        .map(|row| {
+            let cost = Cost::compute(&cost_inputs(row), &routing, decision.emergency);
+            RecomputedCandidate { row: *row, cost, matches: cost.total() == row.cost }
+        })
+        .collect();
     Some(rows)
 }
 

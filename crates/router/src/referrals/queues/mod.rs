@@ -37,8 +37,10 @@ pub(crate) fn limit_rerank(view: &View, need: &Need, found: Found, now: Moment) 
         last.cost
     } else {
         let margin = overcapacity.map_or(u32::MAX, |rule| rule.extra_travel_seconds);
-        let unlisted = ranked.get(rows.len()).map_or(u32::MAX, |next| next.score().1);
-        let unlisted = unlisted.saturating_sub(first.assessment.detour_seconds);
+        let unlisted = ranked
+            .get(rows.len())
+            .map_or(u32::MAX, |next| next.score().1)
+            .saturating_sub(first.assessment.detour_seconds);
         first.cost.total().saturating_add(margin).min(unlisted)
     };
     let mut max_cost = acceptable_cost.saturating_add(RERANK_TOLERANCE_SECONDS);

@@ -242,8 +242,11 @@ fn decision_has_the_commits_waits_and_is_recomputed_later() {
     let second = world.ledger.referral(ReferralId(1)).expect("the referral");
     let decision = second.decision.as_ref().expect("the decision");
     assert!(is_sorted_by_cost(decision));
-    let rows = recompute_costs(&world.ledger, decision).expect("the policy is known");
-    let rows: Vec<_> = rows.iter().map(|it| (it.row.service.0, it.cost.wait, it.matches)).collect();
+    let rows: Vec<_> = recompute_costs(&world.ledger, decision)
+        .expect("the policy is known")
+        .iter()
+        .map(|it| (it.row.service.0, it.cost.wait, it.matches))
+        .collect();
     assert_eq!(rows, [(1, 0, true), (0, 1_800, true)]);
 }
 

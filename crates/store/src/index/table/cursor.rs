@@ -50,8 +50,8 @@ impl Cursor {
             if is_leaf {
                 return Ok(());
             }
-            let child = Location::decode(&mut row.value.as_slice());
-            let child = child.ok_or_else(|| table.mark_damaged())?;
+            let child =
+                Location::decode(&mut row.value.as_slice()).ok_or_else(|| table.mark_damaged())?;
             self.path.push(RowDecoder::new(table.read_block(child)?));
         }
     }

@@ -43,8 +43,8 @@ pub(super) struct Merge {
 
 impl Merge {
     pub fn new(inputs: &[Arc<Table>], output: TableWriter) -> Result<Self, IndexError> {
-        let cursors = inputs.iter().map(|table| Cursor::seek(table, &[]));
-        let mut cursors = cursors.collect::<Result<Vec<_>, _>>()?;
+        let mut cursors =
+            inputs.iter().map(|table| Cursor::seek(table, &[])).collect::<Result<Vec<_>, _>>()?;
         cursors.sort_by(|one, other| one.key().cmp(&other.key()));
         Ok(Self { inputs: inputs.to_vec(), output, cursors })
     }

@@ -33,8 +33,11 @@ pub fn render(
         return html! {};
     }
     let centre = [from.latitude, from.longitude];
-    let positions = all.iter().map(|place| place.position.unwrap_or(from));
-    let positions: Vec<_> = positions.map(|to| [to.latitude, to.longitude]).collect();
+    let positions: Vec<_> = all
+        .iter()
+        .map(|place| place.position.unwrap_or(from))
+        .map(|to| [to.latitude, to.longitude])
+        .collect();
     let outer_km = outer_ring_km(centre, &positions);
     let projection = Projection::new(centre, OUTER_RING_RADIUS / f64::from(outer_km));
     let points: Vec<Point> = positions.iter().map(|to| projection.point(*to)).collect();

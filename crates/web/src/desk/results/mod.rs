@@ -60,8 +60,11 @@ impl<'a> Results<'a> {
         let remedies = found.remedies.take().required("remedies")?;
         let duplicate = Box::pin(duplicates::warning(context, request)).await;
 
-        let others = relaxed(&remedies).map(|(place, _)| place).chain(&remedies.stabilising);
-        let others = others.chain(&found.own_ward).chain(&remedies.overrides);
+        let others = relaxed(&remedies)
+            .map(|(place, _)| place)
+            .chain(&remedies.stabilising)
+            .chain(&found.own_ward)
+            .chain(&remedies.overrides);
         let all: Vec<_> = others.chain(&found.candidates).collect();
         let names = all.iter().map(|it| &it.facility).chain(request.booked_ward());
         let directory = context.fetch_directory(names.collect()).await?;

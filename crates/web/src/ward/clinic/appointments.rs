@@ -73,8 +73,9 @@ pub async fn confirm_exchange(context: &RequestContext<'_>) -> PageResult {
     let first = BookingView::fetch_with_group(context, id).await?;
     let second = BookingView::fetch_with_group(context, other).await?;
 
-    let confirm = Button::submit(t!(context, "web-ward-yes-exchange")).main();
-    let confirm = confirm.post("exchange", with("id", id).with("other", other));
+    let confirm = Button::submit(t!(context, "web-ward-yes-exchange"))
+        .main()
+        .post("exchange", with("id", id).with("other", other));
     let body = html! {
         div.split.halves { @for (moved, to) in [(&first, &second), (&second, &first)] { div.column {
             @let times = [to.commitment.slot_start_time, to.commitment.slot_end_time];

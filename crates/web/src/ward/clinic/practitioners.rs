@@ -18,8 +18,11 @@ use std::collections::BTreeSet;
 /// Returns the staff numbers of the practitioners who have a shift or an extra session.
 pub fn scheduled(schedules: &[v1::Schedule]) -> BTreeSet<u32> {
     let shifts = schedules.iter().flat_map(|one| &one.shifts).map(|shift| shift.practitioner);
-    let sessions = schedules.iter().flat_map(|one| &one.exceptions);
-    let sessions = sessions.filter(|entry| entry.slot_minutes > 0).map(|entry| entry.practitioner);
+    let sessions = schedules
+        .iter()
+        .flat_map(|one| &one.exceptions)
+        .filter(|entry| entry.slot_minutes > 0)
+        .map(|entry| entry.practitioner);
     shifts.chain(sessions).filter(|number| *number > 0).collect()
 }
 

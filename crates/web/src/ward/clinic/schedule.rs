@@ -133,7 +133,7 @@ impl<'a> ScheduleView<'a> {
         };
         if exception.is_some() {
             return Ok(rpc_write!(
-                context,
+                *context,
                 Capacities.except_schedule(ExceptScheduleRequest {
                     service,
                     exception,
@@ -147,8 +147,9 @@ impl<'a> ScheduleView<'a> {
         }
 
         let mut shifts = schedule.shifts.clone();
-        let new = is_open(SHIFT.name).then(|| SHIFT.read(context, |cells| cells.parse_shift()));
-        let new = new.transpose()?;
+        let new = is_open(SHIFT.name)
+            .then(|| SHIFT.read(context, |cells| cells.parse_shift()))
+            .transpose()?;
         match shifts.iter().position(|shift| Some(content_key(shift)) == query.shift) {
             Some(at) => drop(shifts.splice(at..=at, new)),
             None if new.is_some() && query.shift.is_some() => {
@@ -162,7 +163,7 @@ impl<'a> ScheduleView<'a> {
             typed(name).map(parse).transpose().map_err(|error| context.invalid_input(&error))
         };
         Ok(rpc_write!(
-            context,
+            *context,
             Capacities.publish_schedule(PublishScheduleRequest {
                 service,
                 shifts,
@@ -181,8 +182,12 @@ impl<'a> ScheduleView<'a> {
     fn render(&self, stranded: Option<Card>, rejection: Option<&Rejection>) -> PageResult {
         let Self { clinic, schedule, .. } = self;
         let Clinic { context, ref facility, .. } = *clinic;
-        let form = self.query.set.as_deref().and_then(Form::find);
-        let form = form.or(schedule.shifts.is_empty().then_some(SHIFT));
+        let form = self
+            .query
+            .set
+            .as_deref()
+            .and_then(Form::find)
+            .or(schedule.shifts.is_empty().then_some(SHIFT));
 
         let open = |form: Form| Button::link(context.translate(form.title), self.form_url(&form));
         let link = |label, to| Button::link(label, with("service", &schedule.service).to_url(to));

@@ -177,8 +177,11 @@ impl Week<'_> {
     }
 
     fn holiday(&self, date: LocalDate) -> Option<&str> {
-        let mut own = self.schedules.iter().flat_map(|schedule| &schedule.holidays);
-        let own = own.find(|holiday| holiday.date == date.to_string());
+        let own = self
+            .schedules
+            .iter()
+            .flat_map(|schedule| &schedule.holidays)
+            .find(|holiday| holiday.date == date.to_string());
         own.map(|holiday| &*holiday.display_name)
             .or_else(|| calendar::official_holiday_on(date).map(|holiday| holiday.name))
     }

@@ -14,8 +14,8 @@ use maud::{Markup, html};
 /// Renders the facts beside the page's title, and the link to their form.
 pub(super) fn summary(context: &RequestContext<'_>, facility: &v1::Facility) -> Markup {
     let institution = places::institution_label(&facility.institution);
-    let municipality = u16::try_from(facility.municipality).ok();
-    let municipality = municipality.and_then(geography::municipality_name);
+    let municipality =
+        u16::try_from(facility.municipality).ok().and_then(geography::municipality_name);
     let facts = Facts::default()
         .with(t!(context, "web-hospital-institution"), institution)
         .with_some(t!(context, "web-hospital-municipality"), municipality)

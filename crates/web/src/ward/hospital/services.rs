@@ -160,8 +160,13 @@ pub async fn status(context: &RequestContext<'_>) -> PageResult {
     }
 
     let hospital = Box::pin(Hospital::fetch(context)).await?;
-    let service = hospital.clinic.facility.services.iter().find(|it| it.name == form.service);
-    let service = service.ok_or(PageError::NotFound)?;
+    let service = hospital
+        .clinic
+        .facility
+        .services
+        .iter()
+        .find(|it| it.name == form.service)
+        .ok_or(PageError::NotFound)?;
     let code = hospital.clinic.service_label(&service.name);
     let content = html! {
         (ui::optional(error))

@@ -37,8 +37,11 @@ pub(super) async fn render(
         _ if entry.is_declined() => render_refusal(context, entry),
         _ => {
             let files = fetch_files(context, entry).await;
-            let hold = context.fetch_booking(&view.item.commitment, None).await;
-            let hold = hold.ok().and_then(|response| response.commitment);
+            let hold = context
+                .fetch_booking(&view.item.commitment, None)
+                .await
+                .ok()
+                .and_then(|response| response.commitment);
             let warnings = render_warnings(context, hold.as_ref());
             let actions = render_actions(context, entry, &view)?;
             let mut notes = view.render_notes(context);

@@ -32,8 +32,11 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
     let facility = context.own_facility().await?;
     let parent = facility.name.clone();
     let list = rpc!(context, Offline.get_offline_conflicts(GetOfflineConflictsRequest { parent }))?;
-    let rows = list.conflicts.iter().map(|conflict| row(context, &facility, conflict));
-    let rows = rows.collect::<Result<Vec<_>, _>>()?;
+    let rows = list
+        .conflicts
+        .iter()
+        .map(|conflict| row(context, &facility, conflict))
+        .collect::<Result<Vec<_>, _>>()?;
     let undo = context.fields.parsed::<u64>("settled").map(|entry| {
         let fields = with("entry", entry).with("reopen", 1);
         ui::undo(context, t!(context, "web-offline-settled"), PAGE, fields)

@@ -77,8 +77,10 @@ async fn render(
         rpc!(context, Offline.get_offline_devices(GetOfflineDevicesRequest { parent }))?.devices;
     devices.sort_by(|one, other| one.display_name.cmp(&other.display_name));
     let is_enabled = devices.iter().any(|it| Some(it.device) == offline::device(context));
-    let rows = devices.iter().map(|device| row(context, &facility, device));
-    let rows = rows.collect::<Result<Vec<_>, _>>()?;
+    let rows = devices
+        .iter()
+        .map(|device| row(context, &facility, device))
+        .collect::<Result<Vec<_>, _>>()?;
 
     let body = html! {
         (notice)

@@ -73,11 +73,14 @@ pub async fn lists(context: &RequestContext<'_>) -> PageResult {
     let visits = Box::pin(describe_visits(&clinic, &visits, after)).await?;
     let slots = clinic.services().map(|service| &service.name).collect();
     let slots = clinic.slots(slots, &(days[0]..=days[1])).await?;
-    let wards = clinic.facility.services.iter().filter(|service| {
-        status.counts_beds && is_ward(service) && service.status() == v1::ServiceStatus::Open
-    });
-    let wards =
-        wards.map(|it| json!({ "value": it.name, "label": clinic.service_label(&it.name) }));
+    let wards = clinic
+        .facility
+        .services
+        .iter()
+        .filter(|service| {
+            status.counts_beds && is_ward(service) && service.status() == v1::ServiceStatus::Open
+        })
+        .map(|it| json!({ "value": it.name, "label": clinic.service_label(&it.name) }));
 
     respond(&json!({
         "zone": clinic.zone.name(),
@@ -206,8 +209,8 @@ pub async fn entry(context: &RequestContext<'_>) -> PageResult {
 async fn send(context: &RequestContext<'_>) -> Result<v1::SendOfflineEntryResponse, PageError> {
     let form: EntryForm = context.form()?;
     let invalid = |field| PageError::InvalidInput(t!(context, "web-form-field-invalid", field));
-    let kind = Kind::from_str_name(&format!("OFFLINE_ENTRY_KIND_{}", form.kind));
-    let kind = kind.ok_or_else(|| invalid("kind"))?;
+    let kind = Kind::from_str_name(&format!("OFFLINE_ENTRY_KIND_{}", form.kind))
+        .ok_or_else(|| invalid("kind"))?;
     let age = u64::try_from(form.age).ok().map(Duration::from_millis);
     let mut service = form.ward.as_str();
     let mut practitioner = 0;

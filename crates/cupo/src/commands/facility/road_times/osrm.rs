@@ -78,9 +78,10 @@ impl Osrm {
 
     fn table_url(&self, trips: &RoadTrips) -> String {
         let positions = [&trips.from].into_iter().chain(&trips.to).copied().map(position_message);
-        let waypoints: Vec<_> =
-            positions.map(|at| format!("{:.6},{:.6}", at.longitude, at.latitude)).collect();
-        let waypoints = waypoints.join(";");
+        let waypoints = positions
+            .map(|at| format!("{:.6},{:.6}", at.longitude, at.latitude))
+            .collect::<Vec<_>>()
+            .join(";");
         format!("{}/table/v1/driving/{waypoints}?sources=0&generate_hints=false", self.base_url)
     }
 

@@ -41,8 +41,12 @@ pub(super) fn candidates(
 
     let nearest = nearby.iter().map(|slot| slot.distance).min();
     nearby.retain(|slot| Some(slot.distance) == nearest && !slot.is_dropped);
-    let open = nearby.iter().filter(|slot| !slot.is_blocked);
-    let open: Vec<_> = open.map(|slot| slot.place).take(CANDIDATES_MAX).collect();
+    let open: Vec<_> = nearby
+        .iter()
+        .filter(|slot| !slot.is_blocked)
+        .map(|slot| slot.place)
+        .take(CANDIDATES_MAX)
+        .collect();
     if nearest == Some(0) && !open.is_empty() {
         return Ok(open);
     }

@@ -39,14 +39,16 @@ pub(in crate::services::care) async fn read(
 
     // Read the store first, so that a result does not count as received while the store is down.
     let index = transfer.next_index();
-    let object = with_store(gateway, call, move |store| store.read(file_id, index)).await?;
-    let object = object.ok_or_else(|| report_damage(id))?;
+    let object = with_store(gateway, call, move |store| store.read(file_id, index))
+        .await?
+        .ok_or_else(|| report_damage(id))?;
     if input.download_token.is_empty() {
         let open = Operation::OpenAttachment(OpenAttachment { attachment: id, reader });
         gateway.record_reads(call, call.caller.author, vec![open]).await?;
     }
-    let key = identity_keys(gateway)?.decrypt(Binding::FileKey(file.id), &file.key);
-    let key = key.ok_or(ErrorReason::IdentityKeysMissing)?;
+    let key = identity_keys(gateway)?
+        .decrypt(Binding::FileKey(file.id), &file.key)
+        .ok_or(ErrorReason::IdentityKeysMissing)?;
     let data = file_id.decrypt(&key, index, object).ok_or_else(|| report_damage(id))?;
     transfer.advance(&data)?;
     let download_token = if transfer.size < file.size {

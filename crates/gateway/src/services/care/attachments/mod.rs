@@ -58,8 +58,11 @@ fn find<'a>(
     id: AttachmentId,
     facility: &str,
 ) -> Result<(&'a Attachment, Option<FacilityId>), ApiError> {
-    let found = view.attachments().get(id).filter(|it| it.released || !is_citizen(call));
-    let found = found.ok_or(Rejection::UnknownAttachment)?;
+    let found = view
+        .attachments()
+        .get(id)
+        .filter(|it| it.released || !is_citizen(call))
+        .ok_or(Rejection::UnknownAttachment)?;
     if is_citizen(call) {
         gateway.check_access(call, view, &Resource::Document(found.person, Vec::new()))?;
         return Ok((found, None));

@@ -121,8 +121,10 @@ async fn attach(
     input: &v1::FinishUploadRequest,
     transfer: &Transfer,
 ) -> Result<v1::AttachmentResponse, ApiError> {
-    let format = FileFormat::ALL.into_iter().find(|it| *it as u32 == transfer.format);
-    let format = format.ok_or_else(|| invalid_data(t!("care-document-empty")))?;
+    let format = FileFormat::ALL
+        .into_iter()
+        .find(|it| *it as u32 == transfer.format)
+        .ok_or_else(|| invalid_data(t!("care-document-empty")))?;
     let view = gateway.replica.read(Consistency::Linearizable, call.deadline).await?;
     let parent = resolve_parent(&view, &transfer.parent)?;
     let sha256 = transfer.sha256()?;

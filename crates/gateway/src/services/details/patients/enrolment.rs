@@ -109,8 +109,8 @@ pub(super) fn parse_details(
 }
 
 pub(super) fn only_fields(name: &str, allowed: &[DetailField]) -> FieldError {
-    let fields: Vec<_> = allowed.iter().map(|field| details::field_name(*field)).collect();
-    let fields = fields.join(", ");
+    let fields =
+        allowed.iter().map(|field| details::field_name(*field)).collect::<Vec<_>>().join(", ");
     FieldError::new(name, Problem::MalformedValue(t!("details-unknown-field", fields)))
 }
 
@@ -147,8 +147,8 @@ impl Enrolment<'_> {
                 let clues = view.facility(self.facility).ok_or(Rejection::UnknownFacility)?.clues;
                 let label =
                     format!("P-{:x}", ledger::record_hash(0, self.patient.key().as_bytes()));
-                let seed = TemporaryId::new(TemporaryKind::Unidentified, clues, &label);
-                let seed = seed.map_err(|_| Rejection::Internal)?;
+                let seed = TemporaryId::new(TemporaryKind::Unidentified, clues, &label)
+                    .map_err(|_| Rejection::Internal)?;
                 tokenize(&gateway.settings.identity_keys, &seed.into())?.new_person_id(self.request)
             }
         };

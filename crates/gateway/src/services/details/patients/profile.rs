@@ -22,8 +22,8 @@ pub(in crate::services::details) async fn profile(
     call: &CallContext,
     input: &v1::GetPatientProfileRequest,
 ) -> Result<v1::GetPatientProfileResponse, ApiError> {
-    let person = request::parse_person_id("person", &input.person)?;
-    let person = person.ok_or_else(|| FieldError::new("person", Problem::Missing))?;
+    let person = request::parse_person_id("person", &input.person)?
+        .ok_or_else(|| FieldError::new("person", Problem::Missing))?;
 
     let mut view = gateway.view_for_access_check(call, None).await?;
     loop {

@@ -49,8 +49,10 @@ impl Query {
             words.retain(|word| !is_number(word));
         }
 
-        let value = birth_date.as_ref().or(phone.as_ref());
-        let value = value.map(|text| with_value(Signature::default(), text));
+        let value = birth_date
+            .as_ref()
+            .or(phone.as_ref())
+            .map(|text| with_value(Signature::default(), text));
         let words = words.into_iter().map(Word::new).collect();
         Self { words, spare_words: 0, birth_date, phone, value }
     }

@@ -115,8 +115,8 @@ async fn register_patient(
     let view = apply_all(gateway, call, input, operations).await?;
     response.revision = view.revision().0;
 
-    let registered = disclose(gateway, call, view, &[person]).await?.pop();
-    let registered = registered.ok_or(ErrorReason::OutcomeUnknown)?;
+    let registered =
+        disclose(gateway, call, view, &[person]).await?.pop().ok_or(ErrorReason::OutcomeUnknown)?;
     if let Some(stored) = &registered.details {
         response.kept_fields = kept_fields(&patient.details, stored);
     }

@@ -39,8 +39,10 @@ impl Roster {
 
     /// Returns the roster of the caller's facility.
     pub fn of(viewer: &Viewer<'_>) -> Result<Self, ApiError> {
-        let clues = viewer.caller.facility;
-        let clues = clues.ok_or_else(|| FieldError::new("x-cupo-facility", Problem::Missing))?;
+        let clues = viewer
+            .caller
+            .facility
+            .ok_or_else(|| FieldError::new("x-cupo-facility", Problem::Missing))?;
         Ok(Self::new(viewer.view.resolve_clues(&clues).ok_or(Rejection::UnknownFacility)?))
     }
 

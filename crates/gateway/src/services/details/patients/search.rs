@@ -80,12 +80,14 @@ pub(in crate::services::details) async fn search(
 /// Returns one more patient than a response holds. It matches again on what the caller sees, so
 /// that a search cannot test a guess of a hidden value.
 fn closest(query: &Query, patients: impl Iterator<Item = Found>) -> Vec<Found> {
-    let ranked = patients.filter_map(|found| {
-        let details = found.patient.details.as_ref()?;
-        let rank = (query.distance(details)?, normalized_words(&details.full_name));
-        Some((rank, found))
-    });
-    let mut ranked: Vec<_> = ranked.take(PATIENT_MATCHES_MAX + 1).collect();
+    let mut ranked: Vec<_> = patients
+        .filter_map(|found| {
+            let details = found.patient.details.as_ref()?;
+            let rank = (query.distance(details)?, normalized_words(&details.full_name));
+            Some((rank, found))
+        })
+        .take(PATIENT_MATCHES_MAX + 1)
+        .collect();
     ranked.sort_by(|(one, _), (other, _)| one.cmp(other));
     ranked.into_iter().map(|(_, found)| found).collect()
 }

@@ -38,9 +38,10 @@ impl Correction {
     ) -> Result<Option<Self>, FieldError> {
         let details = parse_details(input.details.as_ref(), gateway.clock.now())?;
         let optional = &FIELDS[1..];
-        let clear = details::parse_fields("clear", &input.clear).ok();
-        let clear = clear.filter(|all| all.iter().all(|field| optional.contains(field)));
-        let clear = clear.ok_or_else(|| only_fields("clear", optional))?;
+        let clear = details::parse_fields("clear", &input.clear)
+            .ok()
+            .filter(|all| all.iter().all(|field| optional.contains(field)))
+            .ok_or_else(|| only_fields("clear", optional))?;
         if let Some(field) = clear.iter().find(|it| !details::text(&details, **it).is_empty()) {
             let problem = Problem::MutuallyExclusive { other: "clear" };
             return Err(FieldError::new(details::field_name(*field), problem).within("details"));
@@ -84,8 +85,8 @@ async fn update_patient(
     call: &CallContext,
     input: &v1::UpdatePatientRequest,
 ) -> Result<v1::PersonResponse, ApiError> {
-    let person = request::parse_person_id("person", &input.person)?;
-    let person = person.ok_or_else(|| FieldError::new("person", Problem::Missing))?;
+    let person = request::parse_person_id("person", &input.person)?
+        .ok_or_else(|| FieldError::new("person", Problem::Missing))?;
     let correction = Correction::parse(gateway, input)?;
     let curp = match input.curp.trim() {
         "" => None,

@@ -161,8 +161,8 @@ async fn receptionist_does_not_read_a_referrals_reason() {
         cluster,
         &doctor,
         ReferralServiceClient.create_referral(CreateReferralRequest { origin, need, summary })
-    );
-    let created = created.expect("create the referral");
+    )
+    .expect("create the referral");
     cluster.callers(&doctor, created.revision).await;
 
     let mut details = DetailsServiceClient::new(cluster.world.channel(0).await);

@@ -141,11 +141,13 @@ fn length_field(agenda: &Agenda<'_>, first: &v1::Slot) -> Result<Markup, PageErr
 fn alternatives(agenda: &Agenda<'_>, full: &v1::Slot) -> Choices {
     let Agenda { context, clinic, .. } = agenda;
     let later = agenda.slots.iter().skip_while(|slot| slot.start_time != full.start_time);
-    let free = later.filter(|slot| slot.service == full.service && slot.available > 0);
-    let free = free.take(OTHER_SLOTS_SHOWN).map(|slot| {
-        let host = clinic.host_label(slot.practitioner, &slot.service);
-        (slot.number, html! { b { (hour(slot)) } " " (host) })
-    });
+    let free = later
+        .filter(|slot| slot.service == full.service && slot.available > 0)
+        .take(OTHER_SLOTS_SHOWN)
+        .map(|slot| {
+            let host = clinic.host_label(slot.practitioner, &slot.service);
+            (slot.number, html! { b { (hour(slot)) } " " (host) })
+        });
 
     let overbook = html! { b { (hour(full)) } " " (t!(context, "web-agenda-overbook")) };
     let options = free.chain([(full.number, overbook)]);
@@ -298,8 +300,11 @@ async fn book_walk_in(
 ) -> Result<Panel, PageError> {
     let context = agenda.context;
     let form: BookingForm = context.form()?;
-    let slots = form.host.as_ref().and_then(|key| hosts.get(key));
-    let slots = slots.ok_or_else(|| context.input_error(t!("web-agenda-choose-host")))?;
+    let slots = form
+        .host
+        .as_ref()
+        .and_then(|key| hosts.get(key))
+        .ok_or_else(|| context.input_error(t!("web-agenda-choose-host")))?;
     let candidates = slots.iter().flat_map(|slot| single_candidate(&slot.name)).collect();
     let legs = vec![v1::Leg { candidates }];
 
@@ -330,8 +335,8 @@ async fn explain(agenda: &Agenda<'_>, failure: &PageError) -> Result<Notice, Pag
 
     let numbers = failure.metadata("booking").required("booking")?;
     let name = format!("bookings/{}", numbers.split(',').next().required("booking")?);
-    let other = context.fetch_booking(&name, linearizable()).await?;
-    let other = other.commitment.required("commitment")?;
+    let other =
+        context.fetch_booking(&name, linearizable()).await?.commitment.required("commitment")?;
     let start = other.slot_start_time.required("slot_start_time")?;
     let when = context.date_time(start, &other.time_zone);
     let host = clinic.host_label(other.practitioner, &other.service);

@@ -122,17 +122,23 @@ mod tests {
     fn only_adjacent_parts_of_one_booking_are_joined() {
         let time = |seconds| Timestamp { seconds, nanos: 0 };
         let parts = [(0, 0), (1, 10), (2, 20), (0, 30), (1, 50)];
-        let all = (0..).zip(parts).map(|(id, (joint_index, start))| {
-            let booking = v1::Commitment {
-                id,
-                joint_index,
-                slot_start_time: Some(time(start)),
-                slot_end_time: Some(time(start + 10)),
-                ..Default::default()
-            };
-            Appointment { booking, start: time(start), date: LocalDate::new(2027, 1, 5).unwrap() }
-        });
-        let mut all: Vec<_> = all.collect();
+        let mut all: Vec<_> = (0..)
+            .zip(parts)
+            .map(|(id, (joint_index, start))| {
+                let booking = v1::Commitment {
+                    id,
+                    joint_index,
+                    slot_start_time: Some(time(start)),
+                    slot_end_time: Some(time(start + 10)),
+                    ..Default::default()
+                };
+                Appointment {
+                    booking,
+                    start: time(start),
+                    date: LocalDate::new(2027, 1, 5).unwrap(),
+                }
+            })
+            .collect();
 
         join_long_visits(&mut all);
 

@@ -188,8 +188,10 @@ impl<'a> Agenda<'a> {
 
     /// Returns the URL that shows a booking's day and asks for its new slot.
     fn move_url(&self, booking: &v1::Commitment) -> String {
-        let date = booking.slot_start_time.map(|start| self.clinic.date_of(start));
-        let date = date.max(Some(self.clinic.today));
+        let date = booking
+            .slot_start_time
+            .map(|start| self.clinic.date_of(start))
+            .max(Some(self.clinic.today));
         Fields::default().with("move", booking.id).with_some("date", date).to_url("day")
     }
 
@@ -227,7 +229,7 @@ impl<'a> Agenda<'a> {
         let mut dates = BTreeSet::new();
         for service in self.services() {
             let free = rpc!(
-                context,
+                *context,
                 Capacities.list_slots(ListSlotsRequest {
                     parent: service.clone(),
                     earliest_time: clinic.time_at(first, 0),

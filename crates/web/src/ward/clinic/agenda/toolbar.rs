@@ -88,12 +88,14 @@ pub(super) fn render(agenda: &Agenda<'_>, panel: &Panel, all: &[Appointment]) ->
     let overdue = agenda.filters().with("view", "list").to_url("day") + "#earlier";
     let warning = |text: String, url: String| Button::link(text, url).icon(Icon::Warning).quiet();
 
-    let filters = [
+    let filters: Vec<_> = [
         query.practitioner.map(|number| clinic.practitioner_label(number)),
         query.service.as_ref().map(|code| clinic.service_label(code)),
         query.status().map(|status| visits::status_label(context, status)),
-    ];
-    let filters: Vec<_> = filters.into_iter().flatten().collect();
+    ]
+    .into_iter()
+    .flatten()
+    .collect();
     let unfiltered = agenda.fields().only(&["date", "view", "case", "move"]).to_url("day");
 
     html! { div.head.row.wrap {
@@ -126,8 +128,10 @@ pub(super) fn filter_panel(agenda: &Agenda<'_>) -> Panel {
     let mut people = practitioners::scheduled(&agenda.schedules);
     people.extend(agenda.query.practitioner);
     let people = practitioners::options(clinic, &people);
-    let services = clinic.services().map(|service| last_segment(&service.name));
-    let services = services.map(|code| (code.to_owned(), clinic.service_label(code)));
+    let services = clinic
+        .services()
+        .map(|service| last_segment(&service.name))
+        .map(|code| (code.to_owned(), clinic.service_label(code)));
     let statuses =
         STATUS_FILTERS.map(|(code, it)| (code.to_owned(), visits::status_label(context, it)));
 

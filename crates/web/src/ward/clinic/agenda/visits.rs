@@ -283,8 +283,11 @@ pub(super) async fn record_step(
 
     let mut last = fetch(id).await?;
     while last.joint_slots.len() > 1 && last.joint_index + 1 < last.joint_count {
-        let next = none_if_forbidden(fetch(last.id + 1).await)?;
-        let Some(next) = next.filter(|next| continues(&last, next)) else { break };
+        let Some(next) =
+            none_if_forbidden(fetch(last.id + 1).await)?.filter(|next| continues(&last, next))
+        else {
+            break;
+        };
         match record_part(context, next.id, step, next.joint_index).await {
             Err(error) if error.is_retryable() => return Err(error),
             // A part that rejects the step appears in the agenda by itself, with its own status.
