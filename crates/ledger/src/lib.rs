@@ -22,6 +22,7 @@ extern crate std;
 mod collections;
 mod denials;
 mod digest;
+#[macro_use]
 mod events;
 mod invariants;
 mod ledger;

@@ -8,7 +8,7 @@ use crate::{names, time, v1};
 use ledger::model::{
     AgendaId, CalendarOwner, CommitmentId, Ending, ExportKind, Moment, Place, ServiceId, Status,
 };
-use ledger::{Crossing, Event, EventKind, ReadEvent, ScheduleEvent, StaffEvent, View};
+use ledger::{Crossing, Event, EventKind, ReadEvent, ScheduleEvent, StaffEvent, View, any_event};
 use v1::event::Happening as EventPayload;
 use v1::{agenda_change, capacity_change, catalogue_change, cluster_change, commitment_change};
 
@@ -38,91 +38,26 @@ pub fn message(decryptor: &dyn Decryptor, view: &View, event: &Event) -> v1::Eve
 #[deny(clippy::wildcard_enum_match_arm)]
 fn payload(decryptor: &dyn Decryptor, view: &View, event: &EventKind) -> Option<EventPayload> {
     match event {
-        EventKind::Staff(StaffEvent::ServiceAdded { .. } | StaffEvent::FacilityEdited { .. })
-        | EventKind::InstitutionPut { .. }
-        | EventKind::FacilityPut { .. }
-        | EventKind::FacilityClosed { .. }
-        | EventKind::FacilityMerged { .. }
-        | EventKind::ServiceClosed { .. }
-        | EventKind::IntakeSet { .. }
-        | EventKind::PreparationSet { .. }
-        | EventKind::Suspended { .. }
-        | EventKind::Resumed { .. }
-        | EventKind::EmergencyRateSet { .. }
-        | EventKind::FacilityReopened { .. }
-        | EventKind::ServiceReopened { .. }
-        | EventKind::EnvelopeKeyPublished { .. } => {
+        any_event!(Catalogue)
+        | any_event!(Diversion)
+        | EventKind::Staff(StaffEvent::ServiceAdded { .. } | StaffEvent::FacilityEdited { .. }) => {
             to_catalogue_change(view, event).map(EventPayload::Catalogue)
         }
-        EventKind::CapacityProposed { .. }
-        | EventKind::CapacityConfirmed { .. }
-        | EventKind::Staff(StaffEvent::BedsStated { .. })
-        | EventKind::ClaimHeld { .. }
-        | EventKind::BedsChanged { .. }
-        | EventKind::Returned { .. } => to_capacity_change(view, event).map(EventPayload::Capacity),
-        EventKind::Read(
+        any_event!(Capacity) | EventKind::Staff(StaffEvent::BedsStated { .. }) => {
+            to_capacity_change(view, event).map(EventPayload::Capacity)
+        }
+        any_event!(Cluster)
+        | EventKind::Staff(_)
+        | EventKind::Read(
             ReadEvent::ListRead { .. }
             | ReadEvent::CalendarPut { owner: CalendarOwner::AtService { .. }, .. },
-        )
-        | EventKind::Staff(_)
-        | EventKind::LevelRaised { .. }
-        | EventKind::TokensRevoked { .. }
-        | EventKind::Exported { .. } => {
-            to_cluster_change(decryptor, view, event).map(EventPayload::Cluster)
-        }
-        EventKind::AgendaPublished { .. }
-        | EventKind::SlotsBlocked { .. }
-        | EventKind::AgendaWithdrawn { .. } => {
-            to_agenda_change(view, event).map(EventPayload::Agenda)
-        }
-        EventKind::Read(ReadEvent::CalendarPut {
+        ) => to_cluster_change(decryptor, view, event).map(EventPayload::Cluster),
+        any_event!(Agenda) => to_agenda_change(view, event).map(EventPayload::Agenda),
+        any_event!(Person)
+        | EventKind::Read(ReadEvent::CalendarPut {
             owner: CalendarOwner::OfPerson { .. }, ..
-        })
-        | EventKind::PersonRegistered { .. }
-        | EventKind::PersonLinked { .. }
-        | EventKind::PersonErased { .. }
-        | EventKind::PersonsMerged { .. }
-        | EventKind::IdentityChangeProposed { .. }
-        | EventKind::IdentificationUndone { .. }
-        | EventKind::AffiliationChanged { .. }
-        | EventKind::CredentialChanged { .. }
-        | EventKind::FeedApplied { .. }
-        | EventKind::PersonUnlinked { .. }
-        | EventKind::PersonDied { .. }
-        | EventKind::Represented(_)
-        | EventKind::RepresentationEnded(_)
-        | EventKind::ConsentGranted { .. }
-        | EventKind::ConsentReviewed { .. }
-        | EventKind::ConsentRevoked { .. }
-        | EventKind::ConsentRequested { .. }
-        | EventKind::ConsentAnswered { .. }
-        | EventKind::ConsentRequestExpired { .. }
-        | EventKind::OrderEntered { .. }
-        | EventKind::OrderCountersigned { .. }
-        | EventKind::OrderEnded { .. }
-        | EventKind::BasisChanged { .. }
-        | EventKind::Undecided { .. }
-        | EventKind::JustificationOwed { .. }
-        | EventKind::Justified { .. }
-        | EventKind::JustificationOverdue { .. }
-        | EventKind::PolicyPut { .. }
-        | EventKind::Denied { .. }
-        | EventKind::EnvelopeAttached { .. }
-        | EventKind::EnvelopeReleased { .. }
-        | EventKind::EnvelopeShredded { .. }
-        | EventKind::Disclosed { .. }
-        | EventKind::Details(_) => {
-            person_change::message(decryptor, view, event).map(EventPayload::Person)
-        }
-        EventKind::Granted { .. }
-        | EventKind::Booked { .. }
-        | EventKind::Extended { .. }
-        | EventKind::Arrived { .. }
-        | EventKind::Overdue { .. }
-        | EventKind::Disputed { .. }
-        | EventKind::Ended { .. }
-        | EventKind::Corrected { .. }
-        | EventKind::Exchanged { .. } => {
+        }) => person_change::message(decryptor, view, event).map(EventPayload::Person),
+        any_event!(Commitment) => {
             Some(EventPayload::Commitment(commitment_change(decryptor, view, event)))
         }
         EventKind::Schedule(change) => schedule_payload(decryptor, view, event, change),

@@ -1,6 +1,7 @@
 //! Events about patient details (name, phone and so on). The events never contain the details
 //! themselves, not even encrypted, because the journal cannot be erased.
 
+use super::subject::Subject;
 use crate::model::{Case, DetailField, FacilityId, PersonId};
 use alloc::vec::Vec;
 
@@ -47,9 +48,8 @@ pub enum DetailsEvent {
     },
 }
 
-impl DetailsEvent {
-    /// Returns the person that the event concerns.
-    pub(crate) const fn person(&self) -> Option<PersonId> {
+impl Subject for DetailsEvent {
+    fn person(&self) -> Option<PersonId> {
         match self {
             Self::DetailsChanged { person, .. }
             | Self::RegistrationChanged { person, .. }

@@ -1,13 +1,17 @@
 //! Events: what happened, when, and who caused it.
 
+#[macro_use]
+mod table;
+
 pub(crate) mod care;
 pub(crate) mod details;
+#[macro_use]
 pub(crate) mod kind;
 pub(crate) mod read;
 pub(crate) mod referral;
 pub(crate) mod schedule;
 pub(crate) mod staff;
-pub(crate) mod subject;
+mod subject;
 
 pub use crate::events::kind::EventKind;
 use crate::model::{

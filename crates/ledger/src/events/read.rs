@@ -1,5 +1,6 @@
 //! Audit events for read access to lists of bookings.
 
+use super::subject::Subject;
 use crate::model::{Calendar, CalendarOwner, FacilityId, Moment, PersonId};
 
 /// A list of bookings was read, or a reader was given access to it.
@@ -22,9 +23,8 @@ pub enum ReadEvent {
     },
 }
 
-impl ReadEvent {
-    /// Returns the person that the event concerns.
-    pub(crate) const fn person(&self) -> Option<PersonId> {
+impl Subject for ReadEvent {
+    fn person(&self) -> Option<PersonId> {
         match self {
             Self::CalendarPut { owner: CalendarOwner::OfPerson { person }, .. } => Some(*person),
             Self::CalendarPut { .. } | Self::ListRead { .. } => None,

@@ -1,5 +1,6 @@
 //! Scheduling events of appointment services.
 
+use super::subject::Subject;
 use crate::model::{
     AddedField, AgendaId, Assignment, CommitmentId, HandledReply, Horizon, Modality, PersonId,
     ServiceId, Sessions, Timetable, WaitingEntry,
@@ -139,9 +140,8 @@ pub enum ScheduleEvent {
     },
 }
 
-impl ScheduleEvent {
-    /// Returns the commitment that the event concerns.
-    pub(crate) const fn commitment(&self) -> Option<CommitmentId> {
+impl Subject for ScheduleEvent {
+    fn commitment(&self) -> Option<CommitmentId> {
         match self {
             Self::Attending { commitment }
             | Self::Called { commitment, .. }
@@ -162,8 +162,7 @@ impl ScheduleEvent {
         }
     }
 
-    /// Returns the person that the event concerns.
-    pub(crate) const fn person(&self) -> Option<PersonId> {
+    fn person(&self) -> Option<PersonId> {
         match self {
             Self::Waiting { entry, .. } | Self::PlaceOffered { entry, .. } => Some(entry.person),
             Self::Left { person, .. } => Some(*person),

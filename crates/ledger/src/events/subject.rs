@@ -1,150 +1,63 @@
-//! Maps each event to the commitment and the person that it concerns. Every new kind of event must
-//! be added to the matches here.
+//! Finds the person and the commitment that a part of an event names.
 
-use crate::events::{Crossing, EventKind};
-use crate::model::{CommitmentId, PersonId};
+use crate::model::{CommitmentId, PersonId, Representation};
+use crate::{CareEvent, Crossing, ReferralEvent, StaffEvent};
 
-impl EventKind {
-    /// Returns the commitment that the event concerns.
-    #[must_use]
-    pub const fn commitment(&self) -> Option<CommitmentId> {
-        match self {
-            Self::Granted { commitment, .. }
-            | Self::Booked { commitment, .. }
-            | Self::Extended { commitment, .. }
-            | Self::Arrived { commitment, .. }
-            | Self::Overdue { commitment }
-            | Self::Disputed { commitment, .. }
-            | Self::Ended { commitment, .. }
-            | Self::Corrected { commitment, .. }
-            | Self::Exchanged { commitment, .. }
-            | Self::BasisChanged { commitment, .. }
-            | Self::Undecided { commitment, .. }
-            | Self::JustificationOwed { commitment, .. }
-            | Self::EnvelopeAttached { commitment, .. }
-            | Self::EnvelopeReleased { commitment, .. }
-            | Self::EnvelopeShredded { commitment, .. } => Some(*commitment),
-            Self::Referral { event, .. } => event.commitment(),
-            Self::Schedule(event) => event.commitment(),
-            Self::InstitutionPut { .. }
-            | Self::FacilityPut { .. }
-            | Self::FacilityClosed { .. }
-            | Self::FacilityMerged { .. }
-            | Self::ServiceClosed { .. }
-            | Self::FacilityReopened { .. }
-            | Self::ServiceReopened { .. }
-            | Self::Staff(_)
-            | Self::CapacityProposed { .. }
-            | Self::CapacityConfirmed { .. }
-            | Self::ClaimHeld { .. }
-            | Self::IntakeSet { .. }
-            | Self::PreparationSet { .. }
-            | Self::Suspended { .. }
-            | Self::Resumed { .. }
-            | Self::EnvelopeKeyPublished { .. }
-            | Self::EmergencyRateSet { .. }
-            | Self::BedsChanged { .. }
-            | Self::AgendaPublished { .. }
-            | Self::SlotsBlocked { .. }
-            | Self::AgendaWithdrawn { .. }
-            | Self::Returned { .. }
-            | Self::PersonRegistered { .. }
-            | Self::PersonLinked { .. }
-            | Self::PersonUnlinked { .. }
-            | Self::PersonDied { .. }
-            | Self::Details(_)
-            | Self::Care(_)
-            | Self::Represented(_)
-            | Self::RepresentationEnded(_)
-            | Self::PersonErased { .. }
-            | Self::PersonsMerged { .. }
-            | Self::IdentityChangeProposed { .. }
-            | Self::IdentificationUndone { .. }
-            | Self::AffiliationChanged { .. }
-            | Self::CredentialChanged { .. }
-            | Self::FeedApplied { .. }
-            | Self::ConsentGranted { .. }
-            | Self::ConsentReviewed { .. }
-            | Self::ConsentRevoked { .. }
-            | Self::ConsentRequested { .. }
-            | Self::ConsentAnswered { .. }
-            | Self::ConsentRequestExpired { .. }
-            | Self::OrderEntered { .. }
-            | Self::OrderCountersigned { .. }
-            | Self::OrderEnded { .. }
-            | Self::Justified { .. }
-            | Self::JustificationOverdue { .. }
-            | Self::PolicyPut { .. }
-            | Self::Exported { .. }
-            | Self::Read(_)
-            | Self::LevelRaised { .. }
-            | Self::TokensRevoked { .. }
-            | Self::Denied { .. }
-            | Self::Disclosed { .. } => None,
-        }
+/// A part of an event that may name the person or the commitment that the event concerns.
+pub(super) trait Subject {
+    fn person(&self) -> Option<PersonId> {
+        None
     }
 
-    /// Returns the person that the event concerns.
-    #[must_use]
-    #[rustfmt::skip]
-    pub const fn person(&self) -> Option<PersonId> {
-        match self {
-            Self::Granted { person, .. }
-            | Self::Ended { person, .. }
-            | Self::Exchanged { person, .. }
-            | Self::Referral { person, .. } => *person,
-            Self::Schedule(event) => event.person(),
-            Self::Details(event) => event.person(),
-            Self::Care(event) => event.person,
-            Self::Represented(entry) | Self::RepresentationEnded(entry) => Some(entry.person),
-            Self::Read(event) => event.person(),
-            Self::Booked { crossing: Some(Crossing { person, .. }), .. }
-            | Self::Arrived { crossing: Some(Crossing { person, .. }), .. }
-            | Self::PersonRegistered { person, .. }
-            | Self::PersonLinked { person, .. }
-            | Self::PersonUnlinked { person, .. }
-            | Self::PersonDied { person, .. }
-            | Self::PersonErased { person }
-            | Self::PersonsMerged { person, .. }
-            | Self::IdentityChangeProposed { person }
-            | Self::IdentificationUndone { person, .. }
-            | Self::AffiliationChanged { person, .. }
-            | Self::CredentialChanged { person, .. }
-            | Self::ConsentGranted { person, .. }
-            | Self::ConsentReviewed { person, .. }
-            | Self::ConsentRevoked { person, .. }
-            | Self::ConsentRequested { person, .. }
-            | Self::ConsentAnswered { person, .. }
-            | Self::ConsentRequestExpired { person, .. }
-            | Self::OrderEntered { person, .. }
-            | Self::OrderCountersigned { person, .. }
-            | Self::OrderEnded { person, .. }
-            | Self::BasisChanged { person, .. }
-            | Self::Undecided { person, .. }
-            | Self::JustificationOwed { person, .. }
-            | Self::Justified { person, .. }
-            | Self::JustificationOverdue { person, .. }
-            | Self::Denied { person, .. }
-            | Self::Disclosed { person, .. }
-            | Self::EnvelopeAttached { person, .. }
-            | Self::EnvelopeReleased { person, .. }
-            | Self::EnvelopeShredded { person, .. } => Some(*person),
-            Self::Booked { crossing: None, .. } | Self::Arrived { crossing: None, .. }
-            | Self::InstitutionPut { .. } | Self::FacilityPut { .. }
-            | Self::FacilityClosed { .. } | Self::FacilityMerged { .. }
-            | Self::ServiceClosed { .. } | Self::FacilityReopened { .. }
-            | Self::ServiceReopened { .. } | Self::Staff(_)
-            | Self::CapacityProposed { .. } | Self::CapacityConfirmed { .. }
-            | Self::ClaimHeld { .. } | Self::IntakeSet { .. } | Self::PreparationSet { .. }
-            | Self::Suspended { .. } | Self::Resumed { .. }
-            | Self::EmergencyRateSet { .. }
-            | Self::EnvelopeKeyPublished { .. } | Self::BedsChanged { .. }
-            | Self::AgendaPublished { .. } | Self::SlotsBlocked { .. }
-            | Self::AgendaWithdrawn { .. } | Self::Extended { .. }
-            | Self::Overdue { .. } | Self::Disputed { .. } | Self::Corrected { .. }
-            | Self::Returned { .. } | Self::FeedApplied { .. } | Self::PolicyPut { .. }
-            | Self::Exported { .. } | Self::LevelRaised { .. }
-            | Self::TokensRevoked { .. } => None,
-        }
+    fn commitment(&self) -> Option<CommitmentId> {
+        None
     }
 }
+
+impl<T: Subject> Subject for Option<T> {
+    fn person(&self) -> Option<PersonId> {
+        self.as_ref()?.person()
+    }
+
+    fn commitment(&self) -> Option<CommitmentId> {
+        self.as_ref()?.commitment()
+    }
+}
+
+impl Subject for PersonId {
+    fn person(&self) -> Option<PersonId> {
+        Some(*self)
+    }
+}
+
+impl Subject for CommitmentId {
+    fn commitment(&self) -> Option<CommitmentId> {
+        Some(*self)
+    }
+}
+
+impl Subject for Crossing {
+    fn person(&self) -> Option<PersonId> {
+        Some(self.person)
+    }
+}
+
+impl Subject for Representation {
+    fn person(&self) -> Option<PersonId> {
+        Some(self.person)
+    }
+}
+
+impl Subject for CareEvent {
+    fn person(&self) -> Option<PersonId> {
+        self.person
+    }
+}
+
+impl Subject for ReferralEvent {
+    fn commitment(&self) -> Option<CommitmentId> {
+        Self::commitment(self)
+    }
+}
+
+impl Subject for StaffEvent {}

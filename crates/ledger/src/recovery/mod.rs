@@ -6,5 +6,6 @@ pub(crate) mod incarnation;
 mod later;
 pub(crate) mod replay;
 mod replay_care;
+mod replay_catalogue;
 mod replay_staff;
 pub(crate) mod withdrawals;

@@ -10,13 +10,12 @@ use crate::ledger::Ledger;
 use crate::limits::AGENDA_ID_RESTORE_GAP;
 use crate::model::{
     AddedField, AgendaId, Basis, BasisKind, CallerContext, Commitment, CommitmentExtras,
-    CommitmentId, ConsentId, Moment, PackedExtras, Person, PersonId, Place, Revision, Status,
+    CommitmentId, ConsentId, Moment, PackedExtras, Person, PersonId, Place, Representation,
+    Revision, Status,
 };
-use crate::operations::command::Operation;
 use crate::operations::{
-    BlockSlots, CloseFacility, CloseService, ConfirmCapacity, EndLogins, EndRepresentation,
-    ErasePerson, MergeFacility, MergePersons, PublishAgenda, PutInstitution, RaiseLevel,
-    ReopenFacility, ReopenService, SetEmergencyRate, SetIntake, SetPreparation, WithdrawAgenda,
+    BlockSlots, ConfirmCapacity, EndLogins, EndRepresentation, ErasePerson, MergePersons,
+    PublishAgenda, RaiseLevel, WithdrawAgenda,
 };
 use crate::state::{ApplyContext, State};
 use alloc::vec::Vec;
@@ -43,7 +42,6 @@ impl Ledger {
     }
 
     fn replay_event(&mut self, event: &Event) -> bool {
-        let operation = self.operation_for_event(&event.kind);
         // The emitted events are discarded, because the journal already has them.
         let mut discarded = Vec::new();
         let mut context = ApplyContext {
@@ -61,75 +59,7 @@ impl Ledger {
             },
             policy: event.policy,
         };
-        context.replay(event, operation)
-    }
-
-    /// Returns the operation that produces this event, or `None` if the event lacks data needed to
-    /// rebuild the operation.
-    fn operation_for_event(&self, kind: &EventKind) -> Option<Operation> {
-        Some(match kind {
-            EventKind::InstitutionPut { code, institution } => {
-                let code = *code;
-                let institution = institution.clone();
-                Operation::PutInstitution(PutInstitution {
-                    code,
-                    institution,
-                    expected: AddedField(None),
-                })
-            }
-            EventKind::FacilityClosed { clues } => {
-                Operation::CloseFacility(CloseFacility { facility: self.resolve_clues(clues)? })
-            }
-            EventKind::FacilityReopened { clues } => {
-                Operation::ReopenFacility(ReopenFacility { facility: self.resolve_clues(clues)? })
-            }
-            EventKind::FacilityMerged { clues, into } => Operation::MergeFacility(MergeFacility {
-                duplicate: self.resolve_clues(clues)?,
-                into: *into,
-            }),
-            EventKind::ServiceClosed { service } => {
-                Operation::CloseService(CloseService { service: *service })
-            }
-            EventKind::ServiceReopened { service } => {
-                Operation::ReopenService(ReopenService { service: *service })
-            }
-            EventKind::CapacityConfirmed { service, beds } => {
-                Operation::ConfirmCapacity(ConfirmCapacity { service: *service, beds: *beds })
-            }
-            EventKind::EmergencyRateSet { clues, rate } => {
-                let facility = self.resolve_clues(clues)?;
-                Operation::SetEmergencyRate(SetEmergencyRate { facility, rate: *rate })
-            }
-            EventKind::PreparationSet { service, text } => {
-                Operation::SetPreparation(SetPreparation { service: *service, text: text.clone() })
-            }
-            EventKind::IntakeSet { service, intake } => Operation::SetIntake(SetIntake {
-                service: *service,
-                intake: *intake,
-                expected: AddedField(None),
-            }),
-            EventKind::SlotsBlocked { agenda, first, count, blocked } => {
-                let agenda = *agenda;
-                let first = *first;
-                let count = *count;
-                let blocked = *blocked;
-                Operation::BlockSlots(BlockSlots { agenda, first, count, blocked })
-            }
-            EventKind::AgendaWithdrawn { agenda } => {
-                Operation::WithdrawAgenda(WithdrawAgenda { agenda: *agenda })
-            }
-            EventKind::TokensRevoked { of } => Operation::EndLogins(EndLogins { author: *of }),
-            EventKind::LevelRaised { level } => Operation::RaiseLevel(RaiseLevel { to: *level }),
-            EventKind::PersonErased { person } => {
-                Operation::ErasePerson(ErasePerson { person: *person })
-            }
-            EventKind::RepresentationEnded(item) => {
-                let person = item.person;
-                let representative = item.representative;
-                Operation::EndRepresentation(EndRepresentation { person, representative })
-            }
-            _ => return None,
-        })
+        context.replay(event)
     }
 }
 
@@ -160,10 +90,9 @@ impl State {
 }
 
 impl ApplyContext<'_> {
-    /// Replays an event, and returns whether it was recovered. `operation` is the one that produces
-    /// the event, if it could be rebuilt.
+    /// Replays an event, and returns whether it was recovered.
     #[deny(clippy::wildcard_enum_match_arm)]
-    fn replay(&mut self, event: &Event, operation: Option<Operation>) -> bool {
+    fn replay(&mut self, event: &Event) -> bool {
         match &event.kind {
             EventKind::Granted { .. } => self.replay_grant(event),
             EventKind::Schedule(change) => self.apply_schedule_event(change.clone()),
@@ -175,7 +104,11 @@ impl ApplyContext<'_> {
                 self.state.calendars.put(*owner, *calendar);
                 true
             }
-            EventKind::Suspended { .. } | EventKind::Resumed { .. } => self.replay_diversion(event),
+            any_event!(Diversion) => self.replay_diversion(event),
+            any_event!(Catalogue) => {
+                let operation = self.state.catalogue_operation(&event.kind);
+                operation.is_some_and(|operation| operation.apply(self).is_ok())
+            }
             EventKind::Staff(staff_event) => self.replay_staff_event(staff_event),
             EventKind::Details(details_event) => self.replay_details(details_event),
             EventKind::Care(care_event) => self.replay_care(care_event, event.facility),
@@ -220,26 +153,21 @@ impl ApplyContext<'_> {
             | EventKind::Exchanged { .. }
             | EventKind::BasisChanged { .. }
             | EventKind::Undecided { .. } => self.replay_commitment_change(&event.kind),
-            EventKind::InstitutionPut { .. }
-            | EventKind::FacilityClosed { .. }
-            | EventKind::FacilityMerged { .. }
-            | EventKind::ServiceClosed { .. }
-            | EventKind::CapacityConfirmed { .. }
-            | EventKind::SlotsBlocked { .. }
-            | EventKind::AgendaWithdrawn { .. }
-            | EventKind::IntakeSet { .. }
-            | EventKind::PreparationSet { .. }
-            | EventKind::EmergencyRateSet { .. }
-            | EventKind::FacilityReopened { .. }
-            | EventKind::ServiceReopened { .. }
-            | EventKind::PersonErased { .. }
-            | EventKind::RepresentationEnded(_)
-            | EventKind::LevelRaised { .. }
-            | EventKind::TokensRevoked { .. } => operation.is_some_and(|it| it.apply(self).is_ok()),
+            &EventKind::CapacityConfirmed { service, beds } => {
+                ConfirmCapacity { service, beds }.apply(self).is_ok()
+            }
+            &EventKind::SlotsBlocked { agenda, first, count, blocked } => {
+                BlockSlots { agenda, first, count, blocked }.apply(self).is_ok()
+            }
+            &EventKind::AgendaWithdrawn { agenda } => WithdrawAgenda { agenda }.apply(self).is_ok(),
+            &EventKind::TokensRevoked { of } => EndLogins { author: of }.apply(self).is_ok(),
+            &EventKind::LevelRaised { level } => RaiseLevel { to: level }.apply(self).is_ok(),
+            &EventKind::PersonErased { person } => ErasePerson { person }.apply(self).is_ok(),
+            &EventKind::RepresentationEnded(Representation { person, representative, .. }) => {
+                EndRepresentation { person, representative }.apply(self).is_ok()
+            }
             // These events lack the data to rebuild their change.
-            EventKind::FacilityPut { .. }
-            | EventKind::EnvelopeKeyPublished { .. }
-            | EventKind::PersonRegistered { .. }
+            EventKind::PersonRegistered { .. }
             | EventKind::PersonLinked { .. }
             | EventKind::IdentityChangeProposed { .. }
             | EventKind::AffiliationChanged { .. }

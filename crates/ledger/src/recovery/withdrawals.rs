@@ -82,37 +82,7 @@ impl Withdrawal {
             | EventKind::Read(ReadEvent::ListRead { .. })
             | EventKind::Details(DetailsEvent::PhoneVerified { .. })
             | EventKind::Details(DetailsEvent::DetailsDestroyed { .. })
-            | EventKind::InstitutionPut { .. }
-            | EventKind::FacilityPut { .. }
-            | EventKind::FacilityClosed { .. }
-            | EventKind::FacilityMerged { .. }
-            | EventKind::ServiceClosed { .. }
-            | EventKind::CapacityProposed { .. }
-            | EventKind::CapacityConfirmed { .. }
-            | EventKind::ClaimHeld { .. }
-            | EventKind::BedsChanged { .. }
-            | EventKind::AgendaPublished { .. }
-            | EventKind::SlotsBlocked { .. }
-            | EventKind::AgendaWithdrawn { .. }
-            | EventKind::IntakeSet { .. }
-            | EventKind::PreparationSet { .. }
-            | EventKind::Suspended { .. }
-            | EventKind::Resumed { .. }
-            | EventKind::EmergencyRateSet { .. }
-            | EventKind::FacilityReopened { .. }
-            | EventKind::ServiceReopened { .. }
-            | EventKind::EnvelopeKeyPublished { .. }
             | EventKind::Schedule(_)
-            | EventKind::Granted { .. }
-            | EventKind::Booked { .. }
-            | EventKind::Extended { .. }
-            | EventKind::Arrived { .. }
-            | EventKind::Overdue { .. }
-            | EventKind::Disputed { .. }
-            | EventKind::Ended { .. }
-            | EventKind::Returned { .. }
-            | EventKind::Corrected { .. }
-            | EventKind::Exchanged { .. }
             | EventKind::PersonRegistered { .. }
             | EventKind::PersonLinked { .. }
             | EventKind::IdentityChangeProposed { .. }
@@ -137,6 +107,12 @@ impl Withdrawal {
             | EventKind::Disclosed { .. }
             | EventKind::Exported { .. }
             | EventKind::Referral { .. } => return None,
+            // These topics end no access and remove no personal data.
+            any_event!(Catalogue)
+            | any_event!(Diversion)
+            | any_event!(Capacity)
+            | any_event!(Agenda)
+            | any_event!(Commitment) => return None,
         })
     }
 

@@ -165,95 +165,16 @@ fn read_event(mut input: Input<'_>, base: EventBaseline) -> Result<Event, Decode
     })
 }
 
-choices! {
-    EventKind {
-        1 InstitutionPut { 1 one code, 2 one institution },
-        2 FacilityPut { 1 one clues },
-        3 FacilityClosed { 1 one clues },
-        4 FacilityMerged { 1 one clues, 2 one into },
-        5 ServiceClosed { 1 one service },
-        6 CapacityProposed { 1 one service, 2 one beds },
-        7 CapacityConfirmed { 1 one service, 2 one beds },
-        8 ClaimHeld { 1 one service, 2 one beds, 3 one registered },
-        9 BedsChanged { 1 one service, 2 one available, 3 one overcommitted, 4 one sequence },
-        20 AgendaPublished { 1 one service, 2 one agenda, 3 one shape, 4 added weekly },
-        21 SlotsBlocked { 1 one agenda, 2 one first, 3 one count, 4 one blocked },
-        22 AgendaWithdrawn { 1 one agenda },
-        23 IntakeSet { 1 one service, 2 one intake },
-        240 PreparationSet { 1 one service, 2 maybe text },
-        150 Suspended { 1 one facility, 2 one suspension },
-        151 Resumed { 1 one facility, 2 one target },
-        24 FacilityReopened { 1 one clues },
-        25 ServiceReopened { 1 one service },
-        26 EnvelopeKeyPublished { 1 one clues, 2 one fingerprint },
-        230 EmergencyRateSet { 1 one clues, 2 one rate },
-        27 Schedule(what),
-        160 Staff(what),
-        30 Granted {
-            1 one commitment, 2 one place, 3 one service, 4 one number, 5 one start, 6 one group,
-            7 one booked, 8 one deadline, 9 maybe person, 10 maybe basis,
-            11 maybe transferred_from, 12 one overcapacity, 13 maybe reason, 20 added sender,
-            21 added agreed, 30 added length_seconds, 22 added visit
-        },
-        31 Booked { 1 one commitment, 2 one deadline, 3 maybe crossing },
-        32 Extended { 1 one commitment, 2 one deadline },
-        33 Arrived { 1 one commitment, 2 maybe crossing, 10 added lacks_capability, 11 added time },
-        34 Overdue { 1 one commitment },
-        35 Disputed { 1 one commitment, 2 maybe reason },
-        36 Ended {
-            1 one commitment, 2 one place, 3 one number, 4 one ending, 5 maybe person, 6 one start,
-            10 added provided
-        },
-        37 Returned { 1 one service, 2 one number },
-        38 Corrected {
-            1 one commitment, 2 maybe ended, 3 one number, 4 one deadline, 5 one reason
-        },
-        39 Exchanged {
-            1 one commitment, 2 maybe person, 3 one place, 4 one number, 5 one with,
-            10 added provided
-        },
-        50 PersonRegistered { 1 one person, 2 one status },
-        51 PersonLinked { 1 one person, 2 one version },
-        52 PersonErased { 1 one person },
-        53 PersonsMerged { 1 one person, 2 one into },
-        235 IdentityChangeProposed { 1 one person },
-        78 IdentificationUndone { 1 one person, 2 one from },
-        54 AffiliationChanged { 1 one person, 2 one affiliation },
-        55 CredentialChanged { 1 one person, 2 one generation, 3 one status, 4 one until },
-        56 FeedApplied { 1 one institution, 2 one sequence, 3 one changed, 4 one unknown },
-        57 PersonUnlinked { 1 one person, 2 one version },
-        58 PersonDied { 1 one person, 2 maybe mistake },
-        59 Represented(one),
-        77 RepresentationEnded(one),
-        140 Details(what),
-        170 Care(what),
-        60 ConsentGranted {
-            1 one consent, 2 one person, 3 one purposes, 4 one institutions, 5 one until,
-            6 one channel, 7 added evidence
-        },
-        130 ConsentReviewed { 1 one consent, 2 one person, 3 one review },
-        61 ConsentRevoked { 1 one consent, 2 one person },
-        62 ConsentRequested { 1 one request, 2 one person, 3 one deadline },
-        63 ConsentAnswered { 1 one request, 2 one person, 3 maybe consent },
-        64 ConsentRequestExpired { 1 one request, 2 one person },
-        65 OrderEntered { 1 one order, 2 one person },
-        66 OrderCountersigned { 1 one order, 2 one person },
-        67 OrderEnded { 1 one order, 2 one person },
-        68 BasisChanged { 1 one commitment, 2 one person, 3 maybe basis },
-        69 Undecided { 1 one commitment, 2 one person, 3 one deadline },
-        70 JustificationOwed { 1 one justification, 2 one commitment, 3 one person, 4 one due },
-        71 Justified { 1 one justification, 2 one person, 3 one reason },
-        72 JustificationOverdue { 1 one justification, 2 one person },
-        73 PolicyPut { 1 one version },
-        74 Denied { 1 one person, 2 one action, 3 one denial, 4 maybe institution },
-        75 LevelRaised { 1 one level },
-        76 TokensRevoked { 1 one of },
-        80 EnvelopeAttached { 1 one commitment, 2 one person, 3 one hash },
-        81 EnvelopeReleased { 1 one commitment, 2 one person, 3 one hash, 4 maybe basis },
-        82 EnvelopeShredded { 1 one commitment, 2 one person },
-        83 Disclosed { 1 one person, 2 maybe institution, 3 one purpose, 4 maybe basis },
-        84 Exported { 1 one kind, 2 one first, 3 one last, 4 one to },
-        85 Read(what),
-        100 Referral { 1 one referral, 2 maybe person, 3 one event },
-    }
+/// Defines the `EventKind` oneof, taking the numbers from the ledger's own table of events.
+macro_rules! event_codec {
+    ($(#[$_about:meta])* pub enum EventKind { $([$_topic:ident] $(
+        $(#[$_doc:meta])+ $number:literal $name:ident
+        $(($value:ident: $_inner:ty))?
+        $({ $($(#[$_note:meta])* $inner:literal $mode:ident $field:ident: $_type:ty),* $(,)? })?,
+    )*)* }) => {
+        choices! {
+            EventKind { $($($number $name $(($value))? $({ $($inner $mode $field),* })?,)*)* }
+        }
+    };
 }
+ledger::each_event!(event_codec);

@@ -7,3 +7,11 @@ pub(crate) mod heartbeat;
 pub(crate) mod record_presence;
 pub(crate) mod report;
 pub(crate) mod set_beds;
+
+pub use acknowledge::Acknowledge;
+pub use confirm_capacity::ConfirmCapacity;
+pub use count_beds::CountBeds;
+pub use heartbeat::Heartbeat;
+pub use record_presence::RecordPresence;
+pub use report::Report;
+pub use set_beds::SetBeds;

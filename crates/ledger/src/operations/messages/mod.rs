@@ -9,3 +9,13 @@ pub(crate) mod record_line_call;
 pub(crate) mod record_receipt;
 pub(crate) mod record_result_call;
 pub(crate) mod record_result_notice;
+
+pub use answer_link::AnswerLink;
+pub use codes::{EnterCode, IssueCode};
+pub use deliveries::{QueueMessage, RecordDelivery};
+pub use put_opt_out::PutOptOut;
+pub use record_call::RecordCall;
+pub use record_line_call::RecordLineCall;
+pub use record_receipt::RecordReceipt;
+pub use record_result_call::RecordResultCall;
+pub use record_result_notice::RecordResultNotice;

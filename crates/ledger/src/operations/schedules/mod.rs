@@ -12,3 +12,13 @@ pub(crate) mod reconcile;
 pub(crate) mod roll_schedule;
 pub(crate) mod weekly;
 pub(crate) mod withdraw_agenda;
+
+pub use block_slots::BlockSlots;
+pub use join_waiting::JoinWaiting;
+pub use leave_waiting::LeaveWaiting;
+pub use offer_place::OfferPlace;
+pub use publish_agenda::PublishAgenda;
+pub use put_calendar::PutCalendar;
+pub use put_schedule::PutSchedule;
+pub use roll_schedule::RollSchedule;
+pub use withdraw_agenda::WithdrawAgenda;

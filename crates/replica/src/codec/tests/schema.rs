@@ -289,6 +289,7 @@ fn read_documentation(folder: &Path, into: &mut BTreeMap<String, String>) {
             let item = item.trim_start_matches(|c: char| c.is_ascii_digit() || c == ' ');
             // Ignore the fields of a variant that is written on one line.
             let item = item.split(" { ").next().unwrap_or(item);
+            let item = item.split('(').next().unwrap_or(item);
             let before_type = item.split(": ").next().unwrap_or_default();
             let name = if before_type.len() < item.len() {
                 before_type.split(' ').next_back()
