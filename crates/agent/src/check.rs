@@ -105,7 +105,7 @@ async fn check_permission(site: &Site, session: &Session) -> Result<(), ClientEr
         let request = attempt.streaming_request(tokio_stream::once(opening_request(site, session)));
         async move { CapacityServiceClient::new(attempt.channel).stream_capacity(request).await }
     };
-    let first = session.read(open).await?.message().await;
+    let first = session.open_stream(open).await?.message().await;
     first.map(drop).map_err(|status| session.stream_error(status))
 }
 

@@ -2,10 +2,16 @@
 //!
 //! Must not use: any crate of the workspace, so that only a change to `proto/` recompiles it.
 
+mod call;
+mod methods;
 mod mutating;
+mod pager;
 mod unary;
 
+pub use call::{Call, Caller, RawCall, RawReply, Reply, Unsent};
 pub use mutating::MutatingRequest;
+pub use pager::{PageRequest, PageResponse, Pager};
+pub use unary::Wire;
 
 /// The public messages, clients and services of package `cupo.v1`.
 #[allow(missing_docs, unused_qualifications, clippy::all)]

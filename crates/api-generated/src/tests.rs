@@ -3,8 +3,9 @@
 //! Run `CUPO_GENERATE=1 cargo test -p api-generated` to regenerate it after a change.
 
 use prost::Message;
-use prost_reflect::{DescriptorPool, DynamicMessage, Value};
+use prost_reflect::{DescriptorPool, DynamicMessage, MethodDescriptor, ServiceDescriptor, Value};
 use prost_types::FileDescriptorSet;
+use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 
 /// Generates `cupo.v1.rs`, `cupo.internal.v1.rs` and the descriptors for reflection.
@@ -25,7 +26,10 @@ fn generate(out_dir: &Path) {
     };
     let public = keep_only_comments(&compile(&public));
     std::fs::write(out_dir.join("cupo.v1.bin"), &public).expect("the output directory is writable");
-    std::fs::write(out_dir.join("changing.rs"), mutating_request_list(&public))
+    let pool = DescriptorPool::decode(public.as_slice()).expect("the descriptors are valid");
+    std::fs::write(out_dir.join("changing.rs"), mutating_request_list(&pool))
+        .expect("the output directory is writable");
+    std::fs::write(out_dir.join("methods.rs"), method_lists(&pool))
         .expect("the output directory is writable");
     // Compile the peer protocol separately, so that it is left out of the descriptors served
     // through reflection.
@@ -45,13 +49,13 @@ fn generate(out_dir: &Path) {
             .out_dir(out_dir);
         messages.compile_fds(set).expect("code generation succeeds");
     }
-    let rewrite = |name: &str, transform: fn(&str) -> String| {
+    let rewrite = |name: &str, transform: &dyn Fn(&str) -> String| {
         let code = std::fs::read_to_string(out_dir.join(name)).expect("the generated file exists");
         std::fs::write(out_dir.join(name), transform(&code))
             .expect("the output directory is writable");
     };
-    rewrite("cupo.v1.rs", |code| remove_async_trait(&use_raw_codec(code)));
-    rewrite("cupo.internal.v1.rs", remove_async_trait);
+    rewrite("cupo.v1.rs", &|code| remove_async_trait(&use_raw_codec(code, &pool)));
+    rewrite("cupo.internal.v1.rs", &remove_async_trait);
 }
 
 /// Rewrites the generated service traits so that a plain `async fn` can implement them. The bounds
@@ -72,27 +76,101 @@ fn remove_async_trait(code: &str) -> String {
     output
 }
 
-/// Rewrites the generated code so that unary calls use the raw-bytes codec in `unary.rs`, which
-/// keeps tonic's call code from being compiled again for each method.
-fn use_raw_codec(code: &str) -> String {
-    const CODEC: &str = "tonic_prost::ProstCodec::default()";
-    const CLIENT: &str = "crate::unary::answer(self.inner.unary(\
-                          req.map(crate::unary::encode_message), path, codec).await?)";
-    let mut parts = code.split(CODEC);
-    let mut output = parts.next().unwrap_or_default().to_owned();
-    for part in parts {
-        let raw = part
-            .replace("grpc.unary(method,", "grpc.unary(crate::unary::method(method),")
-            .replace("self.inner.unary(req, path, codec).await", CLIENT);
-        output += if raw == part { CODEC } else { "crate::unary::RawCodec" };
-        output += &raw;
+/// Rewrites the client and the server of each unary method to use `unary.rs`, which keeps tonic's
+/// call code from being compiled again for each method.
+fn use_raw_codec(code: &str, pool: &DescriptorPool) -> String {
+    let mut code = code.to_owned();
+    for method in pool.services().flat_map(|service| unary_methods(&service)) {
+        let path = format!("{:?}", method_path(&method));
+        let name = to_snake_case(method.name());
+
+        let client = code.find(&path).expect("the client names the path");
+        let start = code[..client].rfind("self.inner\n").expect("the client waits until ready");
+        let end = client + code[client..].find("\n        }\n").expect("the method ends");
+        let body = format!(
+            "let request = crate::unary::encode_request(request.into_request());
+            let path = {path};
+            crate::unary::decode_response(crate::unary::send(&mut self.inner, path, request).await)"
+        );
+        code.replace_range(start..end, &body);
+
+        let start = code.find(&format!("{path} => {{")).expect("the server matches the path");
+        let end = start + code[start..].find("\n                }\n").expect("the arm ends");
+        let arm = format!(
+            "{path} => {{
+                    let inner = Arc::clone(&self.inner);
+                    let limits = (self.max_decoding_message_size, self.max_encoding_message_size);
+                    crate::unary::serve(req, limits, Box::new(|request| Box::pin(async move {{
+                        let request = crate::unary::decode_request(request)?;
+                        crate::unary::encode_response(T::{name}(&inner, request).await)
+                    }})))"
+        );
+        code.replace_range(start..end, &arm);
     }
-    output
+    code
+}
+
+fn unary_methods(service: &ServiceDescriptor) -> Vec<MethodDescriptor> {
+    service.methods().filter(|it| !it.is_client_streaming() && !it.is_server_streaming()).collect()
+}
+
+fn method_path(method: &MethodDescriptor) -> String {
+    format!("/{}/{}", method.parent_service().full_name(), method.name())
+}
+
+fn to_snake_case(name: &str) -> String {
+    let mut snake = String::new();
+    for letter in name.chars() {
+        if letter.is_ascii_uppercase() && !snake.is_empty() {
+            snake.push('_');
+        }
+        snake.push(letter.to_ascii_lowercase());
+    }
+    snake
+}
+
+/// Generates the lists that `methods.rs` includes.
+fn method_lists(pool: &DescriptorPool) -> String {
+    let mut code = "// This file is @generated from proto/.\ncalls! {\n".to_owned();
+    let mut messages = BTreeSet::new();
+    for service in pool.services() {
+        code +=
+            &format!("    {}_client::{}Client {{\n", to_snake_case(service.name()), service.name());
+        for method in unary_methods(&service) {
+            let [request, response] = [method.input(), method.output()];
+            code += &format!(
+                "        {}({}) -> {} = {:?};\n",
+                to_snake_case(method.name()),
+                request.name(),
+                response.name(),
+                method_path(&method)
+            );
+            messages.extend([request, response].map(|message| message.name().to_owned()));
+        }
+        code += "    }\n";
+    }
+    code += "}\n";
+
+    let lists = [
+        ("wire", None),
+        ("page_requests", Some("page_token")),
+        ("page_responses", Some("next_page_token")),
+    ];
+    for (list, field) in lists {
+        code += &format!("{list}! {{\n");
+        for name in &messages {
+            let message = pool.get_message_by_name(&format!("cupo.v1.{name}")).expect(name);
+            if field.is_none_or(|field| message.get_field_by_name(field).is_some()) {
+                code += &format!("    {name},\n");
+            }
+        }
+        code += "}\n";
+    }
+    code
 }
 
 /// Generates the list of mutating requests.
-fn mutating_request_list(set: &[u8]) -> String {
-    let pool = DescriptorPool::decode(set).expect("the compiled descriptors are valid");
+fn mutating_request_list(pool: &DescriptorPool) -> String {
     let fields = ["request_id", "author", "policy_version"];
     let all = pool
         .all_messages()
@@ -133,7 +211,7 @@ fn generated_code_is_up_to_date() {
     }
     let output = tempfile::tempdir().expect("failed to create a temporary directory");
     generate(output.path());
-    for name in ["cupo.v1.rs", "cupo.internal.v1.rs", "cupo.v1.bin", "changing.rs"] {
+    for name in ["cupo.v1.rs", "cupo.internal.v1.rs", "cupo.v1.bin", "changing.rs", "methods.rs"] {
         let read = |folder: &Path| std::fs::read(folder.join(name)).unwrap_or_default();
         assert!(
             read(output.path()) == read(&checked_in),

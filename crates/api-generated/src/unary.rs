@@ -4,8 +4,12 @@
 
 use prost::Message;
 use prost::bytes::{Buf, BufMut, Bytes};
+use std::convert::Infallible;
+use tonic::body::Body;
+use tonic::client::{Grpc, GrpcService};
 use tonic::codec::{BufferSettings, Codec, DecodeBuf, Decoder, EncodeBuf, Encoder};
-use tonic::codegen::BoxFuture;
+use tonic::codegen::http::uri::PathAndQuery;
+use tonic::codegen::{Body as HttpBody, BoxFuture, StdError, http};
 use tonic::server::UnaryService;
 use tonic::{Request, Response, Status};
 
@@ -16,8 +20,23 @@ const BUFFER_BYTES: usize = 256;
 /// The size at which tonic sends its buffer. A unary call has one message, so any value works.
 const FLUSH_BYTES: usize = 32 << 10;
 
+/// The request or response of a unary method. Prost's own methods are generic over the buffer, so
+/// every crate that called them would compile each message's codec again.
+pub trait Wire {
+    /// Encodes the message.
+    fn to_bytes(&self) -> Bytes;
+
+    /// Decodes a message.
+    ///
+    /// # Errors
+    /// Fails with INTERNAL, as gRPC specifies, if the bytes are malformed.
+    fn from_bytes(bytes: Bytes) -> Result<Self, Status>
+    where
+        Self: Sized;
+}
+
 /// A codec that passes message bytes through unchanged.
-pub(crate) struct RawCodec;
+struct RawCodec;
 
 impl Codec for RawCodec {
     type Encode = Bytes;
@@ -63,43 +82,73 @@ impl Decoder for RawCodec {
 
 type ResponseFuture = BoxFuture<Response<Bytes>, Status>;
 
-/// A type-erased server method.
-pub(crate) struct Method(Box<dyn FnMut(Request<Bytes>) -> Result<ResponseFuture, Status> + Send>);
+/// A type-erased server method, for one call.
+struct Method(Option<Box<dyn FnOnce(Request<Bytes>) -> ResponseFuture + Send>>);
 
 impl UnaryService<Bytes> for Method {
     type Response = Bytes;
     type Future = ResponseFuture;
 
     fn call(&mut self, request: Request<Bytes>) -> ResponseFuture {
-        self.0(request).unwrap_or_else(|status| Box::pin(async { Err(status) }))
+        self.0.take().expect("tonic calls a unary method once")(request)
     }
 }
 
-/// Wraps a typed server method so that it takes and returns bytes.
-pub(crate) fn method<Q: Message + Default, A: Message + 'static>(
-    mut typed: impl UnaryService<Q, Response = A, Future = BoxFuture<Response<A>, Status>>
-    + Send
-    + 'static,
-) -> Method {
-    Method(Box::new(move |request| {
-        let (metadata, extensions, bytes) = request.into_parts();
-        let response =
-            typed.call(Request::from_parts(metadata, extensions, decode_message(bytes)?));
-        Ok(Box::pin(async { Ok(response.await?.map(encode_message)) }))
-    }))
+/// Serves one call. The limits are the sizes of the largest request and response.
+pub(crate) fn serve<B>(
+    request: http::Request<B>,
+    (request_max, response_max): (Option<usize>, Option<usize>),
+    method: Box<dyn FnOnce(Request<Bytes>) -> ResponseFuture + Send>,
+) -> BoxFuture<http::Response<Body>, Infallible>
+where
+    B: HttpBody<Error: Into<StdError> + Send> + Send + 'static,
+{
+    Box::pin(async move {
+        let mut server = tonic::server::Grpc::new(RawCodec)
+            .apply_max_message_size_config(request_max, response_max);
+        Ok(server.unary(Method(Some(method)), request).await)
+    })
 }
 
-/// Decodes the response that a client received.
-pub(crate) fn answer<A: Message + Default>(raw: Response<Bytes>) -> Result<Response<A>, Status> {
-    let (metadata, bytes, extensions) = raw.into_parts();
-    Ok(Response::from_parts(metadata, decode_message(bytes)?, extensions))
+/// Makes one call as a client.
+pub(crate) async fn send<T>(
+    client: &mut Grpc<T>,
+    path: &'static str,
+    request: Request<Bytes>,
+) -> Result<Response<Bytes>, Status>
+where
+    T: GrpcService<Body, Error: Into<StdError>>,
+    T::ResponseBody: HttpBody<Data = Bytes, Error: Into<StdError> + Send> + Send + 'static,
+{
+    let not_ready = |error: StdError| Status::unknown(format!("Service was not ready: {error}"));
+    client.ready().await.map_err(|error| not_ready(error.into()))?;
+    client.unary(request, PathAndQuery::from_static(path), RawCodec).await
 }
 
-pub(crate) fn encode_message(message: impl Message) -> Bytes {
-    message.encode_to_vec().into()
+pub(crate) fn encode_request<Q: Wire>(request: Request<Q>) -> Request<Bytes> {
+    let (metadata, extensions, message) = request.into_parts();
+    Request::from_parts(metadata, extensions, message.to_bytes())
 }
 
-/// Decodes a message. gRPC specifies INTERNAL for messages that cannot be parsed.
-fn decode_message<M: Message + Default>(bytes: Bytes) -> Result<M, Status> {
+pub(crate) fn decode_request<Q: Wire>(request: Request<Bytes>) -> Result<Request<Q>, Status> {
+    let (metadata, extensions, bytes) = request.into_parts();
+    Ok(Request::from_parts(metadata, extensions, Q::from_bytes(bytes)?))
+}
+
+pub(crate) fn encode_response<R: Wire>(
+    response: Result<Response<R>, Status>,
+) -> Result<Response<Bytes>, Status> {
+    let (metadata, message, extensions) = response?.into_parts();
+    Ok(Response::from_parts(metadata, message.to_bytes(), extensions))
+}
+
+pub(crate) fn decode_response<R: Wire>(
+    response: Result<Response<Bytes>, Status>,
+) -> Result<Response<R>, Status> {
+    let (metadata, bytes, extensions) = response?.into_parts();
+    Ok(Response::from_parts(metadata, R::from_bytes(bytes)?, extensions))
+}
+
+pub(crate) fn decode_message<M: Message + Default>(bytes: Bytes) -> Result<M, Status> {
     M::decode(bytes).map_err(|error| Status::internal(error.to_string()))
 }

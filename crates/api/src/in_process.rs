@@ -25,23 +25,35 @@ pub use crate::v1::report_service_client::ReportServiceClient as Reports;
 pub use crate::v1::staff_service_client::StaffServiceClient as Staff;
 pub use crate::v1::study_service_client::StudyServiceClient as Studies;
 
-/// Calls an RPC and awaits its response. Omitted request fields get their defaults.
-///
-/// The context needs two methods: `prepare_call(message)` returns the services and a request with
-/// the caller's credentials, and `call_error(status)` returns the front end's error.
+/// Calls an RPC through a [`Caller`](crate::Caller), and awaits its response. Omitted request
+/// fields get their defaults.
 #[macro_export]
 macro_rules! rpc {
-    ($context:expr, $service:ident.$method:ident($request:ident {
-        $($name:ident $(: $value:expr)?),* $(,)?
-    })) => {{
+    ($caller:expr, $service:ident.$method:ident($($request:tt)*)) => {{
+        let call = <$crate::in_process::$service<$crate::Unsent>>::$method(
+            &$crate::message!($($request)*),
+        );
+        call.send($caller).await
+    }};
+}
+
+/// Returns a [`Pager`](crate::Pager) for a list RPC, which is written as for [`rpc!`].
+#[macro_export]
+macro_rules! rpc_pages {
+    ($service:ident.$method:ident($($request:tt)*)) => {
+        $crate::Pager::new(
+            <$crate::in_process::$service<$crate::Unsent>>::$method,
+            $crate::message!($($request)*),
+        )
+    };
+}
+
+/// Builds a message. Omitted fields get their defaults.
+#[macro_export]
+macro_rules! message {
+    ($message:ident { $($name:ident $(: $value:expr)?),* $(,)? }) => {{
         #[allow(clippy::needless_update, reason = "messages may gain fields")]
-        let message = $crate::v1::$request { $($name $(: $value)?,)* ..Default::default() };
-        let (services, request) = $context.prepare_call(message);
-        let mut client = $crate::in_process::$service::new(services);
-        let response = Box::pin(client.$method(request)).await;
-        match response {
-            Ok(response) => Ok(response.into_inner()),
-            Err(status) => Err($context.call_error(status)),
-        }
+        let message = $crate::v1::$message { $($name $(: $value)?,)* ..Default::default() };
+        message
     }};
 }

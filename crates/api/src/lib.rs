@@ -21,7 +21,10 @@ pub mod reason;
 pub mod time;
 pub mod validate;
 
-pub use api_generated::{MutatingRequest, internal, v1};
+pub use api_generated::{
+    Call, Caller, MutatingRequest, PageRequest, PageResponse, Pager, RawCall, RawReply, Reply,
+    Unsent, Wire, internal, v1,
+};
 pub use input::{FieldError, InputError, Problem};
 pub use limits::{AGE_YEARS_MAX, DEADLINE_MAX, FULL_NAME_BYTES_MAX};
 

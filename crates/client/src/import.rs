@@ -1,7 +1,7 @@
 //! The calls of a catalogue import.
 
 use crate::limits::PAGE_SIZE_MAX;
-use crate::{ClientError, LATEST, Session, call};
+use crate::{ClientError, LATEST, Session, call, pages};
 use api::convert::catalogue::{facility_profile, facility_record};
 use api::v1::capacity_service_client::CapacityServiceClient;
 use api::v1::catalogue_service_client::CatalogueServiceClient;
@@ -69,21 +69,13 @@ pub async fn import_batch(
 /// # Errors
 /// Fails if a server rejects the call or none responds in time.
 pub async fn fetch_facilities(session: &Session) -> Result<Vec<Facility>, ClientError> {
-    let mut facilities = Vec::new();
-    let mut request = ListFacilitiesRequest {
+    let request = ListFacilitiesRequest {
         page_size: PAGE_SIZE_MAX,
         show_closed: true,
         consistency: LATEST,
         ..ListFacilitiesRequest::default()
     };
-    loop {
-        let page = session.read(call!(CatalogueServiceClient::list_facilities, request)).await?;
-        facilities.extend(page.facilities);
-        if page.next_page_token.is_empty() {
-            return Ok(facilities);
-        }
-        request.page_token = page.next_page_token;
-    }
+    pages!(CatalogueServiceClient::list_facilities, request).collect(session, |it| it.facilities).await
 }
 
 /// Fetches a facility's profile, or `None` if the code is unknown.

@@ -4,7 +4,6 @@
 //! Start at [`Session`]; [`proof`] verifies a node's journal heads and proofs.
 
 pub mod attachments;
-mod call;
 mod call_kind;
 mod endpoints;
 mod error;

@@ -12,6 +12,7 @@ use crate::parameters::Parameter;
 use crate::reply::{Reply, write_resource};
 use crate::resources::{facility, service, slot};
 use crate::{ids, time};
+use api::{Caller, RawCall, RawReply};
 use api::v1::{self, ErrorReason};
 use http::{HeaderValue, StatusCode, header};
 use i18n::{Language, t};
@@ -28,19 +29,29 @@ const LANGUAGE: Language = Language::Es;
 /// The start of the URLs of the Slot extensions.
 const EXTENSIONS: &str = "http://fhir-registry.smarthealthit.org/StructureDefinition";
 
-/// Calls an RPC, and waits whenever the client's rate limit is used up. Failing instead would
-/// discard the calls made so far, so a large file might never be built.
-macro_rules! paced_rpc {
-    ($($call:tt)*) => {
-        loop {
-            match rpc!($($call)*) {
-                Err(error) if error.reason == Some(ErrorReason::RateLimited) => {
-                    tokio::time::sleep(error.retry_after.unwrap_or(BUILD_RETRY_DELAY)).await;
+/// A caller that waits whenever the client's rate limit is used up. Failing instead would discard
+/// the calls made so far, so a large file might never be built.
+struct Paced<'a>(&'a Context);
+
+impl Caller for Paced<'_> {
+    type Error = Error;
+
+    fn send_raw(&self, call: RawCall) -> RawReply<'_, Error> {
+        Box::pin(async move {
+            loop {
+                match self.0.send_raw(call.clone()).await {
+                    Err(error) if error.reason == Some(ErrorReason::RateLimited) => {
+                        tokio::time::sleep(error.retry_after.unwrap_or(BUILD_RETRY_DELAY)).await;
+                    }
+                    result => return result,
                 }
-                result => break result,
             }
-        }
-    };
+        })
+    }
+
+    fn decode_error(&self, status: tonic::Status) -> Error {
+        self.0.decode_error(status)
+    }
 }
 
 /// What a file lists.
@@ -167,24 +178,16 @@ async fn for_each_clinic(
     state: &str,
     mut visit: impl FnMut(&v1::Facility),
 ) -> Result<()> {
-    let mut token = String::new();
-    loop {
-        let page = paced_rpc!(
-            context,
-            Catalogue.list_facilities(ListFacilitiesRequest {
-                state: state.to_owned(),
-                page_size: PAGE_SIZE_MAX,
-                page_token: token.clone(),
-            })
-        )?;
+    let mut pages = rpc_pages!(Catalogue.list_facilities(ListFacilitiesRequest {
+        state: state.to_owned(),
+        page_size: PAGE_SIZE_MAX,
+    }));
+    while let Some(page) = pages.next(&Paced(context)).await? {
         let clinics = page.facilities.iter().filter(|it| service::bookable(it).next().is_some());
         clinics.for_each(&mut visit);
-        token = page.next_page_token;
-        if token.is_empty() {
-            return Ok(());
-        }
         tokio::task::yield_now().await;
     }
+    Ok(())
 }
 
 /// Builds the manifest entry by entry, because it has one for each facility in the country.
@@ -213,28 +216,23 @@ async fn build_manifest(context: &Context) -> Result<Vec<u8>> {
 
 async fn build_slots(context: &Context, name: String) -> Result<Vec<u8>> {
     let response =
-        paced_rpc!(context, Catalogue.get_facility(GetFacilityRequest { name: name.clone() }))?;
+        rpc!(&Paced(context), Catalogue.get_facility(GetFacilityRequest { name: name.clone() }))?;
     let facility = response.facility.unwrap_or_default();
     let services: Vec<&v1::Service> = service::bookable(&facility).collect();
     let mut bytes = Vec::new();
     for service in &services {
         let mut remaining = FILE_SLOTS_MAX / services.len();
-        let mut token = String::new();
-        while remaining > 0 {
-            let page = paced_rpc!(
-                context,
-                Capacities.list_slots(ListSlotsRequest {
-                    parent: service.name.clone(),
-                    page_size: remaining.min(PAGE_SIZE_MAX as usize) as i32,
-                    page_token: token.clone(),
-                })
-            )?;
-            for slot in &page.slots {
+        let mut pages = rpc_pages!(Capacities.list_slots(ListSlotsRequest {
+            parent: service.name.clone(),
+            page_size: remaining.min(PAGE_SIZE_MAX as usize) as i32,
+        }));
+        while remaining > 0
+            && let Some(page) = pages.next(&Paced(context)).await?
+        {
+            for slot in page.slots.iter().take(remaining) {
                 write_line(&mut bytes, published_slot(context, &facility, slot));
             }
-            token = page.next_page_token;
-            remaining =
-                if token.is_empty() { 0 } else { remaining.saturating_sub(page.slots.len()) };
+            remaining = remaining.saturating_sub(page.slots.len());
             tokio::task::yield_now().await;
         }
     }

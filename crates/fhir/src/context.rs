@@ -5,7 +5,7 @@ use crate::file_cache::FileCache;
 use crate::ids;
 use crate::parameters::Parameters;
 use crate::terminology::{CLUES_SYSTEM, reference_text, token_code};
-use api::v1;
+use api::{Caller, RawCall, RawReply, v1};
 use api::v1::consistency::Want;
 use futures::future::BoxFuture;
 use http::{Extensions, HeaderMap, HeaderValue, header};
@@ -76,6 +76,19 @@ pub struct Context {
     pub warnings: Arc<Mutex<Vec<Texts<String>>>>,
 }
 
+impl Caller for Context {
+    type Error = Error;
+
+    fn send_raw(&self, call: RawCall) -> RawReply<'_, Error> {
+        let (services, request) = self.prepare_call(());
+        Box::pin(async move { Ok(call.send(services, request).await?.into_inner()) })
+    }
+
+    fn decode_error(&self, status: Status) -> Error {
+        Error::from(status)
+    }
+}
+
 impl Context {
     /// Returns the language of display texts and errors.
     pub const fn language(&self) -> Language {
@@ -96,13 +109,7 @@ impl Context {
         std::mem::take(&mut self.warnings.lock().unwrap_or_else(PoisonError::into_inner))
     }
 
-    /// Converts the status of a failed `rpc!`.
-    pub fn call_error(&self, status: Status) -> Error {
-        Error::from(status)
-    }
-
-    /// Returns the services and the request for `rpc!`, with the client's credentials and
-    /// connection.
+    /// Returns the services and a request with the client's credentials and connection.
     pub fn prepare_call<T>(&self, message: T) -> (Routes, tonic::Request<T>) {
         let mut headers = self.headers_where(|name| {
             ADDRESS_HEADERS.contains(&name)

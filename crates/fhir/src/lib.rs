@@ -12,7 +12,7 @@
 //!
 //! Must not contain booking rules or read the ledger's state directly.
 
-#[macro_use(rpc)]
+#[macro_use(rpc, rpc_pages)]
 extern crate api;
 
 mod bulk;

@@ -15,7 +15,7 @@
 //! This crate has no booking logic, does not access the replica, and makes the browser contact no
 //! other host.
 
-#[macro_use(rpc)]
+#[macro_use(rpc, rpc_pages)]
 extern crate api;
 
 #[macro_use]

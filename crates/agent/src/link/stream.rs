@@ -45,7 +45,7 @@ impl Stream {
                 Ok::<_, Status>(response.map(|responses| (requests, responses)))
             }
         };
-        let (requests, responses) = session.read(open).await?;
+        let (requests, responses) = session.open_stream(open).await?;
         Ok(Self { requests, responses, last_sequence: 0, last_heard: Instant::now() })
     }
 

@@ -1,5 +1,6 @@
 //! The connections and settings that one CLI command uses to call the cluster.
 
+mod call;
 mod failover;
 
 use super::call_kind::CallKind;
@@ -9,14 +10,17 @@ use super::status;
 use crate::limits;
 use api::v1::cluster_service_client::ClusterServiceClient;
 use api::v1::{Author, GetStatusRequest, GetStatusResponse};
+use api::{Call, Caller, RawCall, RawReply, Reply, Wire};
 use auth::{ClientTls, TlsError, connector};
 use configuration::limits::CONNECT_TIMEOUT;
 use failover::Failover;
+use futures::future::BoxFuture;
 use i18n::{Language, Texts, process};
 use std::future::Future;
 use std::path::Path;
 use std::sync::atomic::{AtomicUsize, Ordering};
 use std::time::Duration;
+use tonic::codegen::Bytes;
 use tonic::metadata::{Ascii, MetadataMap, MetadataValue};
 use tonic::transport::{Channel, Endpoint};
 use tonic::{Request, Response, Status};
@@ -86,8 +90,34 @@ impl Attempt {
     /// # Errors
     /// Fails if the server rejects the call or does not respond.
     pub async fn status(self) -> Result<Response<GetStatusResponse>, Status> {
-        let request = self.request(GetStatusRequest {});
-        ClusterServiceClient::new(self.channel).get_status(request).await
+        self.send(crate::call!(ClusterServiceClient::get_status, GetStatusRequest {})).await
+    }
+
+    /// Sends a call to this attempt's server.
+    ///
+    /// # Errors
+    /// Fails if the server rejects the call or does not respond.
+    pub async fn send<R: Wire>(self, call: Call<R>) -> Result<Response<R>, Status> {
+        let (metadata, bytes, extensions) = self.send_raw(&call.raw).await?.into_parts();
+        Ok(Response::from_parts(metadata, R::from_bytes(bytes)?, extensions))
+    }
+
+    fn send_raw(self, call: &RawCall) -> BoxFuture<'_, Result<Response<Bytes>, Status>> {
+        let request = self.request(());
+        Box::pin(call.send(self.channel, request))
+    }
+}
+
+/// A session sends what it is given this way, such as a pager's calls, as reads.
+impl Caller for Session {
+    type Error = ClientError;
+
+    fn send_raw(&self, call: RawCall) -> RawReply<'_, ClientError> {
+        self.retry_raw(CallKind::Read, call)
+    }
+
+    fn decode_error(&self, status: Status) -> ClientError {
+        self.stream_error(status)
     }
 }
 
@@ -245,40 +275,40 @@ impl Session {
     }
 
     /// Sends a change with the session's request ID, so that it is applied once whichever servers
-    /// receive it.
-    ///
-    /// # Errors
-    /// Fails if a server rejects it or none responds in time.
-    pub fn send<T, F, A>(&self, attempt: F) -> impl Future<Output = Result<T, ClientError>>
-    where
-        F: Fn(Attempt) -> A,
-        A: Future<Output = Result<Response<T>, Status>>,
-    {
-        self.send_with_kind(CallKind::Change, attempt)
+    /// receive it. It fails if a server rejects it or none responds in time.
+    pub fn send<R>(&self, call: Call<R>) -> Reply<'_, R, ClientError> {
+        self.send_with_kind(CallKind::Change, call)
     }
 
     /// Sends a read-only call.
+    pub fn read<R>(&self, call: Call<R>) -> Reply<'_, R, ClientError> {
+        self.send_with_kind(CallKind::Read, call)
+    }
+
+    /// Sends a call, and retries it as its kind allows.
+    pub fn send_with_kind<R>(&self, purpose: CallKind, call: Call<R>) -> Reply<'_, R, ClientError> {
+        Reply::new(self, self.retry_raw(purpose, call.raw))
+    }
+
+    fn retry_raw(&self, purpose: CallKind, call: RawCall) -> RawReply<'_, ClientError> {
+        Box::pin(async move { self.retry(purpose, |attempt| attempt.send_raw(&call)).await })
+    }
+
+    /// Opens a stream on the first server that responds.
     ///
     /// # Errors
-    /// Fails if a server rejects it or none responds in time.
-    pub fn read<T, F, A>(&self, attempt: F) -> impl Future<Output = Result<T, ClientError>>
+    /// Fails if a server rejects the call or none responds in time.
+    pub async fn open_stream<T, F, A>(&self, attempt: F) -> Result<T, ClientError>
     where
         F: Fn(Attempt) -> A,
         A: Future<Output = Result<Response<T>, Status>>,
     {
-        self.send_with_kind(CallKind::Read, attempt)
+        self.retry(CallKind::Read, attempt).await
     }
 
     /// Tries the servers in turn until one responds or the deadline passes. A membership change,
     /// which may take long and has no request ID, stays with the first reachable server.
-    ///
-    /// # Errors
-    /// Fails if a server rejects the call or none responds in time.
-    pub async fn send_with_kind<T, F, A>(
-        &self,
-        purpose: CallKind,
-        attempt: F,
-    ) -> Result<T, ClientError>
+    async fn retry<T, F, A>(&self, purpose: CallKind, attempt: F) -> Result<T, ClientError>
     where
         F: Fn(Attempt) -> A,
         A: Future<Output = Result<Response<T>, Status>>,
@@ -317,12 +347,17 @@ impl Session {
     }
 
     /// Calls every server once, with the full deadline.
-    pub async fn broadcast<T, F, A>(&self, attempt: F) -> Vec<(String, Result<T, ClientError>)>
-    where
-        F: Fn(Attempt) -> A,
-        A: Future<Output = Result<Response<T>, Status>>,
-    {
-        self.call_each(self.timeout, attempt).await
+    pub async fn broadcast<R: Wire>(&self, call: Call<R>) -> Vec<(String, Result<R, ClientError>)> {
+        let replies = self.broadcast_raw(call.raw).await.into_iter();
+        let decode = |bytes| R::from_bytes(bytes).map_err(|status| self.decode_error(status));
+        replies.map(|(address, reply)| (address, reply.and_then(decode))).collect()
+    }
+
+    fn broadcast_raw(
+        &self,
+        call: RawCall,
+    ) -> BoxFuture<'_, Vec<(String, Result<Bytes, ClientError>)>> {
+        Box::pin(async move { self.call_each(self.timeout, |it| it.send_raw(&call)).await })
     }
 
     /// Calls every server once, with the timeout of a single attempt.

@@ -143,12 +143,8 @@ async fn send_with_kind(
     let id = Uuid::now_v7();
     let addresses = servers.iter().map(|server| server.address.clone()).collect();
     let session = Session::from_addresses(addresses, timeout, id).expect("valid addresses");
-    let response = session
-        .send_with_kind(purpose, |attempt| async move {
-            let request = attempt.request(GetStatusRequest {});
-            ClusterServiceClient::new(attempt.channel).get_status(request).await
-        })
-        .await;
+    let call = crate::call!(ClusterServiceClient::get_status, GetStatusRequest {});
+    let response = session.send_with_kind(purpose, call).await;
     (id, response.expect_err("the mock servers never succeed"))
 }
 
@@ -188,7 +184,7 @@ async fn unavailable_history_is_not_reported_as_a_timeout() {
     let timeout = Duration::from_secs(1);
     let session = Session::from_addresses(vec![server.address], timeout, Uuid::now_v7()).unwrap();
     let responses = Mutex::new(vec![rejection(Code::Unavailable, "HISTORY_UNAVAILABLE")]);
-    let read = session.read(|_| {
+    let read = session.open_stream(|_| {
         let response = responses.lock().unwrap().pop();
         async move {
             match response {

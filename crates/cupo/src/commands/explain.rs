@@ -101,21 +101,18 @@ async fn fetch_history(
     context: &Context,
     name: &str,
 ) -> Result<v1::ListReferralHistoryResponse, CommandError> {
+    let request = v1::ListReferralHistoryRequest {
+        name: name.to_owned(),
+        page_size: HISTORY_PAGE_MAX,
+        page_token: String::new(),
+    };
+    let mut pages = client::pages!(ReferralServiceClient::list_referral_history, request);
+
     let mut history = v1::ListReferralHistoryResponse::default();
     for _ in 0..HISTORY_PAGES_MAX {
-        let request = v1::ListReferralHistoryRequest {
-            name: name.to_owned(),
-            page_size: HISTORY_PAGE_MAX,
-            page_token: history.next_page_token.clone(),
-        };
-        let page = request!(context, read, ReferralServiceClient::list_referral_history, request)?;
-        history.events.extend(page.events);
-        history.revision = page.revision;
-        history.first_revision = page.first_revision;
-        history.next_page_token = page.next_page_token;
-        if history.next_page_token.is_empty() {
-            break;
-        }
+        let Some(mut page) = pages.next(&context.session).await? else { break };
+        history.events.append(&mut page.events);
+        history = v1::ListReferralHistoryResponse { events: history.events, ..page };
     }
     Ok(history)
 }

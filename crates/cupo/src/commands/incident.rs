@@ -239,17 +239,12 @@ async fn find_referral(context: &Context, wristband: Wristband) -> Result<String
 }
 
 async fn list(context: &Context) -> Result<Exit, CommandError> {
-    let mut request = v1::ListIncidentsRequest { consistency: LATEST, ..Default::default() };
-    let mut all = Vec::new();
-    loop {
-        let page = request!(context, read, Incidents::list_incidents, request)?;
-        all.extend(page.incidents);
-        request.page_token = page.next_page_token;
-        if request.page_token.is_empty() {
-            context.print_all(&incidents::INCIDENT, &all, incidents::incident)?;
-            return Ok(Exit::Success);
-        }
-    }
+    let request = v1::ListIncidentsRequest { consistency: LATEST, ..Default::default() };
+    let pages = client::pages!(Incidents::list_incidents, request);
+    let all = pages.collect(&context.session, |page| page.incidents).await?;
+
+    context.print_all(&incidents::INCIDENT, &all, incidents::incident)?;
+    Ok(Exit::Success)
 }
 
 /// Counts the patients with an open referral, by their hospital's name and CLUES.

@@ -149,8 +149,8 @@ pub(super) async fn run(context: &Context, command: &MessageCommand) -> Result<E
             let provider = provider.clone().unwrap_or_default();
             let request = &v1::SendTestMessageRequest { to: to.clone(), provider };
             // Stay with one node, so that a slow provider does not get the message from each.
-            let attempt = client::call!(Client::send_test_message, request);
-            let sending = context.session.send_with_kind(client::CallKind::Membership, attempt);
+            let call = client::call!(Client::send_test_message, request);
+            let sending = context.session.send_with_kind(client::CallKind::Membership, call);
             let results = sending.await?.results;
             context.print_all(&TEST_RESULT, &results, test_result)?;
             Ok(if results.iter().all(|it| it.accepted) { Exit::Success } else { Exit::Other })

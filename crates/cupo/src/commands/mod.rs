@@ -6,10 +6,9 @@
 /// Calls a cluster RPC with the command's identity, deadline and language. Pass `send` as the
 /// second argument for writes, and `read` for reads.
 macro_rules! request {
-    ($context:expr, $method:ident, $client:ident :: $call:ident, $request:expr) => {{
-        let request = &$request;
-        $context.session.$method(client::call!($client::$call, request)).await
-    }};
+    ($context:expr, $method:ident, $client:ident :: $call:ident, $request:expr) => {
+        $context.session.$method(client::call!($client::$call, $request)).await
+    };
 }
 
 mod account;
@@ -100,6 +99,7 @@ use configuration::UnknownVariable;
 use errors::Exit;
 use i18n::{localize, process};
 use output::tables::now;
+use std::pin::Pin;
 
 /// The top-level commands.
 #[derive(Debug, Subcommand)]
@@ -281,54 +281,81 @@ pub fn run(
         Command::Help { .. } => Ok(Exit::Success),
         Command::Online(command) => {
             let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build()?;
-            runtime.block_on(async { run_online(&Context::new(common)?, command).await })
+            // Channels must be created within the runtime.
+            let _entered = runtime.enter();
+            let context = Context::new(common)?;
+            context.warn_if_certificate_expires();
+            runtime.block_on(start_online(&context, command))
         }
     }
 }
 
-/// Runs a command that calls a cluster.
-async fn run_online(context: &Context, command: OnlineCommand) -> Result<Exit, CommandError> {
-    context.warn_if_certificate_expires();
+/// Starts a command that calls a cluster. Each future is boxed, because one future that
+/// held them all would be slow to compile.
+fn start_online(
+    context: &Context,
+    command: OnlineCommand,
+) -> Pin<Box<dyn Future<Output = Result<Exit, CommandError>> + '_>> {
     match command {
-        OnlineCommand::Whoami => whoami::whoami(context).await,
-        OnlineCommand::Access(subcommand) => whoami::run(context, subcommand).await,
-        OnlineCommand::Staff(subcommand) => staff::run(context, subcommand).await,
-        OnlineCommand::Account(subcommand) => account::run(context, subcommand).await,
-        OnlineCommand::Cluster(subcommand) => cluster::run(context, subcommand).await,
-        OnlineCommand::Settings(subcommand) => settings::run(context, subcommand).await,
-        OnlineCommand::Keys(subcommand) => keys::run(context, subcommand).await,
-        OnlineCommand::Facility(subcommand) => facility::run(context, subcommand).await,
-        OnlineCommand::Ward(subcommand) => ward::run(context, subcommand).await,
-        OnlineCommand::Occupancy(subcommand) => occupancy::run(context, subcommand).await,
-        OnlineCommand::Report(subcommand) => report::run(context, subcommand).await,
-        OnlineCommand::Place(subcommand) => place::run(context, subcommand).await,
-        OnlineCommand::Schedule(subcommand) => schedule::run(context, &subcommand).await,
-        OnlineCommand::Hold(subcommand) => hold::run(context, subcommand).await,
-        OnlineCommand::Booking(subcommand) => booking::run(context, subcommand).await,
+        OnlineCommand::Whoami => Box::pin(whoami::whoami(context)),
+        OnlineCommand::Access(subcommand) => Box::pin(whoami::run(context, subcommand)),
+        OnlineCommand::Staff(subcommand) => Box::pin(staff::run(context, subcommand)),
+        OnlineCommand::Account(subcommand) => Box::pin(account::run(context, subcommand)),
+        OnlineCommand::Cluster(subcommand) => Box::pin(cluster::run(context, subcommand)),
+        OnlineCommand::Settings(subcommand) => Box::pin(settings::run(context, subcommand)),
+        OnlineCommand::Keys(subcommand) => Box::pin(keys::run(context, subcommand)),
+        OnlineCommand::Facility(subcommand) => Box::pin(facility::run(context, subcommand)),
+        OnlineCommand::Ward(subcommand) => Box::pin(ward::run(context, subcommand)),
+        OnlineCommand::Occupancy(subcommand) => Box::pin(occupancy::run(context, subcommand)),
+        OnlineCommand::Report(subcommand) => Box::pin(report::run(context, subcommand)),
+        OnlineCommand::Place(subcommand) => Box::pin(place::run(context, subcommand)),
+        OnlineCommand::Schedule(subcommand) => {
+            Box::pin(async move { schedule::run(context, &subcommand).await })
+        }
+        OnlineCommand::Hold(subcommand) => Box::pin(hold::run(context, subcommand)),
+        OnlineCommand::Booking(subcommand) => Box::pin(booking::run(context, subcommand)),
         OnlineCommand::Calendar(subcommand) => {
-            schedule::subscription::run(context, &subcommand).await
+            Box::pin(async move { schedule::subscription::run(context, &subcommand).await })
         }
-        OnlineCommand::Referral(subcommand) => referral::run(context, &subcommand).await,
-        OnlineCommand::Incident(subcommand) => incident::run(context, subcommand).await,
-        OnlineCommand::Study(subcommand) => care::study::run(context, subcommand).await,
-        OnlineCommand::Medicine(subcommand) => care::stock::run(context, subcommand).await,
-        OnlineCommand::Document(subcommand) => care::document::run(context, subcommand).await,
-        OnlineCommand::Explain { of } => explain::run(context, of).await,
-        OnlineCommand::Person(subcommand) => person::run(context, &subcommand).await,
-        OnlineCommand::Affiliation(subcommand) => affiliation::run(context, &subcommand).await,
-        OnlineCommand::Credential(subcommand) => credential::run(context, &subcommand).await,
-        OnlineCommand::Consent(subcommand) => consent::run(context, &subcommand).await,
-        OnlineCommand::Message(subcommand) => message::run(context, &subcommand).await,
-        OnlineCommand::Policy(subcommand) => policy::run(context, &subcommand).await,
-        OnlineCommand::Change(subcommand) => change::run(context, subcommand).await,
-        OnlineCommand::Order(subcommand) => order::run(context, &subcommand).await,
+        OnlineCommand::Referral(subcommand) => {
+            Box::pin(async move { referral::run(context, &subcommand).await })
+        }
+        OnlineCommand::Incident(subcommand) => Box::pin(incident::run(context, subcommand)),
+        OnlineCommand::Study(subcommand) => Box::pin(care::study::run(context, subcommand)),
+        OnlineCommand::Medicine(subcommand) => Box::pin(care::stock::run(context, subcommand)),
+        OnlineCommand::Document(subcommand) => Box::pin(care::document::run(context, subcommand)),
+        OnlineCommand::Explain { of } => Box::pin(explain::run(context, of)),
+        OnlineCommand::Person(subcommand) => {
+            Box::pin(async move { person::run(context, &subcommand).await })
+        }
+        OnlineCommand::Affiliation(subcommand) => {
+            Box::pin(async move { affiliation::run(context, &subcommand).await })
+        }
+        OnlineCommand::Credential(subcommand) => {
+            Box::pin(async move { credential::run(context, &subcommand).await })
+        }
+        OnlineCommand::Consent(subcommand) => {
+            Box::pin(async move { consent::run(context, &subcommand).await })
+        }
+        OnlineCommand::Message(subcommand) => {
+            Box::pin(async move { message::run(context, &subcommand).await })
+        }
+        OnlineCommand::Policy(subcommand) => {
+            Box::pin(async move { policy::run(context, &subcommand).await })
+        }
+        OnlineCommand::Change(subcommand) => Box::pin(change::run(context, subcommand)),
+        OnlineCommand::Order(subcommand) => {
+            Box::pin(async move { order::run(context, &subcommand).await })
+        }
         OnlineCommand::Justification(subcommand) => {
-            order::run_justification(context, &subcommand).await
+            Box::pin(async move { order::run_justification(context, &subcommand).await })
         }
-        OnlineCommand::Envelope(subcommand) => envelope::run(context, &subcommand).await,
-        OnlineCommand::Watch(args) => watch::run(context, &args).await,
-        OnlineCommand::Snapshot(args) => snapshot::run(context, args).await,
-        OnlineCommand::Audit(args) => audit::run(context, args).await,
-        OnlineCommand::Debug(subcommand) => debug::run(context, subcommand).await,
+        OnlineCommand::Envelope(subcommand) => {
+            Box::pin(async move { envelope::run(context, &subcommand).await })
+        }
+        OnlineCommand::Watch(args) => Box::pin(async move { watch::run(context, &args).await }),
+        OnlineCommand::Snapshot(args) => Box::pin(snapshot::run(context, args)),
+        OnlineCommand::Audit(args) => Box::pin(audit::run(context, args)),
+        OnlineCommand::Debug(subcommand) => Box::pin(debug::run(context, subcommand)),
     }
 }

@@ -6,7 +6,6 @@ use client::{Attempt, ClientError};
 use errors::LocalError;
 use i18n::{Language, t};
 use std::collections::BTreeMap;
-use tonic::{Response, Status};
 
 /// The result of a call to one node.
 pub(super) struct NodeResult<T> {
@@ -27,10 +26,10 @@ impl<T> NodeResult<T> {
 ///
 /// # Errors
 /// Fails if an ID is unknown, or if the call succeeds on no node.
-pub(super) async fn call_each<T, A: Future<Output = Result<Response<T>, Status>>>(
+pub(super) async fn call_each<T: api::Wire>(
     context: &Context,
     selected: &[u64],
-    call: impl Fn(Attempt) -> A,
+    call: api::Call<T>,
 ) -> Result<Vec<NodeResult<T>>, CommandError> {
     let mut nodes = discover(context).await?;
     if let Some(node) = selected.iter().find(|node| !nodes.contains_key(node)) {

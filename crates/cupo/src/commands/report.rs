@@ -195,7 +195,7 @@ async fn print_statement(context: &Context, filter: StatementFilter) -> Result<(
 /// Prints all pages. The formats that have a line per record need memory for only one page.
 async fn print_folios(context: &Context, filter: FolioFilter) -> Result<(), CommandError> {
     let v1::GetStatementRequest { institution, month } = filter.statement.into_request();
-    let mut request = v1::ListStatementLinesRequest {
+    let request = v1::ListStatementLinesRequest {
         institution,
         month,
         counterpart: institution_name(filter.counterpart),
@@ -205,11 +205,15 @@ async fn print_folios(context: &Context, filter: FolioFilter) -> Result<(), Comm
     let is_streamed = !matches!(context.format, Format::Table | Format::Json);
 
     let mut lines = Vec::new();
-    loop {
-        let page = request!(context, read, ReportServiceClient::list_statement_lines, request)?;
+    let mut is_first = true;
+    let mut pages = client::pages!(ReportServiceClient::list_statement_lines, request);
+    while let Some(page) = pages.next(&context.session).await? {
         let mut printer = context.printer();
-        if request.page_token.is_empty() {
-            request.month = print_month(context, page.month)?;
+        if std::mem::take(&mut is_first) {
+            let month = print_month(context, page.month)?;
+            if let Some(request) = pages.next_request() {
+                request.month = month;
+            }
             printer.print_header(&statements::LINE)?;
         }
 
@@ -219,11 +223,6 @@ async fn print_folios(context: &Context, filter: FolioFilter) -> Result<(), Comm
             }
         } else {
             lines.extend(page.lines);
-        }
-
-        request.page_token = page.next_page_token;
-        if request.page_token.is_empty() {
-            break;
         }
     }
 

@@ -213,27 +213,20 @@ async fn fetch_booking_ids(
     clues: Clues,
 ) -> Result<BTreeMap<(String, u64), u64>, CommandError> {
     let parent = format!("facilities/{clues}");
-    let mut request =
+    let request =
         ListBookingsRequest { parent, page_size: PAGE_SIZE_MAX, ..Default::default() };
-    let mut ids = BTreeMap::new();
-    loop {
-        let page =
-            match context.session.read(call!(BookingServiceClient::list_bookings, request)).await {
-                Err(ClientError::Rejected { status, .. })
-                    if matches!(status.code(), Code::PermissionDenied | Code::Unauthenticated) =>
-                {
-                    return Ok(ids);
-                }
-                page => page?,
-            };
-        for booking in page.commitments.iter().filter(|booking| booking.number > 0) {
-            ids.insert((last_segment(&booking.service).to_owned(), booking.number), booking.id);
+    let pages = client::pages!(BookingServiceClient::list_bookings, request);
+    let bookings = match pages.collect(&context.session, |page| page.commitments).await {
+        Err(ClientError::Rejected { status, .. })
+            if matches!(status.code(), Code::PermissionDenied | Code::Unauthenticated) =>
+        {
+            Vec::new()
         }
-        if page.next_page_token.is_empty() {
-            return Ok(ids);
-        }
-        request.page_token = page.next_page_token;
-    }
+        bookings => bookings?,
+    };
+
+    let beds = bookings.iter().filter(|booking| booking.number > 0);
+    Ok(beds.map(|bed| ((last_segment(&bed.service).to_owned(), bed.number), bed.id)).collect())
 }
 
 /// Validates all counts, then sends them.

@@ -9,7 +9,7 @@ use api::v1::{
     watch_capacity_response, watch_response,
 };
 use clap::Args;
-use client::{Attempt, ClientError, call, limits};
+use client::{Attempt, ClientError, limits};
 use errors::Exit;
 use i18n::{localize, t};
 use input::values;
@@ -46,8 +46,8 @@ pub async fn run(context: &Context, args: &Watch) -> Result<Exit, CommandError> 
         let facility = facility.clone();
         async move {
             let request = WatchRequest { resume_after_revision: after, facility };
-            let watch = call!(ClusterServiceClient::watch, request, streaming_request);
-            context.session.read(watch).await
+            let watch = client::stream!(ClusterServiceClient::watch, request);
+            context.session.open_stream(watch).await
         }
     };
     let update = |message: WatchResponse| match message.message {
@@ -79,8 +79,8 @@ pub async fn capacity(
         let facility = facility.clone();
         async move {
             let request = WatchCapacityRequest { resume_after_revision: after, facility };
-            let watch = call!(CapacityServiceClient::watch_capacity, request, streaming_request);
-            context.session.read(watch).await
+            let watch = client::stream!(CapacityServiceClient::watch_capacity, request);
+            context.session.open_stream(watch).await
         }
     };
     let update = |message: WatchCapacityResponse| match message.message? {

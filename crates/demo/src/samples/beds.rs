@@ -75,15 +75,14 @@ pub(super) async fn keep_counts_fresh(session: &Session) {
 
 async fn recount(session: &Session) -> Result<(), ClientError> {
     let silent_since = (output::tables::now().seconds() - 60 * RECOUNT_MINUTES) as i64;
-    let mut page_token = String::new();
-    loop {
-        let request = v1::ListCapacitiesRequest {
-            parent: "facilities/-".to_owned(),
-            page_size: client::limits::PAGE_SIZE_MAX,
-            page_token,
-            ..Default::default()
-        };
-        let mut page = session.read(call!(Capacities::list_capacities, request)).await?;
+    let request = v1::ListCapacitiesRequest {
+        parent: "facilities/-".to_owned(),
+        page_size: client::limits::PAGE_SIZE_MAX,
+        ..Default::default()
+    };
+
+    let mut pages = client::pages!(Capacities::list_capacities, request);
+    while let Some(mut page) = pages.next(session).await? {
         page.capacities.retain(|ward| ward.heard_time.is_some_and(|it| it.seconds <= silent_since));
         let counts = page.capacities.into_iter().map(|ward| v1::WardCount {
             name: ward.name,
@@ -92,12 +91,8 @@ async fn recount(session: &Session) -> Result<(), ClientError> {
             ..Default::default()
         });
         report(session, counts.collect()).await?;
-
-        page_token = page.next_page_token;
-        if page_token.is_empty() {
-            return Ok(());
-        }
     }
+    Ok(())
 }
 
 async fn report(session: &Session, counts: Vec<v1::WardCount>) -> Result<(), ClientError> {

@@ -39,18 +39,11 @@ pub async fn read_organization(context: &Context) -> Result<Value> {
         let facility = context.facility(&context.parse_id(ids::facility_name)?).await?;
         return Ok(organization(&facility, context.language()));
     };
-    let mut page_token = String::new();
-    loop {
-        let page =
-            rpc!(context, Catalogue.list_institutions(ListInstitutionsRequest { page_token }))?;
-        if let Some(found) = page.institutions.iter().find(|it| last_segment(&it.name) == code) {
-            return Ok(institution(found));
-        }
-        page_token = page.next_page_token;
-        if page_token.is_empty() {
-            return Err(Error::not_found("Organization"));
-        }
-    }
+
+    let pages = rpc_pages!(Catalogue.list_institutions(ListInstitutionsRequest {}));
+    let all = pages.collect(context, |page| page.institutions).await?;
+    let found = all.iter().find(|it| last_segment(&it.name) == code);
+    found.map(institution).ok_or_else(|| Error::not_found("Organization"))
 }
 
 /// Searches institutions and open facilities.

@@ -184,20 +184,16 @@ pub async fn export(context: &RequestContext<'_>) -> PageResult {
     let mut printer = Printer::new(&mut bytes, Format::Excel, context.language);
     printer.print_header(&LINE).map_err(failure)?;
 
+    let mut pages = rpc_pages!(Reports.list_statement_lines(ListStatementLinesRequest {
+        institution: institution_name(&query.institution),
+        month: query.month.clone(),
+        counterpart: institution_name(&query.counterpart),
+        day: query.day,
+        page_size: STATEMENT_EXPORT_PAGE_SIZE,
+    }));
     let mut count = 0;
-    let mut page_token = String::new();
-    let month = loop {
-        let page = rpc!(
-            context,
-            Reports.list_statement_lines(ListStatementLinesRequest {
-                institution: institution_name(&query.institution),
-                month: query.month.clone(),
-                counterpart: institution_name(&query.counterpart),
-                day: query.day,
-                page_size: STATEMENT_EXPORT_PAGE_SIZE,
-                page_token,
-            })
-        )?;
+    let mut month = None;
+    while let Some(page) = pages.next(context).await? {
         count += page.lines.len() as u64;
         if count > STATEMENT_EXPORT_LINES_MAX {
             return Err(context.input_error(t!("web-report-too-many-folios")));
@@ -205,13 +201,10 @@ pub async fn export(context: &RequestContext<'_>) -> PageResult {
         for row in &page.lines {
             printer.print_streamed_row(&LINE, &line(row)).map_err(failure)?;
         }
+        month = page.month;
+    }
 
-        page_token = page.next_page_token;
-        if page_token.is_empty() {
-            break page.month.required("month")?;
-        }
-    };
-
+    let month = month.required("month")?;
     layout::download("text/csv; charset=utf-8", &file_name(&query, &month), bytes)
 }
 

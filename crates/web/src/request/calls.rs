@@ -1,8 +1,9 @@
 //! In-process calls to the gRPC services, with the user's session and connection.
 
+use crate::limits::PAGES_MAX;
 use crate::request::context::RequestContext;
 use crate::request::error::{PageError, Required};
-use api::v1;
+use api::{Caller, PageRequest, PageResponse, Pager, RawCall, RawReply, v1};
 use api::v1::consistency::Want;
 use http::{HeaderMap, HeaderValue, header};
 use prost::bytes::Bytes;
@@ -27,22 +28,10 @@ macro_rules! rpc_list {
     ($context:expr, $service:ident.$method:ident($request:ident {
         $($fields:tt)*
     }).$list:ident) => {{
-        let mut all = Vec::new();
-        let mut page_token = String::new();
         // The largest page size that every list RPC accepts.
         let page_size = client::limits::HISTORY_PAGE_MAX;
-        for read in 1.. {
-            let page =
-                rpc!($context, $service.$method($request { page_size, page_token, $($fields)* }))?;
-            all.extend(page.$list);
-            page_token = page.next_page_token;
-            if page_token.is_empty() {
-                break;
-            } else if read == $crate::limits::PAGES_MAX {
-                return Err($crate::request::error::PageError::TooLong);
-            }
-        }
-        all
+        let pages = rpc_pages!($service.$method($request { page_size, $($fields)* }));
+        $context.fetch_all(pages, |page| page.$list).await?
     }};
 }
 
@@ -61,15 +50,40 @@ macro_rules! routes {
     };
 }
 
+impl Caller for RequestContext<'_> {
+    type Error = PageError;
+
+    fn send_raw(&self, call: RawCall) -> RawReply<'_, PageError> {
+        let (services, request) = self.prepare_call(());
+        Box::pin(async move {
+            let response = call.send(services, request).await.map_err(PageError::Rpc)?;
+            Ok(response.into_inner())
+        })
+    }
+
+    fn decode_error(&self, status: tonic::Status) -> PageError {
+        PageError::Rpc(status)
+    }
+}
+
 impl RequestContext<'_> {
-    /// Returns the services and the request that `rpc!` sends to them.
+    /// Returns the services and a request with the user's session.
     pub fn prepare_call<T>(&self, message: T) -> (Routes, tonic::Request<T>) {
         (self.services.clone(), self.grpc_request(&self.token, message))
     }
 
-    /// Converts the status of a failed `rpc!`.
-    pub const fn call_error(&self, status: tonic::Status) -> PageError {
-        PageError::Rpc(status)
+    /// Joins the `items` of all pages of a list, up to [`PAGES_MAX`].
+    pub async fn fetch_all<Q: PageRequest, R: PageResponse, T>(
+        &self,
+        mut pages: Pager<Q, R>,
+        items: fn(R) -> Vec<T>,
+    ) -> Result<Vec<T>, PageError> {
+        let mut all = Vec::new();
+        for _ in 0..=PAGES_MAX {
+            let Some(page) = pages.next(self).await? else { return Ok(all) };
+            all.append(&mut items(page));
+        }
+        Err(PageError::TooLong)
     }
 
     /// Wraps a message in a request with this token. Of the browser's headers, only those with the

@@ -5,7 +5,6 @@ use api::v1::audit_service_client::AuditServiceClient;
 use api::v1::{ExportRequest, ExportResponse};
 use audit::{Finding, Jurisdiction, Problem, Report, VerifyError};
 use clap::Args;
-use client::call;
 use errors::{Exit, Explain, Explanation, file_problem_message};
 use i18n::{Texts, localize, t};
 use input::values;
@@ -64,8 +63,8 @@ pub(crate) async fn export(context: &Context, args: &ExportArgs) -> Result<Exit,
         last: args.until.unwrap_or_default(),
         jurisdiction: args.to.to_string(),
     };
-    let open = call!(AuditServiceClient::export, request, streaming_request);
-    let mut stream: Streaming<ExportResponse> = context.session.read(open).await?;
+    let open = client::stream!(AuditServiceClient::export, request);
+    let mut stream: Streaming<ExportResponse> = context.session.open_stream(open).await?;
     let mut partial = args.file.clone().into_os_string();
     partial.push(".part");
     let partial = Path::new(&partial);

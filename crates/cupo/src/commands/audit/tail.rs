@@ -6,7 +6,7 @@ use crate::commands::{CommandError, Context};
 use api::v1::audit_service_client::AuditServiceClient;
 use api::v1::{Author, TailEventsRequest, TailEventsResponse};
 use clap::Args;
-use client::{call, limits};
+use client::limits;
 use errors::Exit;
 use i18n::{localize, t};
 use input::values;
@@ -53,8 +53,8 @@ pub async fn run(context: &Context, args: &TailArgs) -> Result<Exit, CommandErro
     let interrupt = tokio::signal::ctrl_c();
     tokio::pin!(interrupt);
     loop {
-        let open = call!(AuditServiceClient::tail_events, request, streaming_request);
-        let mut stream: Streaming<TailEventsResponse> = context.session.read(open).await?;
+        let open = client::stream!(AuditServiceClient::tail_events, request);
+        let mut stream: Streaming<TailEventsResponse> = context.session.open_stream(open).await?;
         loop {
             let message = tokio::select! {
                 message = stream.message() => message,

@@ -130,8 +130,8 @@ async fn import(context: &Context, args: &ImportArgs) -> Result<Exit, CommandErr
         request_id,
     };
     let session = context.session.with_min_timeout(IMPORT_TIMEOUT);
-    let attempt = client::call!(BookingServiceClient::import_appointments, request);
-    let response = session.send_with_kind(CallKind::SlowChange, attempt).await?;
+    let call = client::call!(BookingServiceClient::import_appointments, request);
+    let response = session.send_with_kind(CallKind::SlowChange, call).await?;
     let report =
         sheet.into_report(response.results, context.language).ok_or_else(incomplete_response)?;
 
@@ -187,8 +187,8 @@ async fn undo(
         request_id,
     };
     let session = context.session.with_min_timeout(IMPORT_TIMEOUT);
-    let attempt = client::call!(BookingServiceClient::undo_appointment_import, request);
-    let response = session.send_with_kind(CallKind::SlowChange, attempt).await?;
+    let call = client::call!(BookingServiceClient::undo_appointment_import, request);
+    let response = session.send_with_kind(CallKind::SlowChange, call).await?;
 
     if response.cancelled == 0 {
         context.print_notice(t!("import-visit-nothing-to-undo", clues = facility.clues));

@@ -255,20 +255,13 @@ async fn all_requests(
 ) -> Result<Vec<v1::DocumentRequest>, CommandError> {
     let facility = facility.to_owned();
     let author = context.session.author();
-    let mut list = v1::ListDocumentRequestsRequest {
+    let list = v1::ListDocumentRequestsRequest {
         facility,
         statuses: (Status::Owed.into()..=Status::Closed.into()).collect(),
         consistency: LATEST,
         author,
         ..Default::default()
     };
-    let mut all = Vec::new();
-    loop {
-        let page = request!(context, read, Documents::list_document_requests, list)?;
-        all.extend(page.requests);
-        list.page_token = page.next_page_token;
-        if list.page_token.is_empty() {
-            return Ok(all);
-        }
-    }
+    let pages = client::pages!(Documents::list_document_requests, list);
+    Ok(pages.collect(&context.session, |page| page.requests).await?)
 }

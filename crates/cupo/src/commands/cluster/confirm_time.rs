@@ -34,8 +34,8 @@ sheet! {
 /// Fails if the nodes' clocks show another time, or there is no quorum.
 pub async fn run(context: &Context, args: ConfirmTimeArgs) -> Result<Exit, CommandError> {
     let request = ConfirmTimeRequest { current_time: api::time::timestamp(args.now) };
-    let attempt = call!(ClusterServiceClient::confirm_time, request);
-    let response = context.session.send_with_kind(CallKind::Membership, attempt).await?;
+    let call = call!(ClusterServiceClient::confirm_time, request);
+    let response = context.session.send_with_kind(CallKind::Membership, call).await?;
     context.print_record(&CONFIRMED, &outcome(&response))?;
     Ok(Exit::Success)
 }

@@ -87,8 +87,8 @@ pub async fn run(context: &Context, args: HealthArgs) -> Result<Exit, CommandErr
 }
 
 async fn query_all(session: &Session) -> Vec<Reply> {
-    let request = GetHealthRequest {};
-    session.probe_all(call!(HealthServiceClient::get_health, request)).await
+    let call = call!(HealthServiceClient::get_health, GetHealthRequest {});
+    session.probe_all(|attempt| attempt.send(call.clone())).await
 }
 
 /// Compares this machine's clock with the cluster's time, preferably as the leader reports it.

@@ -6,7 +6,7 @@ use super::upgrade;
 use crate::commands::{CommandError, Context, policy};
 use api::v1::cluster_service_client::ClusterServiceClient;
 use api::v1::{ErrorReason, GetStatusResponse, InitializeRequest, Member, Role};
-use client::{Attempt, CallKind, ClientError, call};
+use client::{CallKind, ClientError, call};
 use configuration::{Address, check_addresses};
 use errors::{Exit, Explain, Explanation, LocalError};
 use i18n::{Texts, t};
@@ -39,7 +39,8 @@ pub async fn run(context: &Context, requested: Vec<(u64, Address)>) -> Result<Ex
     check_addresses(&requested, 0)?;
     let requested: Vec<Member> =
         requested.into_iter().map(|(id, address)| voter(id, address.to_string())).collect();
-    let servers = context.session.broadcast(Attempt::status).await;
+    let get_status = call!(ClusterServiceClient::get_status, api::v1::GetStatusRequest {});
+    let servers = context.session.broadcast(get_status).await;
     let parsed = servers.iter().filter_map(|(_, response)| response.as_ref().ok());
     let existing = parsed.map(|status| &status.members).find(|members| !members.is_empty());
     let members = match existing.cloned() {

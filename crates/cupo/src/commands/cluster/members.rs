@@ -1,18 +1,19 @@
 //! The `cupo cluster` commands that change the members or the leader.
 
 use crate::commands::{CommandError, Context};
+use api::Call;
 use api::v1::cluster_service_client::ClusterServiceClient;
 use api::v1::{
     AddReadReplicaRequest, DrainRequest, JoinRequest, Member, MembershipResponse, PromoteRequest,
     RemoveRequest, ReplaceRequest, TransferLeadershipRequest, UndrainRequest,
 };
 use clap::{Args, Subcommand};
-use client::{Attempt, CallKind};
+use client::CallKind;
+use client::call;
 use configuration::{Address, ConfigurationError, check_addresses};
 use errors::Exit;
 use i18n::{localize, t};
 use output::tables;
-use tonic::{Response, Status};
 
 /// Subcommands that change the cluster's members or its leader.
 #[derive(Clone, Debug, Subcommand)]
@@ -76,10 +77,8 @@ pub struct ReplaceArgs {
 /// Fails if an address is invalid, or the call fails or is rejected.
 pub async fn run(context: &Context, change: ClusterChange) -> Result<Exit, CommandError> {
     check(&change)?;
-    let mut response = context
-        .session
-        .send_with_kind(CallKind::Membership, |attempt| send(attempt, &change))
-        .await?;
+    let mut response =
+        context.session.send_with_kind(CallKind::Membership, to_call(&change)).await?;
     match (&change, response.leader_id) {
         (ClusterChange::TransferLeader { .. }, Some(leader)) => {
             response.members.retain(|member| member.id == leader);
@@ -112,41 +111,37 @@ fn check(change: &ClusterChange) -> Result<(), ConfigurationError> {
     check_addresses(&members, 0)
 }
 
-async fn send(
-    attempt: Attempt,
-    change: &ClusterChange,
-) -> Result<Response<MembershipResponse>, Status> {
-    let mut client = ClusterServiceClient::new(attempt.channel.clone());
+fn to_call(change: &ClusterChange) -> Call<MembershipResponse> {
     let member = |new: &NewNode| {
         Some(Member { id: new.node, address: new.address.to_string(), ..Member::default() })
     };
     match change {
         ClusterChange::Join(new) => {
-            client.join(attempt.request(JoinRequest { member: member(new) })).await
+            call!(ClusterServiceClient::join, JoinRequest { member: member(new) })
         }
         ClusterChange::Replace(ReplaceArgs { dead, new }) => {
             let request = ReplaceRequest { dead_id: *dead, member: member(new) };
-            client.replace(attempt.request(request)).await
+            call!(ClusterServiceClient::replace, request)
         }
         ClusterChange::Remove(ExistingNode { node }) => {
-            client.remove(attempt.request(RemoveRequest { id: *node })).await
+            call!(ClusterServiceClient::remove, RemoveRequest { id: *node })
         }
         ClusterChange::Promote(ExistingNode { node }) => {
-            client.promote(attempt.request(PromoteRequest { id: *node })).await
+            call!(ClusterServiceClient::promote, PromoteRequest { id: *node })
         }
         ClusterChange::Drain(ExistingNode { node }) => {
-            client.drain(attempt.request(DrainRequest { id: *node })).await
+            call!(ClusterServiceClient::drain, DrainRequest { id: *node })
         }
         ClusterChange::Undrain(ExistingNode { node }) => {
-            client.undrain(attempt.request(UndrainRequest { id: *node })).await
+            call!(ClusterServiceClient::undrain, UndrainRequest { id: *node })
         }
         ClusterChange::AddReplica(new) => {
             let request = AddReadReplicaRequest { member: member(new) };
-            client.add_read_replica(attempt.request(request)).await
+            call!(ClusterServiceClient::add_read_replica, request)
         }
         ClusterChange::TransferLeader { node } => {
             let request = TransferLeadershipRequest { id: *node };
-            client.transfer_leadership(attempt.request(request)).await
+            call!(ClusterServiceClient::transfer_leadership, request)
         }
     }
 }

@@ -40,6 +40,6 @@ pub(crate) async fn request_upgrade(
     dry_run: bool,
 ) -> Result<UpgradeResponse, ClientError> {
     let request = UpgradeRequest { validate_only: dry_run, author: context.session.author() };
-    let attempt = call!(ClusterServiceClient::upgrade, request);
-    context.session.send_with_kind(CallKind::Membership, attempt).await
+    let call = call!(ClusterServiceClient::upgrade, request);
+    context.session.send_with_kind(CallKind::Membership, call).await
 }

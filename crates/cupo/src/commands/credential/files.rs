@@ -267,17 +267,12 @@ pub(crate) async fn sign_revocation_list(
     next: Duration,
 ) -> Result<Exit, CommandError> {
     let issuer = read_issuer(key)?;
-    let mut revoked: Vec<(PersonId, u16)> = Vec::new();
     let page_size = client::limits::PAGE_SIZE_MAX;
-    let mut request = ListVoidCredentialsRequest { page_size, page_token: String::new() };
-    loop {
-        let page = request!(context, read, PeopleServiceClient::list_void_credentials, request)?;
-        revoked.extend(page.credentials.iter().filter_map(revocation_entry));
-        if page.next_page_token.is_empty() {
-            break;
-        }
-        request.page_token = page.next_page_token;
-    }
+    let request = ListVoidCredentialsRequest { page_size, page_token: String::new() };
+    let pages = client::pages!(PeopleServiceClient::list_void_credentials, request);
+    let credentials = pages.collect(&context.session, |page| page.credentials).await?;
+    let revoked: Vec<_> = credentials.iter().filter_map(revocation_entry).collect();
+
     let now = output::tables::now().seconds();
     let count = revoked.len();
     let list = RevocationList::new(now, now + next.as_secs().max(1), revoked)

@@ -108,26 +108,21 @@ async fn fetch_facilities(
     state: &str,
     region: &mut Region,
 ) -> Result<(), CommandError> {
-    let mut request = v1::ListFacilitiesRequest {
+    let request = v1::ListFacilitiesRequest {
         page_size: PAGE_SIZE_MAX,
         state: state.to_owned(),
         offers: v1::ServiceFilter::Bed.into(),
         consistency: Region::consistency(),
         ..Default::default()
     };
-    let count_before = region.facilities.len();
-    loop {
-        let page = request!(context, read, CatalogueServiceClient::list_facilities, request)?;
-        region.facilities.extend(page.facilities);
-        request.page_token = page.next_page_token;
-        if request.page_token.is_empty() {
-            break;
-        }
-    }
+    let pages = client::pages!(CatalogueServiceClient::list_facilities, request);
+    let facilities = pages.collect(&context.session, |page| page.facilities).await?;
+
     // An empty list would be misread as all hospitals being full.
-    if region.facilities.len() == count_before {
+    if facilities.is_empty() {
         return Err(SheetError::NoBedsInState { state: state.to_owned() }.into());
     }
+    region.facilities.extend(facilities);
     Ok(())
 }
 
@@ -136,22 +131,19 @@ async fn fetch_wards(
     state: &str,
     region: &mut Region,
 ) -> Result<(), CommandError> {
-    let mut request = v1::ListCapacitiesRequest {
+    let request = v1::ListCapacitiesRequest {
         parent: "facilities/-".to_owned(),
         page_size: PAGE_SIZE_MAX,
         state: state.to_owned(),
         consistency: Region::consistency(),
         ..Default::default()
     };
-    loop {
-        let page = request!(context, read, CapacityServiceClient::list_capacities, request)?;
+    let mut pages = client::pages!(CapacityServiceClient::list_capacities, request);
+    while let Some(page) = pages.next(&context.session).await? {
         region.wards.extend(page.capacities);
         region.revision = Some(page.revision);
-        request.page_token = page.next_page_token;
-        if request.page_token.is_empty() {
-            return Ok(());
-        }
     }
+    Ok(())
 }
 
 impl Explain for SheetError {

@@ -142,22 +142,22 @@ async fn first_free_date(
     template: &ListSlotsRequest,
     earliest_time: Option<prost_types::Timestamp>,
 ) -> Result<Option<String>, CommandError> {
-    let mut request = ListSlotsRequest {
+    let request = ListSlotsRequest {
         by_day: true,
         page_size: 1,
         earliest_time,
         latest_time: None,
         ..template.clone()
     };
-    loop {
-        let page = request!(context, read, CapacityServiceClient::list_slots, request)?;
-        // Continue past an empty page that has a next page token: the server returns one when it
-        // reaches its scan limit.
-        if !page.days.is_empty() || page.next_page_token.is_empty() {
-            return Ok(page.days.into_iter().next().map(|day| day.date));
+
+    // The server returns an empty page when it reaches its scan limit.
+    let mut pages = client::pages!(CapacityServiceClient::list_slots, request);
+    while let Some(page) = pages.next(&context.session).await? {
+        if let Some(day) = page.days.into_iter().next() {
+            return Ok(Some(day.date));
         }
-        request.page_token = page.next_page_token;
     }
+    Ok(None)
 }
 
 #[cfg(test)]

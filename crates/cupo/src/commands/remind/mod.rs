@@ -144,8 +144,8 @@ impl RoundIo for RealRoundIo<'_> {
         let session = &self.context.session;
         let asked_by = session.author();
         let request = TailEventsRequest { first, facility, asked_by, ..Default::default() };
-        let open = call!(AuditServiceClient::tail_events, request, streaming_request);
-        let mut stream = session.read(open).await?;
+        let open = client::stream!(AuditServiceClient::tail_events, request);
+        let mut stream = session.open_stream(open).await?;
         while let Some(part) =
             stream.message().await.map_err(|status| session.stream_error(status))?
         {

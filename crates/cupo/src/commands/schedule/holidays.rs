@@ -232,18 +232,13 @@ async fn fetch_open_facilities(
     institution_code: String,
 ) -> Result<Vec<Clues>, CommandError> {
     let page_size = PAGE_SIZE_MAX;
-    let mut request =
+    let request =
         v1::ListFacilitiesRequest { institution_code, page_size, ..Default::default() };
-    let mut all = Vec::new();
-    loop {
-        let page = request!(context, read, CatalogueServiceClient::list_facilities, request)?;
-        let codes = page.facilities.iter().map(|entry| api::names::last_segment(&entry.name));
-        all.extend(codes.filter_map(|code| Clues::parse(code).ok()));
-        if page.next_page_token.is_empty() {
-            return Ok(all);
-        }
-        request.page_token = page.next_page_token;
-    }
+    let pages = client::pages!(CatalogueServiceClient::list_facilities, request);
+    let facilities = pages.collect(&context.session, |page| page.facilities).await?;
+
+    let codes = facilities.iter().map(|facility| api::names::last_segment(&facility.name));
+    Ok(codes.filter_map(|code| Clues::parse(code).ok()).collect())
 }
 
 #[cfg(test)]

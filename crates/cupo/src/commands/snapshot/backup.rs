@@ -101,14 +101,14 @@ pub(crate) async fn download(
     let directory = destination.path.clone();
     let to_error = |error: StoreError| store_error(&directory, &error);
     let session = context.session.with_servers(vec![address.to_owned()])?;
-    let open_stream = |attempt: Attempt| {
+    let open = |attempt: Attempt| {
         let request = attempt
             .streaming_request(CopySnapshotRequest { jurisdiction: jurisdiction.to_string() });
         let mut client = ClusterServiceClient::new(attempt.channel)
             .max_decoding_message_size(CHUNK_MESSAGE_BYTES_MAX);
         async move { client.copy_snapshot(request).await }
     };
-    let mut parts = session.read(open_stream).await?;
+    let mut parts = session.open_stream(open).await?;
     let mut writer = destination.checkpoints.begin_checkpoint().map_err(to_error)?;
     let bar = progress(0);
     let mut bytes = 0;

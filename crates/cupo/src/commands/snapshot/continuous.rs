@@ -78,15 +78,7 @@ pub(super) async fn list(context: &Context, config: Option<&Path>) -> Result<(),
 }
 
 async fn list_from_cluster(context: &Context) -> Result<Vec<Backup>, CommandError> {
-    let mut backups = Vec::new();
-    let mut page_token = String::new();
-    loop {
-        let request = ListBackupsRequest { page_size: i32::MAX, page_token };
-        let page = request!(context, read, BackupServiceClient::list_backups, request)?;
-        backups.extend(page.backups);
-        page_token = page.next_page_token;
-        if page_token.is_empty() {
-            return Ok(backups);
-        }
-    }
+    let request = ListBackupsRequest { page_size: i32::MAX, page_token: String::new() };
+    let pages = client::pages!(BackupServiceClient::list_backups, request);
+    Ok(pages.collect(&context.session, |page| page.backups).await?)
 }

@@ -110,7 +110,7 @@ async fn save(
 async fn verify(context: &Context) -> Result<bool, CommandError> {
     let request = VerifySnapshotRequest {};
     let verify_call = call!(ClusterServiceClient::verify_snapshot, request);
-    let mut responses = context.session.broadcast(verify_call).await;
+    let mut responses = context.session.broadcast(verify_call.clone()).await;
     // Verification reads the whole journal, which can take longer than a call's timeout, so poll
     // the servers that are still verifying.
     if responses.iter().any(is_still_verifying) {
@@ -121,7 +121,7 @@ async fn verify(context: &Context) -> Result<bool, CommandError> {
         let session = context
             .session
             .with_servers(verifying.map(|(address, _)| address.clone()).collect())?;
-        let mut later = session.broadcast(verify_call).await.into_iter();
+        let mut later = session.broadcast(verify_call.clone()).await.into_iter();
         for response in responses.iter_mut().filter(|response| is_still_verifying(response)) {
             *response =
                 later.next().unwrap_or_else(|| unreachable!("every polled server has a result"));

@@ -138,18 +138,10 @@ pub(super) async fn settle(context: &Context, args: &SettleArgs) -> Result<Exit,
 }
 
 async fn missing_bookings(context: &Context) -> Result<Vec<String>, CommandError> {
-    let mut names = Vec::new();
-    let mut page_token = String::new();
-    loop {
-        let request =
-            v1::ListRecoveryItemsRequest { page_size: i32::MAX, page_token, ..Default::default() };
-        let page = request!(context, read, Client::list_recovery_items, request)?;
-        let is_lost = |item: &RecoveryItem| item.booking_missing && item.reason() != Reason::Undone;
-        names.extend(page.items.into_iter().filter(is_lost).map(|item| item.name));
+    let request = v1::ListRecoveryItemsRequest { page_size: i32::MAX, ..Default::default() };
+    let pages = client::pages!(Client::list_recovery_items, request);
+    let items = pages.collect(&context.session, |page| page.items).await?;
 
-        page_token = page.next_page_token;
-        if page_token.is_empty() {
-            return Ok(names);
-        }
-    }
+    let is_lost = |item: &RecoveryItem| item.booking_missing && item.reason() != Reason::Undone;
+    Ok(items.into_iter().filter(is_lost).map(|item| item.name).collect())
 }

@@ -98,25 +98,12 @@ impl Subject {
                 rpc!(context, Capacities.get_capacity(GetCapacityRequest { name, consistency }))?;
             capacities.extend(one.capacity);
         } else {
-            let page_size = PAGE_SIZE_MAX;
-            let mut page_token = String::new();
-            loop {
-                let parent = self.facility.name.clone();
-                let page = rpc!(
-                    context,
-                    Capacities.list_capacities(ListCapacitiesRequest {
-                        parent,
-                        page_size,
-                        page_token,
-                        consistency
-                    })
-                )?;
-                capacities.extend(page.capacities);
-                page_token = page.next_page_token;
-                if page_token.is_empty() {
-                    break;
-                }
-            }
+            let pages = rpc_pages!(Capacities.list_capacities(ListCapacitiesRequest {
+                parent: self.facility.name.clone(),
+                page_size: PAGE_SIZE_MAX,
+                consistency,
+            }));
+            capacities = pages.collect(context, |page| page.capacities).await?;
         }
         let wards = self.wards();
         capacities.retain(|capacity| wards.iter().any(|it| it.is_open && it.name == capacity.name));

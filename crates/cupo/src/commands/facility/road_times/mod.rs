@@ -109,25 +109,21 @@ pub async fn run(context: &Context, args: &RoadTimesArgs) -> Result<Exit, Comman
 }
 
 async fn open_facilities(context: &Context) -> Result<Vec<(Position, Level)>, CommandError> {
-    let mut facilities = Vec::new();
-    let mut request = ListFacilitiesRequest {
+    let request = ListFacilitiesRequest {
         page_size: PAGE_SIZE_MAX as i32,
         consistency: LATEST,
         ..Default::default()
     };
-    loop {
-        let page = request!(context, read, CatalogueServiceClient::list_facilities, request)?;
-        facilities.extend(page.facilities.iter().filter_map(|facility| {
-            let level = match facility.level() {
-                CareLevel::Third => Level::Third,
-                CareLevel::Second => Level::Second,
-                _ => Level::First,
-            };
-            Some((place::position("position", facility.position.as_ref()?).ok()?, level))
-        }));
-        if page.next_page_token.is_empty() {
-            return Ok(facilities);
-        }
-        request.page_token = page.next_page_token;
-    }
+    let pages = client::pages!(CatalogueServiceClient::list_facilities, request);
+    let facilities = pages.collect(&context.session, |page| page.facilities).await?;
+
+    let located = facilities.iter().filter_map(|facility| {
+        let level = match facility.level() {
+            CareLevel::Third => Level::Third,
+            CareLevel::Second => Level::Second,
+            _ => Level::First,
+        };
+        Some((place::position("position", facility.position.as_ref()?).ok()?, level))
+    });
+    Ok(located.collect())
 }
