@@ -29,7 +29,7 @@ const FLUENT_SOURCES: &[(&str, Texts<&str>)] = areas! {
     "triage" "usage" "web" "web-account" "web-agenda" "web-auditor" "web-booking" "web-care"
     "web-citizen" "web-clinic" "web-decision" "web-desk" "web-front" "web-hospital" "web-import"
     "web-inbox" "web-message" "web-offline" "web-operator" "web-patient" "web-referral"
-    "web-report" "web-ward" "word"
+    "web-report" "web-unavailable" "web-ward" "word"
 };
 
 static BUNDLES: [Texts<OnceLock<Bundle>>; FLUENT_SOURCES.len()] =

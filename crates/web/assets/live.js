@@ -49,6 +49,7 @@ let receivedAt = loadedAt;
 let pressedAt = 0;
 /** When the refresh in progress started; 0 if there is none. */
 let requestedAt = 0;
+let refreshedAt = loadedAt;
 let isDue = false;
 let hasFailed = false;
 /** Whether the server has said that it is cut off from the cluster. */
@@ -72,6 +73,7 @@ async function refresh() {
   }
 
   requestedAt = 0;
+  refreshedAt = Date.now();
   isDue ||= hasFailed;
   // A hidden tab's timers may run only once a minute.
   if (document.hidden && !hasFailed) refresh();
@@ -128,6 +130,8 @@ function watch() {
 
   const idle = now - Math.max(openedAt, receivedAt);
   if (idle > (isClosed ? RECONNECT_MS : SILENCE_MS_MAX)) connect();
+  // No event says that an unavailable part can be read again.
+  if (all("#unavailable > *").length && now - refreshedAt > RECONNECT_MS) isDue = true;
   refresh();
 }
 

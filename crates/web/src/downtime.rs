@@ -2,7 +2,7 @@
 
 use crate::components::{layout, places};
 use crate::request::context::RequestContext;
-use crate::request::error::{PageError, PageResult};
+use crate::request::error::{PageError, PageResult, fail_on_outage};
 use crate::ui::{self, Button, Icon, Notice};
 use api::v1;
 use i18n::t;
@@ -62,7 +62,7 @@ async fn download(
             .capacities
     );
     // An operator has no facility, and gets a sheet without distances.
-    let position = context.own_facility().await.ok().and_then(|own| own.position);
+    let position = fail_on_outage(context.own_facility().await)?.and_then(|own| own.position);
     let near = position.map(|it| (it.latitude, it.longitude));
     let region = Region { states: vec![state.to_owned()], facilities, wards, revision: None, near };
     let sheet = region.bed_list(context.now, context.language).html(context.language);

@@ -35,7 +35,7 @@ pub async fn redirect_path(context: &RequestContext<'_>) -> Option<String> {
             context,
             Referrals.list_offers(ListOffersRequest { parent, routine: Some(false) })
         );
-        if pending.is_ok_and(|pending| !pending.offers.is_empty()) {
+        if pending.map_or_else(|error| error.is_outage(), |pending| !pending.offers.is_empty()) {
             return Some(context.home_path() + BOARD_URL);
         }
     }

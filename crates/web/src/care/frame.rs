@@ -72,7 +72,7 @@ pub fn patient_button(context: &RequestContext<'_>, person: &[u8], page: &str) -
 pub async fn full_name(context: &RequestContext<'_>, person: &Bytes) -> Option<String> {
     context.mark_present(person);
     let found = context.fetch_patient(person).await;
-    found.ok()??.details.map(|it| it.full_name).filter(|it| !it.is_empty())
+    context.optional(t!("web-unavailable-details"), found)??.details.map(|it| it.full_name).filter(|it| !it.is_empty())
 }
 
 /// Fetches the patients of these records, unless the page is about one patient.
@@ -100,7 +100,8 @@ impl<'a> Frame<'a> {
 
         if let Some(case) = Case::from_request(context).filter(|_| !is_citizen(context)) {
             context.mark_present(&case.person());
-            let patient = context.fetch_patient(&case.person()).await.ok().flatten();
+            let patient = context.fetch_patient(&case.person()).await;
+            let patient = context.optional(t!("web-unavailable-details"), patient).flatten();
             let end = html! { div.row.screen {
                 (Button::link(t!(context, "web-patient-page"), case.query().to_url("patient")))
                 (Button::link(t!(context, "web-care-other-patient"), section).quiet())

@@ -5,7 +5,7 @@ use super::{consent, parts, study_order};
 use crate::components::{datetime, places};
 use crate::request::calls::{linearizable, reference_by_id};
 use crate::request::context::RequestContext;
-use crate::request::error::{PageError, PageResult, Required, none_if_forbidden};
+use crate::request::error::{PageError, PageResult, Required, none_if_forbidden, fail_on_outage};
 use crate::request::fields::Fields;
 use crate::translation::capitalize;
 use crate::ui::{self, Button, Field, Item, Notice, Tag};
@@ -55,10 +55,10 @@ async fn booked_visits(
 ) -> Result<Vec<(String, String)>, PageError> {
     // Staff who cannot read the patient's record still see the visits at their own facility.
     let found = context.fetch_permissions(person).await;
-    let mut visits: Vec<_> = found.into_iter().flat_map(|it| it.commitments).collect();
+    let mut visits: Vec<_> = fail_on_outage(found)?.into_iter().flat_map(|it| it.commitments).collect();
     if visits.is_empty()
         && !frame::is_citizen(context)
-        && let Ok(Some(profile)) = context.fetch_profile(person, true).await
+        && let Some(Some(profile)) = fail_on_outage(context.fetch_profile(person, true).await)?
     {
         visits = profile.visits;
     }

@@ -6,7 +6,7 @@ use crate::components::hours::{self, SlotQuery};
 use crate::components::{layout, places, staff};
 use crate::request::calls::{facility_prefix, linearizable, single_candidate};
 use crate::request::context::RequestContext;
-use crate::request::error::{PageError, PageResult, Required};
+use crate::request::error::{PageError, PageResult, Required, fail_on_outage};
 use crate::request::fields::Fields;
 use crate::ui::{self, Button, Card, Notice};
 use api::v1::{self, ErrorReason};
@@ -71,7 +71,7 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
     if is_from_home
         && unit.is_none()
         && context.caller.verified
-        && let Ok(stored) = context.fetch_details(&context.caller.person, linearizable()).await
+        && let Some(stored) = fail_on_outage(context.fetch_details(&context.caller.person, linearizable()).await)?
         && !stored.home_time_zone.is_empty()
     {
         zone = stored.home_time_zone;

@@ -42,10 +42,15 @@ pub async fn fetch_own(
 ) -> Option<v1::Facility> {
     let has_services = |facility: &v1::Facility| outpatient_services(facility).next().is_some();
     if let Some(details) = details.filter(|details| !details.home_facility.is_empty()) {
-        return context.facility(&details.home_facility).await.ok().filter(has_services);
+        let facility = context.facility(&details.home_facility).await;
+        return context.optional(t!("web-unavailable-facility"), facility).filter(has_services);
     }
-    for service in booked_services(context).await.ok()?.iter().take(PLACES_SHOWN as usize) {
-        let facility = context.facility(service).await.ok()?;
+
+    let services =
+        context.optional(t!("web-unavailable-bookings"), booked_services(context).await)?;
+    for service in services.iter().take(PLACES_SHOWN as usize) {
+        let facility =
+            context.optional(t!("web-unavailable-facility"), context.facility(service).await)?;
         if is_outpatient(&facility, service) && has_services(&facility) {
             return Some(facility);
         }

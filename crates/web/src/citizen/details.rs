@@ -27,7 +27,7 @@ pub async fn fetch_own(context: &RequestContext<'_>) -> Option<PersonDetails> {
     if !context.caller.verified && context.acting_for.is_none() {
         return None;
     }
-    fetch(context).await.ok()?.details
+    context.optional(t!("web-unavailable-details"), fetch(context).await)?.details
 }
 
 /// Returns whether messages can reach the patient.

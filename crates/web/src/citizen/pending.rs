@@ -66,7 +66,7 @@ pub fn decision_deadline(booking: &v1::Commitment) -> Option<Timestamp> {
 }
 
 /// Fetches a patient's matters other than visits. A failed call must not hide their appointments,
-/// so it only leaves out its own matters.
+/// so the page only reports its matters as unavailable.
 pub async fn fetch(
     context: &RequestContext<'_>,
     permissions: &v1::GetPermissionsResponse,
@@ -81,7 +81,10 @@ pub async fn fetch(
     };
 
     if is_available("documents")
-        && let Ok(response) = rpc!(context, Documents.get_attachments(GetAttachmentsRequest {}))
+        && let Some(response) = context.optional(
+            t!("web-unavailable-results"),
+            rpc!(context, Documents.get_attachments(GetAttachmentsRequest {})),
+        )
     {
         let age = |time| context.now.seconds_since(datetime::moment(time));
         let mut files = response.attachments;
@@ -93,7 +96,10 @@ pub async fn fetch(
 
     let person = reference_by_id(&context.caller.person);
     if is_available("medicines")
-        && let Ok(response) = rpc!(context, Medicines.list_lines(ListLinesRequest { person }))
+        && let Some(response) = context.optional(
+            t!("web-unavailable-medicines"),
+            rpc!(context, Medicines.list_lines(ListLinesRequest { person })),
+        )
     {
         let pickups = response.lines.iter().filter_map(|line| {
             let reservation = line.reservation.as_ref()?;

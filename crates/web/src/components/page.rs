@@ -130,6 +130,9 @@ impl<'a> Page<'a> {
                     meta charset="utf-8";
                     meta name="viewport" content="width=device-width, initial-scale=1";
                     title {
+                        @if !context.unavailable_parts().is_empty() {
+                            (t!(context, "web-unavailable-tab")) " · "
+                        }
                         (self.tab_alert) (self.title) " · " (context.site.settings.config.name)
                     }
                     link rel="stylesheet" href=(context.asset_url(stylesheet));
@@ -173,6 +176,7 @@ impl<'a> Page<'a> {
         html! {
             main.page.narrow[!self.is_wide] id="main" data-stream=[self.stream]
                 data-now=(context.now.seconds()) {
+                div id="unavailable" data-live { (unavailable_notice(context)) }
                 @if let Some(acting) = &context.acting_for {
                     @let label = representatives::represented_label(context, acting);
                     p { (Tag::good(label).icon(Icon::People)) }
@@ -264,6 +268,16 @@ fn outage_banner(context: &RequestContext<'_>) -> Markup {
         aside id="stale" aria-label=(title) hidden { (ui::connection_banner(title, advice)) }
         noscript { p.n { a href="" { (t!(context, "web-refresh")) } } }
     }
+}
+
+/// Names the parts of the page that could not be read, if there are any.
+fn unavailable_notice(context: &RequestContext<'_>) -> Markup {
+    let parts = context.unavailable_parts().join("; ");
+
+    html! { @if !parts.is_empty() {
+        (Notice::warning(t!(context, "web-unavailable-title", parts = &parts))
+            .advice(t!(context, "web-unavailable-advice")))
+    } }
 }
 
 /// Renders the link that takes a permission, if the page reports that the user lacks one.

@@ -84,16 +84,14 @@ impl RequestContext<'_> {
         for names in cases.chunks(DISCLOSURES_MAX) {
             let names = names.to_vec();
             let consistency = self.read_consistency();
-            match rpc!(self, Details.get_patients(GetPatientsRequest { names, consistency })) {
-                Ok(response) => {
-                    patients.by_case.extend(response.patients);
-                    patients.withheld.extend(response.withheld);
-                }
-                Err::<_, PageError>(_) => {
-                    patients.is_incomplete = true;
-                    break;
-                }
-            }
+            let response =
+                rpc!(self, Details.get_patients(GetPatientsRequest { names, consistency }));
+            let Some(response) = self.optional(t!("web-unavailable-patients"), response) else {
+                patients.is_incomplete = true;
+                break;
+            };
+            patients.by_case.extend(response.patients);
+            patients.withheld.extend(response.withheld);
         }
         patients
     }

@@ -60,17 +60,15 @@ async fn fetch(context: &RequestContext<'_>) -> Result<Vec<RecoveryItem>, PageEr
 }
 
 /// Renders a part of the facility's worklist, and returns whether any of it is open. Wards and
-/// desks must keep working if the worklist cannot be read. The call list reports that, because it
-/// would otherwise say that no patient needs a call.
+/// desks must keep working if the worklist cannot be read. It then counts as open, so that the call
+/// list does not say that no patient needs a call.
 pub async fn render(context: &RequestContext<'_>, part: Part) -> (Markup, bool) {
-    let mut items = match none_if_forbidden(Box::pin(fetch(context)).await) {
-        Ok(Some(items)) => items,
-        Err(failure) if part == Part::Calls => {
-            let notice = Notice::error(failure.message(context));
-            return (html! { div.column id="recovery" data-live { (notice) } }, true);
-        }
-        Ok(None) | Err(_) => Vec::new(),
+    let fetched = none_if_forbidden(Box::pin(fetch(context)).await);
+    let Some(items) = context.optional(t!("web-unavailable-recovery"), fetched) else {
+        return (html! { div.column id="recovery" data-live {} }, true);
     };
+
+    let mut items: Vec<_> = items.into_iter().flatten().collect();
     items.retain(|item| Part::of(item) == part);
     items.sort_by_key(|item| (item.dismissed, item.slot_start_time.map(|time| time.seconds)));
     let wards: Vec<_> = items.extract_if(.., |item| item.reason() == Reason::ReportDue).collect();
@@ -85,7 +83,7 @@ pub async fn render(context: &RequestContext<'_>, part: Part) -> (Markup, bool) 
     let patients = context.fetch_patients(names.collect()).await;
     let facility = match items[..] {
         [] => None,
-        _ => Box::pin(context.own_facility()).await.ok(),
+        _ => context.optional(t!("web-unavailable-facility"), Box::pin(context.own_facility()).await),
     };
 
     let markup = html! { div.column id="recovery" data-live {

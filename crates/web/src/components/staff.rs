@@ -1,5 +1,6 @@
 //! Fetches the display names of the staff and practitioners on a page.
 
+use i18n::t;
 use crate::request::calls::facility_prefix;
 use crate::request::context::RequestContext;
 use api::limits::DISPLAY_NAMES_PER_CALL_MAX;
@@ -46,6 +47,7 @@ impl RequestContext<'_> {
             let consistency = self.read_consistency();
             let response =
                 rpc!(self, Staff.get_display_names(GetDisplayNamesRequest { names, consistency }));
+            let response = self.optional(t!("web-unavailable-staff"), response);
             fetched.0.extend(response.into_iter().flat_map(|it| it.display_names));
         }
         fetched

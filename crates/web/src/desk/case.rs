@@ -11,7 +11,7 @@ use crate::components::{booking, card, datetime, layout, near, places};
 use crate::request::calls::{min_revision, person_reference, reference_by_id};
 use crate::request::cases::Case;
 use crate::request::context::RequestContext;
-use crate::request::error::{PageError, PageResult, none_if_forbidden};
+use crate::request::error::{PageError, PageResult, none_if_forbidden, fail_on_outage};
 use crate::request::portal::HOME;
 use crate::ui::{self, Button, Facts, Icon, Notice, PatientBanner, Tag};
 use api::names::last_segment;
@@ -26,15 +26,18 @@ use maud::{Markup, html};
 pub async fn open(context: &RequestContext<'_>) -> PageResult {
     let mut case = identify(context).await?;
     let continued = match context.fields.parsed("referral") {
-        Some(id) => Some(id),
+        Some(id) => Ok(Some(id)),
         None => Box::pin(find_pathway_referral(context, &case)).await,
     };
-    if let Some(id) = continued {
-        case = case.with("made", &referral::url(id));
+    match continued {
+        Ok(Some(id)) => case = case.with("made", &referral::url(id)),
+        Ok(None) => {}
+        // The failure must not stop an emergency, so the case's page reports it.
+        Err(_) => case = case.with("unchecked", "1"),
     }
 
     // A colleague searches from the same place as the referral did.
-    let referral = Box::pin(need::fetch_bed_referral(context, &case)).await;
+    let referral = Box::pin(need::fetch_bed_referral(context, &case)).await?;
     let own = referral.filter(|item| item.origin == context.caller.facility);
     if let Some(start) = own.and_then(|item| item.need?.near)
         && context.own_facility().await?.position != Some(start)
@@ -45,18 +48,17 @@ pub async fn open(context: &RequestContext<'_>) -> PageResult {
     layout::redirect(&need::save(context, &case, context.fields.text("need")))
 }
 
-/// Returns this facility's referral that is taking the patient to a pathway's treatment. A failure
-/// to read it must not stop an emergency.
-async fn find_pathway_referral(context: &RequestContext<'_>, case: &Case) -> Option<u64> {
+/// Returns this facility's referral that is taking the patient to a pathway's treatment.
+async fn find_pathway_referral(context: &RequestContext<'_>, case: &Case) -> Result<Option<u64>, PageError> {
     let origin = context.caller.facility.clone();
     let person = case.person();
     let open = rpc!(context, Referrals.list_referrals(ListReferralsRequest { origin, person }));
-    let pending = open.ok()?.referrals.into_iter().find(|it| {
+    let pending = fail_on_outage(open)?.into_iter().flat_map(|it| it.referrals).find(|it| {
         it.stage() < v1::ReferralStage::Arrived
             && it.incident.is_empty()
             && it.need.as_ref().is_some_and(|need| need.pathway != 0)
     });
-    pending.map(|it| it.id)
+    Ok(pending.map(|it| it.id))
 }
 
 /// Renders links to the holds, bookings and referrals made for the same patient in earlier visits

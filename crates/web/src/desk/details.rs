@@ -7,7 +7,7 @@ use crate::request::calls::reference_by_id;
 use crate::request::cases::Case;
 use crate::request::context::RequestContext;
 use crate::request::details_form;
-use crate::request::error::{PageError, PageResult};
+use crate::request::error::{PageError, PageResult, fail_on_outage};
 use crate::request::fields::Fields;
 use crate::translation::capitalize;
 use crate::ui::{self, Button, Card, Field, Notice, Tag};
@@ -23,7 +23,9 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
 /// Renders the page. If the details were rejected, the form keeps what the clerk typed.
 async fn show(context: &RequestContext<'_>, failure: Option<PageError>) -> PageResult {
     let case = case::require_case(context)?;
-    let stored = patient::fetch_details(context, &case.person()).await;
+    context.mark_present(&case.person());
+    let stored = context.fetch_details(&case.person(), context.read_consistency()).await;
+    let stored = fail_on_outage(stored)?.and_then(|response| response.details);
 
     let is_rejected = failure.is_some() && context.page == "details";
     let values = match &stored {

@@ -20,14 +20,16 @@ pub async fn warning(context: &RequestContext<'_>, case_need: &CaseWithNeed) -> 
     if !case.0.has("covered") {
         return None;
     }
-    let mut visits = context.fetch_permissions(&case.person()).await.ok()?.commitments;
+    let part = t!("web-unavailable-bookings");
+    let mut visits =
+        context.optional(part, context.fetch_permissions(&case.person()).await)?.commitments;
     visits.retain(|it| {
         // A referral holds its slot until the specialist answers.
         let is_referred = it.status() == CommitmentStatus::Held && !it.referral.is_empty();
         (it.status() == CommitmentStatus::Booked || is_referred) && it.slot_start_time.is_some()
     });
     let services = visits.iter().map(|it| &it.service).collect();
-    let directory = context.fetch_directory(services).await.ok()?;
+    let directory = context.optional(part, context.fetch_directory(services).await)?;
     visits.retain(|it| specialty_of(directory.get(&it.service), &it.service) == Some(specialty));
     let next = visits.iter().min_by_key(|it| it.slot_start_time.map(|time| time.seconds))?;
     let when = context.date_time(next.slot_start_time?, &next.time_zone);

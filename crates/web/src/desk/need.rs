@@ -1,10 +1,11 @@
 //! A patient's need: what the clerk typed, completed from what is stored about the patient.
 
+use i18n::t;
 use super::{case, onset, pathways, patient, referral};
 use crate::components::near;
 use crate::request::cases::Case;
 use crate::request::context::RequestContext;
-use crate::request::error::PageError;
+use crate::request::error::{PageError, fail_on_outage};
 use crate::request::fields::Fields;
 use api::v1;
 use input::values::need::{NEED_CHARACTERS_MAX, ParsedNeed};
@@ -105,7 +106,12 @@ impl PatientFacts {
     pub async fn fetch(context: &RequestContext<'_>, case: &Case) -> Result<Self, PageError> {
         let details = patient::fetch_details(context, &case.person()).await;
         let stored = details.as_ref().map(|details| patient::to_case_summary(context, details));
-        let referral = fetch_bed_referral(context, case).await.map(Box::new);
+        let referral = fetch_bed_referral(context, case).await;
+        let referral = context.optional(t!("web-unavailable-referrals"), referral).flatten().map(Box::new);
+        if case.0.has("unchecked") && !case.0.has("made") {
+            context.report_unavailable(t!("web-unavailable-referrals"));
+        }
+
         let patients = context.fetch_patients(referral.iter().map(|it| &it.name).collect()).await;
         let referred = referral.as_ref().and_then(|it| patients.summary(&it.name).cloned());
         let policy = rpc!(context, Policies.get_policy(GetPolicyRequest {}))?.policy;
@@ -186,11 +192,18 @@ fn fill_age_and_sex(summary: &mut v1::CaseSummary, known: &v1::CaseSummary) {
 
 /// Fetches the referral that this desk visit (`case`) created or continues. Returns `None` unless
 /// it is a bed referral for the same patient.
-pub async fn fetch_bed_referral(context: &RequestContext<'_>, case: &Case) -> Option<v1::Referral> {
-    let id = case.0.text("made").strip_prefix("referral?id=")?;
-    let item = referral::fetch(context, id.parse().ok()?).await.ok()?;
-    let is_bed = matches!(item.need.as_ref()?.kind, Some(v1::need::Kind::Bed(_)));
-    (is_bed && item.person == case.person()).then_some(item)
+pub async fn fetch_bed_referral(
+    context: &RequestContext<'_>,
+    case: &Case,
+) -> Result<Option<v1::Referral>, PageError> {
+    let made = case.0.text("made").strip_prefix("referral?id=");
+    let Some(Ok(id)) = made.map(str::parse) else { return Ok(None) };
+    let item = fail_on_outage(referral::fetch(context, id).await)?;
+
+    Ok(item.filter(|item| {
+        let kind = item.need.as_ref().and_then(|need| need.kind);
+        matches!(kind, Some(v1::need::Kind::Bed(_))) && item.person == case.person()
+    }))
 }
 
 /// Returns the fields that name the case and its need in links and forms.

@@ -138,7 +138,7 @@ async fn correct_referral(
     pathway: i32,
     onset: Moment,
 ) -> Result<Option<u64>, PageError> {
-    let Some(item) = need::fetch_bed_referral(context, case).await else { return Ok(None) };
+    let Some(item) = need::fetch_bed_referral(context, case).await? else { return Ok(None) };
     if item.need.map(|need| need.pathway) != Some(pathway) {
         return Ok(None);
     }

@@ -170,6 +170,7 @@ pub async fn preferred_capabilities(
     item: &v1::Referral,
 ) -> Option<Vec<String>> {
     let need = item.need.as_ref().filter(|need| need.pathway != 0)?;
-    let policy = rpc!(context, Policies.get_policy(GetPolicyRequest {})).ok()?.policy?;
+    let response = rpc!(context, Policies.get_policy(GetPolicyRequest {}));
+    let policy = context.optional(t!("web-unavailable-treatment"), response)?.policy?;
     Some(api::convert::pathway::adapted_rule(&policy.pathways, need)?.capabilities)
 }

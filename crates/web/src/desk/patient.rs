@@ -17,7 +17,8 @@ pub async fn fetch_details(
     person: &Bytes,
 ) -> Option<v1::PersonDetails> {
     context.mark_present(person);
-    context.fetch_details(person, context.read_consistency()).await.ok()?.details
+    let response = context.fetch_details(person, context.read_consistency()).await;
+    context.optional(t!("web-unavailable-details"), response)?.details
 }
 
 /// Returns the age and sex that a person's details give.

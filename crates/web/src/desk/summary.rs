@@ -66,6 +66,10 @@ pub fn has_age_mismatch(
 
 /// Renders the form that corrects the summary of `item`.
 pub fn form(context: &RequestContext<'_>, patients: &PatientsByCase, item: &str) -> Markup {
+    // The form would replace a summary that could not be read.
+    if patients.is_incomplete() {
+        return html! {};
+    }
     // Hide the form under a `for-KEY/` path, because `enter_case` does not allow its action there.
     if !context.caller.details_enabled || !context.subject_key.is_empty() {
         return html! {};

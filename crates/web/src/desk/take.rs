@@ -56,7 +56,7 @@ async fn take_place(context: &RequestContext<'_>) -> PageResult {
         None => hours::require_slot(context).await?.name,
     };
     if case_need.is_bed() && form.now.is_set() {
-        let Some(item) = referral_to_move(context, &case_need).await else {
+        let Some(item) = referral_to_move(context, &case_need).await? else {
             return Box::pin(create_referral(context, &case_need, &place)).await;
         };
         // A redirected referral keeps its number.
@@ -153,16 +153,19 @@ fn booked_bed_page(context: &RequestContext<'_>, failure: PageError) -> PageResu
 async fn referral_to_move(
     context: &RequestContext<'_>,
     case_need: &CaseWithNeed,
-) -> Option<v1::Referral> {
-    let item = need::fetch_bed_referral(context, &case_need.case).await?;
-    let need = item.need.as_ref()?;
+) -> Result<Option<v1::Referral>, PageError> {
+    let Some(item) = need::fetch_bed_referral(context, &case_need.case).await? else {
+        return Ok(None);
+    };
+
+    let need = item.need.as_ref().required("need")?;
     let is_same = item.urgency == case_need.triage
         && need.kind == case_need.need.kind
         && describes_same_patient(need, &case_need.need)
         && [0, need.pathway].contains(&case_need.need.pathway)
         && [None, need.onset_time].contains(&case_need.need.onset_time)
         && case_need.need.capabilities.iter().all(|code| need.capabilities.contains(code));
-    (is_same && (Stage::Accepted..Stage::Arrived).contains(&item.stage())).then_some(item)
+    Ok((is_same && (Stage::Accepted..Stage::Arrived).contains(&item.stage())).then_some(item))
 }
 
 /// Creates a referral, so that the cluster searches and sends offers to hospitals.

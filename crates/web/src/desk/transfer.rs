@@ -90,7 +90,7 @@ async fn update_basis(context: &RequestContext<'_>, item: &mut v1::Referral) {
         |offer: &&mut v1::Offer| !id.is_empty() && last_segment(&offer.commitment) == id;
     let Some(offer) = item.offers.iter_mut().rfind(has_place) else { return };
     let response = context.fetch_booking(&item.commitment, linearizable()).await;
-    if let Some(commitment) = response.ok().and_then(|response| response.commitment) {
+    if let Some(commitment) = context.optional(t!("web-unavailable-booking"), response).and_then(|response| response.commitment) {
         offer.basis = commitment.basis;
     }
 }

@@ -23,35 +23,70 @@ use ledger::model::Moment;
 use maud::{Markup, Render, html};
 use output::tables::labels;
 
-/// The referral lists, with their anchors. [`worklist_index`] returns an index into them.
-const REFERRAL_WORKLISTS: [(&str, Icon, Message); 8] = [
-    ("alerts", Icon::Warning, t!("web-desk-check-destination")),
-    ("telephone", Icon::Phone, t!("web-desk-telephone-ward")),
-    ("overdue", Icon::Time, t!("web-desk-overdue-2")),
-    ("questions", Icon::Document, t!("web-referral-questions")),
-    ("triage", Icon::People, t!("web-desk-waiting-triage")),
-    ("searching", Icon::Find, t!("web-desk-searching-place")),
-    ("transfers", Icon::Ambulance, t!("web-desk-awaiting-transfer-transit")),
-    ("arrived", Icon::Ok, t!("web-desk-arrived")),
-];
+/// A list of a desk's pending work, in order of urgency.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Worklist {
+    Alerts,
+    Telephone,
+    Overdue,
+    Questions,
+    Triage,
+    Searching,
+    Transfers,
+    Arrived,
+    Justifications,
+}
 
-fn worklist_index(referral: &v1::Referral) -> usize {
-    match referral.stage() {
-        _ if referral.alert != 0 => 0,
-        _ if ward_call::is_due(referral) => 1,
-        _ if referral.escalate_time.is_some() => 2,
-        _ if referral.question_open => 3,
-        Stage::Requested => 4,
-        Stage::Searching | Stage::Offered => 5,
-        Stage::Accepted | Stage::TransportArranged | Stage::Departed => 6,
-        _ => 7,
+impl Worklist {
+    const ALL: [Self; 9] = [
+        Self::Alerts,
+        Self::Telephone,
+        Self::Overdue,
+        Self::Questions,
+        Self::Triage,
+        Self::Searching,
+        Self::Transfers,
+        Self::Arrived,
+        Self::Justifications,
+    ];
+
+    fn of(referral: &v1::Referral) -> Self {
+        match referral.stage() {
+            _ if referral.alert != 0 => Self::Alerts,
+            _ if ward_call::is_due(referral) => Self::Telephone,
+            _ if referral.escalate_time.is_some() => Self::Overdue,
+            _ if referral.question_open => Self::Questions,
+            Stage::Requested => Self::Triage,
+            Stage::Searching | Stage::Offered => Self::Searching,
+            Stage::Accepted | Stage::TransportArranged | Stage::Departed => Self::Transfers,
+            _ => Self::Arrived,
+        }
+    }
+
+    /// Returns the list's anchor, icon and title.
+    fn definition(self) -> (&'static str, Icon, Message) {
+        match self {
+            Self::Alerts => ("alerts", Icon::Warning, t!("web-desk-check-destination")),
+            Self::Telephone => ("telephone", Icon::Phone, t!("web-desk-telephone-ward")),
+            Self::Overdue => ("overdue", Icon::Time, t!("web-desk-overdue-2")),
+            Self::Questions => ("questions", Icon::Document, t!("web-referral-questions")),
+            Self::Triage => ("triage", Icon::People, t!("web-desk-waiting-triage")),
+            Self::Searching => ("searching", Icon::Find, t!("web-desk-searching-place")),
+            Self::Transfers => ("transfers", Icon::Ambulance, t!("web-desk-awaiting-transfer-transit")),
+            Self::Arrived => ("arrived", Icon::Ok, t!("web-desk-arrived")),
+            Self::Justifications => ("justify", Icon::Shield, t!("web-desk-emergencies-justify")),
+        }
+    }
+
+    const fn is_urgent(self) -> bool {
+        matches!(self, Self::Alerts | Self::Telephone | Self::Overdue)
     }
 }
 
-/// The facility's open referrals by list, oldest first, and the clerk's pending justifications.
+/// The facility's open referrals, oldest first, and the clerk's pending justifications.
 struct Worklists {
-    referrals: [Vec<v1::Referral>; REFERRAL_WORKLISTS.len()],
-    /// The beds with an alert and no referral, which join the first list.
+    referrals: Vec<v1::Referral>,
+    /// The beds with an alert and no referral, which join [`Worklist::Alerts`].
     beds: Vec<v1::Commitment>,
     unjustified: Vec<v1::Justification>,
 }
@@ -86,63 +121,76 @@ impl Worklists {
                 })
                 .commitments
         );
-        let mut lists = Self { referrals: Default::default(), beds, unjustified };
-        all.into_iter().for_each(|entry| lists.referrals[worklist_index(&entry)].push(entry));
-        Ok(lists)
+        Ok(Self { referrals: all, beds, unjustified })
+    }
+
+    fn referrals_in(&self, list: Worklist) -> impl Iterator<Item = &v1::Referral> {
+        self.referrals.iter().filter(move |referral| Worklist::of(referral) == list)
     }
 
     fn visible_referrals(&self) -> impl Iterator<Item = &v1::Referral> {
-        self.referrals.iter().flat_map(|list| list.iter().take(ROWS_MAX))
+        Worklist::ALL.into_iter().flat_map(|list| self.referrals_in(list).take(ROWS_MAX))
+    }
+
+    fn count(&self, list: Worklist) -> usize {
+        match list {
+            Worklist::Alerts => self.beds.len() + self.referrals_in(list).count(),
+            Worklist::Justifications => self.unjustified.len(),
+            _ => self.referrals_in(list).count(),
+        }
     }
 
     /// Shows the number of destinations to check in the browser's tab.
     fn alert<'a>(&self, context: &RequestContext<'_>, page: Page<'a>) -> Page<'a> {
         let text = t!(context, "web-desk-check-destination");
-        match self.referrals[0].len() + self.beds.len() {
+        match self.count(Worklist::Alerts) {
             0 => page,
             count => page.tab_alert(&format!("({count}) {text}")),
         }
     }
-
-    /// Renders a page beside the size of each list.
-    fn frame(&self, context: &RequestContext<'_>, page: Page<'_>, body: &Markup) -> PageResult {
-        let mut sizes = self.referrals.each_ref().map(Vec::len);
-        sizes[0] += self.beds.len();
-
-        let title = t!(context, "web-desk-pending-work");
-        let justify = ("justify", Icon::Shield, t!("web-desk-emergencies-justify"));
-        let lists =
-            REFERRAL_WORKLISTS.into_iter().zip(sizes).chain([(justify, self.unjustified.len())]);
-        let sidebar = html! { nav.card.side.screen id="counts" data-live aria-label=(title) {
-            small { (title) }
-            @for ((anchor, icon, label), count) in lists {
-                @let url = format!("{}{BOARD_URL}#list-{anchor}", context.home_path());
-                @let is_urgent = count > 0 && ["alerts", "telephone", "overdue"].contains(&anchor);
-                (TabLink::new(context.translate(label), url, false)
-                    .icon(icon).count(count, is_urgent))
-            }
-        } };
-        self.alert(context, page).render(context, html! { (body) (sidebar) })
-    }
 }
 
-/// Renders a page with a sidebar of the worklists, or without it if they cannot be read.
+/// Renders the size of each list, or a question mark if the lists could not be read.
+fn sidebar(context: &RequestContext<'_>, lists: Option<&Worklists>) -> Markup {
+    let title = t!(context, "web-desk-pending-work");
+    let link = |list: Worklist| {
+        let (anchor, icon, label) = list.definition();
+        let url = format!("{}{BOARD_URL}#list-{anchor}", context.home_path());
+        let link = TabLink::new(context.translate(label), url, false).icon(icon);
+        match lists.map(|lists| lists.count(list)) {
+            Some(count) => link.count(count, count > 0 && list.is_urgent()),
+            None => link.count("?", list.is_urgent()),
+        }
+    };
+
+    html! { nav.card.side.screen id="counts" data-live aria-label=(title) {
+        small { (title) }
+        @for list in Worklist::ALL { (link(list)) }
+    } }
+}
+
+async fn fetch_optional(context: &RequestContext<'_>) -> Option<Worklists> {
+    context.optional(t!("web-unavailable-worklists"), Box::pin(Worklists::fetch(context)).await)
+}
+
+/// Renders a page with a sidebar of the worklists.
 pub async fn page_with_sidebar(
     context: &RequestContext<'_>,
-    page: Page<'_>,
+    mut page: Page<'_>,
     body: Markup,
 ) -> PageResult {
-    match Box::pin(Worklists::fetch(context)).await {
-        Ok(lists) => lists.frame(context, page, &body),
-        Err(_) => page.render(context, body),
+    let lists = fetch_optional(context).await;
+    if let Some(lists) = &lists {
+        page = lists.alert(context, page);
     }
+    page.render(context, html! { (body) (sidebar(context, lists.as_ref())) })
 }
 
 /// Adds the worklists' alerts to the tab of a page that has no sidebar.
 pub async fn with_tab_alert<'a>(context: &RequestContext<'_>, page: Page<'a>) -> Page<'a> {
-    match Box::pin(Worklists::fetch(context)).await {
-        Ok(lists) => lists.alert(context, page),
-        Err(_) => page,
+    match fetch_optional(context).await {
+        Some(lists) => lists.alert(context, page),
+        None => page,
     }
 }
 
@@ -188,10 +236,10 @@ pub async fn render_home(context: &RequestContext<'_>, found: Markup) -> PageRes
     };
     let body = html! {
         (found) (outcome::warnings(context)) (start) (restored) (follow_ups)
-        (home.render(context))
+        (home.render(context)) (sidebar(context, Some(&home.lists)))
     };
     let page = Page::new(&facility.display_name).wide().live("live");
-    home.lists.frame(context, page.header(card::search_box(context, true)), &body)
+    home.lists.alert(context, page.header(card::search_box(context, true))).render(context, body)
 }
 
 struct Home {
@@ -206,14 +254,6 @@ struct Home {
 impl Home {
     fn render(&self, context: &RequestContext<'_>) -> Markup {
         let lists = &self.lists;
-        let mut justifications = Vec::new();
-        for entry in &lists.unjustified {
-            let booking = entry.commitment_id.to_string();
-            let item = lists.visible_referrals().find(|it| last_segment(&it.commitment) == booking);
-            let referral = item.map_or("", |item| &item.name);
-            justifications
-                .push(reservation::justification_row(context, entry, referral, &self.zone));
-        }
         let tools = [
             (t!(context, "incident-all"), "incidents", Icon::Warning),
             (t!(context, "web-care-all"), "medicines", Icon::Pill),
@@ -225,13 +265,10 @@ impl Home {
 
         html! { div.split {
             div.column id="lists" data-live {
-                @for ((anchor, _, title), list) in REFERRAL_WORKLISTS.iter().zip(&lists.referrals) {
-                    @let beds = lists.beds.iter().filter(|_| *anchor == "alerts");
-                    @let rows = list.iter().map(|item| self.referral_row(context, item));
-                    @let rows = beds.map(|bed| bed_row(context, bed)).chain(rows);
-                    (list_card(anchor, context.translate(*title), rows))
+                @for list in Worklist::ALL {
+                    @let (anchor, _, title) = list.definition();
+                    (list_card(anchor, context.translate(title), self.rows(context, list)))
                 }
-                (list_card("justify", t!(context, "web-desk-emergencies-justify"), justifications))
                 @if lists.visible_referrals().next().is_none() {
                     (ui::panel(ui::empty_state(Icon::Ok, t!(context, "web-desk-no-referrals"), "")))
                 }
@@ -241,6 +278,27 @@ impl Home {
                 (list_card("recent", t!(context, "web-desk-served-computer"), recent))
             }
         } }
+    }
+
+    fn rows(&self, context: &RequestContext<'_>, list: Worklist) -> Vec<Markup> {
+        let lists = &self.lists;
+        let referrals = lists.referrals_in(list).map(|it| self.referral_row(context, it).render());
+        match list {
+            Worklist::Alerts => {
+                lists.beds.iter().map(|bed| bed_row(context, bed).render()).chain(referrals).collect()
+            }
+            Worklist::Justifications => {
+                lists.unjustified.iter().map(|it| self.justification_row(context, it)).collect()
+            }
+            _ => referrals.collect(),
+        }
+    }
+
+    fn justification_row(&self, context: &RequestContext<'_>, entry: &v1::Justification) -> Markup {
+        let booking = entry.commitment_id.to_string();
+        let item = self.lists.visible_referrals().find(|it| last_segment(&it.commitment) == booking);
+        let referral = item.map_or("", |item| &item.name);
+        reservation::justification_row(context, entry, referral, &self.zone).render()
     }
 
     fn referral_row(&self, context: &RequestContext<'_>, item: &v1::Referral) -> Item {

@@ -39,8 +39,9 @@ const ENTRIES: [Entry; 13] = [
 pub async fn page(context: &RequestContext<'_>) -> PageResult {
     let is_demo = demo_token(context, Portal::Citizen).await.is_some();
     let consistency = allow_stale();
-    let country = rpc!(context, Occupancy.get_occupancy(GetOccupancyRequest { consistency }))
-        .ok()
+    let country = rpc!(context, Occupancy.get_occupancy(GetOccupancyRequest { consistency }));
+    let country = context
+        .optional(t!("web-unavailable-beds"), country)
         .filter(|country| !country.areas.is_empty());
 
     let body = html! { (hero(context, country.as_ref())) (entries(context, is_demo)) };

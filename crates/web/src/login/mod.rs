@@ -10,7 +10,7 @@ use crate::components::page::Page;
 use crate::limits::COOKIE_BYTES_MAX;
 use crate::request::caller::{demo_token, fetch_caller, named_demo_token};
 use crate::request::context::RequestContext;
-use crate::request::error::{PageError, PageResult};
+use crate::request::error::{PageError, PageResult, fail_on_outage};
 use crate::request::fields::{Fields, Flag, with};
 use crate::request::portal::{HOME, Portal, ROOT};
 use crate::ui::{self, Button, Field, Notice};
@@ -81,11 +81,11 @@ pub async fn authenticate(
 async fn page(context: &RequestContext<'_>, portal: Portal, error: Option<&str>) -> PageResult {
     let form: Form = context.form()?;
     let is_demo = demo_token(context, portal).await.is_some();
-    let available = providers::available(context, portal).await;
-    let offered = fetch_caller(context, "").await;
+    let available = providers::available(context, portal).await?;
+    let offered = fail_on_outage(fetch_caller(context, "").await)?;
     let has_accounts = matches!(portal, Portal::Desk | Portal::Ward)
-        && offered.as_ref().is_ok_and(|it| it.accounts_enabled);
-    let has_codes = portal == Portal::Citizen && offered.is_ok_and(|it| it.code_sign_in_enabled);
+        && offered.as_ref().is_some_and(|it| it.accounts_enabled);
+    let has_codes = portal == Portal::Citizen && offered.is_some_and(|it| it.code_sign_in_enabled);
     let has_buttons = is_demo || !available.is_empty();
 
     let next = with("next", &form.next);

@@ -7,7 +7,7 @@
 use super::start_session;
 use crate::components::layout;
 use crate::request::context::RequestContext;
-use crate::request::error::{PageError, PageResult};
+use crate::request::error::{PageError, PageResult, fail_on_outage};
 use crate::request::fields::{Fields, with};
 use crate::request::portal::{Portal, ROOT};
 use crate::settings;
@@ -24,12 +24,17 @@ const LLAVE_MX_NUMBER: usize = 0;
 const LLAVE_MX_NAME: &str = "Llave MX";
 
 /// Returns the number and name of each provider available for a portal.
-pub async fn available(context: &RequestContext<'_>, portal: Portal) -> Vec<(usize, String)> {
+pub async fn available(
+    context: &RequestContext<'_>,
+    portal: Portal,
+) -> Result<Vec<(usize, String)>, PageError> {
     if portal == Portal::Citizen {
-        let page = llave_mx_url(context, "-").await;
-        return page.iter().map(|_| (LLAVE_MX_NUMBER, LLAVE_MX_NAME.to_owned())).collect();
+        let page = fail_on_outage(llave_mx_url(context, "-").await)?;
+        return Ok(page.iter().map(|_| (LLAVE_MX_NUMBER, LLAVE_MX_NAME.to_owned())).collect());
     }
-    (1..).zip(context.site.settings.config.provider.iter().map(|it| it.name.clone())).collect()
+
+    let names = context.site.settings.config.provider.iter().map(|it| it.name.clone());
+    Ok((1..).zip(names).collect())
 }
 
 async fn llave_mx_url(context: &RequestContext<'_>, state: &str) -> Result<String, PageError> {

@@ -22,7 +22,7 @@ pub async fn summary(context: &RequestContext<'_>) -> Item {
 
     let row = Item::link(t!(context, "web-care-shortages"), "shortages").lead(Icon::Pill);
     // A busy node rejects searches first, and the dashboard must then still show the beds.
-    let Ok(found) = found else { return row };
+    let Some(found) = context.optional(t!("web-unavailable-shortages"), found) else { return row };
     let Some(largest) = found.shortages.first() else {
         return row.meta(&[&t!(context, "web-care-no-shortages", min = found.min_lines)]);
     };

@@ -6,7 +6,7 @@ use crate::components::staff::{StaffNames, login_resource};
 use crate::limits::{EVENTS_SHOWN, REFERRAL_HISTORY_TIMEOUT};
 use crate::request::calls::FacilityDirectory;
 use crate::request::context::RequestContext;
-use crate::request::error::PageError;
+use crate::request::error::{PageError, fail_on_outage};
 use crate::ui::{self, Card, Step, TimelineEntry};
 use api::v1::referral_change::Kind;
 use api::v1::{self, CloseReason, ReferralStage as Stage};
@@ -130,8 +130,10 @@ impl History {
     /// Fetches the history. It stays empty if that fails or would hold up the page.
     pub async fn load(&mut self, context: &RequestContext<'_>, name: &str) {
         let read = tokio::time::timeout(REFERRAL_HISTORY_TIMEOUT, Self::read(context, name));
-        if let Ok(Ok(history)) = read.await {
-            *self = history;
+        match read.await.map(fail_on_outage) {
+            Ok(Ok(Some(history))) => *self = history,
+            Ok(Ok(None)) => {}
+            Ok(Err(_)) | Err(_) => context.report_unavailable(t!("web-unavailable-history")),
         }
     }
 

@@ -81,7 +81,7 @@ impl ReferralView {
 
         if item.stage() == Stage::Returned || (view.is_due() && !view.is_for_bed()) {
             let response = context.fetch_booking(&item.commitment, linearizable()).await;
-            view.booking = response.ok().and_then(|response| response.commitment);
+            view.booking = context.optional(t!("web-unavailable-booking"), response).and_then(|response| response.commitment);
         }
         Ok(view)
     }

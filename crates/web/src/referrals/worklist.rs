@@ -33,25 +33,27 @@ async fn fetch_follow_ups(
     Ok((owed, replies))
 }
 
-/// Renders links to the lists and to corrected results, leaving out those that cannot be counted.
-/// It names no patient, so it records no access.
+/// Renders links to the lists and to corrected results. It names no patient, so it records
+/// no access.
 pub async fn render_links(context: &RequestContext<'_>) -> Markup {
     let follow_ups = Box::pin(fetch_follow_ups(context)).await;
     let documents = rpc!(
         context,
         Documents.list_document_requests(ListDocumentRequestsRequest { count_only: true })
     );
+    let follow_ups = context.optional(t!("web-unavailable-follow-ups"), follow_ups);
+    let documents = context.optional(t!("web-unavailable-corrections"), documents);
     let link = |title: &str, url: &str, count: usize| {
         html! { @if count > 0 { (Button::link(html! { (title) (ui::badge(count, false)) }, url)) } }
     };
 
     html! { div.chips id="follow-ups" data-live {
-        @if let Ok(count @ 1..) = documents.map(|list| list.unread_corrections) {
+        @if let Some(count @ 1..) = documents.map(|list| list.unread_corrections) {
             @let title = t!(context, "web-care-corrected-results");
             @let label = html! { (title) ":" (ui::badge(count, true)) };
             (Button::link(label, "documents").icon(Icon::Warning))
         }
-        @if let Ok((owed, replies)) = follow_ups {
+        @if let Some((owed, replies)) = follow_ups {
             (link(t!(context, "web-referral-owed"), "referrals#owed", owed.len()))
             (link(t!(context, "web-referral-replies"), "referrals#replies", replies.len()))
         }

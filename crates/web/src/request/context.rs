@@ -70,6 +70,7 @@ pub struct RequestContext<'a> {
     pub(super) file_stream: tokio::sync::Mutex<super::file_stream::FileStream>,
     /// The permission whose lack an error on this page reports.
     pub missing_permission: OnceLock<v1::Permission>,
+    pub(super) unavailable: Mutex<Vec<&'static str>>,
     cookies: Mutex<Vec<HeaderValue>>,
 }
 
@@ -101,6 +102,7 @@ impl<'a> RequestContext<'a> {
             upload: Mutex::default(),
             file_stream: tokio::sync::Mutex::default(),
             missing_permission: OnceLock::new(),
+            unavailable: Mutex::default(),
             cookies: Mutex::default(),
             site,
             services,

@@ -59,6 +59,14 @@ pub fn none_if_rejected<T>(part: Result<T, PageError>) -> Result<Option<T>, Page
     }
 }
 
+/// Turns every rejection into `None`, and leaves only an outage as an error.
+pub fn fail_on_outage<T>(result: Result<T, PageError>) -> Result<Option<T>, PageError> {
+    match result {
+        Err(error) if error.is_outage() => Err(error),
+        result => Ok(result.ok()),
+    }
+}
+
 impl PageError {
     /// Returns the service's error reason.
     pub fn reason(&self) -> Option<ErrorReason> {
@@ -86,6 +94,32 @@ impl PageError {
     /// succeeded.
     pub fn is_retryable(&self) -> bool {
         self.status() == StatusCode::SERVICE_UNAVAILABLE
+    }
+
+    /// Returns whether the service failed to answer, so that nothing is known of what was asked.
+    /// Every other error is an answer, such as "not found" or "not permitted".
+    pub fn is_outage(&self) -> bool {
+        use Code::{
+            Aborted, Cancelled, DataLoss, DeadlineExceeded, Internal, ResourceExhausted,
+            Unavailable, Unknown,
+        };
+        match self {
+            Self::Rpc(status) => matches!(
+                status.code(),
+                Aborted
+                    | Cancelled
+                    | DataLoss
+                    | DeadlineExceeded
+                    | Internal
+                    | ResourceExhausted
+                    | Unavailable
+                    | Unknown
+            ),
+            Self::TooLong | Self::MissingField(_) => true,
+            Self::InvalidInput(_) | Self::FormTooLarge(_) | Self::NotFound | Self::CrossSite => {
+                false
+            }
+        }
     }
 
     pub(crate) fn status(&self) -> StatusCode {

@@ -32,7 +32,7 @@ impl RequestContext<'_> {
         );
         match found {
             Ok(response) => Ok(response.commitment.map_or(id, |booking| booking.id)),
-            Err(failure) if failure.is_retryable() => Err(failure),
+            Err(failure) if failure.is_outage() => Err(failure),
             Err(_) => Ok(id),
         }
     }

@@ -12,4 +12,5 @@ pub(crate) mod fields;
 pub(crate) mod file_stream;
 mod lookups;
 pub(crate) mod portal;
+mod unavailable;
 mod upload;

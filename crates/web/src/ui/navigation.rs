@@ -43,7 +43,7 @@ impl TabLink {
     }
 
     /// Shows how many entries the section has.
-    pub fn count(self, count: usize, is_urgent: bool) -> Self {
+    pub fn count(self, count: impl Render, is_urgent: bool) -> Self {
         Self { count: badge(count, is_urgent), ..self }
     }
 }

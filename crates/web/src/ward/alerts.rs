@@ -41,7 +41,8 @@ pub async fn fetch_incidents<'a>(
     for name in names {
         let found = rpc!(context, Incidents.get_incident(GetIncidentRequest { name: name.into() }));
         let referrals = all.iter().copied().filter(|it| it.incident == name).collect();
-        incidents.push(Incident { name, record: found.ok().and_then(|it| it.incident), referrals });
+        let record = context.optional(t!("web-unavailable-incident"), found).and_then(|it| it.incident);
+        incidents.push(Incident { name, record, referrals });
     }
     incidents
 }

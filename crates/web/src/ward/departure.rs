@@ -58,7 +58,8 @@ impl Stay {
         if self.bed.person.is_empty() || !self.bed.referral.is_empty() {
             return false;
         }
-        context.fetch_person(reference_by_id(&self.bed.person)).await.is_ok_and(|it| it.deceased)
+        let person = context.fetch_person(reference_by_id(&self.bed.person)).await;
+        context.optional(t!("web-unavailable-details"), person).is_some_and(|it| it.deceased)
     }
 
     fn has_transfer(&self) -> bool {

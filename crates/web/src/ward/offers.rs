@@ -27,7 +27,8 @@ pub async fn render_appointment_alert(
     context: &RequestContext<'_>,
     facility: &v1::Facility,
 ) -> Markup {
-    let Ok(mut offers) = fetch_open(context, facility).await else {
+    let offers = fetch_open(context, facility).await;
+    let Some(mut offers) = context.optional(t!("web-unavailable-requests"), offers) else {
         return html! { div id="requests" data-live {} };
     };
 

@@ -71,7 +71,9 @@ pub async fn add_previews(context: &RequestContext<'_>, patients: &mut [Patient]
     let single = referred.filter(|it| it.incident().is_none()).take(CLINICAL_PREVIEWS_MAX);
     let reads = join_all(single.map(|patient| patient.add_preview(context)));
 
-    drop(tokio::time::timeout(CLINICAL_PREVIEW_TIMEOUT, reads).await);
+    if tokio::time::timeout(CLINICAL_PREVIEW_TIMEOUT, reads).await.is_err() {
+        context.report_unavailable(t!("web-unavailable-notes"));
+    }
 }
 
 /// Returns the sex and age as `Hombre, 67 años`, as far as they are known.
@@ -95,11 +97,16 @@ impl Patient {
         let parent = name.clone();
 
         let notes = rpc!(context, Details.get_referral_notes(GetReferralNotesRequest { name }));
-        let newest = notes.ok()?.notes.into_iter().rfind(|it| it.kind() == v1::NoteKind::Transfer);
+        let part = t!("web-unavailable-notes");
+        let newest = context
+            .optional(part, notes)?
+            .notes
+            .into_iter()
+            .rfind(|it| it.kind() == v1::NoteKind::Transfer);
         self.note = newest.and_then(|note| note.content);
 
         let files = rpc!(context, Documents.get_attachments(GetAttachmentsRequest { parent }));
-        self.files = files.ok()?.attachments;
+        self.files = context.optional(part, files)?.attachments;
         Some(())
     }
 

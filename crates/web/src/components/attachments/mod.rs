@@ -88,6 +88,7 @@ pub async fn own_results(context: &RequestContext<'_>, parent: &str) -> Result<M
     let list = fetch(context, parent).await?.filter(|list| !list.attachments.is_empty());
     let Some(list) = list else { return Ok(html! {}) };
     let studies = rpc!(context, Studies.list_studies(ListStudiesRequest {}));
+    let studies = context.optional(t!("web-unavailable-results"), studies);
 
     let rows = list.attachments.iter().map(|file| {
         // A result outlives its study, and is then shown without the study's kind.

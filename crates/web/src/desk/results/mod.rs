@@ -200,7 +200,7 @@ async fn fetch_open_beds(context: &RequestContext<'_>, place: &v1::Candidate) ->
     let name = place.service.clone();
     let consistency = allow_stale();
     let response = rpc!(context, Capacities.get_capacity(GetCapacityRequest { name, consistency }));
-    Some(response.ok()?.capacity?.beds?.open)
+    Some(context.optional(t!("web-unavailable-beds"), response)?.capacity?.beds?.open)
 }
 
 /// Returns the best places of the relaxed searches, each with the requirement that it drops.

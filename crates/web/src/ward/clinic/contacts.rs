@@ -53,7 +53,10 @@ impl<'a> Contacts<'a> {
     pub async fn fetch(clinic: &'a Clinic<'a>, bookings: Vec<&v1::Commitment>) -> Self {
         let deliveries = match bookings[..] {
             [] => None,
-            _ => fetch_deliveries(clinic.context, Subject::Booking, false).await.ok(),
+            _ => {
+ let fetched = fetch_deliveries(clinic.context, Subject::Booking, false).await;
+ clinic.context.optional(t!("web-unavailable-messages"), fetched)
+}
         };
         let names = bookings.iter().map(|booking| &booking.name).collect();
         Self { deliveries, ..Self::fetch_names(clinic, names).await }

@@ -211,7 +211,8 @@ impl<'a> Clinic<'a> {
             } else {
                 // The history lags, so it may not yet have an outcome that was just recorded.
                 let current = context.fetch_booking(&history.name, context.read_consistency());
-                ended.extend(current.await.ok().and_then(|response| response.commitment));
+                let current = context.optional(t!("web-unavailable-ended"), current.await);
+                ended.extend(current.and_then(|response| response.commitment));
             }
         }
         let outcomes = [Status::Fulfilled, Status::NoShow, Status::Unreported];

@@ -37,10 +37,8 @@ pub(super) async fn render(
         _ if entry.is_declined() => render_refusal(context, entry),
         _ => {
             let files = fetch_files(context, entry).await;
-            let hold = context
-                .fetch_booking(&view.item.commitment, None)
-                .await
-                .ok()
+            let hold = context.fetch_booking(&view.item.commitment, None).await;
+let hold = context.optional(t!("web-unavailable-booking"), hold)
                 .and_then(|response| response.commitment);
             let warnings = render_warnings(context, hold.as_ref());
             let actions = render_actions(context, entry, &view)?;

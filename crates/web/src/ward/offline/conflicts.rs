@@ -22,10 +22,14 @@ struct Form {
 
 /// Links to the worklist, if it has entries. The page around it must open even if this fails.
 pub async fn render_alert(context: &RequestContext<'_>) -> Markup {
-    let number = fetch_status(context).await.map_or(0, |status| status.conflicts);
-    let link = html! { a href=(PAGE) { (t!(context, "web-offline-conflicts-count", number)) } };
+    let status = context.optional(t!("web-unavailable-conflicts"), fetch_status(context).await);
 
-    html! { div id=(PAGE) data-live { @if number > 0 { (Notice::warning(link)) } } }
+    html! { div id=(PAGE) data-live {
+        @if let Some(number @ 1..) = status.map(|status| status.conflicts) {
+            @let text = t!(context, "web-offline-conflicts-count", number);
+            (Notice::warning(html! { a href=(PAGE) { (text) } }))
+        }
+    } }
 }
 
 pub async fn page(context: &RequestContext<'_>) -> PageResult {

@@ -25,7 +25,8 @@ struct Form {
 
 /// Returns the menu's link, if the user manages devices.
 pub async fn menu_item(context: &RequestContext<'_>) -> Option<Item> {
-    fetch_status(context).await.ok().filter(|status| status.manages_devices)?;
+    let status = context.optional(t!("web-unavailable-devices"), fetch_status(context).await);
+    status.filter(|status| status.manages_devices)?;
     Some(Item::link(t!(context, "web-offline-devices"), PAGE).lead(Icon::Offline))
 }
 

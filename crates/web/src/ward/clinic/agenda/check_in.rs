@@ -192,7 +192,7 @@ pub(super) async fn find_by_number(
     let context = clinic.context;
     let booking = match context.fetch_booking(&format!("bookings/{id}"), consistency).await {
         Ok(response) => response.commitment,
-        Err(failure) if failure.is_retryable() => return Err(failure),
+        Err(failure) if failure.is_outage() => return Err(failure),
         Err(failure) if failure.reason() == Some(Forgotten) => return Err(failure),
         Err(_) => None,
     };

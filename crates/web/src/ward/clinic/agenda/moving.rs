@@ -144,7 +144,8 @@ pub(super) async fn undo_fields(agenda: &Agenda<'_>, new: &v1::Commitment) -> Op
     if !matches!(new.status(), Status::Booked | Status::Arrived) {
         return None;
     }
-    let old = agenda.context.fetch_booking(&new.transferred_from, None).await.ok()?.commitment?;
+    let old = agenda.context.fetch_booking(&new.transferred_from, None).await;
+    let old = agenda.context.optional(t!("web-unavailable-booking"), old)?.commitment?;
     let date = agenda.clinic.date_of(old.slot_start_time?);
 
     let fields = agenda.filters().with("date", date).with("move", new.id).with("place", &old.place);

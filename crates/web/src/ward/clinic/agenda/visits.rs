@@ -289,7 +289,7 @@ pub(super) async fn record_step(
             break;
         };
         match record_part(context, next.id, step, next.joint_index).await {
-            Err(error) if error.is_retryable() => return Err(error),
+            Err(error) if error.is_outage() => return Err(error),
             // A part that rejects the step appears in the agenda by itself, with its own status.
             _ => last = next,
         }
