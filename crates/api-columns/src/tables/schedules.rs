@@ -54,6 +54,14 @@ enum_labels! {
         FollowUp: "follow_up", t!("word-quota-follow-up");
     }
 
+    /// Returns the label of an appointment's type.
+    visit_type(v1::VisitType) {
+        Unspecified: "unspecified", t!("word-visit-type-unspecified");
+        FirstVisit: "first_visit", t!("word-visit-type-first");
+        FollowUp: "follow_up", t!("word-visit-type-follow-up");
+        Results: "results", t!("word-visit-type-results");
+    }
+
     /// Returns the label of a teleconsultation's modality.
     modality(v1::Modality) {
         Unspecified: "unspecified", t!("word-modality-unspecified");

@@ -5637,6 +5637,265 @@ impl VisitProblem {
     }
 }
 #[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct Findings {
+    #[prost(uint32, optional, tag = "1")]
+    pub age_months: ::core::option::Option<u32>,
+    #[prost(uint32, optional, tag = "2")]
+    pub respiratory_rate: ::core::option::Option<u32>,
+    #[prost(uint32, optional, tag = "3")]
+    pub oxygen_saturation: ::core::option::Option<u32>,
+    #[prost(bool, optional, tag = "4")]
+    pub supplemental_oxygen: ::core::option::Option<bool>,
+    #[prost(bool, tag = "5")]
+    pub hypercapnia: bool,
+    #[prost(uint32, optional, tag = "6")]
+    pub systolic: ::core::option::Option<u32>,
+    #[prost(uint32, optional, tag = "7")]
+    pub diastolic: ::core::option::Option<u32>,
+    #[prost(uint32, optional, tag = "8")]
+    pub heart_rate: ::core::option::Option<u32>,
+    #[prost(enumeration = "Consciousness", tag = "9")]
+    pub consciousness: i32,
+    #[prost(uint32, optional, tag = "10")]
+    pub temperature_tenths: ::core::option::Option<u32>,
+    #[prost(uint32, optional, tag = "11")]
+    pub pain: ::core::option::Option<u32>,
+    #[prost(enumeration = "Pregnancy", tag = "12")]
+    pub pregnancy: i32,
+    #[prost(enumeration = "Sign", repeated, tag = "13")]
+    pub signs: ::prost::alloc::vec::Vec<i32>,
+}
+#[derive(Clone, PartialEq, ::prost::Message)]
+pub struct Suggestion {
+    #[prost(enumeration = "Triage", tag = "1")]
+    pub triage: i32,
+    #[prost(uint32, tag = "2")]
+    pub rules_version: u32,
+    #[prost(uint32, repeated, tag = "3")]
+    pub rules: ::prost::alloc::vec::Vec<u32>,
+    #[prost(message, repeated, tag = "4")]
+    pub reasons: ::prost::alloc::vec::Vec<TriageRule>,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct TriageRule {
+    #[prost(uint32, tag = "1")]
+    pub number: u32,
+    #[prost(enumeration = "Triage", tag = "2")]
+    pub triage: i32,
+    #[prost(string, tag = "3")]
+    pub spanish: ::prost::alloc::string::String,
+    #[prost(string, tag = "4")]
+    pub english: ::prost::alloc::string::String,
+    #[prost(string, tag = "5")]
+    pub source: ::prost::alloc::string::String,
+    #[prost(bool, tag = "6")]
+    pub reference: bool,
+}
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, PartialOrd, Ord, ::prost::Enumeration)]
+#[repr(i32)]
+pub enum Consciousness {
+    Unspecified = 0,
+    Alert = 1,
+    Confused = 2,
+    Voice = 3,
+    Pain = 4,
+    Unresponsive = 5,
+}
+impl Consciousness {
+    /// String value of the enum field names used in the ProtoBuf definition.
+    ///
+    /// The values are not transformed in any way and thus are considered stable
+    /// (if the ProtoBuf definition does not change) and safe for programmatic use.
+    pub fn as_str_name(&self) -> &'static str {
+        match self {
+            Self::Unspecified => "CONSCIOUSNESS_UNSPECIFIED",
+            Self::Alert => "CONSCIOUSNESS_ALERT",
+            Self::Confused => "CONSCIOUSNESS_CONFUSED",
+            Self::Voice => "CONSCIOUSNESS_VOICE",
+            Self::Pain => "CONSCIOUSNESS_PAIN",
+            Self::Unresponsive => "CONSCIOUSNESS_UNRESPONSIVE",
+        }
+    }
+    /// Creates an enum from field names used in the ProtoBuf definition.
+    pub fn from_str_name(value: &str) -> ::core::option::Option<Self> {
+        match value {
+            "CONSCIOUSNESS_UNSPECIFIED" => Some(Self::Unspecified),
+            "CONSCIOUSNESS_ALERT" => Some(Self::Alert),
+            "CONSCIOUSNESS_CONFUSED" => Some(Self::Confused),
+            "CONSCIOUSNESS_VOICE" => Some(Self::Voice),
+            "CONSCIOUSNESS_PAIN" => Some(Self::Pain),
+            "CONSCIOUSNESS_UNRESPONSIVE" => Some(Self::Unresponsive),
+            _ => None,
+        }
+    }
+}
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, PartialOrd, Ord, ::prost::Enumeration)]
+#[repr(i32)]
+pub enum Pregnancy {
+    Unspecified = 0,
+    No = 1,
+    Pregnant = 2,
+    Postpartum = 3,
+}
+impl Pregnancy {
+    /// String value of the enum field names used in the ProtoBuf definition.
+    ///
+    /// The values are not transformed in any way and thus are considered stable
+    /// (if the ProtoBuf definition does not change) and safe for programmatic use.
+    pub fn as_str_name(&self) -> &'static str {
+        match self {
+            Self::Unspecified => "PREGNANCY_UNSPECIFIED",
+            Self::No => "PREGNANCY_NO",
+            Self::Pregnant => "PREGNANCY_PREGNANT",
+            Self::Postpartum => "PREGNANCY_POSTPARTUM",
+        }
+    }
+    /// Creates an enum from field names used in the ProtoBuf definition.
+    pub fn from_str_name(value: &str) -> ::core::option::Option<Self> {
+        match value {
+            "PREGNANCY_UNSPECIFIED" => Some(Self::Unspecified),
+            "PREGNANCY_NO" => Some(Self::No),
+            "PREGNANCY_PREGNANT" => Some(Self::Pregnant),
+            "PREGNANCY_POSTPARTUM" => Some(Self::Postpartum),
+            _ => None,
+        }
+    }
+}
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, PartialOrd, Ord, ::prost::Enumeration)]
+#[repr(i32)]
+pub enum Sign {
+    Unspecified = 0,
+    Arrest = 1,
+    AirwayObstructed = 2,
+    RespiratoryDistress = 3,
+    Cyanosis = 4,
+    Shock = 5,
+    Convulsing = 6,
+    MajorBleeding = 7,
+    Anaphylaxis = 8,
+    ChestPain = 9,
+    StrokeSigns = 10,
+    MajorTrauma = 11,
+    Poisoning = 12,
+    MajorBurn = 13,
+    LimbIschaemia = 14,
+    SightLoss = 15,
+    SelfHarm = 16,
+    SexualViolence = 17,
+    Fracture = 18,
+    UnableToDrink = 32,
+    VomitsEverything = 33,
+    Convulsed = 34,
+    Lethargic = 35,
+    SevereDehydration = 36,
+    Stridor = 37,
+    ChestIndrawing = 38,
+    SevereMalnutrition = 39,
+    SeverePallor = 40,
+    Irritable = 41,
+    StiffNeck = 42,
+    BarelyMoves = 43,
+    HeavyVaginalBleeding = 64,
+    VaginalBleeding = 65,
+    PreeclampsiaSymptoms = 66,
+    CordProlapse = 67,
+    BirthImminent = 68,
+    FewerMovements = 69,
+    WatersBroken = 70,
+}
+impl Sign {
+    /// String value of the enum field names used in the ProtoBuf definition.
+    ///
+    /// The values are not transformed in any way and thus are considered stable
+    /// (if the ProtoBuf definition does not change) and safe for programmatic use.
+    pub fn as_str_name(&self) -> &'static str {
+        match self {
+            Self::Unspecified => "SIGN_UNSPECIFIED",
+            Self::Arrest => "SIGN_ARREST",
+            Self::AirwayObstructed => "SIGN_AIRWAY_OBSTRUCTED",
+            Self::RespiratoryDistress => "SIGN_RESPIRATORY_DISTRESS",
+            Self::Cyanosis => "SIGN_CYANOSIS",
+            Self::Shock => "SIGN_SHOCK",
+            Self::Convulsing => "SIGN_CONVULSING",
+            Self::MajorBleeding => "SIGN_MAJOR_BLEEDING",
+            Self::Anaphylaxis => "SIGN_ANAPHYLAXIS",
+            Self::ChestPain => "SIGN_CHEST_PAIN",
+            Self::StrokeSigns => "SIGN_STROKE_SIGNS",
+            Self::MajorTrauma => "SIGN_MAJOR_TRAUMA",
+            Self::Poisoning => "SIGN_POISONING",
+            Self::MajorBurn => "SIGN_MAJOR_BURN",
+            Self::LimbIschaemia => "SIGN_LIMB_ISCHAEMIA",
+            Self::SightLoss => "SIGN_SIGHT_LOSS",
+            Self::SelfHarm => "SIGN_SELF_HARM",
+            Self::SexualViolence => "SIGN_SEXUAL_VIOLENCE",
+            Self::Fracture => "SIGN_FRACTURE",
+            Self::UnableToDrink => "SIGN_UNABLE_TO_DRINK",
+            Self::VomitsEverything => "SIGN_VOMITS_EVERYTHING",
+            Self::Convulsed => "SIGN_CONVULSED",
+            Self::Lethargic => "SIGN_LETHARGIC",
+            Self::SevereDehydration => "SIGN_SEVERE_DEHYDRATION",
+            Self::Stridor => "SIGN_STRIDOR",
+            Self::ChestIndrawing => "SIGN_CHEST_INDRAWING",
+            Self::SevereMalnutrition => "SIGN_SEVERE_MALNUTRITION",
+            Self::SeverePallor => "SIGN_SEVERE_PALLOR",
+            Self::Irritable => "SIGN_IRRITABLE",
+            Self::StiffNeck => "SIGN_STIFF_NECK",
+            Self::BarelyMoves => "SIGN_BARELY_MOVES",
+            Self::HeavyVaginalBleeding => "SIGN_HEAVY_VAGINAL_BLEEDING",
+            Self::VaginalBleeding => "SIGN_VAGINAL_BLEEDING",
+            Self::PreeclampsiaSymptoms => "SIGN_PREECLAMPSIA_SYMPTOMS",
+            Self::CordProlapse => "SIGN_CORD_PROLAPSE",
+            Self::BirthImminent => "SIGN_BIRTH_IMMINENT",
+            Self::FewerMovements => "SIGN_FEWER_MOVEMENTS",
+            Self::WatersBroken => "SIGN_WATERS_BROKEN",
+        }
+    }
+    /// Creates an enum from field names used in the ProtoBuf definition.
+    pub fn from_str_name(value: &str) -> ::core::option::Option<Self> {
+        match value {
+            "SIGN_UNSPECIFIED" => Some(Self::Unspecified),
+            "SIGN_ARREST" => Some(Self::Arrest),
+            "SIGN_AIRWAY_OBSTRUCTED" => Some(Self::AirwayObstructed),
+            "SIGN_RESPIRATORY_DISTRESS" => Some(Self::RespiratoryDistress),
+            "SIGN_CYANOSIS" => Some(Self::Cyanosis),
+            "SIGN_SHOCK" => Some(Self::Shock),
+            "SIGN_CONVULSING" => Some(Self::Convulsing),
+            "SIGN_MAJOR_BLEEDING" => Some(Self::MajorBleeding),
+            "SIGN_ANAPHYLAXIS" => Some(Self::Anaphylaxis),
+            "SIGN_CHEST_PAIN" => Some(Self::ChestPain),
+            "SIGN_STROKE_SIGNS" => Some(Self::StrokeSigns),
+            "SIGN_MAJOR_TRAUMA" => Some(Self::MajorTrauma),
+            "SIGN_POISONING" => Some(Self::Poisoning),
+            "SIGN_MAJOR_BURN" => Some(Self::MajorBurn),
+            "SIGN_LIMB_ISCHAEMIA" => Some(Self::LimbIschaemia),
+            "SIGN_SIGHT_LOSS" => Some(Self::SightLoss),
+            "SIGN_SELF_HARM" => Some(Self::SelfHarm),
+            "SIGN_SEXUAL_VIOLENCE" => Some(Self::SexualViolence),
+            "SIGN_FRACTURE" => Some(Self::Fracture),
+            "SIGN_UNABLE_TO_DRINK" => Some(Self::UnableToDrink),
+            "SIGN_VOMITS_EVERYTHING" => Some(Self::VomitsEverything),
+            "SIGN_CONVULSED" => Some(Self::Convulsed),
+            "SIGN_LETHARGIC" => Some(Self::Lethargic),
+            "SIGN_SEVERE_DEHYDRATION" => Some(Self::SevereDehydration),
+            "SIGN_STRIDOR" => Some(Self::Stridor),
+            "SIGN_CHEST_INDRAWING" => Some(Self::ChestIndrawing),
+            "SIGN_SEVERE_MALNUTRITION" => Some(Self::SevereMalnutrition),
+            "SIGN_SEVERE_PALLOR" => Some(Self::SeverePallor),
+            "SIGN_IRRITABLE" => Some(Self::Irritable),
+            "SIGN_STIFF_NECK" => Some(Self::StiffNeck),
+            "SIGN_BARELY_MOVES" => Some(Self::BarelyMoves),
+            "SIGN_HEAVY_VAGINAL_BLEEDING" => Some(Self::HeavyVaginalBleeding),
+            "SIGN_VAGINAL_BLEEDING" => Some(Self::VaginalBleeding),
+            "SIGN_PREECLAMPSIA_SYMPTOMS" => Some(Self::PreeclampsiaSymptoms),
+            "SIGN_CORD_PROLAPSE" => Some(Self::CordProlapse),
+            "SIGN_BIRTH_IMMINENT" => Some(Self::BirthImminent),
+            "SIGN_FEWER_MOVEMENTS" => Some(Self::FewerMovements),
+            "SIGN_WATERS_BROKEN" => Some(Self::WatersBroken),
+            _ => None,
+        }
+    }
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
 pub struct RegisterPersonRequest {
     #[prost(message, optional, tag = "1")]
     pub person: ::core::option::Option<PersonReference>,
@@ -6599,6 +6858,796 @@ pub mod people_service_server {
         const NAME: &'static str = SERVICE_NAME;
     }
 }
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct CaseSummary {
+    #[prost(uint32, optional, tag = "1")]
+    pub age_years: ::core::option::Option<u32>,
+    #[prost(enumeration = "Sex", tag = "2")]
+    pub sex: i32,
+    #[prost(string, tag = "3")]
+    pub reason: ::prost::alloc::string::String,
+    #[prost(enumeration = "VisitType", tag = "4")]
+    pub visit_type: i32,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct PutPersonDetailsRequest {
+    #[prost(message, optional, tag = "1")]
+    pub person: ::core::option::Option<PersonReference>,
+    #[prost(message, optional, tag = "2")]
+    pub details: ::core::option::Option<PersonDetails>,
+    #[prost(string, repeated, tag = "3")]
+    pub clear: ::prost::alloc::vec::Vec<::prost::alloc::string::String>,
+    #[prost(uint32, optional, tag = "13")]
+    pub policy_version: ::core::option::Option<u32>,
+    #[prost(message, optional, tag = "14")]
+    pub author: ::core::option::Option<Author>,
+    #[prost(string, tag = "15")]
+    pub request_id: ::prost::alloc::string::String,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct GetPersonDetailsRequest {
+    #[prost(message, optional, tag = "1")]
+    pub person: ::core::option::Option<PersonReference>,
+    #[prost(message, optional, tag = "2")]
+    pub consistency: ::core::option::Option<Consistency>,
+    #[prost(message, optional, tag = "14")]
+    pub author: ::core::option::Option<Author>,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct GetPersonDetailsResponse {
+    #[prost(message, optional, tag = "1")]
+    pub details: ::core::option::Option<PersonDetails>,
+    #[prost(message, optional, tag = "2")]
+    pub expire_time: ::core::option::Option<::prost_types::Timestamp>,
+    #[prost(uint64, tag = "3")]
+    pub revision: u64,
+    #[prost(string, tag = "20")]
+    pub home_time_zone: ::prost::alloc::string::String,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct PutCaseSummaryRequest {
+    #[prost(string, tag = "1")]
+    pub name: ::prost::alloc::string::String,
+    #[prost(message, optional, tag = "2")]
+    pub summary: ::core::option::Option<CaseSummary>,
+    #[prost(uint32, optional, tag = "13")]
+    pub policy_version: ::core::option::Option<u32>,
+    #[prost(message, optional, tag = "14")]
+    pub author: ::core::option::Option<Author>,
+    #[prost(string, tag = "15")]
+    pub request_id: ::prost::alloc::string::String,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct GetPatientsRequest {
+    #[prost(string, repeated, tag = "1")]
+    pub names: ::prost::alloc::vec::Vec<::prost::alloc::string::String>,
+    #[prost(message, optional, tag = "2")]
+    pub consistency: ::core::option::Option<Consistency>,
+    #[prost(message, optional, tag = "14")]
+    pub author: ::core::option::Option<Author>,
+}
+#[derive(Clone, PartialEq, ::prost::Message)]
+pub struct GetPatientsResponse {
+    #[prost(btree_map = "string, message", tag = "1")]
+    pub patients: ::prost::alloc::collections::BTreeMap<
+        ::prost::alloc::string::String,
+        Patient,
+    >,
+    #[prost(uint64, tag = "2")]
+    pub revision: u64,
+    #[prost(string, repeated, tag = "3")]
+    pub withheld: ::prost::alloc::vec::Vec<::prost::alloc::string::String>,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct Patient {
+    #[prost(message, optional, tag = "1")]
+    pub details: ::core::option::Option<PersonDetails>,
+    #[prost(message, optional, tag = "2")]
+    pub summary: ::core::option::Option<CaseSummary>,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct SearchPatientsRequest {
+    #[prost(string, tag = "1")]
+    pub query: ::prost::alloc::string::String,
+    #[prost(bool, tag = "2")]
+    pub facility_only: bool,
+    #[prost(message, optional, tag = "14")]
+    pub author: ::core::option::Option<Author>,
+}
+#[derive(Clone, PartialEq, ::prost::Message)]
+pub struct SearchPatientsResponse {
+    #[prost(message, repeated, tag = "1")]
+    pub matches: ::prost::alloc::vec::Vec<PatientMatch>,
+    #[prost(bool, tag = "2")]
+    pub truncated: bool,
+    #[prost(uint64, tag = "3")]
+    pub revision: u64,
+    #[prost(bool, tag = "4")]
+    pub incomplete: bool,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct PatientMatch {
+    #[prost(bytes = "bytes", tag = "1")]
+    pub person: ::prost::bytes::Bytes,
+    #[prost(message, optional, tag = "2")]
+    pub details: ::core::option::Option<PersonDetails>,
+    #[prost(string, repeated, tag = "3")]
+    pub names: ::prost::alloc::vec::Vec<::prost::alloc::string::String>,
+    #[prost(uint32, optional, tag = "4")]
+    pub age_years: ::core::option::Option<u32>,
+    #[prost(bool, tag = "5")]
+    pub has_curp: bool,
+    #[prost(bool, tag = "6")]
+    pub deceased: bool,
+    #[prost(bool, tag = "7")]
+    pub covered: bool,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct RegisterPatientRequest {
+    #[prost(string, tag = "1")]
+    pub curp: ::prost::alloc::string::String,
+    #[prost(message, optional, tag = "2")]
+    pub details: ::core::option::Option<PersonDetails>,
+    #[prost(enumeration = "Channel", tag = "3")]
+    pub consent: i32,
+    #[prost(bool, tag = "4")]
+    pub allow_duplicate: bool,
+    #[prost(uint32, optional, tag = "13")]
+    pub policy_version: ::core::option::Option<u32>,
+    #[prost(message, optional, tag = "14")]
+    pub author: ::core::option::Option<Author>,
+    #[prost(string, tag = "15")]
+    pub request_id: ::prost::alloc::string::String,
+}
+#[derive(Clone, PartialEq, ::prost::Message)]
+pub struct RegisterPatientResponse {
+    #[prost(message, optional, tag = "1")]
+    pub patient: ::core::option::Option<PatientMatch>,
+    #[prost(message, repeated, tag = "2")]
+    pub duplicates: ::prost::alloc::vec::Vec<PatientMatch>,
+    #[prost(string, repeated, tag = "3")]
+    pub kept_fields: ::prost::alloc::vec::Vec<::prost::alloc::string::String>,
+    #[prost(uint64, tag = "4")]
+    pub revision: u64,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct UpdatePatientRequest {
+    #[prost(bytes = "bytes", tag = "1")]
+    pub person: ::prost::bytes::Bytes,
+    #[prost(message, optional, tag = "2")]
+    pub details: ::core::option::Option<PersonDetails>,
+    #[prost(string, repeated, tag = "3")]
+    pub clear: ::prost::alloc::vec::Vec<::prost::alloc::string::String>,
+    #[prost(string, tag = "4")]
+    pub curp: ::prost::alloc::string::String,
+    #[prost(bool, tag = "5")]
+    pub remove: bool,
+    #[prost(uint32, optional, tag = "13")]
+    pub policy_version: ::core::option::Option<u32>,
+    #[prost(message, optional, tag = "14")]
+    pub author: ::core::option::Option<Author>,
+    #[prost(string, tag = "15")]
+    pub request_id: ::prost::alloc::string::String,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct GetPatientProfileRequest {
+    #[prost(bytes = "bytes", tag = "1")]
+    pub person: ::prost::bytes::Bytes,
+    #[prost(bool, tag = "2")]
+    pub include_visits: bool,
+    #[prost(message, optional, tag = "14")]
+    pub author: ::core::option::Option<Author>,
+}
+#[derive(Clone, PartialEq, ::prost::Message)]
+pub struct GetPatientProfileResponse {
+    #[prost(message, optional, tag = "1")]
+    pub patient: ::core::option::Option<PatientMatch>,
+    #[prost(message, repeated, tag = "2")]
+    pub visits: ::prost::alloc::vec::Vec<Commitment>,
+    #[prost(bool, tag = "3")]
+    pub incomplete: bool,
+    #[prost(uint64, tag = "4")]
+    pub revision: u64,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct NoteContent {
+    #[prost(string, tag = "1")]
+    pub text: ::prost::alloc::string::String,
+    #[prost(string, tag = "2")]
+    pub diagnosis: ::prost::alloc::string::String,
+    #[prost(string, tag = "3")]
+    pub substances: ::prost::alloc::string::String,
+    #[prost(string, tag = "4")]
+    pub treatment: ::prost::alloc::string::String,
+    #[prost(string, tag = "5")]
+    pub studies: ::prost::alloc::string::String,
+    #[prost(string, tag = "6")]
+    pub plan: ::prost::alloc::string::String,
+    #[prost(string, tag = "7")]
+    pub physician: ::prost::alloc::string::String,
+    #[prost(string, tag = "8")]
+    pub licence: ::prost::alloc::string::String,
+    #[prost(message, optional, tag = "9")]
+    pub findings: ::core::option::Option<Findings>,
+    #[prost(string, tag = "10")]
+    pub allergies: ::prost::alloc::string::String,
+}
+#[derive(Clone, PartialEq, ::prost::Message)]
+pub struct ReferralNote {
+    #[prost(enumeration = "NoteKind", tag = "1")]
+    pub kind: i32,
+    #[prost(message, optional, tag = "2")]
+    pub content: ::core::option::Option<NoteContent>,
+    #[prost(string, tag = "3")]
+    pub facility: ::prost::alloc::string::String,
+    #[prost(message, optional, tag = "4")]
+    pub author: ::core::option::Option<Author>,
+    #[prost(message, optional, tag = "5")]
+    pub create_time: ::core::option::Option<::prost_types::Timestamp>,
+    #[prost(message, optional, tag = "6")]
+    pub suggestion: ::core::option::Option<Suggestion>,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct AddReferralNoteRequest {
+    #[prost(string, tag = "1")]
+    pub name: ::prost::alloc::string::String,
+    #[prost(enumeration = "NoteKind", tag = "2")]
+    pub kind: i32,
+    #[prost(message, optional, tag = "3")]
+    pub content: ::core::option::Option<NoteContent>,
+    #[prost(string, tag = "4")]
+    pub facility: ::prost::alloc::string::String,
+    #[prost(uint32, optional, tag = "13")]
+    pub policy_version: ::core::option::Option<u32>,
+    #[prost(message, optional, tag = "14")]
+    pub author: ::core::option::Option<Author>,
+    #[prost(string, tag = "15")]
+    pub request_id: ::prost::alloc::string::String,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct GetReferralNotesRequest {
+    #[prost(string, tag = "1")]
+    pub name: ::prost::alloc::string::String,
+    #[prost(message, optional, tag = "14")]
+    pub author: ::core::option::Option<Author>,
+}
+#[derive(Clone, PartialEq, ::prost::Message)]
+pub struct GetReferralNotesResponse {
+    #[prost(message, repeated, tag = "1")]
+    pub notes: ::prost::alloc::vec::Vec<ReferralNote>,
+    #[prost(enumeration = "NoteKind", repeated, tag = "2")]
+    pub writable_kinds: ::prost::alloc::vec::Vec<i32>,
+    #[prost(uint64, tag = "3")]
+    pub revision: u64,
+}
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, PartialOrd, Ord, ::prost::Enumeration)]
+#[repr(i32)]
+pub enum VisitType {
+    Unspecified = 0,
+    FirstVisit = 1,
+    FollowUp = 2,
+    Results = 3,
+}
+impl VisitType {
+    /// String value of the enum field names used in the ProtoBuf definition.
+    ///
+    /// The values are not transformed in any way and thus are considered stable
+    /// (if the ProtoBuf definition does not change) and safe for programmatic use.
+    pub fn as_str_name(&self) -> &'static str {
+        match self {
+            Self::Unspecified => "VISIT_TYPE_UNSPECIFIED",
+            Self::FirstVisit => "VISIT_TYPE_FIRST_VISIT",
+            Self::FollowUp => "VISIT_TYPE_FOLLOW_UP",
+            Self::Results => "VISIT_TYPE_RESULTS",
+        }
+    }
+    /// Creates an enum from field names used in the ProtoBuf definition.
+    pub fn from_str_name(value: &str) -> ::core::option::Option<Self> {
+        match value {
+            "VISIT_TYPE_UNSPECIFIED" => Some(Self::Unspecified),
+            "VISIT_TYPE_FIRST_VISIT" => Some(Self::FirstVisit),
+            "VISIT_TYPE_FOLLOW_UP" => Some(Self::FollowUp),
+            "VISIT_TYPE_RESULTS" => Some(Self::Results),
+            _ => None,
+        }
+    }
+}
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, PartialOrd, Ord, ::prost::Enumeration)]
+#[repr(i32)]
+pub enum NoteKind {
+    Unspecified = 0,
+    Transfer = 1,
+    Question = 2,
+    Answer = 3,
+    Advice = 4,
+    CounterReferral = 5,
+}
+impl NoteKind {
+    /// String value of the enum field names used in the ProtoBuf definition.
+    ///
+    /// The values are not transformed in any way and thus are considered stable
+    /// (if the ProtoBuf definition does not change) and safe for programmatic use.
+    pub fn as_str_name(&self) -> &'static str {
+        match self {
+            Self::Unspecified => "NOTE_KIND_UNSPECIFIED",
+            Self::Transfer => "NOTE_KIND_TRANSFER",
+            Self::Question => "NOTE_KIND_QUESTION",
+            Self::Answer => "NOTE_KIND_ANSWER",
+            Self::Advice => "NOTE_KIND_ADVICE",
+            Self::CounterReferral => "NOTE_KIND_COUNTER_REFERRAL",
+        }
+    }
+    /// Creates an enum from field names used in the ProtoBuf definition.
+    pub fn from_str_name(value: &str) -> ::core::option::Option<Self> {
+        match value {
+            "NOTE_KIND_UNSPECIFIED" => Some(Self::Unspecified),
+            "NOTE_KIND_TRANSFER" => Some(Self::Transfer),
+            "NOTE_KIND_QUESTION" => Some(Self::Question),
+            "NOTE_KIND_ANSWER" => Some(Self::Answer),
+            "NOTE_KIND_ADVICE" => Some(Self::Advice),
+            "NOTE_KIND_COUNTER_REFERRAL" => Some(Self::CounterReferral),
+            _ => None,
+        }
+    }
+}
+/// Generated client implementations.
+pub mod details_service_client {
+    #![allow(
+        unused_variables,
+        dead_code,
+        missing_docs,
+        clippy::wildcard_imports,
+        clippy::let_unit_value,
+    )]
+    use tonic::codegen::*;
+    use tonic::codegen::http::Uri;
+    #[derive(Debug, Clone)]
+    pub struct DetailsServiceClient<T> {
+        inner: tonic::client::Grpc<T>,
+    }
+    impl DetailsServiceClient<tonic::transport::Channel> {
+        /// Attempt to create a new client by connecting to a given endpoint.
+        pub async fn connect<D>(dst: D) -> Result<Self, tonic::transport::Error>
+        where
+            D: TryInto<tonic::transport::Endpoint>,
+            D::Error: Into<StdError>,
+        {
+            let conn = tonic::transport::Endpoint::new(dst)?.connect().await?;
+            Ok(Self::new(conn))
+        }
+    }
+    impl<T> DetailsServiceClient<T>
+    where
+        T: tonic::client::GrpcService<tonic::body::Body>,
+        T::Error: Into<StdError>,
+        T::ResponseBody: Body<Data = Bytes> + std::marker::Send + 'static,
+        <T::ResponseBody as Body>::Error: Into<StdError> + std::marker::Send,
+    {
+        pub fn new(inner: T) -> Self {
+            let inner = tonic::client::Grpc::new(inner);
+            Self { inner }
+        }
+        pub fn with_origin(inner: T, origin: Uri) -> Self {
+            let inner = tonic::client::Grpc::with_origin(inner, origin);
+            Self { inner }
+        }
+        pub fn with_interceptor<F>(
+            inner: T,
+            interceptor: F,
+        ) -> DetailsServiceClient<InterceptedService<T, F>>
+        where
+            F: tonic::service::Interceptor,
+            T::ResponseBody: Default,
+            T: tonic::codegen::Service<
+                http::Request<tonic::body::Body>,
+                Response = http::Response<
+                    <T as tonic::client::GrpcService<tonic::body::Body>>::ResponseBody,
+                >,
+            >,
+            <T as tonic::codegen::Service<
+                http::Request<tonic::body::Body>,
+            >>::Error: Into<StdError> + std::marker::Send + std::marker::Sync,
+        {
+            DetailsServiceClient::new(InterceptedService::new(inner, interceptor))
+        }
+        /// Compress requests with the given encoding.
+        ///
+        /// This requires the server to support it otherwise it might respond with an
+        /// error.
+        #[must_use]
+        pub fn send_compressed(mut self, encoding: CompressionEncoding) -> Self {
+            self.inner = self.inner.send_compressed(encoding);
+            self
+        }
+        /// Enable decompressing responses.
+        #[must_use]
+        pub fn accept_compressed(mut self, encoding: CompressionEncoding) -> Self {
+            self.inner = self.inner.accept_compressed(encoding);
+            self
+        }
+        /// Limits the maximum size of a decoded message.
+        ///
+        /// Default: `4MB`
+        #[must_use]
+        pub fn max_decoding_message_size(mut self, limit: usize) -> Self {
+            self.inner = self.inner.max_decoding_message_size(limit);
+            self
+        }
+        /// Limits the maximum size of an encoded message.
+        ///
+        /// Default: `usize::MAX`
+        #[must_use]
+        pub fn max_encoding_message_size(mut self, limit: usize) -> Self {
+            self.inner = self.inner.max_encoding_message_size(limit);
+            self
+        }
+        pub async fn put_person_details(
+            &mut self,
+            request: impl tonic::IntoRequest<super::PutPersonDetailsRequest>,
+        ) -> std::result::Result<tonic::Response<super::PersonResponse>, tonic::Status> {
+            let request = crate::unary::encode_request(request.into_request());
+            let path = "/cupo.v1.DetailsService/PutPersonDetails";
+            crate::unary::decode_response(crate::unary::send(&mut self.inner, path, request).await)
+        }
+        pub async fn get_person_details(
+            &mut self,
+            request: impl tonic::IntoRequest<super::GetPersonDetailsRequest>,
+        ) -> std::result::Result<
+            tonic::Response<super::GetPersonDetailsResponse>,
+            tonic::Status,
+        > {
+            let request = crate::unary::encode_request(request.into_request());
+            let path = "/cupo.v1.DetailsService/GetPersonDetails";
+            crate::unary::decode_response(crate::unary::send(&mut self.inner, path, request).await)
+        }
+        pub async fn put_case_summary(
+            &mut self,
+            request: impl tonic::IntoRequest<super::PutCaseSummaryRequest>,
+        ) -> std::result::Result<tonic::Response<super::ChangeResponse>, tonic::Status> {
+            let request = crate::unary::encode_request(request.into_request());
+            let path = "/cupo.v1.DetailsService/PutCaseSummary";
+            crate::unary::decode_response(crate::unary::send(&mut self.inner, path, request).await)
+        }
+        pub async fn add_referral_note(
+            &mut self,
+            request: impl tonic::IntoRequest<super::AddReferralNoteRequest>,
+        ) -> std::result::Result<tonic::Response<super::ChangeResponse>, tonic::Status> {
+            let request = crate::unary::encode_request(request.into_request());
+            let path = "/cupo.v1.DetailsService/AddReferralNote";
+            crate::unary::decode_response(crate::unary::send(&mut self.inner, path, request).await)
+        }
+        pub async fn get_referral_notes(
+            &mut self,
+            request: impl tonic::IntoRequest<super::GetReferralNotesRequest>,
+        ) -> std::result::Result<
+            tonic::Response<super::GetReferralNotesResponse>,
+            tonic::Status,
+        > {
+            let request = crate::unary::encode_request(request.into_request());
+            let path = "/cupo.v1.DetailsService/GetReferralNotes";
+            crate::unary::decode_response(crate::unary::send(&mut self.inner, path, request).await)
+        }
+        pub async fn get_patients(
+            &mut self,
+            request: impl tonic::IntoRequest<super::GetPatientsRequest>,
+        ) -> std::result::Result<
+            tonic::Response<super::GetPatientsResponse>,
+            tonic::Status,
+        > {
+            let request = crate::unary::encode_request(request.into_request());
+            let path = "/cupo.v1.DetailsService/GetPatients";
+            crate::unary::decode_response(crate::unary::send(&mut self.inner, path, request).await)
+        }
+        pub async fn search_patients(
+            &mut self,
+            request: impl tonic::IntoRequest<super::SearchPatientsRequest>,
+        ) -> std::result::Result<
+            tonic::Response<super::SearchPatientsResponse>,
+            tonic::Status,
+        > {
+            let request = crate::unary::encode_request(request.into_request());
+            let path = "/cupo.v1.DetailsService/SearchPatients";
+            crate::unary::decode_response(crate::unary::send(&mut self.inner, path, request).await)
+        }
+        pub async fn register_patient(
+            &mut self,
+            request: impl tonic::IntoRequest<super::RegisterPatientRequest>,
+        ) -> std::result::Result<
+            tonic::Response<super::RegisterPatientResponse>,
+            tonic::Status,
+        > {
+            let request = crate::unary::encode_request(request.into_request());
+            let path = "/cupo.v1.DetailsService/RegisterPatient";
+            crate::unary::decode_response(crate::unary::send(&mut self.inner, path, request).await)
+        }
+        pub async fn update_patient(
+            &mut self,
+            request: impl tonic::IntoRequest<super::UpdatePatientRequest>,
+        ) -> std::result::Result<tonic::Response<super::PersonResponse>, tonic::Status> {
+            let request = crate::unary::encode_request(request.into_request());
+            let path = "/cupo.v1.DetailsService/UpdatePatient";
+            crate::unary::decode_response(crate::unary::send(&mut self.inner, path, request).await)
+        }
+        pub async fn get_patient_profile(
+            &mut self,
+            request: impl tonic::IntoRequest<super::GetPatientProfileRequest>,
+        ) -> std::result::Result<
+            tonic::Response<super::GetPatientProfileResponse>,
+            tonic::Status,
+        > {
+            let request = crate::unary::encode_request(request.into_request());
+            let path = "/cupo.v1.DetailsService/GetPatientProfile";
+            crate::unary::decode_response(crate::unary::send(&mut self.inner, path, request).await)
+        }
+    }
+}
+/// Generated server implementations.
+pub mod details_service_server {
+    #![allow(
+        unused_variables,
+        dead_code,
+        missing_docs,
+        clippy::wildcard_imports,
+        clippy::let_unit_value,
+    )]
+    use tonic::codegen::*;
+    /// Generated trait containing gRPC methods that should be implemented for use with DetailsServiceServer.
+    pub trait DetailsService: std::marker::Send + std::marker::Sync + 'static {
+        fn put_person_details(
+            &self,
+            request: tonic::Request<super::PutPersonDetailsRequest>,
+        ) -> impl Future<Output = std::result::Result<tonic::Response<super::PersonResponse>, tonic::Status>> + Send;
+        fn get_person_details(
+            &self,
+            request: tonic::Request<super::GetPersonDetailsRequest>,
+        ) -> impl Future<Output = std::result::Result<
+            tonic::Response<super::GetPersonDetailsResponse>,
+            tonic::Status,
+        >> + Send;
+        fn put_case_summary(
+            &self,
+            request: tonic::Request<super::PutCaseSummaryRequest>,
+        ) -> impl Future<Output = std::result::Result<tonic::Response<super::ChangeResponse>, tonic::Status>> + Send;
+        fn add_referral_note(
+            &self,
+            request: tonic::Request<super::AddReferralNoteRequest>,
+        ) -> impl Future<Output = std::result::Result<tonic::Response<super::ChangeResponse>, tonic::Status>> + Send;
+        fn get_referral_notes(
+            &self,
+            request: tonic::Request<super::GetReferralNotesRequest>,
+        ) -> impl Future<Output = std::result::Result<
+            tonic::Response<super::GetReferralNotesResponse>,
+            tonic::Status,
+        >> + Send;
+        fn get_patients(
+            &self,
+            request: tonic::Request<super::GetPatientsRequest>,
+        ) -> impl Future<Output = std::result::Result<
+            tonic::Response<super::GetPatientsResponse>,
+            tonic::Status,
+        >> + Send;
+        fn search_patients(
+            &self,
+            request: tonic::Request<super::SearchPatientsRequest>,
+        ) -> impl Future<Output = std::result::Result<
+            tonic::Response<super::SearchPatientsResponse>,
+            tonic::Status,
+        >> + Send;
+        fn register_patient(
+            &self,
+            request: tonic::Request<super::RegisterPatientRequest>,
+        ) -> impl Future<Output = std::result::Result<
+            tonic::Response<super::RegisterPatientResponse>,
+            tonic::Status,
+        >> + Send;
+        fn update_patient(
+            &self,
+            request: tonic::Request<super::UpdatePatientRequest>,
+        ) -> impl Future<Output = std::result::Result<tonic::Response<super::PersonResponse>, tonic::Status>> + Send;
+        fn get_patient_profile(
+            &self,
+            request: tonic::Request<super::GetPatientProfileRequest>,
+        ) -> impl Future<Output = std::result::Result<
+            tonic::Response<super::GetPatientProfileResponse>,
+            tonic::Status,
+        >> + Send;
+    }
+    #[derive(Debug)]
+    pub struct DetailsServiceServer<T> {
+        inner: Arc<T>,
+        accept_compression_encodings: EnabledCompressionEncodings,
+        send_compression_encodings: EnabledCompressionEncodings,
+        max_decoding_message_size: Option<usize>,
+        max_encoding_message_size: Option<usize>,
+    }
+    impl<T> DetailsServiceServer<T> {
+        pub fn new(inner: T) -> Self {
+            Self::from_arc(Arc::new(inner))
+        }
+        pub fn from_arc(inner: Arc<T>) -> Self {
+            Self {
+                inner,
+                accept_compression_encodings: Default::default(),
+                send_compression_encodings: Default::default(),
+                max_decoding_message_size: None,
+                max_encoding_message_size: None,
+            }
+        }
+        pub fn with_interceptor<F>(
+            inner: T,
+            interceptor: F,
+        ) -> InterceptedService<Self, F>
+        where
+            F: tonic::service::Interceptor,
+        {
+            InterceptedService::new(Self::new(inner), interceptor)
+        }
+        /// Enable decompressing requests with the given encoding.
+        #[must_use]
+        pub fn accept_compressed(mut self, encoding: CompressionEncoding) -> Self {
+            self.accept_compression_encodings.enable(encoding);
+            self
+        }
+        /// Compress responses with the given encoding, if the client supports it.
+        #[must_use]
+        pub fn send_compressed(mut self, encoding: CompressionEncoding) -> Self {
+            self.send_compression_encodings.enable(encoding);
+            self
+        }
+        /// Limits the maximum size of a decoded message.
+        ///
+        /// Default: `4MB`
+        #[must_use]
+        pub fn max_decoding_message_size(mut self, limit: usize) -> Self {
+            self.max_decoding_message_size = Some(limit);
+            self
+        }
+        /// Limits the maximum size of an encoded message.
+        ///
+        /// Default: `usize::MAX`
+        #[must_use]
+        pub fn max_encoding_message_size(mut self, limit: usize) -> Self {
+            self.max_encoding_message_size = Some(limit);
+            self
+        }
+    }
+    impl<T, B> tonic::codegen::Service<http::Request<B>> for DetailsServiceServer<T>
+    where
+        T: DetailsService,
+        B: Body + std::marker::Send + 'static,
+        B::Error: Into<StdError> + std::marker::Send + 'static,
+    {
+        type Response = http::Response<tonic::body::Body>;
+        type Error = std::convert::Infallible;
+        type Future = BoxFuture<Self::Response, Self::Error>;
+        fn poll_ready(
+            &mut self,
+            _cx: &mut Context<'_>,
+        ) -> Poll<std::result::Result<(), Self::Error>> {
+            Poll::Ready(Ok(()))
+        }
+        fn call(&mut self, req: http::Request<B>) -> Self::Future {
+            match req.uri().path() {
+                "/cupo.v1.DetailsService/PutPersonDetails" => {
+                    let inner = Arc::clone(&self.inner);
+                    let limits = (self.max_decoding_message_size, self.max_encoding_message_size);
+                    crate::unary::serve(req, limits, Box::new(|request| Box::pin(async move {
+                        let request = crate::unary::decode_request(request)?;
+                        crate::unary::encode_response(T::put_person_details(&inner, request).await)
+                    })))
+                }
+                "/cupo.v1.DetailsService/GetPersonDetails" => {
+                    let inner = Arc::clone(&self.inner);
+                    let limits = (self.max_decoding_message_size, self.max_encoding_message_size);
+                    crate::unary::serve(req, limits, Box::new(|request| Box::pin(async move {
+                        let request = crate::unary::decode_request(request)?;
+                        crate::unary::encode_response(T::get_person_details(&inner, request).await)
+                    })))
+                }
+                "/cupo.v1.DetailsService/PutCaseSummary" => {
+                    let inner = Arc::clone(&self.inner);
+                    let limits = (self.max_decoding_message_size, self.max_encoding_message_size);
+                    crate::unary::serve(req, limits, Box::new(|request| Box::pin(async move {
+                        let request = crate::unary::decode_request(request)?;
+                        crate::unary::encode_response(T::put_case_summary(&inner, request).await)
+                    })))
+                }
+                "/cupo.v1.DetailsService/AddReferralNote" => {
+                    let inner = Arc::clone(&self.inner);
+                    let limits = (self.max_decoding_message_size, self.max_encoding_message_size);
+                    crate::unary::serve(req, limits, Box::new(|request| Box::pin(async move {
+                        let request = crate::unary::decode_request(request)?;
+                        crate::unary::encode_response(T::add_referral_note(&inner, request).await)
+                    })))
+                }
+                "/cupo.v1.DetailsService/GetReferralNotes" => {
+                    let inner = Arc::clone(&self.inner);
+                    let limits = (self.max_decoding_message_size, self.max_encoding_message_size);
+                    crate::unary::serve(req, limits, Box::new(|request| Box::pin(async move {
+                        let request = crate::unary::decode_request(request)?;
+                        crate::unary::encode_response(T::get_referral_notes(&inner, request).await)
+                    })))
+                }
+                "/cupo.v1.DetailsService/GetPatients" => {
+                    let inner = Arc::clone(&self.inner);
+                    let limits = (self.max_decoding_message_size, self.max_encoding_message_size);
+                    crate::unary::serve(req, limits, Box::new(|request| Box::pin(async move {
+                        let request = crate::unary::decode_request(request)?;
+                        crate::unary::encode_response(T::get_patients(&inner, request).await)
+                    })))
+                }
+                "/cupo.v1.DetailsService/SearchPatients" => {
+                    let inner = Arc::clone(&self.inner);
+                    let limits = (self.max_decoding_message_size, self.max_encoding_message_size);
+                    crate::unary::serve(req, limits, Box::new(|request| Box::pin(async move {
+                        let request = crate::unary::decode_request(request)?;
+                        crate::unary::encode_response(T::search_patients(&inner, request).await)
+                    })))
+                }
+                "/cupo.v1.DetailsService/RegisterPatient" => {
+                    let inner = Arc::clone(&self.inner);
+                    let limits = (self.max_decoding_message_size, self.max_encoding_message_size);
+                    crate::unary::serve(req, limits, Box::new(|request| Box::pin(async move {
+                        let request = crate::unary::decode_request(request)?;
+                        crate::unary::encode_response(T::register_patient(&inner, request).await)
+                    })))
+                }
+                "/cupo.v1.DetailsService/UpdatePatient" => {
+                    let inner = Arc::clone(&self.inner);
+                    let limits = (self.max_decoding_message_size, self.max_encoding_message_size);
+                    crate::unary::serve(req, limits, Box::new(|request| Box::pin(async move {
+                        let request = crate::unary::decode_request(request)?;
+                        crate::unary::encode_response(T::update_patient(&inner, request).await)
+                    })))
+                }
+                "/cupo.v1.DetailsService/GetPatientProfile" => {
+                    let inner = Arc::clone(&self.inner);
+                    let limits = (self.max_decoding_message_size, self.max_encoding_message_size);
+                    crate::unary::serve(req, limits, Box::new(|request| Box::pin(async move {
+                        let request = crate::unary::decode_request(request)?;
+                        crate::unary::encode_response(T::get_patient_profile(&inner, request).await)
+                    })))
+                }
+                _ => {
+                    Box::pin(async move {
+                        let mut response = http::Response::new(
+                            tonic::body::Body::default(),
+                        );
+                        let headers = response.headers_mut();
+                        headers
+                            .insert(
+                                tonic::Status::GRPC_STATUS,
+                                (tonic::Code::Unimplemented as i32).into(),
+                            );
+                        headers
+                            .insert(
+                                http::header::CONTENT_TYPE,
+                                tonic::metadata::GRPC_CONTENT_TYPE,
+                            );
+                        Ok(response)
+                    })
+                }
+            }
+        }
+    }
+    impl<T> Clone for DetailsServiceServer<T> {
+        fn clone(&self) -> Self {
+            let inner = self.inner.clone();
+            Self {
+                inner,
+                accept_compression_encodings: self.accept_compression_encodings,
+                send_compression_encodings: self.send_compression_encodings,
+                max_decoding_message_size: self.max_decoding_message_size,
+                max_encoding_message_size: self.max_encoding_message_size,
+            }
+        }
+    }
+    /// Generated gRPC service name
+    pub const SERVICE_NAME: &str = "cupo.v1.DetailsService";
+    impl<T> tonic::server::NamedService for DetailsServiceServer<T> {
+        const NAME: &'static str = SERVICE_NAME;
+    }
+}
 #[derive(Clone, PartialEq, ::prost::Message)]
 pub struct ImportAppointmentsRequest {
     #[prost(string, tag = "1")]
@@ -6634,6 +7683,8 @@ pub struct AppointmentRow {
     pub consented: bool,
     #[prost(bool, tag = "8")]
     pub cancelled: bool,
+    #[prost(enumeration = "VisitType", tag = "9")]
+    pub visit_type: i32,
 }
 #[derive(Clone, PartialEq, ::prost::Message)]
 pub struct ImportAppointmentsResponse {
@@ -7021,265 +8072,6 @@ pub struct RemoveAttachmentRequest {
     pub author: ::core::option::Option<Author>,
     #[prost(string, tag = "15")]
     pub request_id: ::prost::alloc::string::String,
-}
-#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
-pub struct Findings {
-    #[prost(uint32, optional, tag = "1")]
-    pub age_months: ::core::option::Option<u32>,
-    #[prost(uint32, optional, tag = "2")]
-    pub respiratory_rate: ::core::option::Option<u32>,
-    #[prost(uint32, optional, tag = "3")]
-    pub oxygen_saturation: ::core::option::Option<u32>,
-    #[prost(bool, optional, tag = "4")]
-    pub supplemental_oxygen: ::core::option::Option<bool>,
-    #[prost(bool, tag = "5")]
-    pub hypercapnia: bool,
-    #[prost(uint32, optional, tag = "6")]
-    pub systolic: ::core::option::Option<u32>,
-    #[prost(uint32, optional, tag = "7")]
-    pub diastolic: ::core::option::Option<u32>,
-    #[prost(uint32, optional, tag = "8")]
-    pub heart_rate: ::core::option::Option<u32>,
-    #[prost(enumeration = "Consciousness", tag = "9")]
-    pub consciousness: i32,
-    #[prost(uint32, optional, tag = "10")]
-    pub temperature_tenths: ::core::option::Option<u32>,
-    #[prost(uint32, optional, tag = "11")]
-    pub pain: ::core::option::Option<u32>,
-    #[prost(enumeration = "Pregnancy", tag = "12")]
-    pub pregnancy: i32,
-    #[prost(enumeration = "Sign", repeated, tag = "13")]
-    pub signs: ::prost::alloc::vec::Vec<i32>,
-}
-#[derive(Clone, PartialEq, ::prost::Message)]
-pub struct Suggestion {
-    #[prost(enumeration = "Triage", tag = "1")]
-    pub triage: i32,
-    #[prost(uint32, tag = "2")]
-    pub rules_version: u32,
-    #[prost(uint32, repeated, tag = "3")]
-    pub rules: ::prost::alloc::vec::Vec<u32>,
-    #[prost(message, repeated, tag = "4")]
-    pub reasons: ::prost::alloc::vec::Vec<TriageRule>,
-}
-#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
-pub struct TriageRule {
-    #[prost(uint32, tag = "1")]
-    pub number: u32,
-    #[prost(enumeration = "Triage", tag = "2")]
-    pub triage: i32,
-    #[prost(string, tag = "3")]
-    pub spanish: ::prost::alloc::string::String,
-    #[prost(string, tag = "4")]
-    pub english: ::prost::alloc::string::String,
-    #[prost(string, tag = "5")]
-    pub source: ::prost::alloc::string::String,
-    #[prost(bool, tag = "6")]
-    pub reference: bool,
-}
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, PartialOrd, Ord, ::prost::Enumeration)]
-#[repr(i32)]
-pub enum Consciousness {
-    Unspecified = 0,
-    Alert = 1,
-    Confused = 2,
-    Voice = 3,
-    Pain = 4,
-    Unresponsive = 5,
-}
-impl Consciousness {
-    /// String value of the enum field names used in the ProtoBuf definition.
-    ///
-    /// The values are not transformed in any way and thus are considered stable
-    /// (if the ProtoBuf definition does not change) and safe for programmatic use.
-    pub fn as_str_name(&self) -> &'static str {
-        match self {
-            Self::Unspecified => "CONSCIOUSNESS_UNSPECIFIED",
-            Self::Alert => "CONSCIOUSNESS_ALERT",
-            Self::Confused => "CONSCIOUSNESS_CONFUSED",
-            Self::Voice => "CONSCIOUSNESS_VOICE",
-            Self::Pain => "CONSCIOUSNESS_PAIN",
-            Self::Unresponsive => "CONSCIOUSNESS_UNRESPONSIVE",
-        }
-    }
-    /// Creates an enum from field names used in the ProtoBuf definition.
-    pub fn from_str_name(value: &str) -> ::core::option::Option<Self> {
-        match value {
-            "CONSCIOUSNESS_UNSPECIFIED" => Some(Self::Unspecified),
-            "CONSCIOUSNESS_ALERT" => Some(Self::Alert),
-            "CONSCIOUSNESS_CONFUSED" => Some(Self::Confused),
-            "CONSCIOUSNESS_VOICE" => Some(Self::Voice),
-            "CONSCIOUSNESS_PAIN" => Some(Self::Pain),
-            "CONSCIOUSNESS_UNRESPONSIVE" => Some(Self::Unresponsive),
-            _ => None,
-        }
-    }
-}
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, PartialOrd, Ord, ::prost::Enumeration)]
-#[repr(i32)]
-pub enum Pregnancy {
-    Unspecified = 0,
-    No = 1,
-    Pregnant = 2,
-    Postpartum = 3,
-}
-impl Pregnancy {
-    /// String value of the enum field names used in the ProtoBuf definition.
-    ///
-    /// The values are not transformed in any way and thus are considered stable
-    /// (if the ProtoBuf definition does not change) and safe for programmatic use.
-    pub fn as_str_name(&self) -> &'static str {
-        match self {
-            Self::Unspecified => "PREGNANCY_UNSPECIFIED",
-            Self::No => "PREGNANCY_NO",
-            Self::Pregnant => "PREGNANCY_PREGNANT",
-            Self::Postpartum => "PREGNANCY_POSTPARTUM",
-        }
-    }
-    /// Creates an enum from field names used in the ProtoBuf definition.
-    pub fn from_str_name(value: &str) -> ::core::option::Option<Self> {
-        match value {
-            "PREGNANCY_UNSPECIFIED" => Some(Self::Unspecified),
-            "PREGNANCY_NO" => Some(Self::No),
-            "PREGNANCY_PREGNANT" => Some(Self::Pregnant),
-            "PREGNANCY_POSTPARTUM" => Some(Self::Postpartum),
-            _ => None,
-        }
-    }
-}
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, PartialOrd, Ord, ::prost::Enumeration)]
-#[repr(i32)]
-pub enum Sign {
-    Unspecified = 0,
-    Arrest = 1,
-    AirwayObstructed = 2,
-    RespiratoryDistress = 3,
-    Cyanosis = 4,
-    Shock = 5,
-    Convulsing = 6,
-    MajorBleeding = 7,
-    Anaphylaxis = 8,
-    ChestPain = 9,
-    StrokeSigns = 10,
-    MajorTrauma = 11,
-    Poisoning = 12,
-    MajorBurn = 13,
-    LimbIschaemia = 14,
-    SightLoss = 15,
-    SelfHarm = 16,
-    SexualViolence = 17,
-    Fracture = 18,
-    UnableToDrink = 32,
-    VomitsEverything = 33,
-    Convulsed = 34,
-    Lethargic = 35,
-    SevereDehydration = 36,
-    Stridor = 37,
-    ChestIndrawing = 38,
-    SevereMalnutrition = 39,
-    SeverePallor = 40,
-    Irritable = 41,
-    StiffNeck = 42,
-    BarelyMoves = 43,
-    HeavyVaginalBleeding = 64,
-    VaginalBleeding = 65,
-    PreeclampsiaSymptoms = 66,
-    CordProlapse = 67,
-    BirthImminent = 68,
-    FewerMovements = 69,
-    WatersBroken = 70,
-}
-impl Sign {
-    /// String value of the enum field names used in the ProtoBuf definition.
-    ///
-    /// The values are not transformed in any way and thus are considered stable
-    /// (if the ProtoBuf definition does not change) and safe for programmatic use.
-    pub fn as_str_name(&self) -> &'static str {
-        match self {
-            Self::Unspecified => "SIGN_UNSPECIFIED",
-            Self::Arrest => "SIGN_ARREST",
-            Self::AirwayObstructed => "SIGN_AIRWAY_OBSTRUCTED",
-            Self::RespiratoryDistress => "SIGN_RESPIRATORY_DISTRESS",
-            Self::Cyanosis => "SIGN_CYANOSIS",
-            Self::Shock => "SIGN_SHOCK",
-            Self::Convulsing => "SIGN_CONVULSING",
-            Self::MajorBleeding => "SIGN_MAJOR_BLEEDING",
-            Self::Anaphylaxis => "SIGN_ANAPHYLAXIS",
-            Self::ChestPain => "SIGN_CHEST_PAIN",
-            Self::StrokeSigns => "SIGN_STROKE_SIGNS",
-            Self::MajorTrauma => "SIGN_MAJOR_TRAUMA",
-            Self::Poisoning => "SIGN_POISONING",
-            Self::MajorBurn => "SIGN_MAJOR_BURN",
-            Self::LimbIschaemia => "SIGN_LIMB_ISCHAEMIA",
-            Self::SightLoss => "SIGN_SIGHT_LOSS",
-            Self::SelfHarm => "SIGN_SELF_HARM",
-            Self::SexualViolence => "SIGN_SEXUAL_VIOLENCE",
-            Self::Fracture => "SIGN_FRACTURE",
-            Self::UnableToDrink => "SIGN_UNABLE_TO_DRINK",
-            Self::VomitsEverything => "SIGN_VOMITS_EVERYTHING",
-            Self::Convulsed => "SIGN_CONVULSED",
-            Self::Lethargic => "SIGN_LETHARGIC",
-            Self::SevereDehydration => "SIGN_SEVERE_DEHYDRATION",
-            Self::Stridor => "SIGN_STRIDOR",
-            Self::ChestIndrawing => "SIGN_CHEST_INDRAWING",
-            Self::SevereMalnutrition => "SIGN_SEVERE_MALNUTRITION",
-            Self::SeverePallor => "SIGN_SEVERE_PALLOR",
-            Self::Irritable => "SIGN_IRRITABLE",
-            Self::StiffNeck => "SIGN_STIFF_NECK",
-            Self::BarelyMoves => "SIGN_BARELY_MOVES",
-            Self::HeavyVaginalBleeding => "SIGN_HEAVY_VAGINAL_BLEEDING",
-            Self::VaginalBleeding => "SIGN_VAGINAL_BLEEDING",
-            Self::PreeclampsiaSymptoms => "SIGN_PREECLAMPSIA_SYMPTOMS",
-            Self::CordProlapse => "SIGN_CORD_PROLAPSE",
-            Self::BirthImminent => "SIGN_BIRTH_IMMINENT",
-            Self::FewerMovements => "SIGN_FEWER_MOVEMENTS",
-            Self::WatersBroken => "SIGN_WATERS_BROKEN",
-        }
-    }
-    /// Creates an enum from field names used in the ProtoBuf definition.
-    pub fn from_str_name(value: &str) -> ::core::option::Option<Self> {
-        match value {
-            "SIGN_UNSPECIFIED" => Some(Self::Unspecified),
-            "SIGN_ARREST" => Some(Self::Arrest),
-            "SIGN_AIRWAY_OBSTRUCTED" => Some(Self::AirwayObstructed),
-            "SIGN_RESPIRATORY_DISTRESS" => Some(Self::RespiratoryDistress),
-            "SIGN_CYANOSIS" => Some(Self::Cyanosis),
-            "SIGN_SHOCK" => Some(Self::Shock),
-            "SIGN_CONVULSING" => Some(Self::Convulsing),
-            "SIGN_MAJOR_BLEEDING" => Some(Self::MajorBleeding),
-            "SIGN_ANAPHYLAXIS" => Some(Self::Anaphylaxis),
-            "SIGN_CHEST_PAIN" => Some(Self::ChestPain),
-            "SIGN_STROKE_SIGNS" => Some(Self::StrokeSigns),
-            "SIGN_MAJOR_TRAUMA" => Some(Self::MajorTrauma),
-            "SIGN_POISONING" => Some(Self::Poisoning),
-            "SIGN_MAJOR_BURN" => Some(Self::MajorBurn),
-            "SIGN_LIMB_ISCHAEMIA" => Some(Self::LimbIschaemia),
-            "SIGN_SIGHT_LOSS" => Some(Self::SightLoss),
-            "SIGN_SELF_HARM" => Some(Self::SelfHarm),
-            "SIGN_SEXUAL_VIOLENCE" => Some(Self::SexualViolence),
-            "SIGN_FRACTURE" => Some(Self::Fracture),
-            "SIGN_UNABLE_TO_DRINK" => Some(Self::UnableToDrink),
-            "SIGN_VOMITS_EVERYTHING" => Some(Self::VomitsEverything),
-            "SIGN_CONVULSED" => Some(Self::Convulsed),
-            "SIGN_LETHARGIC" => Some(Self::Lethargic),
-            "SIGN_SEVERE_DEHYDRATION" => Some(Self::SevereDehydration),
-            "SIGN_STRIDOR" => Some(Self::Stridor),
-            "SIGN_CHEST_INDRAWING" => Some(Self::ChestIndrawing),
-            "SIGN_SEVERE_MALNUTRITION" => Some(Self::SevereMalnutrition),
-            "SIGN_SEVERE_PALLOR" => Some(Self::SeverePallor),
-            "SIGN_IRRITABLE" => Some(Self::Irritable),
-            "SIGN_STIFF_NECK" => Some(Self::StiffNeck),
-            "SIGN_BARELY_MOVES" => Some(Self::BarelyMoves),
-            "SIGN_HEAVY_VAGINAL_BLEEDING" => Some(Self::HeavyVaginalBleeding),
-            "SIGN_VAGINAL_BLEEDING" => Some(Self::VaginalBleeding),
-            "SIGN_PREECLAMPSIA_SYMPTOMS" => Some(Self::PreeclampsiaSymptoms),
-            "SIGN_CORD_PROLAPSE" => Some(Self::CordProlapse),
-            "SIGN_BIRTH_IMMINENT" => Some(Self::BirthImminent),
-            "SIGN_FEWER_MOVEMENTS" => Some(Self::FewerMovements),
-            "SIGN_WATERS_BROKEN" => Some(Self::WatersBroken),
-            _ => None,
-        }
-    }
 }
 #[derive(Clone, Copy, PartialEq, Eq, Hash, ::prost::Message)]
 pub struct BedCount {
@@ -11340,762 +12132,6 @@ pub mod backup_service_server {
     /// Generated gRPC service name
     pub const SERVICE_NAME: &str = "cupo.v1.BackupService";
     impl<T> tonic::server::NamedService for BackupServiceServer<T> {
-        const NAME: &'static str = SERVICE_NAME;
-    }
-}
-#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
-pub struct CaseSummary {
-    #[prost(uint32, optional, tag = "1")]
-    pub age_years: ::core::option::Option<u32>,
-    #[prost(enumeration = "Sex", tag = "2")]
-    pub sex: i32,
-    #[prost(string, tag = "3")]
-    pub reason: ::prost::alloc::string::String,
-}
-#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
-pub struct PutPersonDetailsRequest {
-    #[prost(message, optional, tag = "1")]
-    pub person: ::core::option::Option<PersonReference>,
-    #[prost(message, optional, tag = "2")]
-    pub details: ::core::option::Option<PersonDetails>,
-    #[prost(string, repeated, tag = "3")]
-    pub clear: ::prost::alloc::vec::Vec<::prost::alloc::string::String>,
-    #[prost(uint32, optional, tag = "13")]
-    pub policy_version: ::core::option::Option<u32>,
-    #[prost(message, optional, tag = "14")]
-    pub author: ::core::option::Option<Author>,
-    #[prost(string, tag = "15")]
-    pub request_id: ::prost::alloc::string::String,
-}
-#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
-pub struct GetPersonDetailsRequest {
-    #[prost(message, optional, tag = "1")]
-    pub person: ::core::option::Option<PersonReference>,
-    #[prost(message, optional, tag = "2")]
-    pub consistency: ::core::option::Option<Consistency>,
-    #[prost(message, optional, tag = "14")]
-    pub author: ::core::option::Option<Author>,
-}
-#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
-pub struct GetPersonDetailsResponse {
-    #[prost(message, optional, tag = "1")]
-    pub details: ::core::option::Option<PersonDetails>,
-    #[prost(message, optional, tag = "2")]
-    pub expire_time: ::core::option::Option<::prost_types::Timestamp>,
-    #[prost(uint64, tag = "3")]
-    pub revision: u64,
-    #[prost(string, tag = "20")]
-    pub home_time_zone: ::prost::alloc::string::String,
-}
-#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
-pub struct PutCaseSummaryRequest {
-    #[prost(string, tag = "1")]
-    pub name: ::prost::alloc::string::String,
-    #[prost(message, optional, tag = "2")]
-    pub summary: ::core::option::Option<CaseSummary>,
-    #[prost(uint32, optional, tag = "13")]
-    pub policy_version: ::core::option::Option<u32>,
-    #[prost(message, optional, tag = "14")]
-    pub author: ::core::option::Option<Author>,
-    #[prost(string, tag = "15")]
-    pub request_id: ::prost::alloc::string::String,
-}
-#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
-pub struct GetPatientsRequest {
-    #[prost(string, repeated, tag = "1")]
-    pub names: ::prost::alloc::vec::Vec<::prost::alloc::string::String>,
-    #[prost(message, optional, tag = "2")]
-    pub consistency: ::core::option::Option<Consistency>,
-    #[prost(message, optional, tag = "14")]
-    pub author: ::core::option::Option<Author>,
-}
-#[derive(Clone, PartialEq, ::prost::Message)]
-pub struct GetPatientsResponse {
-    #[prost(btree_map = "string, message", tag = "1")]
-    pub patients: ::prost::alloc::collections::BTreeMap<
-        ::prost::alloc::string::String,
-        Patient,
-    >,
-    #[prost(uint64, tag = "2")]
-    pub revision: u64,
-    #[prost(string, repeated, tag = "3")]
-    pub withheld: ::prost::alloc::vec::Vec<::prost::alloc::string::String>,
-}
-#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
-pub struct Patient {
-    #[prost(message, optional, tag = "1")]
-    pub details: ::core::option::Option<PersonDetails>,
-    #[prost(message, optional, tag = "2")]
-    pub summary: ::core::option::Option<CaseSummary>,
-}
-#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
-pub struct SearchPatientsRequest {
-    #[prost(string, tag = "1")]
-    pub query: ::prost::alloc::string::String,
-    #[prost(bool, tag = "2")]
-    pub facility_only: bool,
-    #[prost(message, optional, tag = "14")]
-    pub author: ::core::option::Option<Author>,
-}
-#[derive(Clone, PartialEq, ::prost::Message)]
-pub struct SearchPatientsResponse {
-    #[prost(message, repeated, tag = "1")]
-    pub matches: ::prost::alloc::vec::Vec<PatientMatch>,
-    #[prost(bool, tag = "2")]
-    pub truncated: bool,
-    #[prost(uint64, tag = "3")]
-    pub revision: u64,
-    #[prost(bool, tag = "4")]
-    pub incomplete: bool,
-}
-#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
-pub struct PatientMatch {
-    #[prost(bytes = "bytes", tag = "1")]
-    pub person: ::prost::bytes::Bytes,
-    #[prost(message, optional, tag = "2")]
-    pub details: ::core::option::Option<PersonDetails>,
-    #[prost(string, repeated, tag = "3")]
-    pub names: ::prost::alloc::vec::Vec<::prost::alloc::string::String>,
-    #[prost(uint32, optional, tag = "4")]
-    pub age_years: ::core::option::Option<u32>,
-    #[prost(bool, tag = "5")]
-    pub has_curp: bool,
-    #[prost(bool, tag = "6")]
-    pub deceased: bool,
-    #[prost(bool, tag = "7")]
-    pub covered: bool,
-}
-#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
-pub struct RegisterPatientRequest {
-    #[prost(string, tag = "1")]
-    pub curp: ::prost::alloc::string::String,
-    #[prost(message, optional, tag = "2")]
-    pub details: ::core::option::Option<PersonDetails>,
-    #[prost(enumeration = "Channel", tag = "3")]
-    pub consent: i32,
-    #[prost(bool, tag = "4")]
-    pub allow_duplicate: bool,
-    #[prost(uint32, optional, tag = "13")]
-    pub policy_version: ::core::option::Option<u32>,
-    #[prost(message, optional, tag = "14")]
-    pub author: ::core::option::Option<Author>,
-    #[prost(string, tag = "15")]
-    pub request_id: ::prost::alloc::string::String,
-}
-#[derive(Clone, PartialEq, ::prost::Message)]
-pub struct RegisterPatientResponse {
-    #[prost(message, optional, tag = "1")]
-    pub patient: ::core::option::Option<PatientMatch>,
-    #[prost(message, repeated, tag = "2")]
-    pub duplicates: ::prost::alloc::vec::Vec<PatientMatch>,
-    #[prost(string, repeated, tag = "3")]
-    pub kept_fields: ::prost::alloc::vec::Vec<::prost::alloc::string::String>,
-    #[prost(uint64, tag = "4")]
-    pub revision: u64,
-}
-#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
-pub struct UpdatePatientRequest {
-    #[prost(bytes = "bytes", tag = "1")]
-    pub person: ::prost::bytes::Bytes,
-    #[prost(message, optional, tag = "2")]
-    pub details: ::core::option::Option<PersonDetails>,
-    #[prost(string, repeated, tag = "3")]
-    pub clear: ::prost::alloc::vec::Vec<::prost::alloc::string::String>,
-    #[prost(string, tag = "4")]
-    pub curp: ::prost::alloc::string::String,
-    #[prost(bool, tag = "5")]
-    pub remove: bool,
-    #[prost(uint32, optional, tag = "13")]
-    pub policy_version: ::core::option::Option<u32>,
-    #[prost(message, optional, tag = "14")]
-    pub author: ::core::option::Option<Author>,
-    #[prost(string, tag = "15")]
-    pub request_id: ::prost::alloc::string::String,
-}
-#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
-pub struct GetPatientProfileRequest {
-    #[prost(bytes = "bytes", tag = "1")]
-    pub person: ::prost::bytes::Bytes,
-    #[prost(bool, tag = "2")]
-    pub include_visits: bool,
-    #[prost(message, optional, tag = "14")]
-    pub author: ::core::option::Option<Author>,
-}
-#[derive(Clone, PartialEq, ::prost::Message)]
-pub struct GetPatientProfileResponse {
-    #[prost(message, optional, tag = "1")]
-    pub patient: ::core::option::Option<PatientMatch>,
-    #[prost(message, repeated, tag = "2")]
-    pub visits: ::prost::alloc::vec::Vec<Commitment>,
-    #[prost(bool, tag = "3")]
-    pub incomplete: bool,
-    #[prost(uint64, tag = "4")]
-    pub revision: u64,
-}
-#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
-pub struct NoteContent {
-    #[prost(string, tag = "1")]
-    pub text: ::prost::alloc::string::String,
-    #[prost(string, tag = "2")]
-    pub diagnosis: ::prost::alloc::string::String,
-    #[prost(string, tag = "3")]
-    pub substances: ::prost::alloc::string::String,
-    #[prost(string, tag = "4")]
-    pub treatment: ::prost::alloc::string::String,
-    #[prost(string, tag = "5")]
-    pub studies: ::prost::alloc::string::String,
-    #[prost(string, tag = "6")]
-    pub plan: ::prost::alloc::string::String,
-    #[prost(string, tag = "7")]
-    pub physician: ::prost::alloc::string::String,
-    #[prost(string, tag = "8")]
-    pub licence: ::prost::alloc::string::String,
-    #[prost(message, optional, tag = "9")]
-    pub findings: ::core::option::Option<Findings>,
-    #[prost(string, tag = "10")]
-    pub allergies: ::prost::alloc::string::String,
-}
-#[derive(Clone, PartialEq, ::prost::Message)]
-pub struct ReferralNote {
-    #[prost(enumeration = "NoteKind", tag = "1")]
-    pub kind: i32,
-    #[prost(message, optional, tag = "2")]
-    pub content: ::core::option::Option<NoteContent>,
-    #[prost(string, tag = "3")]
-    pub facility: ::prost::alloc::string::String,
-    #[prost(message, optional, tag = "4")]
-    pub author: ::core::option::Option<Author>,
-    #[prost(message, optional, tag = "5")]
-    pub create_time: ::core::option::Option<::prost_types::Timestamp>,
-    #[prost(message, optional, tag = "6")]
-    pub suggestion: ::core::option::Option<Suggestion>,
-}
-#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
-pub struct AddReferralNoteRequest {
-    #[prost(string, tag = "1")]
-    pub name: ::prost::alloc::string::String,
-    #[prost(enumeration = "NoteKind", tag = "2")]
-    pub kind: i32,
-    #[prost(message, optional, tag = "3")]
-    pub content: ::core::option::Option<NoteContent>,
-    #[prost(string, tag = "4")]
-    pub facility: ::prost::alloc::string::String,
-    #[prost(uint32, optional, tag = "13")]
-    pub policy_version: ::core::option::Option<u32>,
-    #[prost(message, optional, tag = "14")]
-    pub author: ::core::option::Option<Author>,
-    #[prost(string, tag = "15")]
-    pub request_id: ::prost::alloc::string::String,
-}
-#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
-pub struct GetReferralNotesRequest {
-    #[prost(string, tag = "1")]
-    pub name: ::prost::alloc::string::String,
-    #[prost(message, optional, tag = "14")]
-    pub author: ::core::option::Option<Author>,
-}
-#[derive(Clone, PartialEq, ::prost::Message)]
-pub struct GetReferralNotesResponse {
-    #[prost(message, repeated, tag = "1")]
-    pub notes: ::prost::alloc::vec::Vec<ReferralNote>,
-    #[prost(enumeration = "NoteKind", repeated, tag = "2")]
-    pub writable_kinds: ::prost::alloc::vec::Vec<i32>,
-    #[prost(uint64, tag = "3")]
-    pub revision: u64,
-}
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, PartialOrd, Ord, ::prost::Enumeration)]
-#[repr(i32)]
-pub enum NoteKind {
-    Unspecified = 0,
-    Transfer = 1,
-    Question = 2,
-    Answer = 3,
-    Advice = 4,
-    CounterReferral = 5,
-}
-impl NoteKind {
-    /// String value of the enum field names used in the ProtoBuf definition.
-    ///
-    /// The values are not transformed in any way and thus are considered stable
-    /// (if the ProtoBuf definition does not change) and safe for programmatic use.
-    pub fn as_str_name(&self) -> &'static str {
-        match self {
-            Self::Unspecified => "NOTE_KIND_UNSPECIFIED",
-            Self::Transfer => "NOTE_KIND_TRANSFER",
-            Self::Question => "NOTE_KIND_QUESTION",
-            Self::Answer => "NOTE_KIND_ANSWER",
-            Self::Advice => "NOTE_KIND_ADVICE",
-            Self::CounterReferral => "NOTE_KIND_COUNTER_REFERRAL",
-        }
-    }
-    /// Creates an enum from field names used in the ProtoBuf definition.
-    pub fn from_str_name(value: &str) -> ::core::option::Option<Self> {
-        match value {
-            "NOTE_KIND_UNSPECIFIED" => Some(Self::Unspecified),
-            "NOTE_KIND_TRANSFER" => Some(Self::Transfer),
-            "NOTE_KIND_QUESTION" => Some(Self::Question),
-            "NOTE_KIND_ANSWER" => Some(Self::Answer),
-            "NOTE_KIND_ADVICE" => Some(Self::Advice),
-            "NOTE_KIND_COUNTER_REFERRAL" => Some(Self::CounterReferral),
-            _ => None,
-        }
-    }
-}
-/// Generated client implementations.
-pub mod details_service_client {
-    #![allow(
-        unused_variables,
-        dead_code,
-        missing_docs,
-        clippy::wildcard_imports,
-        clippy::let_unit_value,
-    )]
-    use tonic::codegen::*;
-    use tonic::codegen::http::Uri;
-    #[derive(Debug, Clone)]
-    pub struct DetailsServiceClient<T> {
-        inner: tonic::client::Grpc<T>,
-    }
-    impl DetailsServiceClient<tonic::transport::Channel> {
-        /// Attempt to create a new client by connecting to a given endpoint.
-        pub async fn connect<D>(dst: D) -> Result<Self, tonic::transport::Error>
-        where
-            D: TryInto<tonic::transport::Endpoint>,
-            D::Error: Into<StdError>,
-        {
-            let conn = tonic::transport::Endpoint::new(dst)?.connect().await?;
-            Ok(Self::new(conn))
-        }
-    }
-    impl<T> DetailsServiceClient<T>
-    where
-        T: tonic::client::GrpcService<tonic::body::Body>,
-        T::Error: Into<StdError>,
-        T::ResponseBody: Body<Data = Bytes> + std::marker::Send + 'static,
-        <T::ResponseBody as Body>::Error: Into<StdError> + std::marker::Send,
-    {
-        pub fn new(inner: T) -> Self {
-            let inner = tonic::client::Grpc::new(inner);
-            Self { inner }
-        }
-        pub fn with_origin(inner: T, origin: Uri) -> Self {
-            let inner = tonic::client::Grpc::with_origin(inner, origin);
-            Self { inner }
-        }
-        pub fn with_interceptor<F>(
-            inner: T,
-            interceptor: F,
-        ) -> DetailsServiceClient<InterceptedService<T, F>>
-        where
-            F: tonic::service::Interceptor,
-            T::ResponseBody: Default,
-            T: tonic::codegen::Service<
-                http::Request<tonic::body::Body>,
-                Response = http::Response<
-                    <T as tonic::client::GrpcService<tonic::body::Body>>::ResponseBody,
-                >,
-            >,
-            <T as tonic::codegen::Service<
-                http::Request<tonic::body::Body>,
-            >>::Error: Into<StdError> + std::marker::Send + std::marker::Sync,
-        {
-            DetailsServiceClient::new(InterceptedService::new(inner, interceptor))
-        }
-        /// Compress requests with the given encoding.
-        ///
-        /// This requires the server to support it otherwise it might respond with an
-        /// error.
-        #[must_use]
-        pub fn send_compressed(mut self, encoding: CompressionEncoding) -> Self {
-            self.inner = self.inner.send_compressed(encoding);
-            self
-        }
-        /// Enable decompressing responses.
-        #[must_use]
-        pub fn accept_compressed(mut self, encoding: CompressionEncoding) -> Self {
-            self.inner = self.inner.accept_compressed(encoding);
-            self
-        }
-        /// Limits the maximum size of a decoded message.
-        ///
-        /// Default: `4MB`
-        #[must_use]
-        pub fn max_decoding_message_size(mut self, limit: usize) -> Self {
-            self.inner = self.inner.max_decoding_message_size(limit);
-            self
-        }
-        /// Limits the maximum size of an encoded message.
-        ///
-        /// Default: `usize::MAX`
-        #[must_use]
-        pub fn max_encoding_message_size(mut self, limit: usize) -> Self {
-            self.inner = self.inner.max_encoding_message_size(limit);
-            self
-        }
-        pub async fn put_person_details(
-            &mut self,
-            request: impl tonic::IntoRequest<super::PutPersonDetailsRequest>,
-        ) -> std::result::Result<tonic::Response<super::PersonResponse>, tonic::Status> {
-            let request = crate::unary::encode_request(request.into_request());
-            let path = "/cupo.v1.DetailsService/PutPersonDetails";
-            crate::unary::decode_response(crate::unary::send(&mut self.inner, path, request).await)
-        }
-        pub async fn get_person_details(
-            &mut self,
-            request: impl tonic::IntoRequest<super::GetPersonDetailsRequest>,
-        ) -> std::result::Result<
-            tonic::Response<super::GetPersonDetailsResponse>,
-            tonic::Status,
-        > {
-            let request = crate::unary::encode_request(request.into_request());
-            let path = "/cupo.v1.DetailsService/GetPersonDetails";
-            crate::unary::decode_response(crate::unary::send(&mut self.inner, path, request).await)
-        }
-        pub async fn put_case_summary(
-            &mut self,
-            request: impl tonic::IntoRequest<super::PutCaseSummaryRequest>,
-        ) -> std::result::Result<tonic::Response<super::ChangeResponse>, tonic::Status> {
-            let request = crate::unary::encode_request(request.into_request());
-            let path = "/cupo.v1.DetailsService/PutCaseSummary";
-            crate::unary::decode_response(crate::unary::send(&mut self.inner, path, request).await)
-        }
-        pub async fn add_referral_note(
-            &mut self,
-            request: impl tonic::IntoRequest<super::AddReferralNoteRequest>,
-        ) -> std::result::Result<tonic::Response<super::ChangeResponse>, tonic::Status> {
-            let request = crate::unary::encode_request(request.into_request());
-            let path = "/cupo.v1.DetailsService/AddReferralNote";
-            crate::unary::decode_response(crate::unary::send(&mut self.inner, path, request).await)
-        }
-        pub async fn get_referral_notes(
-            &mut self,
-            request: impl tonic::IntoRequest<super::GetReferralNotesRequest>,
-        ) -> std::result::Result<
-            tonic::Response<super::GetReferralNotesResponse>,
-            tonic::Status,
-        > {
-            let request = crate::unary::encode_request(request.into_request());
-            let path = "/cupo.v1.DetailsService/GetReferralNotes";
-            crate::unary::decode_response(crate::unary::send(&mut self.inner, path, request).await)
-        }
-        pub async fn get_patients(
-            &mut self,
-            request: impl tonic::IntoRequest<super::GetPatientsRequest>,
-        ) -> std::result::Result<
-            tonic::Response<super::GetPatientsResponse>,
-            tonic::Status,
-        > {
-            let request = crate::unary::encode_request(request.into_request());
-            let path = "/cupo.v1.DetailsService/GetPatients";
-            crate::unary::decode_response(crate::unary::send(&mut self.inner, path, request).await)
-        }
-        pub async fn search_patients(
-            &mut self,
-            request: impl tonic::IntoRequest<super::SearchPatientsRequest>,
-        ) -> std::result::Result<
-            tonic::Response<super::SearchPatientsResponse>,
-            tonic::Status,
-        > {
-            let request = crate::unary::encode_request(request.into_request());
-            let path = "/cupo.v1.DetailsService/SearchPatients";
-            crate::unary::decode_response(crate::unary::send(&mut self.inner, path, request).await)
-        }
-        pub async fn register_patient(
-            &mut self,
-            request: impl tonic::IntoRequest<super::RegisterPatientRequest>,
-        ) -> std::result::Result<
-            tonic::Response<super::RegisterPatientResponse>,
-            tonic::Status,
-        > {
-            let request = crate::unary::encode_request(request.into_request());
-            let path = "/cupo.v1.DetailsService/RegisterPatient";
-            crate::unary::decode_response(crate::unary::send(&mut self.inner, path, request).await)
-        }
-        pub async fn update_patient(
-            &mut self,
-            request: impl tonic::IntoRequest<super::UpdatePatientRequest>,
-        ) -> std::result::Result<tonic::Response<super::PersonResponse>, tonic::Status> {
-            let request = crate::unary::encode_request(request.into_request());
-            let path = "/cupo.v1.DetailsService/UpdatePatient";
-            crate::unary::decode_response(crate::unary::send(&mut self.inner, path, request).await)
-        }
-        pub async fn get_patient_profile(
-            &mut self,
-            request: impl tonic::IntoRequest<super::GetPatientProfileRequest>,
-        ) -> std::result::Result<
-            tonic::Response<super::GetPatientProfileResponse>,
-            tonic::Status,
-        > {
-            let request = crate::unary::encode_request(request.into_request());
-            let path = "/cupo.v1.DetailsService/GetPatientProfile";
-            crate::unary::decode_response(crate::unary::send(&mut self.inner, path, request).await)
-        }
-    }
-}
-/// Generated server implementations.
-pub mod details_service_server {
-    #![allow(
-        unused_variables,
-        dead_code,
-        missing_docs,
-        clippy::wildcard_imports,
-        clippy::let_unit_value,
-    )]
-    use tonic::codegen::*;
-    /// Generated trait containing gRPC methods that should be implemented for use with DetailsServiceServer.
-    pub trait DetailsService: std::marker::Send + std::marker::Sync + 'static {
-        fn put_person_details(
-            &self,
-            request: tonic::Request<super::PutPersonDetailsRequest>,
-        ) -> impl Future<Output = std::result::Result<tonic::Response<super::PersonResponse>, tonic::Status>> + Send;
-        fn get_person_details(
-            &self,
-            request: tonic::Request<super::GetPersonDetailsRequest>,
-        ) -> impl Future<Output = std::result::Result<
-            tonic::Response<super::GetPersonDetailsResponse>,
-            tonic::Status,
-        >> + Send;
-        fn put_case_summary(
-            &self,
-            request: tonic::Request<super::PutCaseSummaryRequest>,
-        ) -> impl Future<Output = std::result::Result<tonic::Response<super::ChangeResponse>, tonic::Status>> + Send;
-        fn add_referral_note(
-            &self,
-            request: tonic::Request<super::AddReferralNoteRequest>,
-        ) -> impl Future<Output = std::result::Result<tonic::Response<super::ChangeResponse>, tonic::Status>> + Send;
-        fn get_referral_notes(
-            &self,
-            request: tonic::Request<super::GetReferralNotesRequest>,
-        ) -> impl Future<Output = std::result::Result<
-            tonic::Response<super::GetReferralNotesResponse>,
-            tonic::Status,
-        >> + Send;
-        fn get_patients(
-            &self,
-            request: tonic::Request<super::GetPatientsRequest>,
-        ) -> impl Future<Output = std::result::Result<
-            tonic::Response<super::GetPatientsResponse>,
-            tonic::Status,
-        >> + Send;
-        fn search_patients(
-            &self,
-            request: tonic::Request<super::SearchPatientsRequest>,
-        ) -> impl Future<Output = std::result::Result<
-            tonic::Response<super::SearchPatientsResponse>,
-            tonic::Status,
-        >> + Send;
-        fn register_patient(
-            &self,
-            request: tonic::Request<super::RegisterPatientRequest>,
-        ) -> impl Future<Output = std::result::Result<
-            tonic::Response<super::RegisterPatientResponse>,
-            tonic::Status,
-        >> + Send;
-        fn update_patient(
-            &self,
-            request: tonic::Request<super::UpdatePatientRequest>,
-        ) -> impl Future<Output = std::result::Result<tonic::Response<super::PersonResponse>, tonic::Status>> + Send;
-        fn get_patient_profile(
-            &self,
-            request: tonic::Request<super::GetPatientProfileRequest>,
-        ) -> impl Future<Output = std::result::Result<
-            tonic::Response<super::GetPatientProfileResponse>,
-            tonic::Status,
-        >> + Send;
-    }
-    #[derive(Debug)]
-    pub struct DetailsServiceServer<T> {
-        inner: Arc<T>,
-        accept_compression_encodings: EnabledCompressionEncodings,
-        send_compression_encodings: EnabledCompressionEncodings,
-        max_decoding_message_size: Option<usize>,
-        max_encoding_message_size: Option<usize>,
-    }
-    impl<T> DetailsServiceServer<T> {
-        pub fn new(inner: T) -> Self {
-            Self::from_arc(Arc::new(inner))
-        }
-        pub fn from_arc(inner: Arc<T>) -> Self {
-            Self {
-                inner,
-                accept_compression_encodings: Default::default(),
-                send_compression_encodings: Default::default(),
-                max_decoding_message_size: None,
-                max_encoding_message_size: None,
-            }
-        }
-        pub fn with_interceptor<F>(
-            inner: T,
-            interceptor: F,
-        ) -> InterceptedService<Self, F>
-        where
-            F: tonic::service::Interceptor,
-        {
-            InterceptedService::new(Self::new(inner), interceptor)
-        }
-        /// Enable decompressing requests with the given encoding.
-        #[must_use]
-        pub fn accept_compressed(mut self, encoding: CompressionEncoding) -> Self {
-            self.accept_compression_encodings.enable(encoding);
-            self
-        }
-        /// Compress responses with the given encoding, if the client supports it.
-        #[must_use]
-        pub fn send_compressed(mut self, encoding: CompressionEncoding) -> Self {
-            self.send_compression_encodings.enable(encoding);
-            self
-        }
-        /// Limits the maximum size of a decoded message.
-        ///
-        /// Default: `4MB`
-        #[must_use]
-        pub fn max_decoding_message_size(mut self, limit: usize) -> Self {
-            self.max_decoding_message_size = Some(limit);
-            self
-        }
-        /// Limits the maximum size of an encoded message.
-        ///
-        /// Default: `usize::MAX`
-        #[must_use]
-        pub fn max_encoding_message_size(mut self, limit: usize) -> Self {
-            self.max_encoding_message_size = Some(limit);
-            self
-        }
-    }
-    impl<T, B> tonic::codegen::Service<http::Request<B>> for DetailsServiceServer<T>
-    where
-        T: DetailsService,
-        B: Body + std::marker::Send + 'static,
-        B::Error: Into<StdError> + std::marker::Send + 'static,
-    {
-        type Response = http::Response<tonic::body::Body>;
-        type Error = std::convert::Infallible;
-        type Future = BoxFuture<Self::Response, Self::Error>;
-        fn poll_ready(
-            &mut self,
-            _cx: &mut Context<'_>,
-        ) -> Poll<std::result::Result<(), Self::Error>> {
-            Poll::Ready(Ok(()))
-        }
-        fn call(&mut self, req: http::Request<B>) -> Self::Future {
-            match req.uri().path() {
-                "/cupo.v1.DetailsService/PutPersonDetails" => {
-                    let inner = Arc::clone(&self.inner);
-                    let limits = (self.max_decoding_message_size, self.max_encoding_message_size);
-                    crate::unary::serve(req, limits, Box::new(|request| Box::pin(async move {
-                        let request = crate::unary::decode_request(request)?;
-                        crate::unary::encode_response(T::put_person_details(&inner, request).await)
-                    })))
-                }
-                "/cupo.v1.DetailsService/GetPersonDetails" => {
-                    let inner = Arc::clone(&self.inner);
-                    let limits = (self.max_decoding_message_size, self.max_encoding_message_size);
-                    crate::unary::serve(req, limits, Box::new(|request| Box::pin(async move {
-                        let request = crate::unary::decode_request(request)?;
-                        crate::unary::encode_response(T::get_person_details(&inner, request).await)
-                    })))
-                }
-                "/cupo.v1.DetailsService/PutCaseSummary" => {
-                    let inner = Arc::clone(&self.inner);
-                    let limits = (self.max_decoding_message_size, self.max_encoding_message_size);
-                    crate::unary::serve(req, limits, Box::new(|request| Box::pin(async move {
-                        let request = crate::unary::decode_request(request)?;
-                        crate::unary::encode_response(T::put_case_summary(&inner, request).await)
-                    })))
-                }
-                "/cupo.v1.DetailsService/AddReferralNote" => {
-                    let inner = Arc::clone(&self.inner);
-                    let limits = (self.max_decoding_message_size, self.max_encoding_message_size);
-                    crate::unary::serve(req, limits, Box::new(|request| Box::pin(async move {
-                        let request = crate::unary::decode_request(request)?;
-                        crate::unary::encode_response(T::add_referral_note(&inner, request).await)
-                    })))
-                }
-                "/cupo.v1.DetailsService/GetReferralNotes" => {
-                    let inner = Arc::clone(&self.inner);
-                    let limits = (self.max_decoding_message_size, self.max_encoding_message_size);
-                    crate::unary::serve(req, limits, Box::new(|request| Box::pin(async move {
-                        let request = crate::unary::decode_request(request)?;
-                        crate::unary::encode_response(T::get_referral_notes(&inner, request).await)
-                    })))
-                }
-                "/cupo.v1.DetailsService/GetPatients" => {
-                    let inner = Arc::clone(&self.inner);
-                    let limits = (self.max_decoding_message_size, self.max_encoding_message_size);
-                    crate::unary::serve(req, limits, Box::new(|request| Box::pin(async move {
-                        let request = crate::unary::decode_request(request)?;
-                        crate::unary::encode_response(T::get_patients(&inner, request).await)
-                    })))
-                }
-                "/cupo.v1.DetailsService/SearchPatients" => {
-                    let inner = Arc::clone(&self.inner);
-                    let limits = (self.max_decoding_message_size, self.max_encoding_message_size);
-                    crate::unary::serve(req, limits, Box::new(|request| Box::pin(async move {
-                        let request = crate::unary::decode_request(request)?;
-                        crate::unary::encode_response(T::search_patients(&inner, request).await)
-                    })))
-                }
-                "/cupo.v1.DetailsService/RegisterPatient" => {
-                    let inner = Arc::clone(&self.inner);
-                    let limits = (self.max_decoding_message_size, self.max_encoding_message_size);
-                    crate::unary::serve(req, limits, Box::new(|request| Box::pin(async move {
-                        let request = crate::unary::decode_request(request)?;
-                        crate::unary::encode_response(T::register_patient(&inner, request).await)
-                    })))
-                }
-                "/cupo.v1.DetailsService/UpdatePatient" => {
-                    let inner = Arc::clone(&self.inner);
-                    let limits = (self.max_decoding_message_size, self.max_encoding_message_size);
-                    crate::unary::serve(req, limits, Box::new(|request| Box::pin(async move {
-                        let request = crate::unary::decode_request(request)?;
-                        crate::unary::encode_response(T::update_patient(&inner, request).await)
-                    })))
-                }
-                "/cupo.v1.DetailsService/GetPatientProfile" => {
-                    let inner = Arc::clone(&self.inner);
-                    let limits = (self.max_decoding_message_size, self.max_encoding_message_size);
-                    crate::unary::serve(req, limits, Box::new(|request| Box::pin(async move {
-                        let request = crate::unary::decode_request(request)?;
-                        crate::unary::encode_response(T::get_patient_profile(&inner, request).await)
-                    })))
-                }
-                _ => {
-                    Box::pin(async move {
-                        let mut response = http::Response::new(
-                            tonic::body::Body::default(),
-                        );
-                        let headers = response.headers_mut();
-                        headers
-                            .insert(
-                                tonic::Status::GRPC_STATUS,
-                                (tonic::Code::Unimplemented as i32).into(),
-                            );
-                        headers
-                            .insert(
-                                http::header::CONTENT_TYPE,
-                                tonic::metadata::GRPC_CONTENT_TYPE,
-                            );
-                        Ok(response)
-                    })
-                }
-            }
-        }
-    }
-    impl<T> Clone for DetailsServiceServer<T> {
-        fn clone(&self) -> Self {
-            let inner = self.inner.clone();
-            Self {
-                inner,
-                accept_compression_encodings: self.accept_compression_encodings,
-                send_compression_encodings: self.send_compression_encodings,
-                max_decoding_message_size: self.max_decoding_message_size,
-                max_encoding_message_size: self.max_encoding_message_size,
-            }
-        }
-    }
-    /// Generated gRPC service name
-    pub const SERVICE_NAME: &str = "cupo.v1.DetailsService";
-    impl<T> tonic::server::NamedService for DetailsServiceServer<T> {
         const NAME: &'static str = SERVICE_NAME;
     }
 }

@@ -62,6 +62,18 @@ calls! {
         verify(VerifyRequest) -> VerifyResponse = "/cupo.v1.PeopleService/Verify";
         verify_many(VerifyManyRequest) -> VerifyManyResponse = "/cupo.v1.PeopleService/VerifyMany";
     }
+    details_service_client::DetailsServiceClient {
+        put_person_details(PutPersonDetailsRequest) -> PersonResponse = "/cupo.v1.DetailsService/PutPersonDetails";
+        get_person_details(GetPersonDetailsRequest) -> GetPersonDetailsResponse = "/cupo.v1.DetailsService/GetPersonDetails";
+        put_case_summary(PutCaseSummaryRequest) -> ChangeResponse = "/cupo.v1.DetailsService/PutCaseSummary";
+        add_referral_note(AddReferralNoteRequest) -> ChangeResponse = "/cupo.v1.DetailsService/AddReferralNote";
+        get_referral_notes(GetReferralNotesRequest) -> GetReferralNotesResponse = "/cupo.v1.DetailsService/GetReferralNotes";
+        get_patients(GetPatientsRequest) -> GetPatientsResponse = "/cupo.v1.DetailsService/GetPatients";
+        search_patients(SearchPatientsRequest) -> SearchPatientsResponse = "/cupo.v1.DetailsService/SearchPatients";
+        register_patient(RegisterPatientRequest) -> RegisterPatientResponse = "/cupo.v1.DetailsService/RegisterPatient";
+        update_patient(UpdatePatientRequest) -> PersonResponse = "/cupo.v1.DetailsService/UpdatePatient";
+        get_patient_profile(GetPatientProfileRequest) -> GetPatientProfileResponse = "/cupo.v1.DetailsService/GetPatientProfile";
+    }
     audit_service_client::AuditServiceClient {
         get_head(GetHeadRequest) -> GetHeadResponse = "/cupo.v1.AuditService/GetHead";
         prove(ProveRequest) -> ProveResponse = "/cupo.v1.AuditService/Prove";
@@ -79,18 +91,6 @@ calls! {
         list_recovery_items(ListRecoveryItemsRequest) -> ListRecoveryItemsResponse = "/cupo.v1.BackupService/ListRecoveryItems";
         settle_recovery_item(SettleRecoveryItemRequest) -> ChangeResponse = "/cupo.v1.BackupService/SettleRecoveryItem";
         report_lost_booking(ReportLostBookingRequest) -> ReportLostBookingResponse = "/cupo.v1.BackupService/ReportLostBooking";
-    }
-    details_service_client::DetailsServiceClient {
-        put_person_details(PutPersonDetailsRequest) -> PersonResponse = "/cupo.v1.DetailsService/PutPersonDetails";
-        get_person_details(GetPersonDetailsRequest) -> GetPersonDetailsResponse = "/cupo.v1.DetailsService/GetPersonDetails";
-        put_case_summary(PutCaseSummaryRequest) -> ChangeResponse = "/cupo.v1.DetailsService/PutCaseSummary";
-        add_referral_note(AddReferralNoteRequest) -> ChangeResponse = "/cupo.v1.DetailsService/AddReferralNote";
-        get_referral_notes(GetReferralNotesRequest) -> GetReferralNotesResponse = "/cupo.v1.DetailsService/GetReferralNotes";
-        get_patients(GetPatientsRequest) -> GetPatientsResponse = "/cupo.v1.DetailsService/GetPatients";
-        search_patients(SearchPatientsRequest) -> SearchPatientsResponse = "/cupo.v1.DetailsService/SearchPatients";
-        register_patient(RegisterPatientRequest) -> RegisterPatientResponse = "/cupo.v1.DetailsService/RegisterPatient";
-        update_patient(UpdatePatientRequest) -> PersonResponse = "/cupo.v1.DetailsService/UpdatePatient";
-        get_patient_profile(GetPatientProfileRequest) -> GetPatientProfileResponse = "/cupo.v1.DetailsService/GetPatientProfile";
     }
     booking_service_client::BookingServiceClient {
         search_places(SearchPlacesRequest) -> SearchPlacesResponse = "/cupo.v1.BookingService/SearchPlaces";

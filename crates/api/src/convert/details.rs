@@ -2,6 +2,7 @@
 
 use crate::convert::need;
 use crate::limits::{AGE_YEARS_MAX, CASE_REASON_BYTES_MAX, EMAIL_BYTES_MAX, FULL_NAME_BYTES_MAX};
+use crate::validate::parse_enum;
 use crate::{FieldError, Problem, free_text, names, v1};
 use i18n::{Language, Message, t};
 use ledger::model::{Case, DetailField, Text};
@@ -166,10 +167,13 @@ fn normalize_email(input: &str) -> Option<String> {
 /// Validates a case summary, and returns it with its reason trimmed.
 ///
 /// # Errors
-/// Fails if the age or sex is out of range, or the reason is too long or contains an identifier.
+/// Fails if a value is out of range, or the reason is too long or contains an identifier.
 pub fn validate_summary(input: &v1::CaseSummary) -> Result<v1::CaseSummary, FieldError> {
     check_age(input.age_years)?;
     need::sex("sex", input.sex)?;
+    parse_enum("visit_type", input.visit_type, |number| {
+        v1::VisitType::try_from(i32::from(number)).ok()
+    })?;
     let reason = free_text::read::<CASE_REASON_BYTES_MAX>("reason", input.reason.trim())?;
     Ok(v1::CaseSummary { reason: reason.to_string(), ..*input })
 }

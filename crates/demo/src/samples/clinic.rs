@@ -43,7 +43,14 @@ const DOCTORS_AROUND_THE_CLOCK: [(u32, &str, [u32; 2]); 6] = [
     (106, "Dr. Iván Prueba", [0, 8]),
 ];
 
-const REASONS: [&str; 5] = ["Seguimiento", "Primera vez", "Resultados", "Seguimiento", "Receta"];
+/// The types and reasons of the sample visits.
+const VISITS: [(v1::VisitType, &str); 5] = [
+    (v1::VisitType::FollowUp, ""),
+    (v1::VisitType::FirstVisit, ""),
+    (v1::VisitType::Results, ""),
+    (v1::VisitType::FollowUp, ""),
+    (v1::VisitType::Unspecified, "Receta"),
+];
 
 /// The code and the kind of each study service.
 const STUDIES: [(&str, v1::Specialty); 3] = [
@@ -222,8 +229,12 @@ pub(super) async fn book_family(
 pub(super) async fn book(session: &Session, author: v1::Author, person: Bytes, slot: u64) {
     let candidates = vec![v1::Place { place: Some(v1::place::Place::Number(slot)) }];
     let legs = vec![v1::Leg { candidates }];
-    let reason = REASONS[(slot % REASONS.len() as u64) as usize].to_owned();
-    let summary = Some(v1::CaseSummary { reason, ..Default::default() });
+    let (visit_type, reason) = VISITS[(slot % VISITS.len() as u64) as usize];
+    let summary = Some(v1::CaseSummary {
+        reason: reason.into(),
+        visit_type: visit_type.into(),
+        ..Default::default()
+    });
     // A visitor may have taken the slot since it was listed.
     drop(send!(session, author, BookingServiceClient::book, BookRequest { legs, person, summary }));
 }

@@ -67,5 +67,6 @@ details-column-expire-time = kept until
 details-column-case = case
 details-column-age = age
 details-column-reason = reason
+details-column-visit-type = Visit type
 details-column-stored = details stored
 details-column-skipped = details skipped

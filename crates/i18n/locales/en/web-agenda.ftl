@@ -35,9 +35,6 @@ web-agenda-no-visit = There is no pending appointment at this facility.
 
 web-agenda-new-visit = New appointment
 web-agenda-choose-slot = Choose a free slot for { $name }.
-web-agenda-reason-first = First visit
-web-agenda-reason-follow-up = Follow-up
-web-agenda-reason-results = Results
 web-agenda-note = Details of the reason
 web-agenda-send-message = Send the appointment by SMS
 web-agenda-confirm = Confirm appointment

@@ -63,5 +63,6 @@ details-column-expire-time = se conservan hasta
 details-column-case = caso
 details-column-age = edad
 details-column-reason = motivo
+details-column-visit-type = Tipo de cita
 details-column-stored = datos guardados
 details-column-skipped = datos omitidos

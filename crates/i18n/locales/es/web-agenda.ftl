@@ -35,9 +35,6 @@ web-agenda-no-visit = No tiene citas pendientes en esta unidad.
 
 web-agenda-new-visit = Nueva cita
 web-agenda-choose-slot = Elige un horario libre para { $name }.
-web-agenda-reason-first = Primera vez
-web-agenda-reason-follow-up = Seguimiento
-web-agenda-reason-results = Resultados
 web-agenda-note = Detalle del motivo
 web-agenda-send-message = Enviarle la cita por SMS
 web-agenda-confirm = Confirmar cita

@@ -17,7 +17,7 @@ use crate::table::{self, LineErrors, TableError, Warnings};
 use crate::values::date::DateOrder;
 use api::convert::details::validate_summary;
 use api::limits::IMPORTED_APPOINTMENTS_MAX;
-use api::v1::{AppointmentRow, AppointmentRowResult, CaseSummary, RowVerdict};
+use api::v1::{AppointmentRow, AppointmentRowResult, CaseSummary, RowVerdict, VisitType};
 use api_columns::tables::imports::RowReport;
 use columns::{Column, Row};
 use i18n::{Language, Texts, t};
@@ -185,15 +185,30 @@ impl RowReader<'_> {
             reason.clear();
         }
 
+        let (visit_type, reason) = split_visit_type(&reason);
+
         Ok(AppointmentRow {
             start_time: api::time::timestamp(start),
             service,
             practitioner,
             curp,
             details: Some(details),
-            reason,
+            reason: reason.to_owned(),
+            visit_type: visit_type.into(),
             consented,
             cancelled: has_status(row, &CANCELLED_PREFIXES),
         })
     }
+}
+
+/// Separates the type of visit that a cell states, alone or before a colon, from its reason.
+fn split_visit_type(cell: &str) -> (VisitType, &str) {
+    let (stated, reason) = cell.split_once(':').unwrap_or((cell, ""));
+    let visit_type = match normalize(stated).as_str() {
+        "PRIMERA VEZ" | "FIRST VISIT" => VisitType::FirstVisit,
+        "SEGUIMIENTO" | "SUBSECUENTE" | "FOLLOW UP" => VisitType::FollowUp,
+        "RESULTADOS" | "RESULTS" => VisitType::Results,
+        _ => return (VisitType::Unspecified, cell),
+    };
+    (visit_type, reason.trim())
 }

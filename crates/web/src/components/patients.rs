@@ -2,7 +2,6 @@
 
 use crate::request::cases::Case;
 use crate::request::context::RequestContext;
-use crate::request::error::PageError;
 use crate::request::portal::Portal;
 use crate::translation::capitalize;
 use crate::ui::{self, Facts, PatientBanner, Tag};
@@ -11,6 +10,7 @@ use calendar::Zone;
 use i18n::t;
 use ledger::limits::DISCLOSURES_MAX;
 use maud::{Markup, html};
+use output::tables::schedules;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The patients that a staff user may see, keyed by the resource name of their case: a hold,
@@ -68,7 +68,10 @@ impl PatientsByCase {
                 t!(context, "web-desk-sex"),
                 summary.and_then(|it| sex(context, it)).map(capitalize),
             )
-            .with_some(t!(context, "web-patient-reason-label"), summary.map(|it| &it.reason))
+            .with_some(
+                t!(context, "web-patient-reason-label"),
+                summary.map(|it| context.reason_for_care(it)),
+            )
             .with_some(t!(context, "web-desk-mobile"), contact.map(|it| ui::telephone(&it.phone)))
     }
 }
@@ -103,6 +106,22 @@ impl RequestContext<'_> {
             None if patients.is_withheld(case) => t!(self, "web-patient-name-withheld"),
             None if patients.is_incomplete => t!(self, "web-desk-name-unavailable"),
             None => t!(self, "web-patient-no-name"),
+        }
+    }
+
+    /// Returns the label of a visit's type, if it has one.
+    pub fn visit_type(&self, summary: &v1::CaseSummary) -> Option<String> {
+        let is_stated = summary.visit_type() != v1::VisitType::Unspecified;
+        is_stated.then(|| self.cell_title(schedules::visit_type(summary.visit_type)))
+    }
+
+    /// Formats a visit's type and its reason.
+    pub fn reason_for_care(&self, summary: &v1::CaseSummary) -> String {
+        let reason = &summary.reason;
+        match self.visit_type(summary) {
+            Some(label) if reason.is_empty() => label,
+            Some(label) => format!("{label}: {reason}"),
+            None => reason.clone(),
         }
     }
 

@@ -27,7 +27,7 @@ pub fn to_case_summary(
     details: &v1::PersonDetails,
 ) -> v1::CaseSummary {
     let age_years = context.age_years(details);
-    v1::CaseSummary { age_years, sex: details.sex, reason: String::new() }
+    v1::CaseSummary { age_years, sex: details.sex, ..Default::default() }
 }
 
 /// Creates a case that remembers the age and sex in the patient's CURP. The clerk may be unable to
@@ -44,7 +44,7 @@ pub fn new_case(context: &RequestContext<'_>, registered: &v1::PersonResponse) -
 pub fn curp_summary(case: &Case) -> Option<v1::CaseSummary> {
     let facts = Fields::read(case.unseal("facts", "facts")?.as_bytes());
     let age_years = facts.parsed("age");
-    Some(v1::CaseSummary { age_years, sex: facts.parsed("sex")?, reason: String::new() })
+    Some(v1::CaseSummary { age_years, sex: facts.parsed("sex")?, ..Default::default() })
 }
 
 /// Returns a label for a patient whose name is unknown, based on how the clerk identified them in

@@ -80,7 +80,7 @@ pub fn form(context: &RequestContext<'_>, patients: &PatientsByCase, item: &str)
     let mut sex = details::sex_select(context);
     let mut reason = Field::text("reason", t!(context, "web-desk-reason"));
     if let Some(summary) = patients.summary(item) {
-        fields = fields.with("was_reason", &summary.reason);
+        fields = fields.with("was_reason", &summary.reason).with("visit_type", summary.visit_type);
         sex = sex.value(summary.sex);
         reason = reason.value(&summary.reason);
     }
@@ -104,16 +104,17 @@ struct Correction {
     age: Option<String>,
     sex: i32,
     reason: String,
+    visit_type: i32,
 }
 
 /// Replaces the summary of the hold, booking or referral in the `item` field.
 pub async fn save(context: &RequestContext<'_>) -> PageResult {
-    let Correction { ref item, age, sex, reason } = context.form()?;
+    let Correction { ref item, age, sex, reason, visit_type } = context.form()?;
     let age_years = age
         .map(|age| age.trim().parse())
         .transpose()
         .map_err(|_| context.input_error(t!("web-desk-age-not-number")))?;
-    let summary = v1::CaseSummary { age_years, sex, reason: reason.trim().into() };
+    let summary = v1::CaseSummary { age_years, sex, reason: reason.trim().into(), visit_type };
     let revision = put(context, item, summary.clone()).await?;
 
     let page = if item.starts_with("referrals/") { "referral" } else { "booking" };

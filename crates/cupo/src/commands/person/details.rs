@@ -105,6 +105,10 @@ sheet! {
         "sex" t!("details-column-sex") => sex_cell(summary.sex);
         "phone" t!("details-column-phone") => Cell::text(&details.phone);
         "reason" t!("details-column-reason") => Cell::text(&summary.reason);
+        "visit_type" t!("details-column-visit-type") => match summary.visit_type {
+            0 => Cell::Empty,
+            number => output::tables::schedules::visit_type(number),
+        };
     }
 }
 
@@ -147,7 +151,7 @@ pub(super) async fn run(context: &Context, command: &DetailsCommand) -> Result<E
             let reason = args.reason.clone().unwrap_or_default();
             let request = v1::PutCaseSummaryRequest {
                 name: args.case.clone(),
-                summary: Some(v1::CaseSummary { age_years: args.age, sex, reason }),
+                summary: Some(v1::CaseSummary { age_years: args.age, sex, reason, ..Default::default() }),
                 policy_version: None,
                 author,
                 request_id,

@@ -344,6 +344,7 @@ fn patient_message(
     let mut summary = stored.unwrap_or_default();
     if !may_read_reason(viewer, case) {
         summary.reason.clear();
+        summary.set_visit_type(v1::VisitType::Unspecified);
     }
     if let Some(details) = &details {
         summary.age_years = summary.age_years.or(age_years(&details.birth_date, viewer.now));

@@ -73,7 +73,12 @@ async fn search(caller: &Connection, query: &str) -> Vec<Vec<String>> {
 }
 
 async fn put_summary(caller: &Connection, case: &str) -> v1::CaseSummary {
-    let summary = v1::CaseSummary { age_years: Some(70), sex: 1, reason: "infarto".into() };
+    let summary = v1::CaseSummary {
+        age_years: Some(70),
+        sex: 1,
+        reason: "infarto".into(),
+        ..Default::default()
+    };
     let request = v1::PutCaseSummaryRequest {
         name: case.into(),
         summary: Some(summary.clone()),

@@ -72,7 +72,12 @@ async fn summary_is_stored_with_its_booking_or_referral() {
     let scenario = Scenario::with_name().await;
     let sender = scenario.staff(20, Role::Desk, PATIENT_HOSPITAL);
     let mut desk = Bookings::new(sender.clone());
-    let summary = Some(v1::CaseSummary { age_years: Some(70), sex: 1, reason: "infarto".into() });
+    let summary = Some(v1::CaseSummary {
+        age_years: Some(70),
+        sex: 1,
+        reason: "infarto".into(),
+        ..Default::default()
+    });
     let request =
         || v1::BookRequest { summary: summary.clone(), ..scenario.bed_request(v1::Triage::Red) };
 
@@ -131,7 +136,12 @@ async fn repeated_emergency_keeps_only_its_senders_reason() {
             person: scenario.patient_id(),
             need: crate::referrals::create().need,
             triage: v1::Triage::Red.into(),
-            summary: Some(v1::CaseSummary { age_years: Some(70), sex: 1, reason: reason.into() }),
+            summary: Some(v1::CaseSummary {
+                age_years: Some(70),
+                sex: 1,
+                reason: reason.into(),
+                ..Default::default()
+            }),
             request_id: request_id(),
             ..Default::default()
         };

@@ -75,7 +75,12 @@ fn reads_age_sex_and_reason() {
         ("urgencias 22 M", None, none, "22 M"),
         ("UCI 70 años de edad G2P1 Glasgow 7", Some(70), none, "G2P1 Glasgow 7"),
     ] {
-        let expected = CaseSummary { age_years: age, sex: sex.into(), reason: reason.into() };
+        let expected = CaseSummary {
+            age_years: age,
+            sex: sex.into(),
+            reason: reason.into(),
+            ..Default::default()
+        };
         assert_eq!(parse(text).summary, expected, "{text}");
     }
 }

@@ -171,8 +171,8 @@ impl Planner<'_> {
 
     fn hold(&self, row: &Row, places: Vec<Place>, person: PersonId) -> Result<Hold, ApiError> {
         let Import { gateway, call, input, .. } = self.import;
-        let reason = input.rows[row.index].reason.clone();
-        let summary = v1::CaseSummary { reason, ..Default::default() };
+        let v1::AppointmentRow { reason, visit_type, .. } = input.rows[row.index].clone();
+        let summary = v1::CaseSummary { reason, visit_type, ..Default::default() };
         let flags = VisitFlags {
             silent: !input.notify,
             walk_in: false,

@@ -10,26 +10,25 @@ use crate::request::error::{PageError, Required};
 use crate::request::fields::{Fields, Flag};
 use crate::ui::{self, Button, Choices, Facts, Field, Icon, Notice};
 use api::names::last_segment;
-use api::v1::{self, ErrorReason};
-use i18n::{Language, Localize, Message, t};
+use api::v1::{self, ErrorReason, VisitType};
+use i18n::t;
+use output::tables::schedules;
 use ledger::limits::CANDIDATES_MAX;
 use maud::{Markup, html};
 use serde::Deserialize;
 use std::collections::BTreeMap;
 
-const REASONS: [Message; 3] = [
-    t!("web-agenda-reason-first"),
-    t!("web-agenda-reason-follow-up"),
-    t!("web-agenda-reason-results"),
-];
+const VISIT_TYPES: [VisitType; 3] = [VisitType::FirstVisit, VisitType::FollowUp, VisitType::Results];
 
 /// The fields that wait, hidden, while the user registers a patient.
-const KEPT_FIELDS: [&str; 6] = ["reason", "note", "sms", "length", "instead", "host"];
+const KEPT_FIELDS: [&str; 6] = ["visit_type", "note", "sms", "length", "instead", "host"];
 
 #[derive(Deserialize)]
 struct BookingForm {
-    reason: Option<String>,
-    note: Option<String>,
+    #[serde(default)]
+    visit_type: i32,
+    #[serde(default)]
+    note: String,
     sms: Flag,
     /// The number of consecutive slots.
     length: Option<usize>,
@@ -52,16 +51,6 @@ struct Layout {
     length: Markup,
     has_message: bool,
     confirm: &'static str,
-}
-
-/// Returns the one of the [`REASONS`] with which a visit's reason starts.
-pub(super) fn standard_reason(context: &RequestContext<'_>, reason: &str) -> Option<&'static str> {
-    let found = REASONS.into_iter().find(|it| {
-        let labels =
-            [context.translate(*it), Language::Es.localize(*it), Language::En.localize(*it)];
-        labels.into_iter().any(|label| reason.starts_with(label))
-    });
-    found.map(|it| context.translate(it))
 }
 
 fn is_confirmed(agenda: &Agenda<'_>) -> bool {
@@ -179,10 +168,9 @@ async fn book(
 ) -> Result<v1::Grant, PageError> {
     let context = agenda.context;
     let person = PatientPicker::chosen(context)?;
-    let mut parts: Vec<_> = form.reason.iter().chain(&form.note).map(|it| it.trim()).collect();
-    parts.retain(|part| !part.is_empty());
-    let summary = v1::CaseSummary { reason: parts.join(": "), ..Default::default() };
-    let summary = Some(summary).filter(|summary| !summary.reason.is_empty());
+    let reason = form.note.trim().to_owned();
+    let summary = v1::CaseSummary { reason, visit_type: form.visit_type, ..Default::default() };
+    let summary = Some(summary).filter(|summary| *summary != v1::CaseSummary::default());
     let excess = if overbook { t!(context, "web-agenda-overbook-reason") } else { "" };
 
     let response = rpc!(
@@ -372,8 +360,10 @@ async fn render(
     }
 
     let typed = &context.fields;
-    let reasons = REASONS.map(|reason| (context.translate(reason), context.translate(reason)));
-    let reasons = Choices::new("reason", t!(context, "web-patient-reason-label"), reasons);
+    let types = VISIT_TYPES
+        .map(i32::from)
+        .map(|number| (number, context.cell_title(schedules::visit_type(number))));
+    let types = Choices::new("visit_type", t!(context, "web-patient-reason-label"), types);
     let note = Field::text("note", t!(context, "web-agenda-note")).value(typed.text("note"));
     let sends_message = typed.has("sms") || !context.is_post();
     let message = ui::checkbox("sms", t!(context, "web-agenda-send-message"), sends_message);
@@ -384,7 +374,7 @@ async fn render(
         (picker.render(context))
         @if picker.is_registering() { (ui::hidden_inputs(&typed.only(&KEPT_FIELDS))) }
         @else {
-            (reasons.value(typed.text("reason")))
+            (types.value(typed.text("visit_type")))
             (ui::field_grid(html! { (note) (layout.length) }))
             (ui::action_bar(html! {
                 @if layout.has_message { (message) }

@@ -244,7 +244,7 @@ impl Grid<'_> {
         let status = visits::describe_status(context, visit);
         let summary = self.contacts.patients.summary(&booking.name);
         // Patients at the counter may see the grid, so free text appears only in the panel.
-        let reason = summary.and_then(|it| book::standard_reason(context, &it.reason));
+        let reason = summary.and_then(|it| context.visit_type(it));
 
         match booking.status() {
             _ if visits::needs_attention(context, visit) => {
@@ -258,7 +258,7 @@ impl Grid<'_> {
                 let modality = context.cell_title(schedules::modality(booking.modality));
                 (SlotState::Booked, Some(Icon::Video), modality.render())
             }
-            Status::Booked => (SlotState::Booked, None, reason.map_or(status, Render::render)),
+            Status::Booked => (SlotState::Booked, None, reason.map_or(status, |it| it.render())),
             _ => (SlotState::Ended, Some(Icon::Close), status),
         }
     }
