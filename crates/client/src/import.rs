@@ -6,9 +6,9 @@ use api::convert::catalogue::{facility_profile, facility_record};
 use api::v1::capacity_service_client::CapacityServiceClient;
 use api::v1::catalogue_service_client::CatalogueServiceClient;
 use api::v1::{
-    ConfirmCapacityRequest, ErrorReason, Facility, GetFacilityRequest, ImportFacilitiesRequest,
-    Institution, ListCapacitiesRequest, ListFacilitiesRequest, Outcome, PutInstitutionRequest,
-    RegistrationStatus,
+    Capacity, ConfirmCapacityRequest, ErrorReason, Facility, GetFacilityRequest,
+    ImportFacilitiesRequest, Institution, ListCapacitiesRequest, ListFacilitiesRequest, Outcome,
+    PutInstitutionRequest,
 };
 use ledger::model::{Clues, FacilityProfile, InstitutionCode};
 use ledger::operations::PutFacility;
@@ -75,7 +75,9 @@ pub async fn fetch_facilities(session: &Session) -> Result<Vec<Facility>, Client
         consistency: LATEST,
         ..ListFacilitiesRequest::default()
     };
-    pages!(CatalogueServiceClient::list_facilities, request).collect(session, |it| it.facilities).await
+    pages!(CatalogueServiceClient::list_facilities, request)
+        .collect(session, |it| it.facilities)
+        .await
 }
 
 /// Fetches a facility's profile, or `None` if the code is unknown.
@@ -97,15 +99,15 @@ pub async fn fetch_profile(
     }
 }
 
-/// Fetches these facilities' confirmed numbers of beds, by the ward's resource name.
+/// Fetches these facilities' wards.
 ///
 /// # Errors
 /// Fails if a server rejects a call or none responds in time.
-pub async fn fetch_confirmed_beds(
+pub async fn fetch_wards(
     session: &Session,
     facilities: &[&Facility],
-) -> Result<BTreeMap<String, u32>, ClientError> {
-    let mut beds = BTreeMap::new();
+) -> Result<Vec<Capacity>, ClientError> {
+    let mut wards = Vec::new();
     for facility in facilities {
         // All wards of a facility fit in one page.
         let request = ListCapacitiesRequest {
@@ -115,13 +117,9 @@ pub async fn fetch_confirmed_beds(
             ..Default::default()
         };
         let page = session.read(call!(CapacityServiceClient::list_capacities, request)).await?;
-        for ward in page.capacities {
-            if ward.registration() == RegistrationStatus::Confirmed {
-                beds.insert(ward.name, ward.registered);
-            }
-        }
+        wards.extend(page.capacities);
     }
-    Ok(beds)
+    Ok(wards)
 }
 
 /// Confirms each ward's number of beds in the cluster.

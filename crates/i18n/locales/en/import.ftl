@@ -121,7 +121,6 @@ import-template-service-kind = Service specialty
 import-template-medicine = Medicine name
 import-ward-without-beds = the ward is skipped because it has no number of beds
 import-no-services = the sheet has no services; give each row a bed type and a number of beds, or a specialty
-import-row-service-closed = the service { $code } is closed; remove the row, or reopen it first
 import-rows-without-hours = rows that are skipped because they have no hours: { $count }
 import-overwritten = the name, level or position changes; it was { $name }, level { $level }, at { $position }
 import-still-open = it is still open in cupo and can receive patients: close it with cupo facility close

@@ -112,7 +112,6 @@ import-template-service-kind = Especialidad del servicio
 import-template-medicine = Nombre del medicamento
 import-ward-without-beds = se omite la sala porque no tiene número de camas
 import-no-services = la hoja no tiene servicios; captura en cada fila el tipo y el número de camas, o la especialidad
-import-row-service-closed = el servicio { $code } está cerrado; quita la fila, o reábrelo antes
 import-rows-without-hours = filas que se omiten por no tener horario: { $count }
 import-overwritten = cambia el nombre, el nivel o la ubicación; era { $name }, nivel { $level }, en { $position }
 import-still-open = sigue abierta en cupo y puede recibir pacientes: ciérrala con cupo facility close

@@ -28,5 +28,5 @@ pub use catalogue::{Catalogue, Diagnostic, DiagnosticKind};
 pub use diagnostic::{Problem, RowRejection};
 pub use existing::ExistingFacilities;
 pub use feed::read_feed;
-pub use service_sheet::{ConfirmedBeds, ServiceSheet, service_changes, template};
+pub use service_sheet::{ConfirmedBeds, ServiceSheet, Verdict, compare, service_rows, template};
 pub use state_filter::StateFilter;

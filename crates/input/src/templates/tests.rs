@@ -1,10 +1,10 @@
 //! Tests that each template reads back as the data that it lists, and that edits are found.
 
 use super::*;
-use crate::import::service_changes::{self, Difference};
+use crate::import::{ConfirmedBeds, Verdict, compare, service_rows};
 use crate::medicines::read_stock;
 use crate::shifts::{read_shift_template, read_shifts};
-use crate::table::{LineErrors, TableError, Warnings};
+use crate::table::{TableError, Warnings};
 use api::v1::{
     AgeGroup, BedArea, BedType, Capacity, Quotas, RegistrationStatus, Service, ServiceKind,
     Specialty,
@@ -53,57 +53,57 @@ fn hospital() -> (Facility, Vec<Capacity>) {
     (facility, vec![ward])
 }
 
-/// Returns the number of services in a sheet, and how they differ from the hospital's.
-fn differences(bytes: &[u8]) -> Result<(usize, Vec<Difference>), TableError> {
+/// Returns the verdict on each service of a sheet, or the error of an invalid one.
+fn verdicts(bytes: &[u8]) -> Result<Vec<Verdict>, TableError> {
     let (facility, wards) = hospital();
     let mut warnings = Warnings::default();
-    let all = service_changes::read(bytes, Clues::parse(CLUES).ok(), &mut warnings)?;
+    let all = service_rows::read(bytes, Clues::parse(CLUES).ok(), &mut warnings)?;
     assert_eq!(warnings.to_english_text(), "");
-    let rows: Vec<_> = all.into_values().flatten().collect();
-    let count = rows.len();
-    let mut errors = LineErrors::default();
-    let changes = service_changes::compare(rows, &facility, &wards, &mut errors);
-    errors.into_result((count, changes.into_iter().map(|(_, difference)| difference).collect()))
+
+    let records: Vec<_> = all.into_values().flatten().map(|(_, record)| record).collect();
+    Ok(compare(&records, &facility, &ConfirmedBeds::of(&wards)))
+}
+
+fn verdicts_of_rows(rows: &str) -> Result<Vec<Verdict>, TableError> {
+    let heading = "CLUES,Facility name,Service,Bed type,Beds,Age group,Ventilator,Specialty";
+    verdicts(format!("{heading}\n{rows}\n").as_bytes())
 }
 
 #[test]
 fn unedited_services_change_nothing() {
     for language in LANGUAGES {
         let bytes = services(language, &[hospital()]).expect("a workbook");
-        assert_eq!(differences(&bytes).expect("a valid sheet"), (3, vec![]));
+        assert_eq!(verdicts(&bytes).expect("a valid sheet"), vec![Verdict::Unchanged; 3]);
     }
 }
 
 #[test]
-fn edited_services_are_changes_or_conflicts() {
-    let heading = "CLUES,Facility name,Service,Bed type,Beds,Age group,Ventilator,Specialty";
-    let compare = |rows: &str| differences(format!("{heading}\n{rows}\n").as_bytes());
-    let changes = compare(",,UCI,intensive,8,adult,yes,\n,,Piso 2,general,20,,,");
-    assert_eq!(changes.expect("a valid sheet"), (2, vec![Difference::Beds(6), Difference::New]));
+fn each_edited_service_gets_a_verdict() {
+    let new = |similar: Option<&str>| Verdict::New { similar: similar.map(str::to_owned) };
+    let other_kind = Verdict::Conflict(i18n::t!("setup-sheet-kind-fixed", code = "uci"));
     for (rows, expected) in [
-        (",,uci,general,6,,,", "line 2: the service uci already exists with another type"),
-        (",,old,,,,,cardiology", "line 2: the service old is closed"),
+        (",,UCI,intensive,8,adult,yes,", vec![Verdict::Beds { confirmed: Some(6) }]),
+        (",,Piso 2,general,20,,,", vec![new(None)]),
+        (",,uci,general,6,,,", vec![other_kind]),
+        (",,old,,,,,cardiology", vec![Verdict::Closed]),
+        (",,Corazón,,,,,cardiology", vec![new(Some("heart"))]),
+        (",,Corazón,,,,,cardiology\n,,heart,,,,,cardiology", vec![new(None), Verdict::Unchanged]),
+        (",,Piel,,,,,dermatology", vec![new(None)]),
+    ] {
+        assert_eq!(verdicts_of_rows(rows).expect(rows), expected, "{rows}");
+    }
+}
+
+#[test]
+fn invalid_service_rows_name_their_line() {
+    for (rows, expected) in [
         (",,a,general,2,,,\n,,A,general,3,,,", "line 3: line 2 already has"),
         (",,a,general,many,,,", "line 2: Beds: "),
         ("OCIMB000012,Hospital,,,,,,", "has no services"),
     ] {
-        let error = compare(rows).expect_err(rows).to_string();
+        let error = verdicts_of_rows(rows).expect_err(rows).to_string();
         assert!(error.contains(expected), "{error}");
     }
-}
-
-#[test]
-fn renamed_service_is_a_possible_duplicate() {
-    let duplicates = |rows: &str| {
-        let text = format!("CLUES,Facility name,Service,Specialty\n{rows}\n");
-        let own = Clues::parse(CLUES).ok();
-        let all = service_changes::read(text.as_bytes(), own, &mut Warnings::default());
-        let rows: Vec<_> = all.expect("a valid sheet").into_values().flatten().collect();
-        service_changes::possible_duplicates(&rows, &hospital().0)
-    };
-    assert_eq!(duplicates(",,Corazón,cardiology"), [("corazon".to_owned(), "heart".to_owned())]);
-    assert!(duplicates(",,Corazón,cardiology\n,,heart,cardiology").is_empty());
-    assert!(duplicates(",,Piel,dermatology").is_empty());
 }
 
 #[test]

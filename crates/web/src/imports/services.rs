@@ -7,15 +7,15 @@ use super::{scope, write_file};
 use crate::components::layout;
 use crate::request::calls::linearizable;
 use crate::request::context::RequestContext;
-use crate::request::error::{PageError, PageResult};
+use crate::request::error::{PageError, PageResult, Required};
 use crate::request::portal::Portal;
 use crate::ward::is_ward;
 use api::v1;
 use i18n::t;
-use input::import::service_changes::{self, Difference};
+use input::import::{ConfirmedBeds, Verdict, compare, service_rows};
 use input::table::{LineErrors, TableError};
 use input::templates;
-use maud::html;
+use maud::{Markup, html};
 
 pub(super) async fn template(context: &RequestContext<'_>) -> Result<Vec<u8>, PageError> {
     let mut all = Vec::new();
@@ -47,7 +47,7 @@ async fn fetch_wards(
 
 pub(super) async fn preview(context: &RequestContext<'_>) -> PageResult {
     let own = scope::only_facility(context);
-    let read = move |file: &[u8], warnings: &mut _| service_changes::read(file, own, warnings);
+    let read = move |file: &[u8], warnings: &mut _| service_rows::read(file, own, warnings);
     let (sheet, warnings) = context.parse_upload(read, TableError::texts).await?;
     scope::check_count(context, sheet.len())?;
     let is_operator = context.portal == Some(Portal::Operations);
@@ -59,29 +59,52 @@ pub(super) async fn preview(context: &RequestContext<'_>) -> PageResult {
     for (clues, rows) in sheet {
         let name = format!("facilities/{clues}");
         let facility = scope::fetch(context, &name).await?;
-        let wards = fetch_wards(context, &facility).await?;
-        for (code, existing) in service_changes::possible_duplicates(&rows, &facility) {
-            preview.notices.push(t!(context, "web-import-duplicate", clues, code, existing));
-        }
-        let count = rows.len();
-        let differences = service_changes::compare(rows, &facility, &wards, &mut errors);
-        preview.unchanged += count - differences.len();
-        for (record, difference) in differences {
+        let confirmed = ConfirmedBeds::of(&fetch_wards(context, &facility).await?);
+        let (lines, records): (Vec<_>, Vec<_>) = rows.into_iter().unzip();
+        let verdicts = compare(&records, &facility, &confirmed);
+
+        for ((line, record), verdict) in lines.into_iter().zip(records).zip(verdicts) {
+            let code = &record.code;
+            let service = format!("{name}/services/{code}");
+            let before = match verdict {
+                Verdict::Unchanged => {
+                    preview.unchanged += 1;
+                    continue;
+                }
+                Verdict::Closed => {
+                    preview.warnings.add_at(line, t!("web-import-service-closed", code));
+                    continue;
+                }
+                Verdict::Conflict(reason) => {
+                    errors.add(line, reason);
+                    continue;
+                }
+                Verdict::New { similar } => {
+                    if let Some(existing) = similar {
+                        let notice = t!(context, "web-import-duplicate", clues, code, existing);
+                        preview.notices.push(notice);
+                    }
+                    additions.push(v1::AddFacilityServiceRequest {
+                        parent: name.clone(),
+                        service: Some(record.clone()),
+                        ..Default::default()
+                    });
+                    html! { (t!(context, "web-import-absent")) }
+                }
+                Verdict::Beds { confirmed } => {
+                    confirmations.push(v1::ConfirmCapacityRequest {
+                        name: service,
+                        beds: record.beds.required("beds")?,
+                        ..Default::default()
+                    });
+                    html! { @match confirmed {
+                        Some(beds) => (t!(context, "web-import-beds", beds)),
+                        None => (t!(context, "web-import-unconfirmed")),
+                    } }
+                }
+            };
             unconfirmed += usize::from(!is_operator && record.beds.is_some());
-            let change = describe(context, &facility, &record, difference);
-            let code = record.code.clone();
-            if difference == Difference::New {
-                additions.push(v1::AddFacilityServiceRequest {
-                    parent: name.clone(),
-                    service: Some(record),
-                    ..Default::default()
-                });
-                preview.changes.push(change);
-            } else if let Some(beds) = record.beds {
-                let name = format!("{name}/services/{code}");
-                confirmations.push(v1::ConfirmCapacityRequest { name, beds, ..Default::default() });
-                preview.changes.push(change);
-            }
+            preview.changes.push(describe(context, &facility, &record, before));
         }
     }
 
@@ -102,13 +125,8 @@ fn describe(
     context: &RequestContext<'_>,
     facility: &v1::Facility,
     record: &v1::ServiceRecord,
-    difference: Difference,
+    before: Markup,
 ) -> Change {
-    let before = html! { @match difference {
-        Difference::New => (t!(context, "web-import-absent")),
-        Difference::Unconfirmed => (t!(context, "web-import-unconfirmed")),
-        Difference::Beds(beds) => (t!(context, "web-import-beds", beds)),
-    } };
     let after = html! {
         (context.kind_label(record.kind))
         @if let Some(beds) = record.beds { ", " (t!(context, "web-import-beds", beds)) }

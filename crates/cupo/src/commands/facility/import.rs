@@ -6,7 +6,7 @@ use api::v1::ErrorReason;
 use clap::Args;
 use client::ClientError;
 use client::import::{
-    BATCH_ROWS, confirm_beds, fetch_confirmed_beds, fetch_facilities, fetch_profile, import_batch,
+    BATCH_ROWS, confirm_beds, fetch_facilities, fetch_profile, fetch_wards, import_batch,
     put_institutions,
 };
 use errors::{Exit, Explain, LocalError};
@@ -249,7 +249,7 @@ async fn plan_services(
     let existing = ExistingFacilities::new(fetch_facilities(&context.session).await?);
     let listed: Vec<_> =
         catalogue.facilities.iter().filter_map(|(_, row)| existing.find(row)).collect();
-    let confirmed = ConfirmedBeds(fetch_confirmed_beds(&context.session, &listed).await?);
+    let confirmed = ConfirmedBeds::of(&fetch_wards(&context.session, &listed).await?);
     Ok(catalogue.plan_services(&existing, &confirmed))
 }
 

@@ -1,18 +1,19 @@
 //! The service sheet: a table with one row for each ward or appointment service of a facility.
 //!
-//! An operator imports it, so its numbers of beds count as confirmed. [`Reader`] groups the rows by
-//! facility, [`Catalogue::plan_services`] compares them with the cluster, and [`template`] writes
-//! a sheet to fill in. [`service_changes`] reads only the services, for existing facilities.
+//! [`compare()`] decides what a row means, for the CLI and the web UI alike. For an operator's import,
+//! [`Reader`] groups the rows by facility and [`Catalogue::plan_services`] reports the verdicts.
+//! [`service_rows`] reads only the services, and [`template`] writes a sheet to fill in.
 
+mod compare;
 mod plan;
 mod service;
-pub mod service_changes;
+pub mod service_rows;
 pub mod template;
 
 #[cfg(test)]
 mod tests;
 
-pub use plan::ConfirmedBeds;
+pub use compare::{ConfirmedBeds, Verdict, compare};
 
 use super::catalogue::{Catalogue, Diagnostic, DiagnosticKind};
 use super::columns::Column;
@@ -181,7 +182,12 @@ impl Reader {
                 let texts = t!("setup-sheet-service-repeated", code, line = first);
                 self.reject(line, clues, Column::Service, Problem::Conflict(texts));
             } else if services.len() == SERVICES_PER_FACILITY_MAX {
-                self.reject(line, clues, Column::Service, too_many_services());
+                self.reject(
+                    line,
+                    clues,
+                    Column::Service,
+                    Problem::Conflict(compare::too_many_services()),
+                );
                 break;
             } else {
                 services.push(service);
@@ -198,8 +204,4 @@ impl Reader {
     fn report(&mut self, line: u64, clues: &str, kind: DiagnosticKind) {
         self.diagnostics.push(Diagnostic { line, clues: clues.to_owned(), kind });
     }
-}
-
-fn too_many_services() -> Problem {
-    Problem::Conflict(t!("setup-sheet-too-many-services", most = SERVICES_PER_FACILITY_MAX))
 }

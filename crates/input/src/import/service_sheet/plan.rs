@@ -1,23 +1,18 @@
 //! Compares a service sheet with the cluster, so that every conflict is found before any change.
 
-use super::{FacilityCells, ServiceSheet, too_many_services};
+use super::compare::{ConfirmedBeds, Verdict, compare, omitted_services, stored_service};
+use super::{FacilityCells, ServiceSheet};
 use crate::import::catalogue::{Catalogue, Diagnostic, DiagnosticKind};
 use crate::import::columns::Column;
 use crate::import::diagnostic::{Problem, RowRejection, Warning};
 use crate::import::existing::ExistingFacilities;
 use crate::normalize::normalize;
-use api::convert::catalogue::{facility_profile, service_profile};
+use api::convert::catalogue::{facility_profile, service_profile, service_record};
 use api::names::last_segment;
-use api::v1::{Facility, FacilityStatus, ServiceStatus};
-use i18n::t;
-use ledger::limits::SERVICES_PER_FACILITY_MAX;
+use api::v1::{Facility, FacilityStatus};
 use ledger::model::FacilityProfile;
 use ledger::operations::PutFacility;
 use std::collections::{BTreeMap, BTreeSet};
-
-/// Confirmed numbers of beds, by the ward's resource name.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct ConfirmedBeds(pub BTreeMap<String, u32>);
 
 impl Catalogue {
     /// Compares a service sheet with the cluster, and adds a diagnostic for each conflict and each
@@ -88,42 +83,41 @@ impl Plan<'_> {
     }
 
     fn compare_services(&mut self, facility_line: u64, row: &mut PutFacility, facility: &Facility) {
-        let mut total = row.services.len();
-        let mut closed = Vec::new();
-        for stored in &facility.services {
-            let code = last_segment(&stored.name);
-            let confirmed = self.confirmed.0.get(&stored.name);
-            let kind = service_profile(stored).ok().map(|profile| profile.kind);
-            let is_open = stored.status() == ServiceStatus::Open;
-            let Some(service) = row.services.iter().find(|new| new.code.as_str() == code) else {
-                total += 1;
-                // This includes a ward that the catalogue only proposed: its staff could report
-                // beds there that are never offered.
-                if is_open {
-                    let warning = Warning::ServiceOmitted { code: code.to_owned() };
-                    self.report(facility_line, row, DiagnosticKind::Warned(warning));
-                }
-                continue;
-            };
+        let records: Vec<_> = row.services.iter().map(service_record).collect();
+        // This includes a ward that the catalogue only proposed: its staff could report beds there
+        // that are never offered.
+        for stored in omitted_services(&records, facility) {
+            let warning = Warning::ServiceOmitted { code: last_segment(&stored.name).to_owned() };
+            self.report(facility_line, row, DiagnosticKind::Warned(warning));
+        }
+
+        let verdicts = compare(&records, facility, self.confirmed);
+        let services = std::mem::take(&mut row.services);
+        for ((mut service, record), verdict) in services.into_iter().zip(&records).zip(verdicts) {
             let line = self.sheet.service_lines[&(row.clues, service.code.clone())];
-            if !is_open {
-                let warning = Warning::ServiceClosed { name: stored.name.clone() };
-                self.report(line, row, DiagnosticKind::Warned(warning));
-                closed.push(code);
-            } else if kind != Some(service.profile.kind) {
-                self.reject(line, row, Problem::Conflict(t!("setup-sheet-kind-fixed", code)));
-            } else if let Some(to) = service.beds.filter(|beds| Some(beds) != confirmed) {
-                self.lines_with_new_beds.insert(facility_line);
-                if let Some(&from) = confirmed {
-                    let warning = Warning::BedsChanged { from, to };
-                    self.report(line, row, DiagnosticKind::Warned(warning));
-                    self.to_confirm.insert(stored.name.clone(), to);
+            let name = format!("{}/services/{}", facility.name, record.code);
+            match verdict {
+                Verdict::New { .. } | Verdict::Unchanged => {}
+                Verdict::Conflict(reason) => self.reject(line, row, Problem::Conflict(reason)),
+                Verdict::Closed => {
+                    self.report(line, row, DiagnosticKind::Warned(Warning::ServiceClosed { name }));
+                    continue;
+                }
+                Verdict::Beds { confirmed } => {
+                    self.lines_with_new_beds.insert(facility_line);
+                    if let Some((from, to)) = confirmed.zip(record.beds) {
+                        let warning = Warning::BedsChanged { from, to };
+                        self.report(line, row, DiagnosticKind::Warned(warning));
+                        self.to_confirm.insert(name, to);
+                    }
                 }
             }
-        }
-        row.services.retain(|service| !closed.contains(&service.code.as_str()));
-        if total > SERVICES_PER_FACILITY_MAX {
-            self.reject(facility_line, row, too_many_services());
+
+            // The sheet cannot state every attribute of a kind, and the ledger rejects any change.
+            if let Some(Ok(stored)) = stored_service(record, facility).map(service_profile) {
+                service.profile.kind = stored.kind;
+            }
+            row.services.push(service);
         }
     }
 
