@@ -15082,6 +15082,31 @@ pub struct ReportStockResponse {
     #[prost(uint64, tag = "4")]
     pub revision: u64,
 }
+#[derive(Clone, PartialEq, ::prost::Message)]
+pub struct PreviewStockRequest {
+    #[prost(message, optional, tag = "1")]
+    pub report: ::core::option::Option<ReportStockRequest>,
+    #[prost(message, optional, tag = "14")]
+    pub author: ::core::option::Option<Author>,
+}
+#[derive(Clone, PartialEq, ::prost::Message)]
+pub struct PreviewStockResponse {
+    #[prost(message, repeated, tag = "1")]
+    pub changes: ::prost::alloc::vec::Vec<StockChange>,
+    #[prost(uint32, tag = "2")]
+    pub unchanged_count: u32,
+    #[prost(string, repeated, tag = "3")]
+    pub unknown_claves: ::prost::alloc::vec::Vec<::prost::alloc::string::String>,
+    #[prost(uint64, tag = "4")]
+    pub revision: u64,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct StockChange {
+    #[prost(message, optional, tag = "1")]
+    pub stock: ::core::option::Option<Stock>,
+    #[prost(uint32, tag = "2")]
+    pub packs: u32,
+}
 #[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
 pub struct Dispensing {
     #[prost(uint64, tag = "1")]
@@ -15546,6 +15571,17 @@ pub mod medicine_service_client {
             let path = "/cupo.v1.MedicineService/ReportStock";
             crate::unary::decode_response(crate::unary::send(&mut self.inner, path, request).await)
         }
+        pub async fn preview_stock(
+            &mut self,
+            request: impl tonic::IntoRequest<super::PreviewStockRequest>,
+        ) -> std::result::Result<
+            tonic::Response<super::PreviewStockResponse>,
+            tonic::Status,
+        > {
+            let request = crate::unary::encode_request(request.into_request());
+            let path = "/cupo.v1.MedicineService/PreviewStock";
+            crate::unary::decode_response(crate::unary::send(&mut self.inner, path, request).await)
+        }
         pub async fn stream_stock(
             &mut self,
             request: impl tonic::IntoStreamingRequest<
@@ -15702,6 +15738,13 @@ pub mod medicine_service_server {
             request: tonic::Request<super::ReportStockRequest>,
         ) -> impl Future<Output = std::result::Result<
             tonic::Response<super::ReportStockResponse>,
+            tonic::Status,
+        >> + Send;
+        fn preview_stock(
+            &self,
+            request: tonic::Request<super::PreviewStockRequest>,
+        ) -> impl Future<Output = std::result::Result<
+            tonic::Response<super::PreviewStockResponse>,
             tonic::Status,
         >> + Send;
         /// Server streaming response type for the StreamStock method.
@@ -15872,6 +15915,14 @@ pub mod medicine_service_server {
                     crate::unary::serve(req, limits, Box::new(|request| Box::pin(async move {
                         let request = crate::unary::decode_request(request)?;
                         crate::unary::encode_response(T::report_stock(&inner, request).await)
+                    })))
+                }
+                "/cupo.v1.MedicineService/PreviewStock" => {
+                    let inner = Arc::clone(&self.inner);
+                    let limits = (self.max_decoding_message_size, self.max_encoding_message_size);
+                    crate::unary::serve(req, limits, Box::new(|request| Box::pin(async move {
+                        let request = crate::unary::decode_request(request)?;
+                        crate::unary::encode_response(T::preview_stock(&inner, request).await)
                     })))
                 }
                 "/cupo.v1.MedicineService/StreamStock" => {

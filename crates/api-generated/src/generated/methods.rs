@@ -151,6 +151,7 @@ calls! {
         import_medicines(ImportMedicinesRequest) -> ChangeResponse = "/cupo.v1.MedicineService/ImportMedicines";
         list_medicines(ListMedicinesRequest) -> ListMedicinesResponse = "/cupo.v1.MedicineService/ListMedicines";
         report_stock(ReportStockRequest) -> ReportStockResponse = "/cupo.v1.MedicineService/ReportStock";
+        preview_stock(PreviewStockRequest) -> PreviewStockResponse = "/cupo.v1.MedicineService/PreviewStock";
         list_stock(ListStockRequest) -> ListStockResponse = "/cupo.v1.MedicineService/ListStock";
         enter_line(EnterLineRequest) -> LineResponse = "/cupo.v1.MedicineService/EnterLine";
         get_line(GetLineRequest) -> LineResponse = "/cupo.v1.MedicineService/GetLine";
@@ -588,6 +589,8 @@ wire! {
     PersonResponse,
     PreviewChangeRequest,
     PreviewChangeResponse,
+    PreviewStockRequest,
+    PreviewStockResponse,
     PromoteRequest,
     ProveRequest,
     ProveResponse,

@@ -286,6 +286,7 @@ pub(super) const ACCESS_TABLE: &[(&str, &[Row])] = &[
         (FACILITY_REPORTS.needing(STOCK), &["ReportStock", "StreamStock"]),
         // Beside the journal, changes of stock would reveal which medicine a patient got.
         (CLINICAL_STAFF.needing(STOCK), &["ListStock"]),
+        (row([N, N, O, N, N, N]).needing(STOCK), &["PreviewStock"]),
         (CLINICAL.needing(LINES), &[
             "GetLine", "ListLines", "SearchPharmacies", "ReserveLine", "ReleaseLine",
         ]),

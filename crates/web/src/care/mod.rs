@@ -16,6 +16,8 @@ mod studies;
 mod study_order;
 mod study_search;
 
+pub use stock::count_time;
+
 pub use overview::Overview;
 pub use studies::move_warning;
 

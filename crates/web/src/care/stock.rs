@@ -104,6 +104,17 @@ fn file_form(context: &RequestContext<'_>, form: &StockForm, error: Option<Strin
     ui::upload_form("stock", with("do", "file"), fields)
 }
 
+/// Returns the time of a count that was made this many minutes before its form was shown. A
+/// resubmitted form therefore makes the same request.
+pub fn count_time(
+    context: &RequestContext<'_>,
+    minutes: u32,
+) -> Result<Option<prost_types::Timestamp>, PageError> {
+    let shown = creation_time(context.required_field::<Uuid>("request")?.as_u128());
+    let ago = u64::from(minutes) * 60_000_000;
+    Ok(api::time::timestamp(Moment::from_micros(shown.micros().saturating_sub(ago))))
+}
+
 /// Reports the submitted counts, and returns the warnings about them.
 async fn report(
     context: &RequestContext<'_>,
@@ -123,10 +134,7 @@ async fn report(
         (vec![count.resolve(context).await?], warnings)
     };
 
-    // Count back from when the form was shown, so that a resubmitted form makes the same request.
-    let shown = creation_time(context.required_field::<Uuid>("request")?.as_u128());
-    let ago = u64::from(form.minutes) * 60_000_000;
-    let count_time = api::time::timestamp(Moment::from_micros(shown.micros().saturating_sub(ago)));
+    let count_time = count_time(context, form.minutes)?;
     let complete = form.complete.is_set();
     let facility = context.caller.facility.clone();
     let reported = rpc_write!(

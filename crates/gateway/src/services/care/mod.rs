@@ -46,6 +46,7 @@ impl MedicineService for CareHandler {
         import_medicines(&ImportMedicinesRequest) -> ChangeResponse = stock::import_medicines;
         list_medicines(&ListMedicinesRequest) -> ListMedicinesResponse = stock::list_medicines;
         report_stock(&ReportStockRequest) -> ReportStockResponse = stock::report;
+        preview_stock(&PreviewStockRequest) -> PreviewStockResponse = stock::preview;
         list_stock(&ListStockRequest) -> ListStockResponse = stock::list;
         get_shortages(&GetShortagesRequest) -> GetShortagesResponse = stock::shortages;
         search_pharmacies(&SearchPharmaciesRequest) -> SearchPharmaciesResponse = stock::search;

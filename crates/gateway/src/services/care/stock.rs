@@ -10,14 +10,15 @@ use crate::limits::{
 };
 use crate::pagination;
 use crate::services::catalogue::encode_page_token;
+use crate::services::changes::apply_to_copy;
 use crate::state::GatewayState;
 use api::convert::care::{facility_summary, medicine};
 use api::convert::{place, request};
 use api::v1::ErrorReason;
 use api::{FieldError, Problem, names, reason, time, v1};
-use ledger::model::{Clave, Medicine, Text};
+use ledger::model::{Clave, Medicine, Moment, Text};
 use ledger::operations::{PutMedicines, ReportStock};
-use ledger::{Done, Operation, Rejection, View};
+use ledger::{Command, Done, Operation, Rejection, View};
 use notifications::text::normalized_words;
 use router::PharmacyQuery;
 use std::cmp::Reverse;
@@ -66,15 +67,10 @@ pub(super) async fn report(
     input: &v1::ReportStockRequest,
 ) -> Result<v1::ReportStockResponse, ApiError> {
     let sent = request::creation_time(request::parse_uuid("request_id", &input.request_id)?);
-    let counted = medicine::parse_counted(input, sent)?;
     // A stale view would skip the medicines that were just imported.
     let view = gateway.replica.read(replica::Consistency::Linearizable, call.deadline).await?;
-    let pharmacy = facility_or_own(&view, call, &input.facility)?;
-    let (rows, unknown_claves) = medicine::parse_counts(&view, &input.counts)?;
-    if rows.is_empty() && !unknown_claves.is_empty() {
-        return Err(Rejection::UnknownMedicine.into());
-    }
-    let report = ReportStock { pharmacy, counted, rows, complete: input.complete };
+    let (report, unknown_claves) = parse_report(&view, call, input, sent)?;
+    let pharmacy = report.pharmacy;
     let operation = |_: &View, _: &_| Ok(Operation::ReportStock(report.clone()));
     let changed = gateway.change(call, input, operation).await?;
     let view =
@@ -89,6 +85,65 @@ pub(super) async fn report(
         },
         unaccounted: unaccounted.unwrap_or_default(),
         revision: changed.revision.0,
+    })
+}
+
+/// Returns a report's operation, and the keys that the catalogue lacks. `sent` is the time of the
+/// count if the report gives none.
+fn parse_report(
+    view: &View,
+    call: &CallContext,
+    input: &v1::ReportStockRequest,
+    sent: Moment,
+) -> Result<(ReportStock, Vec<String>), ApiError> {
+    let counted = medicine::parse_counted(input, sent)?;
+    let pharmacy = facility_or_own(view, call, &input.facility)?;
+    let (rows, unknown_claves) = medicine::parse_counts(view, &input.counts)?;
+    if rows.is_empty() && !unknown_claves.is_empty() {
+        return Err(Rejection::UnknownMedicine.into());
+    }
+    Ok((ReportStock { pharmacy, counted, rows, complete: input.complete }, unknown_claves))
+}
+
+/// Applies a report to a copy of the ledger, and compares the pharmacy's shelves.
+pub(super) async fn preview(
+    gateway: &GatewayState,
+    call: &CallContext,
+    input: &v1::PreviewStockRequest,
+) -> Result<v1::PreviewStockResponse, ApiError> {
+    let author = call.caller.resolve_author(input.author.as_ref())?;
+    let input = input.report.as_ref().ok_or(FieldError::new("report", Problem::Missing))?;
+    gateway.admission.low_priority.admit_search(SearchKind::Appointment).await?;
+    let before = gateway.replica.read(replica::Consistency::Linearizable, call.deadline).await?;
+    let now = gateway.now(&before);
+    let (report, unknown_claves) = parse_report(&before, call, input, now)?;
+    let facility = report.pharmacy;
+    gateway.check_access(call, &before, &Resource::Facility(facility))?;
+
+    let counted: Vec<_> = report.rows.iter().map(|row| row.medicine).collect();
+    let command = Command { author, ..Command::without_request_id(Operation::ReportStock(report)) };
+    let mut after = View::clone(&before);
+    let task = tokio::task::spawn_blocking(move || {
+        apply_to_copy(&mut after, &command, now, &mut Vec::new()).map(|()| after)
+    });
+    let after = task.await.map_err(|_| Rejection::Internal)??;
+
+    let packs = |view: &View, id| view.pharmacy(facility).map_or(0, |it| it.packs(id));
+    let is_changed = |id| packs(&before, id) != packs(&after, id);
+    let changed = before.medicines_from(Clave(0)).filter(|(id, _)| is_changed(*id));
+    let changes = changed.map(|(id, it)| v1::StockChange {
+        stock: Some(v1::Stock {
+            medicine: Some(medicine::message(it)),
+            packs: packs(&before, id).into(),
+            reserved_packs: before.reserved_packs(facility, id).into(),
+        }),
+        packs: packs(&after, id).into(),
+    });
+    Ok(v1::PreviewStockResponse {
+        changes: changes.collect(),
+        unchanged_count: counted.into_iter().filter(|id| !is_changed(*id)).count() as u32,
+        unknown_claves,
+        revision: before.revision().0,
     })
 }
 

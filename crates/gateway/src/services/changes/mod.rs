@@ -3,6 +3,8 @@
 mod effects;
 mod preview;
 
+pub(super) use preview::apply_to_copy;
+
 use super::catalogue::encode_page_token;
 use crate::access::operations::change_resource;
 use crate::admission::CallContext;

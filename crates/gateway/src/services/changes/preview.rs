@@ -59,13 +59,18 @@ fn preview(
 ) -> Result<v1::PreviewChangeResponse, Rejection> {
     // Fire the due timers first, so that their effects are not taken for the command's.
     let mut before = view.clone();
-    apply(&mut before, &Command::without_request_id(Operation::Tick), now, &mut Vec::new())?;
+    apply_to_copy(
+        &mut before,
+        &Command::without_request_id(Operation::Tick),
+        now,
+        &mut Vec::new(),
+    )?;
 
     let mut after = before.clone();
     let mut events = Vec::new();
     let mut undone = None;
     for _ in 0..UNDO_BATCHES_MAX {
-        apply(&mut after, &command, now, &mut events)?;
+        apply_to_copy(&mut after, &command, now, &mut events)?;
         if let Operation::UndoChange(undo) = &command.operation {
             let id = Revision(undo.change);
             undone =
@@ -81,7 +86,8 @@ fn preview(
     Ok(v1::PreviewChangeResponse { effects, undone, revision: view.revision().0 })
 }
 
-fn apply(
+/// Applies a command to a copy of the ledger, which is never stored.
+pub(in crate::services) fn apply_to_copy(
     ledger: &mut Ledger,
     command: &Command,
     now: Moment,
