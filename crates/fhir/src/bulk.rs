@@ -12,8 +12,9 @@ use crate::parameters::Parameter;
 use crate::reply::{Reply, write_resource};
 use crate::resources::{facility, service, slot};
 use crate::{ids, time};
-use api::{Caller, RawCall, RawReply};
+use api::names::NameField;
 use api::v1::{self, ErrorReason};
+use api::{Caller, RawCall, RawReply};
 use http::{HeaderValue, StatusCode, header};
 use i18n::{Language, t};
 use serde_json::{Value, json};
@@ -74,9 +75,7 @@ impl Subject {
             "Location" => state().map(Self::Locations),
             "Schedule" => state().map(Self::Schedules),
             // Other spellings of a CLUES would each take their own cache entry.
-            "Slot" => {
-                ids::facility_name(key).filter(|it| ids::clues_of(it) == key).map(Self::Slots)
-            }
+            "Slot" => ids::facility_name(key).filter(|it| it.clues() == key).map(Self::Slots),
             _ => None,
         }
     }
@@ -199,7 +198,7 @@ async fn build_manifest(context: &Context) -> Result<Vec<u8>> {
         format!(r#"{{"transactionTime":"{time}","request":{request},"error":[],"output":["#);
     let mut states = BTreeSet::new();
     let add_files = |facility: &v1::Facility| {
-        let clues = ids::clues_of(&facility.name);
+        let clues = facility.name.clues();
         let state = facility::state_of(facility);
         let is_new = geography::find_state(state).is_some() && states.insert(state.to_owned());
         let files = [("Location", state), ("Schedule", state), ("Slot", clues)];

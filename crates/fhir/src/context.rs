@@ -5,8 +5,9 @@ use crate::file_cache::FileCache;
 use crate::ids;
 use crate::parameters::Parameters;
 use crate::terminology::{CLUES_SYSTEM, reference_text, token_code};
-use api::{Caller, RawCall, RawReply, v1};
+use api::names::{Name, NameField};
 use api::v1::consistency::Want;
+use api::{Caller, RawCall, RawReply, v1};
 use futures::future::BoxFuture;
 use http::{Extensions, HeaderMap, HeaderValue, header};
 use i18n::{Language, Texts};
@@ -206,7 +207,7 @@ impl Context {
 
     /// Fetches the facility that the name of a facility, service or slot belongs to.
     pub async fn facility(&self, name: &str) -> Result<v1::Facility> {
-        let name = format!("facilities/{}", ids::clues_of(name));
+        let name = Name::Facility(name.clues()).to_string();
         let response = rpc!(self, Catalogue.get_facility(GetFacilityRequest { name }))?;
         Ok(response.facility.unwrap_or_default())
     }

@@ -2,6 +2,7 @@
 //!
 //! An ID contains everything that is needed to find its resource, so nothing is stored for it.
 
+use api::names::{Name, NameField};
 use bytes::Bytes;
 use ledger::model::{Clues, InstitutionCode};
 use uuid::Uuid;
@@ -22,14 +23,9 @@ pub fn is_id(text: &str) -> bool {
     !text.is_empty() && text.bytes().all(|it| it.is_ascii_alphanumeric() || b"-.".contains(&it))
 }
 
-/// Returns the CLUES in the name of a facility, service or slot.
-pub fn clues_of(name: &str) -> &str {
-    name.split('/').nth(1).unwrap_or_default()
-}
-
 /// Returns the facility's resource name for a CLUES.
 pub fn facility_name(id: &str) -> Option<String> {
-    Clues::parse(id).ok().map(|clues| format!("facilities/{clues}"))
+    Clues::parse(id).ok().map(|clues| Name::Facility(clues.as_str()).to_string())
 }
 
 /// Returns the code in an institution's ID.
@@ -39,14 +35,15 @@ pub fn institution_code(id: &str) -> Option<String> {
 
 /// Returns a service's ID, `{clues}-{code}`.
 pub fn service_id(name: &str) -> String {
-    format!("{}-{}", clues_of(name), api::names::last_segment(name))
+    format!("{}-{}", name.clues(), name.code())
 }
 
 /// Returns the resource name for a service's ID.
 pub fn service_name(id: &str) -> Option<String> {
     let (facility, code) = split_facility(id)?;
     let is_plain = |byte: u8| byte.is_ascii_lowercase() || byte.is_ascii_digit() || byte == b'-';
-    (!code.is_empty() && code.bytes().all(is_plain)).then(|| format!("{facility}/services/{code}"))
+    (!code.is_empty() && code.bytes().all(is_plain))
+        .then(|| Name::Service { clues: facility.clues(), code }.to_string())
 }
 
 fn split_facility(id: &str) -> Option<(String, &str)> {
@@ -82,15 +79,16 @@ impl SlotId {
         let [agenda, index, start] = numbers[..] else { return None };
         let agenda = u32::try_from(agenda).ok()?;
         let index = u16::try_from(index).ok()?;
-        let name = format!("{facility}/slots/{agenda}-{index}");
+        let name =
+            Name::Slot { clues: facility.clues(), id: &format!("{agenda}-{index}") }.to_string();
         Some(Self { name, start_seconds: u32::try_from(start).ok()?.into() })
     }
 }
 
 impl std::fmt::Display for SlotId {
     fn fmt(&self, to: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        let numbers = api::names::last_segment(&self.name);
-        write!(to, "{}-{numbers}-{}", clues_of(&self.name), self.start_seconds)
+        let numbers = self.name.id();
+        write!(to, "{}-{numbers}-{}", self.name.clues(), self.start_seconds)
     }
 }
 

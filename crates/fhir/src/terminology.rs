@@ -2,6 +2,7 @@
 
 use crate::error::{Error, Result};
 use crate::ids;
+use api::names::NameField;
 use api::v1::{self, service_kind::Kind};
 use api_columns::Cell;
 use api_columns::tables::{labels, pathways};
@@ -222,7 +223,7 @@ pub fn reference(resource: &str, id: impl std::fmt::Display) -> Value {
 
 /// Returns a Reference to a facility's Organization; null for none.
 pub fn organization(facility: Option<&v1::FacilitySummary>) -> Value {
-    reference("Organization", facility.map_or("", |it| ids::clues_of(&it.name)))
+    reference("Organization", facility.map_or("", |it| it.name.clues()))
 }
 
 /// Returns a Reference to a patient; null for an anonymous one.

@@ -6,10 +6,16 @@
 //! | `facilities/{clues}` | a facility, by any of its codes |
 //! | `facilities/{clues}/services/{code}` | a service; as a place, one of its beds |
 //! | `facilities/{clues}/slots/{agenda}-{index}` | a slot |
+//! | `facilities/{clues}/practitioners/{number}` | a practitioner |
 //! | `holds/{id}`, `bookings/{id}` | a hold, a booking |
-//! | `referrals/{id}` | a referral |
+//! | `referrals/{id}`, `incidents/{id}` | a referral, an incident |
 //! | `studies/{id}`, `lines/{id}` | a study, a prescription line |
 //! | `documents/{id}`, `documentRequests/{id}` | a pointer to a document, a request for one |
+//! | `attachments/{id}` | a file |
+
+mod name;
+
+pub use name::{Name, NameField};
 
 use crate::input::{FieldError, InputError, Problem};
 use ledger::model::{
@@ -133,10 +139,10 @@ fn parse_digits<T: std::str::FromStr>(text: &str) -> Option<T> {
 /// # Errors
 /// Fails if the name is malformed.
 pub fn commitment(field: &str, name: &str) -> Result<CommitmentId, FieldError> {
-    let number = name.strip_prefix("bookings/").or_else(|| name.strip_prefix("holds/"));
-    number.and_then(parse_digits).map(CommitmentId).ok_or_else(|| {
-        FieldError::new(field, Problem::MalformedName { pattern: COMMITMENT_PATTERN })
-    })
+    match Name::parse(name) {
+        Some(Name::Booking(id) | Name::Hold(id)) => Ok(CommitmentId(id)),
+        _ => Err(FieldError::new(field, Problem::MalformedName { pattern: COMMITMENT_PATTERN })),
+    }
 }
 
 /// Extracts the ID from a referral name.
@@ -144,9 +150,10 @@ pub fn commitment(field: &str, name: &str) -> Result<CommitmentId, FieldError> {
 /// # Errors
 /// Fails if the name is malformed.
 pub fn referral(field: &str, name: &str) -> Result<ReferralId, FieldError> {
-    let number = name.strip_prefix("referrals/").and_then(parse_digits).map(ReferralId);
-    number
-        .ok_or_else(|| FieldError::new(field, Problem::MalformedName { pattern: REFERRAL_PATTERN }))
+    match Name::parse(name) {
+        Some(Name::Referral(id)) => Ok(ReferralId(id)),
+        _ => Err(FieldError::new(field, Problem::MalformedName { pattern: REFERRAL_PATTERN })),
+    }
 }
 
 /// The ID of a resource whose name is a collection and a number.
@@ -285,19 +292,19 @@ pub fn commitment_name(status: Status, id: CommitmentId) -> String {
 /// Returns a hold's resource name.
 #[must_use]
 pub fn hold_name(id: CommitmentId) -> String {
-    format!("holds/{id}")
+    Name::Hold(id.0).to_string()
 }
 
 /// Returns a booking's resource name.
 #[must_use]
 pub fn booking_name(id: CommitmentId) -> String {
-    format!("bookings/{id}")
+    Name::Booking(id.0).to_string()
 }
 
 /// Returns a referral's resource name.
 #[must_use]
 pub fn referral_name(id: ReferralId) -> String {
-    format!("referrals/{id}")
+    Name::Referral(id.0).to_string()
 }
 
 #[cfg(test)]

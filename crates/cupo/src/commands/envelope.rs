@@ -2,6 +2,7 @@
 
 use super::credential::files::random_bytes;
 use super::{CommandError, Context};
+use api::names::Name;
 use api::v1::booking_service_client::BookingServiceClient;
 use api::v1::catalogue_service_client::CatalogueServiceClient;
 use api::v1::{
@@ -164,7 +165,7 @@ pub(super) async fn run(
 }
 
 fn booking_name(booking: u64) -> String {
-    format!("bookings/{booking}")
+    Name::Booking(booking).to_string()
 }
 
 async fn run_key_command(context: &Context, command: &EnvelopeKey) -> Result<Exit, CommandError> {
@@ -178,7 +179,7 @@ async fn run_key_command(context: &Context, command: &EnvelopeKey) -> Result<Exi
             let public = read_secret_key(key)?.public();
             let (author, request_id) = context.author_and_request_id();
             let request = PublishEnvelopeKeyRequest {
-                name: format!("facilities/{}", public.facility()),
+                name: Name::Facility(public.facility().as_str()).to_string(),
                 public_key: public.as_bytes().to_vec().into(),
                 policy_version: None,
                 author,

@@ -3,6 +3,7 @@
 use super::booking::history::fetch_booking_history;
 use super::{CommandError, Context};
 use crate::limits::HISTORY_PAGES_MAX;
+use api::names::Name;
 use api::v1;
 use api::v1::event::Happening;
 use api::v1::referral_service_client::ReferralServiceClient;
@@ -40,7 +41,7 @@ pub fn parse_target(text: &str) -> Result<ExplainTarget, ValueError> {
 /// Fails if a call fails.
 pub async fn run(context: &Context, target: ExplainTarget) -> Result<Exit, CommandError> {
     let name = match target {
-        ExplainTarget::Referral(id) => format!("referrals/{id}"),
+        ExplainTarget::Referral(id) => Name::Referral(id).to_string(),
         ExplainTarget::Booking(id) => match fetch_booking_referral(context, id).await? {
             Some(name) => name,
             None => {

@@ -5,7 +5,7 @@ use super::options::fields::position;
 use super::options::person_args::{PersonArgs, person_reference};
 use crate::commands::{CommandError, Context, policy};
 use api::convert::incident::group_need;
-use api::names::last_segment;
+use api::names::{Name, NameField};
 use api::v1::incident_service_client::IncidentServiceClient as Incidents;
 use api::v1::{self, Triage};
 use clap::{Args, Subcommand};
@@ -161,7 +161,7 @@ pub async fn run(context: &Context, command: IncidentCommand) -> Result<Exit, Co
             open(context, &opening, v1::CreateIncidentRequest { title, site, ..blank }).await?
         }
         IncidentCommand::Evacuate { clues, opening } => {
-            let evacuated_facility = format!("facilities/{clues}");
+            let evacuated_facility = Name::Facility(clues.as_str()).to_string();
             open(context, &opening, v1::CreateIncidentRequest { evacuated_facility, ..blank })
                 .await?
         }
@@ -223,7 +223,7 @@ async fn open(
     request.preview = args.patients.dry_run;
     let response = request!(context, send, Incidents::create_incident, request)?;
     if let Some(incident) = response.incident.as_ref().filter(|it| !it.name.is_empty()) {
-        context.print_notice(t!("incident-opened-notice", id = last_segment(&incident.name)));
+        context.print_notice(t!("incident-opened-notice", id = incident.name.id()));
     }
     Ok(response)
 }
@@ -251,7 +251,7 @@ async fn list(context: &Context) -> Result<Exit, CommandError> {
 fn hospital_totals(patients: &[v1::IncidentPatient]) -> BTreeMap<(&str, &str), usize> {
     let mut totals = BTreeMap::new();
     for patient in patients.iter().filter(|it| !it.facility.is_empty() && it.close_reason == 0) {
-        let hospital = (patient.facility_display_name.as_str(), last_segment(&patient.facility));
+        let hospital = (patient.facility_display_name.as_str(), patient.facility.clues());
         *totals.entry(hospital).or_insert(0) += 1;
     }
     totals

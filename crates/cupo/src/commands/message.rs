@@ -4,6 +4,7 @@ use super::context::PageArgs;
 use super::options::person_args::{PersonArgs, person_reference};
 use super::{CommandError, Context};
 use api::names::Numbered;
+use api::names::{Name, last_segment};
 use api::v1;
 use api::v1::answer_link_request::Answer;
 use api::v1::message_service_client::MessageServiceClient as Client;
@@ -84,7 +85,7 @@ pub struct LinkArg {
 
 impl LinkArg {
     fn token(&self) -> String {
-        api::names::last_segment(self.link.split('?').next().unwrap_or_default()).to_owned()
+        last_segment(self.link.split('?').next().unwrap_or_default()).to_owned()
     }
 }
 
@@ -221,7 +222,7 @@ fn parse_call_subject(text: &str) -> Result<String, values::ValueError> {
     if text.starts_with(LineId::prefix()) {
         return values::parse_numbered::<LineId>(text);
     }
-    Ok(format!("bookings/{}", values::parse_commitment_id(text)?))
+    Ok(Name::Booking(values::parse_commitment_id(text)?).to_string())
 }
 
 async fn list(

@@ -2,6 +2,7 @@
 
 use super::options::fields::position;
 use super::{CommandError, Context};
+use api::names::Name;
 use api::v1::occupancy_service_client::OccupancyServiceClient;
 use api::v1::{GetOccupancyHistoryRequest, GetOccupancyRequest};
 use clap::{Args, Subcommand, ValueEnum};
@@ -63,7 +64,7 @@ pub struct WardFilter {
 
 impl WardFilter {
     fn region(&self) -> String {
-        let hospital = self.hospital.map(|clues| format!("facilities/{clues}"));
+        let hospital = self.hospital.map(|clues| Name::Facility(clues.as_str()).to_string());
         hospital.or_else(|| self.state.clone()).unwrap_or_default()
     }
 }

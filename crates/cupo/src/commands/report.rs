@@ -2,6 +2,7 @@
 
 use super::{CommandError, Context};
 use api::limits::STATEMENT_PAGE_SIZE_MAX;
+use api::names::Name;
 use api::v1;
 use api::v1::report_service_client::ReportServiceClient;
 use calendar::LocalDate;
@@ -56,7 +57,7 @@ pub struct ReportFilter {
 
 impl ReportFilter {
     fn into_request(self) -> v1::GetReportRequest {
-        let hospital = self.hospital.map(|clues| format!("facilities/{clues}"));
+        let hospital = self.hospital.map(|clues| Name::Facility(clues.as_str()).to_string());
         let text = |date: Option<LocalDate>| date.map_or_else(String::new, |it| it.to_string());
         v1::GetReportRequest {
             region: hospital.or(self.state).unwrap_or_default(),
@@ -110,7 +111,7 @@ fn sort_key_parser() -> impl TypedValueParser<Value = SortKey> {
 }
 
 fn institution_name(code: Option<String>) -> String {
-    code.map_or_else(String::new, |code| format!("institutions/{code}"))
+    code.map_or_else(String::new, |code| Name::Institution(code.as_str()).to_string())
 }
 
 impl StatementFilter {

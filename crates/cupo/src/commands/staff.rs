@@ -3,6 +3,7 @@
 use super::{CommandError, Context};
 use api::convert::request::author_text;
 use api::convert::staff::login_name;
+use api::names::Name;
 use api::v1::access_service_client::AccessServiceClient;
 use api::v1::staff_service_client::StaffServiceClient;
 use api::v1::{self, Author, DisplayName};
@@ -70,7 +71,7 @@ impl StaffSelector {
     /// login. Returns `None` if nothing is selected and the caller has no login.
     async fn resolve(&self, context: &Context) -> Result<Option<String>, ClientError> {
         if let Some((clues, number)) = self.facility.zip(self.practitioner) {
-            return Ok(Some(format!("facilities/{clues}/practitioners/{number}")));
+            return Ok(Some(Name::Practitioner { clues: clues.as_str(), number }.to_string()));
         }
         let request = v1::GetCallerRequest {};
         let login = match self.login.or(context.session.author()) {
@@ -91,7 +92,8 @@ pub async fn run(context: &Context, command: StaffCommand) -> Result<Exit, Comma
         StaffCommand::Unname(member) => put(context, &member, None, None).await,
         StaffCommand::List { logins, facility } => {
             let logins = logins.iter().map(|login| login_name(author_text(login)));
-            let names = logins.chain(facility.map(|clues| format!("facilities/{clues}")));
+            let names =
+                logins.chain(facility.map(|clues| Name::Facility(clues.as_str()).to_string()));
             let mut found = get(context, names.collect()).await?;
             // Sorting by length first puts practitioner 9 before practitioner 10.
             found.sort_by_cached_key(|(name, _)| (name.len(), name.clone()));

@@ -5,7 +5,7 @@ use super::table_files::{read_table, with_file_name};
 use super::{CommandError, Context};
 use api::convert::capacity;
 use api::limits::WARD_COUNTS_MAX;
-use api::names::last_segment;
+use api::names::{Name, NameField};
 use api::reason;
 use api::v1::booking_service_client::BookingServiceClient;
 use api::v1::capacity_service_client::CapacityServiceClient;
@@ -15,8 +15,8 @@ use api::v1::{
 };
 use calendar::{Zone, rfc3339};
 use clap::{Args, Subcommand};
+use client::ClientError;
 use client::limits::PAGE_SIZE_MAX;
-use client::{ClientError, call};
 use errors::{Exit, Explain, LocalError};
 use i18n::{Texts, localize, t};
 use input::counts::{self, ParsedWardCount, RawCounts, is_unchanged_keyword};
@@ -184,7 +184,7 @@ async fn list_beds(
     let wards = match service {
         Some(code) => {
             let code = input::service::code_from_name(&code).map_or(code, |code| code.to_string());
-            let name = format!("facilities/{clues}/services/{code}");
+            let name = Name::Service { clues: clues.as_str(), code: code.as_str() }.to_string();
             let request = GetCapacityRequest { name, consistency: None };
             let response = request!(context, read, CapacityServiceClient::get_capacity, request)?;
             response.capacity.into_iter().collect()
@@ -196,7 +196,7 @@ async fn list_beds(
     let mut rows = Vec::new();
     for ward in &wards {
         for bed in &ward.board {
-            let booking = ids.get(&(last_segment(&ward.name).to_owned(), bed.number));
+            let booking = ids.get(&(ward.name.code().to_owned(), bed.number));
             rows.push(tables::bed(ward, bed, booking.copied()));
         }
     }
@@ -212,9 +212,8 @@ async fn fetch_booking_ids(
     context: &Context,
     clues: Clues,
 ) -> Result<BTreeMap<(String, u64), u64>, CommandError> {
-    let parent = format!("facilities/{clues}");
-    let request =
-        ListBookingsRequest { parent, page_size: PAGE_SIZE_MAX, ..Default::default() };
+    let parent = Name::Facility(clues.as_str()).to_string();
+    let request = ListBookingsRequest { parent, page_size: PAGE_SIZE_MAX, ..Default::default() };
     let pages = client::pages!(BookingServiceClient::list_bookings, request);
     let bookings = match pages.collect(&context.session, |page| page.commitments).await {
         Err(ClientError::Rejected { status, .. })
@@ -226,7 +225,7 @@ async fn fetch_booking_ids(
     };
 
     let beds = bookings.iter().filter(|booking| booking.number > 0);
-    Ok(beds.map(|bed| ((last_segment(&bed.service).to_owned(), bed.number), bed.id)).collect())
+    Ok(beds.map(|bed| ((bed.service.code().to_owned(), bed.number), bed.id)).collect())
 }
 
 /// Validates all counts, then sends them.
@@ -278,7 +277,8 @@ async fn read_count_table(
     for clues in counts.iter().map(|count| count.clues).collect::<BTreeSet<_>>() {
         // Build the ward names from the facility code given in the table, which may be a former
         // code, so that they match the table's rows.
-        let facility_stub = Facility { name: format!("facilities/{clues}"), ..Default::default() };
+        let facility_stub =
+            Facility { name: Name::Facility(clues.as_str()).to_string(), ..Default::default() };
         let beds = match get::fetch_bed_counts(context, &facility_stub).await {
             Err(CommandError::Client(error)) if error.explain().exit == Exit::NotFound => {
                 Vec::new()
@@ -286,7 +286,7 @@ async fn read_count_table(
             beds => beds?,
         };
         let name = |capacity: &Capacity| {
-            format!("{}/services/{}", facility_stub.name, last_segment(&capacity.name))
+            Name::Service { clues: clues.as_str(), code: capacity.name.code() }.to_string()
         };
         wards.extend(beds.into_iter().map(|capacity| (name(&capacity), capacity)));
     }
@@ -312,9 +312,9 @@ fn count_from_args(args: &WardReport) -> Result<ParsedWardCount, Texts<String>> 
     let code = input::service::code_from_name(service);
     let service = code.as_ref().map_or(service.as_str(), ServiceCode::as_str);
     let name = if is_whole_facility {
-        format!("facilities/{clues}")
+        Name::Facility(clues.as_str()).to_string()
     } else {
-        format!("facilities/{clues}/services/{service}")
+        Name::Service { clues: clues.as_str(), code: service }.to_string()
     };
     let message = if is_whole_facility || args.unchanged.is_some() {
         WardCount { name, as_before: true, ..Default::default() }
@@ -339,8 +339,8 @@ sheet! {
     /// A table row for the outcome of reporting one ward's bed count, with the beds that can now be
     /// booked.
     COLUMNS row(context: &Context, ward: &CountedWard, zones: &BTreeMap<Clues, Zone>) {
-        let (facility, service) = ward.name.split_once("/services/").unwrap_or((&ward.name, ""));
-        let clues = last_segment(facility);
+        let clues = ward.name.clues();
+        let service = ward.name.code();
         let outcome = outcome(ward, Clues::parse(clues).ok().and_then(|clues| zones.get(&clues)));
         let beds = ward.capacity.as_ref();
         let is_rejected = outcome.reason() != ErrorReason::Unspecified;
@@ -384,7 +384,7 @@ fn explain_outcome(ward: &CountedWard, outcome: &Outcome) -> Texts<String> {
     if let Some(rejection) = tables::rejection_text(outcome) {
         return rejection;
     }
-    let place = ward.name.trim_start_matches("facilities/").replace("/services/", " ");
+    let place = format!("{} {}", ward.name.clues(), ward.name.code());
     let confirm = format!("cupo facility confirm {place} --beds N");
     let beds = ward.capacity.clone().unwrap_or_default();
     let reserved = beds.reported_available.unwrap_or_default().saturating_sub(beds.available);

@@ -11,7 +11,7 @@ use crate::terminology::{
     BOOKING_STATUS, kind_concept, patient_reference, reference, specialty_concept,
 };
 use crate::time;
-use api::names::last_segment;
+use api::names::{Name, NameField};
 use api::v1::list_booking_history_request::By;
 use api::v1::{self, CommitmentStatus as Status, ErrorReason};
 use i18n::Language;
@@ -51,7 +51,7 @@ pub async fn fetch(
     id: u64,
     consistency: Option<v1::Consistency>,
 ) -> Result<v1::Commitment> {
-    let name = format!("bookings/{id}");
+    let name = Name::Booking(id).to_string();
     let response = rpc!(context, Bookings.get_booking(GetBookingRequest { name, consistency }));
     let error = match response.map(|it| it.commitment.unwrap_or_default()) {
         Ok(commitment) if commitment.slot_end_time.is_some() => return Ok(commitment),
@@ -72,7 +72,7 @@ pub async fn fetch_history(context: &Context, id: u64) -> Result<Option<v1::Book
     let mut page = rpc!(
         context,
         Bookings.list_booking_history(ListBookingHistoryRequest {
-            by: Some(By::Name(format!("bookings/{id}"))),
+            by: Some(By::Name(Name::Booking(id).to_string())),
             page_size: PAGE_SIZE_MAX,
             include_appointments: true,
         })
@@ -146,7 +146,7 @@ pub fn resource(commitment: &v1::Commitment, facility: &v1::Facility, language: 
     let answers = [answer, if commitment.stranded { "declined" } else { answer }];
     let mut resource =
         of_slot(&slot, &facility.display_name, &commitment.person, answers, language);
-    let related = |name: &str| reference("Appointment", last_segment(name));
+    let related = |name: &str| reference("Appointment", name.id());
     let expiry = if status == "pending" { instant(commitment.deadline_time) } else { None };
     resource["id"] = commitment.id.to_string().into();
     resource["status"] = status.into();
@@ -159,7 +159,7 @@ pub fn resource(commitment: &v1::Commitment, facility: &v1::Facility, language: 
     resource["created"] = instant(commitment.grant_time).into();
     resource["extension"] =
         json!([expiry.map(|time| json!({ "url": HOLD_EXPIRY, "valueInstant": time }))]);
-    resource["basedOn"] = json!([reference("ServiceRequest", last_segment(&commitment.referral))]);
+    resource["basedOn"] = json!([reference("ServiceRequest", commitment.referral.id())]);
     resource["supportingInformation"] = json!([related(&commitment.transferred_to)]);
     let preparation = service.map(|it| it.preparation.as_str()).filter(|it| !it.is_empty());
     resource["patientInstruction"] = preparation.filter(|_| commitment.end_time.is_none()).into();

@@ -12,6 +12,7 @@ use crate::ids;
 use crate::parameters::Parameter;
 use crate::reply::{Page, chain_pages, select_page};
 use crate::time::{self, Window};
+use api::names::NameField;
 use api::v1::event::Happening;
 use api::v1::list_booking_history_request::By;
 use api::v1::{self, ErrorReason};
@@ -214,7 +215,7 @@ impl Search<'_> {
         let mut facilities = BTreeMap::new();
         let mut resources = Vec::new();
         for (commitment, updated) in &found {
-            let clues = ids::clues_of(&commitment.service);
+            let clues = commitment.service.clues();
             if !facilities.contains_key(clues) {
                 facilities.insert(clues, self.context.facility(&commitment.service).await?);
             }

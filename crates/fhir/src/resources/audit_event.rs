@@ -9,6 +9,7 @@ use crate::reply::Page;
 use crate::terminology::{LEGAL_BASIS, PURPOSE, patient_reference, reference, system, token_code};
 use crate::{ids, time};
 use api::convert::request::{author_message, author_text};
+use api::names::NameField;
 use api::v1::event::Happening;
 use api::v1::search_events_request::Of;
 use api::v1::{self, person_change};
@@ -114,9 +115,9 @@ fn resource(event: &v1::Event, language: Language) -> Value {
         "agent": [{
             "who": who,
             "requestor": event.author.is_some(),
-            "location": reference("Location", ids::clues_of(&event.author_facility)),
+            "location": reference("Location", event.author_facility.clues()),
         }],
-        "source": { "site": ids::clues_of(&event.facility), "observer": { "display": "cupo" } },
+        "source": { "site": event.facility.clues(), "observer": { "display": "cupo" } },
         "entity": [{ "what": patient_reference(person) }],
     })
 }

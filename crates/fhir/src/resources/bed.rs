@@ -6,6 +6,7 @@ use crate::error::{Error, Result};
 use crate::ids;
 use crate::reply::{Page, select_page};
 use crate::terminology::{hl7_concept, reference};
+use api::names::NameField;
 use api::v1::{self, BedState};
 use serde_json::{Value, json};
 
@@ -59,7 +60,7 @@ fn resource(ward: &str, (position, bed): (u64, v1::Bed)) -> Value {
         "name": bed.label,
         "mode": "instance",
         "physicalType": hl7_concept("location-physical-type", "bd"),
-        "managingOrganization": reference("Organization", ids::clues_of(ward)),
+        "managingOrganization": reference("Organization", ward.clues()),
         "partOf": reference("Location", ids::service_id(ward)),
     })
 }

@@ -8,7 +8,7 @@ use crate::ids;
 use crate::limits::BODY_TIMEOUT;
 use crate::reply::{self, Page, Reply, select_page};
 use crate::terminology::{organization, patient_reference};
-use api::names::last_segment;
+use api::names::{Name, NameField};
 use api::v1;
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
@@ -44,7 +44,7 @@ fn header<'a>(context: &'a Context, name: &str) -> &'a str {
 /// Returns the name of the study or referral in a reference to a ServiceRequest.
 fn parent(context: &Context, field: &str, reference: &str) -> Result<String> {
     let id = context.referenced_id("ServiceRequest", reference).unwrap_or_default();
-    let referral = || ids::number(id).map(|number| format!("referrals/{number}"));
+    let referral = || ids::number(id).map(|number| Name::Referral(number).to_string());
     study::name_of(id).or_else(referral).ok_or_else(|| Error::invalid(field, "ServiceRequest/ID"))
 }
 
@@ -80,7 +80,7 @@ pub async fn create(context: &Context, body: Body) -> Result<Reply> {
 
 /// Returns a file as it is or, if the client asks for FHIR JSON, as a resource.
 pub async fn read(context: &Context) -> Result<Response<Body>> {
-    let name = format!("attachments/{}", context.parse_id(ids::number)?);
+    let name = Name::Attachment(context.parse_id(ids::number)?).to_string();
     let (file, parts) = InProcess::new(context.prepare_call(())).open(name).await?;
     let mut response = Response::builder();
     let body = if header(context, "accept").contains("application/fhir+json") {
@@ -101,13 +101,13 @@ pub async fn read(context: &Context) -> Result<Response<Body>> {
 }
 
 fn resource(file: &v1::Attachment) -> Value {
-    let id = last_segment(&file.name);
+    let id = file.name.id();
     json!({ "resourceType": "Binary", "id": id, "contentType": file.media_type })
 }
 
 /// Reads an attachment's DocumentReference.
 pub async fn read_reference(context: &Context, number: u64) -> Result<Value> {
-    let name = format!("attachments/{number}");
+    let name = Name::Attachment(number).to_string();
     let consistency = linearizable();
     let found =
         rpc!(context, Documents.get_attachment(GetAttachmentRequest { name, consistency }))?;
@@ -120,13 +120,13 @@ pub async fn search_references(context: &Context) -> Result<Page> {
     let consistency = linearizable();
     let list =
         rpc!(context, Documents.get_attachments(GetAttachmentsRequest { parent, consistency }))?;
-    let number = |it: &v1::Attachment| ids::number(last_segment(&it.name)).unwrap_or_default();
+    let number = |it: &v1::Attachment| it.name.number().unwrap_or_default();
     let (files, next) = select_page(context, list.attachments, number)?;
     Ok(Page::new(files.iter().map(|file| reference(context, file)), next))
 }
 
 fn reference(context: &Context, file: &v1::Attachment) -> Value {
-    let id = last_segment(&file.name);
+    let id = file.name.id();
     json!({
         "resourceType": "DocumentReference",
         "id": format!("{REFERENCE_PREFIX}{id}"),

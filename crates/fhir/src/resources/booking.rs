@@ -13,7 +13,7 @@ use crate::parameters::Parameter;
 use crate::reply::{self, Reply};
 use crate::terminology::values_at;
 use crate::version;
-use api::names::last_segment;
+use api::names::NameField;
 use api::v1::{self, CommitmentStatus as Status, ErrorReason};
 use i18n::t;
 use serde_json::Value;
@@ -232,7 +232,7 @@ async fn transfer(
     visit.check_details(&proposal, current, &facility.time_zone)?;
     let part = appointment::slots(&booking).iter().position(|slot| slot.name == booking.place);
     let targets: Vec<&v1::Slot> = destinations.iter().map(|it| &it[part.unwrap_or(0)]).collect();
-    if let Some(id) = ids::number(last_segment(&booking.transferred_to)) {
+    if let Some(id) = booking.transferred_to.number() {
         let successor = appointment::fetch(context, id, linearizable()).await?;
         let is_retry = targets.iter().any(|slot| slot.name == successor.place);
         if is_retry && successor.status() == Status::Booked {
@@ -307,7 +307,7 @@ async fn finish(
 /// Warns of the patient's other holds and bookings with these names.
 fn warn_of_conflicts(context: &Context, names: &[String]) {
     if !names.is_empty() {
-        let others: Vec<&str> = names.iter().map(|name| last_segment(name)).collect();
+        let others: Vec<&str> = names.iter().map(|name| name.id()).collect();
         context.warn(t!("fhir-conflicts", others = others.join(", ")));
     }
 }

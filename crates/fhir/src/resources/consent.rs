@@ -7,6 +7,7 @@ use crate::parameters::Parameter;
 use crate::reply::{Page, select_page};
 use crate::terminology::{LOINC, PURPOSE, hl7_concept, patient_reference, reference};
 use crate::{ids, time};
+use api::names::NameField;
 use api::v1;
 use serde_json::{Value, json};
 
@@ -59,7 +60,7 @@ fn resource(context: &Context, consent: &v1::Consent) -> Value {
         "category": [{ "coding": [{ "system": LOINC, "code": CONSENT_DOCUMENT }] }],
         "patient": patient_reference(&consent.person),
         "dateTime": instant(consent.grant_time),
-        "organization": [reference("Organization", ids::clues_of(&consent.recorded_at))],
+        "organization": [reference("Organization", consent.recorded_at.clues())],
         "policyRule": hl7_concept("v3-ActCode", "OPTIN"),
         "provision": {
             "period": { "start": instant(scope.from_time), "end": instant(scope.until_time) },

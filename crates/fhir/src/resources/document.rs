@@ -11,7 +11,7 @@ use crate::reply::{Page, select_page};
 use crate::terminology::{
     DOCUMENT_KIND, code_in, identifier_in, identifier_system, organization, patient_reference,
 };
-use api::names::last_segment;
+use api::names::NameField;
 use api::v1;
 use i18n::t;
 use serde_json::{Value, json};
@@ -50,7 +50,7 @@ fn parse_id(id: &str) -> Option<(Uuid, u64)> {
 }
 
 fn number(document: &v1::Document) -> u64 {
-    ids::number(last_segment(&document.name)).unwrap_or_default()
+    document.name.number().unwrap_or_default()
 }
 
 async fn fetch_index(context: &Context, person: Uuid) -> Result<v1::GetDocumentsResponse> {

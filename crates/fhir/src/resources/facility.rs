@@ -7,7 +7,7 @@ use crate::ids;
 use crate::parameters::Parameter;
 use crate::reply::{Page, select_page};
 use crate::terminology::{BED_AREA, CARE_LEVEL, CLUES_SYSTEM, hl7_concept, reference, token_code};
-use api::names::last_segment;
+use api::names::NameField;
 use api::v1::{self, ErrorReason};
 use i18n::Language;
 use serde_json::{Value, json};
@@ -42,7 +42,7 @@ pub async fn read_organization(context: &Context) -> Result<Value> {
 
     let pages = rpc_pages!(Catalogue.list_institutions(ListInstitutionsRequest {}));
     let all = pages.collect(context, |page| page.institutions).await?;
-    let found = all.iter().find(|it| last_segment(&it.name) == code);
+    let found = all.iter().find(|it| it.name.code() == code);
     found.map(institution).ok_or_else(|| Error::not_found("Organization"))
 }
 
@@ -138,18 +138,18 @@ pub async fn find(context: &Context, name: &str) -> Result<Option<v1::Facility>>
 
 /// Returns the two-letter code of a facility's state.
 pub fn state_of(facility: &v1::Facility) -> &str {
-    ids::clues_of(&facility.name).get(..2).unwrap_or_default()
+    facility.name.state_code().unwrap_or_default()
 }
 
 /// Returns a Reference to a facility's Location, with its name.
 pub fn location_reference(name: &str, display_name: &str) -> Value {
-    json!({ "reference": format!("Location/{}", ids::clues_of(name)), "display": display_name })
+    json!({ "reference": format!("Location/{}", name.clues()), "display": display_name })
 }
 
 fn institution(institution: &v1::Institution) -> Value {
     json!({
         "resourceType": "Organization",
-        "id": last_segment(&institution.name),
+        "id": institution.name.code(),
         "active": true,
         "type": [hl7_concept("organization-type", "govt")],
         "name": institution.display_name,
@@ -159,7 +159,7 @@ fn institution(institution: &v1::Institution) -> Value {
 fn organization(facility: &v1::Facility, language: Language) -> Value {
     json!({
         "resourceType": "Organization",
-        "id": ids::clues_of(&facility.name),
+        "id": facility.name.clues(),
         "identifier": identifiers(facility),
         "active": facility.status() == v1::FacilityStatus::Open,
         "type": [
@@ -169,7 +169,7 @@ fn organization(facility: &v1::Facility, language: Language) -> Value {
         "name": facility.display_name,
         "telecom": telecom(facility),
         "address": [address(facility)],
-        "partOf": reference("Organization", last_segment(&facility.institution)),
+        "partOf": reference("Organization", facility.institution.code()),
     })
 }
 
@@ -178,7 +178,7 @@ pub fn location(facility: &v1::Facility, language: Language) -> Value {
     let position = |at: v1::Position| json!({ "latitude": at.latitude, "longitude": at.longitude });
     json!({
         "resourceType": "Location",
-        "id": ids::clues_of(&facility.name),
+        "id": facility.name.clues(),
         "identifier": identifiers(facility),
         "status": if facility.status() == v1::FacilityStatus::Open { "active" } else { "inactive" },
         "name": facility.display_name,
@@ -188,7 +188,7 @@ pub fn location(facility: &v1::Facility, language: Language) -> Value {
         "address": address(facility),
         "physicalType": hl7_concept("location-physical-type", "si"),
         "position": facility.position.map(position),
-        "managingOrganization": reference("Organization", ids::clues_of(&facility.name)),
+        "managingOrganization": reference("Organization", facility.name.clues()),
     })
 }
 
@@ -201,14 +201,14 @@ fn ward(facility: &v1::Facility, ward: &v1::Service, language: Language) -> Valu
         "mode": "instance",
         "type": [service::bed_type(ward).map(|bed| BED_AREA.concept(bed.area, language))],
         "physicalType": hl7_concept("location-physical-type", "wa"),
-        "managingOrganization": reference("Organization", ids::clues_of(&facility.name)),
+        "managingOrganization": reference("Organization", facility.name.clues()),
         "partOf": location_reference(&facility.name, &facility.display_name),
     })
 }
 
 fn identifiers(facility: &v1::Facility) -> Vec<Value> {
     let aliases = facility.aliases.iter().map(|alias| ("old", alias.clues.as_str()));
-    let all = [("official", ids::clues_of(&facility.name))].into_iter().chain(aliases);
+    let all = [("official", facility.name.clues())].into_iter().chain(aliases);
     all.map(|(usage, clues)| json!({ "use": usage, "system": CLUES_SYSTEM, "value": clues }))
         .collect()
 }

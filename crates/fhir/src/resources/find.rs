@@ -10,6 +10,7 @@ use crate::parameters::Parameter;
 use crate::reply::{self, Reply};
 use crate::terminology::{SERVICE_KIND, SPECIALTY, system, token_code};
 use crate::time::{self, Window};
+use api::names::Name;
 use api::v1::{self, need, service_kind::Kind};
 use calendar::Zone;
 
@@ -108,7 +109,7 @@ async fn rank(
             .referenced_id("Organization", text)
             .and_then(ids::institution_code)
             .ok_or_else(|| Error::invalid("organization", "Organization/IMB"))?;
-        Ok(format!("institutions/{code}"))
+        Ok(Name::Institution(&code).to_string())
     });
     let need = Some(v1::Need {
         kind: match kind {

@@ -14,7 +14,7 @@ use crate::terminology::{
     reference, reference_text, system, values_at,
 };
 use crate::{ids, time, version};
-use api::names::last_segment;
+use api::names::{Name, NameField};
 use api::v1::{self, LineStatus as Status};
 use calendar::Zone;
 use i18n::t;
@@ -92,7 +92,7 @@ const DISPENSE: Elements = Elements {
 };
 
 async fn fetch(context: &Context, id: u64) -> Result<v1::Line> {
-    let name = format!("lines/{id}");
+    let name = Name::Line(id).to_string();
     let consistency = linearizable();
     let response = rpc!(context, Medicines.get_line(GetLineRequest { name, consistency }))?;
     Ok(response.line.unwrap_or_default())
@@ -192,7 +192,7 @@ pub async fn update_request(context: &Context) -> Result<Value> {
     let line = fetch(context, id).await?;
     version::check_if_match(&context.headers, &request(context, &line))?;
     check_matches_line(context, &line).await?;
-    let name = format!("lines/{id}");
+    let name = Name::Line(id).to_string();
     let request_id = context.request_id().await?;
     let response = match context.body["status"].as_str() {
         Some("cancelled") => {
@@ -230,7 +230,7 @@ pub async fn create_dispense(context: &Context) -> Result<Value> {
     let response = rpc!(
         context,
         Medicines.dispense_line(DispenseLineRequest {
-            name: format!("lines/{line}"),
+            name: Name::Line(line).to_string(),
             facility: context
                 .referenced_organization("MedicationDispense.performer.actor", actor)?,
             packs: parse_packs("MedicationDispense.quantity", &body["quantity"])?,
@@ -286,7 +286,7 @@ fn names_other_medicine(body: &Value, line: &v1::Line) -> bool {
 
 /// Rejects a body whose patient, medicine or prescribed quantity contradicts the line.
 async fn check_matches_line(context: &Context, line: &v1::Line) -> Result<()> {
-    let id = last_segment(&line.name);
+    let id = line.name.id();
     let body = &context.body;
     let differs = |field: &str| {
         let field = format!("{}.{field}", context.resource_type);
@@ -343,7 +343,7 @@ fn request(context: &Context, line: &v1::Line) -> Value {
     let pharmacy = line.reservation.as_ref().and_then(|it| it.pharmacy.as_ref());
     json!({
         "resourceType": "MedicationRequest",
-        "id": last_segment(&line.name),
+        "id": line.name.id(),
         "extension": [{
             "url": STATUS_EXTENSION,
             "valueCoding": LINE_STATUS.coding(line.status, context.language()),
@@ -366,12 +366,12 @@ fn request(context: &Context, line: &v1::Line) -> Value {
 
 /// Returns a line's handovers. The ID of each is `{line}-{clues}-{number}`.
 fn dispenses(line: &v1::Line) -> Vec<Value> {
-    let id = last_segment(&line.name);
+    let id = line.name.id();
     let dispense = |supply: &v1::Supply| {
         let pharmacy = supply.pharmacy.clone().unwrap_or_default();
         json!({
             "resourceType": "MedicationDispense",
-            "id": format!("{id}-{}-{}", ids::clues_of(&pharmacy.name), supply.number),
+            "id": format!("{id}-{}-{}", pharmacy.name.clues(), supply.number),
             "status": "completed",
             "medicationCodeableConcept": medicine(line),
             "subject": patient_reference(&line.person),

@@ -13,6 +13,7 @@ use crate::terminology::{
 };
 use crate::time::{self, Window};
 use api::convert::policy::is_emergency;
+use api::names::{Name, NameField};
 use api::v1::{self, CloseReason, need, service_kind::Kind};
 use api_columns::tables::labels;
 use bytes::Bytes;
@@ -51,7 +52,7 @@ const ELEMENTS: Elements = Elements {
 
 /// Fetches a referral that is open or was closed recently.
 pub async fn fetch(context: &Context, id: u64) -> Result<v1::Referral> {
-    let name = format!("referrals/{id}");
+    let name = Name::Referral(id).to_string();
     let consistency = linearizable();
     let response = rpc!(context, Referrals.get_referral(GetReferralRequest { name, consistency }))?;
     Ok(response.referral.unwrap_or_default())
@@ -201,7 +202,7 @@ async fn check_no_older_referral(
 
 /// Withdraws a referral.
 pub async fn withdraw(context: &Context) -> Result<Value> {
-    let name = format!("referrals/{}", context.parse_id(ids::number)?);
+    let name = Name::Referral(context.parse_id(ids::number)?).to_string();
     let reason = CloseReason::Withdrawn.into();
     let request_id = context.request_id().await?;
     let response =
@@ -417,9 +418,9 @@ fn resource(referral: &v1::Referral, language: Language) -> Value {
         "subject": subject,
         "occurrencePeriod": period,
         "authoredOn": instant(referral.request_time),
-        "requester": reference("Organization", ids::clues_of(&referral.origin)),
+        "requester": reference("Organization", referral.origin.clues()),
         "note": notes,
-        "performer": [accepted.map(|it| reference("Organization", ids::clues_of(&it.service)))],
+        "performer": [accepted.map(|it| reference("Organization", it.service.clues()))],
     })
 }
 

@@ -8,7 +8,7 @@ use crate::error::{Error, Result};
 use crate::ids::SlotId;
 use crate::terminology::{CURP_SYSTEM, SERVICE_KIND, SPECIALTY, code_in, items, system, values_at};
 use crate::time::{self, Window};
-use api::names::last_segment;
+use api::names::NameField;
 use api::v1;
 use i18n::t;
 use ledger::limits::{CANDIDATES_MAX, HOLD_ITEMS_MAX};
@@ -236,8 +236,7 @@ pub fn is_patient(actor: &Value) -> bool {
 
 /// Compares a slot with an ID, which may have a former CLUES of its facility.
 fn is_slot(id: &SlotId, slot: &v1::Slot) -> bool {
-    last_segment(&id.name) == last_segment(&slot.name)
-        && id.start_seconds == slot::id(slot).start_seconds
+    id.name.id() == slot.name.id() && id.start_seconds == slot::id(slot).start_seconds
 }
 
 /// Returns the start and the end of consecutive slots.

@@ -9,7 +9,7 @@ use crate::reply::{Page, select_page};
 use crate::terminology::{
     BED_AREA, SPECIALTY, bed_attributes, kind_concept, reference, specialty_concept,
 };
-use api::names::last_segment;
+use api::names::NameField;
 use api::v1::{self, service_kind::Kind};
 use i18n::Language;
 use serde_json::{Value, json};
@@ -57,7 +57,7 @@ pub fn bookable(facility: &v1::Facility) -> impl Iterator<Item = &v1::Service> {
 
 /// Finds a service by its code, because the name may have one of the facility's former CLUES.
 pub fn find<'a>(facility: &'a v1::Facility, name: &str) -> Option<&'a v1::Service> {
-    facility.services.iter().find(|service| last_segment(&service.name) == last_segment(name))
+    facility.services.iter().find(|service| service.name.code() == name.code())
 }
 
 /// Describes a service in words.
@@ -95,7 +95,7 @@ pub async fn search_schedules(context: &Context) -> Result<Page> {
         .or_else(|| context.facility_parameter("actor", "Location").ok())
         .ok_or_else(|| Error::invalid("actor", expected))?;
     let is_match = |service: &v1::Service| {
-        let is_named = |name: &String| last_segment(name) == last_segment(&service.name);
+        let is_named = |name: &String| name.code() == service.name.code();
         specialty(service).is_some() && only.as_ref().is_none_or(is_named)
     };
     search(context, &name, schedule, is_match).await
@@ -144,7 +144,7 @@ fn healthcare_service(facility: &v1::Facility, service: &v1::Service, language: 
         "resourceType": "HealthcareService",
         "id": id,
         "active": is_open(facility, service),
-        "providedBy": reference("Organization", ids::clues_of(&facility.name)),
+        "providedBy": reference("Organization", facility.name.clues()),
         "category": [kind_concept(kind(service), language)],
         "type": [bed.map(|bed| BED_AREA.concept(bed.area, language))],
         "specialty": [specialty_concept(kind(service), language)],

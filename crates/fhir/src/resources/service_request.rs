@@ -7,6 +7,7 @@ use crate::error::{Error, Result};
 use crate::parameters::Parameter;
 use crate::reply::{Page, chain_pages};
 use crate::terminology::{BED_AREA, SPECIALTY, code_in};
+use api::names::Name;
 use serde_json::Value;
 
 /// The search parameters. Only a search by patient finds studies.
@@ -68,7 +69,7 @@ pub async fn create(context: &Context) -> Result<Value> {
 /// Returns the study or referral that an earlier create made.
 pub async fn find_created(context: &Context, number: u64) -> Result<Option<Value>> {
     let existing = match ordered_study(&context.body)? {
-        Some(_) => study::read(context, format!("studies/{number}")).await?,
+        Some(_) => study::read(context, Name::Study(number).to_string()).await?,
         None => referral::read_created(context, number).await?,
     };
     if !agrees(context, &context.body["code"], &existing["code"]) {

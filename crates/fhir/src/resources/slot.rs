@@ -9,7 +9,7 @@ use crate::parameters::Parameter;
 use crate::reply::Page;
 use crate::terminology::{kind_concept, reference, specialty_concept};
 use crate::time::{self, Window};
-use api::names::last_segment;
+use api::names::NameField;
 use api::v1;
 use ledger::model::Moment;
 use serde_json::{Value, json};
@@ -72,7 +72,7 @@ pub async fn search(context: &Context) -> Result<Page> {
 pub async fn fetch(context: &Context, id: &SlotId) -> Result<v1::Slot> {
     let start = Moment::from_seconds(id.start_seconds.unsigned_abs());
     let slots = starting_at(context, &id.name, start).await?;
-    let found = slots.into_iter().find(|it| last_segment(&it.name) == last_segment(&id.name));
+    let found = slots.into_iter().find(|it| it.name.id() == id.name.id());
     found.ok_or_else(|| Error::not_found("Slot"))
 }
 

@@ -11,7 +11,7 @@ use crate::terminology::{
     SPECIALTY, STUDY_STATUS, items, organization, patient_reference, reference, values_at,
 };
 use crate::time;
-use api::names::last_segment;
+use api::names::{Name, NameField};
 use api::v1::{self, StudyStatus as Status};
 use i18n::Language;
 use serde_json::{Value, json};
@@ -53,7 +53,7 @@ pub fn requested_name(context: &Context) -> Option<String> {
 
 /// Returns the name of the study that has this ServiceRequest ID.
 pub fn name_of(id: &str) -> Option<String> {
-    id.strip_prefix(ID_PREFIX).and_then(ids::number).map(|id| format!("studies/{id}"))
+    id.strip_prefix(ID_PREFIX).and_then(ids::number).map(|id| Name::Study(id).to_string())
 }
 
 /// Reads a study.
@@ -98,7 +98,7 @@ pub async fn create(context: &Context, specialty: i32) -> Result<Value> {
     if study.kind.and_then(|it| it.kind) != Some(v1::service_kind::Kind::Outpatient(specialty)) {
         return Err(invalid());
     }
-    let performer = reference("Organization", ids::clues_of(&study.name));
+    let performer = reference("Organization", study.name.clues());
     let start = Value::from(time::instant(study.start_time, &study.time_zone));
     for (path, own) in [("performer", performer), ("occurrenceDateTime", start)] {
         if !values_at(&context.body, path).into_iter().all(|given| agrees(context, given, &own)) {
@@ -168,7 +168,7 @@ fn resource(context: &Context, study: &v1::Study) -> Value {
     let concepts = |text: &str| (!text.is_empty()).then(|| json!([{ "text": text }]));
     json!({
         "resourceType": "ServiceRequest",
-        "id": format!("{ID_PREFIX}{}", last_segment(&study.name)),
+        "id": format!("{ID_PREFIX}{}", study.name.id()),
         "extension": extensions(study, context.language()),
         "status": status,
         "intent": "order",

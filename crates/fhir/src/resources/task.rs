@@ -15,7 +15,7 @@ use crate::reply::{Page, select_page};
 use crate::terminology::{ANSWER, REFUSAL, code_in, reference, system};
 use crate::time;
 use api::convert::acknowledgement;
-use api::names::last_segment;
+use api::names::{Name, NameField};
 use api::v1::{self, OfferAnswer};
 use i18n::Language;
 use serde_json::{Value, json};
@@ -178,7 +178,7 @@ pub async fn update(context: &Context) -> Result<Value> {
     }
     ELEMENTS.check(context, &context.body)?;
     update::check(context, read(context).await, TERMS).await?;
-    let name = format!("referrals/{id}");
+    let name = Name::Referral(id).to_string();
     if accepted
         && let Ok(current) = referral::fetch(context, id).await
         && let Some(booked) = emergency_offer(&current).filter(|it| it.number == offer)
@@ -226,7 +226,7 @@ fn find_offer(referral: &v1::Referral, number: u32, language: Language) -> Optio
 
 fn resource(asked: &v1::AskedOffer, language: Language) -> Value {
     let offer = asked.offer.clone().unwrap_or_default();
-    let referral = last_segment(&asked.referral);
+    let referral = asked.referral.id();
     let status = match offer.answer() {
         OfferAnswer::Open | OfferAnswer::Unspecified => "requested",
         OfferAnswer::Agreed | OfferAnswer::Accepted => "accepted",
@@ -240,15 +240,12 @@ fn resource(asked: &v1::AskedOffer, language: Language) -> Value {
         .into_iter()
         .chain(details)
         .map(|(name, it)| json!({ "type": { "text": name }, "valueCodeableConcept": it }));
-    let is_visit = offer.place.contains("/slots/");
+    let is_visit = matches!(offer.place.resource(), Some(Name::Slot { .. }));
     let appointment = (is_visit && offer.answer() == OfferAnswer::Accepted)
-        .then(|| reference("Appointment", last_segment(&offer.commitment)))
+        .then(|| reference("Appointment", offer.commitment.id()))
         .filter(|reference| !reference.is_null());
-    let place = if is_visit {
-        ids::clues_of(&offer.service).to_owned()
-    } else {
-        ids::service_id(&offer.service)
-    };
+    let place =
+        if is_visit { offer.service.clues().to_owned() } else { ids::service_id(&offer.service) };
     let output =
         appointment.map(|it| json!({ "type": { "text": "Appointment" }, "valueReference": it }));
     let deadline = time::instant(offer.deadline_time, &offer.time_zone);
@@ -262,8 +259,8 @@ fn resource(asked: &v1::AskedOffer, language: Language) -> Value {
         "priority": referral::priority(asked.urgency()),
         "code": { "coding": [{ "system": TASK_CODES, "code": "fulfill" }] },
         "focus": reference("ServiceRequest", referral),
-        "requester": reference("Organization", ids::clues_of(&asked.origin)),
-        "owner": reference("Organization", ids::clues_of(&offer.service)),
+        "requester": reference("Organization", asked.origin.clues()),
+        "owner": reference("Organization", offer.service.clues()),
         "location": reference("Location", place),
         "restriction": { "period": { "end": deadline } },
         "input": inputs.collect::<Vec<_>>(),

@@ -10,6 +10,7 @@ use crate::request::fields::Fields;
 use crate::request::portal::Portal;
 use crate::ui::{self, Button, Card, Drawer, Facts, Field, Item, Notice, Tag};
 use api::convert::request::author_text;
+use api::names::Name;
 use api::v1::{Account, Role, account::State};
 use i18n::t;
 use maud::{Markup, html};
@@ -20,7 +21,7 @@ use output::tables::accounts as labels;
 pub(super) fn facility_name(context: &RequestContext<'_>) -> String {
     match context.portal {
         Some(Portal::Operations) => {
-            format!("facilities/{}", context.fields.text("clues").trim().to_uppercase())
+            Name::Facility(&context.fields.text("clues").trim().to_uppercase()).to_string()
         }
         _ => context.caller.facility.clone(),
     }

@@ -4,6 +4,7 @@ use crate::components::events;
 use crate::request::context::RequestContext;
 use crate::request::error::PageError;
 use crate::ui::{self, Button, Field, Notice, Tag};
+use api::names::Name;
 use api::v1::{self, Role};
 use calendar::LocalDate;
 use i18n::t;
@@ -37,7 +38,8 @@ pub fn read(context: &RequestContext<'_>) -> Result<Option<v1::AccessFilter>, Pa
 
     let first_day = check(&first, |it| Ok(values::parse_day(it)?.to_string()))?;
     let last_day = check(&last_day, |it| Ok(values::parse_day(it)?.to_string()))?;
-    let facility = check(&facility, |it| Ok(format!("facilities/{}", values::parse_clues(it)?)))?;
+    let facility =
+        check(&facility, |it| Ok(Name::Facility(values::parse_clues(it)?.as_str()).to_string()))?;
     let viewer = events::parse_login(context, &author);
     if viewer.is_none() && !author.trim().is_empty() {
         return Err(context.input_error(t!("web-auditor-login-invalid")));

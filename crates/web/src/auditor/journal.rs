@@ -9,6 +9,7 @@ use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult};
 use crate::request::fields::Fields;
 use crate::ui::{self, Button, Field};
+use api::names::Name;
 use api::v1;
 use api::v1::search_events_request::Of;
 use calendar::Zone;
@@ -55,7 +56,7 @@ pub async fn search(context: &RequestContext<'_>) -> PageResult {
             (events::login_label(context, author), name, Of::Staff(author))
         }
         (clues, _) => {
-            let facility = context.facility(&format!("facilities/{clues}")).await?;
+            let facility = context.facility(&Name::Facility(clues).to_string()).await?;
             (facility.display_name, Some(clues.to_owned()), Of::Facility(facility.name))
         }
     };

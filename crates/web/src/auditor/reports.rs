@@ -8,7 +8,7 @@ use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult, Required};
 use crate::ui::{self, Button, Card, Icon, Notice, Table, Tag};
 use api::convert::request::author_text;
-use api::names::last_segment;
+use api::names::NameField;
 use api::v1;
 use i18n::t;
 use maud::{Markup, Render, html};
@@ -125,7 +125,7 @@ pub async fn viewer_card(
         @let url = narrowed("author", &author_text(&login)).to_url("accesses");
         th scope="row" { (view::staff_link(context, login, &viewer.display_name, &url)) }
         td { @if !viewer.facility.is_empty() {
-            @let url = narrowed("facility", last_segment(&viewer.facility)).to_url("summary");
+            @let url = narrowed("facility", viewer.facility.clues()).to_url("summary");
             (Button::link(&directory.get(&viewer.facility).display_name, url).quiet())
         } }
         @let share = ui::percent(row.people, shown[0].people).unwrap_or(0);

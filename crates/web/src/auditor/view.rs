@@ -8,6 +8,7 @@ use crate::request::fields::{Fields, with};
 use crate::request::portal::HOME;
 use crate::ui::{self, Button, Card, Icon, Table};
 use api::convert::request::author_text;
+use api::names::NameField;
 use api::v1::{self, event::Happening};
 use i18n::t;
 use maud::{Markup, html};
@@ -70,7 +71,7 @@ pub async fn event_card(
     let names = events::fetch_names(context, entries.iter().map(|item| item.author)).await;
 
     let place = |name: &str| {
-        let url = with("facility", api::names::last_segment(name)).to_url("journal");
+        let url = with("facility", name.clues()).to_url("journal");
         let link = Button::link(&directory.get(name).display_name, url).quiet();
         html! { @if !name.is_empty() { small { (link) } } }
     };

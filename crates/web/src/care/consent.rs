@@ -7,7 +7,7 @@ use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult};
 use crate::ui::{self, Button, Field, Notice};
 use api::convert::consent_term::CARE_DAYS;
-use api::names::last_segment;
+use api::names::NameField;
 use api::v1::{self, Purpose};
 use i18n::{Message, t};
 use maud::{Markup, html};
@@ -36,7 +36,7 @@ pub async fn form(
     let (_, purpose) = terms(page).ok_or(PageError::NotFound)?;
     let consistency = allow_stale();
     let all = rpc!(context, Catalogue.list_institutions(ListInstitutionsRequest { consistency }))?;
-    let codes = all.institutions.iter().map(|it| last_segment(&it.name));
+    let codes = all.institutions.iter().map(|it| it.name.code());
     let options = codes.map(|code| (code.into(), places::institution_label(code).into()));
     let purpose = context.translate(purpose);
     let evidence = match page {

@@ -9,7 +9,7 @@ use crate::request::error::{PageError, PageResult, Required};
 use crate::request::fields::{Fields, with};
 use crate::request::portal::Portal;
 use crate::ui::{self, Button, Facts, Field, Notice, PatientBanner, TabLink};
-use api::names::last_segment;
+use api::names::NameField;
 use api::v1::Job;
 use i18n::{Message, t};
 use maud::{Markup, Render, html};
@@ -53,7 +53,7 @@ pub fn query(context: &RequestContext<'_>) -> Fields {
 
 /// Returns [`query`] with the number of a resource as `id`.
 pub fn query_for(context: &RequestContext<'_>, name: &str) -> Fields {
-    query(context).with("id", last_segment(name))
+    query(context).with("id", name.id())
 }
 
 /// Returns the name of the resource in the `id` field, given its collection.
@@ -72,7 +72,11 @@ pub fn patient_button(context: &RequestContext<'_>, person: &[u8], page: &str) -
 pub async fn full_name(context: &RequestContext<'_>, person: &Bytes) -> Option<String> {
     context.mark_present(person);
     let found = context.fetch_patient(person).await;
-    context.optional(t!("web-unavailable-details"), found)??.details.map(|it| it.full_name).filter(|it| !it.is_empty())
+    context
+        .optional(t!("web-unavailable-details"), found)??
+        .details
+        .map(|it| it.full_name)
+        .filter(|it| !it.is_empty())
 }
 
 /// Fetches the patients of these records, unless the page is about one patient.

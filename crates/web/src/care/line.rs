@@ -10,7 +10,7 @@ use crate::request::error::{PageError, PageResult, Required};
 use crate::request::fields::Fields;
 use crate::request::portal::Portal;
 use crate::ui::{self, Button, Card, Facts, Field, Icon, Item, NextStep, Notice, Tag};
-use api::names::last_segment;
+use api::names::NameField;
 use api::v1::{ErrorReason, Line, LineStatus, PharmacyCandidate};
 use i18n::t;
 use ledger::limits::CORRECTION_WINDOW_SECONDS;
@@ -166,7 +166,7 @@ fn prescription(context: &RequestContext<'_>, line: &Line) -> Result<Card, PageE
     let facts = Facts::default()
         .with_some(t!(context, "web-care-to-supply"), owed(context, line))
         .with(t!(context, "care-column-clave"), &line.medicine.as_ref().required("medicine")?.clave)
-        .with(t!(context, "web-care-message-number"), last_segment(&line.name));
+        .with(t!(context, "web-care-message-number"), line.name.id());
 
     Ok(Card::new(t!(context, "web-care-prescription-folio", folio = line.folio)).body(html! {
         (facts)

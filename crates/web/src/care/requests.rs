@@ -9,7 +9,7 @@ use crate::request::calls::linearizable;
 use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult, Required};
 use crate::ui::{self, Button, Facts, Item, Notice, Tag};
-use api::names::last_segment;
+use api::names::NameField;
 use api::v1::{DocumentRequest, DocumentRequestStatus as Status};
 use i18n::t;
 use identity::RandomBytes;
@@ -41,7 +41,7 @@ fn file_name(request: &DocumentRequest) -> String {
 
 fn title(context: &RequestContext<'_>, name: &str, kind: i32) -> String {
     let kind = context.cell_title(labels::document_kind(kind));
-    t!(context, "web-care-request-number", kind, number = last_segment(name))
+    t!(context, "web-care-request-number", kind, number = name.id())
 }
 
 /// Creates a row that names a request and its patient.
@@ -82,7 +82,7 @@ pub fn row(
         @if is_sealed(request) && is_own(context, &request.reader) { small {
             (t!(context, "web-care-open-hint")) " "
             code {
-                "cupo document fetch " (last_segment(&request.name)) " --sealed "
+                "cupo document fetch " (request.name.id()) " --sealed "
                 (file_name(request)) " --key KEY --to FILE"
             }
         } }

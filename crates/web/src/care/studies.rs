@@ -11,7 +11,7 @@ use crate::request::portal::Portal;
 use crate::translation::capitalize;
 use crate::ui::{self, Button, Card, Icon, Item, Notice, Tag};
 use api::convert::care::study::result_window;
-use api::names::last_segment;
+use api::names::{Name, NameField};
 use api::v1::{self, CommitmentStatus, Study, StudyStatus};
 use i18n::t;
 use maud::{Markup, Render, html};
@@ -21,7 +21,7 @@ use prost_types::Timestamp;
 /// Names a study. Staff also see its number, which tells a repetition apart.
 fn title(context: &RequestContext<'_>, study: &Study) -> String {
     let kind = context.cell_title(labels::specialty(study.specialty));
-    let number = last_segment(&study.name);
+    let number = study.name.id();
     if frame::is_citizen(context) {
         kind
     } else {
@@ -76,7 +76,7 @@ pub fn move_warning(
     if result_window(booking).contains(start, end) {
         return None;
     }
-    let url = with("id", last_segment(&booking.study)).to_url("study-search");
+    let url = with("id", booking.study.id()).to_url("study-search");
     let search = Button::link(t!(context, "web-care-pairs"), url).quiet();
     Some(Notice::warning(t!(context, "web-care-move-too-late")).action(search).render())
 }
@@ -260,7 +260,7 @@ struct StudyForm {
 pub async fn change(context: &RequestContext<'_>) -> PageResult {
     let person = frame::patient(context)?.as_ref().and_then(reference_by_id);
     let StudyForm { r#do, id, study, visit, pair } = context.form()?;
-    let name = id.map_or_else(String::new, |id| format!("studies/{id}"));
+    let name = id.map_or_else(String::new, |id| Name::Study(id).to_string());
     // Staff who open a study from their worklist act for its patient, who may have booked it.
     if person.is_none() && id.is_some() {
         context.mark_present(&fetch(context, name.clone()).await?.person);

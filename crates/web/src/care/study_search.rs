@@ -5,11 +5,12 @@ use super::{consent, parts, study_order};
 use crate::components::{datetime, places};
 use crate::request::calls::{linearizable, reference_by_id};
 use crate::request::context::RequestContext;
-use crate::request::error::{PageError, PageResult, Required, none_if_forbidden, fail_on_outage};
+use crate::request::error::{PageError, PageResult, Required, fail_on_outage, none_if_forbidden};
 use crate::request::fields::Fields;
 use crate::translation::capitalize;
 use crate::ui::{self, Button, Field, Item, Notice, Tag};
 use api::convert::service::is_study;
+use api::names::Name;
 use api::v1::service_kind::Kind;
 use api::v1::{self, ExclusionReason, Specialty};
 use calendar::LocalDate;
@@ -55,7 +56,8 @@ async fn booked_visits(
 ) -> Result<Vec<(String, String)>, PageError> {
     // Staff who cannot read the patient's record still see the visits at their own facility.
     let found = context.fetch_permissions(person).await;
-    let mut visits: Vec<_> = fail_on_outage(found)?.into_iter().flat_map(|it| it.commitments).collect();
+    let mut visits: Vec<_> =
+        fail_on_outage(found)?.into_iter().flat_map(|it| it.commitments).collect();
     if visits.is_empty()
         && !frame::is_citizen(context)
         && let Some(Some(profile)) = fail_on_outage(context.fetch_profile(person, true).await)?
@@ -222,7 +224,7 @@ impl Search {
                 specialty: self.kind,
                 visit_need,
                 visit: if is_booked { self.visit.clone() } else { String::new() },
-                study: self.id.map_or_else(String::new, |id| format!("studies/{id}")),
+                study: self.id.map_or_else(String::new, |id| Name::Study(id).to_string()),
                 person: frame::patient(context)?.as_ref().and_then(reference_by_id),
                 earliest_time,
                 consistency: linearizable(),

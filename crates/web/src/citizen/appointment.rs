@@ -9,7 +9,7 @@ use crate::request::error::{PageError, PageResult};
 use crate::request::fields::with;
 use crate::translation::capitalize;
 use crate::ui::{self, Button, Card, Icon, Item, NextStep, Notice};
-use api::names::last_segment;
+use api::names::NameField;
 use api::v1::{self, CommitmentStatus as Status, Disposal};
 use i18n::t;
 use maud::{Markup, html};
@@ -34,7 +34,7 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
     let old = &mut booking.commitment;
     if old.status() == Status::Transferred && old.transferred_to.is_empty() {
         let mut own = super::fetch_own_permissions(context).await?.commitments.into_iter();
-        if let Some(new) = own.find(|it| last_segment(&it.transferred_from) == old.id.to_string()) {
+        if let Some(new) = own.find(|it| it.transferred_from.number() == Some(old.id)) {
             old.transferred_to = new.name;
         }
     }
@@ -77,7 +77,7 @@ fn render(
         (booking::preparation_notice(context, booking.preparation()))
         (slip(context, booking, patient, is_confirmed))
         @if is_booked && !entry.transferred_from.is_empty() {
-            @let number = last_segment(&entry.transferred_from);
+            @let number = entry.transferred_from.id();
             small { (t!(context, "web-citizen-replaces-number", number)) }
         }
         @if is_confirmed && !booking.is_from_home() {
@@ -199,7 +199,7 @@ pub fn change_button(context: &RequestContext<'_>, entry: &v1::Commitment) -> Bu
 /// Returns the actions that are always in view: at most three.
 fn actions(context: &RequestContext<'_>, booking: &BookingView) -> Vec<Button> {
     let entry = &booking.commitment;
-    let successor = last_segment(&entry.transferred_to);
+    let successor = entry.transferred_to.id();
     if !successor.is_empty() {
         let label = match entry.slot_start_time {
             Some(_) => t!(context, "web-booking-see-new-appointment-number", successor),
@@ -260,7 +260,7 @@ fn rare_actions(
                     query.with("following", 1).to_url("hours")))
             }
             @if !entry.study.is_empty() {
-                @let url = with("id", last_segment(&entry.study)).to_url("study");
+                @let url = with("id", entry.study.id()).to_url("study");
                 (Button::link(t!(context, "web-care-see-study"), url))
             }
             @if can_be_usual {

@@ -4,11 +4,12 @@ use super::appointment;
 use crate::components::booking::{self, BookingView};
 use crate::components::hours::{self, SlotQuery};
 use crate::components::{layout, places, staff};
-use crate::request::calls::{facility_prefix, linearizable, single_candidate};
+use crate::request::calls::{linearizable, single_candidate};
 use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult, Required, fail_on_outage};
 use crate::request::fields::Fields;
 use crate::ui::{self, Button, Card, Notice};
+use api::names::NameField;
 use api::v1::{self, ErrorReason};
 use i18n::t;
 use ledger::model::Moment;
@@ -71,7 +72,8 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
     if is_from_home
         && unit.is_none()
         && context.caller.verified
-        && let Some(stored) = fail_on_outage(context.fetch_details(&context.caller.person, linearizable()).await)?
+        && let Some(stored) =
+            fail_on_outage(context.fetch_details(&context.caller.person, linearizable()).await)?
         && !stored.home_time_zone.is_empty()
     {
         zone = stored.home_time_zone;
@@ -80,7 +82,7 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
     let resource = staff::practitioner_resource(&slot.service, slot.practitioner);
     let names = Vec::from_iter((slot.practitioner > 0).then(|| resource.clone()));
     let practitioner = context.fetch_staff_names(names).await.get(&resource).cloned();
-    let is_here = |booking: &v1::Commitment| facility_prefix(&booking.service) == facility.name;
+    let is_here = |booking: &v1::Commitment| booking.service.facility_name() == facility.name;
     let has_first = query.second.is_set() && own.iter().any(is_here);
     let facility = unit.filter(|_| !is_from_home).cloned().unwrap_or(facility);
 

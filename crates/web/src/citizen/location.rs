@@ -6,7 +6,7 @@ use crate::request::context::RequestContext;
 use crate::request::error::PageError;
 use crate::request::fields::Fields;
 use crate::ui::{Button, Card, Item, Picker};
-use api::names::last_segment;
+use api::names::NameField;
 use api::v1::{self, Position};
 use geography::{LocationMatches, State};
 use i18n::t;
@@ -73,7 +73,7 @@ pub async fn own_facilities_near(
     );
     all.retain(|facility| {
         institutions.is_empty()
-            || institutions.iter().any(|code| code == last_segment(&facility.institution))
+            || institutions.iter().any(|code| code == facility.institution.code())
     });
     Ok((state, all))
 }

@@ -3,6 +3,7 @@
 use crate::request::context::RequestContext;
 use crate::request::error::PageError;
 use crate::request::fields::{Fields, with};
+use api::names::Name;
 use api::v1;
 
 /// Returns the form's fields. They state what the page showed, so an outdated form is rejected.
@@ -15,7 +16,7 @@ pub async fn record(
     context: &RequestContext<'_>,
     by_telephone: bool,
 ) -> Result<v1::ReferralChangeResponse, PageError> {
-    let name = format!("referrals/{}", context.required_field::<u64>("id")?);
+    let name = Name::Referral(context.required_field::<u64>("id")?).to_string();
     let ward = context.required_field("ward")?;
     let urgency = context.required_field("urgency")?;
     rpc_write!(

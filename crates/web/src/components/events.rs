@@ -5,6 +5,7 @@ use crate::components::{places, representatives};
 use crate::request::calls::FacilityDirectory;
 use crate::request::context::RequestContext;
 use crate::request::error::PageError;
+use api::names::Name;
 use api::v1::event::Happening;
 use api::v1::{self, Role, commitment_change, person_change};
 use i18n::t;
@@ -182,7 +183,7 @@ pub async fn booking_history(
     context: &RequestContext<'_>,
     id: u64,
 ) -> Result<Vec<v1::Event>, PageError> {
-    let by = Some(v1::list_booking_history_request::By::Name(format!("bookings/{id}")));
+    let by = Some(v1::list_booking_history_request::By::Name(Name::Booking(id).to_string()));
     let page_size = client::limits::HISTORY_PAGE_MAX;
     let response =
         rpc!(context, Bookings.list_booking_history(ListBookingHistoryRequest { by, page_size }))?;

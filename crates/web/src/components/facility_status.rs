@@ -7,7 +7,7 @@ use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult, Required};
 use crate::request::fields::{Fields, with};
 use crate::ui::{self, Button, Card, Choices, Drawer, Facts, Icon, Notice, Table, Tag};
-use api::names::last_segment;
+use api::names::{Name, NameField};
 use api::v1;
 use i18n::t;
 use ledger::model::SuspensionReason;
@@ -34,7 +34,7 @@ struct Target {
 
 impl Target {
     fn fields(&self, facility: &v1::Facility) -> Fields {
-        with("hospital", last_segment(&facility.name))
+        with("hospital", facility.name.clues())
             .with("ward", &self.ward)
             .with("capability", &self.capability)
     }
@@ -43,7 +43,7 @@ impl Target {
 fn facility_name(context: &RequestContext<'_>) -> String {
     match context.fields.text("hospital") {
         "" => context.caller.facility.clone(),
-        clues => format!("facilities/{clues}"),
+        clues => Name::Facility(clues).to_string(),
     }
 }
 
@@ -67,7 +67,7 @@ fn targets(context: &RequestContext<'_>, facility: &v1::Facility) -> Vec<Target>
             && matches!(kind, Some(v1::service_kind::Kind::Bed(_)))
         {
             let label = context.service_label(facility, &service.name);
-            let ward = last_segment(&service.name).to_owned();
+            let ward = service.name.code().to_owned();
             all.push(Target { label, ward, capability: String::new() });
         }
     }
@@ -92,7 +92,7 @@ pub async fn page_under(context: &RequestContext<'_>, top: Markup) -> PageResult
     )?;
     nearby.hospitals.retain(|it| it.name != facility.name);
 
-    let evacuation = with("hospital", last_segment(&facility.name)).to_url("incident-add");
+    let evacuation = with("hospital", facility.name.clues()).to_url("incident-add");
     let actions = html! {
         (Button::link(t!(context, "incident-all"), "incidents"))
         (Button::link(t!(context, "incident-evacuate"), evacuation))

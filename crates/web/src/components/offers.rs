@@ -1,6 +1,6 @@
 //! Reduces a referral's offers, which go to wards, to one answer from each facility.
 
-use crate::request::calls::facility_prefix;
+use api::names::NameField;
 use api::v1::{self, OfferAnswer};
 use std::cmp::Reverse;
 use std::collections::BTreeSet;
@@ -20,7 +20,7 @@ pub fn best_per_facility(offers: &[v1::Offer]) -> Vec<&v1::Offer> {
         (rank, Reverse(offer.number))
     });
     let mut listed = BTreeSet::new();
-    best.retain(|&offer| listed.insert(facility_prefix(&offer.service)));
+    best.retain(|&offer| listed.insert(offer.service.facility_name()));
     best
 }
 

@@ -3,6 +3,7 @@
 use crate::components::datetime;
 use crate::request::context::RequestContext;
 use crate::ui::{self, Field, Tag};
+use api::names::{NameField, last_segment};
 use api::v1;
 use api::v1::need::Kind as Needed;
 use api::v1::service_kind::Kind;
@@ -13,7 +14,7 @@ use output::tables::{diversion, labels};
 
 /// Returns an institution's common name, given its code or resource name.
 pub fn institution_label(name: &str) -> &str {
-    match api::names::last_segment(name) {
+    match last_segment(name) {
         "IMS" => "IMSS",
         "IST" => "ISSSTE",
         "IMB" => "IMSS-Bienestar",
@@ -28,8 +29,8 @@ pub fn institution_labels(codes: &[String]) -> String {
 
 /// Returns the kind of a facility's service.
 pub fn service_kind(facility: &v1::Facility, service: &str) -> Option<v1::ServiceKind> {
-    let code = api::names::last_segment(service);
-    facility.services.iter().find(|entry| api::names::last_segment(&entry.name) == code)?.kind
+    let code = last_segment(service);
+    facility.services.iter().find(|entry| entry.name.code() == code)?.kind
 }
 
 /// Returns whether a service of this facility requires a doctor's order.
@@ -86,7 +87,7 @@ impl RequestContext<'_> {
     /// Returns the `state` field, or else the CLUES prefix of the user's facility.
     pub fn chosen_state(&self) -> &str {
         match self.fields.text("state") {
-            "" if let Some(own) = api::names::last_segment(&self.caller.facility).get(..2) => own,
+            "" if let Some(own) = self.caller.facility.state_code() => own,
             state => state,
         }
     }
@@ -110,7 +111,7 @@ impl RequestContext<'_> {
         let is_alike = |other: &&v1::Service| self.kind_label(other.kind) == label;
         match facility.services.iter().filter(is_alike).count() {
             0 | 1 => label,
-            _ => format!("{label} ({})", api::names::last_segment(service)),
+            _ => format!("{label} ({})", last_segment(service)),
         }
     }
 

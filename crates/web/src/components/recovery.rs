@@ -7,7 +7,7 @@ use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult, none_if_forbidden};
 use crate::request::fields::with;
 use crate::ui::{self, Button, Card, Icon, Item, Notice};
-use api::names::last_segment;
+use api::names::{NameField, last_segment};
 use api::v1::recovery_item::Reason;
 use api::v1::settle_recovery_item_request::Action;
 use api::v1::{self, RecoveryItem};
@@ -83,7 +83,9 @@ pub async fn render(context: &RequestContext<'_>, part: Part) -> (Markup, bool) 
     let patients = context.fetch_patients(names.collect()).await;
     let facility = match items[..] {
         [] => None,
-        _ => context.optional(t!("web-unavailable-facility"), Box::pin(context.own_facility()).await),
+        _ => {
+            context.optional(t!("web-unavailable-facility"), Box::pin(context.own_facility()).await)
+        }
     };
 
     let markup = html! { div.column id="recovery" data-live {
@@ -118,7 +120,7 @@ fn row(
         .meta(&[
             &ui::optional(phone.map(|phone| html! { b { (ui::telephone(phone)) } })),
             &ui::optional(name.map(|_| &number)),
-            &service.as_deref().unwrap_or(last_segment(&item.service)),
+            &service.as_deref().unwrap_or(item.service.code()),
             &ui::optional(start),
         ])
         .detail(ui::optional(detail.map(|text| context.translate(text))));

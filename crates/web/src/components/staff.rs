@@ -1,10 +1,10 @@
 //! Fetches the display names of the staff and practitioners on a page.
 
-use i18n::t;
-use crate::request::calls::facility_prefix;
 use crate::request::context::RequestContext;
 use api::limits::DISPLAY_NAMES_PER_CALL_MAX;
+use api::names::{Name, NameField};
 use api::v1;
+use i18n::t;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// Display names, by the resource name of a login or practitioner.
@@ -25,7 +25,7 @@ impl StaffNames {
 
 /// Returns the resource name of a practitioner of the facility that `place` belongs to.
 pub fn practitioner_resource(place: &str, number: u32) -> String {
-    format!("{}/practitioners/{number}", facility_prefix(place))
+    Name::Practitioner { clues: place.clues(), number }.to_string()
 }
 
 /// Returns the resource name of a login, such as `staff/desk:17`.

@@ -12,7 +12,7 @@ use crate::request::error::{PageError, PageResult};
 use crate::ui::{self, Button, Field, Icon, Tag};
 use crate::ward::is_ward;
 use api::convert::ward_table::ward_fit;
-use api::names::last_segment;
+use api::names::NameField;
 use api::time::timestamp;
 use api::v1::{self, ErrorReason};
 use i18n::t;
@@ -101,7 +101,7 @@ fn render_hospital(
             (Button::submit(context.service_label(hospital, &ward.name)).value("place", &ward.name))
         } } } }
     };
-    let clues = last_segment(&hospital.name);
+    let clues = hospital.name.clues();
     let meta = ui::meta(&[&places::institution_label(&hospital.institution), &clues]);
     let wards = html! {
         (suspensions::render_all(context, &hospital.suspensions))

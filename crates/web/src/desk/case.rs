@@ -11,10 +11,11 @@ use crate::components::{booking, card, datetime, layout, near, places};
 use crate::request::calls::{min_revision, person_reference, reference_by_id};
 use crate::request::cases::Case;
 use crate::request::context::RequestContext;
-use crate::request::error::{PageError, PageResult, none_if_forbidden, fail_on_outage};
+use crate::request::error::{PageError, PageResult, fail_on_outage, none_if_forbidden};
+use crate::request::fields::Fields;
 use crate::request::portal::HOME;
 use crate::ui::{self, Button, Facts, Icon, Notice, PatientBanner, Tag};
-use api::names::last_segment;
+use api::names::{Name, NameField};
 use api::v1::person_reference::Person;
 use api::v1::{self, ErrorReason};
 use i18n::t;
@@ -49,7 +50,10 @@ pub async fn open(context: &RequestContext<'_>) -> PageResult {
 }
 
 /// Returns this facility's referral that is taking the patient to a pathway's treatment.
-async fn find_pathway_referral(context: &RequestContext<'_>, case: &Case) -> Result<Option<u64>, PageError> {
+async fn find_pathway_referral(
+    context: &RequestContext<'_>,
+    case: &Case,
+) -> Result<Option<u64>, PageError> {
     let origin = context.caller.facility.clone();
     let person = case.person();
     let open = rpc!(context, Referrals.list_referrals(ListReferralsRequest { origin, person }));
@@ -78,7 +82,7 @@ async fn identify(context: &RequestContext<'_>) -> Result<Case, PageError> {
     let (person, generation) = if context.fields.has("unknown") {
         let kind = v1::Standing::Unidentified.into();
         let label = context.request_id(0)?.replace('-', "");
-        let clues = last_segment(&context.caller.facility).to_owned();
+        let clues = context.caller.facility.clues().to_owned();
         (Person::Temporary(v1::TemporaryIdentifier { kind, clues, label }), 0)
     } else {
         card::identify(context, context.fields.text("card"))?
@@ -130,6 +134,21 @@ async fn identify(context: &RequestContext<'_>) -> Result<Case, PageError> {
 /// (`case`), if any.
 pub fn created_item_url(case: &Case) -> Option<String> {
     case.0.has("made").then(|| format!("{HOME}{}", case.0.text("made")))
+}
+
+/// Returns the booking or referral that a case created.
+pub fn created_item(case: &Case) -> Option<Name<'static>> {
+    let (page, query) = case.0.text("made").split_once('?')?;
+    let id = Fields::read(query.as_bytes()).parsed("id")?;
+    Some(if page == "referral" { Name::Referral(id) } else { Name::Booking(id) })
+}
+
+/// Returns the page that shows a hold, booking or referral.
+pub fn page_of(item: &str) -> &'static str {
+    match item.resource() {
+        Some(Name::Referral(_)) => "referral",
+        _ => "booking",
+    }
 }
 
 /// Returns the saved desk visit that the request's `case` field names. Fails if this browser no
@@ -382,7 +401,7 @@ pub fn url_in_case(case: &Case, page: &str) -> String {
 }
 
 fn booked_bed_notice(context: &RequestContext<'_>, case: &Case, bed: &v1::Commitment) -> Notice {
-    let (page, label) = match last_segment(&bed.referral) {
+    let (page, label) = match bed.referral.id() {
         "" => (booking::url(bed.id), t!(context, "web-desk-see-bed-already-booked", id = bed.id)),
         id => (referral::url(id), t!(context, "web-desk-see-bed-of-referral", id)),
     };

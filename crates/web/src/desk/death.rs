@@ -10,7 +10,7 @@ use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult};
 use crate::translation::capitalize;
 use crate::ui::{Button, Card, Notice};
-use api::names::last_segment;
+use api::names::{Name, NameField};
 use api::v1::ErrorReason;
 use i18n::t;
 use maud::{Markup, html};
@@ -62,8 +62,8 @@ pub async fn undo(context: &RequestContext<'_>) -> PageResult {
         @if !undone.not_restored.is_empty() {
             (Notice::error(t!(context, "web-desk-death-lost")))
             ul { @for name in &undone.not_restored {
-                @let id = last_segment(name);
-                @if name.starts_with("bookings/") {
+                @let id = name.id();
+                @if let Some(Name::Booking(_)) = name.resource() {
                     li { (t!(context, "web-desk-death-lost-booking", id)) }
                 } @else {
                     li { (t!(context, "web-desk-death-lost-referral", id)) }

@@ -9,7 +9,7 @@ use crate::request::context::RequestContext;
 use crate::request::error::PageError;
 use crate::request::fields::with;
 use crate::ui::{self, Button, Card, Item, Notice, Tag};
-use api::names::last_segment;
+use api::names::{Name, NameField};
 use api::v1::{self, BedAlert, ReferralStage as Stage};
 use i18n::t;
 use maud::{Markup, html};
@@ -21,7 +21,7 @@ pub async fn redirect(
     id: u64,
     ward: &str,
 ) -> Result<v1::ReferralChangeResponse, PageError> {
-    let name = format!("referrals/{id}");
+    let name = Name::Referral(id).to_string();
     let ward = ward.to_owned();
     let expected_tier = pathway::expected_tier(context)?;
     let overcapacity = context.fields.has("overcapacity");
@@ -202,7 +202,7 @@ fn render_limitations(
     required.sort_unstable();
     required.dedup();
     let mut relevant = facility.suspensions.clone();
-    relevant.retain(|it| it.ward.is_empty() || it.ward == last_segment(ward));
+    relevant.retain(|it| it.ward.is_empty() || it.ward == ward.code());
     relevant.retain(|it| {
         it.capability.is_empty()
             || required.contains(&it.capability)

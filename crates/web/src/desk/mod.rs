@@ -36,6 +36,7 @@ use crate::components::{consent, live, teleconsultation};
 use crate::request::cases::Case;
 use crate::request::context::RequestContext;
 use crate::request::error::PageResult;
+use api::names::Name;
 
 routes! {
     GET "" => worklists::home;
@@ -108,7 +109,7 @@ pub fn enter_case(context: &mut RequestContext<'_>) -> bool {
 async fn stream(context: &RequestContext<'_>) -> PageResult {
     let name = match context.fields.text("of") {
         "booking" => {
-            format!("bookings/{}", BookingView::from_id_field(context).await?.commitment.id)
+            Name::Booking(BookingView::from_id_field(context).await?.commitment.id).to_string()
         }
         "referral" => referral::fetch_referral(context).await?.name,
         _ => format!("{}/referrals", context.caller.facility),

@@ -11,7 +11,7 @@ use crate::translation::capitalize;
 use crate::ui::{self, Button, Card, Field, Item, Notice, Tag};
 use crate::ward::is_ward;
 use api::convert::schedule::YEAR_WEEKS;
-use api::names::last_segment;
+use api::names::NameField;
 use api::time::timestamp;
 use api::v1::{self, ErrorReason};
 use i18n::t;
@@ -166,7 +166,7 @@ pub async fn submit_series(context: &RequestContext<'_>) -> PageResult {
     for visit in &response.visits {
         let when = context.date_time(visit.start_time.required("start_time")?, &response.time_zone);
         let problem = tables::schedules::visit_problem(visit.problem);
-        rows.push(match last_segment(&visit.booking) {
+        rows.push(match visit.booking.id() {
             "" => Item::new(capitalize(&when)).end(Tag::warning(context.cell_title(problem))),
             id => Item::link(capitalize(&when), booking::url(id)).end(Tag::good(t!(
                 context,

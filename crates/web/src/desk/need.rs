@@ -1,13 +1,14 @@
 //! A patient's need: what the clerk typed, completed from what is stored about the patient.
 
-use i18n::t;
 use super::{case, onset, pathways, patient, referral};
 use crate::components::near;
 use crate::request::cases::Case;
 use crate::request::context::RequestContext;
 use crate::request::error::{PageError, fail_on_outage};
 use crate::request::fields::Fields;
+use api::names::Name;
 use api::v1;
+use i18n::t;
 use input::values::need::{NEED_CHARACTERS_MAX, ParsedNeed};
 use prost_types::Timestamp;
 
@@ -107,7 +108,8 @@ impl PatientFacts {
         let details = patient::fetch_details(context, &case.person()).await;
         let stored = details.as_ref().map(|details| patient::to_case_summary(context, details));
         let referral = fetch_bed_referral(context, case).await;
-        let referral = context.optional(t!("web-unavailable-referrals"), referral).flatten().map(Box::new);
+        let referral =
+            context.optional(t!("web-unavailable-referrals"), referral).flatten().map(Box::new);
         if case.0.has("unchecked") && !case.0.has("made") {
             context.report_unavailable(t!("web-unavailable-referrals"));
         }
@@ -196,8 +198,7 @@ pub async fn fetch_bed_referral(
     context: &RequestContext<'_>,
     case: &Case,
 ) -> Result<Option<v1::Referral>, PageError> {
-    let made = case.0.text("made").strip_prefix("referral?id=");
-    let Some(Ok(id)) = made.map(str::parse) else { return Ok(None) };
+    let Some(Name::Referral(id)) = case::created_item(case) else { return Ok(None) };
     let item = fail_on_outage(referral::fetch(context, id).await)?;
 
     Ok(item.filter(|item| {

@@ -4,14 +4,13 @@ use super::{codes, patient, referral, summary, worklists};
 use crate::components::booking::{self, BookingView};
 use crate::components::page::Page;
 use crate::components::{consent, layout, teleconsultation};
-use crate::request::calls::facility_prefix;
 use crate::request::cases::Case;
 use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult, none_if_forbidden};
 use crate::request::fields::with;
 use crate::request::portal::HOME;
 use crate::ui::{self, Button, Card, Facts, Icon, Item, Notice, PatientBanner, Tag};
-use api::names::last_segment;
+use api::names::NameField;
 use api::v1::{self, CommitmentStatus as Status, JustificationReason as Reason};
 use i18n::t;
 use maud::{Markup, Render, html};
@@ -58,7 +57,7 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
 /// Returns the number that staff use for a case: the referral's ID or, without a referral, the
 /// booking's ID.
 pub fn case_number(context: &RequestContext<'_>, referral: &str, booking: u64) -> String {
-    match last_segment(referral) {
+    match referral.id() {
         "" => t!(context, "web-desk-booking-id", id = booking),
         id => t!(context, "web-desk-referral-id", id),
     }
@@ -95,7 +94,7 @@ fn actions(context: &RequestContext<'_>, booking: &BookingView) -> Markup {
     let change = with("service", &commitment.service).with("move", commitment.id);
     html! {
         @if !commitment.referral.is_empty() {
-            @let url = referral::url(last_segment(&commitment.referral));
+            @let url = referral::url(commitment.referral.id());
             (Button::link(t!(context, "web-desk-back-referral"), url))
         } @else if let Some(case) = Case::find_by_person(context, &commitment.person) {
             (Button::link(t!(context, "web-desk-find-another-place-patient"), case.url()))
@@ -110,7 +109,7 @@ fn actions(context: &RequestContext<'_>, booking: &BookingView) -> Markup {
                 (Button::link(t!(context, "web-booking-reschedule-following"), url))
             }
             @if !commitment.study.is_empty() {
-                @let url = with("id", last_segment(&commitment.study)).to_url("study");
+                @let url = with("id", commitment.study.id()).to_url("study");
                 (Button::link(t!(context, "web-care-see-study"), url))
             }
             hr;
@@ -152,7 +151,7 @@ fn booking_row(context: &RequestContext<'_>, case: &Case, booking: &BookingView)
     let commitment = &booking.commitment;
     let url = format!("for-{}/{}", case.0.text("case"), booking::url(commitment.id));
     let may_open = case.0.has("covered")
-        || facility_prefix(&commitment.service) == context.caller.facility
+        || commitment.service.facility_name() == context.caller.facility
         || commitment.author == context.caller.author;
     let title = booking.title(context);
 
@@ -171,7 +170,7 @@ pub fn justification_row(
 ) -> Markup {
     let to = with("id", entry.id)
         .with("booking", entry.commitment_id)
-        .with("referral", last_segment(referral))
+        .with("referral", referral.id())
         .to_url("justify");
     let mut text = case_number(context, referral, entry.commitment_id);
     if let Some(deadline) = entry.due_time.map(|time| context.date_time(time, zone)) {

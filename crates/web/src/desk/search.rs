@@ -9,7 +9,7 @@ use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult, Required};
 use crate::request::fields::Fields;
 use crate::ui::{Button, Card, Item, Notice};
-use api::names::last_segment;
+use api::names::{Name, NameField};
 use api::v1;
 use i18n::t;
 use input::values::wristband::Wristband;
@@ -88,7 +88,7 @@ async fn open_booking(context: &RequestContext<'_>, id: u64) -> PageResult {
     let id = context.current_booking_id(id).await?;
     let found = BookingView::fetch_with_group(context, id).await;
     let commitment = found.map_err(|failure| not_found(context, failure, id))?.commitment;
-    if let Ok(referral) = last_segment(&commitment.referral).parse()
+    if let Some(referral) = commitment.referral.number()
         && let Ok(opened) = open_referral(context, referral).await
     {
         return Ok(opened);
@@ -131,9 +131,9 @@ async fn find_by_name(context: &RequestContext<'_>, name: &str) -> PageResult {
 /// Returns a patient's bookings, except those that are listed under their referral's number.
 async fn direct_bookings(context: &RequestContext<'_>, entry: &v1::PatientMatch) -> Vec<u64> {
     let (referrals, bookings): (Vec<_>, Vec<_>) =
-        entry.names.iter().partition(|name| name.starts_with("referrals/"));
+        entry.names.iter().partition(|name| matches!(name.resource(), Some(Name::Referral(_))));
     let mut direct = Vec::new();
-    for id in bookings.iter().filter_map(|name| last_segment(name).parse::<u64>().ok()) {
+    for id in bookings.iter().filter_map(|name| name.number()) {
         let is_listed = !referrals.is_empty()
             && BookingView::fetch_with_group(context, id)
                 .await
@@ -152,8 +152,10 @@ fn match_row(
     let age = context.age_and_sex(&patient::to_case_summary(context, details));
 
     Ok(Item::new(&details.full_name).meta(&[&age]).end(html! {
-        @for id in entry.names.iter().filter_map(|name| name.strip_prefix("referrals/")) {
-            (Button::link(t!(context, "web-desk-referral-id", id), referral::url(id)))
+        @for name in &entry.names {
+            @if let Some(Name::Referral(id)) = name.resource() {
+                (Button::link(t!(context, "web-desk-referral-id", id), referral::url(id)))
+            }
         }
         @for id in bookings {
             (Button::link(t!(context, "web-desk-booking-id", id), booking::url(id)))

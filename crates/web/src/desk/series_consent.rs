@@ -10,7 +10,7 @@ use crate::request::fields::Fields;
 use crate::ui::{self, Button, Field};
 use api::convert::consent_term;
 use api::convert::schedule::YEAR_WEEKS;
-use api::names::last_segment;
+use api::names::NameField;
 use api::time::timestamp;
 use api::v1::{self, Purpose};
 use i18n::t;
@@ -62,7 +62,7 @@ pub async fn grant(context: &RequestContext<'_>) -> Result<u64, PageError> {
     let purpose = if is_remote { Purpose::Teleconsultation } else { Purpose::Booking };
     let scope = v1::Scope {
         purposes: vec![purpose.into()],
-        institution_codes: vec![last_segment(&facility.institution).to_owned()],
+        institution_codes: vec![facility.institution.code().to_owned()],
         from_time: None,
         until_time: timestamp(expiry(context)?),
     };

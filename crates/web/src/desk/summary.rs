@@ -1,5 +1,6 @@
 //! The case summary for the receiving facility: the patient's age, sex and reason for care.
 
+use super::case;
 use super::{details, pathways, patient, referral};
 use crate::components::patients::PatientsByCase;
 use crate::components::{layout, places};
@@ -11,7 +12,7 @@ use crate::request::fields::with;
 use crate::ui::{self, Button, Field, Notice};
 use api::convert::need::need_excludes_age;
 use api::convert::ward_table::ward_excludes_age;
-use api::names::last_segment;
+use api::names::{Name, NameField};
 use api::v1::{self, CommitmentStatus as Status};
 use i18n::t;
 use input::values::need::ParsedNeed;
@@ -117,8 +118,7 @@ pub async fn save(context: &RequestContext<'_>) -> PageResult {
     let summary = v1::CaseSummary { age_years, sex, reason: reason.trim().into(), visit_type };
     let revision = put(context, item, summary.clone()).await?;
 
-    let page = if item.starts_with("referrals/") { "referral" } else { "booking" };
-    let url = with("id", last_segment(item)).with("at", revision).to_url(page);
+    let url = with("id", item.id()).with("at", revision).to_url(case::page_of(item));
     match Box::pin(pathway_question(context, item, summary, &url)).await? {
         Some(question) => context.page(t!(context, "pathway-choose"), question),
         None => layout::redirect(&url),
@@ -134,7 +134,7 @@ struct PathwayChoice {
 /// Sets the pathway of the referral `id`. Its page then shows whether the hospital can treat it.
 pub async fn set_pathway(context: &RequestContext<'_>) -> PageResult {
     let PathwayChoice { id, pathway } = context.form()?;
-    let name = format!("referrals/{id}");
+    let name = Name::Referral(id).to_string();
 
     let changed = rpc_write!(
         context,
@@ -186,7 +186,7 @@ struct AwaitedBed {
 impl AwaitedBed {
     async fn fetch(context: &RequestContext<'_>, item: &str) -> Result<Option<Self>, PageError> {
         let mut name = item.to_owned();
-        if !item.starts_with("referrals/") {
+        if !matches!(item.resource(), Some(Name::Referral(_))) {
             let response = context.fetch_booking(item, linearizable()).await?;
             let booking = response.commitment.required("commitment")?;
             if booking.referral.is_empty() {
@@ -199,7 +199,7 @@ impl AwaitedBed {
             name = booking.referral;
         }
 
-        let id = last_segment(&name).parse().map_err(|_| PageError::NotFound)?;
+        let id = name.number().ok_or(PageError::NotFound)?;
         let item = referral::fetch(context, id).await?;
         let stored = item.need.as_ref().required("need")?;
         let need = ParsedNeed::from_need(stored, item.urgency);

@@ -1,7 +1,7 @@
 //! Holds or books a place for the patient at the desk, or creates a referral.
 
 use super::need::{self, CaseWithNeed};
-use super::{agreed, destination, outcome, referral, summary};
+use super::{agreed, case, destination, outcome, referral, summary};
 use crate::components::{booking, error_page, hours, layout, pathway};
 use crate::request::calls::single_candidate;
 use crate::request::context::RequestContext;
@@ -10,7 +10,7 @@ use crate::request::fields::{Fields, Flag, with};
 use crate::ui::Button;
 use api::convert::details::validate_summary;
 use api::convert::ward_table::describes_same_patient;
-use api::names::last_segment;
+use api::names::{NameField, last_segment};
 use api::v1::{self, ErrorReason, ReferralStage as Stage, need::Kind};
 use i18n::t;
 use maud::{Render, html};
@@ -95,7 +95,7 @@ async fn take_place(context: &RequestContext<'_>) -> PageResult {
         Err(failure) => return rejected(context, failure),
     };
 
-    let other = granted.in_the_way.first().map_or("", |name| last_segment(name));
+    let other = granted.in_the_way.first().map_or("", |name| name.id());
     let grant = granted.grants.first().required("grant")?;
     let query = with("id", grant.id).with("other", other);
     finish(context, &case_need, &grant.name, query, granted.summary_omitted).await
@@ -225,7 +225,7 @@ async fn finish(
     query: Fields,
     is_omitted: bool,
 ) -> PageResult {
-    let page = if item.starts_with("referrals/") { "referral" } else { "booking" };
+    let page = case::page_of(item);
     let made = query.only(&["id", "other"]).to_url(page);
     case_need.case.with("made", &made).with(outcome::UNRESOLVED, "").save(context);
     let is_stored = !is_omitted && valid_summary(case_need).is_some();

@@ -6,14 +6,14 @@ use crate::components::{booking, datetime, layout};
 use crate::referrals::next_step::Task;
 use crate::referrals::page::{PortalParts, ReferralView};
 use crate::referrals::{closing, status};
-use crate::request::calls::{facility_prefix, linearizable};
+use crate::request::calls::linearizable;
 use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult};
 use crate::request::fields::{Flag, with};
 use crate::request::portal::HOME;
 use crate::ui::{self, Button, Card, Icon, Notice, Tag};
 use api::convert::need::is_outside_age_group;
-use api::names::last_segment;
+use api::names::{Name, NameField};
 use api::v1::{self, BedAlert, ReferralStage as Stage, Triage};
 use i18n::t;
 use input::values::need::ParsedNeed;
@@ -75,7 +75,7 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
 fn is_receiving_desk(context: &RequestContext<'_>, item: &v1::Referral) -> bool {
     let own = context.caller.facility.as_str();
     let is_from_elsewhere = !item.origin.is_empty() && item.origin != own;
-    let was_asked = item.offers.iter().any(|offer| facility_prefix(&offer.service) == own);
+    let was_asked = item.offers.iter().any(|offer| offer.service.facility_name() == own);
     is_from_elsewhere
         && was_asked
         && item.author != context.caller.author
@@ -85,12 +85,14 @@ fn is_receiving_desk(context: &RequestContext<'_>, item: &v1::Referral) -> bool 
 /// Copies the current legal basis of the hold or booking to the offer that it came from. The
 /// offer's own basis may be outdated, since the patient may have consented later.
 async fn update_basis(context: &RequestContext<'_>, item: &mut v1::Referral) {
-    let id = last_segment(&item.commitment);
-    let has_place =
-        |offer: &&mut v1::Offer| !id.is_empty() && last_segment(&offer.commitment) == id;
+    let Some(id) = item.commitment.number() else { return };
+    let has_place = |offer: &&mut v1::Offer| offer.commitment.number() == Some(id);
     let Some(offer) = item.offers.iter_mut().rfind(has_place) else { return };
     let response = context.fetch_booking(&item.commitment, linearizable()).await;
-    if let Some(commitment) = context.optional(t!("web-unavailable-booking"), response).and_then(|response| response.commitment) {
+    if let Some(commitment) = context
+        .optional(t!("web-unavailable-booking"), response)
+        .and_then(|response| response.commitment)
+    {
         offer.basis = commitment.basis;
     }
 }
@@ -164,10 +166,10 @@ fn render_alerts(
         (destination::render(context, item, directory, preferred, query.tier))
         (pathways::render_plan(context, item.plan.as_ref()))
         @if !item.waits_for.is_empty() {
-            @let other = last_segment(&item.waits_for);
+            @let other = item.waits_for.id();
             (warn(t!(context, "web-desk-search-paused", other), referral::url(other)))
         }
-        @for other in item.in_the_way.iter().map(|name| last_segment(name)) {
+        @for other in item.in_the_way.iter().map(|name| name.id()) {
             (warn(t!(context, "web-desk-patient-already-another", other), booking::url(other)))
         }
         @if summary::has_age_mismatch(item, patients, directory) {
@@ -223,7 +225,7 @@ fn departure(context: &RequestContext<'_>, view: &ReferralView, is_main: bool) -
 }
 
 fn booking_link(item: &v1::Referral, label: &str) -> Option<Button> {
-    let id = last_segment(&item.commitment);
+    let id = item.commitment.id();
     (!id.is_empty()).then(|| Button::link(label, booking::url(id)).icon(Icon::Document))
 }
 
@@ -317,7 +319,7 @@ struct Change {
 /// With `alive`, undoes the death that closed it.
 pub async fn change(context: &RequestContext<'_>) -> PageResult {
     let Change { id, alive, ward, triage, stage, minutes, close } = context.form()?;
-    let name = format!("referrals/{id}");
+    let name = Name::Referral(id).to_string();
     if alive.is_set() {
         let undone = closing::undo_death(context, name).await?;
         return layout::redirect(&closing::with_undone(with("id", id), &undone).to_url("referral"));

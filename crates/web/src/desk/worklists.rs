@@ -13,10 +13,9 @@ use crate::request::calls::FacilityDirectory;
 use crate::request::cases::Case;
 use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult, Required};
-use crate::request::fields::Fields;
 use crate::request::portal::HOME;
 use crate::ui::{self, Button, Card, Icon, Item, NextStep, Notice, TabLink, Tag};
-use api::names::last_segment;
+use api::names::NameField;
 use api::v1::{self, ReferralStage as Stage};
 use i18n::{Message, t};
 use ledger::model::Moment;
@@ -72,7 +71,9 @@ impl Worklist {
             Self::Questions => ("questions", Icon::Document, t!("web-referral-questions")),
             Self::Triage => ("triage", Icon::People, t!("web-desk-waiting-triage")),
             Self::Searching => ("searching", Icon::Find, t!("web-desk-searching-place")),
-            Self::Transfers => ("transfers", Icon::Ambulance, t!("web-desk-awaiting-transfer-transit")),
+            Self::Transfers => {
+                ("transfers", Icon::Ambulance, t!("web-desk-awaiting-transfer-transit"))
+            }
             Self::Arrived => ("arrived", Icon::Ok, t!("web-desk-arrived")),
             Self::Justifications => ("justify", Icon::Shield, t!("web-desk-emergencies-justify")),
         }
@@ -96,7 +97,7 @@ impl Worklists {
         // List the referrals of the facility's whole state, because a citizen's self-referral has
         // no referring facility and is shown at every desk in its state.
         let facility = context.own_facility().await?.name;
-        let state = last_segment(&facility).get(..2).required("name")?;
+        let state = facility.state_code().required("name")?;
         let mut all = rpc_list!(
             context,
             Referrals
@@ -284,9 +285,12 @@ impl Home {
         let lists = &self.lists;
         let referrals = lists.referrals_in(list).map(|it| self.referral_row(context, it).render());
         match list {
-            Worklist::Alerts => {
-                lists.beds.iter().map(|bed| bed_row(context, bed).render()).chain(referrals).collect()
-            }
+            Worklist::Alerts => lists
+                .beds
+                .iter()
+                .map(|bed| bed_row(context, bed).render())
+                .chain(referrals)
+                .collect(),
             Worklist::Justifications => {
                 lists.unjustified.iter().map(|it| self.justification_row(context, it)).collect()
             }
@@ -295,8 +299,8 @@ impl Home {
     }
 
     fn justification_row(&self, context: &RequestContext<'_>, entry: &v1::Justification) -> Markup {
-        let booking = entry.commitment_id.to_string();
-        let item = self.lists.visible_referrals().find(|it| last_segment(&it.commitment) == booking);
+        let booking = Some(entry.commitment_id);
+        let item = self.lists.visible_referrals().find(|it| it.commitment.number() == booking);
         let referral = item.map_or("", |item| &item.name);
         reservation::justification_row(context, entry, referral, &self.zone).render()
     }
@@ -364,6 +368,5 @@ fn bed_row(context: &RequestContext<'_>, bed: &v1::Commitment) -> Item {
 
 /// Returns the name of the booking or referral that a case created.
 fn created_item_name(case: &Case) -> Option<String> {
-    let (page, query) = case.0.text("made").split_once('?')?;
-    Some(format!("{page}s/{}", Fields::read(query.as_bytes()).text("id")))
+    case::created_item(case).map(|name| name.to_string())
 }

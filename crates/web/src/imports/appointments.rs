@@ -14,7 +14,7 @@ use crate::translation::capitalize;
 use crate::ui::{self, Button, Card, Icon, Item, Notice, Tag};
 use api::in_process::Bookings;
 use api::limits::IMPORT_TIMEOUT;
-use api::names::last_segment;
+use api::names::NameField;
 use api::v1::{self, RowVerdict};
 use base64::prelude::{BASE64_URL_SAFE_NO_PAD as BASE64, Engine};
 use i18n::t;
@@ -193,7 +193,7 @@ impl Verdicts {
         let line = t!(context, "web-import-row", line = row.line);
         let start = row.appointment.as_ref().and_then(|it| it.start_time);
         let start = ui::optional(start.map(|time| context.date_time(time, self.zone)));
-        let folio = Some(last_segment(&row.result.booking)).filter(|it| !it.is_empty());
+        let folio = Some(row.result.booking.id()).filter(|it| !it.is_empty());
         let folio = ui::optional(folio.map(|folio| t!(context, "web-import-folio", folio)));
         let item = if row.name.is_empty() {
             Item::new(line)

@@ -8,7 +8,7 @@ use crate::request::error::{PageError, PageResult};
 use crate::request::fields::{Fields, Flag, with};
 use crate::request::portal::Portal;
 use crate::ui::{self, Button, Card, Field, Notice, TabLink};
-use api::names::last_segment;
+use api::names::NameField;
 use api::v1;
 use i18n::{Message, t};
 use input::normalize::normalize;
@@ -119,7 +119,7 @@ pub(super) async fn show(context: &RequestContext<'_>, failure: Option<&PageErro
 /// Links to each service in which the import left appointments without a slot.
 fn stranded_notices(context: &RequestContext<'_>, facility: &v1::Facility, codes: &str) -> Markup {
     html! { @for v1::Service { name, .. } in &facility.services {
-        @if codes.split(' ').any(|code| code == last_segment(name)) {
+        @if codes.split(' ').any(|code| code == name.code()) {
             @let url = with("service", name).to_url("schedule");
             (Notice::warning(t!(context, "web-ward-appointments-reschedule"))
                 .action(Button::link(context.service_label(facility, name), url)))
@@ -144,8 +144,7 @@ fn upload_card(context: &RequestContext<'_>, sheet: Sheet, form: &ImportForm) ->
 
 /// Offers the template. A user of many facilities selects them by state and one of `owners`.
 fn template_card(context: &RequestContext<'_>, sheet: Sheet, owners: &[v1::Institution]) -> Card {
-    let options =
-        owners.iter().map(|it| (last_segment(&it.name), places::institution_label(&it.name)));
+    let options = owners.iter().map(|it| (it.name.code(), places::institution_label(&it.name)));
     let content = html! {
         @if !owners.is_empty() {
             (places::state_select(context, context.fields.text("state")))

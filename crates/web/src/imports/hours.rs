@@ -4,12 +4,12 @@ use super::form::Sheet;
 use super::preview::{Change, Preview, check_count, decode, encode, interrupted, short_name};
 use super::{scope, with_subject, write_file};
 use crate::components::layout;
-use crate::request::calls::{facility_prefix, linearizable};
+use crate::request::calls::linearizable;
 use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult};
 use crate::ui::Tag;
 use crate::ward::{fetch_schedules, impact_fingerprint, is_ward, shift_facts, shift_title};
-use api::names::last_segment;
+use api::names::NameField;
 use api::v1;
 use i18n::t;
 use input::shifts::read_shift_template;
@@ -42,7 +42,7 @@ pub(super) async fn preview(context: &RequestContext<'_>) -> PageResult {
 async fn compare(context: &RequestContext<'_>, sheet: Shifts, mut preview: Preview) -> PageResult {
     let mut by_facility = BTreeMap::<String, Shifts>::new();
     for (service, shifts) in sheet {
-        let facility = facility_prefix(&service).to_owned();
+        let facility = service.facility_name().to_owned();
         by_facility.entry(facility).or_default().insert(service, shifts);
     }
     scope::check_count(context, by_facility.len())?;
@@ -172,8 +172,8 @@ pub(super) async fn apply(context: &RequestContext<'_>) -> PageResult {
     let mut stranded = Vec::new();
     for (step, request) in (0..).zip(requests) {
         publish(context, &request, Some(step)).await?;
-        if request.strand && facility_prefix(&request.service) == context.caller.facility {
-            stranded.push(last_segment(&request.service).to_owned());
+        if request.strand && request.service.facility_name() == context.caller.facility {
+            stranded.push(request.service.code().to_owned());
         }
     }
     layout::redirect(&fields.with("stranded", stranded.join(" ")).to_url("import"))

@@ -10,6 +10,7 @@ use crate::request::fields::Fields;
 use crate::translation::capitalize;
 use crate::ui::{self, Button, Card, Notice, Table};
 use crate::ward::confirmation_bar;
+use api::names::NameField;
 use base64::prelude::{BASE64_URL_SAFE_NO_PAD as BASE64, Engine};
 use i18n::t;
 use input::table::Warnings;
@@ -99,7 +100,7 @@ pub(super) fn decode<M: Message + Default>(
 
 /// Returns a service's CLUES and code, as a sheet has them.
 pub(super) fn short_name(service: &str) -> String {
-    service.trim_start_matches("facilities/").replace("/services/", " ")
+    format!("{} {}", service.clues(), service.code())
 }
 
 /// Describes the rejection of a service's change, after `count` others were applied.

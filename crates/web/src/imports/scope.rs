@@ -7,7 +7,7 @@ use crate::request::calls::linearizable;
 use crate::request::context::RequestContext;
 use crate::request::error::PageError;
 use crate::request::portal::Portal;
-use api::names::last_segment;
+use api::names::NameField;
 use api::v1;
 use i18n::t;
 use ledger::model::Clues;
@@ -16,12 +16,11 @@ use ledger::model::Clues;
 /// in which case a cookie holds today's facility.
 pub(super) fn only_facility(context: &RequestContext<'_>) -> Option<Clues> {
     let has_one = context.portal == Some(Portal::Ward) && context.cookie("facility").is_empty();
-    Clues::parse(last_segment(&context.caller.facility)).ok().filter(|_| has_one)
+    Clues::parse(context.caller.facility.clues()).ok().filter(|_| has_one)
 }
 
 pub(super) fn includes_institution(context: &RequestContext<'_>, name: &str) -> bool {
-    context.portal == Some(Portal::Operations)
-        || last_segment(name) == context.caller.institution_code
+    context.portal == Some(Portal::Operations) || name.code() == context.caller.institution_code
 }
 
 /// Fetches the facilities that a template lists.
@@ -64,7 +63,7 @@ pub(super) async fn fetch(
     context: &RequestContext<'_>,
     name: &str,
 ) -> Result<v1::Facility, PageError> {
-    let clues = last_segment(name);
+    let clues = name.clues();
     let facility = context
         .facility_at(name, linearizable())
         .await
@@ -78,7 +77,7 @@ pub(super) async fn fetch(
     } else if facility.status() != v1::FacilityStatus::Open {
         t!(context, "web-import-closed-facility", clues)
     } else if facility.name != name {
-        t!(context, "web-import-former-code", clues, current = last_segment(&facility.name))
+        t!(context, "web-import-former-code", clues, current = facility.name.clues())
     } else {
         return Ok(facility);
     };

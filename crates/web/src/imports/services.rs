@@ -10,6 +10,7 @@ use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult, Required};
 use crate::request::portal::Portal;
 use crate::ward::is_ward;
+use api::names::{Name, NameField};
 use api::v1;
 use i18n::t;
 use input::import::{ConfirmedBeds, Verdict, compare, service_rows};
@@ -57,7 +58,7 @@ pub(super) async fn preview(context: &RequestContext<'_>) -> PageResult {
     let mut confirmations = Vec::new();
     let mut unconfirmed = 0_usize;
     for (clues, rows) in sheet {
-        let name = format!("facilities/{clues}");
+        let name = Name::Facility(clues.as_str()).to_string();
         let facility = scope::fetch(context, &name).await?;
         let confirmed = ConfirmedBeds::of(&fetch_wards(context, &facility).await?);
         let (lines, records): (Vec<_>, Vec<_>) = rows.into_iter().unzip();
@@ -65,7 +66,7 @@ pub(super) async fn preview(context: &RequestContext<'_>) -> PageResult {
 
         for ((line, record), verdict) in lines.into_iter().zip(records).zip(verdicts) {
             let code = &record.code;
-            let service = format!("{name}/services/{code}");
+            let service = Name::Service { clues: clues.as_str(), code }.to_string();
             let before = match verdict {
                 Verdict::Unchanged => {
                     preview.unchanged += 1;
@@ -140,7 +141,7 @@ pub(super) async fn apply(context: &RequestContext<'_>) -> PageResult {
     let mut count = 0;
     for v1::AddFacilityServiceRequest { parent, service, .. } in additions {
         let code = &service.as_ref().ok_or(PageError::NotFound)?.code;
-        let name = format!("{parent}/services/{code}");
+        let name = Name::Service { clues: parent.clues(), code }.to_string();
         let result = rpc!(
             context,
             Catalogue.add_facility_service(AddFacilityServiceRequest {

@@ -10,7 +10,7 @@ use crate::request::error::{PageError, PageResult, Required};
 use crate::request::fields::{Flag, with};
 use crate::ui::{self, Button, Card, Field, Icon, Notice, Tag};
 use api::convert::incident::group_need;
-use api::names::last_segment;
+use api::names::{Name, NameField};
 use api::v1::{self, JustificationReason as Reason, Pathway};
 use i18n::{Message, t};
 use input::values::need::ParsedNeed;
@@ -60,7 +60,7 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
     let form: Form = context.form()?;
     let mut view = View { context, evacuated: None, preview: None, rejection: None };
     if let Some(clues) = &form.hospital {
-        view.evacuated = Some(context.facility(&format!("facilities/{clues}")).await?);
+        view.evacuated = Some(context.facility(&Name::Facility(clues).to_string()).await?);
     }
     if !context.is_post() {
         return view.render(form.id);
@@ -68,7 +68,7 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
 
     match send(context, &form).await {
         Ok(response) if form.book.is_set() => {
-            let fields = with("id", last_segment(&response.incident.required("incident")?.name))
+            let fields = with("id", response.incident.required("incident")?.name.id())
                 .with("first", &response.patients.first().required("patients")?.wristband)
                 .with("last", &response.patients.last().required("patients")?.wristband);
             return layout::redirect(&fields.with("at", response.revision).to_url("incident"));
@@ -102,7 +102,7 @@ async fn send(
     let preview = !form.book.is_set();
 
     if let Some(id) = form.id {
-        let name = format!("incidents/{id}");
+        let name = Name::Incident(id).to_string();
         return Ok(rpc_write!(
             context,
             Incidents.add_incident_patients(AddIncidentPatientsRequest { name, groups, preview })
@@ -110,7 +110,7 @@ async fn send(
     }
 
     let (site, evacuated_facility) = match &form.hospital {
-        Some(clues) => (None, format!("facilities/{clues}")),
+        Some(clues) => (None, Name::Facility(clues).to_string()),
         None => (Some(near::position(context).map_err(beside("near"))?), String::new()),
     };
     Ok(rpc_write!(

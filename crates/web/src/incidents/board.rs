@@ -10,7 +10,7 @@ use crate::request::context::RequestContext;
 use crate::request::error::{PageResult, Required};
 use crate::request::fields::{Fields, with};
 use crate::ui::{self, Button, Card, Confirmation, Field, Icon, Item, Notice, Table};
-use api::names::last_segment;
+use api::names::{Name, NameField};
 use api::v1;
 use i18n::t;
 use input::values::wristband::Wristband;
@@ -120,7 +120,7 @@ pub async fn confirm_cancel(context: &RequestContext<'_>) -> PageResult {
 /// Withdraws the patients who are still on site.
 pub async fn cancel(context: &RequestContext<'_>) -> PageResult {
     let Query { id, .. } = context.form()?;
-    let name = format!("incidents/{id}");
+    let name = Name::Incident(id).to_string();
     let board = rpc_write!(context, Incidents.cancel_incident(CancelIncidentRequest { name }))?;
     layout::redirect(&with("id", id).with("at", board.revision).to_url("incident"))
 }
@@ -198,7 +198,7 @@ fn row(
     patient: &v1::IncidentPatient,
 ) -> Item {
     let url = patient_url(&incident.name, &patient.referral);
-    let referral = last_segment(&patient.referral);
+    let referral = patient.referral.id();
     let lead = html! {
         a.b id={ "patient-" (referral) } href=(url) { (patient.wristband) }
         (ui::triage(context, patient.triage))

@@ -12,7 +12,7 @@ use crate::request::error::{PageError, PageResult};
 use crate::request::fields::with;
 use crate::request::portal::Portal;
 use crate::ui::{self, Button, Card, Icon, Item, Tag};
-use api::names::last_segment;
+use api::names::{Name, NameField};
 use api::v1::{self, Triage};
 use i18n::t;
 use maud::Markup;
@@ -45,14 +45,12 @@ pub fn handles(context: &RequestContext<'_>) -> bool {
 
 /// Returns the URL of a patient's page, given two resource names.
 pub fn patient_url(incident: &str, referral: &str) -> String {
-    with("id", last_segment(incident))
-        .with("referral", last_segment(referral))
-        .to_url("incident-patient")
+    with("id", incident.id()).with("referral", referral.id()).to_url("incident-patient")
 }
 
 /// Returns the URL of an incident's board.
 pub fn board_url(incident: &v1::Incident) -> String {
-    with("id", last_segment(&incident.name)).to_url("incident")
+    with("id", incident.name.id()).to_url("incident")
 }
 
 /// Fetches the incidents that the user takes part in, newest first.
@@ -69,8 +67,8 @@ async fn fetch(
     id: u64,
     referral: Option<u64>,
 ) -> Result<v1::IncidentResponse, PageError> {
-    let name = format!("incidents/{id}");
-    let referral = referral.map_or_else(String::new, |id| format!("referrals/{id}"));
+    let name = Name::Incident(id).to_string();
+    let referral = referral.map_or_else(String::new, |id| Name::Referral(id).to_string());
     let consistency = context.read_consistency();
     rpc!(context, Incidents.get_incident(GetIncidentRequest { name, referral, consistency }))
 }

@@ -9,6 +9,7 @@ use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult, Required};
 use crate::request::fields::{Fields, Flag};
 use crate::ui::{self, Button, Card, Field, Icon, Item, Notice, Tag};
+use api::names::Name;
 use api::v1::AcknowledgementStatus as Status;
 use api::v1::{self, CloseReason, IncidentPatient, ReferralStage as Stage};
 use i18n::t;
@@ -262,7 +263,7 @@ fn alternative(
 
 /// Applies the submitted form, and returns the next URL. A departure leads to its row on the board.
 async fn apply(context: &RequestContext<'_>, form: &Form) -> Result<String, PageError> {
-    let name = format!("referrals/{}", form.referral);
+    let name = Name::Referral(form.referral).to_string();
     let next = |revision: u64| keys(context).with("at", revision);
     let undone = |it: v1::UndoResponse| closing::with_undone(next(it.revision), &it).to_url(PAGE);
     let death_confirmed = Some(closing::is_death_confirmed(context));

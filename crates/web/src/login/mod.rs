@@ -14,6 +14,7 @@ use crate::request::error::{PageError, PageResult, fail_on_outage};
 use crate::request::fields::{Fields, Flag, with};
 use crate::request::portal::{HOME, Portal, ROOT};
 use crate::ui::{self, Button, Field, Notice};
+use api::names::Name;
 use api::v1::{self, CallerProof};
 use http::{HeaderValue, Response};
 use i18n::t;
@@ -183,7 +184,7 @@ async fn choose_facility(context: &RequestContext<'_>) -> PageResult {
     let value = context.fields.text("clues");
     let mut error = None;
     if context.is_post() && !value.is_empty() {
-        let parent = format!("facilities/{}", value.trim().to_uppercase());
+        let parent = Name::Facility(&value.trim().to_uppercase()).to_string();
         // Use this call as a permission check: it is rejected unless the facility belongs to the
         // user's institution.
         match rpc!(context, Referrals.list_offers(ListOffersRequest { parent: parent.clone() })) {

@@ -4,10 +4,11 @@ use super::selection::{region_url, status_url};
 use crate::components::{datetime, suspensions};
 use crate::incidents;
 use crate::limits::ROWS_MAX;
-use crate::request::calls::{FacilityDirectory, allow_stale, facility_prefix};
+use crate::request::calls::{FacilityDirectory, allow_stale};
 use crate::request::context::RequestContext;
 use crate::request::error::{PageError, Required};
 use crate::ui::{self, Button, Card, Facts, Icon, Item};
+use api::names::{Name, NameField};
 use api::v1::{self, Referral, Suspension};
 use i18n::t;
 use maud::{Markup, Render, html};
@@ -178,7 +179,7 @@ fn is_closure(suspension: &Suspension) -> bool {
 }
 
 fn is_in_state(incident: &v1::Incident, state: &str) -> bool {
-    if let Some(clues) = incident.evacuated_facility.strip_prefix("facilities/") {
+    if let Some(Name::Facility(clues)) = incident.evacuated_facility.resource() {
         return clues.starts_with(state);
     }
     let nearest = incident.site.and_then(|it| geography::state_near(it.latitude, it.longitude));
@@ -215,7 +216,7 @@ async fn fetch_calls(context: &RequestContext<'_>, state: &str) -> Result<Vec<Ca
     let mut referrals = fetch_referrals(context, "", Worklist::Unacknowledged).await?;
     if !state.is_empty() {
         let sent = fetch_referrals(context, state, Worklist::Unacknowledged).await?;
-        let prefix = format!("facilities/{state}");
+        let prefix = Name::Facility(state).to_string();
         referrals.retain(|referral| {
             referral.acknowledgement.as_ref().is_some_and(|it| it.ward.starts_with(&prefix))
                 || sent.iter().any(|it| it.id == referral.id)
@@ -228,7 +229,7 @@ async fn fetch_calls(context: &RequestContext<'_>, state: &str) -> Result<Vec<Ca
     let mut calls: Vec<Call> = Vec::new();
     for referral in referrals {
         let awaited = referral.acknowledgement.as_ref().required("acknowledgement")?;
-        let hospital = facility_prefix(&awaited.ward).to_owned();
+        let hospital = awaited.ward.facility_name().to_owned();
         let since = awaited.request_time.required("request_time")?;
         let need = context.need_label(referral.need.as_ref());
         match calls.iter_mut().find(|call| call.hospital == hospital) {

@@ -6,7 +6,7 @@ use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult};
 use crate::request::fields::with;
 use crate::ui::{self, Button, Card, Item, Notice};
-use api::names::last_segment;
+use api::names::NameField;
 use api::v1;
 use i18n::t;
 use maud::{Markup, html};
@@ -53,7 +53,7 @@ fn row(context: &RequestContext<'_>, facility: &v1::Facility, ward: &v1::Capacit
         }
     } };
 
-    let url = with("clues", last_segment(&facility.name)).to_url("services");
+    let url = with("clues", facility.name.clues()).to_url("services");
     Item::new(html! { a href=(url) { (facility.display_name) } })
         .meta(&[
             &places::institution_label(&facility.institution),

@@ -7,7 +7,7 @@ use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult};
 use crate::request::fields::with;
 use crate::ui::{self, Button, Card, Field, Item, Notice};
-use api::names::last_segment;
+use api::names::NameField;
 use api::v1;
 use i18n::{Message, t};
 use maud::html;
@@ -42,11 +42,8 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
         let rows = all.institutions.iter().map(|it| Item::link(&it.display_name, url(it)));
         return context.page(t!(context, "web-operator-holidays"), Card::default().list(rows));
     };
-    let current = all
-        .institutions
-        .iter()
-        .find(|it| last_segment(&it.name) == code)
-        .ok_or(PageError::NotFound)?;
+    let current =
+        all.institutions.iter().find(|it| it.name.code() == code).ok_or(PageError::NotFound)?;
     if !context.is_post() {
         return render(context, current, None);
     }
@@ -79,7 +76,7 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
 }
 
 fn url(institution: &v1::Institution) -> String {
-    with("of", last_segment(&institution.name)).to_url("holidays")
+    with("of", institution.name.code()).to_url("holidays")
 }
 
 /// Renders an institution's holidays. `failure` names the field at fault, if there is one.
@@ -88,7 +85,7 @@ fn render(
     institution: &v1::Institution,
     failure: Option<&(Option<&str>, PageError)>,
 ) -> PageResult {
-    let code = last_segment(&institution.name);
+    let code = institution.name.code();
     let error = |field| failure.filter(|(at, _)| *at == field).map(|(_, it)| it.message(context));
     let days: Vec<_> = institution.holidays.iter().flat_map(|it| &it.days).collect();
     let rows = days.iter().map(|day| {

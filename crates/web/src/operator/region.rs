@@ -11,7 +11,7 @@ use crate::limits::ROWS_MAX;
 use crate::request::context::RequestContext;
 use crate::request::error::PageResult;
 use crate::ui::{self, Button, Card, Icon, Table, Tag};
-use api::names::last_segment;
+use api::names::{NameField, last_segment};
 use api::v1::{self, RegionOccupancy};
 use i18n::{Message, t};
 use maud::{Markup, html};
@@ -81,7 +81,7 @@ fn breadcrumbs(context: &RequestContext<'_>, total: &RegionOccupancy) -> Markup 
 
 fn contact(hospital: &RegionOccupancy) -> Markup {
     let institution = places::institution_label(&hospital.institution);
-    ui::meta(&[&institution, &last_segment(&hospital.name), &ui::telephone(&hospital.telephone)])
+    ui::meta(&[&institution, &hospital.name.clues(), &ui::telephone(&hospital.telephone)])
 }
 
 fn tiles(context: &RequestContext<'_>, region: &Region) -> Markup {
@@ -167,7 +167,7 @@ fn table(
         th scope="row" { (name(region)) }
         td { (figures::meter(region)) }
         td {
-            (number(beds.free, u64::from(beds.free) * 10 < beds.reporting.into()))
+            (number(beds.free, u64::from(beds.free) * 10 < u64::from(beds.reporting)))
             " " span.unit { (ui::optional(change)) }
         }
         td { (context.format_count(beds.reporting)) }

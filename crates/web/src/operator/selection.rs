@@ -7,6 +7,7 @@ use crate::request::error::{PageError, Required};
 use crate::request::fields::{Flag, with};
 use crate::request::portal::HOME;
 use crate::ui::{self, TabLink};
+use api::names::{Name, NameField};
 use api::v1::{self, BedArea};
 use i18n::t;
 use maud::{Markup, html};
@@ -69,7 +70,7 @@ impl RegionSelection {
         BedArea::try_from(area).map_err(|_| PageError::NotFound)?;
 
         let (region, screen) = match (query.hospital, query.state) {
-            (Some(clues), _) => (format!("facilities/{clues}"), Screen::Figures),
+            (Some(clues), _) => (Name::Facility(&clues).to_string(), Screen::Figures),
             (None, Some(code)) if geography::find_state(&code).is_some() => (code, Screen::State),
             (None, Some(_)) => return Err(PageError::NotFound),
             (None, None) => (String::new(), Screen::Wall),
@@ -135,7 +136,7 @@ impl RegionSelection {
 
 /// Returns the URL of the page that suspends and resumes a facility's services.
 pub fn status_url(facility: &str) -> String {
-    with("hospital", api::names::last_segment(facility)).to_url("status")
+    with("hospital", facility.clues()).to_url("status")
 }
 
 /// Returns an area's name.
@@ -154,7 +155,7 @@ pub fn area_url(context: &RequestContext<'_>, area: i32) -> String {
 /// Returns the URL of a region's page, keeping the selected bed area. `region` is the region's name
 /// in the API.
 pub fn region_url(context: &RequestContext<'_>, region: &str) -> String {
-    let (field, value) = match region.strip_prefix("facilities/") {
+    let (field, value) = match region.resource().and_then(Name::clues) {
         Some(clues) => ("hospital", clues),
         None if region.is_empty() => ("all", "1"),
         None => ("state", region),

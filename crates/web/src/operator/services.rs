@@ -9,7 +9,7 @@ use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult, Required};
 use crate::request::fields::{Fields, Flag};
 use crate::ui::{self, Button, Card, Field, Icon, Item, Notice, Tag};
-use api::names::last_segment;
+use api::names::{Name, NameField};
 use api::v1;
 use i18n::t;
 use input::{catalogue, values};
@@ -70,7 +70,7 @@ fn render_services(context: &RequestContext<'_>, facility: &v1::Facility) -> Mar
 
 /// Returns a service's row. With `hidden` fields, it has the form that closes or reopens it.
 fn row(context: &RequestContext<'_>, service: &v1::Service, hidden: Option<&Fields>) -> Item {
-    let code = last_segment(&service.name);
+    let code = service.name.code();
     let is_closed = service.status() == v1::ServiceStatus::Closed;
 
     Item::new(context.kind_label(service.kind)).meta(&[&code]).end(html! {
@@ -95,7 +95,7 @@ async fn fetch_facility(
     clues: &str,
 ) -> Result<v1::Facility, PageError> {
     let clues = values::parse_clues(clues.trim()).map_err(|error| context.invalid_input(&error))?;
-    let name = format!("facilities/{clues}");
+    let name = Name::Facility(clues.as_str()).to_string();
     let consistency = linearizable();
 
     let found = rpc!(context, Catalogue.get_facility(GetFacilityRequest { name, consistency }))?;
@@ -110,7 +110,7 @@ async fn apply(
 ) -> Result<Fields, PageError> {
     let next = context.fields.only(&["clues", "service"]);
     if let Some(code) = &form.service {
-        let name = format!("{}/services/{code}", facility.name);
+        let name = Name::Service { clues: facility.name.clues(), code }.to_string();
         if form.reopen.is_set() {
             undo_closure(context, &name).await?;
             rpc_write!(
@@ -148,7 +148,7 @@ fn describe_change(
     facility: &v1::Facility,
 ) -> Option<String> {
     let code = form.added.as_ref().or(form.service.as_ref())?;
-    let service = facility.services.iter().find(|it| last_segment(&it.name) == code)?;
+    let service = facility.services.iter().find(|it| it.name.code() == code)?;
 
     Some(match service.status() {
         _ if form.added.is_some() => t!(context, "web-operator-service-added", code),

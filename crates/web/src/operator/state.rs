@@ -13,6 +13,7 @@ use crate::request::error::{PageError, PageResult};
 use crate::request::fields::with;
 use crate::request::portal::HOME;
 use crate::ui::{Button, Card, Facts, Item};
+use api::names::NameField;
 use api::v1;
 use geography::Outline;
 use i18n::t;
@@ -121,7 +122,7 @@ pub async fn page(context: &RequestContext<'_>, selection: RegionSelection) -> P
 
 /// Returns the URL of a hospital's figures for all its beds.
 fn hospital_url(hospital: &v1::RegionOccupancy) -> String {
-    with("hospital", api::names::last_segment(&hospital.name)).with("area", 0).to_url(HOME)
+    with("hospital", hospital.name.clues()).with("area", 0).to_url(HOME)
 }
 
 fn map_card(

@@ -3,7 +3,6 @@
 use crate::components::booking::{self, BookingView, waiting};
 use crate::components::{consent, datetime, hours, patients, places, representatives};
 use crate::referrals;
-use crate::request::calls::facility_prefix;
 use crate::request::cases::Case;
 use crate::request::context::RequestContext;
 use crate::request::error::{PageError, none_if_rejected};
@@ -11,6 +10,7 @@ use crate::request::fields::with;
 use crate::request::portal::Portal;
 use crate::translation::capitalize;
 use crate::ui::{self, Button, Card, Facts, Icon, Item, Step, Tag};
+use api::names::NameField;
 use api::v1::{self, CommitmentStatus as Status, ReferralStage as Stage};
 use i18n::t;
 use maud::{Markup, html};
@@ -55,7 +55,7 @@ fn visit_row(context: &RequestContext<'_>, view: &BookingView) -> Option<Item> {
     let visit = &view.commitment;
     let start = visit.slot_start_time?;
     let date = hours::local_date(start, view.zone());
-    let is_here = facility_prefix(&visit.service) == context.caller.facility;
+    let is_here = visit.service.facility_name() == context.caller.facility;
     let kind = context.kind_label(view.kind());
     let doctor = ui::optional(view.practitioner.as_ref().map(|it| &it.text));
     let place = ui::optional((!is_here).then_some(&view.facility.display_name));
@@ -143,7 +143,7 @@ fn referral_row(context: &RequestContext<'_>, referral: &v1::Referral) -> Item {
     // Only a facility that takes part in a referral can open it without its patient.
     let own = &context.caller.facility;
     let is_party = referral.origin == *own
-        || referral.offers.iter().any(|it| facility_prefix(&it.service) == own);
+        || referral.offers.iter().any(|it| it.service.facility_name() == own);
     let need = context.need_label(referral.need.as_ref());
     let item =
         if is_party { Item::link(need, referrals::url(referral.id)) } else { Item::new(need) };

@@ -11,6 +11,7 @@ use crate::request::error::{PageError, PageResult, none_if_rejected};
 use crate::request::fields::with;
 use crate::request::portal::{HOME, Portal};
 use crate::ui::{self, Button, Icon, Notice, PatientBanner, Tag};
+use api::names::Name;
 use api::v1;
 use i18n::t;
 use maud::{Markup, Render, html};
@@ -72,7 +73,7 @@ pub async fn render(context: &RequestContext<'_>) -> PageResult {
 
 async fn open_booking(context: &RequestContext<'_>, id: u64) -> PageResult {
     let booking = context
-        .fetch_booking(&format!("bookings/{id}"), linearizable())
+        .fetch_booking(&Name::Booking(id).to_string(), linearizable())
         .await?
         .commitment
         .filter(|it| !it.person.is_empty())

@@ -18,6 +18,7 @@ use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult, Required};
 use crate::request::fields::with;
 use crate::request::portal::Portal;
+use api::names::Name;
 use api::v1;
 
 routes! {
@@ -51,14 +52,14 @@ pub async fn fetch_referral(context: &RequestContext<'_>) -> Result<v1::Referral
 
 /// Fetches a referral by ID.
 pub async fn fetch(context: &RequestContext<'_>, id: u64) -> Result<v1::Referral, PageError> {
-    let name = format!("referrals/{id}");
+    let name = Name::Referral(id).to_string();
     let consistency = linearizable();
     let response = rpc!(context, Referrals.get_referral(GetReferralRequest { name, consistency }))?;
     response.referral.required("referral")
 }
 
 fn requested_name(context: &RequestContext<'_>) -> Result<String, PageError> {
-    Ok(format!("referrals/{}", context.required_field::<u64>("id")?))
+    Ok(Name::Referral(context.required_field::<u64>("id")?).to_string())
 }
 
 /// Applies the findings of the newest transfer note, which never lower the level that staff chose.

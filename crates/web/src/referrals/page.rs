@@ -7,11 +7,12 @@ use crate::components::attachments::ReferralFiles;
 use crate::components::page::Page;
 use crate::components::pathway;
 use crate::components::patients::PatientsByCase;
-use crate::request::calls::{FacilityDirectory, facility_prefix, linearizable};
+use crate::request::calls::{FacilityDirectory, linearizable};
 use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult};
 use crate::request::fields::with;
 use crate::ui::{self, Button, Card, Facts, Icon, Notice, PatientBanner};
+use api::names::NameField;
 use api::v1::{self, NoteKind, OfferAnswer, ReferralStage as Stage};
 use i18n::t;
 use maud::{Markup, Render, html};
@@ -68,7 +69,12 @@ impl ReferralView {
                 view.writable_kinds = response.writable_kinds().collect();
                 view.notes = response.notes;
             }
-            Err(error) => view.notes_error = Some(error.message(context)),
+            Err(error) => {
+                if error.is_outage() {
+                    context.report_unavailable(t!("web-unavailable-notes"));
+                }
+                view.notes_error = Some(error.message(context));
+            }
         }
 
         let chosen = context.fields.text("chosen").to_owned();
@@ -81,7 +87,9 @@ impl ReferralView {
 
         if item.stage() == Stage::Returned || (view.is_due() && !view.is_for_bed()) {
             let response = context.fetch_booking(&item.commitment, linearizable()).await;
-            view.booking = context.optional(t!("web-unavailable-booking"), response).and_then(|response| response.commitment);
+            view.booking = context
+                .optional(t!("web-unavailable-booking"), response)
+                .and_then(|response| response.commitment);
         }
         Ok(view)
     }
@@ -114,8 +122,7 @@ impl ReferralView {
 
     /// Returns the facility that accepted the patient or gave advice, or an empty string.
     pub fn receiver(&self) -> &str {
-        self.accepted_offer()
-            .map_or(&self.item.replying_facility, |it| facility_prefix(&it.service))
+        self.accepted_offer().map_or(&self.item.replying_facility, |it| it.service.facility_name())
     }
 
     /// Whether the referral is for a bed.

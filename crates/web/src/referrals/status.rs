@@ -3,9 +3,9 @@
 use super::page::ReferralView;
 use crate::components::offers::best_per_facility;
 use crate::components::{booking, datetime, pathway, places};
-use crate::request::calls::facility_prefix;
 use crate::request::context::RequestContext;
 use crate::ui::{self, Card, Countdown, Facts, Item, Tag};
+use api::names::NameField;
 use api::v1::{self, BedAlert, OfferAnswer, ReferralStage as Stage, TreatmentTier};
 use i18n::t;
 use ledger::model::Moment;
@@ -128,7 +128,7 @@ pub fn facts(context: &RequestContext<'_>, view: &ReferralView, reader: &str) ->
 /// Renders the other hospitals: those that were asked, and the nearest that can stabilise.
 pub fn other_hospitals(context: &RequestContext<'_>, view: &ReferralView) -> Markup {
     let item = &view.item;
-    let is_other = |ward: &str| !ward.is_empty() && facility_prefix(ward) != view.receiver();
+    let is_other = |ward: &str| !ward.is_empty() && ward.facility_name() != view.receiver();
     let row = |ward: &str| {
         let v1::Facility { display_name, institution, telephone, .. } = view.directory.get(ward);
         let institution = places::institution_label(institution);

@@ -11,7 +11,7 @@ use crate::request::error::{PageError, PageResult, Required};
 use crate::request::fields::{Fields, with};
 use crate::ui::{self, Button, Card, Field, Icon, Item, SortOrder, Table, Tag};
 use api::limits::REPORT_COUNT_MIN;
-use api::names::last_segment;
+use api::names::{NameField, last_segment};
 use api::v1::{self, FigureKind};
 use geography::STATES;
 use i18n::{Message, t};
@@ -44,7 +44,7 @@ struct View {
 async fn load(context: &RequestContext<'_>) -> Result<View, PageError> {
     let mut query: Query = context.form()?;
     if query.place.is_empty() {
-        let own = last_segment(&context.caller.facility);
+        let own = context.caller.facility.clues();
         let state = STATES.iter().find(|state| own.starts_with(state.clues_prefix));
         query.place = state.map_or(COUNTRY, |state| state.clues_prefix).to_owned();
     }
@@ -165,7 +165,7 @@ fn ranking(context: &RequestContext<'_>, View { query, sort, table, fields }: &V
 
     let shown = table.hospitals.iter().skip(query.from).take(REPORT_HOSPITALS_MAX);
     let rows = html! { @for row in shown { tr {
-        @let url = period.clone().with("place", last_segment(&row.facility)).to_url("report");
+        @let url = period.clone().with("place", row.facility.clues()).to_url("report");
         th scope="row" { a href=(url) { (row.display_name) } }
         td { (institution_label(&row.institution)) }
         @for (key, most) in &columns {

@@ -6,7 +6,7 @@ use crate::request::error::PageError;
 use crate::request::fields::Fields;
 use crate::request::portal::Portal;
 use crate::ui::{self, Button, Field};
-use api::names::last_segment;
+use api::names::{Name, NameField};
 use api::v1;
 use geography::STATES;
 use http::StatusCode;
@@ -47,7 +47,7 @@ pub async fn readable_institutions(
         own.is_empty() && matches!(context.portal, Some(Portal::Operations | Portal::Auditor));
     let mut institutions: Vec<v1::Institution> =
         rpc_list!(context, Catalogue.list_institutions(ListInstitutionsRequest {}).institutions);
-    institutions.retain(|it| is_national || last_segment(&it.name) == own);
+    institutions.retain(|it| is_national || it.name.code() == own);
     Ok(institutions)
 }
 
@@ -58,7 +58,7 @@ impl Filter {
             _ => Some(context.own_facility().await?),
         };
         let (own_place, own_institution) = match &own_facility {
-            Some(own) => (last_segment(&own.name), last_segment(&own.institution)),
+            Some(own) => (own.name.clues(), own.institution.code()),
             None => (COUNTRY, context.caller.institution_code.as_str()),
         };
         let institutions = readable_institutions(context, own_institution).await?;
@@ -115,10 +115,11 @@ impl Filter {
     ) -> Result<v1::GetReportResponse, PageError> {
         let region = match self.query.place.as_str() {
             COUNTRY => String::new(),
-            clues if self.is_facility() => format!("facilities/{clues}"),
+            clues if self.is_facility() => Name::Facility(clues).to_string(),
             state => state.to_owned(),
         };
-        let institution = self.institution().map_or("".into(), |it| format!("institutions/{it}"));
+        let institution =
+            self.institution().map_or("".into(), |it| Name::Institution(it).to_string());
         rpc!(
             context,
             Reports.get_report(GetReportRequest {
@@ -134,15 +135,14 @@ impl Filter {
     pub fn form(&self, context: &RequestContext<'_>, place_name: &str) -> Markup {
         let Query { place, institution, from, until, .. } = &self.query;
         let own = self.own_facility.iter();
-        let mut places = Vec::from_iter(own.map(|it| (last_segment(&it.name), &*it.display_name)));
+        let mut places = Vec::from_iter(own.map(|it| (it.name.clues(), &*it.display_name)));
         if self.is_facility() && places.iter().all(|(code, _)| code != place) {
             places.push((place, place_name));
         }
         places.push((COUNTRY, t!(context, "web-report-country")));
         places.extend(STATES.iter().map(|state| (state.clues_prefix, state.name)));
         let mut codes = vec![("", t!(context, "web-report-all-institutions"))];
-        codes
-            .extend(self.institutions.iter().map(|it| (last_segment(&it.name), &*it.display_name)));
+        codes.extend(self.institutions.iter().map(|it| (it.name.code(), &*it.display_name)));
 
         html! { form.stack action="report" {
             (Field::select("place", t!(context, "web-report-place"), places).value(place))

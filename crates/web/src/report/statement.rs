@@ -10,7 +10,7 @@ use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult, Required};
 use crate::request::fields::{Fields, with};
 use crate::ui::{self, Button, Card, Field, Icon, Item, Notice, Table, Tag};
-use api::names::last_segment;
+use api::names::{Name, NameField};
 use api::v1;
 use i18n::{Message, t};
 use maud::{Markup, html};
@@ -28,7 +28,7 @@ struct Query {
 }
 
 fn institution_name(code: &str) -> String {
-    if code.is_empty() { String::new() } else { format!("institutions/{code}") }
+    if code.is_empty() { String::new() } else { Name::Institution(code).to_string() }
 }
 
 pub async fn page(context: &RequestContext<'_>) -> PageResult {
@@ -55,9 +55,8 @@ fn render(
     institutions: &[v1::Institution],
 ) -> PageResult {
     let month = statement.month.as_ref().required("month")?;
-    let own = last_segment(&statement.institution);
-    let choices =
-        institutions.iter().map(|it| (last_segment(&it.name), institution_label(&it.name)));
+    let own = statement.institution.code();
+    let choices = institutions.iter().map(|it| (it.name.code(), institution_label(&it.name)));
     let recent = months::choices(context, &month.month);
     let controls = html! {
         @if institutions.len() > 1 {
@@ -144,7 +143,7 @@ fn export_form(
     statement: &v1::GetStatementResponse,
     month: &str,
 ) -> Markup {
-    let codes = statement.totals.iter().map(|row| last_segment(&row.counterpart));
+    let codes = statement.totals.iter().map(|row| row.counterpart.code());
     let mut counterparts: Vec<_> =
         codes.filter(|code| !code.is_empty()).map(|code| (code, institution_label(code))).collect();
     counterparts.push(("", t!(context, "web-report-all-institutions")));
@@ -154,7 +153,7 @@ fn export_form(
     let mut days = vec![t!(context, "web-report-whole-month").to_owned()];
     days.extend(months::dates(month).into_iter().map(|date| context.format_day(date)));
 
-    let fields = with("institution", last_segment(&statement.institution)).with("month", month);
+    let fields = with("institution", statement.institution.code()).with("month", month);
     html! { form.stack action="statement.csv" {
         (ui::hidden_inputs(&fields))
         (Field::select("counterpart", t!(context, "web-report-counterpart"), counterparts)

@@ -3,8 +3,9 @@
 use crate::limits::PAGES_MAX;
 use crate::request::context::RequestContext;
 use crate::request::error::{PageError, Required};
-use api::{Caller, PageRequest, PageResponse, Pager, RawCall, RawReply, v1};
+use api::names::NameField;
 use api::v1::consistency::Want;
+use api::{Caller, PageRequest, PageResponse, Pager, RawCall, RawReply, v1};
 use http::{HeaderMap, HeaderValue, header};
 use prost::bytes::Bytes;
 use std::collections::{BTreeMap, BTreeSet};
@@ -152,7 +153,7 @@ impl RequestContext<'_> {
         name: &str,
         consistency: Option<v1::Consistency>,
     ) -> Result<v1::Facility, PageError> {
-        let name = facility_prefix(name).to_owned();
+        let name = name.facility_name().to_owned();
         let fetched = rpc!(self, Catalogue.get_facility(GetFacilityRequest { name, consistency }))?;
         fetched.facility.required("facility")
     }
@@ -162,7 +163,7 @@ impl RequestContext<'_> {
         &self,
         names: Vec<&String>,
     ) -> Result<FacilityDirectory, PageError> {
-        let mut names: BTreeSet<_> = names.into_iter().map(|name| facility_prefix(name)).collect();
+        let mut names: BTreeSet<_> = names.into_iter().map(|name| name.facility_name()).collect();
         names.remove("");
         let mut fetched = FacilityDirectory::default();
         for name in names {
@@ -187,13 +188,8 @@ pub struct FacilityDirectory {
 impl FacilityDirectory {
     /// Returns the facility that a resource name belongs to, or an empty one for an empty name.
     pub fn get(&self, name: &str) -> &v1::Facility {
-        self.by_name.get(facility_prefix(name)).unwrap_or(&self.empty)
+        self.by_name.get(name.facility_name()).unwrap_or(&self.empty)
     }
-}
-
-/// Returns the `facilities/{clues}` prefix of a resource name.
-pub fn facility_prefix(name: &str) -> &str {
-    name.match_indices('/').nth(1).map_or(name, |(end, _)| &name[..end])
 }
 
 /// Requests a read at this revision or later.

@@ -3,6 +3,7 @@
 use crate::request::calls::{linearizable, reference_by_id};
 use crate::request::context::RequestContext;
 use crate::request::error::{PageError, Required, none_if_forbidden};
+use api::names::Name;
 use api::v1;
 use prost::bytes::Bytes;
 
@@ -24,7 +25,7 @@ impl RequestContext<'_> {
     /// Returns the number that a booking has after all its moves. It is `id` itself if the user
     /// cannot read that booking.
     pub async fn current_booking_id(&self, id: u64) -> Result<u64, PageError> {
-        let name = format!("bookings/{id}");
+        let name = Name::Booking(id).to_string();
         let consistency = linearizable();
         let found = rpc!(
             self,

@@ -9,7 +9,7 @@ use crate::request::fields::{Fields, with};
 use crate::request::portal::HOME;
 use crate::ui::{self, Alert, Button, Facts, Icon, Notice, Table, Tag};
 use api::convert::acknowledgement::awaited;
-use api::names::last_segment;
+use api::names::{Name, NameField};
 use api::v1::{self, ErrorReason};
 use i18n::t;
 use maud::{Markup, Render, html};
@@ -41,7 +41,8 @@ pub async fn fetch_incidents<'a>(
     for name in names {
         let found = rpc!(context, Incidents.get_incident(GetIncidentRequest { name: name.into() }));
         let referrals = all.iter().copied().filter(|it| it.incident == name).collect();
-        let record = context.optional(t!("web-unavailable-incident"), found).and_then(|it| it.incident);
+        let record =
+            context.optional(t!("web-unavailable-incident"), found).and_then(|it| it.incident);
         incidents.push(Incident { name, record, referrals });
     }
     incidents
@@ -103,12 +104,12 @@ fn render_incident(context: &RequestContext<'_>, incident: &Incident<'_>) -> Mar
         t!(context, "web-ward-mass-casualty")
     };
     let description = record.as_ref().map_or(kind, |it| &it.title);
-    let url = with("id", last_segment(name)).to_url("incident");
+    let url = with("id", name.id()).to_url("incident");
     let link = Button::link(t!(context, "web-ward-see-wristbands"), url).icon(Icon::Card);
 
     let mut seen = Fields::default();
     for (referral, owed) in referrals.iter().filter_map(|it| Some((it, awaited(it)?))) {
-        let shown = format!("{}.{}", referral.urgency, last_segment(&owed.ward));
+        let shown = format!("{}.{}", referral.urgency, owed.ward.code());
         seen = seen.with(&format!("{SEEN_PREFIX}{}", referral.id), shown);
     }
     if seen.iter().next().is_none() {
@@ -164,8 +165,9 @@ pub async fn acknowledge_incident(context: &RequestContext<'_>) -> PageResult {
         let result = rpc!(
             context,
             Referrals.acknowledge_referral(AcknowledgeReferralRequest {
-                name: format!("referrals/{id}"),
-                ward: format!("{}/services/{ward}", context.caller.facility),
+                name: Name::Referral(id.parse().map_err(|_| PageError::NotFound)?).to_string(),
+                ward: Name::Service { clues: context.caller.facility.clues(), code: ward }
+                    .to_string(),
                 urgency: urgency.parse().map_err(|_| PageError::NotFound)?,
                 request_id: context.request_id(step)?,
             })

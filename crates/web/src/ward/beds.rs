@@ -5,12 +5,13 @@ use super::count::{BedCounts, BedState};
 use super::record;
 use super::wards::{self, MOVE_BUTTONS, Ward};
 use crate::components::layout;
-use crate::request::calls::{facility_prefix, linearizable, min_revision};
+use crate::request::calls::{linearizable, min_revision};
 use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult, Required};
 use crate::request::fields::{Fields, with};
 use crate::request::portal::HOME;
 use crate::ui::{self, Button, Field, Notice};
+use api::names::{NameField, last_segment};
 use api::v1;
 use http::StatusCode;
 use i18n::t;
@@ -31,7 +32,7 @@ pub async fn read_ward(
     // Reject a ward of another facility, because the counts below are computed from the bookings of
     // the caller's facility.
     let facility = context.own_facility().await?;
-    if facility_prefix(name) != facility.name {
+    if name.facility_name() != facility.name {
         return Err(PageError::NotFound);
     }
     let label = context.service_label(&facility, name);
@@ -83,14 +84,14 @@ async fn report_and_redirect(
 ) -> PageResult {
     let name = context.fields.text("ward");
     let revision = report(context, name, count).await?;
-    let code = api::names::last_segment(name);
+    let code = last_segment(name);
     let mut query = notice.with("at", revision).with("open", code);
     if let Some(count) = count {
         query = query.with("seen", count.version_token());
     }
 
     let url = query.to_url(HOME);
-    let is_facility = name == facility_prefix(name);
+    let is_facility = name == name.facility_name();
     layout::redirect(&format!("{url}#{}", if is_facility { "beds" } else { code }))
 }
 

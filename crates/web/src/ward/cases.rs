@@ -5,7 +5,7 @@ use crate::components::datetime;
 use crate::request::context::RequestContext;
 use crate::request::error::PageError;
 use api::convert::acknowledgement;
-use api::names::last_segment;
+use api::names::NameField;
 use api::v1::{self, CommitmentStatus as Status};
 use i18n::t;
 use maud::{Markup, html};
@@ -109,7 +109,7 @@ pub async fn fetch_referrals(
 /// Returns the number by which staff refer to a patient's case: the referral's ID or, without a
 /// referral, the booking's ID.
 pub fn case_number(context: &RequestContext<'_>, referral: &str, booking: u64) -> String {
-    match last_segment(referral) {
+    match referral.id() {
         "" => format!("{} {booking}", t!(context, "web-booking-number")),
         id => t!(context, "web-ward-referral-id", id),
     }
@@ -118,7 +118,7 @@ pub fn case_number(context: &RequestContext<'_>, referral: &str, booking: u64) -
 /// Renders a case's number, linked to its referral's page if it has one.
 pub fn case_link(context: &RequestContext<'_>, referral: &str, booking: u64) -> Markup {
     let number = html! { strong { (case_number(context, referral, booking)) } };
-    match last_segment(referral) {
+    match referral.id() {
         "" => number,
         id => html! { a href=(crate::referrals::url(id)) { (number) } },
     }

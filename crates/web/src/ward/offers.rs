@@ -8,13 +8,13 @@ use super::{inbox, notice};
 use crate::components::tabs::{self, Tab};
 use crate::components::{datetime, layout, pathway, places};
 use crate::referrals::ward_fit;
-use crate::request::calls::{facility_prefix, linearizable};
+use crate::request::calls::linearizable;
 use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult};
 use crate::request::fields::{Fields, with};
 use crate::request::portal::HOME;
 use crate::ui::{self, Button, Icon, Notice, Tag};
-use api::names::last_segment;
+use api::names::{Name, NameField};
 use api::v1;
 use i18n::t;
 use maud::{Markup, Render, html};
@@ -134,7 +134,7 @@ pub fn render_answers(
     facility: &v1::Facility,
     wards: &[Ward],
 ) -> Markup {
-    let id = last_segment(referral);
+    let id = referral.id();
     let mut buttons = offers.iter().enumerate().map(|(index, offer)| {
         let ward = wards.iter().find(|ward| ward.capacity.name == offer.service);
         let label = html! { span {
@@ -202,7 +202,7 @@ pub async fn answer(context: &RequestContext<'_>) -> PageResult {
     };
 
     let is_wanted = |offer: &&v1::Offer| {
-        facility_prefix(&offer.service) == facility
+        offer.service.facility_name() == facility
             && chosen.is_none_or(|number| number == offer.number)
             && (offer.answer() == v1::OfferAnswer::Open
                 || !accepted && offer.answer() == v1::OfferAnswer::Agreed)
@@ -234,9 +234,9 @@ pub async fn answer(context: &RequestContext<'_>) -> PageResult {
 }
 
 fn acceptance_fields(commitment: &str) -> Fields {
-    match commitment.strip_prefix("bookings/") {
-        Some(id) => with("answer", "accepted").with("id", id),
-        None => with("answer", "agreed"),
+    match commitment.resource() {
+        Some(Name::Booking(id)) => with("answer", "accepted").with("id", id),
+        _ => with("answer", "agreed"),
     }
 }
 

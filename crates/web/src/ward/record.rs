@@ -10,7 +10,7 @@ use crate::request::error::{PageError, PageResult, Required};
 use crate::request::fields::{Fields, with};
 use crate::request::portal::HOME;
 use crate::ui::{self, Button, Card, Field, Item, Notice};
-use api::names::last_segment;
+use api::names::{Name, NameField};
 use api::v1::{self, CommitmentStatus as Status};
 use http::StatusCode;
 use i18n::{Message, t};
@@ -47,9 +47,7 @@ impl BookingAction {
 
     /// Returns the fields of the notice that confirms this action.
     fn notice(self, booking: &v1::Commitment) -> Fields {
-        with("done", self.code())
-            .with("id", booking.id)
-            .with("referral", last_segment(&booking.referral))
+        with("done", self.code()).with("id", booking.id).with("referral", booking.referral.id())
     }
 
     /// Returns the fields of a form that records this action and returns to the page `back`.
@@ -265,7 +263,7 @@ async fn write(
     step: BookingAction,
     is_undo: bool,
 ) -> Result<u64, PageError> {
-    let name = format!("bookings/{}", booking.id);
+    let name = Name::Booking(booking.id).to_string();
     let response = match step {
         _ if is_undo => {
             let recorded = step.status_transition().1.into();

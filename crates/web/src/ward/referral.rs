@@ -6,13 +6,12 @@ use crate::components::page::Page;
 use crate::referrals;
 use crate::referrals::next_step::Task;
 use crate::referrals::page::{PortalParts, ReferralView};
-use crate::request::calls::facility_prefix;
 use crate::request::context::RequestContext;
 use crate::request::error::PageResult;
 use crate::request::fields::with;
 use crate::ui::{self, Button, Notice};
 use api::convert::acknowledgement::awaited;
-use api::names::last_segment;
+use api::names::NameField;
 use api::v1::{OfferAnswer, ReferralStage as Stage};
 use i18n::t;
 use maud::html;
@@ -36,7 +35,7 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
         } },
         task: next_task(context, &view, &back),
         cards: html! { @if is_coming {
-            (record::earlier_arrival_form(context, last_segment(&item.commitment), &back))
+            (record::earlier_arrival_form(context, item.commitment.id(), &back))
         } },
         ..PortalParts::default()
     };
@@ -51,7 +50,7 @@ fn next_task(context: &RequestContext<'_>, view: &ReferralView, back: &str) -> O
     let item = &view.item;
     let here = context.caller.facility.as_str();
     let mut open: Vec<_> = item.offers.iter().collect();
-    open.retain(|it| it.answer() == OfferAnswer::Open && facility_prefix(&it.service) == here);
+    open.retain(|it| it.answer() == OfferAnswer::Open && it.service.facility_name() == here);
     if let Some(offer) = open.first().filter(|_| item.routine) {
         let answers = html! {
             (inbox::answer::accept_buttons(context, item.id, offer))
@@ -72,8 +71,7 @@ fn next_task(context: &RequestContext<'_>, view: &ReferralView, back: &str) -> O
         return Some(Task::new(t!("web-desk-telephone-now"), ui::optional(call)));
     }
 
-    let record =
-        |action| record::main_button(context, last_segment(&item.commitment), action, back);
+    let record = |action| record::main_button(context, item.commitment.id(), action, back);
     let (title, action) = match (item.stage(), view.is_for_bed()) {
         _ if view.receiver() != here => return None,
         _ if awaited(item).is_some() => {

@@ -8,7 +8,7 @@ use crate::request::context::RequestContext;
 use crate::request::error::PageError;
 use crate::request::fields::with;
 use crate::ui::{self, Button, Card, Icon, Notice, Tag};
-use api::names::last_segment;
+use api::names::NameField;
 use api::v1::{self, CommitmentStatus, Freshness};
 use i18n::{Message, t};
 use maud::{Markup, Render, html};
@@ -170,7 +170,7 @@ pub fn render_all(context: &RequestContext<'_>, wards: &[Ward]) -> Card {
     };
 
     Card::new(t!(context, "web-ward-beds-by-ward")).aside(aside).part(html! {
-        @if context.fields.text("open") == last_segment(facility) {
+        @if context.fields.text("open") == facility.clues() {
             div.body { (notice::render(context, t!(context, "web-ward-done-same"), "")) }
         }
         (ui::fill_patterns())
@@ -191,7 +191,7 @@ fn render_row(context: &RequestContext<'_>, ward: &Ward) -> Markup {
     let columns = || FIGURE_COLUMNS.into_iter().zip(ward.figures());
     let parts: Vec<_> = columns().map(|((class, _), beds)| (class, beds)).collect();
     let percent = percent_taken(ward.vacant(), ward.count.total()).filter(|_| ward.is_reporting());
-    let code = last_segment(&ward.capacity.name);
+    let code = ward.capacity.name.code();
     let is_open = context.fields.text("open") == code;
 
     html! { div id=(code) {

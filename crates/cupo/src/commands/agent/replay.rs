@@ -3,7 +3,7 @@
 use crate::commands::table_files;
 use crate::commands::{CommandError, Context, GlobalOptions};
 use agent::{MessageEffect, Replay, Site, WardSummary};
-use api::names::last_segment;
+use api::names::NameField;
 use clap::Args;
 use errors::Exit;
 use i18n::{Language, localize, t};
@@ -73,7 +73,7 @@ pub async fn run(common: &GlobalOptions, args: &ReplayArgs) -> Result<Exit, Comm
         Some(clues) => context.get_facility(clues).await?.services,
         None => Vec::new(),
     };
-    let services: Vec<_> = services.iter().map(|known| last_segment(&known.name)).collect();
+    let services: Vec<_> = services.iter().map(|known| known.name.code()).collect();
     let proposal = replay.proposal(&services);
     if args.propose {
         io::Write::write_all(&mut io::stdout(), proposal.as_bytes())?;

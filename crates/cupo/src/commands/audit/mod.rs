@@ -8,6 +8,7 @@ use super::audit::file::ExportArgs;
 use super::audit::tail::TailArgs;
 use super::context::PageArgs;
 use super::{CommandError, Context};
+use api::names::Name;
 use api::v1;
 use api::v1::audit_service_client::AuditServiceClient;
 use api::v1::search_events_request::Of;
@@ -174,7 +175,8 @@ async fn search(
     last: Option<u64>,
     page: &PageArgs,
 ) -> Result<Exit, CommandError> {
-    let facility = filter.facility.map(|clues| Of::Facility(format!("facilities/{clues}")));
+    let facility =
+        filter.facility.map(|clues| Of::Facility(Name::Facility(clues.as_str()).to_string()));
     let request = v1::SearchEventsRequest {
         of: facility.or(filter.by.map(Of::Staff)).or(Some(Of::Withdrawals(filter.withdrawals))),
         last,

@@ -5,6 +5,7 @@ use super::get::BookingArg;
 use crate::commands::options::fields::{date_text, person_bytes};
 use crate::commands::place::slots::HoursFilter;
 use crate::commands::{CommandError, Context};
+use api::names::Name;
 use api::v1;
 use api::v1::booking_service_client::BookingServiceClient;
 use calendar::LocalDate;
@@ -120,7 +121,7 @@ pub async fn run(context: &Context, command: AppointmentCommand) -> Result<Exit,
     let policy_version = None;
     match command {
         AppointmentCommand::Attend { of, no } => {
-            let name = format!("bookings/{}", of.booking);
+            let name = Name::Booking(of.booking).to_string();
             let attending = Some(!no);
             let request = v1::ConfirmAttendanceRequest {
                 name,
@@ -172,7 +173,7 @@ pub async fn run(context: &Context, command: AppointmentCommand) -> Result<Exit,
         AppointmentCommand::Series(args) => book_series(context, args).await,
         AppointmentCommand::Connect(of) => print_connection(context, &of).await,
         AppointmentCommand::Modality { of, modality } => {
-            let name = format!("bookings/{}", of.booking);
+            let name = Name::Booking(of.booking).to_string();
             let modality = modality as i32;
             let request =
                 v1::SetModalityRequest { name, modality, policy_version, author, request_id };
@@ -183,8 +184,10 @@ pub async fn run(context: &Context, command: AppointmentCommand) -> Result<Exit,
 }
 
 async fn print_connection(context: &Context, args: &BookingArg) -> Result<Exit, CommandError> {
-    let request =
-        v1::GetBookingRequest { name: format!("bookings/{}", args.booking), consistency: LATEST };
+    let request = v1::GetBookingRequest {
+        name: Name::Booking(args.booking).to_string(),
+        consistency: LATEST,
+    };
     let response = request!(context, read, BookingServiceClient::get_booking, request)?;
     let Some((booking, teleconsultation)) = response.commitment.zip(response.teleconsultation)
     else {

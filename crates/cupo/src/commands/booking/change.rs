@@ -5,6 +5,7 @@ use super::get::BookingArg;
 use crate::commands::place::take;
 use crate::commands::place::take::FencedHold;
 use crate::commands::{CommandError, Context};
+use api::names::Name;
 use api::v1::booking_service_client::BookingServiceClient;
 use api::v1::{
     CancelBookingRequest, CancelSeriesRequest, CommitmentStatus, ConfirmHoldRequest,
@@ -130,7 +131,7 @@ pub async fn release(context: &Context, hold: &FencedHold) -> Result<Exit, Comma
 /// # Errors
 /// Fails if the call fails or is rejected.
 pub async fn run(context: &Context, change: &BookingChange) -> Result<Exit, CommandError> {
-    let name = |args: &BookingArg| format!("bookings/{}", args.booking);
+    let name = |args: &BookingArg| Name::Booking(args.booking).to_string();
     match change {
         BookingChange::Confirm(hold) => {
             let (author, request_id) = context.author_and_request_id();
@@ -245,7 +246,7 @@ async fn cancel_series(context: &Context, name: String) -> Result<Exit, CommandE
 async fn exchange(context: &Context, name: String, with: u64) -> Result<Exit, CommandError> {
     let (author, request_id) = context.author_and_request_id();
     let policy_version = None;
-    let other = format!("bookings/{with}");
+    let other = Name::Booking(with).to_string();
     let request = ExchangeBookingsRequest { name, other, policy_version, author, request_id };
     let response = request!(context, send, BookingServiceClient::exchange_bookings, request)?;
     if response.exchanged.is_empty() {
@@ -259,5 +260,5 @@ async fn exchange(context: &Context, name: String, with: u64) -> Result<Exit, Co
 }
 
 fn hold_name(hold: &FencedHold) -> String {
-    format!("holds/{}", hold.hold)
+    Name::Hold(hold.hold).to_string()
 }

@@ -3,6 +3,7 @@
 //! After a restore from backup, this finds acknowledged bookings that were lost.
 
 use crate::commands::{CommandError, Context};
+use api::names::{Name, last_segment};
 use api::v1::booking_service_client::BookingServiceClient;
 use api::v1::{Commitment, CommitmentStatus, ErrorReason, LookUpRequestRequest};
 use client::ClientError;
@@ -22,7 +23,7 @@ sheet! {
     /// A table row for a booking in the client's list that the cluster lacks or records
     /// differently.
     DIFFERENCE difference(listed: &ListedBooking, finding: Cell, status: Cell, place: Cell) {
-        let name = listed.number.map(|number| format!("bookings/{number}"));
+        let name = listed.number.map(|number| Name::Booking(number).to_string());
         "name" t!("column-difference-name") => Cell::text(name.unwrap_or_default());
         "request_id" t!("column-difference-request-id") => Cell::text(&listed.request);
         "finding" t!("column-difference-finding") => finding;
@@ -79,7 +80,7 @@ impl Context {
             None => self.booking_for_request(&listed.request).await?,
         };
         let Some(number) = number else { return Ok(LookupResult::NotFound) };
-        match self.get_commitment(&format!("bookings/{number}"), None).await {
+        match self.get_commitment(&Name::Booking(number).to_string(), None).await {
             Ok(commitment) => Ok(LookupResult::Found(Box::new(commitment))),
             Err(error) => match error.reason() {
                 Some(ErrorReason::UnknownCommitment) => Ok(LookupResult::NotFound),
@@ -163,7 +164,7 @@ impl ListedBooking {
     fn from_fields<'a>(field: impl Fn(&'static str) -> &'a str) -> Result<Self, Texts<String>> {
         let name = [field("name"), field("id")].into_iter().find(|name| !name.is_empty());
         let number = name.map(|name| {
-            api::names::last_segment(name)
+            last_segment(name)
                 .parse()
                 .map_err(|_| t!("cli-not-booking", name = format!("{name:?}")))
         });

@@ -2,6 +2,7 @@
 
 use crate::commands::referral::sheet;
 use crate::commands::{CommandError, Context};
+use api::names::{Name, NameField};
 use api::v1::booking_service_client::BookingServiceClient;
 use api::v1::consistency::Want;
 use api::v1::{Commitment, CommitmentStatus, Consistency, GetBookingRequest};
@@ -29,7 +30,7 @@ pub struct BookingArg {
 /// # Errors
 /// Fails if it does not exist or the call fails.
 pub async fn run(context: &Context, args: &BookingArg) -> Result<Exit, CommandError> {
-    let name = format!("bookings/{}", args.booking);
+    let name = Name::Booking(args.booking).to_string();
     let commitment = context.get_commitment(&name, None).await?;
     context.print_record(&tables::COMMITMENT, &tables::commitment(&commitment))?;
     Ok(Exit::Success)
@@ -45,7 +46,7 @@ pub async fn write_slip(
     args: &BookingArg,
     to: &Path,
 ) -> Result<Exit, CommandError> {
-    let name = format!("bookings/{}", args.booking);
+    let name = Name::Booking(args.booking).to_string();
     let request = GetBookingRequest { name, consistency: None };
     let response = request!(context, read, BookingServiceClient::get_booking, request)?;
     let mut booking = response.commitment.unwrap_or_default();
@@ -60,7 +61,7 @@ pub async fn write_slip(
         booking.time_zone.clone_from(&participant.time_zone);
         booking.service.clone_from(&participant.service);
     }
-    let facility = booking.service.split_once("/services/").map_or("", |(facility, _)| facility);
+    let facility = booking.service.facility_name();
     let destination = sheet::fetch_party(context, facility)
         .await?
         .ok_or(ClientError::IncompleteResponse { what: "service" })?;
@@ -76,7 +77,7 @@ impl Context {
     /// booking has already succeeded.
     pub async fn print_destination(&self, booking: &str, revision: u64) {
         let Ok(response) = self.get_commitment(booking, Some(revision)).await else { return };
-        let Some(Ok(clues)) = response.service.split('/').nth(1).map(Clues::parse) else { return };
+        let Ok(clues) = Clues::parse(response.service.clues()) else { return };
         if let Ok(facility) = self.get_facility(clues).await {
             let name = facility.display_name;
             let telephone = facility.telephone;

@@ -4,6 +4,7 @@
 use super::get::BookingArg;
 use crate::commands::context::PageArgs;
 use crate::commands::{CommandError, Context};
+use api::names::{Name, NameField};
 use api::time::timestamp;
 use api::v1::booking_service_client::BookingServiceClient;
 use api::v1::commitment_change::Kind;
@@ -28,8 +29,7 @@ use uuid::Uuid;
 pub async fn run(context: &Context, args: &BookingArg) -> Result<Exit, CommandError> {
     let response = fetch_booking_history(context, args.booking).await?;
     let mut events = response.histories.iter().flat_map(|history| &history.events);
-    let facility = events.find_map(|event| event.facility.strip_prefix("facilities/"));
-    let clues = facility.and_then(|code| Clues::parse(code).ok());
+    let clues = events.find_map(|event| Clues::parse(event.facility.clues()).ok());
     let zone = match clues {
         Some(clues) => context.get_facility(clues).await?.time_zone,
         None => String::new(),
@@ -90,7 +90,7 @@ pub async fn fetch_booking_history(
     id: u64,
 ) -> Result<ListBookingHistoryResponse, ClientError> {
     let page = PageArgs { page_size: limits::HISTORY_PAGE_MAX, page_token: String::new() };
-    fetch_history(context, By::Name(format!("bookings/{id}")), &page).await
+    fetch_history(context, By::Name(Name::Booking(id).to_string()), &page).await
 }
 
 async fn fetch_history(

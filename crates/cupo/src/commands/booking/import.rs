@@ -3,6 +3,7 @@
 use crate::commands::table_files::{read_table, with_file_name};
 use crate::commands::{CommandError, Context};
 use api::limits::IMPORT_TIMEOUT;
+use api::names::Name;
 use api::v1::booking_service_client::BookingServiceClient;
 use api::v1::catalogue_service_client::CatalogueServiceClient;
 use api::v1::staff_service_client::StaffServiceClient;
@@ -52,7 +53,7 @@ pub struct FacilityArg {
 
 impl FacilityArg {
     fn name(&self) -> String {
-        format!("facilities/{}", self.clues)
+        Name::Facility(self.clues.as_str()).to_string()
     }
 }
 

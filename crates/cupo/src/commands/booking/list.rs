@@ -4,6 +4,7 @@ use super::history;
 use crate::commands::context::PageArgs;
 use crate::commands::options::fields::date_text;
 use crate::commands::{CommandError, Context};
+use api::names::Name;
 use api::v1::booking_service_client::BookingServiceClient;
 use api::v1::{GetPractitionerDayRequest, ListBookingsRequest};
 use calendar::LocalDate;
@@ -62,7 +63,7 @@ async fn list_practitioner_day(
     practitioner: u32,
     day: Option<LocalDate>,
 ) -> Result<Exit, CommandError> {
-    let parent = format!("facilities/{clues}");
+    let parent = Name::Facility(clues.as_str()).to_string();
     let date = date_text(day);
     let request = GetPractitionerDayRequest { parent, practitioner, date, consistency: None };
     let response = request!(context, read, BookingServiceClient::get_practitioner_day, request)?;
@@ -83,7 +84,7 @@ async fn list_active(
     page: &PageArgs,
 ) -> Result<Exit, CommandError> {
     let request = ListBookingsRequest {
-        parent: format!("facilities/{clues}"),
+        parent: Name::Facility(clues.as_str()).to_string(),
         page_size: page.page_size,
         page_token: page.page_token.clone(),
         ..Default::default()

@@ -1,6 +1,7 @@
 //! `cupo booking resolve`: the final outcome of a request that got no response.
 
 use crate::commands::{CommandError, Context};
+use api::names::Name;
 use api::v1::booking_service_client::BookingServiceClient;
 use api::v1::{ErrorReason, ResolveRequestRequest};
 use client::ClientError;
@@ -19,7 +20,7 @@ pub(super) async fn run(context: &Context, id: Uuid) -> Result<Exit, CommandErro
     }
 
     let name = match outcome.commitment {
-        Some(booking) => format!("bookings/{booking}"),
+        Some(booking) => Name::Booking(booking).to_string(),
         None => format!("requests/{id}"),
     };
     context.print_changed(&name, outcome.revision)

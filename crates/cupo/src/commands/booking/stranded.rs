@@ -2,6 +2,7 @@
 
 use crate::commands::place::take;
 use crate::commands::{CommandError, Context};
+use api::names::Name;
 use api::v1::booking_service_client::BookingServiceClient;
 use api::v1::{
     GetStrandedBookingsRequest, GetStrandedBookingsResponse, GrantResponse, TransferBookingRequest,
@@ -19,7 +20,7 @@ use uuid::Uuid;
 /// # Errors
 /// Fails if the call fails.
 pub async fn run(context: &Context, clues: Clues) -> Result<Exit, CommandError> {
-    let response = fetch_stranded(context, &format!("facilities/{clues}")).await?;
+    let response = fetch_stranded(context, &Name::Facility(clues.as_str()).to_string()).await?;
     let rows: Vec<_> = response.bookings.iter().map(tables::stranded).collect();
     context.print_table(&tables::STRANDED, &rows)?;
     context.print_list_footer(rows.len(), String::new());
@@ -38,7 +39,7 @@ pub async fn run(context: &Context, clues: Clues) -> Result<Exit, CommandError> 
 /// Fails if a call fails. The bookings already moved are still printed.
 pub async fn move_all(context: &Context, clues: Clues) -> Result<Exit, CommandError> {
     let mut rows = Vec::new();
-    let total = move_each(context, &format!("facilities/{clues}"), &mut rows).await;
+    let total = move_each(context, &Name::Facility(clues.as_str()).to_string(), &mut rows).await;
     context.print_table(&EXCHANGED, &rows)?;
     let total = total?;
     print_remaining(context, total);

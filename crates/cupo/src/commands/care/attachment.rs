@@ -4,6 +4,7 @@ use super::OwnFacility;
 use super::document_sync::read_document;
 use crate::commands::credential::files::random_bytes;
 use crate::commands::{CommandError, Context};
+use api::names::{Name, NameField};
 use api::v1;
 use api::v1::document_service_client::DocumentServiceClient as Documents;
 use api::v1::study_service_client::StudyServiceClient as Studies;
@@ -133,7 +134,7 @@ async fn attach(
     let author = start.author;
     let unknown = || LocalError::impossible(t!("care-reason-unknown-document-request"));
     let mut name = start.parent.clone();
-    if name.starts_with("studies/") {
+    if let Some(Name::Study(_)) = name.resource() {
         let get = v1::GetStudyRequest { name, consistency: LATEST, author };
         name = request!(context, read, Studies::get_study, get)?.study.ok_or_else(unknown)?.result;
     }

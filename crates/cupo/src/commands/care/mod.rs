@@ -13,7 +13,7 @@ pub(super) mod study;
 
 use super::options::person_args::{PersonArgs, person_reference};
 use super::{CommandError, Context};
-use api::names::last_segment;
+use api::names::{Name, NameField};
 use api::v1::access_service_client::AccessServiceClient;
 use api::v1::catalogue_service_client::CatalogueServiceClient;
 use api::v1::{self, PersonReference};
@@ -44,7 +44,7 @@ impl OwnFacility {
         if clues.is_none() {
             let request = v1::GetCallerRequest {};
             let caller = request!(context, read, AccessServiceClient::get_caller, request)?;
-            clues = Clues::parse(last_segment(&caller.facility)).ok();
+            clues = Clues::parse(caller.facility.clues()).ok();
         }
         let missing = || LocalError::impossible(t!("care-cli-facility-missing"));
         let name = facility_name(clues.ok_or_else(missing)?);
@@ -55,7 +55,7 @@ impl OwnFacility {
 }
 
 fn facility_name(clues: Clues) -> String {
-    format!("facilities/{clues}")
+    Name::Facility(clues.as_str()).to_string()
 }
 
 /// Converts the arguments to a person reference, if they name a person.

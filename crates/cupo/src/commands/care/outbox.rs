@@ -6,7 +6,7 @@ use crate::limits::{
     SYNC_LISTED_FILES_MAX, SYNC_RECEIPT_BYTES_MAX, SYNC_SETTLE_TIME, SYNC_SETTLED_AGE,
     SYNC_UNMARKED_AGE,
 };
-use api::names::last_segment;
+use api::names::NameField;
 use api::v1::{DocumentRequest, DocumentRequestStatus as Status};
 use errors::LocalError;
 use i18n::{Texts, t};
@@ -244,7 +244,7 @@ fn answer_time(request: &DocumentRequest) -> Option<SystemTime> {
 }
 
 fn result_stem(request: &DocumentRequest) -> String {
-    format!("study-{}", last_segment(&request.study))
+    format!("study-{}", request.study.id())
 }
 
 fn hash(document: &[u8]) -> String {

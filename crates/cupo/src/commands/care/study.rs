@@ -5,6 +5,7 @@ use crate::commands::context::PageArgs;
 use crate::commands::options::fields::position;
 use crate::commands::options::person_args::PersonArgs;
 use crate::commands::{CommandError, Context};
+use api::names::Name;
 use api::v1;
 use api::v1::study_service_client::StudyServiceClient as Studies;
 use clap::{ArgGroup, Args, Subcommand};
@@ -209,7 +210,7 @@ async fn search(context: &Context, args: SearchArgs) -> Result<Exit, CommandErro
     let request = v1::SearchStudySlotsRequest {
         specialty: args.study.unwrap_or_default(),
         visit_need,
-        visit: args.visit.map(|id| format!("bookings/{id}")).unwrap_or_default(),
+        visit: args.visit.map(|id| Name::Booking(id).to_string()).unwrap_or_default(),
         study: args.terms.replaces.clone().unwrap_or_default(),
         person: optional_person(&args.terms.person)?,
         result_duration: args.terms.result_within.and_then(|it| it.try_into().ok()),

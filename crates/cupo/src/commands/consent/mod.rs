@@ -5,6 +5,7 @@ pub(crate) mod review;
 use super::consent::review::Review;
 use super::options::person_args::{PersonArgs, person_reference};
 use super::{CommandError, Context};
+use api::names::Name;
 use api::v1;
 use api::v1::consent_service_client::ConsentServiceClient;
 use api::v1::{
@@ -257,7 +258,7 @@ pub(super) async fn run(context: &Context, command: &ConsentCommand) -> Result<E
         ConsentCommand::Decide { booking, disposal, given } => {
             let (author, request_id) = context.author_and_request_id();
             let request = DecideBookingRequest {
-                name: format!("bookings/{booking}"),
+                name: Name::Booking(*booking).to_string(),
                 disposal: *disposal,
                 given: Some(given.to_message()),
                 policy_version: None,

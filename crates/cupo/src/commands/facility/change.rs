@@ -2,6 +2,7 @@
 
 use crate::commands::change::{Preview, print_undo_hint, start_import};
 use crate::commands::{CommandError, Context};
+use api::names::{Name, NameField};
 use api::v1::catalogue_service_client::CatalogueServiceClient;
 use api::v1::preview_change_request::Change;
 use api::v1::referral_service_client::ReferralServiceClient;
@@ -90,8 +91,10 @@ impl NewService {
 /// # Errors
 /// Fails if a call fails or is rejected.
 pub async fn add(context: &Context, new: &NewService) -> Result<Exit, CommandError> {
-    let request =
-        GetFacilityRequest { name: format!("facilities/{}", new.clues), consistency: LATEST };
+    let request = GetFacilityRequest {
+        name: Name::Facility(new.clues.as_str()).to_string(),
+        consistency: LATEST,
+    };
     let current = request!(context, read, CatalogueServiceClient::get_facility, request)?;
     let facility = current.facility.unwrap_or_default();
     if let Some(conflict) = catalogue::service_conflict(&facility, &new.service, new.beds.is_some())
@@ -99,7 +102,8 @@ pub async fn add(context: &Context, new: &NewService) -> Result<Exit, CommandErr
         context.print_notice(conflict);
         return Ok(Exit::Conflict);
     }
-    let name = format!("{}/services/{}", facility.name, new.service);
+    let name =
+        Name::Service { clues: facility.name.clues(), code: new.service.as_str() }.to_string();
     let record = new.to_record();
     if facility.services.iter().any(|other| other.name == name && other.kind == record.kind) {
         return context.print_changed(&name, current.revision);
@@ -137,7 +141,8 @@ async fn add_by_import(
     facility: &Facility,
     service: ServiceRecord,
 ) -> Result<Exit, CommandError> {
-    let name = format!("{}/services/{}", facility.name, service.code);
+    let name =
+        Name::Service { clues: facility.name.clues(), code: service.code.as_str() }.to_string();
     let record = catalogue::record_with_service(facility, service);
     let facilities = vec![record];
     let (author, request_id) = context.author_and_request_id();
@@ -162,8 +167,8 @@ pub async fn merge(
     into: Clues,
     dry_run: bool,
 ) -> Result<Exit, CommandError> {
-    let name = format!("facilities/{duplicate}");
-    let into = format!("facilities/{into}");
+    let name = Name::Facility(duplicate.as_str()).to_string();
+    let into = Name::Facility(into.as_str()).to_string();
     let (author, request_id) = context.author_and_request_id();
     let request = MergeFacilityRequest { name, into, policy_version: None, author, request_id };
     Preview::show(context, Change::MergeFacility(request.clone()), dry_run).await?;
@@ -243,8 +248,10 @@ pub async fn reopen(context: &Context, target: &FacilityOrService) -> Result<Exi
 
 fn resource_name(target: &FacilityOrService) -> String {
     match &target.service {
-        Some(service) => format!("facilities/{}/services/{service}", target.clues),
-        None => format!("facilities/{}", target.clues),
+        Some(service) => {
+            Name::Service { clues: target.clues.as_str(), code: service.as_str() }.to_string()
+        }
+        None => Name::Facility(target.clues.as_str()).to_string(),
     }
 }
 
@@ -278,7 +285,7 @@ pub async fn set_preparation(
 ) -> Result<Exit, CommandError> {
     let (author, request_id) = context.author_and_request_id();
     let request = SetServicePreparationRequest {
-        name: format!("facilities/{clues}/services/{service}"),
+        name: Name::Service { clues: clues.as_str(), code: service }.to_string(),
         preparation,
         policy_version: None,
         author,
@@ -302,7 +309,7 @@ pub async fn set_intake(
 ) -> Result<Exit, CommandError> {
     let (author, request_id) = context.author_and_request_id();
     let request = SetIntakeRequest {
-        name: format!("facilities/{clues}/services/{service}"),
+        name: Name::Service { clues: clues.as_str(), code: service }.to_string(),
         intake: Some(intake),
         policy_version: None,
         author,

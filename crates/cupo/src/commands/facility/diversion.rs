@@ -1,6 +1,7 @@
 //! `cupo facility capabilities`, `suspend`, `resume` and `suspensions`.
 
 use crate::commands::{CommandError, Context};
+use api::names::Name;
 use api::v1::catalogue_service_client::CatalogueServiceClient;
 use api::v1::occupancy_service_client::OccupancyServiceClient;
 use api::v1::{GetFacilityRequest, GetOccupancyRequest, ResumeIntakeRequest, SuspendIntakeRequest};
@@ -43,7 +44,7 @@ pub struct SuspendArgs {
 pub async fn suspend(context: &Context, args: SuspendArgs) -> Result<Exit, CommandError> {
     let (author, request_id) = context.author_and_request_id();
     let request = SuspendIntakeRequest {
-        name: format!("facilities/{}", args.target.clues),
+        name: Name::Facility(args.target.clues.as_str()).to_string(),
         ward: args.target.ward.unwrap_or_default(),
         capability: args.target.capability.map(|it| it.to_string()).unwrap_or_default(),
         reason: args.reason,
@@ -72,7 +73,7 @@ pub async fn suspend(context: &Context, args: SuspendArgs) -> Result<Exit, Comma
 pub async fn resume(context: &Context, target: Target) -> Result<Exit, CommandError> {
     let (author, request_id) = context.author_and_request_id();
     let request = ResumeIntakeRequest {
-        name: format!("facilities/{}", target.clues),
+        name: Name::Facility(target.clues.as_str()).to_string(),
         ward: target.ward.unwrap_or_default(),
         capability: target.capability.map(|it| it.to_string()).unwrap_or_default(),
         policy_version: None,

@@ -1,6 +1,7 @@
 //! `cupo facility edit` and `cupo facility resize`.
 
 use crate::commands::{CommandError, Context};
+use api::names::Name;
 use api::v1::capacity_service_client::CapacityServiceClient;
 use api::v1::catalogue_service_client::CatalogueServiceClient;
 use api::v1::{
@@ -58,7 +59,7 @@ fn parse_capabilities(text: &str) -> Result<CapabilityList, ValueError> {
 pub async fn run(context: &Context, args: EditArgs) -> Result<Exit, CommandError> {
     let (author, request_id) = context.author_and_request_id();
     let request = EditFacilityRequest {
-        name: format!("facilities/{}", args.clues),
+        name: Name::Facility(args.clues.as_str()).to_string(),
         telephone: args.telephone,
         address: args.address,
         capabilities: args.capabilities,
@@ -78,7 +79,8 @@ pub async fn run(context: &Context, args: EditArgs) -> Result<Exit, CommandError
 /// Fails if a call fails or is rejected.
 pub async fn resize(context: &Context, args: &ResizeArgs) -> Result<Exit, CommandError> {
     let (author, request_id) = context.author_and_request_id();
-    let name = format!("facilities/{}/services/{}", args.clues, args.service);
+    let name =
+        Name::Service { clues: args.clues.as_str(), code: args.service.as_str() }.to_string();
     let request =
         SetBedsRequest { name, beds: args.beds, author, request_id, ..Default::default() };
 
@@ -93,7 +95,7 @@ pub(super) async fn warn_if_unconfirmed(
     clues: Clues,
     service: &str,
 ) -> Result<(), CommandError> {
-    let name = format!("facilities/{clues}/services/{service}");
+    let name = Name::Service { clues: clues.as_str(), code: service }.to_string();
     let request = GetCapacityRequest { name, consistency: LATEST };
     let response = request!(context, read, CapacityServiceClient::get_capacity, request)?;
 

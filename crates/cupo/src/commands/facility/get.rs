@@ -1,6 +1,7 @@
 //! `cupo facility show`.
 
 use crate::commands::{CommandError, Context};
+use api::names::Name;
 use api::v1::capacity_service_client::CapacityServiceClient;
 use api::v1::catalogue_service_client::CatalogueServiceClient;
 use api::v1::{Capacity, Facility, GetFacilityRequest, ListCapacitiesRequest};
@@ -87,7 +88,10 @@ impl Context {
     /// # Errors
     /// Fails if it does not exist or the call fails.
     pub async fn get_facility(&self, clues: Clues) -> Result<Facility, ClientError> {
-        let request = GetFacilityRequest { name: format!("facilities/{clues}"), consistency: None };
+        let request = GetFacilityRequest {
+            name: Name::Facility(clues.as_str()).to_string(),
+            consistency: None,
+        };
         let response = request!(self, read, CatalogueServiceClient::get_facility, request)?;
         response.facility.ok_or(ClientError::IncompleteResponse { what: "facility" })
     }

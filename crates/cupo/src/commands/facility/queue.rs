@@ -1,6 +1,7 @@
 //! `cupo facility queue`.
 
 use crate::commands::{CommandError, Context};
+use api::names::Name;
 use api::v1::referral_service_client::ReferralServiceClient;
 use api::v1::{GetEmergencyQueueRequest, SetEmergencyRateRequest};
 use clap::Args;
@@ -30,7 +31,7 @@ pub struct QueueArgs {
 /// # Errors
 /// Fails if a call fails or is rejected.
 pub async fn run(context: &Context, args: &QueueArgs) -> Result<Exit, CommandError> {
-    let name = format!("facilities/{}", args.clues);
+    let name = Name::Facility(args.clues.as_str()).to_string();
     if args.per_hour.is_some() || args.default_rate {
         let (author, request_id) = context.author_and_request_id();
         let request = SetEmergencyRateRequest {

@@ -1,5 +1,6 @@
 //! Converts options to request fields. An omitted option becomes an empty field.
 
+use api::names::Name;
 use api::v1::Position;
 use bytes::Bytes;
 use calendar::LocalDate;
@@ -12,7 +13,7 @@ pub(crate) fn person_bytes(person: Option<Uuid>) -> Bytes {
 }
 
 pub(crate) fn facility_name_or_empty(clues: Option<Clues>) -> String {
-    clues.map(|clues| format!("facilities/{clues}")).unwrap_or_default()
+    clues.map(|clues| Name::Facility(clues.as_str()).to_string()).unwrap_or_default()
 }
 
 pub(crate) fn date_text(day: Option<LocalDate>) -> String {

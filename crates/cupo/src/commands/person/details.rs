@@ -6,6 +6,7 @@ use crate::commands::options::person_args::{PersonArgs, person_reference};
 use crate::commands::referral::ask_about_pathways;
 use crate::commands::{CommandError, Context};
 use api::convert::details::{field_name, set_text};
+use api::names::Name;
 use api::v1;
 use api::v1::details_service_client::DetailsServiceClient as Details;
 use clap::{Args, Subcommand};
@@ -107,7 +108,7 @@ sheet! {
         "reason" t!("details-column-reason") => Cell::text(&summary.reason);
         "visit_type" t!("details-column-visit-type") => match summary.visit_type {
             0 => Cell::Empty,
-            number => output::tables::schedules::visit_type(number),
+            number => tables::schedules::visit_type(number),
         };
     }
 }
@@ -151,7 +152,12 @@ pub(super) async fn run(context: &Context, command: &DetailsCommand) -> Result<E
             let reason = args.reason.clone().unwrap_or_default();
             let request = v1::PutCaseSummaryRequest {
                 name: args.case.clone(),
-                summary: Some(v1::CaseSummary { age_years: args.age, sex, reason, ..Default::default() }),
+                summary: Some(v1::CaseSummary {
+                    age_years: args.age,
+                    sex,
+                    reason,
+                    ..Default::default()
+                }),
                 policy_version: None,
                 author,
                 request_id,
@@ -209,7 +215,7 @@ fn set_from_line(details: &mut v1::PersonDetails, line: &str) -> Option<()> {
         _ if value.is_empty() => {}
         DetailField::Sex => details.sex = choices::sex(value).ok()?,
         DetailField::HomeFacility if !value.contains('/') => {
-            details.home_facility = format!("facilities/{}", value.to_uppercase());
+            details.home_facility = Name::Facility(&value.to_uppercase()).to_string();
         }
         field => set_text(details, field, value.to_owned()),
     }

@@ -2,6 +2,7 @@
 
 use crate::commands::options::fields::person_bytes;
 use crate::commands::{CommandError, Context};
+use api::names::{Name, NameField};
 use api::v1::booking_service_client::BookingServiceClient;
 use api::v1::{
     BedNeed, Candidate, ErrorReason, Facility, Need, SearchPlacesRequest, SlotNeed, need,
@@ -38,8 +39,7 @@ async fn search_similar(
     person: Option<Uuid>,
 ) -> Option<Vec<Candidate>> {
     let first = requested.first()?;
-    let code = first.strip_prefix("facilities/")?.split('/').next()?;
-    let facility = context.get_facility(Clues::parse(code).ok()?).await.ok()?;
+    let facility = context.get_facility(Clues::parse(first.clues()).ok()?).await.ok()?;
     let request = SearchPlacesRequest {
         need: Some(need_matching_place(&facility, first)?),
         limit: (ALTERNATIVES_MAX + requested.len()).min(ledger::limits::CANDIDATES_MAX) as i32,
@@ -58,7 +58,7 @@ fn need_matching_place(facility: &Facility, place: &str) -> Option<Need> {
         .services
         .iter()
         .filter_map(|service| Some((service.name.as_str(), service.kind.as_ref()?.kind.as_ref()?)));
-    let kind = if place.contains("/slots/") {
+    let kind = if let Some(Name::Slot { .. }) = place.resource() {
         let mut visits = kinds.filter(|(_, kind)| !matches!(kind, Kind::Bed(_)));
         let only = visits.next()?.1;
         visits.next().is_none().then_some(only)?
@@ -137,9 +137,10 @@ mod tests {
         let expected = BedNeed { area: 2, ventilator: true, ..BedNeed::default() };
         assert_eq!(need(&facility, "f/services/bed"), Some(need::Kind::Bed(expected)));
         assert_eq!(need(&facility, "f/services/other"), None);
+        let slot = "facilities/OCIMB000001/slots/1-2";
         let visit = SlotNeed { specialty: 8, ..SlotNeed::default() };
-        assert_eq!(need(&facility, "f/slots/1-2"), Some(need::Kind::Outpatient(visit)));
+        assert_eq!(need(&facility, slot), Some(need::Kind::Outpatient(visit)));
         facility.services.push(service("f/services/far", service_kind::Kind::Teleconsultation(8)));
-        assert_eq!(need(&facility, "f/slots/1-2"), None);
+        assert_eq!(need(&facility, slot), None);
     }
 }

@@ -4,6 +4,7 @@ use super::slots::HoursFilter;
 use crate::commands::options::fields::{facility_name_or_empty, person_bytes};
 use crate::commands::options::need::NeedArgs;
 use crate::commands::{CommandError, Context};
+use api::names::Name;
 use api::v1::booking_service_client::BookingServiceClient;
 use api::v1::consistency::Want;
 use api::v1::need::Kind;
@@ -83,7 +84,8 @@ pub async fn run(context: &Context, args: &FindArgs) -> Result<Exit, CommandErro
     if let (Some(id), Some(Kind::Outpatient(slot) | Kind::Teleconsultation(slot))) =
         (args.earlier_than, request.need.as_mut().and_then(|need| need.kind.as_mut()))
     {
-        let booking = GetBookingRequest { name: format!("bookings/{id}"), ..Default::default() };
+        let booking =
+            GetBookingRequest { name: Name::Booking(id).to_string(), ..Default::default() };
         let booking =
             request!(context, read, BookingServiceClient::get_booking, booking)?.commitment;
         slot.latest_time =
@@ -250,7 +252,7 @@ fn need_from_args(args: &FindArgs) -> Need {
     Need {
         radius_metres: args.within.unwrap_or_default(),
         institutions: institutions
-            .map(|code| format!("institutions/{}", code.to_uppercase()))
+            .map(|code| Name::Institution(&code.to_uppercase()).to_string())
             .collect(),
         ..crate::commands::options::need::to_need_message(&args.need)
     }

@@ -3,6 +3,7 @@
 use crate::commands::context::PageArgs;
 use crate::commands::schedule::holidays;
 use crate::commands::{CommandError, Context};
+use api::names::{Name, NameField};
 use api::time::timestamp;
 use api::v1::capacity_service_client::CapacityServiceClient;
 use api::v1::{self, ListSlotsRequest};
@@ -63,7 +64,7 @@ pub struct SlotsArgs {
 
 /// Parses a place name, returning it with its facility's CLUES.
 fn parse_place(text: &str) -> Result<(Clues, String), values::ValueError> {
-    let code = text.strip_prefix("facilities/").and_then(|rest| rest.split('/').next());
+    let code = text.resource().and_then(Name::clues);
     let clues = values::parse_clues(code.unwrap_or(text))?;
     Ok((clues, text.to_owned()))
 }
@@ -109,10 +110,9 @@ pub async fn run(context: &Context, args: &SlotsArgs) -> Result<Exit, CommandErr
     context.print_list_footer(days.len() + slots.len(), page.next_page_token);
     if let Some(day) = args.day
         && slots.is_empty()
-        && request.parent.contains("/services/")
+        && let Some(Name::Service { code, .. }) = request.parent.resource()
     {
-        holidays::explain_empty_day(context, clues, api::names::last_segment(&request.parent), day)
-            .await;
+        holidays::explain_empty_day(context, clues, code, day).await;
     }
     if args.day.is_some() && slots.is_empty() && request.page_token.is_empty() {
         print_next_day(context, &request).await?;

@@ -6,6 +6,7 @@ use crate::commands::booking::get::BookingArg;
 use crate::commands::booking::stranded;
 use crate::commands::options::fields::person_bytes;
 use crate::commands::{CommandError, Context};
+use api::names::{Name, NameField};
 use api::v1::booking_service_client::BookingServiceClient;
 use api::v1::{
     BookRequest, Commitment, CreateHoldRequest, ExtendHoldRequest, Grant, GrantResponse, Leg,
@@ -157,7 +158,7 @@ pub async fn book(context: &Context, args: &ReservationArgs) -> Result<Exit, Com
 /// Fails if a call fails or is rejected.
 pub async fn transfer(context: &Context, args: &TransferArgs) -> Result<Exit, CommandError> {
     let (author, request_id) = context.author_and_request_id();
-    let name = format!("bookings/{}", args.booking.booking);
+    let name = Name::Booking(args.booking.booking).to_string();
     let places = match args.places.as_slice() {
         [] => stranded::fetch_alternatives(context, &name).await?,
         requested => requested.to_vec(),
@@ -200,7 +201,7 @@ pub async fn extend(
 ) -> Result<Exit, CommandError> {
     let (author, request_id) = context.author_and_request_id();
     let request = ExtendHoldRequest {
-        name: format!("holds/{}", hold.hold),
+        name: Name::Hold(hold.hold).to_string(),
         fencing: hold.fencing,
         hold_seconds: seconds,
         author,
@@ -292,8 +293,11 @@ pub(crate) async fn print_conflicts(context: &Context, names: &[String]) {
         // The place and start are empty if the caller is not allowed to see them.
         let known: Vec<_> = [other.place, starts].into_iter().filter(|it| !it.is_empty()).collect();
         let at = if known.is_empty() { String::new() } else { format!(" ({})", known.join(", ")) };
-        let command = if name.starts_with("holds/") { "hold release" } else { "booking cancel" };
-        let number = api::names::last_segment(name);
+        let command = match name.resource() {
+            Some(Name::Hold(_)) => "hold release",
+            _ => "booking cancel",
+        };
+        let number = name.id();
         context.print_notice(t!("notice-conflicting-booking", name, at, command, number));
     }
 }

@@ -15,6 +15,7 @@ use super::options::need;
 use super::options::need::NeedArgs;
 use super::place::{find, take};
 use super::{CommandError, Context};
+use api::names::Name;
 use api::v1;
 use api::v1::referral_service_client::ReferralServiceClient;
 use calendar::Zone;
@@ -412,7 +413,7 @@ fn print_triage_rules(
 }
 
 fn referral_name(id: u64) -> String {
-    format!("referrals/{id}")
+    Name::Referral(id).to_string()
 }
 
 /// Resolves a time in the time zone of the referral's destination.

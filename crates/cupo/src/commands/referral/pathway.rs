@@ -2,6 +2,7 @@
 
 use super::referral_name;
 use crate::commands::{CommandError, Context};
+use api::names::{Name, NameField};
 use api::v1;
 use api::v1::booking_service_client::BookingServiceClient;
 use api::v1::policy_service_client::PolicyServiceClient;
@@ -89,7 +90,7 @@ async fn activation_command(
 ) -> Result<Option<String>, CommandError> {
     let code = tables::pathways::pathway(pathway.into()).to_csv_field();
     let mut name = case.to_owned();
-    if !case.starts_with("referrals/") {
+    if !matches!(case.resource(), Some(Name::Referral(_))) {
         let request = v1::GetBookingRequest { name, consistency: LATEST };
         let found = request!(context, read, BookingServiceClient::get_booking, request)?.commitment;
         let bed = found.ok_or(ClientError::IncompleteResponse { what: "commitment" })?;

@@ -1,6 +1,7 @@
 //! `cupo referral sheet`.
 
 use crate::commands::{CommandError, Context};
+use api::names::{Name, NameField};
 use api::v1;
 use api::v1::catalogue_service_client::CatalogueServiceClient;
 use api::v1::referral_service_client::ReferralServiceClient;
@@ -32,7 +33,8 @@ pub async fn run(
         Note::parse(&text).map_err(|error| files::invalid_file_error(file, error.texts()))
     };
     let note = note.map(read).transpose()?;
-    let request = v1::GetReferralRequest { name: format!("referrals/{id}"), consistency: None };
+    let request =
+        v1::GetReferralRequest { name: Name::Referral(id).to_string(), consistency: None };
     let response = request!(context, read, ReferralServiceClient::get_referral, request)?;
     let referral = response.referral.ok_or(ClientError::IncompleteResponse { what: "referral" })?;
     let booking = fetch_booking(context, &referral).await?;
@@ -41,8 +43,7 @@ pub async fn run(
         Some(booking) => &booking.service,
         None => accepting_service(&referral),
     };
-    let receiver = service.split_once("/services/").map_or("", |(facility, _)| facility);
-    let receiver = fetch_party(context, receiver).await?;
+    let receiver = fetch_party(context, service.facility_name()).await?;
     let printed_at = api::time::timestamp(tables::now());
     let sheet = TransferForm { referral, sender, receiver, booking, note, printed_at };
     files::write_private(to, &output::drawing::pdf(&transfer::render_pages(&sheet)))?;
@@ -55,11 +56,11 @@ async fn fetch_booking(
     context: &Context,
     referral: &v1::Referral,
 ) -> Result<Option<v1::Commitment>, CommandError> {
-    let number = referral.commitment.rsplit('/').next().unwrap_or_default();
-    if number.is_empty() || referral.stage >= v1::ReferralStage::ReturnOwed as i32 {
+    let Some(number) = referral.commitment.number() else { return Ok(None) };
+    if referral.stage >= v1::ReferralStage::ReturnOwed as i32 {
         return Ok(None);
     }
-    Ok(Some(context.get_commitment(&format!("bookings/{number}"), None).await?))
+    Ok(Some(context.get_commitment(&Name::Booking(number).to_string(), None).await?))
 }
 
 /// Returns the last service that accepted an offer, or an empty string.
@@ -74,11 +75,11 @@ pub(crate) async fn fetch_party(
     context: &Context,
     name: &str,
 ) -> Result<Option<Party>, CommandError> {
-    let Ok(clues) = Clues::parse(api::names::last_segment(name)) else { return Ok(None) };
+    let Ok(clues) = Clues::parse(name.clues()) else { return Ok(None) };
     let facility = context.get_facility(clues).await?;
     let request = v1::ListInstitutionsRequest { page_size: PAGE_SIZE_MAX, ..Default::default() };
     let page = request!(context, read, CatalogueServiceClient::list_institutions, request)?;
-    let code = api::names::last_segment(&facility.institution);
+    let code = facility.institution.code();
     let found_institution =
         page.institutions.iter().find(|entry| entry.name == facility.institution);
     let institution = match found_institution {

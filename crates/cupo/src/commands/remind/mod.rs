@@ -4,6 +4,7 @@ pub(crate) mod destination;
 
 use super::booking::history;
 use super::{CommandError, Context, GlobalOptions};
+use api::names::Name;
 use api::v1::audit_service_client::AuditServiceClient;
 use api::v1::booking_service_client::BookingServiceClient;
 use api::v1::{
@@ -11,7 +12,7 @@ use api::v1::{
 };
 use calendar::QuietHours;
 use clap::Args;
-use client::{ClientError, LATEST, call};
+use client::{ClientError, LATEST};
 use configuration::limits::{QUIET_HOURS_DEFAULT, REMINDER_HOURS_DEFAULT, REMINDER_HOURS_MAX};
 use destination::Destination;
 use errors::{Exit, Explain, LocalError};
@@ -155,7 +156,8 @@ impl RoundIo for RealRoundIo<'_> {
     }
 
     async fn fetch_booking(&self, id: u64) -> Result<GetBookingResponse, reminders::Error> {
-        let request = GetBookingRequest { name: format!("bookings/{id}"), consistency: LATEST };
+        let request =
+            GetBookingRequest { name: Name::Booking(id).to_string(), consistency: LATEST };
         match request!(self.context, read, BookingServiceClient::get_booking, request) {
             Err(error) if error.explain().exit == Exit::NotFound => {
                 let commitment = Some(history::fetch_evicted_booking(self.context, id).await?);

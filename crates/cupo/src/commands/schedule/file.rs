@@ -1,6 +1,7 @@
 //! Reads the timetable of `cupo schedule publish --file`.
 
 use crate::commands::{CommandError, Context};
+use api::names::{Name, NameField};
 use api::v1::Shift;
 use errors::{Exit, Explain};
 use i18n::t;
@@ -23,7 +24,7 @@ pub(crate) async fn read(
     if let Some(other) = table.keys().find(is_other) {
         context.print_notice(t!("cli-warning-clues-column", other));
     }
-    let facilities = table.keys().filter_map(|name| Clues::parse(name.split('/').nth(1)?).ok());
+    let facilities = table.keys().filter_map(|name| Clues::parse(name.clues()).ok());
     let existing = fetch_service_names(context, facilities.collect()).await?;
     // Publishing replaces all shifts of a service, so group the rows by resolved service, since
     // they may spell its name differently.
@@ -51,8 +52,8 @@ async fn fetch_service_names(
             Err(error) if error.explain().exit == Exit::NotFound => Vec::new(),
             facility => facility?.services,
         };
-        let codes = services.iter().map(|service| api::names::last_segment(&service.name));
-        names.extend(codes.map(|code| format!("facilities/{clues}/services/{code}")));
+        let codes = services.iter().map(|service| service.name.code());
+        names.extend(codes.map(|code| Name::Service { clues: clues.as_str(), code }.to_string()));
     }
     Ok(names)
 }

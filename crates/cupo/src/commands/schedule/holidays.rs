@@ -3,6 +3,7 @@
 use super::recurring::{self, ImpactOptions, ServiceSelection};
 use crate::commands::change::print_undo_hint;
 use crate::commands::{CommandError, Context};
+use api::names::NameField;
 use api::v1;
 use api::v1::catalogue_service_client::CatalogueServiceClient;
 use calendar::LocalDate;
@@ -173,7 +174,7 @@ async fn find_institution(
     let request = v1::ListInstitutionsRequest { page_size, consistency, ..Default::default() };
     let response = request!(context, read, CatalogueServiceClient::list_institutions, request)?;
     let all = response.institutions;
-    let codes: Vec<_> = all.iter().map(|entry| api::names::last_segment(&entry.name)).collect();
+    let codes: Vec<_> = all.iter().map(|entry| entry.name.code()).collect();
     let index = codes.iter().position(|entry| *entry == code);
     if index.is_none() {
         let codes = codes.join(", ");
@@ -232,12 +233,11 @@ async fn fetch_open_facilities(
     institution_code: String,
 ) -> Result<Vec<Clues>, CommandError> {
     let page_size = PAGE_SIZE_MAX;
-    let request =
-        v1::ListFacilitiesRequest { institution_code, page_size, ..Default::default() };
+    let request = v1::ListFacilitiesRequest { institution_code, page_size, ..Default::default() };
     let pages = client::pages!(CatalogueServiceClient::list_facilities, request);
     let facilities = pages.collect(&context.session, |page| page.facilities).await?;
 
-    let codes = facilities.iter().map(|facility| api::names::last_segment(&facility.name));
+    let codes = facilities.iter().map(|facility| facility.name.clues());
     Ok(codes.filter_map(|code| Clues::parse(code).ok()).collect())
 }
 

@@ -10,6 +10,7 @@ pub(crate) mod subscription;
 
 use super::schedule::recurring::RecurringCommand;
 use super::{CommandError, Context};
+use api::names::Name;
 use api::time::timestamp;
 use api::v1::capacity_service_client::CapacityServiceClient;
 use api::v1::{BlockSlotsRequest, ErrorReason, SlotWindow};
@@ -83,7 +84,8 @@ pub async fn run(context: &Context, command: &ScheduleCommand) -> Result<Exit, C
     };
     let facility = context.get_facility(hours.clues).await?;
     let (start, end) = hours.start_and_end(&facility.time_zone).unwrap_or_default();
-    let service = format!("facilities/{}/services/{}", hours.clues, hours.service);
+    let service =
+        Name::Service { clues: hours.clues.as_str(), code: hours.service.as_str() }.to_string();
     let start_time = timestamp(start);
     let end_time = timestamp(end);
     let window = SlotWindow { service, start_time, end_time, blocked };

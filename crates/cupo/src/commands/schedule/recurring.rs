@@ -4,6 +4,7 @@ use super::file;
 use super::quotas::Quotas;
 use crate::commands::options::fields::date_text;
 use crate::commands::{CommandError, Context};
+use api::names::{Name, NameField};
 use api::v1;
 use api::v1::capacity_service_client::CapacityServiceClient;
 use calendar::LocalDate;
@@ -335,7 +336,7 @@ pub(crate) fn print_changes(
     for booking in
         affected.filter_map(|entry| entry.booking.as_ref()).filter(|entry| entry.stranded)
     {
-        if let Some(Ok(clues)) = booking.service.split('/').nth(1).map(Clues::parse) {
+        if let Ok(clues) = Clues::parse(booking.service.clues()) {
             *stranded.entry(clues).or_default() += 1;
         }
     }
@@ -369,15 +370,13 @@ impl ServiceSelection {
         context: &Context,
     ) -> Result<v1::GetSchedulesResponse, CommandError> {
         let request = v1::GetSchedulesRequest {
-            parent: format!("facilities/{}", self.clues),
+            parent: Name::Facility(self.clues.as_str()).to_string(),
             consistency: LATEST,
         };
         let mut response = request!(context, read, CapacityServiceClient::get_schedules, request)?;
-        response.schedules.retain(|entry| {
-            self.service
-                .as_ref()
-                .is_none_or(|code| code == api::names::last_segment(&entry.service))
-        });
+        response
+            .schedules
+            .retain(|entry| self.service.as_ref().is_none_or(|code| code == entry.service.code()));
         Ok(response)
     }
 
@@ -390,7 +389,9 @@ impl ServiceSelection {
         practitioner: Option<u32>,
     ) -> Result<Vec<String>, CommandError> {
         if let Some(code) = &self.service {
-            return Ok(vec![format!("facilities/{}/services/{code}", self.clues)]);
+            return Ok(vec![
+                Name::Service { clues: self.clues.as_str(), code: code.as_str() }.to_string(),
+            ]);
         }
         let mut all = self.get_schedules(context).await?.schedules;
         if let Some(number) = practitioner {
@@ -424,10 +425,9 @@ impl PublishArgs {
             practitioner: self.practitioner.unwrap_or_default(),
             quotas: Some(self.quotas.to_message()),
         };
-        let name = self
-            .clues
-            .zip(self.service.as_ref())
-            .map(|(clues, code)| format!("facilities/{clues}/services/{code}"));
+        let name = self.clues.zip(self.service.as_ref()).map(|(clues, code)| {
+            Name::Service { clues: clues.as_str(), code: code.as_str() }.to_string()
+        });
         Ok(BTreeMap::from([(name.unwrap_or_default(), vec![shift])]))
     }
 }

@@ -2,6 +2,7 @@
 
 use crate::commands::context::PageArgs;
 use crate::commands::{CommandError, Context};
+use api::names::{Name, NameField};
 use api::v1::backup_service_client::BackupServiceClient as Client;
 use api::v1::recovery_item::Reason;
 use api::v1::settle_recovery_item_request::Action;
@@ -56,7 +57,7 @@ sheet! {
         "reason" t!("recovery-column-reason") => Cell::Label { code, names: label };
         "facility" t!("recovery-column-facility") => Cell::text(&item.facility);
         "service" t!("recovery-column-service") =>
-            Cell::text(api::names::last_segment(&item.service));
+            Cell::text(item.service.code());
         "slot_start_time" t!("recovery-column-start") =>
             tables::time(item.slot_start_time.as_ref(), &item.time_zone);
         "dismissed" t!("recovery-column-dismissed") => Cell::Flag(item.dismissed);
@@ -90,7 +91,10 @@ const fn reason_label(reason: Reason) -> (&'static str, Message) {
 /// Prints a page of the open items.
 pub(super) async fn list(context: &Context, args: &WorklistArgs) -> Result<Exit, CommandError> {
     let request = v1::ListRecoveryItemsRequest {
-        parent: args.clues.map(|clues| format!("facilities/{clues}")).unwrap_or_default(),
+        parent: args
+            .clues
+            .map(|clues| Name::Facility(clues.as_str()).to_string())
+            .unwrap_or_default(),
         show_dismissed: args.dismissed,
         page_size: args.page.page_size,
         page_token: args.page.page_token.clone(),
@@ -114,7 +118,7 @@ pub(super) async fn settle(context: &Context, args: &SettleArgs) -> Result<Exit,
     let mut exit = Exit::Success;
     for name in &names {
         let request = v1::SettleRecoveryItemRequest {
-            name: name.parse::<u64>().map_or(name.clone(), |id| format!("bookings/{id}")),
+            name: name.parse::<u64>().map_or(name.clone(), |id| Name::Booking(id).to_string()),
             action: action.into(),
             author: context.session.author(),
             request_id: Uuid::now_v7().to_string(),

@@ -12,6 +12,7 @@ use crate::parameters::Parameter;
 use crate::reply::Page;
 use crate::terminology::{CLUES_SYSTEM, LOINC, hl7_concept, reference, reference_text, token_code};
 use crate::{ids, time};
+use api::names::{Name, NameField};
 use api::v1::{self, ErrorReason, Freshness, service_kind::Kind};
 use calendar::rfc3339;
 use categories::{ALL, Category, PARTS};
@@ -60,7 +61,7 @@ impl Subject {
         let unknown = || Error::not_found("Location");
         let name = ids::facility_name(id).or_else(|| ids::service_name(id)).ok_or_else(unknown)?;
         let facility = context.facility(&name).await?;
-        if !name.contains("/services/") {
+        if !matches!(name.resource(), Some(Name::Service { .. })) {
             return Ok(Self { facility, ward: None });
         }
         let ward = service::find(&facility, &name).filter(|it| service::bed_type(it).is_some());
@@ -239,8 +240,8 @@ fn count_time(capacity: &v1::Capacity) -> Option<Moment> {
 /// Returns the report about the facility or ward `name`. Wards without a recent count are left out,
 /// which makes the report `pending`.
 fn resource(context: &Context, name: &str, capacities: &[v1::Capacity]) -> Value {
-    let is_ward = name.contains("/services/");
-    let id = if is_ward { ids::service_id(name) } else { ids::clues_of(name).to_owned() };
+    let is_ward = matches!(name.resource(), Some(Name::Service { .. }));
+    let id = if is_ward { ids::service_id(name) } else { name.clues().to_owned() };
     let is_recent =
         |it: &&v1::Capacity| matches!(it.freshness(), Freshness::Fresh | Freshness::Aged);
     let recent: Vec<&v1::Capacity> = capacities.iter().filter(is_recent).collect();
@@ -267,7 +268,7 @@ fn resource(context: &Context, name: &str, capacities: &[v1::Capacity]) -> Value
         "measure": MEASURE,
         "subject": reference("Location", &id),
         "date": rfc3339::format(context.now),
-        "reporter": reference("Organization", ids::clues_of(name)),
+        "reporter": reference("Organization", name.clues()),
         "period": { "start": start, "end": end },
         "group": std::iter::once(&ALL).chain(&PARTS).flat_map(groups).collect::<Vec<_>>(),
     })

@@ -1,8 +1,11 @@
 //! Decides what each row of a service sheet means for an existing facility.
 
-use api::names::last_segment;
+use api::names::NameField;
 use api::v1::service_kind::Kind;
-use api::v1::{BedType, Capacity, Facility, RegistrationStatus, Service, ServiceKind, ServiceRecord, ServiceStatus};
+use api::v1::{
+    BedType, Capacity, Facility, RegistrationStatus, Service, ServiceKind, ServiceRecord,
+    ServiceStatus,
+};
 use i18n::{Texts, t};
 use ledger::limits::SERVICES_PER_FACILITY_MAX;
 use std::collections::BTreeMap;
@@ -15,7 +18,8 @@ impl ConfirmedBeds {
     /// Returns the confirmed numbers among these wards.
     #[must_use]
     pub fn of(wards: &[Capacity]) -> Self {
-        let confirmed = wards.iter().filter(|it| it.registration() == RegistrationStatus::Confirmed);
+        let confirmed =
+            wards.iter().filter(|it| it.registration() == RegistrationStatus::Confirmed);
         Self(confirmed.map(|ward| (ward.name.clone(), ward.registered)).collect())
     }
 }
@@ -54,7 +58,7 @@ pub fn compare(rows: &[ServiceRecord], facility: &Facility, beds: &ConfirmedBeds
                 return Verdict::Conflict(too_many_services());
             }
             let similar = omitted.iter().find(|it| stated_kind(it.kind) == stated_kind(row.kind));
-            return Verdict::New { similar: similar.map(|it| last_segment(&it.name).to_owned()) };
+            return Verdict::New { similar: similar.map(|it| it.name.code().to_owned()) };
         };
 
         let confirmed = beds.0.get(&stored.name).copied();
@@ -71,13 +75,19 @@ pub fn compare(rows: &[ServiceRecord], facility: &Facility, beds: &ConfirmedBeds
     rows.iter().map(judge).collect()
 }
 
-pub(super) fn stored_service<'a>(row: &ServiceRecord, facility: &'a Facility) -> Option<&'a Service> {
-    facility.services.iter().find(|service| last_segment(&service.name) == row.code)
+pub(super) fn stored_service<'a>(
+    row: &ServiceRecord,
+    facility: &'a Facility,
+) -> Option<&'a Service> {
+    facility.services.iter().find(|service| service.name.code() == row.code)
 }
 
 /// Returns the facility's open services that have no row.
-pub(super) fn omitted_services<'a>(rows: &[ServiceRecord], facility: &'a Facility) -> Vec<&'a Service> {
-    let has_row = |service: &Service| rows.iter().any(|row| last_segment(&service.name) == row.code);
+pub(super) fn omitted_services<'a>(
+    rows: &[ServiceRecord],
+    facility: &'a Facility,
+) -> Vec<&'a Service> {
+    let has_row = |service: &Service| rows.iter().any(|row| service.name.code() == row.code);
     let open = facility.services.iter().filter(|service| service.status() == ServiceStatus::Open);
     open.filter(|service| !has_row(service)).collect()
 }

@@ -8,7 +8,7 @@ use crate::import::diagnostic::{Problem, RowRejection, Warning};
 use crate::import::existing::ExistingFacilities;
 use crate::normalize::normalize;
 use api::convert::catalogue::{facility_profile, service_profile, service_record};
-use api::names::last_segment;
+use api::names::{Name, NameField, last_segment};
 use api::v1::{Facility, FacilityStatus};
 use ledger::model::FacilityProfile;
 use ledger::operations::PutFacility;
@@ -95,7 +95,8 @@ impl Plan<'_> {
         let services = std::mem::take(&mut row.services);
         for ((mut service, record), verdict) in services.into_iter().zip(&records).zip(verdicts) {
             let line = self.sheet.service_lines[&(row.clues, service.code.clone())];
-            let name = format!("{}/services/{}", facility.name, record.code);
+            let name =
+                Name::Service { clues: facility.name.clues(), code: &record.code }.to_string();
             match verdict {
                 Verdict::New { .. } | Verdict::Unchanged => {}
                 Verdict::Conflict(reason) => self.reject(line, row, Problem::Conflict(reason)),

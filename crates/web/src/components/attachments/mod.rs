@@ -7,7 +7,7 @@ use crate::request::context::RequestContext;
 use crate::request::error::{PageError, none_if_forbidden};
 use crate::request::fields::with;
 use crate::ui::{self, Attachment, Button, Card, Field, Item, Notice, Tag};
-use api::names::last_segment;
+use api::names::NameField;
 use api::v1;
 use api::v1::ErrorReason;
 use i18n::{Message, t};
@@ -65,7 +65,7 @@ impl ReferralFiles {
 }
 
 fn tile(context: &RequestContext<'_>, file: &v1::Attachment, back: &str) -> Markup {
-    let id = last_segment(&file.name);
+    let id = file.name.id();
     let is_own = file.custodian.as_ref().is_some_and(|it| it.name == context.caller.facility);
     let source = if is_own { t!("web-care-file-own") } else { t!("web-care-file-received") };
     let meta = ui::meta(&[&size(file), &date(context, file), &context.translate(source)]);
@@ -135,7 +135,7 @@ fn format_texts(file: &v1::Attachment) -> (Message, Message) {
 /// Renders the link that opens a file, with its size.
 pub fn open_link(context: &RequestContext<'_>, file: &v1::Attachment) -> Markup {
     let label = format!("{} ({})", context.translate(format_texts(file).1), size(file));
-    Button::link(label, with("id", last_segment(&file.name)).to_url(PAGE)).render()
+    Button::link(label, with("id", file.name.id()).to_url(PAGE)).render()
 }
 
 /// Returns the field for a document. It must be the last field of its form.

@@ -3,6 +3,7 @@
 use crate::components::layout;
 use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult};
+use api::names::Name;
 use api::v1;
 use client::attachments::{InProcess, Upload, response_headers};
 use http::Response;
@@ -16,7 +17,7 @@ pub fn transport(context: &RequestContext<'_>) -> InProcess {
 }
 
 fn requested_name(context: &RequestContext<'_>) -> Result<String, PageError> {
-    Ok(format!("attachments/{}", context.required_field::<u64>("id")?))
+    Ok(Name::Attachment(context.required_field::<u64>("id")?).to_string())
 }
 
 /// Serves a file.

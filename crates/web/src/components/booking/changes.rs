@@ -8,7 +8,7 @@ use crate::request::error::{PageError, PageResult, Required};
 use crate::request::fields::{Flag, with};
 use crate::request::portal::Portal;
 use crate::ui::{self, Button, Card, Confirmation, Notice};
-use api::names::last_segment;
+use api::names::{Name, NameField};
 use api::v1::CommitmentStatus as Status;
 use i18n::t;
 use maud::html;
@@ -105,7 +105,7 @@ async fn undo_cancellation(context: &RequestContext<'_>, name: String) -> PageRe
 
 /// Says which visits of a series were not restored with the booking in the `id` field.
 pub fn report_still_cancelled(context: &RequestContext<'_>, names: &[String]) -> PageResult {
-    let numbers: Vec<_> = names.iter().map(|name| last_segment(name)).collect();
+    let numbers: Vec<_> = names.iter().map(|name| name.id()).collect();
     let text = t!(context, "web-booking-visits-series-remain", numbers = numbers.join(", "));
     let label = t!(context, "web-booking-view-appointment");
     let body =
@@ -123,7 +123,7 @@ struct Move {
 /// series. Returns the URL of the new booking.
 pub async fn move_to(context: &RequestContext<'_>, place: &str) -> Result<String, PageError> {
     let form: Move = context.form()?;
-    let name = format!("bookings/{}", form.r#move);
+    let name = Name::Booking(form.r#move).to_string();
     if form.following.is_set() {
         let place = place.to_owned();
         let response =

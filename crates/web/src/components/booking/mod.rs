@@ -20,7 +20,7 @@ use crate::request::error::{PageError, Required, none_if_forbidden};
 use crate::request::fields::with;
 use crate::request::portal::Portal;
 use crate::ui::{self, Button, Notice};
-use api::names::last_segment;
+use api::names::{Name, NameField};
 use api::v1::{self, BasisKind, CommitmentStatus as Status, Modality};
 use i18n::t;
 use maud::{Markup, Render, html};
@@ -49,7 +49,7 @@ pub struct BookingView {
 
 /// Returns the resource name of the booking in the `id` field.
 pub fn requested_booking_name(context: &RequestContext<'_>) -> Result<String, PageError> {
-    Ok(format!("bookings/{}", context.required_field::<u64>("id")?))
+    Ok(Name::Booking(context.required_field::<u64>("id")?).to_string())
 }
 
 /// Returns the URL of a booking's page.
@@ -106,7 +106,7 @@ impl BookingView {
     }
 
     async fn fetch(context: &RequestContext<'_>, id: u64) -> Result<Self, PageError> {
-        let fetched = context.fetch_booking(&format!("bookings/{id}"), linearizable()).await?;
+        let fetched = context.fetch_booking(&Name::Booking(id).to_string(), linearizable()).await?;
         let mut commitment = fetched.commitment.required("commitment")?;
         let facility = context.facility(&commitment.service).await?;
         let teleconsultation = fetched.teleconsultation;
@@ -265,7 +265,7 @@ impl BookingView {
         }
 
         let hold = with("id", self.commitment.id).with("fencing", self.commitment.fencing);
-        let number = last_segment(&self.commitment.replaces);
+        let number = self.commitment.replaces.id();
         let confirm = Button::submit(t!(context, "web-booking-confirm")).main().autofocus(true);
         ui::action_bar(html! {
             @if !number.is_empty() {

@@ -8,7 +8,7 @@ use crate::request::portal::Portal;
 use crate::translation::capitalize;
 use crate::ui::{self, Button, Card, Facts, Notice};
 use api::convert::ward_table::ward_excludes_age;
-use api::names::last_segment;
+use api::names::NameField;
 use api::v1::{self, BasisKind, CommitmentStatus as Status};
 use i18n::t;
 use maud::{Markup, html};
@@ -26,7 +26,7 @@ impl BookingView {
     /// opens the one that replaced it.
     pub fn fill_slip(&self, context: &RequestContext<'_>, card: Card, facts: &Facts) -> Card {
         let commitment = &self.commitment;
-        let successor = last_segment(&commitment.transferred_to);
+        let successor = commitment.transferred_to.id();
         let action = html! {
             @if !successor.is_empty() {
                 @let label = match commitment.slot_start_time {

@@ -10,6 +10,7 @@ use crate::request::error::{PageError, PageResult};
 use crate::request::fields::{Fields, Flag, with};
 use crate::translation::capitalize;
 use crate::ui::{self, Button, Card, Field, Item, Notice};
+use api::names::NameField;
 use api::v1;
 use base64::prelude::{BASE64_URL_SAFE_NO_PAD as BASE64, Engine};
 use i18n::t;
@@ -197,7 +198,7 @@ async fn preview_or_apply(clinic: &Clinic<'_>, form: &AbsenceForm) -> PageResult
 
 /// Identifies the bookings that an import affects in one service.
 fn fingerprint(effect: &ImportEffect) -> String {
-    let code = api::names::last_segment(&effect.service);
+    let code = effect.service.code();
     format!("{code}-{}", stranded::impact_fingerprint(&effect.response))
 }
 

@@ -4,12 +4,11 @@ use super::{details, stranded};
 use crate::components::booking::{self, BookingView};
 use crate::components::page::Page;
 use crate::components::{consent, teleconsultation};
-use crate::request::calls::facility_prefix;
 use crate::request::context::RequestContext;
 use crate::request::error::{PageResult, Required};
 use crate::request::fields::with;
 use crate::ui::{self, Button, Card, Field, Item, Notice};
-use api::names::last_segment;
+use api::names::{Name, NameField};
 use api::v1::{self, CommitmentStatus as Status};
 use i18n::t;
 use maud::html;
@@ -24,7 +23,7 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
 
     // A ward also sees the return that it booked at a referral's origin, but cannot change it.
     let is_return_elsewhere = !commitment.referral.is_empty()
-        && facility_prefix(&commitment.service) != context.caller.facility;
+        && commitment.service.facility_name() != context.caller.facility;
     let is_changeable = commitment.status() == Status::Booked
         && commitment.slot_start_time.is_some()
         && !is_return_elsewhere;
@@ -90,20 +89,20 @@ pub async fn confirm_exchange(context: &RequestContext<'_>) -> PageResult {
 /// Swaps the two appointments and shows their new numbers.
 pub async fn exchange(context: &RequestContext<'_>) -> PageResult {
     let form: Exchange = context.form()?;
-    let name = format!("bookings/{}", form.id);
-    let other = format!("bookings/{}", form.other);
+    let name = Name::Booking(form.id).to_string();
+    let other = Name::Booking(form.other).to_string();
     let response =
         rpc_write!(context, Bookings.exchange_bookings(ExchangeBookingsRequest { name, other }))?;
 
     let mut rows = Vec::new();
     for moved in response.exchanged {
         let v1::Commitment { id, transferred_from, slot_start_time, time_zone, .. } = moved;
-        let was = last_segment(&transferred_from);
+        let was = transferred_from.id();
         let when = context.date_time(slot_start_time.required("slot_start_time")?, &time_zone);
         rows.push(Item::link(t!(context, "web-ward-number-now", was, id, when), booking::url(id)));
     }
     let body = html! {
-        @for number in response.in_the_way.iter().map(|name| last_segment(name)) {
+        @for number in response.in_the_way.iter().map(|name| name.id()) {
             (Notice::warning(t!(context, "web-ward-patients-another-appointment", number)))
         }
         (Card::default().list(rows))

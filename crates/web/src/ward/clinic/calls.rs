@@ -11,7 +11,7 @@ use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult};
 use crate::request::fields::{Flag, with};
 use crate::ui::{self, Button, Card, Icon, Item};
-use api::names::last_segment;
+use api::names::{Name, NameField};
 use api::v1::{self, DeliveryStatus, ErrorReason, MessageKind};
 use i18n::{Message, t};
 use maud::html;
@@ -77,8 +77,7 @@ async fn fetch_calls(
         deliveries.retain(|delivery| is_pending || delivery.status() == DeliveryStatus::Called);
 
         for delivery in deliveries {
-            let id =
-                last_segment(&delivery.name).parse().ok().filter(|_| subject == Subject::Booking);
+            let id = delivery.name.number().filter(|_| subject == Subject::Booking);
             let mut booking = active.iter().find(|it| Some(it.id) == id).cloned();
             // A cancelled appointment is not among the active ones.
             if delivery.kind() == MessageKind::Cancellation && lookups < ROWS_MAX {
@@ -160,7 +159,7 @@ struct CallForm {
 /// Records a call. Unless the patient was reached, they go back on the list.
 pub async fn record(context: &RequestContext<'_>) -> PageResult {
     let CallForm { id, name, kind, sequence, reached } = context.form()?;
-    let name = name.or(id.map(|id| format!("bookings/{id}"))).ok_or(PageError::NotFound)?;
+    let name = name.or(id.map(|id| Name::Booking(id).to_string())).ok_or(PageError::NotFound)?;
 
     let response = rpc_write!(
         context,

@@ -7,7 +7,7 @@ use crate::components::patients::PatientsByCase;
 use crate::request::context::RequestContext;
 use crate::request::error::PageError;
 use crate::ui::{self, Item, Tag};
-use api::names::last_segment;
+use api::names::NameField;
 use api::v1::{self, DeliveryStatus, MessageKind};
 use i18n::t;
 use maud::{Markup, Render, html};
@@ -54,9 +54,9 @@ impl<'a> Contacts<'a> {
         let deliveries = match bookings[..] {
             [] => None,
             _ => {
- let fetched = fetch_deliveries(clinic.context, Subject::Booking, false).await;
- clinic.context.optional(t!("web-unavailable-messages"), fetched)
-}
+                let fetched = fetch_deliveries(clinic.context, Subject::Booking, false).await;
+                clinic.context.optional(t!("web-unavailable-messages"), fetched)
+            }
         };
         let names = bookings.iter().map(|booking| &booking.name).collect();
         Self { deliveries, ..Self::fetch_names(clinic, names).await }
@@ -69,8 +69,7 @@ impl<'a> Contacts<'a> {
 
     /// Returns the latest message about a booking.
     pub fn delivery(&self, booking: &v1::Commitment) -> Option<&v1::Delivery> {
-        let suffix = format!("/{}", booking.id);
-        self.deliveries.as_ref()?.iter().find(|delivery| delivery.name.ends_with(&suffix))
+        self.deliveries.as_ref()?.iter().find(|delivery| delivery.name.number() == Some(booking.id))
     }
 
     /// Returns the patient's name or, without one, the record's number.
@@ -139,5 +138,5 @@ impl<'a> Contacts<'a> {
 
 /// Formats the number in a record's name as `Folio 27`.
 pub fn format_number(context: &RequestContext<'_>, record: &str) -> String {
-    format!("{} {}", t!(context, "web-booking-number"), last_segment(record))
+    format!("{} {}", t!(context, "web-booking-number"), record.id())
 }

@@ -11,7 +11,7 @@ use crate::request::error::{PageError, PageResult, Required};
 use crate::request::fields::{Fields, with};
 use crate::ui::{self, Button, Card, Item, Notice};
 use crate::ward::disputes;
-use api::names::last_segment;
+use api::names::{Name, NameField};
 use api::v1;
 use i18n::t;
 use maud::{Markup, html};
@@ -76,13 +76,13 @@ fn card(
 
         let mut item = contacts.call_item(booking).status(contacts.change_notice_tag(booking));
         if booking.study_needs_rebooking {
-            let study = with("id", last_segment(&booking.study)).to_url("study");
+            let study = with("id", booking.study.id()).to_url("study");
             item = item.end(Button::link(t!(context, "web-care-see-study"), study));
         }
 
         if let Some(to) = entry.places.first() {
             let mut time = context.date_time(to.start_time.required("start_time")?, &to.time_zone);
-            if calls::facility_prefix(&to.service) == contacts.clinic.facility.name {
+            if to.service.facility_name() == contacts.clinic.facility.name {
                 let field = format!("{DESTINATION_PREFIX}{}", booking.id);
                 local_moves = local_moves.with(&field, &to.name);
                 if ![0, booking.practitioner].contains(&to.practitioner) {
@@ -169,7 +169,7 @@ fn render_outcomes(
 }
 
 async fn move_booking(context: &RequestContext<'_>, id: &str, to: &str, step: u32) -> MoveResult {
-    let name = format!("bookings/{id}");
+    let name = Name::Booking(id.parse().map_err(|_| PageError::NotFound)?).to_string();
     let response = context.fetch_booking(&name, calls::linearizable()).await?;
     let old = response.commitment.required("commitment")?;
     if old.status() == v1::CommitmentStatus::Booked && !old.stranded && !disputes::is_open(&old) {

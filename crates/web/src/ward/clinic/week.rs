@@ -11,7 +11,7 @@ use crate::request::fields::Fields;
 use crate::translation::capitalize;
 use crate::ui::{self, Button, Card, Icon, Notice, Tag};
 use crate::ward::disputes;
-use api::names::last_segment;
+use api::names::NameField;
 use api::v1;
 use calendar::{LocalDate, Weekday};
 use i18n::{Message, t};
@@ -212,7 +212,7 @@ impl Week<'_> {
         let day = date_fields(context, date);
         let filter = match owner {
             RowKey::Practitioner(number) => day.with("practitioner", number),
-            RowKey::Service(name) => day.with("service", last_segment(name)),
+            RowKey::Service(name) => day.with("service", name.code()),
         };
         ui::day_cell(&filter.to_url("day"), &title, percent, note)
     }

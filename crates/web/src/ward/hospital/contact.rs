@@ -6,7 +6,7 @@ use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult};
 use crate::request::fields::with;
 use crate::ui::{self, Button, Facts, Field, Icon, Notice};
-use api::names::last_segment;
+use api::names::NameField;
 use api::v1;
 use i18n::t;
 use maud::{Markup, html};
@@ -19,7 +19,7 @@ pub(super) fn summary(context: &RequestContext<'_>, facility: &v1::Facility) -> 
     let facts = Facts::default()
         .with(t!(context, "web-hospital-institution"), institution)
         .with_some(t!(context, "web-hospital-municipality"), municipality)
-        .with("CLUES", last_segment(&facility.name))
+        .with("CLUES", facility.name.clues())
         .with(t!(context, "web-hospital-telephone"), &facility.telephone);
 
     let edit = Button::link(t!(context, "web-hospital-edit"), "hospital-contact");

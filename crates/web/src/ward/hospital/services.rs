@@ -9,6 +9,7 @@ use crate::request::fields::{Fields, Flag, with};
 use crate::ui::{self, Button, Card, Icon, Notice, Table};
 use crate::ward::clinic::practitioners;
 use crate::ward::is_ward;
+use api::names::{Name, NameField};
 use api::v1;
 use calendar::DAY_MINUTES;
 use i18n::t;
@@ -131,7 +132,8 @@ pub async fn add(context: &RequestContext<'_>) -> PageResult {
 async fn add_submitted(context: &RequestContext<'_>) -> PageResult {
     let record = service_form::submitted_service(context)?;
     let parent = context.caller.facility.clone();
-    let schedule = schedule_url(&format!("{parent}/services/{}", record.code));
+    let schedule =
+        schedule_url(&Name::Service { clues: parent.clues(), code: &record.code }.to_string());
     let has_beds = record.beds.is_some();
 
     rpc_write!(

@@ -9,6 +9,7 @@ use crate::request::fields::{Fields, Flag};
 use crate::translation::capitalize;
 use crate::ui::{self, Button, Choices, Icon, Notice, Picker};
 use crate::ward::notice;
+use api::names::Name;
 use api::v1::{self, ErrorReason, OfferAnswer, OfferRefusal};
 use calendar::LocalDate;
 use i18n::t;
@@ -50,7 +51,7 @@ pub async fn submit(context: &RequestContext<'_>) -> PageResult {
     let answered = rpc_write!(
         context,
         Referrals.answer_offer(AnswerOfferRequest {
-            name: format!("referrals/{id}"),
+            name: Name::Referral(id).to_string(),
             offer,
             accepted: accept.is_set(),
             reopen: reopen.is_set(),
@@ -191,7 +192,9 @@ async fn fetch_times(
         return Ok(None);
     }
 
-    let resource = |number: u32| format!("{}/practitioners/{number}", context.caller.facility);
+    let resource = |number: u32| {
+        crate::components::staff::practitioner_resource(&context.caller.facility, number)
+    };
     let doctors = by_doctor.keys().filter(|it| **it != 0).map(|it| resource(*it)).collect();
     let names = context.fetch_staff_names(doctors).await;
     Ok(Some(html! { @for (practitioner, times) in by_doctor {

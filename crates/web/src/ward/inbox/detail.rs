@@ -9,7 +9,7 @@ use crate::request::fields::with;
 use crate::translation::capitalize;
 use crate::ui::{self, Button, Facts, Icon, Notice};
 use crate::ward::patient::headline;
-use api::names::last_segment;
+use api::names::NameField;
 use api::v1::{self, NoteKind, OfferAnswer};
 use i18n::t;
 use maud::{Markup, html};
@@ -38,7 +38,8 @@ pub(super) async fn render(
         _ => {
             let files = fetch_files(context, entry).await;
             let hold = context.fetch_booking(&view.item.commitment, None).await;
-let hold = context.optional(t!("web-unavailable-booking"), hold)
+            let hold = context
+                .optional(t!("web-unavailable-booking"), hold)
                 .and_then(|response| response.commitment);
             let warnings = render_warnings(context, hold.as_ref());
             let actions = render_actions(context, entry, &view)?;
@@ -138,8 +139,7 @@ fn render_actions(
     };
 
     let (label, buttons) = if is_booked {
-        let booked: u64 =
-            last_segment(&view.item.commitment).parse().ok().required("commitment")?;
+        let booked = view.item.commitment.number().required("commitment")?;
         let link = Button::link(t!(context, "web-inbox-change"), booking::url(booked));
         (t!(context, "web-inbox-booked"), html! { (link) })
     } else {

@@ -8,7 +8,7 @@ use crate::request::error::{PageError, Required};
 use crate::translation::capitalize;
 use crate::ui::{self, Button, Field, Icon, Item, TabLink, Tag};
 use crate::ward::patient::headline;
-use api::names::last_segment;
+use api::names::NameField;
 use api::v1::{self, OfferAnswer};
 use i18n::t;
 use maud::{Markup, html};
@@ -92,17 +92,13 @@ pub(super) fn service_filter(
 ) -> Markup {
     let chosen = context.fields.text("clinic");
     let mut names: BTreeSet<_> = entries.iter().map(|it| &it.offer.service).collect();
-    names.extend(
-        facility.services.iter().map(|it| &it.name).filter(|it| last_segment(it) == chosen),
-    );
+    names.extend(facility.services.iter().map(|it| &it.name).filter(|it| it.code() == chosen));
     if names.len() < 2 && chosen.is_empty() {
         return html! {};
     }
 
     let mut options = vec![("", t!(context, "web-inbox-all-services").to_owned())];
-    options.extend(
-        names.into_iter().map(|it| (last_segment(it), context.service_label(facility, it))),
-    );
+    options.extend(names.into_iter().map(|it| (it.code(), context.service_label(facility, it))));
     let select = Field::select("clinic", t!(context, "web-inbox-service"), options)
         .value(chosen)
         .hide_label()

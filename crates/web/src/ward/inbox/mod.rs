@@ -9,7 +9,7 @@ use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult, Required};
 use crate::request::fields::{Fields, Flag};
 use crate::ui::Button;
-use api::names::last_segment;
+use api::names::NameField;
 use api::v1::{self, OfferAnswer};
 use i18n::t;
 use maud::html;
@@ -97,7 +97,7 @@ async fn fetch(context: &RequestContext<'_>, answered: bool) -> Result<Vec<Entry
 
     let mut entries = Vec::new();
     for mut asked in offers {
-        let id = last_segment(&asked.referral).parse().ok().required("referral")?;
+        let id = asked.referral.number().required("referral")?;
         let offer = asked.offer.take().required("offer")?;
         entries.push(Entry { id, asked, offer });
     }
@@ -121,7 +121,7 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
     let notice = answer::render_notice(context, &query, &entries);
     let services = list::service_filter(context, &facility, &entries);
     if let Some(code) = &query.clinic {
-        entries.retain(|it| last_segment(&it.offer.service) == code);
+        entries.retain(|it| it.offer.service.code() == code);
     }
 
     let tray = Tray::ALL.into_iter().find(|it| Some(it.code()) == query.tray.as_deref());

@@ -11,6 +11,7 @@ use crate::ward::clinic::contacts::format_number;
 use crate::ward::clinic::period::{Appointment, Clinic, add_days, is_ward};
 use crate::ward::count::BedState;
 use api::convert::request::author_text;
+use api::names::Name;
 use api::v1::{self, CommitmentStatus as Status, OfflineEntryKind as Kind};
 use calendar::LocalDate;
 use i18n::t;
@@ -242,7 +243,7 @@ async fn send(context: &RequestContext<'_>) -> Result<v1::SendOfflineEntryRespon
             time: Some(timestamp(form.time)),
             age: age.and_then(|age| age.try_into().ok()),
             last_contact_time: Some(timestamp(form.contact)),
-            booking: format!("bookings/{}", form.booking),
+            booking: Name::Booking(form.booking).to_string(),
             service: service.to_owned(),
             practitioner,
             details: Some(v1::PersonDetails { full_name, birth_date, phone, ..Default::default() }),

@@ -5,20 +5,20 @@ use crate::components::datetime;
 use crate::limits::{OTHER_SLOTS_SHOWN, VISIT_SLOTS_MAX};
 use crate::patient::PatientPicker;
 use crate::request::calls::{linearizable, single_candidate};
-use crate::request::context::RequestContext;
 use crate::request::error::{PageError, Required};
 use crate::request::fields::{Fields, Flag};
 use crate::ui::{self, Button, Choices, Facts, Field, Icon, Notice};
-use api::names::last_segment;
+use api::names::{Name, NameField};
 use api::v1::{self, ErrorReason, VisitType};
 use i18n::t;
-use output::tables::schedules;
 use ledger::limits::CANDIDATES_MAX;
 use maud::{Markup, html};
+use output::tables::schedules;
 use serde::Deserialize;
 use std::collections::BTreeMap;
 
-const VISIT_TYPES: [VisitType; 3] = [VisitType::FirstVisit, VisitType::FollowUp, VisitType::Results];
+const VISIT_TYPES: [VisitType; 3] =
+    [VisitType::FirstVisit, VisitType::FollowUp, VisitType::Results];
 
 /// The fields that wait, hidden, while the user registers a patient.
 const KEPT_FIELDS: [&str; 6] = ["visit_type", "note", "sms", "length", "instead", "host"];
@@ -199,7 +199,7 @@ async fn book(
 }
 
 fn awaits_consent(grant: &v1::Grant) -> bool {
-    grant.name.starts_with("holds/")
+    matches!(grant.name.resource(), Some(Name::Hold(_)))
 }
 
 fn show_grant(agenda: &Agenda<'_>, grant: &v1::Grant) -> Panel {
@@ -215,7 +215,7 @@ fn show_grant(agenda: &Agenda<'_>, grant: &v1::Grant) -> Panel {
 fn walk_in_slots<'a>(agenda: &'a Agenda<'_>) -> BTreeMap<String, Vec<&'a v1::Slot>> {
     let mut hosts = BTreeMap::<_, Vec<&v1::Slot>>::new();
     for slot in &agenda.slots {
-        let key = format!("{}/{}", last_segment(&slot.service), slot.practitioner);
+        let key = format!("{}/{}", slot.service.code(), slot.practitioner);
         let slots = hosts.entry(key).or_default();
         slots.retain(|slot| !agenda.has_ended(slot));
         if slots.len() < CANDIDATES_MAX {
@@ -322,7 +322,8 @@ async fn explain(agenda: &Agenda<'_>, failure: &PageError) -> Result<Notice, Pag
     }
 
     let numbers = failure.metadata("booking").required("booking")?;
-    let name = format!("bookings/{}", numbers.split(',').next().required("booking")?);
+    let first = numbers.split(',').next().and_then(|number| number.parse().ok());
+    let name = Name::Booking(first.required("booking")?).to_string();
     let other =
         context.fetch_booking(&name, linearizable()).await?.commitment.required("commitment")?;
     let start = other.slot_start_time.required("slot_start_time")?;

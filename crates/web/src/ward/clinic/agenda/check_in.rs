@@ -4,12 +4,13 @@ use super::visits::{self, Visits};
 use super::{Agenda, Panel, columns, visit};
 use crate::components::{card, patients, places, tabs};
 use crate::limits::ROWS_MAX;
-use crate::request::calls::{facility_prefix, linearizable, person_reference};
+use crate::request::calls::{linearizable, person_reference};
 use crate::request::error::PageError;
 use crate::request::fields::{Fields, Flag};
 use crate::ui::{self, Button, Card, Facts, Field, Icon, Item, Notice};
 use crate::ward::clinic::period::{Appointment, Appointments, Clinic};
 use api::convert::service::is_study;
+use api::names::{Name, NameField};
 use api::v1::ErrorReason::{Forgotten, PersonErased, UnknownPerson};
 use api::v1::service_kind::Kind;
 use api::v1::{self, CommitmentStatus as Status};
@@ -190,14 +191,14 @@ pub(super) async fn find_by_number(
     consistency: Option<v1::Consistency>,
 ) -> Result<v1::Commitment, PageError> {
     let context = clinic.context;
-    let booking = match context.fetch_booking(&format!("bookings/{id}"), consistency).await {
+    let booking = match context.fetch_booking(&Name::Booking(id).to_string(), consistency).await {
         Ok(response) => response.commitment,
         Err(failure) if failure.is_outage() => return Err(failure),
         Err(failure) if failure.reason() == Some(Forgotten) => return Err(failure),
         Err(_) => None,
     };
 
-    match booking.filter(|booking| facility_prefix(&booking.service) == context.caller.facility) {
+    match booking.filter(|booking| booking.service.facility_name() == context.caller.facility) {
         Some(booking) if booking.number == 0 => Ok(booking),
         Some(_) => Err(PageError::InvalidInput(t!(context, "web-clinic-folio-is-bed", id))),
         None => Err(PageError::InvalidInput(t!(context, "web-clinic-folio-unknown", id))),

@@ -1,7 +1,7 @@
 //! The day as a grid, with a column for each practitioner.
 
 use super::columns::{Cell, Column, Entry, Span};
-use super::{Agenda, absence, book, toolbar, visits};
+use super::{Agenda, absence, toolbar, visits};
 use crate::components::{datetime, hours};
 use crate::limits::AGENDA_COLUMNS_MAX;
 use crate::request::error::{PageError, Required};
@@ -9,7 +9,7 @@ use crate::ui::{self, Button, Icon, Slot, SlotState};
 use crate::ward::clinic::contacts::Contacts;
 use crate::ward::clinic::load::RowKey;
 use crate::ward::clinic::period::Appointment;
-use api::names::last_segment;
+use api::names::NameField;
 use api::v1::{self, CommitmentStatus as Status};
 use i18n::t;
 use maud::{Markup, Render, html};
@@ -159,7 +159,7 @@ impl Grid<'_> {
                 (t!(clinic.context, "web-clinic-past-appointments"))
             }
             RowKey::Service(name) => {
-                @let url = fields.with("service", last_segment(name)).to_url("day");
+                @let url = fields.with("service", name.code()).to_url("day");
                 a href=(url) { (clinic.service_label(name)) }
             }
             RowKey::Practitioner(number) => {

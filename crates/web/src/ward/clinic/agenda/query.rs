@@ -2,7 +2,7 @@
 
 use crate::request::context::RequestContext;
 use crate::request::fields::{Fields, Flag};
-use api::names::last_segment;
+use api::names::NameField;
 use api::v1::CommitmentStatus::{self as Status, Arrived, Booked, Fulfilled, NoShow};
 use serde::Deserialize;
 
@@ -71,7 +71,7 @@ impl Query {
     }
 
     pub fn includes_service(&self, service: &str) -> bool {
-        self.service.as_ref().is_none_or(|code| code == last_segment(service))
+        self.service.as_ref().is_none_or(|code| code == service.code())
     }
 
     /// Returns whether a slot, shift or booking passes the filters.

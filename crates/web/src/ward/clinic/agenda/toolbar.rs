@@ -7,7 +7,7 @@ use crate::request::fields::Fields;
 use crate::ui::{self, Button, Facts, Field, Icon, TabLink};
 use crate::ward::clinic::period::{Appointment, add_days};
 use crate::ward::clinic::practitioners;
-use api::names::last_segment;
+use api::names::NameField;
 use api::v1::CommitmentStatus as Status;
 use i18n::{Message, t};
 use maud::{Markup, html};
@@ -130,7 +130,7 @@ pub(super) fn filter_panel(agenda: &Agenda<'_>) -> Panel {
     let people = practitioners::options(clinic, &people);
     let services = clinic
         .services()
-        .map(|service| last_segment(&service.name))
+        .map(|service| service.name.code())
         .map(|code| (code.to_owned(), clinic.service_label(code)));
     let statuses =
         STATUS_FILTERS.map(|(code, it)| (code.to_owned(), visits::status_label(context, it)));

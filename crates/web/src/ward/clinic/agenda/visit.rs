@@ -5,7 +5,7 @@ use super::{Agenda, Panel};
 use crate::components::booking::{self, BookingView};
 use crate::components::{consent, layout};
 use crate::patient::PatientPicker;
-use crate::request::calls::{facility_prefix, linearizable};
+use crate::request::calls::linearizable;
 use crate::request::cases::Case;
 use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult, Required};
@@ -15,7 +15,7 @@ use crate::ui::{self, Button, Facts, Icon, Notice};
 use crate::ward::cases::case_link;
 use crate::ward::clinic::details;
 use crate::ward::clinic::period::Appointment;
-use api::names::last_segment;
+use api::names::NameField;
 use api::v1::{self, CommitmentStatus as Status};
 use i18n::t;
 use maud::{Markup, html};
@@ -66,7 +66,7 @@ fn content(agenda: &Agenda<'_>, visits: &Visits<'_>, visit: &Appointment) -> Mar
     let patients = &visits.contacts.patients;
     let phone = patients.details(&booking.name).map(|_| visits.contacts.phone(&booking.name));
     let facts = patients.add_facts(context, Facts::default(), &booking.name);
-    let successor = with("visit", last_segment(&booking.transferred_to));
+    let successor = with("visit", booking.transferred_to.id());
 
     html! { div.stack id="visit" data-live {
         @if context.page == "check-in" && booking.status() == Status::Arrived {
@@ -101,11 +101,11 @@ fn commands(agenda: &Agenda<'_>, booking: &v1::Commitment) -> Markup {
             (link(t!(context, "web-desk-change-day-time"), agenda.move_url(booking), Icon::Swap))
         }
         @if !booking.study.is_empty() {
-            @let url = with("id", last_segment(&booking.study)).to_url("study");
+            @let url = with("id", booking.study.id()).to_url("study");
             (link(t!(context, "web-care-see-study"), url, Icon::Flask))
         }
         @if booking.status() == Status::Held && !booking.referral.is_empty() {
-            @let url = with("id", last_segment(&booking.referral)).to_url("inbox");
+            @let url = with("id", booking.referral.id()).to_url("inbox");
             (link(t!(context, "web-agenda-answer-referral"), url, Icon::Document))
         }
         @if !booking.person.is_empty() && booking.status() != Status::Held {
@@ -181,7 +181,7 @@ async fn return_from_hold(context: &RequestContext<'_>) -> PageResult {
     let response = context.fetch_booking(&name, linearizable()).await?;
     let booking = response.commitment.required("commitment")?;
     if booking.slot_start_time.is_none()
-        || facility_prefix(&booking.service) != context.caller.facility
+        || booking.service.facility_name() != context.caller.facility
     {
         return booking::redirect_to_booking(context);
     }

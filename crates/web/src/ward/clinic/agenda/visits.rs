@@ -12,6 +12,7 @@ use crate::ui::{self, Button, Icon, Item, Notice, Tag};
 use crate::ward::cases::case_link;
 use crate::ward::clinic::contacts::Contacts;
 use crate::ward::clinic::period::{Appointment, Appointments, continues};
+use api::names::Name;
 use api::v1::CommitmentStatus::{self as Status, Arrived, Booked, Cancelled, Fulfilled, NoShow};
 use api::v1::{self, Modality};
 use i18n::{Message, t};
@@ -235,7 +236,7 @@ struct StepForm {
 /// Records or undoes a step, and returns to the agenda.
 pub async fn record(context: &RequestContext<'_>) -> PageResult {
     let StepForm { id, step, page } = context.form()?;
-    let name = format!("bookings/{id}");
+    let name = Name::Booking(id).to_string();
     match step.as_str() {
         "cancel" => cancel(context, name).await?,
         "cancel-series" => {
@@ -277,7 +278,7 @@ pub(super) async fn record_step(
     let revision = record_part(context, id, step, 0).await?.revision;
     let fetch = move |id: u64| async move {
         let response =
-            context.fetch_booking(&format!("bookings/{id}"), min_revision(revision)).await?;
+            context.fetch_booking(&Name::Booking(id).to_string(), min_revision(revision)).await?;
         response.commitment.required("commitment")
     };
 
@@ -304,7 +305,7 @@ async fn record_part(
     step: &str,
     index: u32,
 ) -> Result<v1::ChangeResponse, PageError> {
-    let name = format!("bookings/{id}");
+    let name = Name::Booking(id).to_string();
     let request_id = context.request_id(index)?;
     let undone = UNDO_STEPS.iter().find(|(code, _)| *code == step);
 
