@@ -6,24 +6,32 @@ use std::path::Path;
 
 #[tokio::test]
 #[ignore = "suite: browser"]
+async fn every_job_completes_its_main_journey_in_a_browser() {
+    run_tasks("on", "").await;
+}
+
+#[tokio::test]
+#[ignore = "suite: journeys"]
 async fn every_role_completes_its_tasks_in_a_browser() {
-    run_tasks("on").await;
+    run_tasks("on", ".").await;
 }
 
 #[tokio::test]
 #[ignore = "suite: no-javascript"]
 async fn every_role_completes_its_tasks_without_javascript() {
-    run_tasks("off").await;
+    run_tasks("off", ".").await;
 }
 
-async fn run_tasks(javascript: &str) {
+/// Runs the tasks that match a pattern, or the main journeys if it is empty.
+async fn run_tasks(javascript: &str, tasks: &str) {
     let folder = root().join("tests/browser");
     assert!(folder.join("node_modules").exists(), "run tests/browser/install.sh first");
     let _permit = reserve_all_cores().await;
     let mut node = isolated_command(Path::new("node"));
     node.args(["--test-reporter=spec", "pages.test.js"])
         .current_dir(folder)
-        .env("JAVASCRIPT", javascript);
+        .env("JAVASCRIPT", javascript)
+        .env("TASKS", tasks);
     let output =
         CommandOutput::from(node.env("CUPO", cupo(&[]).get_program()).output().expect("Node.js"));
     assert_eq!(output.code, Some(0), "{}\n{}", failures_first(&output.out), output.err);

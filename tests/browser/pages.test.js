@@ -1,6 +1,6 @@
-// Runs every role's tasks in a real browser, and the security checks. With JAVASCRIPT=off, runs
-// the tasks without JavaScript instead.
-// To run only some tasks, set TASKS to a pattern. It is matched against "GROUP: TASK".
+// Runs tasks in a real browser, and audits the pages that they show. By default it runs one journey
+// per job. TASKS is a pattern that selects others: it is matched against "GROUP: TASK", so that "."
+// selects them all. With JAVASCRIPT=off, the tasks run without JavaScript.
 
 import assert from "node:assert/strict";
 import { after, describe, test } from "node:test";
@@ -39,7 +39,26 @@ import { liveWholeDay } from "./whole-day.js";
 
 /** @typedef {import("./demo.js").Demo} Demo @typedef {import("./steps.js").Fixture} Fixture */
 
-const only = process.env.TASKS ?? "";
+/** The journey of each job. `crates/web/tests/pages` checks most forms without a browser. */
+const MAIN_JOURNEYS = {
+  citizen: "roles: a citizen books, downloads a receipt, reschedules and cancels",
+  desk: "roles: a desk books an emergency with Enter and justifies it",
+  nurse: "roles: a referred patient arrives and the bed is not offered twice",
+  wardDoctor: "roles: a ward requests a transfer, and records a death",
+  clinicDoctor: "roles: a patient and a doctor reach the same video room",
+  receptionist: "roles: two receptionists book, move and cancel in the agenda",
+  administrator: "roles: a manager follows the checklist, and keeps the beds true",
+  operator: "roles: the wall fits one screen and is legible",
+  auditor: "roles: an auditor navigates by person, booking, facility and staff",
+  visitor: "sample cases: a new demo shows a country at work",
+  director: "sample cases: a director compares hospitals",
+  pharmacist: "sample cases: a medicine is reserved and collected",
+  laboratory: "sample cases: a study has an order and a preparation, and is on its patient's page",
+};
+
+const only = process.env.TASKS;
+/** The names of the tasks and journeys that have been selected. @type {string[]} */
+const selectedNames = [];
 const script = process.env.JAVASCRIPT !== "off";
 const browser = await startBrowser();
 after(() => browser.close());
@@ -73,13 +92,20 @@ const sampleTasks = Object.entries({
   ...careTasks,
 });
 
+/** Tells whether a task runs, and records it if so. @param {string} name */
+function select(name) {
+  const isSelected = only ? name.match(only) : Object.values(MAIN_JOURNEYS).includes(name);
+  if (isSelected) selectedNames.push(name);
+  return isSelected;
+}
+
 /**
  * Runs tasks in order, on a demo of their own.
  * @param {string} title @param {[string, (fixture: Fixture) => Promise<void>][]} tasks
  * @param {() => Promise<Demo>} start @param {Parameters<typeof createRunner>[2]} options
  */
 function group(title, tasks, start, options) {
-  const selected = tasks.filter(([name]) => `${title}: ${name}`.match(only));
+  const selected = tasks.filter(([name]) => select(`${title}: ${name}`));
   if (!selected.length) return;
   test(title, async (context) => {
     const demo = await start();
@@ -101,29 +127,26 @@ describe("tasks", { concurrency: 2 }, () => {
   group("decisions", Object.entries(decisionTasks), startDefaultDemo, { script });
 
   const day = "a patient's whole day";
-  if (day.match(only)) test(day, (context) => liveWholeDay(context, browser, script));
+  if (select(day)) test(day, (context) => liveWholeDay(context, browser, script));
   const referrals = "referrals on a new cluster";
-  if (referrals.match(only))
-    test(referrals, (context) => followReferrals(context, browser, script));
+  if (select(referrals)) test(referrals, (context) => followReferrals(context, browser, script));
   const firstDay = "a clinic's first day";
-  // It is slow, so it runs only in the nightly pass or when it is selected.
-  if (only ? firstDay.match(only) : !script)
-    test(firstDay, (context) => runClinicDay(context, browser, script));
-  // These wait for a link that hangs, so the same goes for them. They always need JavaScript.
-  if (only || !script) {
-    group("without internet", Object.entries(offlineTasks), startQuietDemo, { script: true });
-    // A screen that another task has left silent would keep the hospital offline.
-    group("a ward without internet", Object.entries(presenceTasks), startQuietDemo, {
-      script: true,
-    });
-  }
+  if (select(firstDay)) test(firstDay, (context) => runClinicDay(context, browser, script));
   if (!script) return;
+
+  group("without internet", Object.entries(offlineTasks), startQuietDemo, { script });
+  // A screen that another task has left silent would keep the hospital offline.
+  group("a ward without internet", Object.entries(presenceTasks), startQuietDemo, { script });
 
   const options = { script, keepCitizen: true };
   group("sample cases", sampleTasks, () => startDemo({ sampleCases: true }), options);
   const sealedTasks = Object.entries({ "results and documents arrive sealed": exchangeSealed });
   group("own key", sealedTasks, () => startDemo({ sampleCases: true }), options);
   group("guards", Object.entries(guards), () => startQuietDemo(128), options);
+});
+
+test("every job's journey exists", { skip: Boolean(only) || !script }, () => {
+  assert.deepEqual(new Set(selectedNames), new Set(Object.values(MAIN_JOURNEYS)));
 });
 
 test("every page is valid, accessible, small, and fits a phone", () => {

@@ -1,0 +1,95 @@
+//! A referral desk's cases and worklists.
+
+use crate::support::{NEIGHBOUR, OWN, User, World};
+use ledger::model::Role;
+
+/// Sends an unidentified emergency to the recommended hospital, and returns the referral's ID.
+pub fn send_emergency(desk: &mut User) -> String {
+    desk.open("/web/desk/").click("Paciente sin identificar");
+    desk.enter("need", "cama hombre 45 años rojo motivo: fractura <b>expuesta</b>");
+    desk.click_in("recommendation", "Enviar aquí").shows("Cama reservada").query("id")
+}
+
+#[test]
+fn desk_sends_an_emergency_and_closes_it() {
+    let world = World::start();
+    let mut desk = world.staff(Role::Desk, OWN);
+    let id = send_emergency(&mut desk);
+    desk.shows("fractura <b>expuesta</b>");
+    assert!(world.referral(&id)["offers"][0]["service"].to_string().contains(NEIGHBOUR));
+
+    desk.click("Sale ahora").shows("En camino");
+    desk.open("/web/desk/").click_in("list-transfers", &format!("Referencia {id}"));
+    desk.click("Cerrar la referencia").click("Fue a otra parte").shows("Cerrada");
+    desk.open("/web/desk/").shows("Por trasladar o en camino 0");
+}
+
+#[test]
+fn mistyped_curp_and_unknown_number_open_no_case() {
+    let world = World::start();
+    let mut desk = world.staff(Role::Desk, OWN);
+
+    desk.enter("card", "XEXA400101HDFBBB02").shows("dígito");
+    desk.enter("card", "referencia 999").shows("no tiene un caso con el número 999");
+}
+
+#[test]
+fn unclear_triage_is_asked_and_not_guessed() {
+    let world = World::start();
+    let mut desk = world.staff(Role::Desk, OWN);
+
+    desk.click("Paciente sin identificar").enter("need", "45 años fractura narnja");
+    desk.shows("el triage nunca se adivina").hides("Enviar aquí");
+}
+
+#[test]
+fn desk_records_a_death_and_undoes_it() {
+    let world = World::start();
+    let patient = world.add_patient('B', "José Ejemplo López");
+    let mut desk = world.staff(Role::Desk, OWN);
+
+    desk.enter("card", &patient.curp).click("Sus datos").click("Registrar o anular una defunción");
+    desk.fill("checked", "1").click("Registrar la defunción").shows("Está registrada la defunción");
+    desk.fill("mistake", "Era otra persona").click("Anular la defunción");
+    desk.shows("Se anuló la defunción");
+}
+
+#[test]
+fn unreadable_worklists_are_not_shown_as_empty() {
+    let world = World::start();
+    let mut desk = world.staff(Role::Desk, OWN);
+    send_emergency(&mut desk);
+    desk.open("/web/desk/").click("Paciente sin identificar");
+    let counts = |desk: &User| desk.page.by_id("counts").expect("the sidebar").text();
+    assert!(counts(&desk).contains("Por trasladar o en camino 1"), "{}", counts(&desk));
+
+    desk.fail(Some("ListJustifications")).open("");
+    desk.shows("no se pudo consultar: los pendientes de la mesa");
+    assert!(counts(&desk).contains("Por trasladar o en camino ?"), "{}", counts(&desk));
+    assert!(desk.page.all("title")[0].text().starts_with("Información incompleta"));
+
+    desk.fail(None).open("").hides("no se pudo consultar");
+}
+
+#[test]
+fn unreadable_referral_is_not_replaced_by_a_second_one() {
+    let world = World::start();
+    let mut desk = world.staff(Role::Desk, OWN);
+    let id = send_emergency(&mut desk);
+    desk.open("/web/desk/").click_in("list-recent", "").click("Cambiar de hospital");
+
+    desk.fail(Some("GetReferral")).click("Sí, enviar");
+    assert_eq!(desk.status, 503);
+    assert_eq!(world.referral(&id)["offers"].as_array().map(Vec::len), Some(1));
+}
+
+#[test]
+fn emergency_is_sent_while_the_patients_referrals_are_unreadable() {
+    let world = World::start();
+    let patient = world.add_patient('B', "José Ejemplo López");
+    let mut desk = world.staff(Role::Desk, OWN);
+
+    desk.fail(Some("ListReferrals")).enter("card", &patient.curp);
+    desk.fail(None).enter("need", "cama rojo").shows("las referencias del paciente");
+    desk.click_in("recommendation", "Enviar aquí").shows("Cama reservada");
+}

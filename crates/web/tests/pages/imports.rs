@@ -1,0 +1,105 @@
+//! The sheets of services, appointments and stock.
+
+use crate::support::{NEIGHBOUR, OWN, User, WARD, World};
+use ledger::model::Role;
+use serde_json::json;
+
+const SERVICES: &str =
+    "CLUES,Nombre de la unidad,Servicio,Tipo de cama,Camas,Grupo de edad,Especialidad";
+const CLAVE: &str = "999.000.0001.00";
+
+fn preview<'a>(user: &'a mut User, sheet: &str, lines: &[&str]) -> &'a mut User {
+    user.open(&format!("import?sheet={sheet}"));
+    user.attach(&lines.join("\n")).click("Revisar los cambios")
+}
+
+#[test]
+fn services_change_only_after_the_preview_is_confirmed() {
+    let world = World::start();
+    let mut operator = world.staff(Role::Operator, OWN);
+    let facility = || world.call(Role::Operator, &format!("facilities/{OWN}"), None).to_string();
+    let ward = format!("{OWN},,{WARD},general,12,adultos,");
+    let clinic = format!("{OWN},,Piel,,,,dermatología");
+
+    preview(&mut operator, "services", &[SERVICES, &ward, &clinic]).shows("2 cambios");
+    assert!(!facility().contains("services/piel"));
+    operator.click("Confirmar e importar").shows("Cambiaron 2 servicios");
+    assert!(facility().contains("services/piel"));
+    preview(&mut operator, "services", &[SERVICES, &ward, &clinic]).shows("0 cambios");
+}
+
+#[test]
+fn closed_service_is_skipped_and_another_kind_is_rejected() {
+    let world = World::start();
+    let mut operator = world.staff(Role::Operator, OWN);
+    world.post(&format!("facilities/{OWN}/services/family:close"), &json!({}));
+
+    let closed = format!("{OWN},,family,,,,medicina familiar");
+    preview(&mut operator, "services", &[SERVICES, &closed]).shows("su fila no se importa");
+    let other_kind = format!("{OWN},,{WARD},,,,dermatología");
+    preview(&mut operator, "services", &[SERVICES, &other_kind]).hides("Confirmar e importar");
+    operator.shows("con otro tipo");
+}
+
+#[test]
+fn staff_cannot_import_another_facility() {
+    let world = World::start();
+    let mut manager = world.staff(Role::Facility, OWN);
+
+    let row = format!("{NEIGHBOUR},,Piso 2,general,3,,");
+    preview(&mut manager, "services", &[SERVICES, &row]);
+    manager.shows(&format!("no puede modificar la unidad {NEIGHBOUR}"));
+}
+
+#[test]
+fn appointments_are_imported_with_their_type_and_undone() {
+    let world = World::start();
+    let mut clerk = world.staff(Role::Facility, OWN);
+    let date = clerk.open("day").click("Día siguiente").query("date");
+    let row = format!("{date},8:00,Ana Muestra,Primera vez: dolor");
+
+    preview(&mut clerk, "appointments", &["Fecha,Hora,Paciente,Motivo", &row]);
+    clerk.click("Confirmar e importar");
+    clerk.open(&format!("day?date={date}")).shows("Ana Muestra Primera vez").hides("dolor");
+
+    clerk.open("import?sheet=appointments").click("Deshacer la importación");
+    clerk.click("Deshacer la importación").shows("Se deshizo la importación");
+    clerk.open(&format!("day?date={date}")).hides("Ana Muestra");
+}
+
+#[test]
+fn stock_preview_subtracts_handovers_as_the_report_does() {
+    let world = World::start();
+    let patient = world.add_patient('B', "Luis Muestra Vega");
+    let pharmacy = format!("facilities/{OWN}");
+    let call = |path: &str, body| world.call(Role::Facility, path, Some(&body));
+    let medicine = json!({ "clave": CLAVE, "description": "Medicina de muestra", "group": 4 });
+    world.post("medicines:import", &json!({ "medicines": [medicine] }));
+
+    let mut pharmacist = world.staff(Role::Facility, OWN);
+    let count = |pharmacist: &mut User, packs: u32, minutes_ago: &str| {
+        pharmacist.open("import?sheet=stock").fill("minutes", minutes_ago);
+        pharmacist.attach(&format!("Clave,Existencia\n{CLAVE},{packs}"));
+        pharmacist.click("Revisar los cambios");
+    };
+    count(&mut pharmacist, 10, "20");
+    pharmacist.click("Confirmar e importar");
+
+    let person = json!({ "curp": patient.curp });
+    let line = call(
+        "lines:enter",
+        json!({ "person": person, "folio": "M-1", "clave": CLAVE, "packs": 3 }),
+    );
+    let name = line["line"]["name"].as_str().expect("a name");
+    call(&format!("{name}:reserve"), json!({ "pharmacies": [pharmacy] }));
+    call(&format!("{name}:dispense"), json!({ "packs": 3, "collector": person }));
+
+    count(&mut pharmacist, 30, "30");
+    pharmacist.hides("Confirmar e importar");
+    count(&mut pharmacist, 30, "10");
+    pharmacist.shows("7 envases 27 envases").click("Confirmar e importar");
+    assert_eq!(
+        world.call(Role::Facility, &format!("{pharmacy}/stock"), None)["stock"][0]["packs"],
+        27
+    );
+}

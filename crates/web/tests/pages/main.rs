@@ -1,0 +1,11 @@
+//! Tests pages without a browser: forms, redirects and HTML, against the real services in this
+//! process. Each test has a one-node cluster of its own.
+
+mod access;
+mod agenda;
+mod citizen;
+mod desk;
+mod imports;
+mod navigation;
+mod support;
+mod ward;

@@ -1,0 +1,317 @@
+//! A one-node cluster in this process, with three sample hospitals.
+
+use super::site::{Changes, TestSite};
+use super::user::User;
+use audit::{Jurisdiction, Signer};
+use auth::{Authenticator, BuiltInIssuer, TokenClaims};
+use gateway::{DocumentStore, Gateway, KeyRing};
+use http::{Request, Response};
+use ledger::model::{Author, Clues, PersonId, Role};
+use prost::bytes::Bytes;
+use replica::history::MemoryStorage;
+use replica::{
+    ClusterIdentity, Dependencies, ElectionTiming, Member, Network, NodeId, PeerCall, Replica,
+    Unreachable,
+};
+use serde_json::{Value, json};
+use std::cell::Cell;
+use std::num::NonZeroU128;
+use std::path::Path;
+use std::sync::Arc;
+use std::time::Duration;
+use store::disk::MemoryDisk;
+use tokio::net::TcpListener;
+use tokio::runtime::Runtime;
+
+/// The hospital where the desk and the ward work, unless a test says otherwise.
+pub const OWN: &str = "OCIMB900001";
+/// A nearby hospital of the same institution.
+pub const NEIGHBOUR: &str = "OCIMB900002";
+/// A nearby hospital of another institution.
+pub const FOREIGN: &str = "OCIMS900003";
+/// The code of each hospital's general ward, which has ten beds, eight of them free.
+pub const WARD: &str = "general";
+
+const CLUSTER: &str = "pages";
+
+/// The cluster. Each hospital has a ward, and a family clinic that never closes.
+pub struct World {
+    origin: String,
+    issuer: BuiltInIssuer,
+    feed_sequence: Cell<u64>,
+    runtime: Option<Runtime>,
+    _directory: tempfile::TempDir,
+}
+
+/// A registered patient.
+pub struct Patient {
+    pub curp: String,
+    pub name: String,
+    /// Their ID, as a UUID.
+    pub number: String,
+}
+
+impl World {
+    pub fn start() -> Self {
+        let directory = tempfile::tempdir().expect("a directory");
+        let issuer = BuiltInIssuer::generate(CLUSTER).expect("a key");
+        let runtime = Runtime::new().expect("a runtime");
+        let (address, connections) = runtime.block_on(serve(directory.path(), &issuer));
+
+        let world = Self {
+            origin: format!("http://{address}"),
+            issuer,
+            feed_sequence: Cell::new(0),
+            runtime: Some(runtime),
+            _directory: directory,
+        };
+        world.add_hospital(OWN, "Hospital de Muestra", 17.06);
+        world.add_hospital(NEIGHBOUR, "Hospital Vecino de Muestra", 17.10);
+        world.add_hospital(FOREIGN, "Hospital Ajeno de Muestra", 17.14);
+
+        let policy = demo::people::install_immediate_policy(&connections);
+        world.runtime.as_ref().expect("running").block_on(policy).expect("a valid policy");
+        world
+    }
+
+    fn add_hospital(&self, clues: &str, name: &str, latitude: f64) {
+        let code = &clues[2..5];
+        self.send(
+            "PUT",
+            Role::Operator,
+            &format!("institutions/{code}"),
+            Some(&json!({ "institution": { "displayName": code } })),
+        );
+
+        let bed = json!({ "area": "BED_AREA_GENERAL", "ageGroup": "AGE_GROUP_ADULT" });
+        let facility = json!({
+            "clues": clues, "institutionCode": code, "displayName": name, "level": "CARE_LEVEL_SECOND",
+            "position": { "latitude": latitude, "longitude": -96.72 }, "municipality": 20067,
+            "timeZone": "America/Mexico_City",
+            "services": [
+                { "code": WARD, "kind": { "bed": bed }, "beds": 10, "confirmed": true },
+                { "code": "family", "kind": { "outpatient": "SPECIALTY_FAMILY_MEDICINE" } },
+            ],
+        });
+        self.post("facilities:import", &json!({ "facilities": [facility] }));
+
+        let services = format!("facilities/{clues}/services");
+        let beds = json!({ "free": 8, "occupied": 2 });
+        let count = json!({ "name": format!("{services}/{WARD}"), "beds": beds });
+        self.post("capacities:report", &json!({ "counts": [count] }));
+        let shift = json!({
+            "weekdays": [1, 2, 3, 4, 5, 6, 7], "onHolidays": true, "slotMinutes": 60, "practitioner": 1,
+        });
+        let schedule = json!({ "shifts": [shift], "horizonDays": 7 });
+        self.post(&format!("{services}/family/schedule:publish"), &schedule);
+    }
+
+    /// Registers a man whom the institution of [`OWN`] covers. `serial` makes his CURP unique.
+    pub fn add_patient(&self, serial: char, name: &str) -> Patient {
+        let curp = (0..10)
+            .map(|check| format!("XEXA600102HDFBB{serial}0{check}"))
+            .find(|curp| identity::Curp::parse(curp).is_ok())
+            .expect("one check digit is valid");
+        let person = json!({ "curp": curp });
+        let registered = self.post("people", &json!({ "person": person }));
+
+        self.feed_sequence.update(|sequence| sequence + 1);
+        let line =
+            json!({ "person": person, "coverage": "COVERAGE_ACTIVE", "fromDate": "2020-01-01" });
+        let feed = json!({ "sequence": self.feed_sequence.get(), "lines": [line] });
+        self.post("institutions/IMB/affiliations:feed", &feed);
+        let details = json!({
+            "fullName": name, "birthDate": "1960-01-02", "sex": "SEX_MALE",
+            "homeFacility": format!("facilities/{OWN}"),
+        });
+        self.post("people:putDetails", &json!({ "person": person, "details": details }));
+
+        let number = registered["number"].as_str().expect("an ID").to_owned();
+        Patient { curp, name: name.to_owned(), number }
+    }
+
+    /// Signs in a member of staff, and opens their portal.
+    pub fn staff(&self, role: Role, clues: &str) -> User {
+        let portal = match role {
+            Role::Desk => "desk",
+            Role::Facility => "ward",
+            Role::Operator => "operator",
+            Role::Auditor => "auditor",
+            _ => panic!("{role:?} has no portal for staff"),
+        };
+        let mut user = self.visitor(&self.staff_token(role, clues));
+        user.open(&format!("/web/{portal}/"));
+        user
+    }
+
+    /// Signs in a patient, and opens their portal.
+    pub fn citizen(&self, patient: &Patient) -> User {
+        let id = uuid::Uuid::parse_str(&patient.number).expect("a UUID").as_u128();
+        let person = PersonId(NonZeroU128::new(id).expect("an ID is not zero"));
+        let author = auth::CitizenSignIn::citizen_author(person);
+
+        let mut user = self.visitor(&self.token(author, None, Some(person)));
+        user.open("/web/citizen/");
+        user
+    }
+
+    /// Returns a user who has this token, and has opened no page.
+    pub fn visitor(&self, token: &str) -> User {
+        User::new(&self.origin, token)
+    }
+
+    /// Returns the token of a member of staff. Only desks and wards belong to the facility.
+    pub fn staff_token(&self, role: Role, clues: &str) -> String {
+        let principal = clues[5..].parse::<u64>().expect("a serial number") * 10 + role as u64;
+        let facility = Clues::parse(clues).expect("a CLUES");
+        let facility = matches!(role, Role::Desk | Role::Facility).then_some(facility);
+        self.token(Author { principal, role }, facility, None)
+    }
+
+    fn token(&self, author: Author, facility: Option<Clues>, person: Option<PersonId>) -> String {
+        let claims = TokenClaims {
+            author,
+            facility,
+            institution: None,
+            person,
+            verified: true,
+            lifetime: Duration::from_secs(3_600),
+            bound_to: None,
+        };
+        self.issuer.issue(&claims).expect("a token")
+    }
+
+    /// Calls the JSON API as an operator.
+    #[track_caller]
+    pub fn post(&self, path: &str, body: &Value) -> Value {
+        self.call(Role::Operator, path, Some(body))
+    }
+
+    /// Calls the JSON API as the staff of [`OWN`], with a GET if there is no body.
+    #[track_caller]
+    pub fn call(&self, role: Role, path: &str, body: Option<&Value>) -> Value {
+        self.send(if body.is_some() { "POST" } else { "GET" }, role, path, body)
+    }
+
+    #[track_caller]
+    fn send(&self, method: &str, role: Role, path: &str, body: Option<&Value>) -> Value {
+        let request = Request::builder()
+            .method(method)
+            .uri(format!("{}/v1/{path}", self.origin))
+            .header("authorization", format!("Bearer {}", self.staff_token(role, OWN)))
+            .body(body.map_or_else(String::new, Value::to_string));
+        let response = send(request.expect("a valid request"));
+
+        assert_eq!(response.status(), 200, "{path}: {}", response.body());
+        serde_json::from_str(response.body()).expect("JSON")
+    }
+
+    #[track_caller]
+    pub fn booking(&self, id: &str) -> Value {
+        self.call(Role::Auditor, &format!("bookings/{id}"), None)["commitment"].take()
+    }
+
+    #[track_caller]
+    pub fn referral(&self, id: &str) -> Value {
+        self.call(Role::Desk, &format!("referrals/{id}"), None)["referral"].take()
+    }
+}
+
+impl Drop for World {
+    fn drop(&mut self) {
+        // The replica's threads never end by themselves.
+        self.runtime.take().expect("dropped once").shutdown_background();
+    }
+}
+
+/// Sends one request, and does not follow a redirect.
+pub(super) fn send(request: Request<String>) -> Response<String> {
+    let config = ureq::config::Config::builder().http_status_as_error(false).max_redirects(0);
+    let response = config.proxy(None).build().new_agent().run(request).expect("a response");
+    response.map(|mut body| String::from_utf8_lossy(&body.read_to_vec().expect("a body")).into())
+}
+
+struct NoPeers;
+
+#[async_trait::async_trait]
+impl Network for NoPeers {
+    async fn call(
+        &self,
+        _: &Member,
+        _: PeerCall,
+        _: Bytes,
+        _: replica::Instant,
+    ) -> Result<Bytes, Unreachable> {
+        Err(Unreachable::NotSent { reason: "the cluster has one node".to_owned() })
+    }
+}
+
+/// Starts and bootstraps the node, and returns its address and a connection to it.
+async fn serve(directory: &Path, issuer: &BuiltInIssuer) -> (String, demo::Connections) {
+    let replica = start_replica().await;
+    let clock = replica.clock();
+    let site = |changes| {
+        let ui = web::WebUi::new(web::Settings::default(), move || clock.now(), Changes(changes));
+        TestSite(ui)
+    };
+    let settings = gateway_settings(directory, issuer);
+    let gateway = Gateway::new(replica.clone(), replica.clock(), settings).with_site(site);
+
+    let listener = TcpListener::bind("127.0.0.1:0").await.expect("a free port");
+    let addresses = [listener.local_addr().expect("an address").to_string()];
+    tokio::spawn(gateway.serve(listener, std::future::pending()));
+
+    let connections = demo::Connections::new(&addresses, 1).expect("a valid address");
+    demo::bootstrap::bootstrap_cluster(&connections, &addresses).await.expect("a leader");
+    (addresses[0].clone(), connections)
+}
+
+async fn start_replica() -> Replica {
+    let identity = ClusterIdentity { cluster: 7, fingerprint: [3; 32] };
+    let mut settings = replica::Settings::new(NodeId(1), identity, 1, 1);
+    settings.free_bytes_min = 0;
+    settings.election = ElectionTiming {
+        heartbeat: Duration::from_millis(50),
+        wait_min: Duration::from_millis(200),
+        wait_max: Duration::from_millis(400),
+    };
+
+    let dependencies = Dependencies::new(
+        Arc::new(MemoryDisk::new(1)),
+        Box::new(MemoryStorage),
+        Arc::new(NoPeers),
+        Arc::new(|fatal| panic!("fatal replica error: {fatal}")),
+    );
+    Replica::start(settings, dependencies).await.expect("start on an empty disk")
+}
+
+fn gateway_settings(directory: &Path, issuer: &BuiltInIssuer) -> gateway::Settings {
+    let published = directory.join("token-keys.json");
+    let callers = directory.join("callers.toml");
+    let name = issuer.name();
+    let issuers =
+        format!("trust_loopback = true\n[[issuer]]\nissuer = {name:?}\nkeys = {published:?}");
+    std::fs::write(&published, issuer.public_keys()).expect("writable");
+    std::fs::write(&callers, issuers).expect("writable");
+
+    let secret = "0123456789abcdef1032547698badcfe23016745ab89efcd32107654ba98fedc";
+    let keys = format!("current = 1\n[[key]]\nversion = 1\nsecret = \"{secret}\"");
+    let keys = identity::Keys::parse(&keys).expect("valid keys");
+    let documents = DocumentStore::new(blobstore::Folder(directory.to_owned()), 1);
+
+    gateway::Settings {
+        authenticator: Some(Arc::new(
+            Authenticator::open(&callers, CLUSTER).expect("valid issuers"),
+        )),
+        identity_keys: KeyRing::new(Some(Arc::new(keys))),
+        documents: Some(Arc::new(documents)),
+        attestation: Some(gateway::SigningIdentity {
+            cluster: CLUSTER.to_owned(),
+            node: 1,
+            jurisdiction: Jurisdiction::MEXICO,
+            allowed_jurisdictions: [Jurisdiction::MEXICO].into(),
+            signer: Signer::new(&[4; 32]),
+        }),
+        ..gateway::Settings::default()
+    }
+}

@@ -1,0 +1,79 @@
+//! A ward's beds and patients.
+
+use crate::desk::send_emergency;
+use crate::support::{NEIGHBOUR, OWN, WARD, World};
+use ledger::model::Role;
+use serde_json::json;
+
+/// Returns a hospital's available, occupied and dirty beds.
+fn reported_beds(world: &World, clues: &str) -> [u64; 3] {
+    let path = format!("facilities/{clues}/services/{WARD}/capacity");
+    let ward = &world.call(Role::Operator, &path, None)["capacity"];
+    // JSON omits a count of zero.
+    [&ward["reportedAvailable"], &ward["beds"]["occupied"], &ward["beds"]["dirty"]]
+        .map(|count| count.as_u64().unwrap_or(0))
+}
+
+#[test]
+fn ward_admits_discharges_and_undoes_the_discharge() {
+    let world = World::start();
+    let id = send_emergency(&mut world.staff(Role::Desk, OWN));
+    let mut ward = world.staff(Role::Facility, NEIGHBOUR);
+
+    ward.shows(&format!("Referencia {id}")).shows("fractura <b>expuesta</b>").click("Llegó");
+    ward.shows("Ocupadas 3 Reservadas 0 Limpieza 0 No usables 0 Libres 7");
+
+    ward.open("patients").click("Registrar egreso").click("Egresó");
+    ward.clone().open("/web/ward/").shows("Ocupadas 2 Reservadas 0 Limpieza 1");
+    ward.click("Deshacer").open("/web/ward/").shows("Ocupadas 3 Reservadas 0 Limpieza 0");
+}
+
+#[test]
+fn ward_sees_a_name_only_after_it_accepts() {
+    let world = World::start();
+    let patient = world.add_patient('B', "Luis Muestra Vega");
+    let mut desk = world.staff(Role::Desk, OWN);
+    desk.enter("card", &patient.curp).enter("need", "cama amarillo").click("Referir al paciente");
+    let id = desk.query("id");
+
+    let mut ward = world.staff(Role::Facility, NEIGHBOUR);
+    ward.reload_until(&format!("Referencia {id}")).hides("Luis Muestra Vega");
+    ward.click("Aceptar").shows("aceptada").shows("Luis Muestra Vega");
+    assert_eq!(world.referral(&id)["stage"], "REFERRAL_STAGE_ACCEPTED");
+}
+
+#[test]
+fn invalid_bed_count_changes_nothing() {
+    let world = World::start();
+    let mut ward = world.staff(Role::Facility, OWN);
+
+    ward.click("Contar de nuevo").enter("free", "muchas").shows("escribe un número");
+    assert_eq!(reported_beds(&world, OWN), [8, 2, 0]);
+    ward.fill("occupied", "4").enter("free", "6");
+    assert_eq!(reported_beds(&world, OWN), [6, 4, 0]);
+}
+
+#[test]
+fn report_from_an_outdated_page_is_rejected() {
+    let world = World::start();
+    let mut ward = world.staff(Role::Facility, OWN);
+    let name = format!("facilities/{OWN}/services/{WARD}");
+    let count = json!({ "name": name, "beds": { "free": 1, "occupied": 9 } });
+    world.post("capacities:report", &json!({ "counts": [count] }));
+
+    ward.click("Sin personal").shows("El conteo de camas acaba de cambiar");
+    assert_eq!(reported_beds(&world, OWN), [1, 9, 0]);
+}
+
+#[test]
+fn emergency_rate_must_be_from_1_to_255() {
+    let world = World::start();
+    let mut ward = world.staff(Role::Facility, OWN);
+    ward.click("Fila de urgencias");
+
+    for invalid in ["muchas", "0", "256"] {
+        ward.enter("rate", invalid).shows("escribe un número entero de 1 a 255");
+    }
+    ward.enter("rate", "7").shows("a razón de 7 por hora");
+    ward.enter("rate", "").shows("a razón de 12 por hora");
+}
