@@ -165,6 +165,8 @@ macro_rules! operations {
         match $act {
             $(Operation::$name(execute) => $model.$how(execute),)*
             $($others)*
+            #[allow(unreachable_patterns, reason = "a new operation needs no model")]
+            other => unreachable!("{other:?} has no model, so it must not be generated"),
         }
     };
 }
