@@ -43,7 +43,10 @@ fn ignored_tests_name_a_suite_that_ci_runs() {
     let read = |name| std::fs::read_to_string(root().join(name)).expect("the script is readable");
     let scripts = [".ci/run", ".ci/nightly"].map(read).concat();
     let calls = scripts.split("run_suite ").skip(1);
-    let suites: Vec<_> = calls.filter_map(|call| call.split([' ', ';', '\n']).next()).collect();
+    let suites: Vec<_> = calls
+        .filter_map(|call| call.split([' ', ';', '\n']).next())
+        .flat_map(|list| list.split(','))
+        .collect();
 
     for path in sources().iter().filter(|path| !path.ends_with("tests/lint/tidy.rs")) {
         let text = std::fs::read_to_string(path).expect("a source file is UTF-8 text");
