@@ -38,14 +38,18 @@ macro_rules! read_fields {
         $(let mut $field = crate::codec::field::$mode::start(whole);)*
         while let Some((number, wire)) = crate::codec::wire::next_key(&mut input)? {
             match number {
-                $($number => crate::codec::field::$mode::merge(&mut $field, wire, &mut input)
-                    .map_err(|error| error.within(stringify!($field)))?,)*
+                $($number => crate::codec::error::within(
+                    stringify!($field),
+                    crate::codec::field::$mode::merge(&mut $field, wire, &mut input),
+                )?,)*
                 _ => crate::codec::wire::skip_unknown_field(number, wire, &mut input)?,
             }
         }
         $make {
-            $($field: crate::codec::field::$mode::finish($field)
-                .map_err(|error| error.within(stringify!($field)))?,)*
+            $($field: crate::codec::error::within(
+                stringify!($field),
+                crate::codec::field::$mode::finish($field),
+            )?,)*
             $($derived: Default::default(),)*
         }
     }};
@@ -170,7 +174,7 @@ macro_rules! choices {
                 input: &mut crate::codec::wire::Input<'_>,
             ) -> Result<Option<Self>, crate::codec::error::DecodeError> {
                 match number {
-                    $($number => (|| {
+                    $($number => crate::codec::error::within(stringify!($variant), (|| {
                         $(
                             let mut $value = None;
                             crate::codec::field::one::merge(&mut $value, wire, input)?;
@@ -186,9 +190,7 @@ macro_rules! choices {
                                 Self::$variant { $($inner $mode $field),* } derived {}
                             )))
                         )?
-                    })().map_err(|error: crate::codec::error::DecodeError| {
-                        error.within(stringify!($variant))
-                    }),)*
+                    })()),)*
                     _ => Ok(None),
                 }
             }

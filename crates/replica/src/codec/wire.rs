@@ -84,6 +84,11 @@ pub(super) fn write_delimited(out: &mut Vec<u8>, content: impl FnOnce(&mut Vec<u
     let at = out.len();
     out.push(0);
     content(out);
+    write_length(out, at);
+}
+
+/// Replaces the byte that was reserved at `at` with the length of what follows it.
+fn write_length(out: &mut Vec<u8>, at: usize) {
     let length = out.len() - at - 1;
     if let Ok(short @ 0..128) = u8::try_from(length) {
         out[at] = short;
