@@ -16,6 +16,7 @@ mod input;
 pub mod institutions;
 pub mod limits;
 pub mod names;
+mod order;
 pub mod outcome;
 pub mod reason;
 pub mod time;
@@ -27,6 +28,7 @@ pub use api_generated::{
 };
 pub use input::{FieldError, InputError, Problem};
 pub use limits::{AGE_YEARS_MAX, DEADLINE_MAX, FULL_NAME_BYTES_MAX};
+pub use order::Order;
 
 /// The response header with which a drained node asks its client to prefer another node.
 pub const DRAINED_HEADER: &str = "x-cupo-drained";

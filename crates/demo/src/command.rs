@@ -173,7 +173,7 @@ impl DemoRun<'_> {
         let mut simulated = loaded.wards.clone();
         simulated.retain(|ward| ward.facility != manual_facility);
         if let Some(hospital) = self.start_hl7_hospital(&mut simulated, &mut screen).await? {
-            tasks.spawn(stop.clone().run_until_cancelled_owned(hospital.run()).map(drop));
+            tasks.spawn(stop.clone().run_until_cancelled_owned(hospital.run()).map(drop).boxed());
         }
         screen.print(self.welcome_text(&loaded, Uuid::from_bytes(visitor)));
         let counters = Arc::new(Counters::default());
@@ -183,14 +183,12 @@ impl DemoRun<'_> {
         for (server_index, hospital) in hospitals.into_iter().enumerate() {
             let connections = self.connections.clone();
             let counters = Arc::clone(&counters);
-            tasks.spawn(hospital.run(connections, server_index, counters, stop.clone()));
+            tasks.spawn(hospital.run(connections, server_index, counters, stop.clone()).boxed());
         }
-        tasks.spawn(super::schedules::publish(
-            Arc::clone(&desk_session),
-            country,
-            now,
-            stop.clone(),
-        ));
+        tasks.spawn(
+            super::schedules::publish(Arc::clone(&desk_session), country, now, stop.clone())
+                .boxed(),
+        );
         let rate = self.demo.rate;
         let seed = self.demo.seed;
         let session = Arc::clone(&desk_session);
@@ -207,13 +205,13 @@ impl DemoRun<'_> {
             let logins = self.logins.clone();
             let manager =
                 samples::set_up_hospital(new_session(&addresses)?, logins, own.record.clues);
-            tasks.spawn(stop.clone().run_until_cancelled_owned(manager).map(drop));
+            tasks.spawn(stop.clone().run_until_cancelled_owned(manager).map(drop).boxed());
             let counter = samples::at_counter(new_session(&addresses)?, &own);
             let cases = samples::run_sample_cases(desk_session, counter, own, others, seed);
-            tasks.spawn(stop.clone().run_until_cancelled_owned(cases).map(drop));
+            tasks.spawn(stop.clone().run_until_cancelled_owned(cases).map(drop).boxed());
         }
         let booking_stop = stop.clone();
-        tasks.spawn(async move { desks.run(rate, seed, booking_stop).await });
+        tasks.spawn(async move { desks.run(rate, seed, booking_stop).await }.boxed());
         self.monitor(&mut screen, &mut events, &counters).await?;
         stop.cancel();
         while tasks.join_next().await.is_some() {}

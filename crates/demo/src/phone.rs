@@ -9,6 +9,7 @@ use axum::extract::State;
 use axum::http::{HeaderMap, StatusCode, header};
 use axum::response::{Html, IntoResponse};
 use axum::routing::{get, post};
+use futures::FutureExt;
 use i18n::{Language, t};
 use maud::{DOCTYPE, Markup, html};
 use std::collections::VecDeque;
@@ -73,7 +74,7 @@ pub async fn start(layout: &Layout, language: Language) -> io::Result<SocketAddr
         .route("/phone.css", asset("text/css", include_str!("../assets/phone.css")))
         .route("/phone.js", asset("text/javascript", include_str!("../assets/phone.js")))
         .with_state(Arc::new(inbox));
-    tokio::spawn(axum::serve(listener, routes).into_future());
+    tokio::spawn(axum::serve(listener, routes).into_future().boxed());
     Ok(address)
 }
 

@@ -5,6 +5,7 @@
 //! the same slots, so the existing slots and their bookings become part of the schedules.
 
 use super::bootstrap::AGENDA_DAYS;
+use api::Order as _;
 use api::v1::capacity_service_client::CapacityServiceClient;
 use api::v1::{GetSchedulesRequest, PublishScheduleRequest, Quotas, Shift};
 use calendar::{Weekday, WeeklyPattern};
@@ -34,7 +35,7 @@ pub async fn publish(
 ) {
     let mut all: Vec<_> = country.establishments().collect();
     // Publish Oaxaca's clinics first, because the manual's examples use them.
-    all.sort_by_key(|clinic| clinic.record.clues.state() != "OC");
+    all.order_by_key(|clinic| clinic.record.clues.state() != "OC");
     for clinic in all {
         match stop.run_until_cancelled(publish_clinic(&session, &clinic, loaded_at)).await {
             Some(Ok(())) => tokio::time::sleep(PAUSE_BETWEEN_CLINICS).await,

@@ -5,6 +5,7 @@ use crate::error::{Error, Result};
 use crate::parameters::PAGE;
 use crate::terminology::relative_url;
 use crate::version;
+use api::Order as _;
 use bytes::Bytes;
 use http::{HeaderValue, Response, StatusCode, header};
 use i18n::{Language, Texts};
@@ -190,7 +191,7 @@ pub fn select_page<T>(
     let first = if token.is_empty() { Some(0) } else { crate::ids::number(&token) };
     let first = first.ok_or_else(|| Error::invalid(PAGE, "Bundle.link"))?;
     items.retain(|item| key(item) >= first);
-    items.sort_by_key(&key);
+    items.order_by_key(&key);
     let next = items.get(size as usize).map(|item| key(item).to_string());
     items.truncate(size as usize);
     Ok((items, next.unwrap_or_default()))

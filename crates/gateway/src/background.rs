@@ -4,6 +4,7 @@ use crate::limits::READINESS_INTERVAL;
 use crate::services::{CareHandler, HealthHandler, Messages};
 use crate::state::GatewayState;
 use crate::{presence, read_audit};
+use futures::FutureExt;
 use ledger::Operation;
 use replica::{Instant, Role};
 use std::sync::Arc;
@@ -13,22 +14,32 @@ use workers::restart_on_panic;
 /// Starts the audit logging of reads and the leader's workers. Dropping the set aborts them.
 pub(crate) fn start(gateway: &Arc<GatewayState>) -> JoinSet<()> {
     let mut tasks = JoinSet::new();
-    tasks.spawn(run_supervised(gateway, read_audit::TASK_NAME, flush_read_audit));
-    tasks.spawn(run_supervised(gateway, presence::TASK_NAME, commit_presence));
-    tasks.spawn(run_supervised(gateway, HealthHandler::TASK_NAME, HealthHandler::run_checks));
-    tasks.spawn(run_supervised(gateway, Messages::TASK_NAME, Messages::run_worker));
-    tasks.spawn(run_supervised(gateway, CareHandler::TASK_NAME, CareHandler::maintain_store));
-    tasks.spawn(run_supervised(gateway, crate::bed_monitor::TASK_NAME, |gateway| async move {
-        let directory = gateway.settings.data_directory.as_deref();
-        gateway.bed_monitor.sample_forever(&gateway.replica, &*gateway.clock, directory).await;
-    }));
-    tasks.spawn(run_supervised(gateway, crate::figure_feed::TASK_NAME, |gateway| async move {
-        let directory = gateway.settings.data_directory.as_deref();
-        gateway.figures.follow_forever(&gateway.replica, directory).await;
-    }));
+    tasks.spawn(run_supervised(gateway, read_audit::TASK_NAME, flush_read_audit).boxed());
+    tasks.spawn(run_supervised(gateway, presence::TASK_NAME, commit_presence).boxed());
+    tasks.spawn(
+        run_supervised(gateway, HealthHandler::TASK_NAME, HealthHandler::run_checks).boxed(),
+    );
+    tasks.spawn(run_supervised(gateway, Messages::TASK_NAME, Messages::run_worker).boxed());
+    tasks.spawn(
+        run_supervised(gateway, CareHandler::TASK_NAME, CareHandler::maintain_store).boxed(),
+    );
+    tasks.spawn(
+        run_supervised(gateway, crate::bed_monitor::TASK_NAME, |gateway| async move {
+            let directory = gateway.settings.data_directory.as_deref();
+            gateway.bed_monitor.sample_forever(&gateway.replica, &*gateway.clock, directory).await;
+        })
+        .boxed(),
+    );
+    tasks.spawn(
+        run_supervised(gateway, crate::figure_feed::TASK_NAME, |gateway| async move {
+            let directory = gateway.settings.data_directory.as_deref();
+            gateway.figures.follow_forever(&gateway.replica, directory).await;
+        })
+        .boxed(),
+    );
     if gateway.settings.runs_dispatcher {
         let node = gateway.worker_node();
-        tasks.spawn(async move { workers::run(&node).await });
+        tasks.spawn(async move { workers::run(&node).await }.boxed());
     }
     tasks
 }

@@ -7,6 +7,7 @@ use crate::live::live_commitments;
 use crate::state::GatewayState;
 use api::convert::referral_message;
 use api::names;
+use futures::FutureExt;
 use futures::stream::{self, BoxStream, StreamExt};
 use ledger::model::{AttachmentId, AttachmentParent, CommitmentId, FacilityId, Moment, Prehashed};
 use ledger::{CareChange, Event, EventKind, View};
@@ -46,7 +47,7 @@ impl ChangeNotifier {
         let permit = self.gateway.admission.stream_permit().ok()?;
         let mut subscribers = self.subscribers();
         if subscribers.is_empty() {
-            tokio::spawn(self.clone().supervise(self.watch()));
+            tokio::spawn(self.clone().supervise(self.watch()).boxed());
         }
         let changed = subscribers.entry(name).or_default().subscribe();
         let changes = stream::unfold((changed, permit), |(mut changed, permit)| async move {

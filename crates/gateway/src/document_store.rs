@@ -3,6 +3,7 @@
 //! A file is a series of objects `files-DAY/ID-INDEX`, each encrypted with the file's own key. A
 //! marker, `uploads/ID`, exists until its upload ends. An ID starts with the upload's time.
 
+use crate::blocking::spawn_blocking;
 use crate::limits::{EXPIRED_DAYS_SWEPT, STORE_CALLS_MAX};
 use api::limits::FILE_PART_BYTES;
 use blobstore::Destination;
@@ -103,7 +104,7 @@ impl DocumentStore {
         let permit = Arc::clone(&self.calls).try_acquire_owned();
         let permit = permit.map_err(|_| Texts::untranslated("too many calls in progress"))?;
         let store = Arc::clone(self);
-        let task = tokio::task::spawn_blocking(move || {
+        let task = spawn_blocking(move || {
             let _permit = permit;
             work(&store)
         });

@@ -1,6 +1,7 @@
 //! Asynchronous audit logging of reads, so that reads do not need a quorum.
 
 use crate::limits::{PENDING_READS_MAX, READ_AUDIT_BATCH, READ_DEDUP_INTERVAL, RECENT_READS_MAX};
+use futures::FutureExt;
 use ledger::Command;
 use replica::{Instant, Replica, TaskFailures};
 use std::collections::{HashSet, VecDeque};
@@ -93,12 +94,15 @@ impl ReadAudit {
     ) {
         let reads = self.clone();
         let replica = replica.clone();
-        tokio::spawn(async move {
-            replica
-                .failures()
-                .catch_panic_async(TASK_NAME, reads.record(&replica, records, deadline))
-                .await
-        });
+        tokio::spawn(
+            async move {
+                replica
+                    .failures()
+                    .catch_panic_async(TASK_NAME, reads.record(&replica, records, deadline))
+                    .await
+            }
+            .boxed(),
+        );
     }
 
     /// Takes the next batch of queued reads, and reports any that overflowed the queue.

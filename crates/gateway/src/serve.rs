@@ -56,6 +56,8 @@ use api::v1::report_service_server::ReportServiceServer;
 use api::v1::settings_service_server::SettingsServiceServer;
 use api::v1::staff_service_server::StaffServiceServer;
 use api::v1::study_service_server::StudyServiceServer;
+use futures::FutureExt;
+use futures::future::BoxFuture;
 use replica::{Clock, Replica};
 use std::future::Future;
 use std::net::SocketAddr;
@@ -239,10 +241,27 @@ impl Gateway {
     ///
     /// # Errors
     /// If the listener is reachable from other machines without TLS, or the transport fails.
-    pub async fn serve(
+    pub fn serve(
         self,
         listener: TcpListener,
-        shutdown: impl Future<Output = ()> + Send,
+        shutdown: impl Future<Output = ()> + Send + 'static,
+    ) -> BoxFuture<'static, Result<(), ServeError>> {
+        self.serve_boxed(listener, shutdown.boxed())
+    }
+
+    /// Compiles the HTTP server in this crate, and not again in each crate that calls it.
+    fn serve_boxed(
+        self,
+        listener: TcpListener,
+        shutdown: BoxFuture<'static, ()>,
+    ) -> BoxFuture<'static, Result<(), ServeError>> {
+        self.run(listener, shutdown).boxed()
+    }
+
+    async fn run(
+        self,
+        listener: TcpListener,
+        mut shutdown: BoxFuture<'static, ()>,
     ) -> Result<(), ServeError> {
         let address = listener.local_addr()?;
         if !address.ip().is_loopback() && self.gateway.settings.acceptor.is_none() {
@@ -251,9 +270,9 @@ impl Gateway {
         let (routes, reporter) = self.routes()?;
         let mut workers = background::start(&self.gateway);
         let health = move |gateway| report_health(gateway, reporter.clone());
-        workers.spawn(background::run_supervised(&self.gateway, "health", health));
+        workers.spawn(background::run_supervised(&self.gateway, "health", health).boxed());
         if let Some(listener) = self.metrics_listener {
-            workers.spawn(serve_metrics(Arc::clone(&self.gateway), listener));
+            workers.spawn(serve_metrics(Arc::clone(&self.gateway), listener).boxed());
         }
         let Settings { connections_max, acceptor, .. } = &self.gateway.settings;
         let incoming = accept_connections(listener, *connections_max, acceptor.clone());
@@ -272,7 +291,6 @@ impl Gateway {
         let server = server_builder(settings);
         let serving = drain::serve(&self.gateway.replica, server, router, incoming, stopped);
         tokio::pin!(serving);
-        tokio::pin!(shutdown);
         let served = tokio::select! {
             served = &mut serving => served,
             () = &mut shutdown => {

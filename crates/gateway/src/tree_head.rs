@@ -1,5 +1,6 @@
 //! The journal's Merkle tree head, signed by this node.
 
+use crate::blocking::spawn_blocking;
 use crate::errors::ApiError;
 use crate::settings::SigningIdentity;
 use crate::state::GatewayState;
@@ -19,7 +20,7 @@ impl GatewayState {
         read: impl FnOnce(&Tree<'_>) -> Result<T, HistoryError> + Send + 'static,
     ) -> Result<T, ApiError> {
         let replica = self.replica.clone();
-        let read = tokio::task::spawn_blocking(move || replica.with_merkle_tree(read)).await;
+        let read = spawn_blocking(move || replica.with_merkle_tree(read)).await;
         Ok(read.map_err(|_| ErrorReason::Stopping)??)
     }
 

@@ -18,6 +18,7 @@ use audit::Signer;
 use auth::{Authenticator, Tls};
 use configuration::Configuration;
 use errors::Exit;
+use futures::FutureExt;
 use gateway::{Gateway, KeyRing, SigningIdentity};
 use i18n::process;
 use replica::{ClusterIdentity, Dependencies, ElectionTiming, Fatal, NodeId, Replica, Residency};
@@ -68,7 +69,7 @@ pub(super) async fn serve(loaded: &Configuration) -> Result<Exit, StartError> {
 
     let stop_peers = CancellationToken::new();
     let stop_clients = CancellationToken::new();
-    tokio::spawn(crate::cluster_events::log_changes(replica.clone(), stop_clients.clone()));
+    tokio::spawn(crate::cluster_events::log_changes(replica.clone(), stop_clients.clone()).boxed());
     let peer_server = peer_server(config, &replica, tls.as_ref(), stop_peers.clone());
     let reload_status = settings::initial_status();
     let deployment = watch::Sender::default();
@@ -109,9 +110,10 @@ pub(super) async fn serve(loaded: &Configuration) -> Result<Exit, StartError> {
     let serving = gateway.serve(client_listener, stop_clients.clone().cancelled_owned());
     let gateway = Server::spawn("gateway", serving, stop_clients);
     announce_listening(config, peers, authenticator.as_deref());
-    tokio::spawn(announce_when_ready(replica.clone(), config.node.node, key_record));
-    tokio::spawn(reload_on_signal(reload_signal, controller.clone()));
-    let servers = Servers { gateway, peer_server, key_switching: tokio::spawn(key_switching) };
+    tokio::spawn(announce_when_ready(replica.clone(), config.node.node, key_record).boxed());
+    tokio::spawn(reload_on_signal(reload_signal, controller.clone()).boxed());
+    let servers =
+        Servers { gateway, peer_server, key_switching: tokio::spawn(key_switching.boxed()) };
     run_until_stopped(config, &mut signal, &controller, &replica, servers).await
 }
 

@@ -9,6 +9,7 @@ use crate::outbox::{DuePatient, Outbox};
 use crate::payload::Reminder;
 use crate::prepare::{Message, Options};
 use crate::visit::{FetchedBooking, visit_facility};
+use api::Order as _;
 use api::names::last_segment;
 use errors::LocalError;
 use i18n::{Texts, t};
@@ -156,7 +157,7 @@ impl<E: RoundIo> Round<'_, E> {
             }
             messages.extend(self.outbox.plan(readings, self.options, self.environment.now()));
         }
-        messages.sort_by_key(|message| !message.facts.state.is_ended());
+        messages.order_by_key(|message| !message.facts.state.is_ended());
         Ok(messages)
     }
 

@@ -2,6 +2,7 @@
 //! one visit, and so are adjacent slots of one service.
 
 use crate::outbox::appointment::Appointment;
+use api::Order as _;
 use api::names::last_segment;
 use api::v1::{
     Commitment, CommitmentStatus as Status, Facility, GetBookingResponse, Modality,
@@ -165,7 +166,7 @@ impl Visit {
     /// Merges the single-booking visits in `parts` that are one visit for the patient. The result
     /// is ordered by start time.
     pub fn merge(mut parts: Vec<Self>) -> Vec<Self> {
-        parts.sort_by_key(|part| (part.start, part.facts.number));
+        parts.order_by_key(|part| (part.start, part.facts.number));
         let mut visits: Vec<Self> = Vec::new();
         for part in parts {
             let Some(visit) = visits.iter_mut().find(|visit| visit.continues_with(&part)) else {

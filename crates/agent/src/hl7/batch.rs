@@ -6,6 +6,7 @@ use super::{MessageFile, Received, acknowledge, time};
 use crate::event::Micros;
 use crate::limits::{CODE_BYTES_MAX, MESSAGE_BYTES_MAX};
 use crate::site::Site;
+use api::Order as _;
 use i18n::{Language, t};
 
 pub struct Batch {
@@ -42,7 +43,7 @@ impl Batch {
     pub fn acknowledge(&self, site: &Site, language: Language, now: Micros) -> Option<Vec<u8>> {
         let mut messages: Vec<_> = self.messages.iter().collect();
         // A sender that reads only the first acknowledgement must not miss a rejection.
-        messages.sort_by_key(|message| message.result.is_ok());
+        messages.order_by_key(|message| message.result.is_ok());
         // The time is also the control ID, so each acknowledgement gets another microsecond.
         let acks: Vec<_> = (now..)
             .zip(messages)

@@ -4,6 +4,7 @@ use super::latest::{Latest, Stamp};
 use crate::event::{Location, Micros, Movement, VisitEvent};
 use crate::identity::VisitId;
 use crate::limits::STAYS_MAX;
+use api::Order as _;
 use serde::{Deserialize, Serialize};
 
 #[derive(Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -140,7 +141,7 @@ impl Visit {
             Some((_, last)) => *last = time.max(*last),
             None => self.stays.push((location.clone(), time)),
         }
-        self.stays.sort_by(|one, other| (other.1, &other.0).cmp(&(one.1, &one.0)));
+        self.stays.order_by(|one, other| (other.1, &other.0).cmp(&(one.1, &one.0)));
         self.stays.truncate(STAYS_MAX);
     }
 }

@@ -5,6 +5,7 @@ use super::labels::enum_labels;
 use super::{bookings, slots, times};
 use crate::formats::{Cell, Row};
 use crate::sheet;
+use api::Order as _;
 use api::names::last_segment;
 use api::v1;
 use i18n::{Message, t};
@@ -332,7 +333,7 @@ pub fn exceptions(schedule: &v1::Schedule) -> Vec<Row<EXCEPTION>> {
     let blocked =
         schedule.blocked_times.iter().map(|entry| (entry.clone(), MANUAL_BLOCK_SOURCE.to_owned()));
     let mut all: Vec<_> = own.chain(blocked).chain(holidays).collect();
-    all.sort_by(|(entry, _), (other, _)| entry.first_date.cmp(&other.first_date));
+    all.order_by(|(entry, _), (other, _)| entry.first_date.cmp(&other.first_date));
     all.iter().map(|(entry, source)| exception(schedule, entry, source)).collect()
 }
 

@@ -4,6 +4,7 @@ use super::context::PageArgs;
 use super::options::fields::facility_name_or_empty;
 use super::table_files::{read_table, with_file_name};
 use super::{CommandError, Context};
+use api::Order as _;
 use api::v1::account_service_client::AccountServiceClient;
 use api::v1::{self, Job, NewAccount, Role};
 use clap::{Args, Subcommand};
@@ -149,7 +150,7 @@ pub async fn run(context: &Context, command: AccountCommand) -> Result<Exit, Com
             let request =
                 v1::ListAccountsRequest { page_size, page_token, facility, consistency: LATEST };
             let mut page = request!(context, read, AccountServiceClient::list_accounts, request)?;
-            page.accounts.sort_by_cached_key(|it| (it.facility.clone(), it.username.clone()));
+            page.accounts.order_by_key(|it| (it.facility.clone(), it.username.clone()));
             context.print_rows(&ACCOUNT.with_rows(page.accounts.iter().map(account)))?;
             context.print_list_footer(page.accounts.len(), page.next_page_token);
         }

@@ -1,6 +1,7 @@
 //! `cupo staff`: the display names of logins and practitioners.
 
 use super::{CommandError, Context};
+use api::Order as _;
 use api::convert::request::author_text;
 use api::convert::staff::login_name;
 use api::names::Name;
@@ -96,7 +97,7 @@ pub async fn run(context: &Context, command: StaffCommand) -> Result<Exit, Comma
                 logins.chain(facility.map(|clues| Name::Facility(clues.as_str()).to_string()));
             let mut found = get(context, names.collect()).await?;
             // Sorting by length first puts practitioner 9 before practitioner 10.
-            found.sort_by_cached_key(|(name, _)| (name.len(), name.clone()));
+            found.order_by_key(|(name, _)| (name.len(), name.clone()));
             let rows = found.iter().map(|(name, shown)| named(name, shown));
             context.print_page(&NAMED, rows, String::new())
         }

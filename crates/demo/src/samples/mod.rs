@@ -34,6 +34,7 @@ pub(crate) use manager::set_up_hospital;
 pub(crate) use patients::{put_sample_details, set_login_names};
 pub(crate) use staff::{OTHER_HOSPITALS_DESK, issue_job_tokens};
 
+use api::Order as _;
 use client::Session;
 use std::fmt::Display;
 use std::sync::Arc;
@@ -59,7 +60,7 @@ pub(crate) async fn run_sample_cases(
     seed: u64,
 ) {
     let mut neighbours: Vec<&Establishment> = others.iter().collect();
-    neighbours.sort_by_key(|other| {
+    neighbours.order_by_key(|other| {
         let a = other.record.profile.position;
         let b = hospital.record.profile.position;
         a.latitude_e6.abs_diff(b.latitude_e6) + a.longitude_e6.abs_diff(b.longitude_e6)

@@ -11,6 +11,7 @@ use crate::terminology::{
     BOOKING_STATUS, kind_concept, patient_reference, reference, specialty_concept,
 };
 use crate::time;
+use api::Order as _;
 use api::names::{Name, NameField};
 use api::v1::list_booking_history_request::By;
 use api::v1::{self, CommitmentStatus as Status, ErrorReason};
@@ -91,7 +92,7 @@ pub fn slots(commitment: &v1::Commitment) -> Vec<v1::Slot> {
     };
     let start = |slot: &v1::Slot| time::moment(slot.start_time).unwrap_or_default();
     let mut joint = commitment.joint_slots.clone();
-    joint.sort_by_key(start);
+    joint.order_by_key(start);
     let mut visits = joint.chunk_by(|slot, next| match slot.end_time {
         Some(end) => next.start_time == Some(end),
         None => (1..=VISIT_PART_SECONDS_MAX).contains(&start(next).seconds_since(start(slot))),

@@ -10,6 +10,7 @@ use crate::parameters::Parameter;
 use crate::reply::{self, Reply};
 use crate::terminology::{SERVICE_KIND, SPECIALTY, system, token_code};
 use crate::time::{self, Window};
+use api::Order as _;
 use api::names::Name;
 use api::v1::{self, need, service_kind::Kind};
 use calendar::Zone;
@@ -166,7 +167,7 @@ async fn list_at_facility(
             slots.extend(page.slots);
         }
     }
-    slots.sort_by_key(|slot| time::moment(slot.start_time));
+    slots.order_by_key(|slot| time::moment(slot.start_time));
     slots.truncate(count as usize);
     Ok(slots.into_iter().map(|slot| (slot, facility.display_name.clone())).collect())
 }

@@ -8,6 +8,7 @@ use crate::error::{Error, Result};
 use crate::ids::SlotId;
 use crate::terminology::{CURP_SYSTEM, SERVICE_KIND, SPECIALTY, code_in, items, system, values_at};
 use crate::time::{self, Window};
+use api::Order as _;
 use api::names::NameField;
 use api::v1;
 use i18n::t;
@@ -72,7 +73,7 @@ impl<'a> RequestedVisit<'a> {
             .map(slot)
             .collect::<Option<Vec<SlotId>>>()
             .ok_or_else(|| Error::invalid(SLOT, "Slot/ID"))?;
-        slots.sort_by_key(|slot| slot.start_seconds);
+        slots.order_by_key(|slot| slot.start_seconds);
         let seconds = resource["minutesDuration"].as_u64().unwrap_or(0).saturating_mul(60);
         Ok(Self {
             context,
@@ -165,7 +166,7 @@ impl<'a> RequestedVisit<'a> {
                 slot::starting_at(self.context, &booking.service, start).await?
             }
         };
-        firsts.sort_by_key(|slot| slot.practitioner != booking.practitioner);
+        firsts.order_by_key(|slot| slot.practitioner != booking.practitioner);
         firsts.truncate(CANDIDATES_MAX);
         let mut visits = self.extend(firsts, current.len()).await?;
         if visits.is_empty() {

@@ -9,6 +9,7 @@ use crate::reply::Page;
 use crate::routes::Action;
 use crate::search_options::{is_native_order, sort_keys};
 use crate::terminology::values_at;
+use api::Order as _;
 use http::StatusCode;
 use i18n::t;
 use serde_json::Value;
@@ -52,7 +53,7 @@ impl SortOrder {
         let mut rows: Vec<_> =
             all.resources.into_iter().map(|it| (self.position(&it), it)).collect();
         rows.retain(|(position, _)| self.compare(position, &first).is_ge());
-        rows.sort_by(|(one, _), (other, _)| self.compare(one, other));
+        rows.order_by(|(one, _), (other, _)| self.compare(one, other));
         let next = rows.get(size as usize).map(|(it, _)| Value::from(it.clone()).to_string());
         let resources = rows.into_iter().take(size as usize).map(|(_, resource)| resource);
         Ok(Page { patient: all.patient, ..Page::new(resources, next.unwrap_or_default()) })

@@ -14,7 +14,7 @@ use replica::{Clock, Instant};
 use std::fmt::Display;
 use std::time::Duration;
 use tonic::metadata::{MetadataMap, MetadataValue};
-use tonic::{Code, Response, Status};
+use tonic::{Code, Extensions, Response, Status};
 
 /// The context of a call, known before its request is read.
 #[derive(Clone, Copy, Debug)]
@@ -91,17 +91,25 @@ impl CallContext {
 
     /// Converts a result to the gRPC response, localizing any error.
     pub fn respond<T>(&self, result: Result<T, ApiError>) -> Result<Response<T>, Status> {
-        let mut response = Response::new(result.map_err(|error| {
-            if error.code() == Code::Internal {
-                tracing::error!(?error, "request failed with an internal error");
-            }
-            error.status(self.language)
-        })?);
-        if let Some(duration) = self.default_timeout {
-            let seconds = MetadataValue::from(duration.as_secs());
-            response.metadata_mut().insert("x-cupo-deadline-default", seconds);
+        match result {
+            Ok(message) => Ok(Response::from_parts(self.metadata(), message, Extensions::new())),
+            Err(error) => Err(self.status(&error)),
         }
-        Ok(response)
+    }
+
+    fn metadata(&self) -> MetadataMap {
+        let mut metadata = MetadataMap::new();
+        if let Some(duration) = self.default_timeout {
+            metadata.insert("x-cupo-deadline-default", MetadataValue::from(duration.as_secs()));
+        }
+        metadata
+    }
+
+    fn status(&self, error: &ApiError) -> Status {
+        if error.code() == Code::Internal {
+            tracing::error!(?error, "request failed with an internal error");
+        }
+        error.status(self.language)
     }
 }
 

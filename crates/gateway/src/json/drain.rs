@@ -5,6 +5,7 @@
 
 use crate::limits::{LINGER_IDLE_TIMEOUT, LINGER_TIMEOUT};
 use axum::body::HttpBody;
+use futures::FutureExt;
 use futures::stream;
 use http_body_util::{BodyExt, StreamBody};
 use tokio::runtime::Handle;
@@ -29,9 +30,12 @@ impl Drop for UnreadBody {
         if let Ok(runtime) = Handle::try_current()
             && !body.is_end_stream()
         {
-            runtime.spawn(timeout(LINGER_TIMEOUT, async move {
-                while let Ok(Some(Ok(_))) = timeout(LINGER_IDLE_TIMEOUT, body.frame()).await {}
-            }));
+            runtime.spawn(
+                timeout(LINGER_TIMEOUT, async move {
+                    while let Ok(Some(Ok(_))) = timeout(LINGER_IDLE_TIMEOUT, body.frame()).await {}
+                })
+                .boxed(),
+            );
         }
     }
 }

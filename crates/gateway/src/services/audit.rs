@@ -3,6 +3,7 @@
 use super::accesses::{findings, list, summary};
 use super::booking::history;
 use crate::admission::CallContext;
+use crate::blocking::spawn_blocking;
 use crate::errors::ApiError;
 use crate::index_wait::{require_index, require_whole_journal};
 use crate::pagination;
@@ -110,7 +111,7 @@ async fn search(
     require_index(gateway, last.min(view.revision()), after.as_ref()).await?;
     let replica = gateway.replica.clone();
     let read = move || replica.audit_trail_events(trail, last, after.as_ref(), limit);
-    let page = tokio::task::spawn_blocking(read).await.map_err(|_| ErrorReason::Stopping)??;
+    let page = spawn_blocking(read).await.map_err(|_| ErrorReason::Stopping)??;
     let view = gateway.replica.view();
     let next = page.next.map(|token| audit::to_hex(&token.to_bytes()));
     Ok(v1::SearchEventsResponse {
@@ -144,7 +145,7 @@ async fn who_saw(
     let person_ids = gateway.replica.view().ids_of(person);
     let read =
         move || replica.person_events(person_ids[0], &person_ids[1..], after.as_ref(), limit);
-    let page = tokio::task::spawn_blocking(read).await.map_err(|_| ErrorReason::Stopping)??;
+    let page = spawn_blocking(read).await.map_err(|_| ErrorReason::Stopping)??;
     let view = gateway.replica.view();
     let next = page.next.map(|token| audit::to_hex(&token.to_bytes()));
     Ok(v1::WhoSawResponse {

@@ -2,6 +2,7 @@
 
 use super::recovery;
 use crate::admission::CallContext;
+use crate::blocking::spawn_blocking;
 use crate::errors::ApiError;
 use crate::limits::{BACKUP_LAG_SECONDS_MAX, PAGE_SIZE_MAX};
 use crate::pagination;
@@ -64,7 +65,7 @@ async fn list(
     let size = pagination::page_size(input.page_size, PAGE_SIZE_MAX)?;
     let listing =
         gateway.settings.backup_listing.clone().ok_or(ErrorReason::BackupNotConfigured)?;
-    let listed = tokio::task::spawn_blocking(move || listing.list());
+    let listed = spawn_blocking(move || listing.list());
     let listed = match tokio::time::timeout_at(call.deadline, listed).await {
         Ok(listed) => listed.map_err(|_| ErrorReason::Stopping)?,
         Err(elapsed) => Err(elapsed.to_string()),
@@ -99,7 +100,7 @@ async fn verify(
             return Err(ErrorReason::Stopping.into());
         }
         let journal = gateway.replica.journal_reader();
-        let head = tokio::task::spawn_blocking(move || journal.head_at(revision.0))
+        let head = spawn_blocking(move || journal.head_at(revision.0))
             .await
             .map_err(|_| ErrorReason::Stopping)?;
         head.is_some_and(|head| input.journal_head[..] == head)

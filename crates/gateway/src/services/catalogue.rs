@@ -6,6 +6,7 @@ use crate::errors::ApiError;
 use crate::limits::{IMPORT_ROWS_MAX, PAGE_SIZE_MAX, SCANNED_PER_PAGE_MAX};
 use crate::pagination::{self, PageCapacity, PageKey, PageToken};
 use crate::state::GatewayState;
+use api::Order as _;
 use api::convert::care::study;
 use api::convert::{catalogue, place, request};
 use api::{FieldError, InputError, MutatingRequest, Problem, names, outcome, v1};
@@ -327,7 +328,7 @@ async fn facilities_by_travel_time(
             by_distance.push((id, router::distance_metres(near, facility.profile.position)));
         }
     }
-    by_distance.sort_by_key(|(_, metres)| *metres);
+    by_distance.order_by_key(|(_, metres)| *metres);
     let now = gateway.now(view);
     let by_time = router::order_by_travel_time(&index, view, near, now, by_distance.into_iter());
     by_time.map(|(id, _)| id).collect()

@@ -10,6 +10,7 @@ use crate::monitoring::problem_log::ProblemLog;
 use crate::monitoring::samples::Samples;
 use crate::node_metrics;
 use crate::state::GatewayState;
+use api::Order as _;
 use api::v1;
 use api::v1::health_service_server::HealthService;
 use i18n::Language;
@@ -53,7 +54,7 @@ impl HealthHandler {
             let report = Report::decode(gateway.replica.health_report(peer)).unwrap_or_default();
             problems.extend(report.problems(peer, language));
         }
-        problems.sort_by_key(|problem| (Reverse(problem.severity), problem.node_id));
+        problems.order_by_key(|problem| (Reverse(problem.severity), problem.node_id));
         v1::GetHealthResponse {
             problems,
             node_id: status.node.0,

@@ -2,6 +2,7 @@
 
 use super::{ResponseStream, parse_export_destination, until_shutdown};
 use crate::admission::CallContext;
+use crate::blocking::spawn_blocking;
 use crate::errors::ApiError;
 use crate::state::GatewayState;
 use api::v1;
@@ -40,8 +41,7 @@ pub(crate) async fn open(
         let _permit = &permit;
         let checkpoint = Arc::clone(&checkpoint);
         async move {
-            let read =
-                tokio::task::spawn_blocking(move || read_checkpoint_part(&checkpoint, index)).await;
+            let read = spawn_blocking(move || read_checkpoint_part(&checkpoint, index)).await;
             let part = read.unwrap_or(Err(ErrorReason::Stopping.into()));
             let part = Some(part.map_err(|error| error.status(language))?);
             Ok(v1::CopySnapshotResponse { part })

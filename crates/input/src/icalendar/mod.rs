@@ -18,6 +18,7 @@ pub use error::CalendarError;
 pub use limits::CALENDAR_BYTES_MAX;
 
 use crate::table::{Warnings, encoding};
+use api::Order as _;
 use api::v1;
 use calendar::{DAY_MINUTES, LocalDate, Zone};
 use i18n::t;
@@ -84,7 +85,7 @@ pub fn read_absences(
     if spans.is_empty() {
         warnings.add(t!("icalendar-no-absences"));
     }
-    spans.sort_by_key(|span| (span.first, span.minutes));
+    spans.order_by_key(|span| (span.first, span.minutes));
     let absence = |span: &Span| v1::Absence {
         first_date: api::time::day_text(span.first),
         last_date: api::time::day_text(span.last),

@@ -8,6 +8,7 @@ use super::limits::{
 use super::syntax::{Component, Property, ZoneDefinition};
 use super::time::{Time, TimeZone, Transition};
 use crate::table::Warnings;
+use api::Order as _;
 use calendar::recurrence::Rule;
 use calendar::{LocalDate, Zone};
 use i18n::t;
@@ -66,7 +67,7 @@ impl<'a> Zones<'a> {
     fn transitions(&mut self, definition: &ZoneDefinition) -> Option<Vec<Transition>> {
         // All onsets before 1970 become equal, so sort by their text first.
         let mut observances: Vec<_> = definition.observances.iter().collect();
-        observances.sort_by_key(|observance| observance.value("DTSTART"));
+        observances.order_by_key(|observance| observance.value("DTSTART"));
         let initial_offset = parse_offset(observances.first()?.value("TZOFFSETFROM")?)?;
         let mut transitions =
             vec![Transition { wall_clock: Moment::ZERO, offset_seconds: initial_offset }];
@@ -83,7 +84,7 @@ impl<'a> Zones<'a> {
                 transitions.push(Transition { wall_clock, offset_seconds: after });
             }
         }
-        transitions.sort_by_key(|transition| transition.wall_clock);
+        transitions.order_by_key(|transition| transition.wall_clock);
         Some(transitions)
     }
 

@@ -6,6 +6,7 @@ use super::row::{ParsedRow, first_clues, lacks_type_columns, read};
 use super::service_sheet::{self, ServiceSheet};
 use super::state_filter::StateFilter;
 use crate::table::{self, TableError, TableLine, Warnings};
+use api::Order as _;
 use ledger::model::{Clues, InstitutionCode, Moment};
 use ledger::operations::PutFacility;
 use std::collections::{BTreeMap, BTreeSet};
@@ -187,6 +188,6 @@ impl Catalogue {
             });
         }
         self.diagnostics.extend(diagnostics);
-        self.diagnostics.sort_by_key(|diagnostic| diagnostic.line);
+        self.diagnostics.order_by_key(|diagnostic| diagnostic.line);
     }
 }

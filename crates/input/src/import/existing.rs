@@ -4,6 +4,7 @@
 
 use super::catalogue::{Catalogue, Diagnostic, DiagnosticKind};
 use super::diagnostic::{Problem, RowRejection, SkipReason, Warning};
+use api::Order as _;
 use api::convert::catalogue::{facility_profile, service_profile};
 use api::v1::{Facility, FacilityStatus, Service, ServiceStatus};
 use i18n::t;
@@ -82,7 +83,7 @@ impl Catalogue {
             true
         });
         self.diagnostics.extend(diagnostics);
-        self.diagnostics.sort_by_key(|diagnostic| diagnostic.line);
+        self.diagnostics.order_by_key(|diagnostic| diagnostic.line);
         unchanged
     }
 
@@ -107,7 +108,7 @@ impl Catalogue {
             }
         }
         self.diagnostics.extend(warnings);
-        self.diagnostics.sort_by_key(|diagnostic| diagnostic.line);
+        self.diagnostics.order_by_key(|diagnostic| diagnostic.line);
     }
 }
 

@@ -2,6 +2,7 @@
 
 use super::limits::EXPANSION_RATIO_MAX;
 use crate::table;
+use api::Order as _;
 use errors::{Exit, Explain, Explanation};
 use i18n::{Texts, t};
 use std::{fmt, io};
@@ -230,7 +231,7 @@ impl LineErrors {
     #[must_use]
     pub fn texts(&self) -> Texts<String> {
         let mut reported: Vec<_> = self.reported.iter().collect();
-        reported.sort_by_key(|(line, _)| *line);
+        reported.order_by_key(|(line, _)| *line);
         let line =
             |(line, problem): &(u64, Texts<String>)| t!("import-line-problem", line, problem);
         let mut lines: Vec<_> = reported.into_iter().map(line).collect();

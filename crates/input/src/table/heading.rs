@@ -5,6 +5,7 @@ use super::error::{RowError, column_error};
 use super::{TableLine, Warnings};
 use crate::normalize::normalize;
 use crate::values::error::ValueError;
+use api::Order as _;
 use csv::StringRecord;
 use i18n::{Message, Texts, t};
 use std::borrow::Cow;
@@ -114,7 +115,7 @@ fn matching_indexes<C: Column>(column: C, headings: &[&str], keys: &[String]) ->
     let headings: Vec<_> = headings.iter().copied().map(normalize_heading::<C>).collect();
     let rank = |index: &usize| headings.iter().position(|heading| *heading == keys[*index]);
     let mut indexes: Vec<_> = (0..keys.len()).filter(|index| rank(index).is_some()).collect();
-    indexes.sort_by_key(rank);
+    indexes.order_by_key(rank);
     if indexes.is_empty()
         && let Some((_, words)) = C::KEYWORDS.iter().find(|(other, _)| *other == column)
     {

@@ -6,6 +6,7 @@ mod tests;
 pub use crate::import::template::for_facilities as services;
 
 use crate::table::workbook::{SheetColumn, cell_text, write_rows};
+use api::Order as _;
 use api::names::last_segment;
 use api::v1::service_kind::Kind;
 use api::v1::{Facility, Medicine, Schedule, ServiceStatus, Shift};
@@ -93,7 +94,7 @@ pub fn stock(
     packs: &BTreeMap<String, u32>,
 ) -> io::Result<Vec<u8>> {
     let mut medicines: Vec<_> = catalogue.iter().filter(|it| !it.controlled).collect();
-    medicines.sort_by_key(|it| !packs.contains_key(&it.clave));
+    medicines.order_by_key(|it| !packs.contains_key(&it.clave));
     let mut rows = Vec::new();
     for medicine in medicines {
         let count = if packs.contains_key(&medicine.clave) { "" } else { "0" };

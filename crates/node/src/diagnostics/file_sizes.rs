@@ -1,6 +1,7 @@
 //! Lists the sizes of the files in the data directory, without reading any of them.
 
 use crate::limits::{BUNDLE_FILES_LISTED_MAX, BUNDLE_FOLDER_FILES_LISTED_MAX};
+use api::Order as _;
 use std::fs;
 use std::path::Path;
 
@@ -30,7 +31,7 @@ fn list_folder(folder: &Path, shown: &Path, lines: &mut Vec<String>) -> u64 {
         .flatten()
         .filter_map(|entry| Some((entry.file_name(), entry.metadata().ok()?)))
         .collect();
-    entries.sort_by(|(one, _), (other, _)| one.cmp(other));
+    entries.order_by(|(one, _), (other, _)| one.cmp(other));
     let first_listed = entries.len().saturating_sub(BUNDLE_FOLDER_FILES_LISTED_MAX);
     let mut total = 0;
     for (index, (name, metadata)) in entries.iter().enumerate() {

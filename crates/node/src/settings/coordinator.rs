@@ -4,6 +4,7 @@ use super::Controller;
 use super::step::{Rejection, Step, StepRequest, StepResponse};
 use crate::limits::SETTINGS_STATUS_TIMEOUT;
 use crate::transport::PeerClient;
+use api::Order as _;
 use api::v1::{self, ErrorReason};
 use futures::future::{BoxFuture, join_all};
 use gateway::{ControlCall, ControlError, ControlResult, NodeControl};
@@ -35,7 +36,7 @@ impl<'a> Coordinator<'a> {
             let address = controller.parts.config.node.listen.to_string();
             members.push(Member { id: NodeId(controller.node_id()), address });
         }
-        members.sort_by_key(|member| member.id);
+        members.order_by_key(|member| member.id);
         Self { controller, network: &controller.parts.network, call, members }
     }
 
@@ -133,7 +134,7 @@ impl<'a> Coordinator<'a> {
         }
         let results = self.members.iter().zip(self.broadcast(Step::Reload(()), false).await);
         reloaded.extend(results.map(|(member, result)| report_or_problem(member, result)));
-        reloaded.sort_by_key(|report| report.node_id);
+        reloaded.order_by_key(|report| report.node_id);
         Ok(reloaded)
     }
 }

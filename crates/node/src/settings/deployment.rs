@@ -4,6 +4,7 @@ use super::Controller;
 use super::reload::{ApplyTime, when_setting_applies};
 use crate::limits::WATCHED_FILES_INTERVAL;
 use configuration::Configuration;
+use futures::FutureExt;
 use std::sync::Weak;
 
 /// The settings whose files a node reloads by itself, from the paths that it started with.
@@ -14,7 +15,7 @@ impl Controller {
     pub(super) fn publish_deployment(&self) {
         self.publish_digests(&self.parts.config, |_| true);
         self.publish_reloaded(&self.parts.config);
-        tokio::spawn(follow_watched_files(self.this.clone()));
+        tokio::spawn(follow_watched_files(self.this.clone()).boxed());
     }
 
     /// Publishes the settings that take effect on a reload.

@@ -9,6 +9,7 @@ use crate::servers::Server;
 use crate::shared_record::{SettingsRecord, fingerprint, with_shared_settings};
 use api::v1::{MemberSettings, SharedSettings, SharedSettingsChange};
 use configuration::Configuration;
+use futures::FutureExt;
 use i18n::t;
 use std::net::SocketAddr;
 use tokio::net::TcpListener;
@@ -122,7 +123,7 @@ impl Controller {
             Server::spawn("peer-server", server.serve(listener), stop)
         });
         if let Some(old) = std::mem::replace(&mut self.state().second_peer_server, server) {
-            tokio::spawn(old.stop());
+            tokio::spawn(old.stop().boxed());
         }
     }
 

@@ -7,6 +7,7 @@ use super::{
 };
 use crate::OutgoingMessage;
 use crate::limits::{OUTAGE_PAUSE, PHONE_REQUESTS_MAX, WEBHOOK_REQUESTS_DEFAULT};
+use api::Order as _;
 use ledger::model::{Medium, Provider, ReceiptStatus, Receipts};
 use std::sync::Mutex;
 use std::time::Instant;
@@ -167,7 +168,7 @@ impl Providers {
         }
         if message.kind == OutgoingMessage::CODE {
             // WhatsApp reports an unknown number only in a receipt, when the code is gone.
-            routes.sort_by_key(|route| route.provider() == Provider::WhatsApp);
+            routes.order_by_key(|route| route.provider() == Provider::WhatsApp);
         }
         let exhausted = || DeliveryError::Rejected { detail: "no provider is left".to_owned() };
         let mut errors = Vec::new();

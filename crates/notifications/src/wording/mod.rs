@@ -15,6 +15,7 @@ use crate::limits::{
     FIRST_NAME_CHARS_MAX, INSTITUTION_CHARS_MAX, PLACE_CHARS_MAX, SMS_SEGMENTS_MAX,
 };
 use crate::text::{Place, segment_count, to_gsm7};
+use api::Order as _;
 use i18n::{Language, t};
 use ledger::limits::CODE_VALID_SECONDS;
 use ledger::model::Medium;
@@ -163,7 +164,7 @@ fn fit(sentences: &[Sentence], segments: usize) -> String {
     };
     let mut included: Vec<_> = sentences.iter().map(|it| it.0 == Priority::Required).collect();
     let mut optional: Vec<_> = (0..sentences.len()).filter(|index| !included[*index]).collect();
-    optional.sort_by_key(|index| sentences[*index].0);
+    optional.order_by_key(|index| sentences[*index].0);
     let segments = segments.max(segment_count(&render(&included)));
 
     for index in optional {

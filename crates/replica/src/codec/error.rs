@@ -113,10 +113,12 @@ impl From<WireError> for DecodeError {
 /// Adds a field's name to the path of a result's error. With a closure for `map_err`, each of the
 /// thousands of fields would compile its own copy of it.
 #[inline]
-pub(super) fn within<T>(name: &'static str, result: Result<T, DecodeError>) -> Result<T, DecodeError> {
+pub(super) fn within<T>(
+    name: &'static str,
+    result: Result<T, DecodeError>,
+) -> Result<T, DecodeError> {
     match result {
         Ok(value) => Ok(value),
         Err(error) => Err(error.within(name)),
     }
 }
-

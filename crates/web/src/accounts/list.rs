@@ -9,6 +9,7 @@ use crate::request::error::{PageError, PageResult, Required};
 use crate::request::fields::Fields;
 use crate::request::portal::Portal;
 use crate::ui::{self, Button, Card, Drawer, Facts, Field, Item, Notice, Tag};
+use api::Order as _;
 use api::convert::request::author_text;
 use api::names::Name;
 use api::v1::{Account, Role, account::State};
@@ -65,7 +66,7 @@ pub(super) async fn render(context: &RequestContext<'_>, error: Option<PageError
             })
             .accounts
     );
-    accounts.sort_by_cached_key(|it| (it.state() == State::Revoked, it.username.clone()));
+    accounts.order_by_key(|it| (it.state() == State::Revoked, it.username.clone()));
 
     let is_inviting = accounts.is_empty() || context.fields.has("invite");
     let mut side = invite::forms(context, is_inviting, error)?;

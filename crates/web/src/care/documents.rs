@@ -8,6 +8,7 @@ use crate::request::calls::{linearizable, reference_by_id};
 use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult, Required};
 use crate::ui::{self, Button, Card, Field, Icon, Item, Notice};
+use api::Order as _;
 use api::v1::{self, DocumentKind, DocumentRequestStatus as Status};
 use i18n::t;
 use maud::{Markup, html};
@@ -62,7 +63,7 @@ async fn worklists(
 
     outdated.retain(|it| patient.is_none_or(|person| it.person == person));
     all.retain(|it| patient.is_none_or(|person| it.person == person));
-    all.sort_by_key(|it| {
+    all.order_by_key(|it| {
         (it.status() == Status::Fetched, it.correction == 0, it.status() != Status::Overdue)
     });
     let names = all.iter().map(|it| &it.name).chain(outdated.iter().map(|it| &it.request));

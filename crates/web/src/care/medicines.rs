@@ -8,6 +8,7 @@ use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult, Required};
 use crate::request::portal::Portal;
 use crate::ui::{self, Button, Card, Field, Icon, NextStep, Notice};
+use api::Order as _;
 use api::v1::{self, LineStatus};
 use i18n::t;
 use ledger::limits::LINE_PACKS_MAX;
@@ -150,7 +151,7 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
         listed => listed?.lines,
     };
 
-    lines.sort_by_key(line::is_open);
+    lines.order_by_key(line::is_open);
     let rows = lines.iter().rev().map(|it| line::row(context, it, None));
     let list = parts::list(context, t!("web-care-prescriptions"), t!("web-care-no-lines"), rows)?;
     let entry = (!frame::is_citizen(context)).then(|| form.entry_card(context));
@@ -215,7 +216,7 @@ async fn counter(context: &RequestContext<'_>) -> PageResult {
     let (here, mut issued): (Vec<_>, Vec<_>) =
         lines.iter().partition(|it| line::is_reserved_here(context, it));
     issued.retain(|it| parts::is_own(context, &it.issuer));
-    issued.sort_by_key(|it| !it.message_failed);
+    issued.order_by_key(|it| !it.message_failed);
     let shown = issued.iter().chain(here.iter().filter(|_| is_pharmacy));
     let patients = context.fetch_patients(shown.map(|it| &it.name).collect()).await;
     let frame = Frame::load(context, "medicines").await?;

@@ -6,6 +6,7 @@ use crate::request::calls::{linearizable, reference_by_id};
 use crate::request::context::RequestContext;
 use crate::request::error::{PageError, none_if_rejected};
 use crate::ui::{self, Button, Card, Icon, Item, NextStep};
+use api::Order as _;
 use api::v1::{self, StudyStatus};
 use i18n::{Message, t};
 use maud::{Render, html};
@@ -54,13 +55,13 @@ impl Overview {
                 card(context, "studies", texts, rows.collect())
             }),
             medicines: lines.map(|mut all| {
-                all.sort_by_key(line::is_open);
+                all.order_by_key(line::is_open);
                 let rows = all.iter().rev().filter_map(|it| line_row(context, it));
                 let texts = [t!("web-care-medicines"), t!("web-care-no-lines")];
                 card(context, "medicines", texts, rows.collect())
             }),
             documents: documents.map(|mut all| {
-                all.sort_by(|one, other| other.date.cmp(&one.date));
+                all.order_by(|one, other| other.date.cmp(&one.date));
                 let rows = all.iter().map(|it| document_row(context, it));
                 let texts = [t!("web-care-documents"), t!("web-patient-no-documents")];
                 card(context, "documents", texts, rows.collect())

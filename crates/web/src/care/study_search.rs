@@ -9,6 +9,7 @@ use crate::request::error::{PageError, PageResult, Required, fail_on_outage, non
 use crate::request::fields::Fields;
 use crate::translation::capitalize;
 use crate::ui::{self, Button, Field, Item, Notice, Tag};
+use api::Order as _;
 use api::convert::service::is_study;
 use api::names::Name;
 use api::v1::service_kind::Kind;
@@ -103,7 +104,7 @@ fn kinds(context: &RequestContext<'_>, is_wanted: fn(i32) -> bool) -> Vec<(Strin
 
 fn visit_field(context: &RequestContext<'_>, booked: Vec<(String, String)>) -> Field {
     let mut specialties = kinds(context, |number| !is_study(number));
-    specialties.sort_by(|one, other| one.1.cmp(&other.1));
+    specialties.order_by(|one, other| one.1.cmp(&other.1));
     parts::select(context, "visit", t!("web-care-visit-that-needs"), [booked, specialties].concat())
 }
 

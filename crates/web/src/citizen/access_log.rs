@@ -9,6 +9,7 @@ use crate::request::error::{PageError, PageResult, Required};
 use crate::request::fields::with;
 use crate::translation::capitalize;
 use crate::ui::{self, Button, Icon, Tag};
+use api::Order as _;
 use api::v1::{self, event::Happening};
 use client::limits::HISTORY_PAGE_MAX;
 use i18n::t;
@@ -50,7 +51,7 @@ impl LogEntry {
 /// actions remain, also returns the revision before which the next page starts. A revision is never
 /// split between pages.
 fn group_by_viewer(mut all: Vec<LogEntry>) -> (Vec<Vec<LogEntry>>, Option<u64>) {
-    all.sort_by_key(|line| Reverse(line.event.revision));
+    all.order_by_key(|line| Reverse(line.event.revision));
     let mut viewers = Vec::<Vec<LogEntry>>::new();
     let mut revision = 0;
 

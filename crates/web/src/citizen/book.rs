@@ -10,6 +10,7 @@ use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult};
 use crate::request::fields::{Fields, Flag, with};
 use crate::ui::{self, Button, Card, Field, Icon, Item, Notice, Picker};
+use api::Order as _;
 use api::v1::need::Kind;
 use api::v1::{self, Specialty, service_kind};
 use i18n::{Message, t};
@@ -144,7 +145,7 @@ fn specialty_page(
     }
 
     let mut others: Vec<_> = specialties::all().filter(|it| !listed.contains(it)).collect();
-    others.sort_by_cached_key(|specialty| name(*specialty));
+    others.order_by_key(|specialty| name(*specialty));
     let others = others.into_iter().map(|it| Button::submit(name(it)).value(field, it as i32));
     let search = Field::input("search", "find", t!(context, "web-citizen-find-specialty"))
         .hint(t!(context, "web-citizen-find-specialty-hint"))

@@ -8,6 +8,7 @@ use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult};
 use crate::request::fields::with;
 use crate::ui::{self, Button, Notice};
+use api::Order as _;
 use api::v1::list_booking_history_request::By;
 use api::v1::service_kind::Kind;
 use api::v1::{self, commitment_change, event::Happening};
@@ -68,7 +69,7 @@ async fn booked_services(context: &RequestContext<'_>) -> Result<Vec<String>, Pa
     }
     let mut all = super::fetch_own_permissions(context).await?.commitments;
     all.retain(|entry| entry.slot_start_time.is_some() && entry.basis.is_none());
-    all.sort_by_key(|entry| Reverse(entry.id));
+    all.order_by_key(|entry| Reverse(entry.id));
     Ok(all.into_iter().map(|entry| entry.service).collect())
 }
 

@@ -8,6 +8,7 @@ use crate::request::error::PageResult;
 use crate::request::fields::with;
 use crate::request::portal::HOME;
 use crate::ui::{self, Button, Icon, Notice};
+use api::Order as _;
 use api::v1;
 use i18n::t;
 use maud::{Markup, html};
@@ -17,7 +18,7 @@ use std::cmp::Reverse;
 /// those that staff recorded; otherwise the newest is first.
 pub async fn list(context: &RequestContext<'_>) -> PageResult {
     let mut permissions = super::fetch_own_permissions(context).await?;
-    permissions.consents.sort_by_key(|entry| {
+    permissions.consents.order_by_key(|entry| {
         Reverse((consent::is_in_force(context, entry), consent::is_staff_recorded(entry), entry.id))
     });
     let (shown, more) =

@@ -12,6 +12,7 @@ use crate::request::error::{PageError, PageResult, none_if_forbidden};
 use crate::request::portal::ROOT;
 use crate::translation::capitalize;
 use crate::ui::{self, Button, Card, Icon, Item, Notice, Tag};
+use api::Order as _;
 use api::v1::{self, CommitmentStatus as Status};
 use i18n::{Message, t};
 use maud::{Markup, html};
@@ -33,7 +34,7 @@ impl Overview {
 
         let mut matters: Vec<_> =
             visits.iter().filter_map(|it| Matter::of_visit(context, it)).collect();
-        matters.sort_by_key(Matter::urgency);
+        matters.order_by_key(Matter::urgency);
         matters.truncate(PENDING_VISITS_SHOWN);
         matters.extend(others);
 
@@ -48,7 +49,7 @@ async fn visits_by_date(
     context: &RequestContext<'_>,
     mut all: Vec<v1::Commitment>,
 ) -> Result<Vec<BookingView>, PageError> {
-    all.sort_by_key(|entry| {
+    all.order_by_key(|entry| {
         let late_limit = entry.slot_end_time.map(|end| datetime::moment(end).plus_seconds(3_600));
         (late_limit.is_some_and(|it| it < context.now), entry.slot_start_time.map(datetime::moment))
     });
@@ -96,7 +97,7 @@ fn render(
     for (relative, overview) in family {
         matters.extend(overview.matters.iter().map(|matter| (matter, Some(relative))));
     }
-    matters.sort_by_key(|(matter, _)| matter.urgency());
+    matters.order_by_key(|(matter, _)| matter.urgency());
 
     let rows = matters.iter().map(|(matter, relative)| matter.row(context, *relative));
     let searches = referrals.iter().map(|entry| {

@@ -9,6 +9,7 @@ use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult, Required};
 use crate::request::fields::with;
 use crate::ui::{self, Button, Card, Icon, Item, Notice, Tag};
+use api::Order as _;
 use api::v1::{self, BasisKind};
 use i18n::t;
 use maud::{Markup, html};
@@ -59,7 +60,7 @@ pub async fn page(context: &RequestContext<'_>, answers: &Answers) -> PageResult
     others.retain(|place| place.basis() == BasisKind::ConsentRequest);
     others.extend(remedies.permitted.clone());
     others.retain(|it| found.candidates.iter().all(|own| it.distance_metres < own.distance_metres));
-    others.sort_by_key(|place| place.distance_metres);
+    others.order_by_key(|place| place.distance_metres);
     others.dedup_by_key(|place| place.facility_display_name.clone());
     let mut nearer = Vec::new();
     for place in others.into_iter().take(NEARER_PLACES_SHOWN).filter(|_| !answers.remote.is_set()) {

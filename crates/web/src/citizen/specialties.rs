@@ -1,5 +1,6 @@
 //! Finds a specialty by its name, or by an everyday word such as "corazón".
 
+use api::Order as _;
 use api::convert::service::is_study;
 use api::v1::Specialty;
 use i18n::{Localize, t};
@@ -44,7 +45,7 @@ pub fn search(language: &impl Localize, text: &str) -> Vec<Specialty> {
         stems.iter().filter(|stem| known.split(' ').any(|word| word.starts_with(**stem))).count()
     };
     let mut found: Vec<_> = all().filter(|specialty| score(*specialty) > 0).collect();
-    found.sort_by_cached_key(|specialty| Reverse(score(*specialty)));
+    found.order_by_key(|specialty| Reverse(score(*specialty)));
     found
 }
 

@@ -1,5 +1,6 @@
 //! Reduces a referral's offers, which go to wards, to one answer from each facility.
 
+use api::Order as _;
 use api::names::NameField;
 use api::v1::{self, OfferAnswer};
 use std::cmp::Reverse;
@@ -8,7 +9,7 @@ use std::collections::BTreeSet;
 /// Returns each facility's most promising offer or, among equals, its latest. The best is first.
 pub fn best_per_facility(offers: &[v1::Offer]) -> Vec<&v1::Offer> {
     let mut best: Vec<_> = offers.iter().collect();
-    best.sort_by_key(|offer| {
+    best.order_by_key(|offer| {
         let rank: u8 = match offer.answer() {
             OfferAnswer::Accepted => 0,
             OfferAnswer::Agreed => 1,

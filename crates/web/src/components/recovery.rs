@@ -7,6 +7,7 @@ use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult, none_if_forbidden};
 use crate::request::fields::with;
 use crate::ui::{self, Button, Card, Icon, Item, Notice};
+use api::Order as _;
 use api::names::{NameField, last_segment};
 use api::v1::recovery_item::Reason;
 use api::v1::settle_recovery_item_request::Action;
@@ -70,7 +71,7 @@ pub async fn render(context: &RequestContext<'_>, part: Part) -> (Markup, bool) 
 
     let mut items: Vec<_> = items.into_iter().flatten().collect();
     items.retain(|item| Part::of(item) == part);
-    items.sort_by_key(|item| (item.dismissed, item.slot_start_time.map(|time| time.seconds)));
+    items.order_by_key(|item| (item.dismissed, item.slot_start_time.map(|time| time.seconds)));
     let wards: Vec<_> = items.extract_if(.., |item| item.reason() == Reason::ReportDue).collect();
     let must_report = wards.iter().any(|ward| !ward.dismissed);
     let is_open = items.iter().any(|item| !item.dismissed);

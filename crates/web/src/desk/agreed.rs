@@ -11,6 +11,7 @@ use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult};
 use crate::ui::{self, Button, Field, Icon, Tag};
 use crate::ward::is_ward;
+use api::Order as _;
 use api::convert::ward_table::ward_fit;
 use api::names::NameField;
 use api::time::timestamp;
@@ -27,7 +28,7 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
     let zone = datetime::zone(&context.own_facility().await?.time_zone);
     let state = context.chosen_state();
     let mut hospitals = fetch_hospitals(context, state).await?;
-    hospitals.sort_by(|a, b| a.display_name.cmp(&b.display_name));
+    hospitals.order_by(|a, b| a.display_name.cmp(&b.display_name));
 
     let title = t!(context, "web-desk-agreed");
     let now = zone.to_local(context.now);
@@ -94,7 +95,7 @@ fn render_hospital(
     let fit = |ward: &v1::Service| ward_fit(&case_need.need, ward.kind, case_need.is_emergency);
     let open = hospital.services.iter().filter(is_open_ward);
     let (mut suitable, others): (Vec<_>, Vec<_>) = open.partition(|ward| fit(ward).is_some());
-    suitable.sort_by_key(|ward| fit(ward));
+    suitable.order_by_key(|ward| fit(ward));
 
     let buttons = |wards: &[&v1::Service]| {
         html! { ul.chips { @for ward in wards { li {

@@ -10,6 +10,7 @@ use crate::request::error::{PageError, PageResult, none_if_forbidden};
 use crate::request::fields::with;
 use crate::request::portal::HOME;
 use crate::ui::{self, Button, Card, Facts, Icon, Item, Notice, PatientBanner, Tag};
+use api::Order as _;
 use api::names::NameField;
 use api::v1::{self, CommitmentStatus as Status, JustificationReason as Reason};
 use i18n::t;
@@ -129,7 +130,7 @@ pub async fn patient_bookings(context: &RequestContext<'_>) -> PageResult {
         return Box::pin(super::consents::form(context, &case, reason)).await;
     };
     let mut all = response.commitments;
-    all.sort_by_key(|entry| entry.slot_start_time.map(|time| time.seconds));
+    all.order_by_key(|entry| entry.slot_start_time.map(|time| time.seconds));
     let visits = BookingView::group_into_visits(context, all).await?;
     let banner = patient::case_card(context, &case).await;
 

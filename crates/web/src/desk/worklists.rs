@@ -15,6 +15,7 @@ use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult, Required};
 use crate::request::portal::HOME;
 use crate::ui::{self, Button, Card, Icon, Item, NextStep, Notice, TabLink, Tag};
+use api::Order as _;
 use api::names::NameField;
 use api::v1::{self, ReferralStage as Stage};
 use i18n::{Message, t};
@@ -108,7 +109,7 @@ impl Worklists {
                 .referrals
         );
         all.retain(|entry| entry.origin.is_empty() || entry.origin == facility);
-        all.sort_by_key(|entry| entry.request_time.map(|time| (time.seconds, time.nanos)));
+        all.order_by_key(|entry| entry.request_time.map(|time| (time.seconds, time.nanos)));
         let unjustified = rpc_list!(
             context,
             Policies.list_justifications(ListJustificationsRequest {}).justifications

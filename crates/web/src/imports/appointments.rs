@@ -12,6 +12,7 @@ use crate::request::error::{PageError, PageResult, Required};
 use crate::request::fields::{Fields, Flag};
 use crate::translation::capitalize;
 use crate::ui::{self, Button, Card, Icon, Item, Notice, Tag};
+use api::Order as _;
 use api::in_process::Bookings;
 use api::limits::IMPORT_TIMEOUT;
 use api::names::NameField;
@@ -165,7 +166,7 @@ impl Verdicts {
     /// Lists the rows, starting with those that need attention.
     fn rows_card(&self, context: &RequestContext<'_>) -> Markup {
         let mut rows: Vec<_> = self.report.iter().collect();
-        rows.sort_by_key(|row| {
+        rows.order_by_key(|row| {
             let is_new = row.result.verdict() == RowVerdict::Booked;
             let has_remarks = !row.result.remarks.is_empty();
             Reverse((row.is_unresolved(), is_new && has_remarks, has_remarks, is_new))

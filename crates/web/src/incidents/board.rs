@@ -10,6 +10,7 @@ use crate::request::context::RequestContext;
 use crate::request::error::{PageResult, Required};
 use crate::request::fields::{Fields, with};
 use crate::ui::{self, Button, Card, Confirmation, Field, Icon, Item, Notice, Table};
+use api::Order as _;
 use api::names::{Name, NameField};
 use api::v1;
 use i18n::t;
@@ -164,7 +165,7 @@ fn render_patients(context: &RequestContext<'_>, query: &Query, board: &Distribu
         let wanted = Wristband::parse(typed).map_or_else(|_| typed.to_owned(), |it| it.label);
         patients.retain(|it| it.wristband.ends_with(&wanted));
     }
-    patients.sort_by_key(|it| (Phase::of(it).max(Phase::InTransit), it.triage));
+    patients.order_by_key(|it| (Phase::of(it).max(Phase::InTransit), it.triage));
 
     let total = patients.len();
     let page = query.page.min(total.saturating_sub(1) / INCIDENT_ROWS_MAX);

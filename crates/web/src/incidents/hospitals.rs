@@ -6,6 +6,7 @@ use crate::request::calls::FacilityDirectory;
 use crate::request::context::RequestContext;
 use crate::request::error::{PageError, Required};
 use crate::ui::{self, Button, Card, Icon, Item, Notice, Tag};
+use api::Order as _;
 use api::v1::{self, IncidentPatient, Triage};
 use i18n::t;
 use maud::{Markup, html};
@@ -41,7 +42,7 @@ impl Distribution {
 
         let mut all: Vec<_> =
             groups.into_iter().map(|(name, it)| (self.directory.get(name), it)).collect();
-        all.sort_by_key(|(_, patients)| distance(patients).unwrap_or(u32::MAX));
+        all.order_by_key(|(_, patients)| distance(patients).unwrap_or(u32::MAX));
         all
     }
 
@@ -67,7 +68,7 @@ impl Distribution {
         // Only a few rows fit on the board, so those with a warning come first.
         let mut hospitals: Vec<_> = self.by_hospital().into_iter().enumerate().collect();
         hospitals
-            .sort_by_key(|(_, (_, all))| all.iter().all(|it| incidents::warning(it).is_none()));
+            .order_by_key(|(_, (_, all))| all.iter().all(|it| incidents::warning(it).is_none()));
         card.counted_list(hospitals.into_iter().map(|(index, (hospital, patients))| {
             row(context, hospital, &patients).lead(html! { span.disc.rank { (index + 1) } })
         }))

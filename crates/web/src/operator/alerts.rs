@@ -8,6 +8,7 @@ use crate::request::calls::{FacilityDirectory, allow_stale};
 use crate::request::context::RequestContext;
 use crate::request::error::{PageError, Required};
 use crate::ui::{self, Button, Card, Facts, Icon, Item};
+use api::Order as _;
 use api::names::{Name, NameField};
 use api::v1::{self, Referral, Suspension};
 use i18n::t;
@@ -54,7 +55,7 @@ impl Alerts {
         incidents.retain(|it| it.pending_count > 0 && (state.is_empty() || is_in_state(it, state)));
 
         let mut suspensions = region.suspensions.clone();
-        suspensions.sort_by_key(|it| !is_closure(it));
+        suspensions.order_by_key(|it| !is_closure(it));
         Ok(Self { incidents, calls, overdue, suspensions, directory })
     }
 
@@ -224,7 +225,7 @@ async fn fetch_calls(context: &RequestContext<'_>, state: &str) -> Result<Vec<Ca
     }
 
     let asked = |it: &Referral| it.acknowledgement.as_ref()?.request_time.map(datetime::moment);
-    referrals.sort_by_key(|it| (it.urgency, asked(it)));
+    referrals.order_by_key(|it| (it.urgency, asked(it)));
 
     let mut calls: Vec<Call> = Vec::new();
     for referral in referrals {

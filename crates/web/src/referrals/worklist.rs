@@ -6,6 +6,7 @@ use crate::limits::ROWS_MAX;
 use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult};
 use crate::ui::{self, Button, Card, Icon, Item, Tag};
+use api::Order as _;
 use api::v1;
 use i18n::t;
 use maud::{Markup, html};
@@ -28,8 +29,8 @@ async fn fetch_follow_ups(
     );
     let (mut owed, mut replies): (Vec<_>, Vec<_>) =
         all.into_iter().partition(|item| item.replying_facility == facility);
-    owed.sort_by_key(|item| item.since_time.map(|time| time.seconds));
-    replies.sort_by_key(|item| Reverse(item.since_time.map(|time| time.seconds)));
+    owed.order_by_key(|item| item.since_time.map(|time| time.seconds));
+    replies.order_by_key(|item| Reverse(item.since_time.map(|time| time.seconds)));
     Ok((owed, replies))
 }
 
@@ -73,7 +74,7 @@ pub(super) async fn page(context: &RequestContext<'_>) -> PageResult {
             .referrals
     );
     incoming.retain(|item| replies.iter().all(|reply| reply.id != item.id));
-    incoming.sort_by_key(|item| (item.stage, item.urgency));
+    incoming.order_by_key(|item| (item.stage, item.urgency));
     let lists = [
         ("owed", t!("web-referral-owed"), owed),
         ("incoming", t!("web-referral-incoming"), incoming),

@@ -10,6 +10,7 @@ use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult, Required};
 use crate::request::fields::{Fields, with};
 use crate::ui::{self, Button, Card, Field, Icon, Item, SortOrder, Table, Tag};
+use api::Order as _;
 use api::limits::REPORT_COUNT_MIN;
 use api::names::{NameField, last_segment};
 use api::v1::{self, FigureKind};
@@ -120,7 +121,7 @@ fn filters(context: &RequestContext<'_>, View { query, table, fields, .. }: &Vie
     let numbers = table.specialties.iter().chain([&query.specialty]).filter(|it| **it != 0);
     let mut specialties: Vec<_> =
         numbers.map(|it| (*it, context.cell_title(labels::specialty(*it)))).collect();
-    specialties.sort_by(|a, b| a.1.cmp(&b.1));
+    specialties.order_by(|a, b| a.1.cmp(&b.1));
     specialties.dedup();
     specialties.insert(0, (0, t!(context, "web-report-all-specialties").to_owned()));
 

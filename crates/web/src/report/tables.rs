@@ -4,6 +4,7 @@ use super::View;
 use super::values::{bounded, count, fraction, main_value, p90};
 use crate::request::context::RequestContext;
 use crate::ui::{self, Card, Table};
+use api::Order as _;
 use api::v1::{Figure, FigureKind, GetReportResponse};
 use i18n::t;
 use maud::{Markup, html};
@@ -12,7 +13,7 @@ use output::tables::reports;
 /// Returns the breakdown of one figure, highest value first.
 fn breakdown(report: &GetReportResponse, kind: FigureKind) -> Vec<&Figure> {
     let mut rows: Vec<&Figure> = report.breakdown.iter().filter(|it| it.kind() == kind).collect();
-    rows.sort_by(|a, b| rank(b).total_cmp(&rank(a)));
+    rows.order_by(|a, b| rank(b).total_cmp(&rank(a)));
     rows
 }
 

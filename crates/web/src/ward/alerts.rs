@@ -8,6 +8,7 @@ use crate::request::error::{PageError, PageResult};
 use crate::request::fields::{Fields, with};
 use crate::request::portal::HOME;
 use crate::ui::{self, Alert, Button, Facts, Icon, Notice, Table, Tag};
+use api::Order as _;
 use api::convert::acknowledgement::awaited;
 use api::names::{Name, NameField};
 use api::v1::{self, ErrorReason};
@@ -34,7 +35,7 @@ pub async fn fetch_incidents<'a>(
     let mut all: Vec<_> =
         cases.incoming_bookings().filter_map(|bed| cases.referral(&bed.referral)).collect();
     all.retain(|it| !it.incident.is_empty());
-    all.sort_by_key(|it| it.urgency);
+    all.order_by_key(|it| it.urgency);
     let names: BTreeSet<_> = all.iter().map(|it| it.incident.as_str()).collect();
 
     let mut incidents = Vec::new();

@@ -4,6 +4,7 @@ use super::Bookings;
 use crate::components::datetime;
 use crate::request::context::RequestContext;
 use crate::request::error::PageError;
+use api::Order as _;
 use api::convert::acknowledgement;
 use api::names::NameField;
 use api::v1::{self, CommitmentStatus as Status};
@@ -50,7 +51,7 @@ impl Cases {
         mut offers: Vec<v1::AskedOffer>,
         bookings: Vec<v1::Commitment>,
     ) -> Self {
-        offers.sort_by_cached_key(|asked| {
+        offers.order_by_key(|asked| {
             let number = asked.offer.as_ref().map(|offer| offer.number);
             let requested = asked.request_time.map(datetime::moment);
             (asked.urgency, requested, asked.referral.clone(), number)

@@ -8,6 +8,7 @@ use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult};
 use crate::request::fields::with;
 use crate::ui::{self, Button, Card, Icon, Item, Notice, Tag};
+use api::Order as _;
 use api::v1::{self, CommitmentStatus as Status};
 use i18n::t;
 use maud::{Markup, html};
@@ -29,7 +30,7 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
     let facility = context.own_facility().await?;
     let all = super::fetch_active_bookings(context, calls::linearizable()).await?;
     let mut open: Vec<_> = all.iter().filter(|booking| is_open(booking)).collect();
-    open.sort_by_key(|one| (one.number == 0, one.slot_start_time.map(datetime::moment), one.id));
+    open.order_by_key(|one| (one.number == 0, one.slot_start_time.map(datetime::moment), one.id));
     let total = open.len();
     open.truncate(DISPUTES_MAX);
     let patients = context.fetch_patients(open.iter().map(|it| &it.name).collect()).await;

@@ -9,6 +9,7 @@ use crate::request::error::PageError;
 use crate::request::fields::with;
 use crate::translation::capitalize;
 use crate::ui::{self, Button, Card, Countdown, Icon, Item, Tag};
+use api::Order as _;
 use api::convert::acknowledgement::awaited;
 use api::v1::{self, CommitmentStatus as Status};
 use i18n::t;
@@ -28,7 +29,7 @@ pub async fn fetch<'a>(
     cases: &'a Cases,
 ) -> Result<Vec<Incoming<'a>>, PageError> {
     let mut beds: Vec<_> = cases.incoming_bookings().collect();
-    beds.sort_by_cached_key(|bed| {
+    beds.order_by_key(|bed| {
         let referral = cases.referral(&bed.referral);
         let emergency = referral.filter(|it| it.acknowledgement.is_some());
         let urgency = emergency.map_or(i32::MAX, |referral| referral.urgency);

@@ -31,6 +31,7 @@ pub use clinic::timetable::shift_title;
 use crate::components::{datetime, facility_status, live, teleconsultation};
 use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult};
+use api::Order as _;
 use api::v1;
 use output::Cell;
 use std::cmp::Reverse;
@@ -161,7 +162,7 @@ impl Bookings {
                 })
                 .commitments
         );
-        all.sort_by_key(|booking| Reverse(booking.end_time.map(datetime::moment)));
+        all.order_by_key(|booking| Reverse(booking.end_time.map(datetime::moment)));
         Ok(all)
     }
 }

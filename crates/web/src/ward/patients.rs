@@ -10,6 +10,7 @@ use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult};
 use crate::request::fields::with;
 use crate::ui::{self, Button, Card, Icon, Item, Notice, Tag};
+use api::Order as _;
 use api::convert::acknowledgement::awaited;
 use api::v1::{self, CommitmentStatus as Status};
 use i18n::t;
@@ -76,7 +77,7 @@ pub async fn admitted_page(context: &RequestContext<'_>) -> PageResult {
     let records = beds.iter().map(|bed| (cases.referral(&bed.referral), Some(*bed))).collect();
     let patients = patient::fetch_all(context, records).await?;
     let mut all: Vec<_> = patients.into_iter().zip(beds).collect();
-    all.sort_by_cached_key(|(Patient { name, .. }, bed)| {
+    all.order_by_key(|(Patient { name, .. }, bed)| {
         (name.is_none(), name.as_deref().map(input::normalize::normalize), bed.id)
     });
 

@@ -5,6 +5,7 @@ use crate::event::{AppointmentDetails, Micros, Resource};
 use crate::hl7::fault::{Code, Fault};
 use crate::identity::AppointmentIds;
 use crate::state::{Appointment, State};
+use api::Order as _;
 use i18n::t;
 use std::collections::BTreeMap;
 
@@ -129,7 +130,7 @@ impl Notification {
         {
             return Err(Fault::at("SCH", 2, Code::DuplicateKey, t!("agent-hl7-ambiguous-number")));
         }
-        family.sort_by_key(|target| (target.occurrence(), target.details.start));
+        family.order_by_key(|target| (target.occurrence(), target.details.start));
         Ok(family)
     }
 

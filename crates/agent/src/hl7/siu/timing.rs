@@ -8,6 +8,7 @@ use crate::hl7::reader::{Reader, fault, path};
 use crate::hl7::time::Timestamp;
 use crate::limits::{APPOINTMENT_SECONDS_MAX, OCCURRENCES_MAX, REPETITIONS_MAX, SERIES_DAYS_MAX};
 use crate::site::Field;
+use api::Order as _;
 use calendar::LocalTime;
 use hl7kit::Path;
 use i18n::t;
@@ -50,7 +51,7 @@ pub fn read(reader: &Reader<'_>) -> Result<Vec<Span>, Fault> {
     if spans.len() > OCCURRENCES_MAX {
         return Err(bad_series(reader));
     }
-    spans.sort_by_key(|span| span.start);
+    spans.order_by_key(|span| span.start);
     Ok(spans)
 }
 
@@ -232,7 +233,7 @@ fn explicit_times(reader: &Reader<'_>) -> Result<Vec<LocalTime>, Fault> {
             times.push(parse(text.trim()).ok_or_else(|| bad_pattern(&path))?);
         }
     }
-    times.sort_by_key(|time| time.second_of_day());
+    times.order_by_key(|time| time.second_of_day());
     times.dedup();
     Ok(times)
 }

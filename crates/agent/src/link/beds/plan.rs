@@ -6,6 +6,7 @@ use crate::limits::CLOCK_SKEW_SECONDS;
 use crate::link::mirror::{Mirror, micros, timestamp};
 use crate::site::Site;
 use crate::state::{Board, Stamp, Visit, WardView};
+use api::Order as _;
 use api::names::last_segment;
 use api::v1::report::Service;
 use api::v1::{Bed, BedState, Commitment, CommitmentStatus, Report};
@@ -59,7 +60,7 @@ impl Plan {
         for view in WardView::all(board, site, now).iter().filter(|view| view.time > 0) {
             let service = &view.ward.service;
             let mut live = by_service.remove(service.as_str()).unwrap_or_default();
-            live.sort_by_key(|commitment| commitment.number);
+            live.order_by_key(|commitment| commitment.number);
             let mut included = plan.follow_patients(view, &live, &links, site);
             // If every free bed was seen after a patient arrived, they are in none of those.
             for booking in live.iter().filter(|booking| !links.contains_key(&booking.id)) {

@@ -3,6 +3,7 @@
 use super::{at_least, count, count_cell, decimal, group, main_value};
 use crate::formats::Cell;
 use crate::sheet;
+use api::Order as _;
 use api::names::last_segment;
 use api::v1::{Figure, FigureKind, HospitalFigures};
 use i18n::t;
@@ -74,17 +75,19 @@ impl SortKey {
     pub fn sort(self, hospitals: &mut [HospitalFigures], is_reversed: bool) {
         let direct = |order: Ordering| if is_reversed { order.reverse() } else { order };
 
-        hospitals.sort_by_cached_key(|hospital| hospital.display_name.to_lowercase());
+        hospitals.order_by_key(|hospital| hospital.display_name.to_lowercase());
         match self {
             Self::Name if is_reversed => hospitals.reverse(),
             Self::Name => {}
             Self::Institution => {
-                hospitals.sort_by(|a, b| direct(a.institution.cmp(&b.institution)))
+                hospitals.order_by(|a, b| direct(a.institution.cmp(&b.institution)))
             }
-            _ => hospitals.sort_by(|a, b| match (self.value(&a.figures), self.value(&b.figures)) {
-                (Some(a), Some(b)) => direct(b.total_cmp(&a)),
-                (a, b) => a.is_none().cmp(&b.is_none()),
-            }),
+            _ => {
+                hospitals.order_by(|a, b| match (self.value(&a.figures), self.value(&b.figures)) {
+                    (Some(a), Some(b)) => direct(b.total_cmp(&a)),
+                    (a, b) => a.is_none().cmp(&b.is_none()),
+                })
+            }
         }
     }
 }

@@ -3,6 +3,7 @@
 //! cluster whose time differs from the caller's.
 
 use crate::commands::{CommandError, Context};
+use api::Order as _;
 use api::health::{NODE_DOWN, QUORUM_LOST, REQUEST_FLOOR_FIGURE, TIME_FIGURE};
 use api::v1::health_service_client::HealthServiceClient;
 use api::v1::{GetHealthRequest, GetHealthResponse, HealthProblem, HealthSeverity, Member};
@@ -76,7 +77,7 @@ pub async fn run(context: &Context, args: HealthArgs) -> Result<Exit, CommandErr
     }
     let mut problems = merge_problems(&members, &replies, context.language);
     problems.extend(wrong_time);
-    problems.sort_by_key(|problem| Reverse(problem.severity));
+    problems.order_by_key(|problem| Reverse(problem.severity));
     if !problems.is_empty() || context.format != output::Format::Table {
         context.print_all(&PROBLEM, &problems, problem)?;
     }

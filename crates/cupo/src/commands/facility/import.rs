@@ -2,6 +2,7 @@
 
 use crate::commands::change::{print_undo_hint, start_import};
 use crate::commands::{CommandError, Context};
+use api::Order as _;
 use api::v1::ErrorReason;
 use clap::Args;
 use client::ClientError;
@@ -284,7 +285,7 @@ async fn send(
     bar.finish_and_clear();
     catalogue.facilities.retain(|(line, _)| !rejected.contains_key(line));
     catalogue.diagnostics.extend(rejected.into_values());
-    catalogue.diagnostics.sort_by_key(|remark| remark.line);
+    catalogue.diagnostics.order_by_key(|remark| remark.line);
     Ok(start)
 }
 

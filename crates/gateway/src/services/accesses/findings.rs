@@ -6,9 +6,11 @@ use super::rules::{self, Finding, RuleCounts, THRESHOLDS};
 use super::scan::{self, Collector, JournalRange, ScanProgress};
 use super::{count, viewer_message};
 use crate::admission::CallContext;
+use crate::blocking::spawn_blocking;
 use crate::errors::ApiError;
 use crate::limits::{FINDINGS_MAX, REVIEWS_PER_FINDING_MAX};
 use crate::state::GatewayState;
+use api::Order as _;
 use api::convert::staff;
 use api::{FieldError, Problem, free_text, time, v1};
 use i18n::t;
@@ -72,7 +74,7 @@ async fn unexplained_findings(
         counts.discount_own_patients(|id, facility, person| own.contains(id, facility, person));
         counts.findings()
     };
-    Ok(tokio::task::spawn_blocking(run).await.map_err(|_| v1::ErrorReason::Stopping)?)
+    Ok(spawn_blocking(run).await.map_err(|_| v1::ErrorReason::Stopping)?)
 }
 
 /// Handles `GetFindings`: returns the instances of unusual access that match the filter.
@@ -98,7 +100,7 @@ pub(crate) async fn get(
     let message =
         |finding: &Finding| finding_message(gateway, &view, finding, &reviews.0[&finding.id]);
     let mut findings: Vec<_> = findings.iter().map(message).collect();
-    findings.sort_by_cached_key(|it| Reverse((it.open, it.day.clone(), it.count / it.threshold)));
+    findings.order_by_key(|it| Reverse((it.open, it.day.clone(), it.count / it.threshold)));
     let open = findings.iter().filter(|finding| finding.open).count();
     let open_count = count(open);
     let reviewed_count = count(findings.len() - open);

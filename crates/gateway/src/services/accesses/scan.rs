@@ -3,6 +3,7 @@
 
 use super::filter::Filter;
 use crate::admission::CallContext;
+use crate::blocking::spawn_blocking;
 use crate::errors::ApiError;
 use crate::index_wait::wait_for_index;
 use crate::limits::ACCESSES_SCANNED_MAX;
@@ -137,7 +138,7 @@ pub(super) async fn scan<C: Collector>(
         let scanned = read_pages(&mut page, range.start, ACCESSES_SCANNED_MAX, &mut collector);
         scanned.map(|scanned| (collector, scanned))
     };
-    Ok(tokio::task::spawn_blocking(run).await.map_err(|_| ErrorReason::Stopping)??)
+    Ok(spawn_blocking(run).await.map_err(|_| ErrorReason::Stopping)??)
 }
 
 /// Passes events to `collector`, newest first, back to the time `start`. Stops early if the

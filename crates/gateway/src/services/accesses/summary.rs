@@ -7,6 +7,7 @@ use crate::admission::CallContext;
 use crate::errors::ApiError;
 use crate::limits::ACCESS_ROWS_MAX;
 use crate::state::GatewayState;
+use api::Order as _;
 use api::{time, v1};
 use ledger::model::{Author, FacilityId, Moment, PersonId};
 use ledger::{Event, View};
@@ -75,7 +76,7 @@ pub(crate) async fn get(
     let summary = Summary { filter, viewers: BTreeMap::new() };
     let (summary, scanned) = scan::scan(gateway, filter.audit_trail(), range, summary).await?;
     let mut all = Vec::from_iter(summary.viewers);
-    all.sort_by_key(|(_, totals)| Reverse((totals.people.len(), totals.accesses)));
+    all.order_by_key(|(_, totals)| Reverse((totals.people.len(), totals.accesses)));
     let people: BTreeSet<_> = all.iter().flat_map(|(_, totals)| &totals.people).collect();
     let shown = all.iter().take(ACCESS_ROWS_MAX);
     Ok(v1::GetAccessSummaryResponse {

@@ -3,6 +3,7 @@
 use super::past_appointments;
 use crate::access::{CareParties, Resource};
 use crate::admission::CallContext;
+use crate::blocking::spawn_blocking;
 use crate::errors::ApiError;
 use crate::index_wait::{require_index, require_whole_journal};
 use crate::pagination;
@@ -55,7 +56,7 @@ pub(crate) async fn page(
     require_index(gateway, view.revision(), query.after.as_ref()).await?;
     // Query on a blocking thread, because the index reads from disk.
     let replica = gateway.replica.clone();
-    let read = tokio::task::spawn_blocking(move || replica.history(&query));
+    let read = spawn_blocking(move || replica.history(&query));
     let page = read.await.map_err(|_| ErrorReason::Stopping)??;
     if let Some(Asked::Name(_)) = &input.by {
         for entry in &page.entries {

@@ -2,6 +2,7 @@
 
 use super::list::read_booking;
 use crate::admission::CallContext;
+use crate::blocking::spawn_blocking;
 use crate::errors::ApiError;
 use crate::index_wait::require_index;
 use crate::limits::MOVES_FOLLOWED_MAX;
@@ -41,7 +42,7 @@ async fn successor(
     }
     require_index(gateway, view.revision(), None).await?;
     let replica = gateway.replica.clone();
-    let read = tokio::task::spawn_blocking(move || successor_in_history(&replica, id));
+    let read = spawn_blocking(move || successor_in_history(&replica, id));
     Ok(read.await.map_err(|_| ErrorReason::Stopping)??)
 }
 

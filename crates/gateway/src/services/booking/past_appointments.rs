@@ -1,5 +1,6 @@
 //! Rebuilds appointments that the ledger has evicted from their events.
 
+use crate::blocking::spawn_blocking;
 use crate::errors::ApiError;
 use crate::state::GatewayState;
 use api::convert::{commitment, request};
@@ -82,7 +83,7 @@ async fn joint_slots(
             limit: PAGE_ENTRIES_MAX,
         })
     };
-    let pages = tokio::task::spawn_blocking(|| members.map(read).collect::<Result<Vec<_>, _>>())
+    let pages = spawn_blocking(|| members.map(read).collect::<Result<Vec<_>, _>>())
         .await
         .map_err(|_| ErrorReason::Stopping)??;
     let events = pages.iter().flat_map(|page| &page.entries).flat_map(|entry| &entry.events);

@@ -1,5 +1,6 @@
 //! Finds bookings through their recent events, where the ledger has no index of them.
 
+use crate::blocking::spawn_blocking;
 use crate::errors::ApiError;
 use crate::index_wait::require_index;
 use crate::limits::RECENT_EVENT_PAGES_MAX;
@@ -73,5 +74,5 @@ async fn search(
         }
         Ok(ids)
     };
-    tokio::task::spawn_blocking(read).await.map_err(|_| ErrorReason::Stopping)?
+    spawn_blocking(read).await.map_err(|_| ErrorReason::Stopping)?
 }

@@ -6,6 +6,7 @@ use crate::errors::ApiError;
 use crate::search::slots::{booker_for_caller, service_zone};
 use crate::services::appointments::patient_or_caller;
 use crate::state::GatewayState;
+use api::Order as _;
 use api::convert::commitment;
 use api::convert::schedule::{YEAR_WEEKS, numbers_to_bits};
 use api::validate::check_range;
@@ -159,7 +160,7 @@ fn visit_messages(
     view: &View,
     mut ids: Vec<CommitmentId>,
 ) -> Vec<v1::Commitment> {
-    ids.sort_by_key(|id| view.commitment(*id).map(|visit| view.slot_start_of(visit.place)));
+    ids.order_by_key(|id| view.commitment(*id).map(|visit| view.slot_start_of(visit.place)));
     let message = |id: CommitmentId| match view.commitment(id) {
         Some(visit) => {
             v1::Commitment { person: Bytes::new(), ..commitment::message(gateway, view, id, visit) }

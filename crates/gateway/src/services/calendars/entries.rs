@@ -5,6 +5,7 @@ use crate::limits::{
     CALENDAR_AHEAD_SECONDS, CALENDAR_ENTRIES_MAX, CALENDAR_PERSON_PAST_SECONDS,
     CALENDAR_SERVICE_PAST_SECONDS,
 };
+use api::Order as _;
 use api::convert::commitment;
 use api::{time, v1};
 use ledger::model::{CalendarOwner, CommitmentId, Ending, Modality, Moment, Place, Status};
@@ -21,7 +22,7 @@ pub(super) fn calendar_entries(
     let mut candidates = Vec::from_iter(candidate_bookings(index, owner, now)?);
     // Upcoming appointments come first, and then the most recent past ones.
     candidates
-        .sort_by_key(|(start, id)| (*start < now, start.micros().abs_diff(now.micros()), *id));
+        .order_by_key(|(start, id)| (*start < now, start.micros().abs_diff(now.micros()), *id));
     let mut entries = BTreeMap::new();
     for (_, id) in candidates {
         let entry = match owner {

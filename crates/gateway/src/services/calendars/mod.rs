@@ -5,6 +5,7 @@ mod index;
 
 use crate::access::CallerIdentity;
 use crate::admission::CallContext;
+use crate::blocking::spawn_blocking;
 use crate::errors::ApiError;
 use crate::state::GatewayState;
 use api::convert::request;
@@ -145,6 +146,6 @@ async fn with_index<T: Send + 'static>(
         crate::index_wait::wait_for_index(gateway, view.revision()).await;
     }
     let mut index = CalendarHistory::new(gateway.replica.clone(), Arc::clone(view))?;
-    let read = tokio::task::spawn_blocking(move || read(&mut index));
+    let read = spawn_blocking(move || read(&mut index));
     Ok(read.await.map_err(|_| ErrorReason::Stopping)??)
 }

@@ -9,6 +9,7 @@ use crate::errors::ApiError;
 use crate::read_journal::Reader;
 use crate::services::envelopes::parse_envelope;
 use crate::state::{AppliedChange, GatewayState};
+use api::Order as _;
 use api::convert::care::document;
 use api::v1::ErrorReason;
 use api::{FieldError, Problem, names, v1};
@@ -83,7 +84,7 @@ pub(super) async fn index(
             view.document_basis(person, [it.custodian, reader], Purpose::Records, now).is_ok()
         })
     });
-    all.sort_by_key(|(id, it)| Reverse((it.date, *id)));
+    all.order_by_key(|(id, it)| Reverse((it.date, *id)));
     let documents = all.into_iter().map(|(id, it)| {
         let sees_readers =
             reader.is_none_or(|reader| reader == view.surviving_facility(it.custodian));

@@ -3,6 +3,7 @@
 use super::{facility_or_own, lines, parse_limit, resolve_clave};
 use crate::access::Resource;
 use crate::admission::{CallContext, SearchKind};
+use crate::blocking::spawn_blocking;
 use crate::errors::ApiError;
 use crate::limits::{
     CANDIDATES_DEFAULT, MEDICINE_QUERY_BYTES_MAX, PAGE_SIZE_DEFAULT, PAGE_SIZE_MAX, PHARMACIES_MAX,
@@ -12,6 +13,7 @@ use crate::pagination;
 use crate::services::catalogue::encode_page_token;
 use crate::services::changes::apply_to_copy;
 use crate::state::GatewayState;
+use api::Order as _;
 use api::convert::care::{facility_summary, medicine};
 use api::convert::{place, request};
 use api::v1::ErrorReason;
@@ -123,7 +125,7 @@ pub(super) async fn preview(
     let counted: Vec<_> = report.rows.iter().map(|row| row.medicine).collect();
     let command = Command { author, ..Command::without_request_id(Operation::ReportStock(report)) };
     let mut after = View::clone(&before);
-    let task = tokio::task::spawn_blocking(move || {
+    let task = spawn_blocking(move || {
         apply_to_copy(&mut after, &command, now, &mut Vec::new()).map(|()| after)
     });
     let after = task.await.map_err(|_| Rejection::Internal)??;
@@ -192,7 +194,7 @@ pub(super) async fn shortages(
     let in_state =
         view.shortages().filter(|(_, state, _)| [0, (*state).into()].contains(&input.state));
     let mut large: Vec<_> = in_state.filter(|(.., it)| it.lines >= SHORTAGE_LINES_MIN).collect();
-    large.sort_by_key(|(.., it)| Reverse(it.lines));
+    large.order_by_key(|(.., it)| Reverse(it.lines));
     let shortages = large
         .into_iter()
         .take(limit)

@@ -3,6 +3,7 @@
 use super::effects::Comparison;
 use crate::access::operations::accessed_resources;
 use crate::admission::{CallContext, SearchKind};
+use crate::blocking::spawn_blocking;
 use crate::errors::ApiError;
 use crate::services::{catalogue, people, policies};
 use crate::state::GatewayState;
@@ -33,7 +34,7 @@ pub(super) async fn run(
 
     let now = gateway.now(&view);
     let command = Command { author, ..Command::without_request_id(operation) };
-    let task = tokio::task::spawn_blocking(move || preview(&view, command, now));
+    let task = spawn_blocking(move || preview(&view, command, now));
     Ok(task.await.map_err(|_| Rejection::Internal)??)
 }
 

@@ -5,6 +5,7 @@ mod filter;
 use super::HealthHandler;
 use super::cluster::status_response;
 use crate::admission::CallContext;
+use crate::blocking::spawn_blocking;
 use crate::diagnostics::Diagnostics;
 use crate::errors::ApiError;
 use crate::json::message_to_json;
@@ -102,7 +103,7 @@ async fn get_diagnostics(
     gateway: &GatewayState,
     process: Arc<dyn Diagnostics>,
 ) -> Result<v1::GetDiagnosticsResponse, ApiError> {
-    let reading = tokio::task::spawn_blocking(move || process.bundle_files());
+    let reading = spawn_blocking(move || process.bundle_files());
     let mut files = reading.await.map_err(|_| ErrorReason::Stopping)?;
     files.extend(gateway_files(gateway).await);
     let status = gateway.replica.status();

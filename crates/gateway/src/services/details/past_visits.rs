@@ -1,5 +1,6 @@
 //! Finds the patients of visits that the ledger has evicted, so that an agenda keeps its names.
 
+use crate::blocking::spawn_blocking;
 use crate::errors::ApiError;
 use crate::state::GatewayState;
 use api::v1::ErrorReason;
@@ -26,7 +27,7 @@ pub(super) async fn find(
     }
 
     let replica = gateway.replica.clone();
-    let visits = tokio::task::spawn_blocking(move || {
+    let visits = spawn_blocking(move || {
         ids.into_iter().filter_map(|id| Some((id, read(&replica, id)?))).collect::<BTreeMap<_, _>>()
     });
     Ok(visits.await.map_err(|_| ErrorReason::Stopping)?)

@@ -3,6 +3,7 @@
 use super::{board, evacuation};
 use crate::access::operations;
 use crate::admission::CallContext;
+use crate::blocking::spawn_blocking;
 use crate::errors::ApiError;
 use crate::state::GatewayState;
 use api::convert::{incident, request};
@@ -82,7 +83,7 @@ async fn place<T: MutatingRequest + Sync>(
     let index = gateway.service_index.get_at_least(&view, view.revision()).await;
     let now = gateway.now(&view);
     let revision = view.revision().0;
-    let planning = tokio::task::spawn_blocking(move || {
+    let planning = spawn_blocking(move || {
         let mut preview = Preview::new(&index, &view, now);
         let first = router::plan_incident(&mut preview, &mut operation, author, caller);
         (operation, first.map(|first| (first, Box::new(preview.view().clone()))))

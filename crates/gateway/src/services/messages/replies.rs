@@ -7,7 +7,9 @@ use super::recipient::Recipient;
 use super::transport::send_excluding;
 use crate::limits::{REPLIES_ANSWERED_MAX, REPLIES_REMEMBERED_MAX, REPLY_PERIOD};
 use crate::state::GatewayState;
+use api::Order as _;
 use api::convert::details::normalize_phone;
+use futures::FutureExt;
 use i18n::{Language, t};
 use ledger::model::{
     AddedField, CommitmentId, Ending, Feature, Medium, Moment, Provider, ReplyKey, ReplyOutcome,
@@ -77,7 +79,7 @@ impl Replies {
         provider: Provider,
         mut texts: Vec<InboundText>,
     ) {
-        texts.sort_by_key(|text| text.written);
+        texts.order_by_key(|text| text.written);
         let mut by_phone = BTreeMap::<String, Vec<InboundText>>::new();
         for text in texts {
             // Carriers often leave out the plus sign.
@@ -116,9 +118,10 @@ impl Replies {
             let messenger = Arc::clone(messenger);
             let others = !(provider as u8);
             // The provider's route logs a failure.
-            tokio::spawn(async move {
-                send_excluding(&messenger, Medium::Phone, message, others).await
-            });
+            tokio::spawn(
+                async move { send_excluding(&messenger, Medium::Phone, message, others).await }
+                    .boxed(),
+            );
         }
     }
 

@@ -7,6 +7,7 @@ use crate::limits::{LINKED_DAYS_MAX, PAGE_SIZE_MAX};
 use crate::services::capacity::SlotFilter;
 use crate::services::patient_zone::patient_zone;
 use crate::state::GatewayState;
+use api::Order as _;
 use api::v1::ErrorReason;
 use api::{FieldError, Problem, time, v1};
 use calendar::LocalDate;
@@ -107,7 +108,7 @@ impl<'a> Alternatives<'a> {
         if candidates.is_empty() {
             return Err(Rejection::Taken);
         }
-        candidates.sort_by_key(|place| self.view.practitioner(*place) != self.practitioner);
+        candidates.order_by_key(|place| self.view.practitioner(*place) != self.practitioner);
         candidates.truncate(CANDIDATES_MAX);
         Ok(Transfer {
             commitment: self.commitment,

@@ -6,6 +6,7 @@ use crate::bed_monitor::snapshot::Totals;
 use crate::errors::ApiError;
 use crate::limits::NEAREST_HOSPITALS;
 use crate::state::GatewayState;
+use api::Order as _;
 use api::convert::place;
 use api::{names, time, v1};
 use ledger::model::{FacilityId, Position};
@@ -118,7 +119,7 @@ impl ResponseBuilder<'_> {
 
     fn institutions(&self) -> Vec<v1::RegionOccupancy> {
         let mut sums = Vec::from_iter(self.selection.sum_by(|ward| ward.institution));
-        sums.sort_by_key(|(_, Totals { beds, .. })| Reverse(beds.reporting + beds.stale));
+        sums.order_by_key(|(_, Totals { beds, .. })| Reverse(beds.reporting + beds.stale));
         let message = |(code, totals)| {
             let found = self.selection.view.institutions().find(|(other, _)| *other == code);
             v1::RegionOccupancy {
@@ -160,7 +161,7 @@ impl ResponseBuilder<'_> {
         };
         let sums = self.selection.sum_by(|ward| ward.facility);
         let mut by_distance: Vec<_> = sums.keys().filter_map(with_distance).collect();
-        by_distance.sort_by_key(|(_, metres)| *metres);
+        by_distance.order_by_key(|(_, metres)| *metres);
         let by_time =
             router::order_by_travel_time(index, view, near, snapshot.time, by_distance.into_iter());
         let message = |(id, metres): (FacilityId, u32)| v1::RegionOccupancy {
@@ -168,14 +169,14 @@ impl ResponseBuilder<'_> {
             ..self.hospital(id, sums[&id])
         };
         let mut nearest: Vec<_> = by_time.take(NEAREST_HOSPITALS).map(message).collect();
-        nearest.sort_by_key(|hospital| hospital.out_of_service || hospital.intake_closed);
+        nearest.order_by_key(|hospital| hospital.out_of_service || hospital.intake_closed);
         nearest
     }
 }
 
 /// Sorts by occupancy and then by size. Regions without reports come last.
 fn sort_fullest_first(mut regions: Vec<v1::RegionOccupancy>) -> Vec<v1::RegionOccupancy> {
-    regions.sort_by_key(|region| Reverse(region.beds.map(|beds| (beds.percent, beds.reporting))));
+    regions.order_by_key(|region| Reverse(region.beds.map(|beds| (beds.percent, beds.reporting))));
     regions
 }
 

@@ -2,6 +2,7 @@
 
 use super::selection::Selection;
 use crate::limits::LISTED_SUSPENSIONS_MAX;
+use api::Order as _;
 use api::convert::diversion::suspension_message;
 use api::v1;
 use ledger::model::{
@@ -22,7 +23,7 @@ impl Selection {
         for id in hospitals {
             all.extend(self.stored_suspensions(id).iter().map(|suspension| (id, suspension)));
         }
-        all.sort_by_key(|(_, suspension)| Reverse(suspension.revision));
+        all.order_by_key(|(_, suspension)| Reverse(suspension.revision));
         all.truncate(LISTED_SUSPENSIONS_MAX);
         all.into_iter().map(|(id, it)| suspension_message(&self.view, id, it)).collect()
     }

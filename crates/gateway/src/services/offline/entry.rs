@@ -9,6 +9,7 @@ use crate::services::details::patients::{
     consent_to_visit, name_key, patient_of_booking, register_with_seed,
 };
 use crate::state::GatewayState;
+use api::Order as _;
 use api::convert::{capacity, request};
 use api::v1::ErrorReason;
 use api::{FieldError, Problem, names, time, v1};
@@ -146,7 +147,7 @@ fn walk_in_slots(
             }
         }
     }
-    slots.sort_by_key(|(start, ..)| *start);
+    slots.order_by_key(|(start, ..)| *start);
 
     let first =
         slots.iter().position(|(_, end, _)| *end > time).unwrap_or(slots.len().saturating_sub(1));

@@ -10,6 +10,7 @@ use crate::admission::CallContext;
 use crate::errors::ApiError;
 use crate::limits::OFFLINE_CONFLICTS_LISTED_MAX;
 use crate::state::GatewayState;
+use api::Order as _;
 use api::convert::{request, staff};
 use api::v1::offline_service_server::OfflineService;
 use api::{FieldError, Problem, free_text, names, time, v1};
@@ -125,7 +126,7 @@ async fn list_conflicts(
     let facility = own_facility(gateway, call, &view, &input.parent)?;
     let mut records: Vec<_> = view.offline_conflicts(facility).collect();
     let total = records.len() as u32;
-    records.sort_by_key(|record| record.entry.time);
+    records.order_by_key(|record| record.entry.time);
     records.truncate(OFFLINE_CONFLICTS_LISTED_MAX);
 
     let person_of = |record: &OfflineRecord| Some(view.person(record.person?).ok()?.0);

@@ -3,6 +3,7 @@
 
 use crate::access::{CareParties, Resource};
 use crate::admission::CallContext;
+use crate::blocking::spawn_blocking;
 use crate::errors::ApiError;
 use crate::index_wait::require_index;
 use crate::pagination;
@@ -32,7 +33,7 @@ pub(crate) async fn page(
     // Query on a blocking thread, because the index reads from disk.
     let replica = gateway.replica.clone();
     let read = move || replica.referral_events(id, after.as_ref(), limit);
-    let page = tokio::task::spawn_blocking(read).await.map_err(|_| ErrorReason::Stopping)??;
+    let page = spawn_blocking(read).await.map_err(|_| ErrorReason::Stopping)??;
     let view = gateway.replica.view();
     if id.0 >= view.meta().next_referral {
         return Err(referrals::referral_not_found(&view, id, &input.name).into());

@@ -1,6 +1,7 @@
 //! Edits the absences that a schedule has imported from practitioners' calendars.
 
 use api::FieldError;
+use api::Order as _;
 use i18n::t;
 use ledger::limits::IMPORTED_ABSENCES_MAX;
 use ledger::model::{AbsenceImport, AbsenceImports, Closure, Day, Prehashed, Schedule};
@@ -73,7 +74,7 @@ pub(super) fn drop_before(schedule: &mut Schedule, day: Day) {
 /// Stores the imports that have absences. Without any, the schedule needs no feature level 9.
 fn store(schedule: &mut Schedule, mut list: Vec<AbsenceImport>) {
     list.retain(|import| !import.absences.is_empty() || !import.replaced.is_empty());
-    list.sort_by_key(|import| import.practitioner);
+    list.order_by_key(|import| import.practitioner);
     schedule.imports.0 = (!list.is_empty()).then(|| Prehashed::new(AbsenceImports { list }));
 }
 

@@ -5,10 +5,12 @@ mod absences;
 
 use crate::access::Resource;
 use crate::admission::CallContext;
+use crate::blocking::spawn_blocking;
 use crate::errors::ApiError;
 use crate::limits::{AFFECTED_APPOINTMENTS_MAX, PREVIEWED_SLOTS_MAX};
 use crate::search::slots::service_zone;
 use crate::state::GatewayState;
+use api::Order as _;
 use api::convert::{agenda, commitment, request, schedule};
 use api::{FieldError, MutatingRequest, Problem, names, time, v1};
 use calendar::schedule::{
@@ -267,7 +269,7 @@ async fn apply_schedule_change(
 
     let snapshot = Arc::clone(&view);
     let allow_stranding = options.allow_stranding;
-    let tried = tokio::task::spawn_blocking(move || {
+    let tried = spawn_blocking(move || {
         let operation =
             put_schedule(&snapshot, id, schedule, zone, now).ok_or(Rejection::Internal)?;
         let dry_run = snapshot.dry_run(Operation::PutSchedule(operation.clone()), now)?;
@@ -320,7 +322,7 @@ fn drop_past_exceptions(schedule: &mut Schedule, today: Day) {
 /// Returns the earliest of these slots, at most [`PREVIEWED_SLOTS_MAX`].
 fn slot_messages<'a>(view: &View, slots: impl Iterator<Item = &'a SlotId>) -> Vec<v1::Slot> {
     let mut slots: Vec<_> = slots.copied().collect();
-    slots.sort_by_cached_key(|slot| view.slot_start_of(Place::Slot(*slot)));
+    slots.order_by_key(|slot| view.slot_start_of(Place::Slot(*slot)));
     let message = |slot: &SlotId| {
         Some(agenda::slot_message(view, slot.agenda, view.agenda(slot.agenda)?, slot.index))
     };
@@ -409,7 +411,7 @@ fn affected_bookings(
     let live = view.service(id).into_iter().flat_map(|service| view.live_commitments_of(service));
     let mut items: Vec<_> = live.filter_map(|id| Some((id, view.commitment(id)?))).collect();
     items.retain(|(id, _)| shifted_appointments.contains_key(id) || view.is_stranded(*id));
-    items.sort_by_key(|(id, existing)| (view.slot_start_of(existing.place), *id));
+    items.order_by_key(|(id, existing)| (view.slot_start_of(existing.place), *id));
     let total = items.len();
     items.truncate(AFFECTED_APPOINTMENTS_MAX);
     gateway.record_listed_people(call, items.iter().filter_map(|(_, existing)| existing.person));

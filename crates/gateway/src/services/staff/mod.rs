@@ -5,6 +5,7 @@ mod caller_name;
 pub(super) use caller_name::caller_name;
 
 use crate::admission::CallContext;
+use crate::blocking::spawn_blocking;
 use crate::errors::ApiError;
 use crate::limits::{ACCESS_LOG_PAGES_MAX, DISPLAY_NAMES_PER_CALL_MAX, DISPLAY_NAMES_RETURNED_MAX};
 use crate::state::GatewayState;
@@ -139,5 +140,5 @@ async fn hidden_logins(
         }
         Ok(logins)
     };
-    Ok(tokio::task::spawn_blocking(search).await.map_err(|_| ErrorReason::Stopping)??)
+    Ok(spawn_blocking(search).await.map_err(|_| ErrorReason::Stopping)??)
 }

@@ -2,6 +2,7 @@
 //! signed Merkle tree heads, and an end marker.
 
 use crate::admission::CallContext;
+use crate::blocking::spawn_blocking;
 use crate::errors::ApiError;
 use crate::index_wait::require_index;
 use crate::limits::{EXPORT_CHUNK_BYTES, JOURNAL_BATCHES_PER_STEP};
@@ -118,8 +119,7 @@ struct Exporter {
 impl Exporter {
     async fn next(mut self) -> Result<Option<(Vec<u8>, Self)>, ApiError> {
         while !self.ended && self.unsent_bytes.len() < EXPORT_CHUNK_BYTES {
-            let step =
-                tokio::task::spawn_blocking(move || self.encode_next_batches().map(|()| self));
+            let step = spawn_blocking(move || self.encode_next_batches().map(|()| self));
             self = step.await.map_err(|_| ErrorReason::Stopping)??;
         }
         if self.unsent_bytes.is_empty() {

@@ -8,6 +8,7 @@ pub(crate) use export::{Export, open as export};
 use super::{ResponseStream, is_operator_or_auditor, until_drained};
 use crate::access::Resource;
 use crate::admission::CallContext;
+use crate::blocking::spawn_blocking;
 use crate::errors::ApiError;
 use crate::limits::{EVENTS_PER_MESSAGE_MAX, JOURNAL_BATCHES_PER_STEP, JOURNAL_POLL_INTERVAL};
 use crate::read_journal::Reader;
@@ -143,7 +144,7 @@ impl EventReader {
     async fn next(mut self) -> Result<Option<(v1::TailEventsResponse, Self)>, ApiError> {
         loop {
             let before = self.last_sent;
-            let step = tokio::task::spawn_blocking(move || self.read_next_batches());
+            let step = spawn_blocking(move || self.read_next_batches());
             let (result, reader) = step.await.map_err(|_| ErrorReason::Stopping)?;
             self = reader;
             let events = result?;

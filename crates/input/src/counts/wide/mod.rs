@@ -14,6 +14,7 @@ use crate::values;
 use crate::values::date::{self, DateOrder};
 use crate::values::error::ValueError;
 use crate::values::time::{self, TimeInput};
+use api::Order as _;
 use api::v1::service_kind::Kind;
 use api::v1::{BedArea, BedType, Capacity};
 use api_columns::{Cell, tables};
@@ -171,7 +172,7 @@ fn latest_rows(
     let mut latest = Vec::new();
     let mut older = 0;
     for mut rows in series.into_values() {
-        rows.sort_by_key(|(moment, ..)| *moment);
+        rows.order_by_key(|(moment, ..)| *moment);
         let Some((moment, row, time)) = rows.pop() else { continue };
         if let Some((_, twin, _)) = rows.last().filter(|(other, ..)| *other == moment) {
             errors.add(row.line, t!("input-same-hospital-and-time", line = twin.line));

@@ -1,8 +1,8 @@
 //! The service sheet: a table with one row for each ward or appointment service of a facility.
 //!
-//! [`compare()`] decides what a row means, for the CLI and the web UI alike. For an operator's import,
-//! [`Reader`] groups the rows by facility and [`Catalogue::plan_services`] reports the verdicts.
-//! [`service_rows`] reads only the services, and [`template`] writes a sheet to fill in.
+//! [`compare()`] decides what a row means, for the CLI and the web UI alike. For an operator's
+//! import, [`Reader`] groups the rows by facility and [`Catalogue::plan_services`] reports the
+//! verdicts. [`service_rows`] reads only the services, and [`template`] writes a sheet to fill in.
 
 mod compare;
 mod plan;
@@ -20,6 +20,7 @@ use super::columns::Column;
 use super::diagnostic::{Problem, RowRejection, SkipReason};
 use super::row::{self, ParsedRow, Row};
 use crate::normalize::normalize;
+use api::Order as _;
 use i18n::t;
 use ledger::limits::SERVICES_PER_FACILITY_MAX;
 use ledger::model::{Clues, Moment, ServiceCode};
@@ -146,7 +147,7 @@ impl Reader {
             findings.into_iter().for_each(|kind| self.report(line, clues.as_str(), kind));
             self.sheet.details.insert(clues, details);
         }
-        catalogue.facilities.sort_by_key(|(line, _)| *line);
+        catalogue.facilities.order_by_key(|(line, _)| *line);
         catalogue.diagnostics.extend(self.diagnostics);
         catalogue.service_sheet = Some(self.sheet);
     }

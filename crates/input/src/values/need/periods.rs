@@ -2,6 +2,7 @@
 
 use super::vocabulary::{AgeWord, Role};
 use super::words::{Gap, Phrase};
+use api::Order as _;
 use std::ops::{Range, RangeInclusive};
 
 pub(super) const YEAR_DAYS: u32 = 365;
@@ -242,7 +243,7 @@ pub(super) fn ages(text: &str, phrases: &[Phrase<'_>]) -> Vec<Period> {
             (!continues_age || number.follows_person()).then_some(period)
         })
         .collect();
-    periods.sort_by_key(|period| period.certainty);
+    periods.order_by_key(|period| period.certainty);
     periods
 }
 

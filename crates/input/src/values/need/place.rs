@@ -7,6 +7,7 @@ use super::words::Phrase;
 use super::{hints, periods};
 use crate::values;
 use crate::values::error::{ValueError, invalid};
+use api::Order as _;
 use api::convert::need::is_too_urgent_for_appointment;
 use api::v1::{AgeClass, BedArea, Sex, Triage};
 use i18n::t;
@@ -119,7 +120,7 @@ fn find_specialty(
         let ends = run.filter(|end| is_name(&phrases[*end])).take(NAME_WORDS_MAX);
         ranges.extend(ends.map(|end| start..end + 1).filter(is_meant));
     }
-    ranges.sort_by_key(|range| std::cmp::Reverse(range.len()));
+    ranges.order_by_key(|range| std::cmp::Reverse(range.len()));
 
     let is_child = sentence.states(|term| {
         matches!(term.age, Some(AgeWord::Infant | AgeWord::Child | AgeWord::Paediatric))

@@ -2,6 +2,7 @@
 
 use super::{Hospital, RegionalBedList, Ward};
 use crate::tables::{self, diversion};
+use api::Order as _;
 use api::names::last_segment;
 use api::v1;
 use calendar::Zone;
@@ -52,12 +53,12 @@ impl Region {
             }
         }
         let areas = areas.into_iter().map(|(area, mut wards)| {
-            wards.sort_by(|a, b| a.hospital.order().cmp(&b.hospital.order()));
+            wards.order_by(|a, b| a.hospital.order().cmp(&b.hospital.order()));
             (tables::bed_area(area).to_display_text(language), wards)
         });
         let mut hospitals: Vec<_> =
             facilities.values().map(|facility| self.hospital(facility, language)).collect();
-        hospitals.sort_by(|a, b| a.order().cmp(&b.order()));
+        hospitals.order_by(|a, b| a.order().cmp(&b.order()));
         RegionalBedList {
             states: self.states.clone(),
             read_at: self.facilities.first().map_or(Zone::MEXICO_CITY, zone).display(now),

@@ -10,6 +10,7 @@ use crate::request::error::{PageError, PageResult};
 use crate::request::fields::{Fields, Flag, with};
 use crate::translation::capitalize;
 use crate::ui::{self, Button, Card, Field, Item, Notice};
+use api::Order as _;
 use api::names::NameField;
 use api::v1;
 use base64::prelude::{BASE64_URL_SAFE_NO_PAD as BASE64, Engine};
@@ -109,7 +110,7 @@ fn rows<'a>(
     all: impl Iterator<Item = &'a v1::ScheduleException>,
 ) -> Vec<Item> {
     let mut all: Vec<_> = all.collect();
-    all.sort_by_key(|one| (&one.first_date, one.from_minute, &one.last_date, one.until_minute));
+    all.order_by_key(|one| (&one.first_date, one.from_minute, &one.last_date, one.until_minute));
     all.dedup();
     all.iter().map(|absence| Item::new(timetable::exception_title(context, absence))).collect()
 }

@@ -11,6 +11,7 @@ use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult};
 use crate::request::fields::{Flag, with};
 use crate::ui::{self, Button, Card, Icon, Item};
+use api::Order as _;
 use api::names::{Name, NameField};
 use api::v1::{self, DeliveryStatus, ErrorReason, MessageKind};
 use i18n::{Message, t};
@@ -35,9 +36,9 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
 
     // A patient who relies on a wrong result, or may travel in vain, comes first.
     let good_news = [MessageKind::ResultReleased, MessageKind::MedicineReserved];
-    care.sort_by_key(|call| good_news.contains(&call.delivery.kind()));
-    visits.sort_by_key(|call| call.booking.as_ref()?.slot_start_time.map(datetime::moment));
-    made.sort_by_key(|call| Reverse(call.delivery.update_time.map(datetime::moment)));
+    care.order_by_key(|call| good_news.contains(&call.delivery.kind()));
+    visits.order_by_key(|call| call.booking.as_ref()?.slot_start_time.map(datetime::moment));
+    made.order_by_key(|call| Reverse(call.delivery.update_time.map(datetime::moment)));
     let lists = [
         (t!(context, "web-clinic-calls-results-pending"), &care),
         (t!(context, "web-clinic-calls-pending"), &visits),

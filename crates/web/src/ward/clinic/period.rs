@@ -6,6 +6,7 @@ use crate::request::calls::allow_stale;
 use crate::request::context::RequestContext;
 use crate::request::error::PageError;
 use crate::ward::fetch_active_bookings;
+use api::Order as _;
 use api::v1::commitment_change::Kind as Change;
 use api::v1::event::Happening;
 use api::v1::service_kind::Kind;
@@ -147,7 +148,7 @@ impl<'a> Clinic<'a> {
             ));
         }
 
-        all.sort_by_key(|slot| (slot.start_time.map(datetime::moment), slot.number));
+        all.order_by_key(|slot| (slot.start_time.map(datetime::moment), slot.number));
         Ok(all)
     }
 
@@ -164,7 +165,7 @@ impl<'a> Clinic<'a> {
         });
 
         let mut all: Vec<_> = dated.collect();
-        all.sort_by_key(|it| (it.start.seconds, it.booking.id));
+        all.order_by_key(|it| (it.start.seconds, it.booking.id));
         Appointments { all, lacks_ended: false }
     }
 

@@ -10,6 +10,7 @@ use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult, Required};
 use crate::request::fields::{Fields, Flag, with};
 use crate::ui::{self, Button, Card, Drawer, Facts, Item, Notice, Tag};
+use api::Order as _;
 use api::v1::{self, ErrorReason::WouldStrand};
 use base64::prelude::{BASE64_URL_SAFE_NO_PAD as BASE64, Engine};
 use calendar::{DAY_MINUTES, LocalDate};
@@ -336,7 +337,7 @@ impl<'a> ScheduleView<'a> {
             let fields = self.entry_fields("blocked", entry);
             rows.push((entry, remove(t!(context, "web-ward-reopen"), "reopen", fields)));
         }
-        rows.sort_by_key(|(entry, _)| entry.imported);
+        rows.order_by_key(|(entry, _)| entry.imported);
 
         let rows = rows.into_iter().map(|(entry, action)| {
             let v1::ScheduleException { practitioner, slot_minutes: minutes, capacity, .. } =

@@ -6,6 +6,7 @@ use crate::components::datetime::format_time_of_day;
 use crate::request::context::RequestContext;
 use crate::translation::capitalize;
 use crate::ui::{self, Card};
+use api::Order as _;
 use api::v1;
 use calendar::DAY_MINUTES;
 use i18n::t;
@@ -62,7 +63,7 @@ pub fn card(clinic: &Clinic<'_>, schedules: &[v1::Schedule]) -> Option<Card> {
             current.push((RowKey::new(shift.practitioner, service), shift));
         }
     }
-    current.sort_by_key(|(_, shift)| shift.from_minute);
+    current.order_by_key(|(_, shift)| shift.from_minute);
 
     let title = t!(context, "web-clinic-timetable");
     let headings = html! {

@@ -9,6 +9,7 @@ use crate::ward::beds::{fetch_ward, report};
 use crate::ward::count::{BedCounts, BedState};
 use crate::ward::is_ward;
 use crate::ward::wards::Ward;
+use api::Order as _;
 use api::v1;
 use i18n::t;
 use ledger::limits::BEDS_PER_SERVICE_MAX;
@@ -225,7 +226,7 @@ async fn apply(context: &RequestContext<'_>) -> Result<(), PageError> {
     }
 
     // Decreases go first, because they may leave room for the increases.
-    changes.sort_by_key(|change| change.beds > Column::Beds.shown(context, change.ward));
+    changes.order_by_key(|change| change.beds > Column::Beds.shown(context, change.ward));
     for (step, Change { ward, beds, count }) in (0_u32..).zip(changes) {
         if count.is_some() {
             report(context, &ward.capacity.name, count).await?;

@@ -9,6 +9,7 @@ use crate::request::fields::{Fields, Flag, with};
 use crate::ui::{self, Button, Card, Icon, Notice, Table};
 use crate::ward::clinic::practitioners;
 use crate::ward::is_ward;
+use api::Order as _;
 use api::names::{Name, NameField};
 use api::v1;
 use calendar::DAY_MINUTES;
@@ -43,7 +44,7 @@ pub(super) fn card(hospital: &Hospital<'_>) -> Card {
         t!(context, "web-hospital-weekly-visits"),
     ];
     let mut all: Vec<_> = hospital.clinic.services().collect();
-    all.sort_by_cached_key(|service| hospital.clinic.service_label(&service.name));
+    all.order_by_key(|service| hospital.clinic.service_label(&service.name));
     let rows = html! { @for service in all { (row(hospital, service)) } };
     let doctors = Button::link(t!(context, "web-clinic-practitioners"), "practitioners");
     let table = Table::new(t!(context, "web-ward-consultation-schedule"), &headings, rows);

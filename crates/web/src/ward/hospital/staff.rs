@@ -6,6 +6,7 @@ use crate::request::context::RequestContext;
 use crate::request::error::{PageError, Required};
 use crate::request::fields::with;
 use crate::ui::{self, Button, Card, Icon, Table, Tag};
+use api::Order as _;
 use api::convert::request::author_text;
 use api::v1::{self, account::State};
 use i18n::t;
@@ -29,9 +30,7 @@ pub(super) async fn fetch_accounts(
         Accounts.list_accounts(ListAccountsRequest { facility: facility.clone() }).accounts
     );
     all.retain(|account| account.state() != State::Revoked);
-    all.sort_by_cached_key(|it| {
-        (!lacks_job(it), it.state() == State::Active, it.display_name.clone())
-    });
+    all.order_by_key(|it| (!lacks_job(it), it.state() == State::Active, it.display_name.clone()));
     Ok(Some(all))
 }
 

@@ -9,6 +9,7 @@ use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult, Required};
 use crate::request::fields::{Fields, Flag};
 use crate::ui::Button;
+use api::Order as _;
 use api::names::NameField;
 use api::v1::{self, OfferAnswer};
 use i18n::t;
@@ -102,9 +103,9 @@ async fn fetch(context: &RequestContext<'_>, answered: bool) -> Result<Vec<Entry
         entries.push(Entry { id, asked, offer });
     }
     if answered {
-        entries.sort_by_key(|it| Reverse((it.id, it.offer.number)));
+        entries.order_by_key(|it| Reverse((it.id, it.offer.number)));
     } else {
-        entries.sort_by_key(|it| {
+        entries.order_by_key(|it| {
             (it.offer.deadline_time.map(|time| time.seconds), it.asked.urgency, it.id)
         });
     }

@@ -6,6 +6,7 @@ use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult, Required};
 use crate::request::fields::{Fields, Flag, with};
 use crate::ui::{self, Button, Card, Field, Icon, Item, Tag};
+use api::Order as _;
 use api::v1;
 use i18n::t;
 use ledger::limits::OFFLINE_DEVICE_NAME_BYTES_MAX;
@@ -76,7 +77,7 @@ async fn render(
     let parent = facility.name.clone();
     let mut devices =
         rpc!(context, Offline.get_offline_devices(GetOfflineDevicesRequest { parent }))?.devices;
-    devices.sort_by(|one, other| one.display_name.cmp(&other.display_name));
+    devices.order_by(|one, other| one.display_name.cmp(&other.display_name));
     let is_enabled = devices.iter().any(|it| Some(it.device) == offline::device(context));
     let rows = devices
         .iter()

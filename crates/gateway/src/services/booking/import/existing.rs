@@ -8,6 +8,7 @@ use crate::access::Viewer;
 use crate::errors::ApiError;
 use crate::live::live_commitments;
 use crate::services::details::{differ, known_patient};
+use api::Order as _;
 use api::v1;
 use ledger::model::{CommitmentId, Ending, Moment, PersonId, Place, ServiceId, Status};
 use ledger::{EventKind, View};
@@ -92,7 +93,7 @@ impl Existing {
 
         // A row that names its practitioner has fewer visits to choose from, so it goes first.
         let mut rows = Vec::from_iter(rows);
-        rows.sort_by_key(|row| (row.is_cancelled, row.practitioner.is_none()));
+        rows.order_by_key(|row| (row.is_cancelled, row.practitioner.is_none()));
         for relation in
             [Relation::Same, Relation::Abbreviated, Relation::Rescheduled, Relation::OtherPatient]
         {

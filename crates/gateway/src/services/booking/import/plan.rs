@@ -6,6 +6,7 @@ use super::{Import, slots};
 use crate::errors::ApiError;
 use crate::services::details::patients::{self, Directory, Enrolment, name_key};
 use crate::services::details::{initial_summary, known_patient};
+use api::Order as _;
 use api::convert::request::row_uuid;
 use api::v1::RowVerdict;
 use api::{names, v1};
@@ -116,7 +117,7 @@ impl Planner<'_> {
     fn new_rows<'r>(&self, rows: &'r [Row]) -> Vec<(&'r Row, Places)> {
         let unpaired = rows.iter().filter(|row| self.existing.visit_of(row).is_none());
         let mut new: Vec<_> = unpaired.map(|row| (row, self.places(row))).collect();
-        new.sort_by_cached_key(|(row, places)| {
+        new.order_by_key(|(row, places)| {
             let mut starts = places.iter().flatten().map(|it| self.ledger.slot_start_of(*it));
             (starts.all(|start| start != row.start), row.practitioner.is_none())
         });

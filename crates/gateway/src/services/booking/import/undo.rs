@@ -7,6 +7,7 @@ use crate::errors::ApiError;
 use crate::limits::{IMPORT_BATCH_ROWS, LISTED_IMPORTS_MAX};
 use crate::live::live_commitments;
 use crate::state::GatewayState;
+use api::Order as _;
 use api::convert::{commitment, request};
 use api::{FieldError, Problem, names, time, v1};
 use ledger::model::{CommitmentId, FacilityId, Moment, Status};
@@ -41,7 +42,7 @@ pub(in crate::services) async fn list(
     gateway.check_access(call, &view, &Resource::Facility(facility))?;
 
     let mut all = Vec::from_iter(pending(&view, facility, gateway.now(&view)));
-    all.sort_by_cached_key(|(_, ids)| Reverse(ids.iter().min().copied()));
+    all.order_by_key(|(_, ids)| Reverse(ids.iter().min().copied()));
     let imports = all.iter().take(LISTED_IMPORTS_MAX).filter_map(|(number, ids)| {
         let first = view.commitment(*ids.iter().min()?)?;
         Some(v1::AppointmentImport {

@@ -9,6 +9,7 @@ use crate::index_wait::require_index;
 use crate::limits::PROFILE_VISITS_MAX;
 use crate::services::booking::past_appointments;
 use crate::state::GatewayState;
+use api::Order as _;
 use api::convert::{commitment, request};
 use api::v1::CommitmentStatus;
 use api::{FieldError, Problem, v1};
@@ -68,7 +69,7 @@ async fn add_visits(
     }
 
     visits.retain(is_listed);
-    visits.sort_by_key(|visit| Reverse(visit.slot_start_time.map(|start| start.seconds)));
+    visits.order_by_key(|visit| Reverse(visit.slot_start_time.map(|start| start.seconds)));
     response.incomplete |= visits.len() > PROFILE_VISITS_MAX;
     visits.truncate(PROFILE_VISITS_MAX);
     response.visits = visits;

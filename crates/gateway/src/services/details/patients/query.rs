@@ -2,6 +2,7 @@
 
 use crate::services::details::encryption::differ;
 use crate::signatures::Signature;
+use api::Order as _;
 use api::v1;
 use identity::Day;
 use ledger::model::DetailField;
@@ -117,7 +118,7 @@ impl Query {
     fn name_distance(&self, name: &str) -> Option<u32> {
         let mut unused = normalized_words(name);
         let mut missing: Vec<&Word> = self.words.iter().collect();
-        missing.sort_by_key(|word| std::cmp::Reverse(word.letters));
+        missing.order_by_key(|word| std::cmp::Reverse(word.letters));
 
         let mut distance = 0;
         for likeness in [Likeness::Equal, Likeness::Prefix, Likeness::Typo] {

@@ -10,6 +10,7 @@ use crate::errors::ApiError;
 use crate::limits::PATIENT_MATCHES_MAX;
 use crate::services::booking::recent;
 use crate::state::GatewayState;
+use api::Order as _;
 use api::{FULL_NAME_BYTES_MAX, FieldError, Problem, v1};
 use identity::Curp;
 use ledger::Rejection;
@@ -88,7 +89,7 @@ fn closest(query: &Query, patients: impl Iterator<Item = Found>) -> Vec<Found> {
         })
         .take(PATIENT_MATCHES_MAX + 1)
         .collect();
-    ranked.sort_by(|(one, _), (other, _)| one.cmp(other));
+    ranked.order_by(|(one, _), (other, _)| one.cmp(other));
     ranked.into_iter().map(|(_, found)| found).collect()
 }
 

@@ -8,6 +8,7 @@ use crate::request::calls::{linearizable, single_candidate};
 use crate::request::error::{PageError, Required};
 use crate::request::fields::{Fields, Flag};
 use crate::ui::{self, Button, Choices, Facts, Field, Icon, Notice};
+use api::Order as _;
 use api::names::{Name, NameField};
 use api::v1::{self, ErrorReason, VisitType};
 use i18n::t;
@@ -273,7 +274,7 @@ fn host_field(agenda: &Agenda<'_>, hosts: &BTreeMap<String, Vec<&v1::Slot>>) -> 
         let start = free.and_then(|slot| slot.start_time).map_or(i64::MAX, |start| start.seconds);
         options.push(((start, agenda.has_ended(slots[0])), key.as_str(), label));
     }
-    options.sort_by_key(|(order, ..)| *order);
+    options.order_by_key(|(order, ..)| *order);
 
     let prompt = ("", html! { (t!(context, "web-clinic-absences-choose")) });
     let options = options.into_iter().map(|(_, key, label)| (key, label));

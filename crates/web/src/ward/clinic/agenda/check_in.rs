@@ -9,6 +9,7 @@ use crate::request::error::PageError;
 use crate::request::fields::{Fields, Flag};
 use crate::ui::{self, Button, Card, Facts, Field, Icon, Item, Notice};
 use crate::ward::clinic::period::{Appointment, Appointments, Clinic};
+use api::Order as _;
 use api::convert::service::is_study;
 use api::names::{Name, NameField};
 use api::v1::ErrorReason::{Forgotten, PersonErased, UnknownPerson};
@@ -101,7 +102,7 @@ async fn check_in(agenda: &Agenda<'_>) -> Result<Panel, PageError> {
     let typed = form.card.trim();
     let mut found = Box::pin(find(clinic, typed)).await?;
     columns::join_long_visits(&mut found.visits);
-    found.visits.sort_by_key(|it| it.date != clinic.today);
+    found.visits.order_by_key(|it| it.date != clinic.today);
     found.visits.truncate(ROWS_MAX);
 
     let filters = kept_filters(agenda);
@@ -297,10 +298,11 @@ mod tests {
     fn decide(job: v1::Job, appointments: &[(u32, Status)]) -> Result<u64, &'static str> {
         let kind = Some(Kind::Outpatient(v1::Specialty::Laboratory.into()));
         let kind = Some(v1::ServiceKind { kind });
-        let services = vec![v1::Service { name: "lab".into(), kind, ..Default::default() }];
+        let name = |code| Name::Service { clues: "OCIMB000001", code }.to_string();
+        let services = vec![v1::Service { name: name("lab"), kind, ..Default::default() }];
         let date = |day| LocalDate::new(2027, 1, day).unwrap();
         let all = (0..).zip(appointments).map(|(id, &(day, status))| {
-            let service = if id == 0 { "cardiology" } else { "lab" }.into();
+            let service = name(if id == 0 { "cardiology" } else { "lab" });
             let status = status.into();
             let booking = v1::Commitment { id, service, status, ..Default::default() };
             Appointment { booking, start: Default::default(), date: date(day) }

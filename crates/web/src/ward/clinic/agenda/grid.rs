@@ -9,6 +9,7 @@ use crate::ui::{self, Button, Icon, Slot, SlotState};
 use crate::ward::clinic::contacts::Contacts;
 use crate::ward::clinic::load::RowKey;
 use crate::ward::clinic::period::Appointment;
+use api::Order as _;
 use api::names::NameField;
 use api::v1::{self, CommitmentStatus as Status};
 use i18n::t;
@@ -112,7 +113,7 @@ fn build_columns<'a>(
 
     let mut columns: Vec<_> = columns.into_iter().collect();
     if agenda.date == agenda.clinic.today {
-        columns.sort_by_key(|(_, column)| {
+        columns.order_by_key(|(_, column)| {
             let has_left = column.spans().all(|span| span.end + DUTY_MARGIN_SECONDS < now);
             (has_left, column.spans().all(|span| span.start > now + DUTY_MARGIN_SECONDS))
         });

@@ -5,6 +5,7 @@ use super::visits::Visits;
 use crate::limits::ROWS_MAX;
 use crate::ui::{self, Button, Icon};
 use crate::ward::clinic::period::Appointment;
+use api::Order as _;
 use api::v1::CommitmentStatus as Status;
 use i18n::t;
 use input::normalize::normalize;
@@ -17,7 +18,7 @@ pub(super) async fn render(agenda: &Agenda<'_>, all: &[Appointment]) -> Markup {
         all.iter().filter(|it| it.booking.status() != Status::Held).collect();
     matching.retain(|it| query.status().is_none_or(|status| status == it.booking.status()));
     matching.retain(|it| it.date == *date || (*date == clinic.today && it.date < *date));
-    matching.sort_by_key(|it| it.date < *date);
+    matching.order_by_key(|it| it.date < *date);
     if let Some(typed) = &query.name {
         let cases = matching.iter().map(|it| &it.booking.name).collect();
         let patients = context.fetch_patients(cases).await;
