@@ -201,14 +201,15 @@ impl RowReader<'_> {
     }
 }
 
-/// Separates the type of visit that a cell states, alone or before a colon, from its reason.
-fn split_visit_type(cell: &str) -> (VisitType, &str) {
-    let (stated, reason) = cell.split_once(':').unwrap_or((cell, ""));
+/// Separates the type of visit that a text states, alone or before a colon, from its reason.
+#[must_use]
+pub fn split_visit_type(text: &str) -> (VisitType, &str) {
+    let (stated, reason) = text.split_once(':').unwrap_or((text, ""));
     let visit_type = match normalize(stated).as_str() {
         "PRIMERA VEZ" | "FIRST VISIT" => VisitType::FirstVisit,
         "SEGUIMIENTO" | "SUBSECUENTE" | "FOLLOW UP" => VisitType::FollowUp,
         "RESULTADOS" | "RESULTS" => VisitType::Results,
-        _ => return (VisitType::Unspecified, cell),
+        _ => return (VisitType::Unspecified, text),
     };
     (visit_type, reason.trim())
 }

@@ -110,15 +110,15 @@ impl RequestContext<'_> {
     }
 
     /// Returns the label of a visit's type, if it has one.
-    pub fn visit_type(&self, summary: &v1::CaseSummary) -> Option<String> {
-        let is_stated = summary.visit_type() != v1::VisitType::Unspecified;
-        is_stated.then(|| self.cell_title(schedules::visit_type(summary.visit_type)))
+    pub fn visit_type_label(&self, visit_type: v1::VisitType) -> Option<String> {
+        let is_stated = visit_type != v1::VisitType::Unspecified;
+        is_stated.then(|| self.cell_title(schedules::visit_type(visit_type.into())))
     }
 
     /// Formats a visit's type and its reason.
     pub fn reason_for_care(&self, summary: &v1::CaseSummary) -> String {
         let reason = &summary.reason;
-        match self.visit_type(summary) {
+        match self.visit_type_label(summary.visit_type()) {
             Some(label) if reason.is_empty() => label,
             Some(label) => format!("{label}: {reason}"),
             None => reason.clone(),

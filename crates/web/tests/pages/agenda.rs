@@ -54,6 +54,19 @@ fn note_that_starts_like_a_type_is_not_one() {
 }
 
 #[test]
+fn visit_that_an_earlier_release_booked_keeps_its_type() {
+    let world = World::start();
+    let mut clerk = world.staff(Role::Facility, OWN);
+    open_booking_form(&mut clerk, "09:00", &world.add_patient('B', PATIENT));
+    let id = clerk.click("Confirmar cita").query("changed");
+
+    let summary = json!({ "reason": "Follow-up: trae estudios" });
+    let request = json!({ "name": format!("bookings/{id}"), "summary": summary });
+    world.call(Role::Facility, "patients:putSummary", Some(&request));
+    clerk.open("").shows(&format!("{PATIENT} Seguimiento")).hides("trae estudios");
+}
+
+#[test]
 fn second_receptionist_is_offered_to_overbook() {
     let world = World::start();
     let mut clerk = world.staff(Role::Facility, OWN);

@@ -245,7 +245,7 @@ impl Grid<'_> {
         let status = visits::describe_status(context, visit);
         let summary = self.contacts.patients.summary(&booking.name);
         // Patients at the counter may see the grid, so free text appears only in the panel.
-        let reason = summary.and_then(|it| context.visit_type(it));
+        let reason = summary.and_then(|it| context.visit_type_label(visit_type(it)));
 
         match booking.status() {
             _ if visits::needs_attention(context, visit) => {
@@ -262,5 +262,13 @@ impl Grid<'_> {
             Status::Booked => (SlotState::Booked, None, reason.map_or(status, |it| it.render())),
             _ => (SlotState::Ended, Some(Icon::Close), status),
         }
+    }
+}
+
+/// Returns a visit's type. Release 1.1.0 stored it as the start of the reason.
+fn visit_type(summary: &v1::CaseSummary) -> v1::VisitType {
+    match summary.visit_type() {
+        v1::VisitType::Unspecified => input::appointments::split_visit_type(&summary.reason).0,
+        stored => stored,
     }
 }
