@@ -45,10 +45,11 @@ details-help-show = Show a person's details; the person can see that you viewed 
 details-help-set = Set or clear some of a person's details
 details-help-set-from = File with lines such as phone = 55 1234 5678; - for stdin
 details-help-set-clear = Fields to clear, separated by commas
-details-help-summary = Replace the age, sex and reason that the receiving ward sees for a case
+details-help-summary = Replace a case's age, sex, reason and visit type; omitted ones are cleared
 details-help-summary-age = Age in whole years
 details-help-summary-sex = The patient's sex
 details-help-summary-reason = Short reason, without names or identifiers
+details-help-summary-visit-type = An appointment's type: first-visit, follow-up or results
 details-help-list = List the patients of several cases, with the details that you are allowed to see
 details-help-case = A case, such as referrals/7, holds/12 or bookings/12
 details-help-search = Find your facility's patients by name, birth date, phone, CURP or folio

@@ -29,6 +29,7 @@ input-legal-basis-must-consent = the legal basis must be consent, judicial-order
 input-triage-level-must-red = the triage level must be red, orange, yellow, green or blue
 input-level-must-first-second = the level must be first, second or third
 input-sex-must-female-male = the sex must be female or male
+input-visit-type-invalid = the visit type must be first-visit, follow-up or results
 input-channel-must-app-counter = the channel must be app, counter, kiosk, telephone or paper
 input-must-keep-release = the decision about the booking must be keep or release
 input-consent-term = the term must be booking, care or visit:TIME, with the date or time at which the visit ends

@@ -41,10 +41,11 @@ details-help-show = Muestra los datos de una persona; ella podrá ver que los co
 details-help-set = Guarda o borra algunos datos de una persona
 details-help-set-from = Archivo con líneas como phone = 55 1234 5678; - para stdin
 details-help-set-clear = Campos por borrar, separados por comas
-details-help-summary = Reemplaza la edad, el sexo y el motivo que ve la sala receptora de un caso
+details-help-summary = Reemplaza la edad, el sexo, el motivo y el tipo de cita de un caso; borra los que omitas
 details-help-summary-age = Edad en años cumplidos
 details-help-summary-sex = Sexo del paciente
 details-help-summary-reason = Motivo breve, sin nombres ni identificadores
+details-help-summary-visit-type = Tipo de cita: primera vez, seguimiento o resultados
 details-help-list = Lista los pacientes de varios casos, con los datos que tienes permiso de ver
 details-help-case = Un caso, como referrals/7, holds/12 o bookings/12
 details-help-search = Busca pacientes de tu unidad por nombre, fecha de nacimiento, celular, CURP o folio

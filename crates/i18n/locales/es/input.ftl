@@ -26,6 +26,7 @@ input-legal-basis-must-consent = el fundamento debe ser consent, judicial-order,
 input-triage-level-must-red = el triage debe ser red (rojo), orange (naranja), yellow (amarillo), green (verde) o blue (azul)
 input-level-must-first-second = el nivel debe ser first, second o third
 input-sex-must-female-male = el sexo debe ser female (mujer) o male (hombre)
+input-visit-type-invalid = el tipo de cita debe ser primera vez, seguimiento o resultados
 input-channel-must-app-counter = el medio debe ser app, counter, kiosk, telephone o paper
 input-must-keep-release = la decisión debe ser keep (conservar la reserva) o release (liberarla)
 input-consent-term = el plazo debe ser booking, care o visit:FECHA, con la fecha u hora en que termina la cita

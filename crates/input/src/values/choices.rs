@@ -5,7 +5,7 @@ use super::error::{ValueError, invalid};
 use crate::normalize::normalize;
 use api::v1;
 use api_columns::Cell;
-use api_columns::tables::{accounts, diversion, labels};
+use api_columns::tables::{accounts, diversion, labels, schedules};
 use i18n::{Texts, t};
 
 /// Defines a parser for each enum. The unspecified value is never accepted. If cupo displays labels
@@ -187,6 +187,9 @@ enum_parsers! {
     /// Parses a patient's sex, for single-sex services.
     sex(v1::Sex, "SEX", labels::sex;
         t!("input-sex-must-female-male"));
+    /// Parses an appointment's type.
+    visit_type(v1::VisitType, "VISIT_TYPE", schedules::visit_type;
+        t!("input-visit-type-invalid"));
     /// Parses the channel of a consent statement.
     channel(v1::Channel, "CHANNEL", labels::channel;
         t!("input-channel-must-app-counter"));

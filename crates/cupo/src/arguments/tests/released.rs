@@ -18,7 +18,7 @@ const SAMPLES: &str = "OC 7 10s IMS OCIMB000123 general 17.06,-96.72 2026-01-01T
     2026-01-01 2026 01890a5d-ac96-774b-bcce-b302099a8057 desk:7 1=127.0.0.1:7401 127.0.0.1:7401 \
     MX holds/17 bookings/17 facilities/OCIMB000123/services/general newborn:OCIMB000123:W-1 30 \
     8:00 mon 0000000000000000000000000000000000000000000000000000000000000007 48h \
-    999.000.0001.00 s3://bucket/folder 27-003 /srv/documents cdmx=10.0.0.1";
+    999.000.0001.00 s3://bucket/folder 27-003 /srv/documents cdmx=10.0.0.1 follow-up";
 
 /// Appends `--help`, so that clap checks each name and value, but not their combination.
 fn assert_accepted(root: &mut Command, line: &str) {

@@ -70,6 +70,9 @@ pub struct SummaryArgs {
     sex: Option<i32>,
     #[arg(long, value_name = "TEXT", help = localize(t!("details-help-summary-reason")))]
     reason: Option<String>,
+    #[arg(long, value_parser = choices::visit_type, value_name = "TYPE",
+        help = localize(t!("details-help-summary-visit-type")))]
+    visit_type: Option<i32>,
 }
 
 fn sex_cell(sex: i32) -> Cell {
@@ -156,7 +159,7 @@ pub(super) async fn run(context: &Context, command: &DetailsCommand) -> Result<E
                     age_years: args.age,
                     sex,
                     reason,
-                    ..Default::default()
+                    visit_type: args.visit_type.unwrap_or(v1::VisitType::Unspecified.into()),
                 }),
                 policy_version: None,
                 author,
