@@ -115,6 +115,7 @@ setup-sheet-sample = a sample row of the template
 setup-sheet-beds-changed = the confirmed number of beds changes from { $from } to { $to }
 setup-sheet-renamed = the facility is renamed; its name was { $from }
 setup-sheet-service-omitted = the service { $code } is not in the sheet, and stays open; if it no longer exists, run cupo facility close
+setup-sheet-service-similar = “{ $code }” would be added alongside “{ $existing }”, which is of the same type. If they are the same service, write “{ $existing }” in that row so that its places are not offered twice.
 setup-sheet-details-differ = line { $line } describes this facility differently; give its details there, and leave this cell empty
 setup-sheet-service-repeated = line { $line } already has the service { $code }; give each service its own name
 setup-sheet-too-many-services = a facility has at most { $most } services, including closed ones; combine some of them

@@ -69,7 +69,6 @@ web-import-closed-facility = The facility { $clues } is closed. Remove its rows.
 web-import-former-code = { $clues } is a former CLUES. Write { $current } in its rows.
 web-import-too-many-facilities = There are { $count } facilities, and a sheet takes up to { $max }. Split them into several files.
 web-import-too-many-changes = The sheet changes more than { $max } services. Split them into several files.
-web-import-duplicate = { $clues }: “{ $code }” would be added alongside “{ $existing }”, which is of the same type. If they are the same service, write “{ $existing }” in that row so that its places are not offered twice.
 web-import-service-closed =
     the service { $code } is closed, so its row is not imported; reopen it if it operates again
 web-import-below-reserved =

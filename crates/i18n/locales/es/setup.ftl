@@ -108,6 +108,7 @@ setup-sheet-sample = fila de ejemplo de la plantilla
 setup-sheet-beds-changed = el número confirmado de camas cambia de { $from } a { $to }
 setup-sheet-renamed = la unidad cambia de nombre; se llamaba { $from }
 setup-sheet-service-omitted = el servicio { $code } no está en la hoja y sigue abierto; si ya no existe, ejecuta cupo facility close
+setup-sheet-service-similar = «{ $code }» se agregaría además de «{ $existing }», que es del mismo tipo. Si son el mismo servicio, escribe «{ $existing }» en esa fila para no ofrecer sus lugares dos veces.
 setup-sheet-details-differ = la línea { $line } describe esta unidad de otra forma; captura ahí sus datos y deja esta celda vacía
 setup-sheet-service-repeated = la línea { $line } ya tiene el servicio { $code }; pon a cada servicio un nombre distinto
 setup-sheet-too-many-services = una unidad tiene como máximo { $most } servicios, incluidos los cerrados; agrupa algunos

@@ -72,7 +72,6 @@ web-import-closed-facility = La unidad { $clues } está cerrada. Quita sus filas
 web-import-former-code = { $clues } es una CLUES anterior. Escribe { $current } en sus filas.
 web-import-too-many-facilities = Son { $count } unidades y una hoja admite hasta { $max }. Repártelas en varios archivos.
 web-import-too-many-changes = La hoja cambia más de { $max } servicios. Repártelos en varios archivos.
-web-import-duplicate = { $clues }: «{ $code }» se agregaría además de «{ $existing }», que es del mismo tipo. Si son el mismo servicio, escribe «{ $existing }» en esa fila para no ofrecer sus lugares dos veces.
 web-import-service-closed =
     el servicio { $code } está cerrado, así que su fila no se importa; reábrelo si ya opera otra vez
 web-import-below-reserved =

@@ -109,6 +109,13 @@ pub enum Warning {
         /// The service's code.
         code: String,
     },
+    /// A service sheet adds a service beside an omitted one of the same kind.
+    ServiceSimilar {
+        /// The new service's code.
+        code: String,
+        /// The omitted service's code.
+        existing: String,
+    },
 }
 
 /// The reason why a row was skipped: the facility provides no care, or the cluster's data takes
@@ -219,6 +226,7 @@ impl Warning {
             Self::Overwritten { .. } => "overwritten",
             Self::StillOpen => "still-open",
             Self::ServiceOmitted { .. } => "service-omitted",
+            Self::ServiceSimilar { .. } => "service-similar",
         }
     }
 
@@ -254,6 +262,9 @@ impl Warning {
             }
             Self::StillOpen => t!("import-still-open").into(),
             Self::ServiceOmitted { code } => t!("setup-sheet-service-omitted", code),
+            Self::ServiceSimilar { code, existing } => {
+                t!("setup-sheet-service-similar", code, existing)
+            }
         }
     }
 }

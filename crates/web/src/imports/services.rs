@@ -82,8 +82,8 @@ pub(super) async fn preview(context: &RequestContext<'_>) -> PageResult {
                 }
                 Verdict::New { similar } => {
                     if let Some(existing) = similar {
-                        let notice = t!(context, "web-import-duplicate", clues, code, existing);
-                        preview.notices.push(notice);
+                        let notice = t!(context, "setup-sheet-service-similar", code, existing);
+                        preview.notices.push(format!("{clues}: {notice}"));
                     }
                     additions.push(v1::AddFacilityServiceRequest {
                         parent: name.clone(),

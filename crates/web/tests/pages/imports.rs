@@ -42,6 +42,16 @@ fn closed_service_is_skipped_and_another_kind_is_rejected() {
 }
 
 #[test]
+fn service_that_may_duplicate_another_is_reported() {
+    let world = World::start();
+    let mut manager = world.staff(Role::Facility, OWN);
+
+    let row = format!("{OWN},,Piso 2,general,3,adultos,");
+    preview(&mut manager, "services", &[SERVICES, &row]);
+    manager.shows(&format!("«piso-2» se agregaría además de «{WARD}»"));
+}
+
+#[test]
 fn staff_cannot_import_another_facility() {
     let world = World::start();
     let mut manager = world.staff(Role::Facility, OWN);

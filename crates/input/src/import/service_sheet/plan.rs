@@ -98,7 +98,11 @@ impl Plan<'_> {
             let name =
                 Name::Service { clues: facility.name.clues(), code: &record.code }.to_string();
             match verdict {
-                Verdict::New { .. } | Verdict::Unchanged => {}
+                Verdict::New { similar: None } | Verdict::Unchanged => {}
+                Verdict::New { similar: Some(existing) } => {
+                    let warning = Warning::ServiceSimilar { code: record.code.clone(), existing };
+                    self.report(line, row, DiagnosticKind::Warned(warning));
+                }
                 Verdict::Conflict(reason) => self.reject(line, row, Problem::Conflict(reason)),
                 Verdict::Closed => {
                     self.report(line, row, DiagnosticKind::Warned(Warning::ServiceClosed { name }));

@@ -189,7 +189,12 @@ fn edited_sheet_is_compared_with_the_cluster() {
         (("OCIMB000012,Sample Hospital,,,,", "Ward,general,40,,,,"), "", 1, none()),
         (("OCIMB000012,Another,,,,", "Ward,general,40,,,,"), "2 renamed", 0, none()),
         ((HOSPITAL_CELLS, "Ward,general,35,,,,"), "2 beds-changed", 0, beds(35)),
-        ((HOSPITAL_CELLS, "Floor,general,40,,,,"), "2 service-omitted", 0, none()),
+        (
+            (HOSPITAL_CELLS, "Floor,general,40,,,,"),
+            "2 service-omitted, 2 service-similar",
+            0,
+            none(),
+        ),
         ((HOSPITAL_CELLS, "Ward,intensive,40,,,,"), "2 conflict Service", 1, none()),
     ] {
         let expected = (finding.to_owned(), unchanged, to_confirm);
@@ -200,7 +205,10 @@ fn edited_sheet_is_compared_with_the_cluster() {
     let row = (HOSPITAL_CELLS, "Ward,general,35,,,,");
     assert_eq!(compare(&facility, &none(), row), (String::new(), 0, none()));
     let renamed = (HOSPITAL_CELLS, "Floor,general,40,,,,");
-    assert_eq!(compare(&facility, &none(), renamed), ("2 service-omitted".to_owned(), 0, none()));
+    assert_eq!(
+        compare(&facility, &none(), renamed),
+        ("2 service-omitted, 2 service-similar".to_owned(), 0, none())
+    );
     facility.services[0].status = ServiceStatus::Closed.into();
     assert_eq!(compare(&facility, &beds(40), row), ("2 service-closed".to_owned(), 1, none()));
 }
