@@ -31,3 +31,4 @@ web-unavailable-conflicts = the offline entries to review
 web-unavailable-devices = the offline devices
 web-unavailable-notes = patients' notes and files
 web-unavailable-ended = the completed visits
+web-unavailable-accesses = the access log

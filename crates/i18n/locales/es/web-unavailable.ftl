@@ -31,3 +31,4 @@ web-unavailable-conflicts = los registros sin internet por revisar
 web-unavailable-devices = los equipos sin internet
 web-unavailable-notes = las notas y archivos de los pacientes
 web-unavailable-ended = las citas atendidas
+web-unavailable-accesses = el registro de accesos

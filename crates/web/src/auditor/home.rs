@@ -32,8 +32,10 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
 pub async fn render(context: &RequestContext<'_>, error: Option<&str>) -> PageResult {
     let demo_person = card::demo_person(context).await;
     let overview = if error.is_none() { overview(context).await } else { Ok(Default::default()) };
-    let [findings, week] =
-        overview.unwrap_or_else(|it| [Notice::error(it.message(context)).render(), html! {}]);
+    let [findings, week] = overview.unwrap_or_else(|failure| {
+        context.report_unavailable(t!("web-unavailable-accesses"));
+        [Notice::error(failure.message(context)).render(), html! {}]
+    });
 
     let field = Field::text("what", t!(context, "web-auditor-person-booking-facility"))
         .hint(t!(context, "web-auditor-curp-credential-booking"))

@@ -25,6 +25,10 @@ pub fn render(
     fields: &[&str],
     report: Report,
 ) -> PageResult {
+    if report.as_ref().is_err_and(PageError::is_outage) {
+        context.report_unavailable(t!("web-unavailable-accesses"));
+    }
+
     let body = html! { @match report {
         Ok((coverage, content)) => {
             (filter::form(context, fields, Some(&coverage)))

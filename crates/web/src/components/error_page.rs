@@ -81,6 +81,9 @@ pub fn page_with_action(
     failure: &PageError,
     action: &Markup,
 ) -> Response<Body> {
+    // The whole page failed, so naming some of its parts would mislead.
+    context.clear_unavailable();
+
     // A hidden form cannot send a file again. An import's confirmation has none.
     let has_file = context.is_upload() && !context.fields.has("confirm");
     let can_repeat = failure.is_retryable() && !has_file;

@@ -27,6 +27,11 @@ impl RequestContext<'_> {
         }
     }
 
+    /// Forgets the parts that were reported as unavailable.
+    pub fn clear_unavailable(&self) {
+        self.unavailable.lock().unwrap_or_else(PoisonError::into_inner).clear();
+    }
+
     /// Returns the names of the unavailable parts, in the user's language.
     pub fn unavailable_parts(&self) -> Vec<&'static str> {
         self.unavailable.lock().unwrap_or_else(PoisonError::into_inner).clone()
