@@ -47,7 +47,7 @@ fn every_link_of_every_portal_opens() {
     desk::send_emergency(&mut desk);
     desk.enter("card", &patient.curp).enter("need", "medicina familiar");
 
-    for (user, pages_min) in [
+    let users = [
         (desk, 15),
         (reception, 40),
         (world.staff(Role::Facility, NEIGHBOUR), 30),
@@ -55,8 +55,13 @@ fn every_link_of_every_portal_opens() {
         (world.citizen(&patient), 15),
         (world.staff(Role::Operator, OWN), 15),
         (world.staff(Role::Auditor, OWN), 5),
-    ] {
-        let pages = crawl(&user);
-        assert!(pages >= pages_min, "only {pages} pages were reached from {}", user.url);
-    }
+    ];
+    std::thread::scope(|scope| {
+        for (user, pages_min) in &users {
+            scope.spawn(move || {
+                let pages = crawl(user);
+                assert!(pages >= *pages_min, "only {pages} pages were reached from {}", user.url);
+            });
+        }
+    });
 }
