@@ -26,6 +26,15 @@ const COMMANDS_PER_MUTANT_RUN: u64 = 3_000;
 const COMMANDS_IN_SCENARIO_TO_SHRINK: u64 = 400;
 
 #[test]
+fn ledger_matches_model_on_each_stress_sequence() {
+    let scenario = |seed| (seed, run(seed, COMMANDS_PER_SCENARIO, None));
+    for (seed, report) in support::map_seeds(STRESS_KIND_COUNT, scenario) {
+        assert!(report.failure.is_none(), "seed {seed}: {}", describe(report.failure));
+    }
+}
+
+#[test]
+#[ignore = "suite: mistakes"]
 fn ledger_matches_model_and_reaches_most_outcomes() {
     let reports =
         support::map_seeds(SEED_COUNT, |seed| (seed, run(seed, COMMANDS_PER_SCENARIO, None)));

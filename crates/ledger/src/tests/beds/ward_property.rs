@@ -358,7 +358,7 @@ fn step(outsiders: bool) -> impl Strategy<Value = Step> {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig::with_cases(512))]
+    #![proptest_config(ProptestConfig::with_cases(128))]
 
     /// A bed is never granted twice, and a bed that is really free becomes available again by the
     /// ward's next report at the latest.

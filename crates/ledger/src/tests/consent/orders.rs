@@ -92,6 +92,7 @@ fn expired_order_of_erased_person_can_be_redacted() {
 /// Every legal-basis check scans the person's orders, so their number is limited. The limit counts
 /// ended orders and also applies to merges.
 #[test]
+#[ignore = "suite: stress"]
 fn orders_per_person_are_limited() {
     let mut table = String::from(SETUP);
     for number in 0..256 {

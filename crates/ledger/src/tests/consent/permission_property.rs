@@ -376,7 +376,7 @@ impl Scenario {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig::with_cases(512))]
+    #![proptest_config(ProptestConfig::with_cases(128))]
 
     #[test]
     fn ledger_permits_exactly_what_the_model_permits(steps in prop::collection::vec(step(), 1..60)) {

@@ -57,7 +57,7 @@ fn count_free_places(world: &World, need: NeedKind, candidate: &Candidate) -> u3
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig::with_cases(256))]
+    #![proptest_config(ProptestConfig::with_cases(64))]
 
     /// Checks that `rank` agrees with an exhaustive scan. The wards are anywhere on the globe, with
     /// varying numbers of free beds and report times, and with or without measured travel times

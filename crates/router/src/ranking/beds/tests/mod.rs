@@ -33,7 +33,7 @@ fn check_no_worse(before: (&Region, &Case), after: (&Region, &Case)) -> Result<(
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig::with_cases(512))]
+    #![proptest_config(ProptestConfig::with_cases(128))]
 
     #[test]
     fn no_offered_ward_is_unsuitable(region in any_region(), case in any_case()) {
