@@ -131,7 +131,7 @@ function watch() {
   const idle = now - Math.max(openedAt, receivedAt);
   if (idle > (isClosed ? RECONNECT_MS : SILENCE_MS_MAX)) connect();
   // No event says that an unavailable part can be read again.
-  if (all("#unavailable > *").length && now - refreshedAt > RECONNECT_MS) isDue = true;
+  if (all("#incomplete > *").length && now - refreshedAt > RECONNECT_MS) isDue = true;
   refresh();
 }
 

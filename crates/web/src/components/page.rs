@@ -176,7 +176,7 @@ impl<'a> Page<'a> {
         html! {
             main.page.narrow[!self.is_wide] id="main" data-stream=[self.stream]
                 data-now=(context.now.seconds()) {
-                div id="unavailable" data-live { (unavailable_notice(context)) }
+                div id="incomplete" data-live { (unavailable_notice(context)) }
                 @if let Some(acting) = &context.acting_for {
                     @let label = representatives::represented_label(context, acting);
                     p { (Tag::good(label).icon(Icon::People)) }
