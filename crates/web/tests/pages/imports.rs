@@ -113,3 +113,18 @@ fn stock_preview_subtracts_handovers_as_the_report_does() {
         27
     );
 }
+
+#[test]
+fn staff_cannot_preview_the_stock_of_another_pharmacy() {
+    let world = World::start();
+    let medicine = json!({ "clave": CLAVE, "description": "Medicina de muestra", "group": 4 });
+    world.post("medicines:import", &json!({ "medicines": [medicine] }));
+
+    for (clues, status) in [(OWN, 200), (NEIGHBOUR, 403)] {
+        let counts = [json!({ "clave": CLAVE, "packs": 5 })];
+        let report = json!({ "facility": format!("facilities/{clues}"), "counts": counts });
+        let body = json!({ "report": report });
+        let response = world.request("POST", Role::Facility, "stock:preview", Some(&body));
+        assert_eq!(response.status(), status, "{clues}: {}", response.body());
+    }
+}

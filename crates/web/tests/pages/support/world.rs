@@ -193,15 +193,25 @@ impl World {
         self.send(if body.is_some() { "POST" } else { "GET" }, role, path, body)
     }
 
-    #[track_caller]
-    fn send(&self, method: &str, role: Role, path: &str, body: Option<&Value>) -> Value {
+    /// Sends a request to the JSON API as the staff of [`OWN`].
+    pub fn request(
+        &self,
+        method: &str,
+        role: Role,
+        path: &str,
+        body: Option<&Value>,
+    ) -> Response<String> {
         let request = Request::builder()
             .method(method)
             .uri(format!("{}/v1/{path}", self.origin))
             .header("authorization", format!("Bearer {}", self.staff_token(role, OWN)))
             .body(body.map_or_else(String::new, Value::to_string));
-        let response = send(request.expect("a valid request"));
+        send(request.expect("a valid request"))
+    }
 
+    #[track_caller]
+    fn send(&self, method: &str, role: Role, path: &str, body: Option<&Value>) -> Value {
+        let response = self.request(method, role, path, body);
         assert_eq!(response.status(), 200, "{path}: {}", response.body());
         serde_json::from_str(response.body()).expect("JSON")
     }
