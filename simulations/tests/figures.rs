@@ -10,7 +10,7 @@ use simulations::generate::{Generator, INCARNATION};
 use simulations::model_test::ModelChecker;
 use std::collections::{BTreeMap, BTreeSet};
 
-const SEEDS: u64 = 16;
+const SEEDS: u64 = 32;
 const ENTRIES: usize = 1_500;
 
 #[derive(Clone, Copy, Debug, PartialEq)]
