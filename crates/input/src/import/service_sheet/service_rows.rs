@@ -46,7 +46,9 @@ pub fn read(
         added.unwrap_or_else(|problem| errors.add(line.number, problem));
     })?;
     warnings.prepend(table_warnings);
-    warnings.add_unread_columns(&unread.unwrap_or_default());
+    if let Some(unread) = unread {
+        warnings.add_unread_columns(&unread);
+    }
     if all.is_empty() && errors.texts().en.is_empty() {
         errors.add(1, t!("import-no-services").into());
     }
