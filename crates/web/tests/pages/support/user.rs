@@ -83,8 +83,11 @@ impl User {
     #[track_caller]
     pub fn click_in(&mut self, id: &str, label: &str) -> &mut Self {
         let page = self.page.clone();
-        let controls = page.by_id(id).into_iter().flat_map(Element::descendants);
-        let controls = controls.filter(|it| it.name == "a" || it.name == "button");
+        let controls = page
+            .by_id(id)
+            .into_iter()
+            .flat_map(Element::descendants)
+            .filter(|it| it.name == "a" || it.name == "button");
         let matching = controls.filter(|it| it.text().contains(label));
         let Some(control) = matching.min_by_key(|it| it.text() != label) else {
             panic!("no link or button {label} in {}#{id}: {}", self.url, self.text());
