@@ -37,6 +37,7 @@ fn shape(link: &str, portal: &str) -> Vec<String> {
 }
 
 #[test]
+#[ignore = "suite: journeys"]
 fn every_link_of_every_portal_opens() {
     let world = World::start();
     let patient = world.add_patient('B', "Luis Muestra Vega");
