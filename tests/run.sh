@@ -11,7 +11,7 @@ if [[ $# = 0 || $1 = -* ]]; then
 fi
 IFS=, read -ra suites <<<"$1"
 # With --workspace, every command shares the build of `cargo test --workspace`.
-tests=(cargo test --workspace --locked --no-fail-fast --config term.quiet=true --)
+tests=(cargo test --workspace --locked --tests --no-fail-fast --config term.quiet=true --)
 
 # The harness prints a test's suite only when it skips that test.
 cargo build --locked
