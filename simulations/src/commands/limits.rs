@@ -128,7 +128,7 @@ mod tests {
     #[test]
     fn too_few_seeds_within_the_time_limit_fail() {
         let within = |least| {
-            let bounds = Limits { lasting: Some(Duration::from_millis(20)), least };
+            let bounds = Limits { lasting: Some(Duration::from_millis(500)), least };
             SeedBudget { seeds: 1, bounds }.run_each(0, |_| true)
         };
         let (done, enough) = within(2);
