@@ -4,7 +4,7 @@ use super::tidy::manifests;
 use std::collections::BTreeSet;
 
 /// Each crate, the project's crates that it may use, and the libraries that it must not use.
-const CRATE_DEPENDENCY_RULES: [(&str, &str, &str); 39] = [
+const CRATE_DEPENDENCY_RULES: [(&str, &str, &str); 40] = [
     ("i18n", "", "tokio tonic prost clap"),
     ("errors", "i18n", "tokio tonic prost clap"),
     ("audit", "", "tokio tonic openraft sled chrono rand prost"),
@@ -15,6 +15,7 @@ const CRATE_DEPENDENCY_RULES: [(&str, &str, &str); 39] = [
     ("figures", "geography ledger", "tokio tonic openraft sled chrono rand"),
     ("calendar", "ledger", "tokio tonic openraft sled"),
     ("identity", "i18n ledger", "chrono tokio tonic openraft sled prost rand tracing"),
+    ("matching", "identity", "chrono tokio tonic openraft sled prost rand tracing"),
     ("auth", "i18n ledger", "tonic openraft sled clap prost lettre"),
     ("triage", "i18n ledger", "chrono tokio tonic openraft sled prost rand tracing serde"),
     ("router", "ledger", "chrono tokio tonic openraft sled prost"),
@@ -30,7 +31,7 @@ const CRATE_DEPENDENCY_RULES: [(&str, &str, &str); 39] = [
     (
         "gateway",
         "api audit auth blobstore calendar errors figures geography i18n identity ledger \
-         notifications occupancy replica router workers",
+         matching notifications occupancy replica router workers",
         "openraft sled chrono-tz clap",
     ),
     ("configuration", "audit errors i18n occupancy", "tonic tokio openraft sled"),

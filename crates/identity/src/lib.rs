@@ -32,7 +32,7 @@ pub use credential::{
     Credential, ExpiryTimeZone, Issuer, PresentationTime, PublishedKey, PublishedKeys,
     RevocationStatus, SignedCredential, VerifiedCredential, Verifier,
 };
-pub use curp::Curp;
+pub use curp::{Curp, NameLetters};
 pub use day::Day;
 pub use details::Binding;
 pub use envelope::{

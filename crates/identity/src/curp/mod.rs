@@ -22,6 +22,20 @@ const STATES: [&[u8; 2]; 33] = [
 #[derive(Clone, Zeroize, ZeroizeOnDrop)]
 pub struct Curp([u8; CURP_CHARACTERS]);
 
+/// The letters that a CURP takes from its holder's name, in lower case. Each pair is a word's
+/// initial and its first inner consonant. `x` stands for a missing letter or an Ñ.
+#[derive(Clone, Copy)]
+pub struct NameLetters {
+    /// The letters of the first surname.
+    pub first_surname: [char; 2],
+    /// The first inner vowel of the first surname.
+    pub vowel: char,
+    /// The letters of the second surname.
+    pub second_surname: [char; 2],
+    /// The letters of the given name.
+    pub given_name: [char; 2],
+}
+
 impl Curp {
     /// Parses a CURP, ignoring case.
     ///
@@ -68,6 +82,22 @@ impl Curp {
             b'H' => Some(false),
             _ => None,
         }
+    }
+
+    /// Returns the letters of the holder's name. A generic CURP, which starts with `XEX` and is
+    /// used for samples and for people who have none, has no such letters.
+    #[must_use]
+    pub fn name_letters(&self) -> Option<NameLetters> {
+        let letter = |index: usize| match self.0[index] {
+            N_TILDE_LATIN1 => 'x',
+            other => char::from(other.to_ascii_lowercase()),
+        };
+        (!self.0.starts_with(b"XEX")).then(|| NameLetters {
+            first_surname: [letter(0), letter(13)],
+            vowel: letter(1),
+            second_surname: [letter(2), letter(14)],
+            given_name: [letter(3), letter(15)],
+        })
     }
 
     pub(crate) fn as_bytes(&self) -> &[u8; CURP_CHARACTERS] {
