@@ -2,6 +2,7 @@
 
 use super::network::{DAY, FOREIGN, facility, publish_slots, start};
 use super::user::User;
+use crate::support::secrets::TestPerson;
 use serde_json::json;
 
 impl User {
@@ -32,6 +33,9 @@ async fn study_and_waiting_list_ask_for_the_consent_that_they_need() {
     user.submit("find", &format!("pick={}&{again}", user.first_value("pick")));
     user.assert_shows("222 000 0141");
 
+    // Only a patient with a CURP can be another institution's.
+    let curp = TestPerson::new(900).curp;
+    user.submit("find", &format!("pick=register&full_name=Eva+Muestra&curp={curp}&consent=2"));
     let case = user.url.replace("patient?", "");
     let search = format!("{case}&kind=53&visit=2");
     user.open(&format!("study-search?{search}"));

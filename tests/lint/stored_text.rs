@@ -29,8 +29,17 @@ const IMPERSONAL: &str = "
 const FOLIOS: &str = "EnterLine.folio Line.folio";
 
 /// Fields with these names hold validated codes.
-const CODES: [&str; 8] =
-    ["clues", "code", "institution", "institutions", "insurer", "provider", "username", "zone"];
+const CODES: [&str; 9] = [
+    "clues",
+    "code",
+    "institution",
+    "institutions",
+    "insurer",
+    "provider",
+    "registrar",
+    "username",
+    "zone",
+];
 
 #[test]
 fn every_stored_string_is_classified() {

@@ -48,7 +48,7 @@ fn curp(number: usize) -> String {
     let day = number % 28 + 1;
     let last = number / 28;
     let first = format!(
-        "XE{}A4104{day:02}{}OC{}{}X{}",
+        "XEX{}4104{day:02}{}OC{}{}X{}",
         letter(last),
         if number.is_multiple_of(2) { 'M' } else { 'H' },
         letter(last / 4),

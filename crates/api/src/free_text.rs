@@ -68,7 +68,8 @@ pub fn read<const MAX: usize>(field: &str, input: &str) -> Result<Text<MAX>, Fie
 /// Returns whether the text contains something that looks like a CURP or an NSS. A mistyped CURP
 /// still identifies a person, so its check digit is ignored. An NSS's check digit is verified,
 /// because other kinds of number also have eleven digits.
-fn contains_identifier(text: &str) -> bool {
+#[must_use]
+pub fn contains_identifier(text: &str) -> bool {
     let words: Vec<&[u8]> = text
         .split(|c: char| !c.is_ascii_alphanumeric())
         .filter(|word| !word.is_empty())
@@ -97,6 +98,11 @@ fn starts_with_grouped_identifier(words: &[&[u8]]) -> bool {
     let printed = groups.filter(|groups| groups.iter().map(|word| word.len()).eq(NSS_GROUPS));
     (is_curp(&joined) && has_sex_and_state())
         || printed.is_some_and(|groups| is_nss(&groups.concat()))
+}
+
+/// Whether a text without its separators has the shape of a CURP.
+pub(crate) fn contains_curp(text: &str) -> bool {
+    is_curp(&text.bytes().filter(u8::is_ascii_alphanumeric).collect::<Vec<_>>())
 }
 
 fn is_curp(word: &[u8]) -> bool {

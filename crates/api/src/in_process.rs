@@ -12,6 +12,7 @@ pub use crate::v1::cluster_service_client::ClusterServiceClient as Cluster;
 pub use crate::v1::consent_service_client::ConsentServiceClient as Consents;
 pub use crate::v1::details_service_client::DetailsServiceClient as Details;
 pub use crate::v1::document_service_client::DocumentServiceClient as Documents;
+pub use crate::v1::duplicate_service_client::DuplicateServiceClient as Duplicates;
 pub use crate::v1::health_service_client::HealthServiceClient as Health;
 pub use crate::v1::incident_service_client::IncidentServiceClient as Incidents;
 pub use crate::v1::medicine_service_client::MedicineServiceClient as Medicines;

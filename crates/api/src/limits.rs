@@ -30,6 +30,13 @@ pub const PERSON_ID_BYTES: usize = 16;
 /// Maximum bytes of a person's full name: several given names and two long surnames.
 pub const FULL_NAME_BYTES_MAX: usize = 120;
 
+/// Maximum bytes of a chart number, such as an NSS followed by its *agregado médico*.
+pub const CHART_NUMBER_BYTES_MAX: usize = 20;
+
+/// The most chart numbers of one patient at one facility, which merges add up. More would not fit
+/// in one encrypted value with the longest name.
+pub const CHART_NUMBERS_MAX: usize = 3;
+
 /// Maximum bytes of an e-mail address (RFC 5321, 4.5.3.1.3).
 pub const EMAIL_BYTES_MAX: usize = 254;
 
@@ -108,3 +115,7 @@ pub const COMPARISON_DAYS_MAX: u16 = 92;
 
 /// The most lines in a page of a statement: about 1 MB. A month can have millions.
 pub const STATEMENT_PAGE_SIZE_MAX: usize = 10_000;
+
+/// The maximum number of patients that a search by name returns. A longer list would let staff
+/// browse patient records; they can instead type more of the name to narrow the search.
+pub const PATIENT_MATCHES_MAX: usize = 20;

@@ -348,10 +348,6 @@ pub const READ_DEDUP_INTERVAL: Duration = Duration::from_secs(10 * 60);
 /// journalled again.
 pub const RECENT_READS_MAX: usize = 1 << 18;
 
-/// The maximum number of patients that a search by name returns. A longer list would let staff
-/// browse patient records; they can instead type more of the name to narrow the search.
-pub const PATIENT_MATCHES_MAX: usize = 20;
-
 /// The most entries of the offline worklist in a response. Each may disclose a patient.
 pub(crate) const OFFLINE_CONFLICTS_LISTED_MAX: usize = 50;
 

@@ -4,9 +4,10 @@
 
 use crate::errors::ApiError;
 use crate::limits::{PAGE_BYTES_MAX, PAGE_SIZE_DEFAULT};
+use api::Order as _;
 use api::v1::ErrorReason;
 use api::{FieldError, Problem};
-use ledger::model::Revision;
+use ledger::model::{PersonId, Revision};
 use prost::Message;
 
 /// A list's sort key, as a sequence of numbers.
@@ -133,9 +134,49 @@ pub(crate) fn page_size(requested: i32, max: usize) -> Result<usize, ApiError> {
     }
 }
 
+/// One page of a list that is computed whole.
+pub(crate) struct Page<T> {
+    pub entries: Vec<T>,
+    pub next_token: String,
+}
+
+impl<T> Page<T> {
+    /// Sorts a list by its keys, and cuts out the page that starts `skip` entries after the token.
+    pub fn cut<K: PageKey + Ord>(
+        mut all: Vec<(K, T)>,
+        token: &str,
+        skip: usize,
+        size: usize,
+        revision: Revision,
+    ) -> Result<Self, ApiError> {
+        let first = PageToken::read(token, 0)?.map_or(K::FIRST, |token| token.key);
+        all.order_by_key(|(key, _)| *key);
+
+        let mut rest = all.into_iter().skip_while(|(key, _)| *key < first).skip(skip);
+        let entries = rest.by_ref().take(size).map(|(_, entry)| entry).collect();
+        let next = rest.next().map(|(key, _)| PageToken::new(revision, key, 0).text());
+        Ok(Self { entries, next_token: next.unwrap_or_default() })
+    }
+}
+
+/// Shortens a person's random ID for a sort key.
+pub(crate) const fn person_key(person: PersonId) -> u64 {
+    (person.key() >> 64) as u64 ^ person.key() as u64
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn computed_list_continues_after_an_entry_has_left_it() {
+        let list = |keys: &[u64]| keys.iter().map(|key| (*key, *key)).collect();
+        let first = Page::cut(list(&[4, 2, 1, 3, 5]), "", 1, 2, Revision(1)).unwrap();
+        let second = Page::cut(list(&[1, 3, 4, 5]), &first.next_token, 0, 2, Revision(2)).unwrap();
+
+        assert_eq!([first.entries, second.entries], [[2, 3], [4, 5]]);
+        assert!(second.next_token.is_empty());
+    }
 
     #[test]
     fn token_round_trips_and_is_bound_to_its_filter() {

@@ -170,19 +170,30 @@ impl GatewayState {
         self.record_reads_async(call, commands.collect());
     }
 
-    /// Journals that a rejection told an authenticated caller of a person's death.
-    pub(crate) fn record_revealed_death(
+    /// Journals that a rejection told an authenticated caller of a person's death, or told another
+    /// institution's staff of their other bookings.
+    pub(crate) fn record_revealing_rejection(
         &self,
         caller: &CallerIdentity,
-        person: Option<PersonId>,
+        person: PersonId,
+        rejection: &Rejection,
         deadline: Instant,
     ) {
-        let (Some(person), author @ Some(_)) =
-            (person, caller.clerk().or(caller.authenticated_author()))
-        else {
+        let author = caller.clerk().or(caller.authenticated_author());
+        if author.is_none() || *rejection != Rejection::PersonDied && !is_clash(rejection) {
             return;
-        };
-        let institution = self.replica.with_latest_view(|view| caller.own_institution(view));
+        }
+
+        let view = self.replica.view();
+        let institution = caller.own_institution(&view);
+        let is_outsider = institution.is_some_and(|own| {
+            let covering = view.covering_institutions(person, self.now(&view));
+            covering.is_ok_and(|all| all.iter().all(|(code, _)| *code != own))
+        });
+        if is_clash(rejection) && !is_outsider {
+            return;
+        }
+
         let read = RecordRead { person, institution, purpose: Purpose::Availability };
         let record = Command { author, ..Command::without_request_id(Operation::RecordRead(read)) };
         self.read_audit.record_in_background(&self.replica, vec![record], deadline);
@@ -285,4 +296,17 @@ impl GatewayState {
         }
         last.ok_or_else(|| ErrorReason::OutcomeUnknown.into())
     }
+}
+
+/// Whether a rejection is caused by the patient's other holds or bookings.
+const fn is_clash(rejection: &Rejection) -> bool {
+    matches!(
+        rejection,
+        Rejection::HoldsAnother { .. }
+            | Rejection::SlotTwice { .. }
+            | Rejection::HasAnother { .. }
+            | Rejection::TooManyVisits { .. }
+            | Rejection::SecondVisit { .. }
+            | Rejection::SeriesBroken { .. }
+    )
 }

@@ -22,9 +22,9 @@ use crate::read_audit::ReadAudit;
 use crate::services::{
     AccessHandler, AccountHandler, AuditHandler, BackupHandler, BookingHandler, Callbacks,
     CapacityHandler, CareHandler, CatalogueHandler, ChangeHandler, ClusterHandler, ConsentHandler,
-    DebugHandler, DetailsHandler, HealthHandler, IncidentHandler, Messages, OccupancyHandler,
-    OfflineHandler, PeopleHandler, PolicyHandler, ReferralHandler, ReportHandler, SettingsHandler,
-    StaffHandler,
+    DebugHandler, DetailsHandler, DuplicateHandler, HealthHandler, IncidentHandler, Messages,
+    OccupancyHandler, OfflineHandler, PeopleHandler, PolicyHandler, ReferralHandler, ReportHandler,
+    SettingsHandler, StaffHandler,
 };
 use crate::settings::Settings;
 use crate::site::Site;
@@ -43,6 +43,7 @@ use api::v1::consent_service_server::ConsentServiceServer;
 use api::v1::debug_service_server::DebugServiceServer;
 use api::v1::details_service_server::DetailsServiceServer;
 use api::v1::document_service_server::DocumentServiceServer;
+use api::v1::duplicate_service_server::DuplicateServiceServer;
 use api::v1::health_service_server::HealthServiceServer;
 use api::v1::incident_service_server::IncidentServiceServer;
 use api::v1::medicine_service_server::MedicineServiceServer;
@@ -224,6 +225,7 @@ impl Gateway {
             .add_service(admitted!(SettingsServiceServer(SettingsHandler), CLUSTER_BYTES_MAX))
             .add_service(admitted!(AccountServiceServer(AccountHandler), ACCOUNT_BYTES_MAX))
             .add_service(admitted!(StaffServiceServer(StaffHandler), PEOPLE_BYTES_MAX))
+            .add_service(admitted!(DuplicateServiceServer(DuplicateHandler), PEOPLE_BYTES_MAX))
             .add_service(admitted!(OfflineServiceServer(OfflineHandler), PEOPLE_BYTES_MAX))
             .add_service(admitted!(StudyServiceServer(CareHandler), REFERRAL_BYTES_MAX))
             .add_service(admitted!(MedicineServiceServer(CareHandler), CAPACITY_BYTES_MAX))

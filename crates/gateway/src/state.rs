@@ -196,8 +196,8 @@ impl GatewayState {
             None => self.replica.propose(commands, deadline).await?,
         };
         for (person, result) in patients.into_iter().zip(&applied) {
-            if matches!(result.outcome, Outcome::Rejected(Rejection::PersonDied)) {
-                self.record_revealed_death(caller, person, deadline);
+            if let (Some(person), Outcome::Rejected(rejection)) = (person, &result.outcome) {
+                self.record_revealing_rejection(caller, person, rejection, deadline);
             }
         }
 

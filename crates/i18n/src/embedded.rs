@@ -27,8 +27,8 @@ const FLUENT_SOURCES: &[(&str, Texts<&str>)] = areas! {
     "output" "pathway" "presence" "problem" "reason" "recovery" "reminder" "report" "roads"
     "settings" "setup" "staff" "system" "toml"
     "triage" "usage" "web" "web-account" "web-agenda" "web-auditor" "web-booking" "web-care"
-    "web-citizen" "web-clinic" "web-decision" "web-desk" "web-front" "web-hospital" "web-import"
-    "web-inbox" "web-message" "web-offline" "web-operator" "web-patient" "web-referral"
+    "web-citizen" "web-clinic" "web-decision" "web-desk" "web-duplicates" "web-front" "web-hospital"
+    "web-import" "web-inbox" "web-message" "web-offline" "web-operator" "web-patient" "web-referral"
     "web-report" "web-unavailable" "web-ward" "word"
 };
 

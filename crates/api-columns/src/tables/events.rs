@@ -175,6 +175,9 @@ fn subject(change: &v1::PersonChange) -> String {
         | Kind::PersonsMerged
         | Kind::IdentificationUndone
         | Kind::IdentityChangeProposed
+        | Kind::IdentityChangeDeclined
+        | Kind::MarkedDifferent
+        | Kind::DifferenceWithdrawn
         | Kind::CredentialChanged
         | Kind::RepresentativeAdded
         | Kind::RepresentativeRemoved

@@ -262,6 +262,7 @@ enum_labels! {
         Arrived: "arrived", t!("word-commitment-change-arrived");
         Overdue: "overdue", t!("word-commitment-change-overdue");
         Disputed: "disputed", t!("word-commitment-change-disputed");
+        Reassigned: "reassigned", t!("word-commitment-change-reassigned");
         DisputeWithdrawn: "dispute_withdrawn", t!("word-commitment-change-dispute-withdrawn");
         Ended: "ended", t!("word-commitment-change-ended");
         Corrected: "corrected", t!("word-commitment-change-corrected");
@@ -390,6 +391,9 @@ enum_labels! {
         CalendarShared: "calendar_shared", t!("word-person-change-calendar-shared");
         CalendarEnded: "calendar_ended", t!("word-person-change-calendar-ended");
         IdentificationUndone: "identification_undone", t!("incident-identification-undone");
+        IdentityChangeDeclined: "identity_change_declined", t!("word-person-change-declined");
+        MarkedDifferent: "marked_different", t!("word-person-change-marked-different");
+        DifferenceWithdrawn: "difference_withdrawn", t!("word-person-change-difference-withdrawn");
         IdentityChangeProposed: "identity_change_proposed", t!("word-person-change-proposed");
         PersonsMerged: "persons_merged", t!("word-person-change-persons-merged");
         AffiliationChanged: "affiliation_changed", t!("word-person-change-affiliation-changed");

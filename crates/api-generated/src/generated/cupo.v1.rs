@@ -2500,6 +2500,14 @@ pub enum ErrorReason {
     NothingToCorrect = 129,
     DeathUnconfirmed = 480,
     ColleagueNeeded = 485,
+    MergeFinal = 490,
+    LaterMerge = 491,
+    RecordsUnassigned = 492,
+    RecordInUse = 493,
+    OwnPermission = 494,
+    CurpUnconfirmed = 495,
+    DifferentCurps = 496,
+    NoSuchRequest = 497,
     ReferralNeedsStaff = 402,
     UnknownAccount = 176,
     UsernameTaken = 177,
@@ -2753,6 +2761,14 @@ impl ErrorReason {
             Self::NothingToCorrect => "ERROR_REASON_NOTHING_TO_CORRECT",
             Self::DeathUnconfirmed => "ERROR_REASON_DEATH_UNCONFIRMED",
             Self::ColleagueNeeded => "ERROR_REASON_COLLEAGUE_NEEDED",
+            Self::MergeFinal => "ERROR_REASON_MERGE_FINAL",
+            Self::LaterMerge => "ERROR_REASON_LATER_MERGE",
+            Self::RecordsUnassigned => "ERROR_REASON_RECORDS_UNASSIGNED",
+            Self::RecordInUse => "ERROR_REASON_RECORD_IN_USE",
+            Self::OwnPermission => "ERROR_REASON_OWN_PERMISSION",
+            Self::CurpUnconfirmed => "ERROR_REASON_CURP_UNCONFIRMED",
+            Self::DifferentCurps => "ERROR_REASON_DIFFERENT_CURPS",
+            Self::NoSuchRequest => "ERROR_REASON_NO_SUCH_REQUEST",
             Self::ReferralNeedsStaff => "ERROR_REASON_REFERRAL_NEEDS_STAFF",
             Self::UnknownAccount => "ERROR_REASON_UNKNOWN_ACCOUNT",
             Self::UsernameTaken => "ERROR_REASON_USERNAME_TAKEN",
@@ -3003,6 +3019,14 @@ impl ErrorReason {
             "ERROR_REASON_NOTHING_TO_CORRECT" => Some(Self::NothingToCorrect),
             "ERROR_REASON_DEATH_UNCONFIRMED" => Some(Self::DeathUnconfirmed),
             "ERROR_REASON_COLLEAGUE_NEEDED" => Some(Self::ColleagueNeeded),
+            "ERROR_REASON_MERGE_FINAL" => Some(Self::MergeFinal),
+            "ERROR_REASON_LATER_MERGE" => Some(Self::LaterMerge),
+            "ERROR_REASON_RECORDS_UNASSIGNED" => Some(Self::RecordsUnassigned),
+            "ERROR_REASON_RECORD_IN_USE" => Some(Self::RecordInUse),
+            "ERROR_REASON_OWN_PERMISSION" => Some(Self::OwnPermission),
+            "ERROR_REASON_CURP_UNCONFIRMED" => Some(Self::CurpUnconfirmed),
+            "ERROR_REASON_DIFFERENT_CURPS" => Some(Self::DifferentCurps),
+            "ERROR_REASON_NO_SUCH_REQUEST" => Some(Self::NoSuchRequest),
             "ERROR_REASON_REFERRAL_NEEDS_STAFF" => Some(Self::ReferralNeedsStaff),
             "ERROR_REASON_UNKNOWN_ACCOUNT" => Some(Self::UnknownAccount),
             "ERROR_REASON_USERNAME_TAKEN" => Some(Self::UsernameTaken),
@@ -6091,6 +6115,10 @@ pub struct PersonDetails {
     pub phone_verified: bool,
     #[prost(bool, tag = "20")]
     pub sign_in_limited: bool,
+    #[prost(string, repeated, tag = "21")]
+    pub chart_numbers: ::prost::alloc::vec::Vec<::prost::alloc::string::String>,
+    #[prost(string, tag = "22")]
+    pub nss: ::prost::alloc::string::String,
 }
 #[derive(Clone, Copy, PartialEq, Eq, Hash, ::prost::Message)]
 pub struct FeedAffiliationsResponse {
@@ -6981,6 +7009,176 @@ pub struct PatientMatch {
     pub deceased: bool,
     #[prost(bool, tag = "7")]
     pub covered: bool,
+    #[prost(message, optional, tag = "8")]
+    pub comparison: ::core::option::Option<PatientComparison>,
+}
+#[derive(Clone, Copy, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct PatientComparison {
+    #[prost(enumeration = "patient_comparison::Verdict", tag = "1")]
+    pub verdict: i32,
+    #[prost(enumeration = "patient_comparison::Reason", tag = "2")]
+    pub reason: i32,
+    #[prost(enumeration = "patient_comparison::Agreement", tag = "3")]
+    pub full_name: i32,
+    #[prost(enumeration = "patient_comparison::Agreement", tag = "4")]
+    pub birth_date: i32,
+    #[prost(enumeration = "patient_comparison::Agreement", tag = "5")]
+    pub sex: i32,
+    #[prost(enumeration = "patient_comparison::Agreement", tag = "6")]
+    pub phone: i32,
+    #[prost(enumeration = "patient_comparison::Agreement", tag = "7")]
+    pub chart_number: i32,
+    #[prost(enumeration = "patient_comparison::Agreement", tag = "8")]
+    pub nss: i32,
+    #[prost(enumeration = "patient_comparison::Agreement", tag = "9")]
+    pub curp: i32,
+}
+/// Nested message and enum types in `PatientComparison`.
+pub mod patient_comparison {
+    #[derive(
+        Clone,
+        Copy,
+        Debug,
+        PartialEq,
+        Eq,
+        Hash,
+        PartialOrd,
+        Ord,
+        ::prost::Enumeration
+    )]
+    #[repr(i32)]
+    pub enum Verdict {
+        Unspecified = 0,
+        Different = 1,
+        Ask = 2,
+        Same = 3,
+    }
+    impl Verdict {
+        /// String value of the enum field names used in the ProtoBuf definition.
+        ///
+        /// The values are not transformed in any way and thus are considered stable
+        /// (if the ProtoBuf definition does not change) and safe for programmatic use.
+        pub fn as_str_name(&self) -> &'static str {
+            match self {
+                Self::Unspecified => "VERDICT_UNSPECIFIED",
+                Self::Different => "VERDICT_DIFFERENT",
+                Self::Ask => "VERDICT_ASK",
+                Self::Same => "VERDICT_SAME",
+            }
+        }
+        /// Creates an enum from field names used in the ProtoBuf definition.
+        pub fn from_str_name(value: &str) -> ::core::option::Option<Self> {
+            match value {
+                "VERDICT_UNSPECIFIED" => Some(Self::Unspecified),
+                "VERDICT_DIFFERENT" => Some(Self::Different),
+                "VERDICT_ASK" => Some(Self::Ask),
+                "VERDICT_SAME" => Some(Self::Same),
+                _ => None,
+            }
+        }
+    }
+    #[derive(
+        Clone,
+        Copy,
+        Debug,
+        PartialEq,
+        Eq,
+        Hash,
+        PartialOrd,
+        Ord,
+        ::prost::Enumeration
+    )]
+    #[repr(i32)]
+    pub enum Reason {
+        Unspecified = 0,
+        PossibleTwins = 1,
+        Namesakes = 2,
+        SameChartNumber = 3,
+        SameNss = 4,
+        SimilarBirthDate = 5,
+        ReorderedName = 6,
+        ShorterName = 7,
+        SimilarName = 8,
+        SameName = 9,
+    }
+    impl Reason {
+        /// String value of the enum field names used in the ProtoBuf definition.
+        ///
+        /// The values are not transformed in any way and thus are considered stable
+        /// (if the ProtoBuf definition does not change) and safe for programmatic use.
+        pub fn as_str_name(&self) -> &'static str {
+            match self {
+                Self::Unspecified => "REASON_UNSPECIFIED",
+                Self::PossibleTwins => "REASON_POSSIBLE_TWINS",
+                Self::Namesakes => "REASON_NAMESAKES",
+                Self::SameChartNumber => "REASON_SAME_CHART_NUMBER",
+                Self::SameNss => "REASON_SAME_NSS",
+                Self::SimilarBirthDate => "REASON_SIMILAR_BIRTH_DATE",
+                Self::ReorderedName => "REASON_REORDERED_NAME",
+                Self::ShorterName => "REASON_SHORTER_NAME",
+                Self::SimilarName => "REASON_SIMILAR_NAME",
+                Self::SameName => "REASON_SAME_NAME",
+            }
+        }
+        /// Creates an enum from field names used in the ProtoBuf definition.
+        pub fn from_str_name(value: &str) -> ::core::option::Option<Self> {
+            match value {
+                "REASON_UNSPECIFIED" => Some(Self::Unspecified),
+                "REASON_POSSIBLE_TWINS" => Some(Self::PossibleTwins),
+                "REASON_NAMESAKES" => Some(Self::Namesakes),
+                "REASON_SAME_CHART_NUMBER" => Some(Self::SameChartNumber),
+                "REASON_SAME_NSS" => Some(Self::SameNss),
+                "REASON_SIMILAR_BIRTH_DATE" => Some(Self::SimilarBirthDate),
+                "REASON_REORDERED_NAME" => Some(Self::ReorderedName),
+                "REASON_SHORTER_NAME" => Some(Self::ShorterName),
+                "REASON_SIMILAR_NAME" => Some(Self::SimilarName),
+                "REASON_SAME_NAME" => Some(Self::SameName),
+                _ => None,
+            }
+        }
+    }
+    #[derive(
+        Clone,
+        Copy,
+        Debug,
+        PartialEq,
+        Eq,
+        Hash,
+        PartialOrd,
+        Ord,
+        ::prost::Enumeration
+    )]
+    #[repr(i32)]
+    pub enum Agreement {
+        Unspecified = 0,
+        Equal = 1,
+        Similar = 2,
+        Different = 3,
+    }
+    impl Agreement {
+        /// String value of the enum field names used in the ProtoBuf definition.
+        ///
+        /// The values are not transformed in any way and thus are considered stable
+        /// (if the ProtoBuf definition does not change) and safe for programmatic use.
+        pub fn as_str_name(&self) -> &'static str {
+            match self {
+                Self::Unspecified => "AGREEMENT_UNSPECIFIED",
+                Self::Equal => "AGREEMENT_EQUAL",
+                Self::Similar => "AGREEMENT_SIMILAR",
+                Self::Different => "AGREEMENT_DIFFERENT",
+            }
+        }
+        /// Creates an enum from field names used in the ProtoBuf definition.
+        pub fn from_str_name(value: &str) -> ::core::option::Option<Self> {
+            match value {
+                "AGREEMENT_UNSPECIFIED" => Some(Self::Unspecified),
+                "AGREEMENT_EQUAL" => Some(Self::Equal),
+                "AGREEMENT_SIMILAR" => Some(Self::Similar),
+                "AGREEMENT_DIFFERENT" => Some(Self::Different),
+                _ => None,
+            }
+        }
+    }
 }
 #[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
 pub struct RegisterPatientRequest {
@@ -6992,6 +7190,10 @@ pub struct RegisterPatientRequest {
     pub consent: i32,
     #[prost(bool, tag = "4")]
     pub allow_duplicate: bool,
+    #[prost(bool, tag = "5")]
+    pub confirm_curp: bool,
+    #[prost(bytes = "bytes", repeated, tag = "6")]
+    pub different_from: ::prost::alloc::vec::Vec<::prost::bytes::Bytes>,
     #[prost(uint32, optional, tag = "13")]
     pub policy_version: ::core::option::Option<u32>,
     #[prost(message, optional, tag = "14")]
@@ -7022,6 +7224,12 @@ pub struct UpdatePatientRequest {
     pub curp: ::prost::alloc::string::String,
     #[prost(bool, tag = "5")]
     pub remove: bool,
+    #[prost(bool, tag = "6")]
+    pub replace_curp: bool,
+    #[prost(bool, tag = "7")]
+    pub confirm_curp: bool,
+    #[prost(enumeration = "Channel", tag = "8")]
+    pub consent: i32,
     #[prost(uint32, optional, tag = "13")]
     pub policy_version: ::core::option::Option<u32>,
     #[prost(message, optional, tag = "14")]
@@ -7048,6 +7256,33 @@ pub struct GetPatientProfileResponse {
     pub incomplete: bool,
     #[prost(uint64, tag = "4")]
     pub revision: u64,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct GetDetailsCopiesRequest {
+    #[prost(message, optional, tag = "1")]
+    pub person: ::core::option::Option<PersonReference>,
+    #[prost(message, optional, tag = "14")]
+    pub author: ::core::option::Option<Author>,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct GetDetailsCopiesResponse {
+    #[prost(string, repeated, tag = "1")]
+    pub facilities: ::prost::alloc::vec::Vec<::prost::alloc::string::String>,
+    #[prost(uint64, tag = "2")]
+    pub revision: u64,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct RemoveDetailsCopyRequest {
+    #[prost(message, optional, tag = "1")]
+    pub person: ::core::option::Option<PersonReference>,
+    #[prost(string, tag = "2")]
+    pub facility: ::prost::alloc::string::String,
+    #[prost(uint32, optional, tag = "13")]
+    pub policy_version: ::core::option::Option<u32>,
+    #[prost(message, optional, tag = "14")]
+    pub author: ::core::option::Option<Author>,
+    #[prost(string, tag = "15")]
+    pub request_id: ::prost::alloc::string::String,
 }
 #[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
 pub struct NoteContent {
@@ -7379,6 +7614,25 @@ pub mod details_service_client {
             let path = "/cupo.v1.DetailsService/GetPatientProfile";
             crate::unary::decode_response(crate::unary::send(&mut self.inner, path, request).await)
         }
+        pub async fn get_details_copies(
+            &mut self,
+            request: impl tonic::IntoRequest<super::GetDetailsCopiesRequest>,
+        ) -> std::result::Result<
+            tonic::Response<super::GetDetailsCopiesResponse>,
+            tonic::Status,
+        > {
+            let request = crate::unary::encode_request(request.into_request());
+            let path = "/cupo.v1.DetailsService/GetDetailsCopies";
+            crate::unary::decode_response(crate::unary::send(&mut self.inner, path, request).await)
+        }
+        pub async fn remove_details_copy(
+            &mut self,
+            request: impl tonic::IntoRequest<super::RemoveDetailsCopyRequest>,
+        ) -> std::result::Result<tonic::Response<super::ChangeResponse>, tonic::Status> {
+            let request = crate::unary::encode_request(request.into_request());
+            let path = "/cupo.v1.DetailsService/RemoveDetailsCopy";
+            crate::unary::decode_response(crate::unary::send(&mut self.inner, path, request).await)
+        }
     }
 }
 /// Generated server implementations.
@@ -7451,6 +7705,17 @@ pub mod details_service_server {
             tonic::Response<super::GetPatientProfileResponse>,
             tonic::Status,
         >> + Send;
+        fn get_details_copies(
+            &self,
+            request: tonic::Request<super::GetDetailsCopiesRequest>,
+        ) -> impl Future<Output = std::result::Result<
+            tonic::Response<super::GetDetailsCopiesResponse>,
+            tonic::Status,
+        >> + Send;
+        fn remove_details_copy(
+            &self,
+            request: tonic::Request<super::RemoveDetailsCopyRequest>,
+        ) -> impl Future<Output = std::result::Result<tonic::Response<super::ChangeResponse>, tonic::Status>> + Send;
     }
     #[derive(Debug)]
     pub struct DetailsServiceServer<T> {
@@ -7606,6 +7871,22 @@ pub mod details_service_server {
                     crate::unary::serve(req, limits, Box::new(|request| Box::pin(async move {
                         let request = crate::unary::decode_request(request)?;
                         crate::unary::encode_response(T::get_patient_profile(&inner, request).await)
+                    })))
+                }
+                "/cupo.v1.DetailsService/GetDetailsCopies" => {
+                    let inner = Arc::clone(&self.inner);
+                    let limits = (self.max_decoding_message_size, self.max_encoding_message_size);
+                    crate::unary::serve(req, limits, Box::new(|request| Box::pin(async move {
+                        let request = crate::unary::decode_request(request)?;
+                        crate::unary::encode_response(T::get_details_copies(&inner, request).await)
+                    })))
+                }
+                "/cupo.v1.DetailsService/RemoveDetailsCopy" => {
+                    let inner = Arc::clone(&self.inner);
+                    let limits = (self.max_decoding_message_size, self.max_encoding_message_size);
+                    crate::unary::serve(req, limits, Box::new(|request| Box::pin(async move {
+                        let request = crate::unary::decode_request(request)?;
+                        crate::unary::encode_response(T::remove_details_copy(&inner, request).await)
                     })))
                 }
                 _ => {
@@ -10124,6 +10405,7 @@ pub mod commitment_change {
         Overdue = 5,
         Disputed = 6,
         DisputeWithdrawn = 450,
+        Reassigned = 750,
         Ended = 7,
         Corrected = 8,
         Exchanged = 9,
@@ -10150,6 +10432,7 @@ pub mod commitment_change {
                 Self::Overdue => "KIND_OVERDUE",
                 Self::Disputed => "KIND_DISPUTED",
                 Self::DisputeWithdrawn => "KIND_DISPUTE_WITHDRAWN",
+                Self::Reassigned => "KIND_REASSIGNED",
                 Self::Ended => "KIND_ENDED",
                 Self::Corrected => "KIND_CORRECTED",
                 Self::Exchanged => "KIND_EXCHANGED",
@@ -10173,6 +10456,7 @@ pub mod commitment_change {
                 "KIND_OVERDUE" => Some(Self::Overdue),
                 "KIND_DISPUTED" => Some(Self::Disputed),
                 "KIND_DISPUTE_WITHDRAWN" => Some(Self::DisputeWithdrawn),
+                "KIND_REASSIGNED" => Some(Self::Reassigned),
                 "KIND_ENDED" => Some(Self::Ended),
                 "KIND_CORRECTED" => Some(Self::Corrected),
                 "KIND_EXCHANGED" => Some(Self::Exchanged),
@@ -10282,6 +10566,9 @@ pub mod person_change {
         RepresentativeRemoved = 31,
         IdentificationUndone = 32,
         IdentityChangeProposed = 37,
+        IdentityChangeDeclined = 751,
+        MarkedDifferent = 752,
+        DifferenceWithdrawn = 753,
         DetailsChanged = 140,
         PhoneVerified = 141,
         DetailsDestroyed = 142,
@@ -10336,6 +10623,9 @@ pub mod person_change {
                 Self::RepresentativeRemoved => "KIND_REPRESENTATIVE_REMOVED",
                 Self::IdentificationUndone => "KIND_IDENTIFICATION_UNDONE",
                 Self::IdentityChangeProposed => "KIND_IDENTITY_CHANGE_PROPOSED",
+                Self::IdentityChangeDeclined => "KIND_IDENTITY_CHANGE_DECLINED",
+                Self::MarkedDifferent => "KIND_MARKED_DIFFERENT",
+                Self::DifferenceWithdrawn => "KIND_DIFFERENCE_WITHDRAWN",
                 Self::DetailsChanged => "KIND_DETAILS_CHANGED",
                 Self::PhoneVerified => "KIND_PHONE_VERIFIED",
                 Self::DetailsDestroyed => "KIND_DETAILS_DESTROYED",
@@ -10387,6 +10677,9 @@ pub mod person_change {
                 "KIND_REPRESENTATIVE_REMOVED" => Some(Self::RepresentativeRemoved),
                 "KIND_IDENTIFICATION_UNDONE" => Some(Self::IdentificationUndone),
                 "KIND_IDENTITY_CHANGE_PROPOSED" => Some(Self::IdentityChangeProposed),
+                "KIND_IDENTITY_CHANGE_DECLINED" => Some(Self::IdentityChangeDeclined),
+                "KIND_MARKED_DIFFERENT" => Some(Self::MarkedDifferent),
+                "KIND_DIFFERENCE_WITHDRAWN" => Some(Self::DifferenceWithdrawn),
                 "KIND_DETAILS_CHANGED" => Some(Self::DetailsChanged),
                 "KIND_PHONE_VERIFIED" => Some(Self::PhoneVerified),
                 "KIND_DETAILS_DESTROYED" => Some(Self::DetailsDestroyed),
@@ -20546,6 +20839,676 @@ pub mod document_service_server {
     /// Generated gRPC service name
     pub const SERVICE_NAME: &str = "cupo.v1.DocumentService";
     impl<T> tonic::server::NamedService for DocumentServiceServer<T> {
+        const NAME: &'static str = SERVICE_NAME;
+    }
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct ListDuplicatesRequest {
+    #[prost(uint32, tag = "1")]
+    pub skip: u32,
+    #[prost(int32, tag = "2")]
+    pub page_size: i32,
+    #[prost(string, tag = "3")]
+    pub page_token: ::prost::alloc::string::String,
+    #[prost(message, optional, tag = "14")]
+    pub author: ::core::option::Option<Author>,
+}
+#[derive(Clone, PartialEq, ::prost::Message)]
+pub struct ListDuplicatesResponse {
+    #[prost(message, repeated, tag = "1")]
+    pub pairs: ::prost::alloc::vec::Vec<PatientPair>,
+    #[prost(uint32, tag = "2")]
+    pub total_size: u32,
+    #[prost(string, tag = "3")]
+    pub next_page_token: ::prost::alloc::string::String,
+    #[prost(uint64, tag = "4")]
+    pub revision: u64,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct PatientPair {
+    #[prost(message, optional, tag = "1")]
+    pub survivor: ::core::option::Option<PatientMatch>,
+    #[prost(message, optional, tag = "2")]
+    pub duplicate: ::core::option::Option<PatientMatch>,
+    #[prost(message, optional, tag = "3")]
+    pub comparison: ::core::option::Option<PatientComparison>,
+    #[prost(message, optional, tag = "4")]
+    pub next_visit_time: ::core::option::Option<::prost_types::Timestamp>,
+    #[prost(bool, tag = "5")]
+    pub marked_different: bool,
+    #[prost(uint64, tag = "6")]
+    pub revision: u64,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct ComparePatientsRequest {
+    #[prost(bytes = "bytes", tag = "1")]
+    pub person: ::prost::bytes::Bytes,
+    #[prost(bytes = "bytes", tag = "2")]
+    pub other: ::prost::bytes::Bytes,
+    #[prost(message, optional, tag = "14")]
+    pub author: ::core::option::Option<Author>,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct MergePatientsRequest {
+    #[prost(bytes = "bytes", tag = "1")]
+    pub duplicate: ::prost::bytes::Bytes,
+    #[prost(bytes = "bytes", tag = "2")]
+    pub into: ::prost::bytes::Bytes,
+    #[prost(uint32, optional, tag = "13")]
+    pub policy_version: ::core::option::Option<u32>,
+    #[prost(message, optional, tag = "14")]
+    pub author: ::core::option::Option<Author>,
+    #[prost(string, tag = "15")]
+    pub request_id: ::prost::alloc::string::String,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct MarkDifferentRequest {
+    #[prost(bytes = "bytes", tag = "1")]
+    pub person: ::prost::bytes::Bytes,
+    #[prost(bytes = "bytes", tag = "2")]
+    pub other: ::prost::bytes::Bytes,
+    #[prost(bool, tag = "3")]
+    pub undo: bool,
+    #[prost(uint32, optional, tag = "13")]
+    pub policy_version: ::core::option::Option<u32>,
+    #[prost(message, optional, tag = "14")]
+    pub author: ::core::option::Option<Author>,
+    #[prost(string, tag = "15")]
+    pub request_id: ::prost::alloc::string::String,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct ListMergesRequest {
+    #[prost(bytes = "bytes", tag = "1")]
+    pub person: ::prost::bytes::Bytes,
+    #[prost(int32, tag = "2")]
+    pub page_size: i32,
+    #[prost(string, tag = "3")]
+    pub page_token: ::prost::alloc::string::String,
+    #[prost(message, optional, tag = "14")]
+    pub author: ::core::option::Option<Author>,
+}
+#[derive(Clone, PartialEq, ::prost::Message)]
+pub struct ListMergesResponse {
+    #[prost(message, repeated, tag = "1")]
+    pub merges: ::prost::alloc::vec::Vec<PatientMerge>,
+    #[prost(string, tag = "2")]
+    pub next_page_token: ::prost::alloc::string::String,
+    #[prost(uint64, tag = "3")]
+    pub revision: u64,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct GetMergeRequest {
+    #[prost(bytes = "bytes", tag = "1")]
+    pub duplicate: ::prost::bytes::Bytes,
+    #[prost(message, optional, tag = "14")]
+    pub author: ::core::option::Option<Author>,
+}
+#[derive(Clone, PartialEq, ::prost::Message)]
+pub struct PatientMerge {
+    #[prost(bytes = "bytes", tag = "1")]
+    pub duplicate: ::prost::bytes::Bytes,
+    #[prost(bytes = "bytes", tag = "2")]
+    pub into: ::prost::bytes::Bytes,
+    #[prost(message, optional, tag = "3")]
+    pub duplicate_details: ::core::option::Option<PersonDetails>,
+    #[prost(message, optional, tag = "4")]
+    pub survivor_details: ::core::option::Option<PersonDetails>,
+    #[prost(message, optional, tag = "5")]
+    pub merge_time: ::core::option::Option<::prost_types::Timestamp>,
+    #[prost(message, optional, tag = "6")]
+    pub expire_time: ::core::option::Option<::prost_types::Timestamp>,
+    #[prost(message, repeated, tag = "7")]
+    pub later_records: ::prost::alloc::vec::Vec<LaterRecord>,
+    #[prost(uint64, tag = "8")]
+    pub revision: u64,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct LaterRecord {
+    #[prost(string, tag = "1")]
+    pub name: ::prost::alloc::string::String,
+    #[prost(message, optional, tag = "2")]
+    pub time: ::core::option::Option<::prost_types::Timestamp>,
+    #[prost(string, tag = "3")]
+    pub service: ::prost::alloc::string::String,
+    #[prost(string, tag = "4")]
+    pub folio: ::prost::alloc::string::String,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct UndoMergeRequest {
+    #[prost(bytes = "bytes", tag = "1")]
+    pub duplicate: ::prost::bytes::Bytes,
+    #[prost(string, repeated, tag = "2")]
+    pub duplicate_records: ::prost::alloc::vec::Vec<::prost::alloc::string::String>,
+    #[prost(string, repeated, tag = "3")]
+    pub survivor_records: ::prost::alloc::vec::Vec<::prost::alloc::string::String>,
+    #[prost(uint32, optional, tag = "13")]
+    pub policy_version: ::core::option::Option<u32>,
+    #[prost(message, optional, tag = "14")]
+    pub author: ::core::option::Option<Author>,
+    #[prost(string, tag = "15")]
+    pub request_id: ::prost::alloc::string::String,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct ListIdentityRequestsRequest {
+    #[prost(bool, tag = "1")]
+    pub count_only: bool,
+    #[prost(int32, tag = "2")]
+    pub page_size: i32,
+    #[prost(string, tag = "3")]
+    pub page_token: ::prost::alloc::string::String,
+    #[prost(message, optional, tag = "14")]
+    pub author: ::core::option::Option<Author>,
+}
+#[derive(Clone, PartialEq, ::prost::Message)]
+pub struct ListIdentityRequestsResponse {
+    #[prost(message, repeated, tag = "1")]
+    pub requests: ::prost::alloc::vec::Vec<IdentityRequest>,
+    #[prost(uint32, tag = "2")]
+    pub confirmable_count: u32,
+    #[prost(string, tag = "3")]
+    pub next_page_token: ::prost::alloc::string::String,
+    #[prost(uint64, tag = "4")]
+    pub revision: u64,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct IdentityRequest {
+    #[prost(enumeration = "identity_request::Kind", tag = "1")]
+    pub kind: i32,
+    #[prost(message, optional, tag = "2")]
+    pub patient: ::core::option::Option<PatientMatch>,
+    #[prost(message, optional, tag = "3")]
+    pub into: ::core::option::Option<PatientMatch>,
+    #[prost(string, tag = "4")]
+    pub facility: ::prost::alloc::string::String,
+    #[prost(message, optional, tag = "5")]
+    pub author: ::core::option::Option<Author>,
+    #[prost(string, tag = "6")]
+    pub author_name: ::prost::alloc::string::String,
+    #[prost(message, optional, tag = "7")]
+    pub expire_time: ::core::option::Option<::prost_types::Timestamp>,
+    #[prost(bool, tag = "8")]
+    pub confirmable: bool,
+}
+/// Nested message and enum types in `IdentityRequest`.
+pub mod identity_request {
+    #[derive(
+        Clone,
+        Copy,
+        Debug,
+        PartialEq,
+        Eq,
+        Hash,
+        PartialOrd,
+        Ord,
+        ::prost::Enumeration
+    )]
+    #[repr(i32)]
+    pub enum Kind {
+        Unspecified = 0,
+        AddCurp = 1,
+        ReplaceCurp = 2,
+        RemoveCurp = 3,
+        Merge = 4,
+    }
+    impl Kind {
+        /// String value of the enum field names used in the ProtoBuf definition.
+        ///
+        /// The values are not transformed in any way and thus are considered stable
+        /// (if the ProtoBuf definition does not change) and safe for programmatic use.
+        pub fn as_str_name(&self) -> &'static str {
+            match self {
+                Self::Unspecified => "KIND_UNSPECIFIED",
+                Self::AddCurp => "KIND_ADD_CURP",
+                Self::ReplaceCurp => "KIND_REPLACE_CURP",
+                Self::RemoveCurp => "KIND_REMOVE_CURP",
+                Self::Merge => "KIND_MERGE",
+            }
+        }
+        /// Creates an enum from field names used in the ProtoBuf definition.
+        pub fn from_str_name(value: &str) -> ::core::option::Option<Self> {
+            match value {
+                "KIND_UNSPECIFIED" => Some(Self::Unspecified),
+                "KIND_ADD_CURP" => Some(Self::AddCurp),
+                "KIND_REPLACE_CURP" => Some(Self::ReplaceCurp),
+                "KIND_REMOVE_CURP" => Some(Self::RemoveCurp),
+                "KIND_MERGE" => Some(Self::Merge),
+                _ => None,
+            }
+        }
+    }
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct AnswerIdentityRequestRequest {
+    #[prost(bytes = "bytes", tag = "1")]
+    pub person: ::prost::bytes::Bytes,
+    #[prost(message, optional, tag = "2")]
+    pub expire_time: ::core::option::Option<::prost_types::Timestamp>,
+    #[prost(bool, tag = "3")]
+    pub confirm: bool,
+    #[prost(uint32, optional, tag = "13")]
+    pub policy_version: ::core::option::Option<u32>,
+    #[prost(message, optional, tag = "14")]
+    pub author: ::core::option::Option<Author>,
+    #[prost(string, tag = "15")]
+    pub request_id: ::prost::alloc::string::String,
+}
+/// Generated client implementations.
+pub mod duplicate_service_client {
+    #![allow(
+        unused_variables,
+        dead_code,
+        missing_docs,
+        clippy::wildcard_imports,
+        clippy::let_unit_value,
+    )]
+    use tonic::codegen::*;
+    use tonic::codegen::http::Uri;
+    #[derive(Debug, Clone)]
+    pub struct DuplicateServiceClient<T> {
+        inner: tonic::client::Grpc<T>,
+    }
+    impl DuplicateServiceClient<tonic::transport::Channel> {
+        /// Attempt to create a new client by connecting to a given endpoint.
+        pub async fn connect<D>(dst: D) -> Result<Self, tonic::transport::Error>
+        where
+            D: TryInto<tonic::transport::Endpoint>,
+            D::Error: Into<StdError>,
+        {
+            let conn = tonic::transport::Endpoint::new(dst)?.connect().await?;
+            Ok(Self::new(conn))
+        }
+    }
+    impl<T> DuplicateServiceClient<T>
+    where
+        T: tonic::client::GrpcService<tonic::body::Body>,
+        T::Error: Into<StdError>,
+        T::ResponseBody: Body<Data = Bytes> + std::marker::Send + 'static,
+        <T::ResponseBody as Body>::Error: Into<StdError> + std::marker::Send,
+    {
+        pub fn new(inner: T) -> Self {
+            let inner = tonic::client::Grpc::new(inner);
+            Self { inner }
+        }
+        pub fn with_origin(inner: T, origin: Uri) -> Self {
+            let inner = tonic::client::Grpc::with_origin(inner, origin);
+            Self { inner }
+        }
+        pub fn with_interceptor<F>(
+            inner: T,
+            interceptor: F,
+        ) -> DuplicateServiceClient<InterceptedService<T, F>>
+        where
+            F: tonic::service::Interceptor,
+            T::ResponseBody: Default,
+            T: tonic::codegen::Service<
+                http::Request<tonic::body::Body>,
+                Response = http::Response<
+                    <T as tonic::client::GrpcService<tonic::body::Body>>::ResponseBody,
+                >,
+            >,
+            <T as tonic::codegen::Service<
+                http::Request<tonic::body::Body>,
+            >>::Error: Into<StdError> + std::marker::Send + std::marker::Sync,
+        {
+            DuplicateServiceClient::new(InterceptedService::new(inner, interceptor))
+        }
+        /// Compress requests with the given encoding.
+        ///
+        /// This requires the server to support it otherwise it might respond with an
+        /// error.
+        #[must_use]
+        pub fn send_compressed(mut self, encoding: CompressionEncoding) -> Self {
+            self.inner = self.inner.send_compressed(encoding);
+            self
+        }
+        /// Enable decompressing responses.
+        #[must_use]
+        pub fn accept_compressed(mut self, encoding: CompressionEncoding) -> Self {
+            self.inner = self.inner.accept_compressed(encoding);
+            self
+        }
+        /// Limits the maximum size of a decoded message.
+        ///
+        /// Default: `4MB`
+        #[must_use]
+        pub fn max_decoding_message_size(mut self, limit: usize) -> Self {
+            self.inner = self.inner.max_decoding_message_size(limit);
+            self
+        }
+        /// Limits the maximum size of an encoded message.
+        ///
+        /// Default: `usize::MAX`
+        #[must_use]
+        pub fn max_encoding_message_size(mut self, limit: usize) -> Self {
+            self.inner = self.inner.max_encoding_message_size(limit);
+            self
+        }
+        pub async fn list_duplicates(
+            &mut self,
+            request: impl tonic::IntoRequest<super::ListDuplicatesRequest>,
+        ) -> std::result::Result<
+            tonic::Response<super::ListDuplicatesResponse>,
+            tonic::Status,
+        > {
+            let request = crate::unary::encode_request(request.into_request());
+            let path = "/cupo.v1.DuplicateService/ListDuplicates";
+            crate::unary::decode_response(crate::unary::send(&mut self.inner, path, request).await)
+        }
+        pub async fn compare_patients(
+            &mut self,
+            request: impl tonic::IntoRequest<super::ComparePatientsRequest>,
+        ) -> std::result::Result<tonic::Response<super::PatientPair>, tonic::Status> {
+            let request = crate::unary::encode_request(request.into_request());
+            let path = "/cupo.v1.DuplicateService/ComparePatients";
+            crate::unary::decode_response(crate::unary::send(&mut self.inner, path, request).await)
+        }
+        pub async fn merge_patients(
+            &mut self,
+            request: impl tonic::IntoRequest<super::MergePatientsRequest>,
+        ) -> std::result::Result<tonic::Response<super::PersonResponse>, tonic::Status> {
+            let request = crate::unary::encode_request(request.into_request());
+            let path = "/cupo.v1.DuplicateService/MergePatients";
+            crate::unary::decode_response(crate::unary::send(&mut self.inner, path, request).await)
+        }
+        pub async fn mark_different(
+            &mut self,
+            request: impl tonic::IntoRequest<super::MarkDifferentRequest>,
+        ) -> std::result::Result<tonic::Response<super::ChangeResponse>, tonic::Status> {
+            let request = crate::unary::encode_request(request.into_request());
+            let path = "/cupo.v1.DuplicateService/MarkDifferent";
+            crate::unary::decode_response(crate::unary::send(&mut self.inner, path, request).await)
+        }
+        pub async fn list_merges(
+            &mut self,
+            request: impl tonic::IntoRequest<super::ListMergesRequest>,
+        ) -> std::result::Result<
+            tonic::Response<super::ListMergesResponse>,
+            tonic::Status,
+        > {
+            let request = crate::unary::encode_request(request.into_request());
+            let path = "/cupo.v1.DuplicateService/ListMerges";
+            crate::unary::decode_response(crate::unary::send(&mut self.inner, path, request).await)
+        }
+        pub async fn get_merge(
+            &mut self,
+            request: impl tonic::IntoRequest<super::GetMergeRequest>,
+        ) -> std::result::Result<tonic::Response<super::PatientMerge>, tonic::Status> {
+            let request = crate::unary::encode_request(request.into_request());
+            let path = "/cupo.v1.DuplicateService/GetMerge";
+            crate::unary::decode_response(crate::unary::send(&mut self.inner, path, request).await)
+        }
+        pub async fn undo_merge(
+            &mut self,
+            request: impl tonic::IntoRequest<super::UndoMergeRequest>,
+        ) -> std::result::Result<tonic::Response<super::PersonResponse>, tonic::Status> {
+            let request = crate::unary::encode_request(request.into_request());
+            let path = "/cupo.v1.DuplicateService/UndoMerge";
+            crate::unary::decode_response(crate::unary::send(&mut self.inner, path, request).await)
+        }
+        pub async fn list_identity_requests(
+            &mut self,
+            request: impl tonic::IntoRequest<super::ListIdentityRequestsRequest>,
+        ) -> std::result::Result<
+            tonic::Response<super::ListIdentityRequestsResponse>,
+            tonic::Status,
+        > {
+            let request = crate::unary::encode_request(request.into_request());
+            let path = "/cupo.v1.DuplicateService/ListIdentityRequests";
+            crate::unary::decode_response(crate::unary::send(&mut self.inner, path, request).await)
+        }
+        pub async fn answer_identity_request(
+            &mut self,
+            request: impl tonic::IntoRequest<super::AnswerIdentityRequestRequest>,
+        ) -> std::result::Result<tonic::Response<super::PersonResponse>, tonic::Status> {
+            let request = crate::unary::encode_request(request.into_request());
+            let path = "/cupo.v1.DuplicateService/AnswerIdentityRequest";
+            crate::unary::decode_response(crate::unary::send(&mut self.inner, path, request).await)
+        }
+    }
+}
+/// Generated server implementations.
+pub mod duplicate_service_server {
+    #![allow(
+        unused_variables,
+        dead_code,
+        missing_docs,
+        clippy::wildcard_imports,
+        clippy::let_unit_value,
+    )]
+    use tonic::codegen::*;
+    /// Generated trait containing gRPC methods that should be implemented for use with DuplicateServiceServer.
+    pub trait DuplicateService: std::marker::Send + std::marker::Sync + 'static {
+        fn list_duplicates(
+            &self,
+            request: tonic::Request<super::ListDuplicatesRequest>,
+        ) -> impl Future<Output = std::result::Result<
+            tonic::Response<super::ListDuplicatesResponse>,
+            tonic::Status,
+        >> + Send;
+        fn compare_patients(
+            &self,
+            request: tonic::Request<super::ComparePatientsRequest>,
+        ) -> impl Future<Output = std::result::Result<tonic::Response<super::PatientPair>, tonic::Status>> + Send;
+        fn merge_patients(
+            &self,
+            request: tonic::Request<super::MergePatientsRequest>,
+        ) -> impl Future<Output = std::result::Result<tonic::Response<super::PersonResponse>, tonic::Status>> + Send;
+        fn mark_different(
+            &self,
+            request: tonic::Request<super::MarkDifferentRequest>,
+        ) -> impl Future<Output = std::result::Result<tonic::Response<super::ChangeResponse>, tonic::Status>> + Send;
+        fn list_merges(
+            &self,
+            request: tonic::Request<super::ListMergesRequest>,
+        ) -> impl Future<Output = std::result::Result<
+            tonic::Response<super::ListMergesResponse>,
+            tonic::Status,
+        >> + Send;
+        fn get_merge(
+            &self,
+            request: tonic::Request<super::GetMergeRequest>,
+        ) -> impl Future<Output = std::result::Result<tonic::Response<super::PatientMerge>, tonic::Status>> + Send;
+        fn undo_merge(
+            &self,
+            request: tonic::Request<super::UndoMergeRequest>,
+        ) -> impl Future<Output = std::result::Result<tonic::Response<super::PersonResponse>, tonic::Status>> + Send;
+        fn list_identity_requests(
+            &self,
+            request: tonic::Request<super::ListIdentityRequestsRequest>,
+        ) -> impl Future<Output = std::result::Result<
+            tonic::Response<super::ListIdentityRequestsResponse>,
+            tonic::Status,
+        >> + Send;
+        fn answer_identity_request(
+            &self,
+            request: tonic::Request<super::AnswerIdentityRequestRequest>,
+        ) -> impl Future<Output = std::result::Result<tonic::Response<super::PersonResponse>, tonic::Status>> + Send;
+    }
+    #[derive(Debug)]
+    pub struct DuplicateServiceServer<T> {
+        inner: Arc<T>,
+        accept_compression_encodings: EnabledCompressionEncodings,
+        send_compression_encodings: EnabledCompressionEncodings,
+        max_decoding_message_size: Option<usize>,
+        max_encoding_message_size: Option<usize>,
+    }
+    impl<T> DuplicateServiceServer<T> {
+        pub fn new(inner: T) -> Self {
+            Self::from_arc(Arc::new(inner))
+        }
+        pub fn from_arc(inner: Arc<T>) -> Self {
+            Self {
+                inner,
+                accept_compression_encodings: Default::default(),
+                send_compression_encodings: Default::default(),
+                max_decoding_message_size: None,
+                max_encoding_message_size: None,
+            }
+        }
+        pub fn with_interceptor<F>(
+            inner: T,
+            interceptor: F,
+        ) -> InterceptedService<Self, F>
+        where
+            F: tonic::service::Interceptor,
+        {
+            InterceptedService::new(Self::new(inner), interceptor)
+        }
+        /// Enable decompressing requests with the given encoding.
+        #[must_use]
+        pub fn accept_compressed(mut self, encoding: CompressionEncoding) -> Self {
+            self.accept_compression_encodings.enable(encoding);
+            self
+        }
+        /// Compress responses with the given encoding, if the client supports it.
+        #[must_use]
+        pub fn send_compressed(mut self, encoding: CompressionEncoding) -> Self {
+            self.send_compression_encodings.enable(encoding);
+            self
+        }
+        /// Limits the maximum size of a decoded message.
+        ///
+        /// Default: `4MB`
+        #[must_use]
+        pub fn max_decoding_message_size(mut self, limit: usize) -> Self {
+            self.max_decoding_message_size = Some(limit);
+            self
+        }
+        /// Limits the maximum size of an encoded message.
+        ///
+        /// Default: `usize::MAX`
+        #[must_use]
+        pub fn max_encoding_message_size(mut self, limit: usize) -> Self {
+            self.max_encoding_message_size = Some(limit);
+            self
+        }
+    }
+    impl<T, B> tonic::codegen::Service<http::Request<B>> for DuplicateServiceServer<T>
+    where
+        T: DuplicateService,
+        B: Body + std::marker::Send + 'static,
+        B::Error: Into<StdError> + std::marker::Send + 'static,
+    {
+        type Response = http::Response<tonic::body::Body>;
+        type Error = std::convert::Infallible;
+        type Future = BoxFuture<Self::Response, Self::Error>;
+        fn poll_ready(
+            &mut self,
+            _cx: &mut Context<'_>,
+        ) -> Poll<std::result::Result<(), Self::Error>> {
+            Poll::Ready(Ok(()))
+        }
+        fn call(&mut self, req: http::Request<B>) -> Self::Future {
+            match req.uri().path() {
+                "/cupo.v1.DuplicateService/ListDuplicates" => {
+                    let inner = Arc::clone(&self.inner);
+                    let limits = (self.max_decoding_message_size, self.max_encoding_message_size);
+                    crate::unary::serve(req, limits, Box::new(|request| Box::pin(async move {
+                        let request = crate::unary::decode_request(request)?;
+                        crate::unary::encode_response(T::list_duplicates(&inner, request).await)
+                    })))
+                }
+                "/cupo.v1.DuplicateService/ComparePatients" => {
+                    let inner = Arc::clone(&self.inner);
+                    let limits = (self.max_decoding_message_size, self.max_encoding_message_size);
+                    crate::unary::serve(req, limits, Box::new(|request| Box::pin(async move {
+                        let request = crate::unary::decode_request(request)?;
+                        crate::unary::encode_response(T::compare_patients(&inner, request).await)
+                    })))
+                }
+                "/cupo.v1.DuplicateService/MergePatients" => {
+                    let inner = Arc::clone(&self.inner);
+                    let limits = (self.max_decoding_message_size, self.max_encoding_message_size);
+                    crate::unary::serve(req, limits, Box::new(|request| Box::pin(async move {
+                        let request = crate::unary::decode_request(request)?;
+                        crate::unary::encode_response(T::merge_patients(&inner, request).await)
+                    })))
+                }
+                "/cupo.v1.DuplicateService/MarkDifferent" => {
+                    let inner = Arc::clone(&self.inner);
+                    let limits = (self.max_decoding_message_size, self.max_encoding_message_size);
+                    crate::unary::serve(req, limits, Box::new(|request| Box::pin(async move {
+                        let request = crate::unary::decode_request(request)?;
+                        crate::unary::encode_response(T::mark_different(&inner, request).await)
+                    })))
+                }
+                "/cupo.v1.DuplicateService/ListMerges" => {
+                    let inner = Arc::clone(&self.inner);
+                    let limits = (self.max_decoding_message_size, self.max_encoding_message_size);
+                    crate::unary::serve(req, limits, Box::new(|request| Box::pin(async move {
+                        let request = crate::unary::decode_request(request)?;
+                        crate::unary::encode_response(T::list_merges(&inner, request).await)
+                    })))
+                }
+                "/cupo.v1.DuplicateService/GetMerge" => {
+                    let inner = Arc::clone(&self.inner);
+                    let limits = (self.max_decoding_message_size, self.max_encoding_message_size);
+                    crate::unary::serve(req, limits, Box::new(|request| Box::pin(async move {
+                        let request = crate::unary::decode_request(request)?;
+                        crate::unary::encode_response(T::get_merge(&inner, request).await)
+                    })))
+                }
+                "/cupo.v1.DuplicateService/UndoMerge" => {
+                    let inner = Arc::clone(&self.inner);
+                    let limits = (self.max_decoding_message_size, self.max_encoding_message_size);
+                    crate::unary::serve(req, limits, Box::new(|request| Box::pin(async move {
+                        let request = crate::unary::decode_request(request)?;
+                        crate::unary::encode_response(T::undo_merge(&inner, request).await)
+                    })))
+                }
+                "/cupo.v1.DuplicateService/ListIdentityRequests" => {
+                    let inner = Arc::clone(&self.inner);
+                    let limits = (self.max_decoding_message_size, self.max_encoding_message_size);
+                    crate::unary::serve(req, limits, Box::new(|request| Box::pin(async move {
+                        let request = crate::unary::decode_request(request)?;
+                        crate::unary::encode_response(T::list_identity_requests(&inner, request).await)
+                    })))
+                }
+                "/cupo.v1.DuplicateService/AnswerIdentityRequest" => {
+                    let inner = Arc::clone(&self.inner);
+                    let limits = (self.max_decoding_message_size, self.max_encoding_message_size);
+                    crate::unary::serve(req, limits, Box::new(|request| Box::pin(async move {
+                        let request = crate::unary::decode_request(request)?;
+                        crate::unary::encode_response(T::answer_identity_request(&inner, request).await)
+                    })))
+                }
+                _ => {
+                    Box::pin(async move {
+                        let mut response = http::Response::new(
+                            tonic::body::Body::default(),
+                        );
+                        let headers = response.headers_mut();
+                        headers
+                            .insert(
+                                tonic::Status::GRPC_STATUS,
+                                (tonic::Code::Unimplemented as i32).into(),
+                            );
+                        headers
+                            .insert(
+                                http::header::CONTENT_TYPE,
+                                tonic::metadata::GRPC_CONTENT_TYPE,
+                            );
+                        Ok(response)
+                    })
+                }
+            }
+        }
+    }
+    impl<T> Clone for DuplicateServiceServer<T> {
+        fn clone(&self) -> Self {
+            let inner = self.inner.clone();
+            Self {
+                inner,
+                accept_compression_encodings: self.accept_compression_encodings,
+                send_compression_encodings: self.send_compression_encodings,
+                max_decoding_message_size: self.max_decoding_message_size,
+                max_encoding_message_size: self.max_encoding_message_size,
+            }
+        }
+    }
+    /// Generated gRPC service name
+    pub const SERVICE_NAME: &str = "cupo.v1.DuplicateService";
+    impl<T> tonic::server::NamedService for DuplicateServiceServer<T> {
         const NAME: &'static str = SERVICE_NAME;
     }
 }

@@ -73,6 +73,8 @@ calls! {
         register_patient(RegisterPatientRequest) -> RegisterPatientResponse = "/cupo.v1.DetailsService/RegisterPatient";
         update_patient(UpdatePatientRequest) -> PersonResponse = "/cupo.v1.DetailsService/UpdatePatient";
         get_patient_profile(GetPatientProfileRequest) -> GetPatientProfileResponse = "/cupo.v1.DetailsService/GetPatientProfile";
+        get_details_copies(GetDetailsCopiesRequest) -> GetDetailsCopiesResponse = "/cupo.v1.DetailsService/GetDetailsCopies";
+        remove_details_copy(RemoveDetailsCopyRequest) -> ChangeResponse = "/cupo.v1.DetailsService/RemoveDetailsCopy";
     }
     audit_service_client::AuditServiceClient {
         get_head(GetHeadRequest) -> GetHeadResponse = "/cupo.v1.AuditService/GetHead";
@@ -235,6 +237,17 @@ calls! {
         release_attachment(ReleaseAttachmentRequest) -> ChangeResponse = "/cupo.v1.DocumentService/ReleaseAttachment";
         remove_attachment(RemoveAttachmentRequest) -> ChangeResponse = "/cupo.v1.DocumentService/RemoveAttachment";
     }
+    duplicate_service_client::DuplicateServiceClient {
+        list_duplicates(ListDuplicatesRequest) -> ListDuplicatesResponse = "/cupo.v1.DuplicateService/ListDuplicates";
+        compare_patients(ComparePatientsRequest) -> PatientPair = "/cupo.v1.DuplicateService/ComparePatients";
+        merge_patients(MergePatientsRequest) -> PersonResponse = "/cupo.v1.DuplicateService/MergePatients";
+        mark_different(MarkDifferentRequest) -> ChangeResponse = "/cupo.v1.DuplicateService/MarkDifferent";
+        list_merges(ListMergesRequest) -> ListMergesResponse = "/cupo.v1.DuplicateService/ListMerges";
+        get_merge(GetMergeRequest) -> PatientMerge = "/cupo.v1.DuplicateService/GetMerge";
+        undo_merge(UndoMergeRequest) -> PersonResponse = "/cupo.v1.DuplicateService/UndoMerge";
+        list_identity_requests(ListIdentityRequestsRequest) -> ListIdentityRequestsResponse = "/cupo.v1.DuplicateService/ListIdentityRequests";
+        answer_identity_request(AnswerIdentityRequestRequest) -> PersonResponse = "/cupo.v1.DuplicateService/AnswerIdentityRequest";
+    }
     health_service_client::HealthServiceClient {
         get_health(GetHealthRequest) -> GetHealthResponse = "/cupo.v1.HealthService/GetHealth";
         get_metrics(GetMetricsRequest) -> GetMetricsResponse = "/cupo.v1.HealthService/GetMetrics";
@@ -330,6 +343,7 @@ wire! {
     AdvanceReferralRequest,
     AnswerConsentRequestRequest,
     AnswerConsentRequestResponse,
+    AnswerIdentityRequestRequest,
     AnswerLinkRequest,
     AnswerOfferRequest,
     AttachEnvelopeRequest,
@@ -355,6 +369,7 @@ wire! {
     CloseFacilityRequest,
     CloseFacilityServiceRequest,
     CloseReferralRequest,
+    ComparePatientsRequest,
     ConfirmAttendanceRequest,
     ConfirmCapacityRequest,
     ConfirmHoldRequest,
@@ -420,6 +435,8 @@ wire! {
     GetConsentRequest,
     GetConsentResponse,
     GetCurrentBookingRequest,
+    GetDetailsCopiesRequest,
+    GetDetailsCopiesResponse,
     GetDiagnosticsRequest,
     GetDiagnosticsResponse,
     GetDisplayNamesRequest,
@@ -450,6 +467,7 @@ wire! {
     GetLinkedTimesRequest,
     GetLinkedTimesResponse,
     GetLogLevelRequest,
+    GetMergeRequest,
     GetMetricsRequest,
     GetMetricsResponse,
     GetOccupancyHistoryRequest,
@@ -541,8 +559,12 @@ wire! {
     ListDeliveriesResponse,
     ListDocumentRequestsRequest,
     ListDocumentRequestsResponse,
+    ListDuplicatesRequest,
+    ListDuplicatesResponse,
     ListFacilitiesRequest,
     ListFacilitiesResponse,
+    ListIdentityRequestsRequest,
+    ListIdentityRequestsResponse,
     ListIncidentsRequest,
     ListIncidentsResponse,
     ListInstitutionsRequest,
@@ -555,6 +577,8 @@ wire! {
     ListMedicinesResponse,
     ListMembersRequest,
     ListMembersResponse,
+    ListMergesRequest,
+    ListMergesResponse,
     ListOffersRequest,
     ListOffersResponse,
     ListOrdersRequest,
@@ -580,12 +604,16 @@ wire! {
     LogLevelResponse,
     LookUpRequestRequest,
     LookUpRequestResponse,
+    MarkDifferentRequest,
     MembershipResponse,
     MergeFacilityRequest,
+    MergePatientsRequest,
     MergePersonsRequest,
     MoveLinkedBookingRequest,
     MoveLinkedBookingResponse,
     OrderChangeResponse,
+    PatientMerge,
+    PatientPair,
     PersonResponse,
     PreviewChangeRequest,
     PreviewChangeResponse,
@@ -629,6 +657,7 @@ wire! {
     ReloadSettingsRequest,
     ReloadSettingsResponse,
     RemoveAttachmentRequest,
+    RemoveDetailsCopyRequest,
     RemoveDocumentRequest,
     RemoveRepresentativeRequest,
     RemoveRequest,
@@ -710,6 +739,7 @@ wire! {
     UndoChangeResponse,
     UndoDispenseRequest,
     UndoIdentificationRequest,
+    UndoMergeRequest,
     UndoReferralDeathRequest,
     UndoResponse,
     UndrainRequest,
@@ -743,13 +773,16 @@ page_requests! {
     ListConsentDisputesRequest,
     ListDeliveriesRequest,
     ListDocumentRequestsRequest,
+    ListDuplicatesRequest,
     ListFacilitiesRequest,
+    ListIdentityRequestsRequest,
     ListIncidentsRequest,
     ListInstitutionsRequest,
     ListJustificationsRequest,
     ListLinesRequest,
     ListMedicinesRequest,
     ListMembersRequest,
+    ListMergesRequest,
     ListOffersRequest,
     ListOrdersRequest,
     ListRecoveryItemsRequest,
@@ -775,13 +808,16 @@ page_responses! {
     ListConsentDisputesResponse,
     ListDeliveriesResponse,
     ListDocumentRequestsResponse,
+    ListDuplicatesResponse,
     ListFacilitiesResponse,
+    ListIdentityRequestsResponse,
     ListIncidentsResponse,
     ListInstitutionsResponse,
     ListJustificationsResponse,
     ListLinesResponse,
     ListMedicinesResponse,
     ListMembersResponse,
+    ListMergesResponse,
     ListOffersResponse,
     ListOrdersResponse,
     ListRecoveryItemsResponse,

@@ -1,7 +1,10 @@
 //! Validation of patient details and case summaries. Errors never quote the invalid value.
 
 use crate::convert::need;
-use crate::limits::{AGE_YEARS_MAX, CASE_REASON_BYTES_MAX, EMAIL_BYTES_MAX, FULL_NAME_BYTES_MAX};
+use crate::limits::{
+    AGE_YEARS_MAX, CASE_REASON_BYTES_MAX, CHART_NUMBER_BYTES_MAX, CHART_NUMBERS_MAX,
+    EMAIL_BYTES_MAX, FULL_NAME_BYTES_MAX,
+};
 use crate::validate::parse_enum;
 use crate::{FieldError, Problem, free_text, names, v1};
 use i18n::{Language, Message, t};
@@ -9,6 +12,9 @@ use ledger::model::{Case, DetailField, Text};
 
 /// Top-level domains that are no part of any name.
 const COMMON_DOMAINS: [&str; 5] = ["com", "info", "mx", "net", "org"];
+
+/// The fields of `PersonDetails` that belong to a facility's registration, and not to the person.
+pub const NUMBER_FIELDS: [&str; 2] = ["chart_numbers", "nss"];
 
 /// Returns a field's name in `PersonDetails`.
 #[must_use]
@@ -117,6 +123,29 @@ pub fn canonical(
         DetailField::Postcode => return Err(invalid(t!("details-invalid-postcode"))),
     };
     Ok(Some(value).filter(|value| !value.is_empty()))
+}
+
+/// Returns chart numbers without surrounding spaces and empty entries.
+///
+/// # Errors
+/// Fails if there are too many, or one is too long, has no digit, or is a CURP.
+pub fn parse_chart_numbers(input: &[String]) -> Result<Vec<String>, FieldError> {
+    let numbers: Vec<_> = input.iter().map(|it| it.trim()).filter(|it| !it.is_empty()).collect();
+    let is_valid = |number: &&str| {
+        number.len() <= CHART_NUMBER_BYTES_MAX
+            && number.contains(|letter| matches!(letter, '1'..='9'))
+            && number.chars().all(|it| it.is_alphanumeric() || " -/.".contains(it))
+            && !free_text::contains_curp(number)
+    };
+    if numbers.len() > CHART_NUMBERS_MAX || !numbers.iter().all(is_valid) {
+        let problem = t!(
+            "details-invalid-chart-number",
+            count = CHART_NUMBERS_MAX,
+            max = CHART_NUMBER_BYTES_MAX
+        );
+        return Err(FieldError::new("chart_numbers", Problem::MalformedValue(problem)));
+    }
+    Ok(numbers.into_iter().map(str::to_owned).collect())
 }
 
 /// Whether a word is clearly a web or e-mail address. A full stop alone does not tell, because

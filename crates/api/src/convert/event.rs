@@ -351,6 +351,9 @@ fn commitment_change(
         EventKind::Overdue { commitment } => {
             change_from_view(view, Kind::Overdue, *commitment, Status::Booked, Moment::MAX)
         }
+        EventKind::BookingReassigned { commitment, .. } => {
+            non_status_change(view, Kind::Reassigned, *commitment)
+        }
         EventKind::Disputed { commitment, reason } => {
             let reason = reason.as_ref().map(|reason| reason_text(commitment, reason));
             dispute_change(view, *commitment, reason.as_deref())

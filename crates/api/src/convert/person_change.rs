@@ -41,6 +41,9 @@ pub(crate) fn message(
         }
         EventKind::Details(details) => details_change(details, base_change),
         EventKind::IdentityChangeProposed { .. } => base_change(Kind::IdentityChangeProposed),
+        EventKind::IdentityChangeDeclined { .. } => base_change(Kind::IdentityChangeDeclined),
+        EventKind::MarkedDifferent { different: true, .. } => base_change(Kind::MarkedDifferent),
+        EventKind::MarkedDifferent { .. } => base_change(Kind::DifferenceWithdrawn),
         EventKind::PersonErased { .. } => base_change(Kind::PersonErased),
         EventKind::Read(ReadEvent::CalendarPut { calendar, .. }) => {
             base_change(calendar.map_or(Kind::CalendarEnded, |_| Kind::CalendarShared))

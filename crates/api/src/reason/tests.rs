@@ -79,7 +79,7 @@ fn rejections_reasons_and_entries_map_one_to_one() {
     };
     let rejection_numbers: BTreeSet<i32> =
         sample_rejections().iter().map(|rejection| from_rejection(rejection) as i32).collect();
-    assert_eq!(rejection_numbers, published(1..200));
+    assert_eq!(rejection_numbers, &published(1..200) | &published(490..495));
     assert_eq!(rejection_numbers.len(), sample_rejections().len());
     let entry_numbers: BTreeSet<i32> = Reason::all().map(|entry| entry.number).collect();
     assert_eq!(entry_numbers, published(0..1_000));

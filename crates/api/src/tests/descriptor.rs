@@ -16,7 +16,7 @@ fn pool() -> DescriptorPool {
 
 fn methods() -> Vec<MethodDescriptor> {
     let services: Vec<_> = pool().services().collect();
-    assert_eq!(services.len(), 26);
+    assert_eq!(services.len(), 27);
     services.iter().flat_map(|service| service.methods().collect::<Vec<_>>()).collect()
 }
 
@@ -29,7 +29,8 @@ fn enums() -> Vec<EnumDescriptor> {
 }
 
 fn is_read(method: &MethodDescriptor) -> bool {
-    let verbs = ["Get", "List", "Search", "LookUp", "Preview", "Prove", "Verify", "WhoSaw"];
+    let verbs =
+        ["Compare", "Get", "List", "Search", "LookUp", "Preview", "Prove", "Verify", "WhoSaw"];
     verbs.iter().any(|verb| method.name().starts_with(verb))
 }
 
@@ -69,7 +70,7 @@ fn mutating_requests_have_request_id_and_author() {
         // Its next call replaces it.
         .filter(|m| m.name() != "ReportPresence")
         .collect();
-    assert_eq!(mutating.len(), 142);
+    assert_eq!(mutating.len(), 147);
     for method in mutating {
         let request = method.input();
         let field = request
@@ -98,7 +99,7 @@ fn every_method_has_an_http_path() {
 #[test]
 fn every_list_method_is_paginated() {
     let lists: Vec<_> = methods().into_iter().filter(|m| m.name().starts_with("List")).collect();
-    assert_eq!(lists.len(), 28);
+    assert_eq!(lists.len(), 31);
     for list in lists {
         let kind = |message: &MessageDescriptor, field: &str| {
             message.get_field_by_name(field).map(|field| field.kind())
@@ -118,7 +119,7 @@ fn every_list_method_is_paginated() {
 fn every_read_response_has_a_revision() {
     let reads: Vec<_> =
         methods().into_iter().filter(|m| is_read(m) && !is_stateless_method(m)).collect();
-    assert_eq!(reads.len(), 95);
+    assert_eq!(reads.len(), 101);
     for read in reads {
         let revision = read.output().get_field_by_name("revision").map(|field| field.kind());
         assert_eq!(revision, Some(Kind::Uint64), "{}", read.full_name());
@@ -185,9 +186,17 @@ fn no_field_is_named_after_personal_data() {
         "cupo.v1.PersonDetails.phone",
         "cupo.v1.PersonDetails.phone_verified",
         "cupo.v1.PersonDetails.email",
+        "cupo.v1.PersonDetails.nss",
         "cupo.v1.NoteContent.diagnosis",
         // Flags.
         "cupo.v1.PatientMatch.has_curp",
+        "cupo.v1.RegisterPatientRequest.confirm_curp",
+        "cupo.v1.UpdatePatientRequest.confirm_curp",
+        "cupo.v1.UpdatePatientRequest.replace_curp",
+        "cupo.v1.PatientComparison.birth_date",
+        "cupo.v1.PatientComparison.curp",
+        "cupo.v1.PatientComparison.nss",
+        "cupo.v1.PatientComparison.phone",
         "cupo.v1.AcknowledgeReferralRequest.by_telephone",
         // The following fields hold a service's telephone number, not a patient's.
         "cupo.v1.PublishScheduleRequest.telephone",

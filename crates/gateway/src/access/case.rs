@@ -6,8 +6,8 @@
 use super::grounds::LegalBasis;
 use super::viewer::Viewer;
 use ledger::model::{
-    Basis, BasisKind, Case, CloseReason, Commitment, Ending, FacilityId, NoteKind, PersonId,
-    Purpose, Referral, ReferralId, Stage, Status,
+    Basis, BasisKind, Case, CloseReason, Commitment, ConsentId, Ending, FacilityId, Moment,
+    NoteKind, PersonId, Purpose, Referral, ReferralId, Stage, Status,
 };
 use ledger::{HoldTarget, Requester};
 
@@ -135,7 +135,7 @@ impl<'a> Viewer<'a> {
     }
 
     /// Returns a person's live commitments and open referrals.
-    pub(super) fn active_cases(&self, person: PersonId) -> impl Iterator<Item = Case> + use<'a> {
+    pub fn active_cases(&self, person: PersonId) -> impl Iterator<Item = Case> + use<'a> {
         let commitments = self.view.live_commitments_of_person(person);
         let referrals = self.view.referrals_of(person);
         (commitments.map(|commitment| Case::OfCommitment { commitment }))
@@ -226,7 +226,12 @@ impl<'a> Viewer<'a> {
             .and_then(Commitment::effective_basis)
             .copied()
             .or_else(|| self.owed_return_basis(case));
-        disclosure.or(booked.filter(is_emergency).map(Some))
+        // The visit has used up a clerk's statement, but its counter-referral is part of it.
+        let used_consent = self.owed_return_basis(case).filter(|basis| {
+            let consent = self.view.consent(ConsentId(basis.reference));
+            basis.kind == BasisKind::Consent && consent.is_some_and(|it| it.revoked == Moment::ZERO)
+        });
+        disclosure.or(booked.filter(is_emergency).or(used_consent).map(Some))
     }
 
     /// Returns the emergency legal basis that would let an open referral get a place at the

@@ -43,6 +43,7 @@ pub(super) fn for_staff(viewer: &Viewer<'_>, resource: &Resource) -> ApiError {
         Resource::Record(_)
         | Resource::Identity(_)
         | Resource::FirstCurp(..)
+        | Resource::WrongCurp(_)
         | Resource::Representation(..) => not_covered("person"),
         Resource::Death(_) | Resource::DeathInCare(..) => not_covered("death"),
         Resource::Identification(..) => not_covered("identification"),
@@ -64,6 +65,9 @@ pub(super) fn for_staff(viewer: &Viewer<'_>, resource: &Resource) -> ApiError {
         | Resource::Diversion(_)
         | Resource::Document(..)
         | Resource::Registration(_)
+        | Resource::Merge(_)
+        | Resource::IdentityRequests(_)
+        | Resource::Copies(_)
         | Resource::Case(_)
         | Resource::StudyOrder(..)
         | Resource::Note(..) => Rejection::NotYours.into(),

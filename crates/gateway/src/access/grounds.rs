@@ -56,8 +56,13 @@ pub(super) enum Ground {
     /// The caller's facility has registered the person, or had a booking of theirs.
     Registered,
     /// The same, for a record without an identifier. To merge it into a person whom the caller does
-    /// not cover, it must bring no contact, representative, affiliation or death.
+    /// not cover, it must bring no representative, affiliation or death, and no contact that the
+    /// caller cannot move to their facility's copy.
     RegisteredByName,
+    /// The caller's facility has registered the person, who has no details that it cannot read.
+    KnowsAllDetails,
+    /// The caller is a desk of the facility's institution, in its state.
+    StateDesk,
     /// A consent or order permits referral documents, the note stays in an institution that covers
     /// the person, or such an institution treats them. If the referral names no person, the caller
     /// sends the patient or has their booking.
@@ -111,6 +116,17 @@ impl Ground {
             (Self::Registered, _) => viewer.has_registered(person?),
             (Self::RegisteredByName, &Resource::FirstCurp(patient, holder)) => {
                 viewer.has_registered(patient) && viewer.may_add_first_curp(patient, holder)
+            }
+            (Self::KnowsAllDetails, _) => {
+                let has_none = viewer.view.details(person?).is_some_and(|it| it.fields.is_empty());
+                viewer.has_registered(person?)
+                    && (has_none || viewer.independent_basis(person?) == Ok(None))
+            }
+            (Self::StateDesk, &Resource::IdentityRequests(facility)) => {
+                let own = viewer.view.facility(viewer.facility().filter(|_| is_desk)?)?;
+                let other = viewer.view.facility(facility)?;
+                viewer.institution == Some(other.profile.institution)
+                    && own.clues.state() == other.clues.state()
             }
             (Self::Feeder, &Resource::Feed(institution)) => viewer.may_feed(institution),
 
@@ -178,7 +194,7 @@ impl Viewer<'_> {
     fn may_add_first_curp(&self, patient: PersonId, holder: Option<PersonId>) -> bool {
         let Ok((_, record)) = self.view.person(patient) else { return false };
         let has = |field| self.view.details(patient).is_some_and(|it| it.get(field).is_some());
-        let is_bare = !DetailField::CONTACTS.into_iter().any(has)
+        let is_bare = (self.covers(patient) || !DetailField::CONTACTS.into_iter().any(has))
             && self.view.representatives(patient, self.now).is_empty()
             && record.affiliation.is_none()
             && !record.has_died();

@@ -105,6 +105,8 @@ const CLINICAL_STAFF: AccessRule = row([N, O, O, N, N, N]);
 const CLINICAL: AccessRule = row([N, O, O, O, N, N]).in_session(Assurance::Helper);
 /// Documents and results, which a helper cannot read.
 const RESULTS: AccessRule = CLINICAL.in_session(Assurance::Own);
+/// What only the patient may see and decide.
+const OWN_PRIVACY: AccessRule = row([N, N, N, O, N, N]).in_session(Assurance::Own);
 
 /// Identifying a patient and recording their consent, which all work with patients needs.
 const ATTENDING: Needs = Needs::AnyOf(&[Booking, Beds, Clinical, Referring, Dispensing, Deaths]);
@@ -258,6 +260,14 @@ pub(super) const ACCESS_TABLE: &[(&str, &[Row])] = &[
         (CLINICAL.in_session(Assurance::Counter).needing(ATTENDING), &["GetPersonDetails"]),
         (CLINICAL_STAFF.needing(ATTENDING), &["GetPatients", "GetPatientProfile"]),
         (CLINICAL_STAFF.needing(PLACES), &["SearchPatients", "RegisterPatient", "UpdatePatient"]),
+        (OWN_PRIVACY, &["GetDetailsCopies", "RemoveDetailsCopy"]),
+    ]),
+    ("DuplicateService", &[
+        (CLINICAL_STAFF.needing(PLACES), &[
+            "ListDuplicates", "ComparePatients", "MergePatients", "MarkDifferent", "ListMerges",
+            "ListIdentityRequests", "AnswerIdentityRequest",
+        ]),
+        (STAFF_ACTIONS.needing(PLACES), &["GetMerge", "UndoMerge"]),
     ]),
     ("DocumentService", &[
         (RESULTS.needing(DOCUMENTS), &[

@@ -79,8 +79,7 @@ pub(crate) fn accessed_resources(view: &View, op: &Operation) -> Result<Vec<Reso
         pending_justification justification: Justify;
         facility facility: Heartbeat PublishEnvelopeKey ReadList AddService Suspend Resume;
         case case: PutSummary;
-        facility facility: PutRegistration;
-        facility facility: PutOfflineDevice SettleOfflineEntry;
+        facility facility: PutRegistration RegisterOwnPatient PutOfflineDevice SettleOfflineEntry;
         facility facility: SetEmergencyRate EditFacility AddReferralNote;
         consenting_person consent: DisputeConsent;
         calendar owner: PutCalendar;
@@ -121,6 +120,7 @@ pub(crate) fn accessed_resources(view: &View, op: &Operation) -> Result<Vec<Reso
         Operation::RecordReceipt(_) | Operation::PutOptOut(_) => vec![Resource::AllPeople],
         // The details service checks the caller's relationship to the person and its legal basis.
         Operation::PutDetails(_) | Operation::VerifyPhone(_)
+        | Operation::MarkDifferent(_) | Operation::DeclineIdentityChange(_)
         | Operation::RecordDisclosures(_) => Vec::new(),
         // For a read on behalf of an institution, the ledger checks that institution's legal basis,
         // so the caller need not own the record.
@@ -138,6 +138,13 @@ pub(crate) fn accessed_resources(view: &View, op: &Operation) -> Result<Vec<Reso
         Operation::MergePersons(op) => {
             vec![Resource::Identity(op.duplicate), Resource::Record(op.into)]
         }
+        Operation::RemoveCopy(op) => vec![Resource::Copies(op.person)],
+        Operation::UndoMerge(op) => {
+            let merge = view.merge_of(op.duplicate).ok_or(Rejection::MergeFinal)?;
+            vec![Resource::Merge(merge.facility)]
+        }
+        Operation::MergePatients(op) => vec![Resource::FirstCurp(op.duplicate, Some(op.into))],
+        Operation::ReplaceCurp(op) => vec![Resource::WrongCurp(op.person)],
         Operation::FeedAffiliations(op) => vec![Resource::Feed(op.institution)],
         Operation::UndoChange(op) => vec![undone_change(view, op.change)?],
         Operation::StartChange(_) => Vec::new(),

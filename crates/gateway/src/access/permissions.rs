@@ -29,6 +29,9 @@ pub(crate) const STUDY_ORDERS: Needs = Needs::AnyOf(&[Clinical]);
 /// The reason for a referral, which is often a diagnosis. Reception books the visit without it.
 pub(crate) const REFERRAL_REASONS: Needs = Needs::AnyOf(&[Clinical, Referring, Beds]);
 
+/// The patient of a booking or referral. A pharmacy sees only those of its prescriptions.
+pub(crate) const CASE_PATIENTS: Needs = Needs::AnyOf(&[Booking, Beds, Clinical, Referring]);
+
 /// Taking, refusing or giving up a bed.
 pub(super) const BED_DECISIONS: Needs = Needs::AnyOf(&[Beds, Referring]);
 

@@ -60,6 +60,14 @@ pub(crate) enum Resource {
     Registration(PersonId),
     /// The first CURP of a person, with the record that already has that CURP.
     FirstCurp(PersonId, Option<PersonId>),
+    /// A person's CURP that staff say is someone else's.
+    WrongCurp(PersonId),
+    /// A merge, with the facility that made it.
+    Merge(Option<FacilityId>),
+    /// The changes of identity that a facility has requested.
+    IdentityRequests(FacilityId),
+    /// The list of the facilities that keep a copy of a person's details.
+    Copies(PersonId),
     /// A read of the patient of a referral, hold or booking.
     Case(Case),
     /// A read of a referral's note, which this facility wrote.
@@ -88,6 +96,8 @@ impl Resource {
             | Self::StoredDetail(person)
             | Self::Registration(person)
             | Self::FirstCurp(person, _)
+            | Self::WrongCurp(person)
+            | Self::Copies(person)
             | Self::Contact(person) => Some(person),
             Self::CareParties(ref care) | Self::Diversion(ref care) => care.person,
             Self::StudyOrder(id, _) => current(view.studies().get(id)?.person),
@@ -103,6 +113,8 @@ impl Resource {
             | Self::Triage
             | Self::Feed(_)
             | Self::Login(_)
+            | Self::Merge(_)
+            | Self::IdentityRequests(_)
             | Self::AllPeople => None,
         }
     }
@@ -110,8 +122,12 @@ impl Resource {
     /// Returns the facilities that the resource belongs to.
     pub fn facilities(&self) -> &[FacilityId] {
         match self {
-            Self::Facility(id) | Self::Place(id) | Self::Note(_, _, id) => std::slice::from_ref(id),
+            Self::Facility(id)
+            | Self::Place(id)
+            | Self::IdentityRequests(id)
+            | Self::Note(_, _, id) => std::slice::from_ref(id),
             Self::Identification(_, treating) => treating.as_slice(),
+            Self::Merge(facility) => facility.as_slice(),
             Self::StudyOrder(_, writer) => writer.as_slice(),
             Self::CareParties(care) | Self::Diversion(care) | Self::DeathInCare(_, care) => {
                 &care.facilities
@@ -202,7 +218,7 @@ impl CareParties {
     /// The first author found in the events counts as its creator.
     pub fn from_events(events: &[Event]) -> Self {
         Self {
-            person: events.iter().find_map(|event| event.kind.person()),
+            person: Event::patient_of(events),
             author: events.iter().find_map(|event| event.author),
             facilities: events.iter().filter_map(|event| event.facility).collect(),
             requested_by_patient: false,

@@ -3,8 +3,9 @@
 use super::grounds::Ground::{
     self, Admitted, AdmittedUnidentified, AnyBasis, AnyDesk, AnyStaff, AskedByPatient,
     AtOwnCounter, Attending, Author, CaseAuthor, Consulted, Covers, DocumentBasis, Emergency,
-    Feeder, IndependentBasis, OpenQuestion, OwnInstitution, Performing, PrescriptionBasis,
-    RecentHandover, Registered, RegisteredByName, Treating, WorksThere,
+    Feeder, IndependentBasis, KnowsAllDetails, OpenQuestion, OwnInstitution, Performing,
+    PrescriptionBasis, RecentHandover, Registered, RegisteredByName, StateDesk, Treating,
+    WorksThere,
 };
 use super::resource::Resource;
 use super::session::Assurance;
@@ -183,6 +184,25 @@ const REGISTRATION: Rule = Rule {
 /// Add the CURP of a patient who was registered without one.
 const FIRST_CURP: Rule = Rule { staff: &[RegisteredByName], is_encrypted: true, ..CLOSED };
 
+/// Replace or remove a wrong CURP.
+const WRONG_CURP: Rule = Rule { staff: &[KnowsAllDetails], is_encrypted: true, ..CLOSED };
+
+/// Read or undo a merge.
+const MERGE: Rule =
+    Rule { staff: &[WorksThere], nationwide: &[Role::Operator], is_encrypted: true, ..CLOSED };
+
+/// Read, confirm or decline a requested merge or change of CURP.
+const IDENTITY_REQUEST: Rule =
+    Rule { staff: &[WorksThere, StateDesk], is_encrypted: true, ..CLOSED };
+
+/// List the facilities that keep a copy of a person's details, or remove one.
+const COPIES: Rule = Rule {
+    citizens: Some(Assurance::Own),
+    is_encrypted: true,
+    journal: Journal::Before(Purpose::Booking),
+    ..CLOSED
+};
+
 /// Read a case's patient and summary.
 const CASE: Rule = Rule {
     staff: &[Treating, Consulted, CaseAuthor, AtOwnCounter],
@@ -246,6 +266,10 @@ impl Rule {
             Resource::Contact(_) => &CONTACT,
             Resource::Registration(_) => &REGISTRATION,
             Resource::FirstCurp(..) => &FIRST_CURP,
+            Resource::WrongCurp(_) => &WRONG_CURP,
+            Resource::Merge(_) => &MERGE,
+            Resource::IdentityRequests(_) => &IDENTITY_REQUEST,
+            Resource::Copies(_) => &COPIES,
             Resource::Case(_) => &CASE,
             Resource::Note(..) => &NOTE,
             Resource::StudyOrder(..) => &STUDY_ORDER,
@@ -279,6 +303,10 @@ pub(super) const ALL: &[Rule] = &[
     CONTACT,
     REGISTRATION,
     FIRST_CURP,
+    WRONG_CURP,
+    MERGE,
+    IDENTITY_REQUEST,
+    COPIES,
     CASE,
     NOTE,
     STUDY_ORDER,

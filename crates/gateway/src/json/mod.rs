@@ -308,7 +308,16 @@ pub(crate) fn message_to_json(name: &str, message: &impl prost::Message) -> Stri
 
 /// Returns whether a bytes field holds a person id, which JSON represents as a UUID.
 fn is_person_id(field: &FieldDescriptor) -> bool {
-    field.kind() == Kind::Bytes
-        && ["person", "number", "into", "merged_from", "representative", "collector"]
-            .contains(&field.name())
+    const NAMES: [&str; 9] = [
+        "person",
+        "number",
+        "into",
+        "merged_from",
+        "representative",
+        "collector",
+        "duplicate",
+        "other",
+        "different_from",
+    ];
+    field.kind() == Kind::Bytes && NAMES.contains(&field.name())
 }

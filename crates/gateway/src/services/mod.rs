@@ -77,7 +77,7 @@ pub(crate) use changes::ChangeHandler;
 pub(crate) use cluster::ClusterHandler;
 pub(crate) use consents::ConsentHandler;
 pub(crate) use debug::DebugHandler;
-pub(crate) use details::DetailsHandler;
+pub(crate) use details::{DetailsHandler, DuplicateHandler};
 pub(crate) use health::HealthHandler;
 pub(crate) use incidents::IncidentHandler;
 pub(crate) use messages::{Callbacks, Messages};

@@ -78,7 +78,16 @@ pub(super) async fn remove(
         let representative = agent.find("representative", view)?;
         Ok(Operation::EndRepresentation(EndRepresentation { person, representative }))
     };
-    person_response(&gateway.change(call, input, operation).await?)
+    let before = gateway.replica.view();
+    let changed = gateway.change(call, input, operation).await?;
+
+    // The representative's number may have been stored before it was theirs in cupo.
+    if let Ok(person) = subject.find("person", &before) {
+        let author =
+            call.caller.resolve_author(input.author.as_ref())?.ok_or(Rejection::RoleMissing)?;
+        tag_contacts_of_representatives(gateway, call, author, &before, person).await?;
+    }
+    person_response(&changed)
 }
 
 /// Returns the first day of the month in which a person comes of age. The exact day is not used,

@@ -25,8 +25,12 @@ details-invalid-language = must be es or en
 details-invalid-postcode = must have five digits, such as 06700
 details-consent-needs-witness = must be counter, telephone or paper
 details-curp-other-birth-date = has another date of birth; check that it is the patient's own and not a relative's, or correct the date
+details-curp-other-sex = belongs to a person of another sex; check that it is the patient's own and not a relative's, or correct the sex
+details-invalid-nss = an NSS has eleven digits, and the last one checks the others; compare it with the document, or leave it empty
+details-invalid-chart-number = enter up to { $count } chart numbers, each with a digit and at most { $max } letters, digits, hyphens or slashes; a CURP has its own field
+details-only-in-registration = is stored only in a facility's registration; use UpdatePatient
 details-curp-other-name = is registered under another name; check that it is the patient's own and not a relative's, or first correct that name
-details-curp-needs-birth-date = already has a record, and joining the two cannot be undone; ask the patient for their date of birth, and enter it too
+details-curp-needs-birth-date = already has a record, which may be a relative's; ask the patient for their date of birth, and enter it too
 details-has-identifier = cannot be added, because the patient already has another identifier; register them again with this CURP, and remove the wrong registration
 
 details-event-changed = personal details changed

@@ -262,6 +262,12 @@ web-citizen-postcode = Postcode
 web-citizen-save = Save
 web-citizen-details-saved = Your changes were saved.
 web-citizen-details-cleared = The details were cleared.
+web-citizen-copies = Facilities with a copy of the details
+web-citizen-copies-effect =
+    These facilities of another institution keep the name and phone that they entered. If you delete a copy, appointments
+    stay, but that facility may no longer see the name or send messages to that phone. This cannot be undone.
+web-citizen-remove-copy = Delete this copy
+web-citizen-copy-removed = The copy was deleted.
 web-citizen-how-long-kept = How long do we keep these details?
 web-citizen-kept-until = Your details are stored encrypted. They will be deleted on { $day }, unless you have an active booking or referral then.
 web-citizen-kept-limited = Your details are stored encrypted, for a limited time. Once you save any, this page shows when they will be deleted.

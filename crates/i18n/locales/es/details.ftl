@@ -21,8 +21,12 @@ details-invalid-language = debe ser es o en
 details-invalid-postcode = debe tener cinco dígitos, como 06700
 details-consent-needs-witness = debe ser en ventanilla, por teléfono o en papel
 details-curp-other-birth-date = tiene otra fecha de nacimiento; revisa que sea la del paciente y no la de un familiar, o corrige la fecha
+details-curp-other-sex = es de una persona de otro sexo; revisa que sea la del paciente y no la de un familiar, o corrige el sexo
+details-invalid-nss = un NSS tiene once dígitos, y el último verifica a los demás; compáralo con el documento o déjalo vacío
+details-invalid-chart-number = escribe hasta { $count } números de expediente, cada uno con algún dígito y hasta { $max } letras, dígitos, guiones o diagonales; una CURP va en su propio campo
+details-only-in-registration = solo se guarda en el registro de una unidad; usa UpdatePatient
 details-curp-other-name = está registrada con otro nombre; revisa que sea la del paciente y no la de un familiar, o corrige primero ese nombre
-details-curp-needs-birth-date = ya tiene un registro, y unir los dos no se puede deshacer; pregunta al paciente su fecha de nacimiento y captúrala también
+details-curp-needs-birth-date = ya tiene un registro, que podría ser de un familiar; pregunta al paciente su fecha de nacimiento y captúrala también
 details-has-identifier = no se puede agregar, porque el paciente ya tiene otro identificador; regístralo de nuevo con esta CURP y quita el registro equivocado
 
 details-event-changed = datos personales modificados

@@ -257,6 +257,12 @@ web-citizen-postcode = Código postal
 web-citizen-save = Guardar
 web-citizen-details-saved = Guardamos los cambios.
 web-citizen-details-cleared = Borramos los datos.
+web-citizen-copies = Unidades con una copia de los datos
+web-citizen-copies-effect =
+    Estas unidades de otra institución guardan el nombre y el teléfono que capturaron. Si borras una copia, las citas siguen
+    en pie, pero esa unidad podría dejar de ver el nombre y de enviar avisos a ese teléfono. No se puede deshacer.
+web-citizen-remove-copy = Borrar esta copia
+web-citizen-copy-removed = La copia se borró.
 web-citizen-how-long-kept = ¿Cuánto tiempo guardamos estos datos?
 web-citizen-kept-until = Tus datos se guardan cifrados y se borran el { $day }, salvo que entonces tengas una cita o una referencia activa.
 web-citizen-kept-limited = Tus datos se guardan cifrados y por tiempo limitado. Cuando guardes alguno, aquí verás la fecha en que se borran.

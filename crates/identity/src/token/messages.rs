@@ -11,6 +11,9 @@ use subtle::ConstantTimeEq;
 /// Domain separator for the signature of a link.
 const LINK_DOMAIN: &[u8] = b"cupo message link\0";
 
+/// Domain separator for a link that is valid only while one phone gets its messages.
+const PHONE_LINK_DOMAIN: &[u8] = b"cupo message link for a phone\0";
+
 /// Domain separator for the digits of a one-time code.
 const CODE_DOMAIN: &[u8] = b"cupo one-time code\0";
 
@@ -38,8 +41,9 @@ impl Keys {
         booking: CommitmentId,
         person: PersonId,
         revoked: Option<Moment>,
+        phone: Option<&str>,
     ) -> LinkSignature {
-        link_signature(self.current_key(), booking, person, revoked)
+        link_signature(self.current_key(), booking, person, revoked, phone)
     }
 
     /// Whether `signature` is valid for this booking's link. Every key is tried, so that links
@@ -50,11 +54,12 @@ impl Keys {
         booking: CommitmentId,
         person: PersonId,
         revoked: Option<Moment>,
+        phone: Option<&str>,
         signature: &[u8],
     ) -> bool {
-        self.keys
-            .iter()
-            .any(|(_, key)| link_signature(key, booking, person, revoked).ct_eq(signature).into())
+        self.keys.iter().any(|(_, key)| {
+            link_signature(key, booking, person, revoked, phone).ct_eq(signature).into()
+        })
     }
 
     /// Derives a six-digit one-time code from the person and the ID of the request that asks for
@@ -110,8 +115,10 @@ fn link_signature(
     booking: CommitmentId,
     person: PersonId,
     revoked: Option<Moment>,
+    phone: Option<&str>,
 ) -> LinkSignature {
-    sign_record(key, LINK_DOMAIN, booking.0, person, revoked)
+    let signature: LinkSignature = sign_record(key, LINK_DOMAIN, booking.0, person, revoked);
+    phone.map_or(signature, |it| keyed_hash(key, PHONE_LINK_DOMAIN, &[&signature, it.as_bytes()]))
 }
 
 fn pickup_code(
@@ -160,7 +167,7 @@ mod tests {
     fn unrevoked_links_and_codes_keep_their_released_values() {
         let key = Hmac::new_from_slice(b"sample").unwrap();
         let person = PersonId(std::num::NonZeroU128::MIN);
-        let signature = link_signature(&key, CommitmentId(7), person, None);
+        let signature = link_signature(&key, CommitmentId(7), person, None, None);
         assert_eq!(signature, [40, 18, 193, 16, 32, 103, 244, 112, 207, 86, 176, 148]);
         assert_eq!(pickup_code(&key, LineId(7), person, None), "553047");
     }

@@ -13,6 +13,8 @@ pub(super) enum Column {
     FirstSurname,
     SecondSurname,
     Curp,
+    ChartNumber,
+    Nss,
     BirthDate,
     Phone,
     Reason,
@@ -53,6 +55,11 @@ impl table::Column for Column {
             "segundo apellido", "apellido materno", "ap. materno", "a. materno", "materno",
         ]),
         (Self::Curp, &["CURP", "CURP del paciente"]),
+        (Self::ChartNumber, &[
+            "expediente", "número de expediente", "no. de expediente", "núm. de expediente", "exp",
+            "no. exp", "expediente clínico", "chart number", "chart",
+        ]),
+        (Self::Nss, &["NSS", "número de seguridad social", "número de seguro social"]),
         (Self::BirthDate, &[
             "fecha de nacimiento", "nacimiento", "fecha nac.", "f. nac.", "f. de nacimiento",
             "date of birth", "birth date",

@@ -1,15 +1,15 @@
-//! Reads a row's patient. A mistyped phone or date of birth is left out with a remark, because the
-//! patient will come anyway. No message quotes a cell.
+//! Reads a row's patient. A mistyped phone, date of birth, chart number or NSS is left out with a
+//! remark, because the patient will come anyway. No message quotes a cell.
 
 use super::columns::{Column, Row};
 use crate::normalize::normalize;
 use crate::values::date::{DateOrder, birth_interpretations};
 use crate::values::parse_curp;
 use api::AGE_YEARS_MAX;
-use api::convert::details::{canonical, normalize_phone};
+use api::convert::details::{canonical, normalize_phone, parse_chart_numbers};
 use api::v1::PersonDetails;
 use i18n::{Texts, t};
-use identity::{Curp, Day};
+use identity::{Curp, Day, Nss};
 use ledger::model::DetailField;
 
 /// What clerks write in place of a name in an unused slot.
@@ -94,7 +94,28 @@ pub(super) fn details(
         None if is_filler(text) => {}
         None => remarks.push(t!("import-visit-phone-dropped").into()),
     }
+
+    let text = row.get(Column::ChartNumber);
+    match parse_chart_numbers(&[text.to_owned()]) {
+        Ok(numbers) => details.chart_numbers = numbers,
+        Err(_) if is_filler(text) => {}
+        Err(_) => remarks.push(t!("import-visit-chart-number-dropped").into()),
+    }
+
+    let text = row.get(Column::Nss);
+    match nss(text) {
+        Some(nss) => details.nss = nss,
+        None if is_filler(text) => {}
+        None => remarks.push(t!("import-visit-nss-dropped").into()),
+    }
     Ok(details)
+}
+
+/// Returns a valid NSS as eleven digits. A spreadsheet drops its leading zero.
+fn nss(text: &str) -> Option<String> {
+    let digits = text.replace([' ', '-'], "");
+    let digits = if digits.len() == 10 { format!("0{digits}") } else { digits };
+    Nss::parse(&digits).is_ok().then_some(digits)
 }
 
 /// Returns the reading that agrees with the CURP, or else the one in the sheet's order. A year of

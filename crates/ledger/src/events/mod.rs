@@ -62,3 +62,13 @@ pub struct ProvidedCare {
     /// The slot's start, or the patient's arrival at the bed.
     pub start: Moment,
 }
+
+impl Event {
+    /// Returns the patient of a booking or referral that has these events.
+    #[must_use]
+    pub fn patient_of(events: &[Self]) -> Option<PersonId> {
+        let is_reassignment = |it: &&Self| matches!(it.kind, EventKind::BookingReassigned { .. });
+        let latest = events.iter().rfind(is_reassignment);
+        latest.into_iter().chain(events).find_map(|event| event.kind.person())
+    }
+}

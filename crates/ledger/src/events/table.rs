@@ -230,6 +230,13 @@ pub enum EventKind {
         /// The facility's reason for the dispute. Absent in events of older releases.
         2 maybe reason: Option<Text<REASON_BYTES_MAX>>,
     },
+    /// A merge was undone, and a hold or booking went to the other record.
+    750 BookingReassigned {
+        /// The commitment.
+        1 one commitment: CommitmentId,
+        /// Its patient from now on.
+        2 one person: PersonId,
+    },
     /// A commitment ended.
     36 Ended {
         /// The commitment.
@@ -310,9 +317,23 @@ pub enum EventKind {
         /// The record.
         1 one person: PersonId,
     },
-    /// A patient's record was separated from the person as whom they were wrongly identified.
+    /// A staff member declined a proposed change of a record's identity.
+    751 IdentityChangeDeclined {
+        /// The record.
+        1 one person: PersonId,
+    },
+    /// Staff said that two similar patients are two people, or took that back.
+    752 MarkedDifferent {
+        /// One patient.
+        1 one person: PersonId,
+        /// The other.
+        2 one other: PersonId,
+        /// Whether they are different.
+        3 one different: bool,
+    },
+    /// A patient's record was separated from the person with whom it was wrongly merged.
     78 IdentificationUndone {
-        /// The patient, who is unidentified again.
+        /// The patient, who has their own record again.
         1 one person: PersonId,
         /// The person whose identity they had.
         2 one from: PersonId,

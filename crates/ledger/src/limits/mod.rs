@@ -360,6 +360,16 @@ pub const REPRESENTATION_DAYS_MAX: u16 = 6_575;
 /// How long a merge or a new CURP waits for a second staff member: a week covers every shift.
 pub const IDENTITY_PROPOSAL_SECONDS: u64 = 7 * 86_400;
 
+/// How long a merge can be undone. A wrong one usually shows at either patient's next visit.
+pub const MERGE_UNDO_SECONDS: u64 = 30 * 86_400;
+
+/// The most records that undoing a merge gives to one patient: far more than a month's care.
+pub const RETURNED_RECORDS_MAX: usize = 1_024;
+
+/// The most people whom one record lists as different. The oldest is dropped, and staff are asked
+/// about that pair again.
+pub const DIFFERENT_PEOPLE_MAX: usize = 64;
+
 /// Maximum lines per command of an institution's affiliation feed.
 pub const FEED_LINES_MAX: usize = 256;
 

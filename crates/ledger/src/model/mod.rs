@@ -105,6 +105,7 @@ pub use people::details::{
 };
 pub use people::envelope::{Envelope, EnvelopeKey, EnvelopeKeys, Fingerprint, Sealed};
 pub use people::identification::Identification;
+pub use people::merge::{DifferentPeople, FormerRecord, Merge, PatientRecord};
 pub use people::person::{
     Affiliation, Coverage, Credential, CredentialStatus, Link, Person, PersonExtras, PersonId,
     PersonStatus,

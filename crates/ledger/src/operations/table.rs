@@ -128,6 +128,20 @@ macro_rules! each_operation {
     144 RecordDisclosures: STAFF_AND_PATIENTS, PatientDetails;
     /// Add, replace or remove a person's registration at a facility.
     145 PutRegistration: STAFF, FacilityPatients;
+    /// Register a facility's patient who has no identifier.
+    750 RegisterOwnPatient: STAFF, OwnPatients;
+    /// Remove a facility's copy of a person's details, at their request.
+    751 RemoveCopy: STAFF_AND_PATIENTS, CopyRemoval;
+    /// Merge two patients of a facility.
+    752 MergePatients: STAFF, RecordRepair;
+    /// Undo a merge.
+    753 UndoMerge: STAFF, RecordRepair;
+    /// Record that two similar patients are two people.
+    754 MarkDifferent: STAFF, RecordRepair;
+    /// Replace or remove a wrong CURP.
+    755 ReplaceCurp: STAFF, RecordRepair;
+    /// Decline a proposed change of identity.
+    756 DeclineIdentityChange: STAFF, RecordRepair;
     /// Record a consent.
     70 GrantConsent: STAFF_AND_PATIENTS, Base;
     /// Revoke a consent.

@@ -24,6 +24,12 @@ impl Ledger {
         self.state().details.get(person)
     }
 
+    /// As [`Ledger::details`], but faster, for an ID that is known to be current.
+    #[must_use]
+    pub fn details_of_current(&self, person: PersonId) -> Option<&PersonDetails> {
+        self.state().details.get(person).filter(|_| self.stores_details())
+    }
+
     /// Iterates over a person's registrations at a facility and at those merged into it.
     pub fn registrations_at(
         &self,

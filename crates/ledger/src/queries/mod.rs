@@ -7,6 +7,7 @@ pub(crate) mod codes;
 pub(crate) mod details;
 mod emergency_queues;
 mod incidents;
+mod merges;
 mod messages;
 mod notes;
 mod offline;

@@ -13,7 +13,7 @@ use alloc::vec::Vec;
 
 /// An institution that covers a person, and the person's affiliation with it. The affiliation is
 /// `None` if the person is unaffiliated and the policy assigns unaffiliated people to this
-/// institution.
+/// institution, or if it registered them by name.
 pub type CoveringInstitution<'a> = (InstitutionCode, Option<&'a Affiliation>);
 
 /// The patient and options of a booking request, from which its legal basis is determined.

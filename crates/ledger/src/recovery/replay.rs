@@ -10,12 +10,12 @@ use crate::ledger::Ledger;
 use crate::limits::AGENDA_ID_RESTORE_GAP;
 use crate::model::{
     AddedField, AgendaId, Basis, BasisKind, CallerContext, Commitment, CommitmentExtras,
-    CommitmentId, ConsentId, Moment, PackedExtras, Person, PersonId, Place, Representation,
-    Revision, Status,
+    CommitmentId, ConsentId, Moment, PackedExtras, PatientRecord, Person, PersonId, Place,
+    Representation, Revision, Status,
 };
 use crate::operations::{
-    BlockSlots, ConfirmCapacity, EndLogins, EndRepresentation, ErasePerson, MergePersons,
-    PublishAgenda, RaiseLevel, WithdrawAgenda,
+    BlockSlots, ConfirmCapacity, EndLogins, EndRepresentation, ErasePerson, MarkDifferent,
+    MergePersons, PublishAgenda, RaiseLevel, WithdrawAgenda,
 };
 use crate::state::{ApplyContext, State};
 use alloc::vec::Vec;
@@ -135,12 +135,14 @@ impl ApplyContext<'_> {
                 }
                 exists
             }
-            EventKind::Represented(item) => item.record(self).is_ok(),
-            EventKind::PersonsMerged { person, into } => self.replay_merge(*person, *into),
-            EventKind::IdentificationUndone { person, .. } => self.replay_separation(*person),
-            EventKind::PersonDied { person, mistake } => {
-                self.replay_death(*person, mistake.is_some())
-            }
+            EventKind::Represented(_)
+            | EventKind::RepresentationEnded(_)
+            | EventKind::MarkedDifferent { .. }
+            | EventKind::BookingReassigned { .. }
+            | EventKind::PersonsMerged { .. }
+            | EventKind::IdentificationUndone { .. }
+            | EventKind::PersonDied { .. }
+            | EventKind::PersonErased { .. } => self.replay_person_change(&event.kind),
             EventKind::EnvelopeShredded { commitment, .. } => {
                 self.destroy_envelope(*commitment);
                 true
@@ -162,14 +164,11 @@ impl ApplyContext<'_> {
             &EventKind::AgendaWithdrawn { agenda } => WithdrawAgenda { agenda }.apply(self).is_ok(),
             &EventKind::TokensRevoked { of } => EndLogins { author: of }.apply(self).is_ok(),
             &EventKind::LevelRaised { level } => RaiseLevel { to: level }.apply(self).is_ok(),
-            &EventKind::PersonErased { person } => ErasePerson { person }.apply(self).is_ok(),
-            &EventKind::RepresentationEnded(Representation { person, representative, .. }) => {
-                EndRepresentation { person, representative }.apply(self).is_ok()
-            }
             // These events lack the data to rebuild their change.
             EventKind::PersonRegistered { .. }
             | EventKind::PersonLinked { .. }
             | EventKind::IdentityChangeProposed { .. }
+            | EventKind::IdentityChangeDeclined { .. }
             | EventKind::AffiliationChanged { .. }
             | EventKind::CredentialChanged { .. }
             | EventKind::FeedApplied { .. }
@@ -190,6 +189,29 @@ impl ApplyContext<'_> {
         }
     }
 
+    fn replay_person_change(&mut self, kind: &EventKind) -> bool {
+        match kind {
+            EventKind::Represented(item) => item.record(self).is_ok(),
+            &EventKind::MarkedDifferent { person, other, different } => {
+                MarkDifferent { person, other, different }.apply(self).is_ok()
+            }
+            &EventKind::BookingReassigned { commitment, person } => {
+                self.state.reassign_booking(commitment, person);
+                true
+            }
+            EventKind::PersonsMerged { person, into } => self.replay_merge(*person, *into),
+            EventKind::IdentificationUndone { person, .. } => self.replay_separation(*person),
+            EventKind::PersonDied { person, mistake } => {
+                self.replay_death(*person, mistake.is_some())
+            }
+            &EventKind::PersonErased { person } => ErasePerson { person }.apply(self).is_ok(),
+            &EventKind::RepresentationEnded(Representation { person, representative, .. }) => {
+                EndRepresentation { person, representative }.apply(self).is_ok()
+            }
+            _ => false,
+        }
+    }
+
     fn replay_revocation(&mut self, id: ConsentId, event: &Event) -> bool {
         let consents = &mut self.state.legal_bases.consents;
         consents.update(id.0, |consent| consent.revoked = event.moment).is_some()
@@ -207,10 +229,33 @@ impl ApplyContext<'_> {
 
     /// Undoes an identification. Its effects on bookings and details have events of their own.
     fn replay_separation(&mut self, patient: PersonId) -> bool {
+        if self.state.people.record(patient).and_then(Person::merge).is_some() {
+            return self.replay_undone_merge(patient);
+        }
+
         let Some((person, _)) = self.state.split_record(patient) else { return false };
         self.revoke_links_about(patient);
         self.revoke_links_about(person);
         true
+    }
+
+    /// The journal says which bookings went back, but not which other later records did.
+    fn replay_undone_merge(&mut self, duplicate: PersonId) -> bool {
+        let merge = self.state.people.record(duplicate).and_then(Person::merge).cloned();
+        let Some(merge) = merge else { return false };
+
+        let later = self.state.records_since(&merge);
+        self.state.split_merge(duplicate, &merge);
+        for record in &merge.duplicate.records {
+            if let PatientRecord::OwnReferral { referral } = *record
+                && self.state.referrals.find(referral).is_ok()
+            {
+                self.state.update_referral(referral, |it| it.person = Some(duplicate));
+            }
+        }
+        self.end_sessions_and_links(duplicate);
+        self.end_sessions_and_links(merge.into);
+        later.iter().all(|record| matches!(record, PatientRecord::OwnBooking { .. }))
     }
 
     /// Records or undoes a death. Its effects have events of their own.

@@ -35,7 +35,7 @@ pub enum Withdrawal {
     /// A person's credential (health card) changed. Every such change is applied again, so that a
     /// lost card's number is never reissued.
     Credential,
-    /// An identifier was unlinked from a person, or an identification was undone.
+    /// An identifier was unlinked from a person, or an identification or merge was undone.
     Identifier,
     /// Personal data was corrected or removed: details, a summary, an envelope, a document or a
     /// display name.
@@ -86,6 +86,8 @@ impl Withdrawal {
             | EventKind::PersonRegistered { .. }
             | EventKind::PersonLinked { .. }
             | EventKind::IdentityChangeProposed { .. }
+            | EventKind::IdentityChangeDeclined { .. }
+            | EventKind::MarkedDifferent { .. }
             | EventKind::PersonsMerged { .. }
             | EventKind::AffiliationChanged { .. }
             | EventKind::FeedApplied { .. }
@@ -233,13 +235,7 @@ impl ApplyContext<'_> {
                 self.record_consent_review(*consent, *review);
             }
             EventKind::ConsentAnswered { request, consent: None, .. } => {
-                let dependents = &self.state.legal_bases.dependents;
-                let holds: Vec<CommitmentId> =
-                    dependents.commitments_of(BasisKind::ConsentRequest, request.0).collect();
-                self.expire_consent_request(*request);
-                for hold in holds {
-                    self.withdraw_group(hold);
-                }
+                self.refuse_consent_request(*request);
             }
             EventKind::OrderEnded { order, person } => {
                 let is_erased = self.state.people.person(*person) == Err(Rejection::PersonErased);
@@ -298,7 +294,10 @@ impl ApplyContext<'_> {
                 self.replace_credential(*person, Credential { generation, until, status });
             }
             EventKind::PersonUnlinked { person, .. } => self.copy_identifiers(*person, latest),
-            EventKind::IdentificationUndone { person, .. } => self.separate_patient(*person),
+            EventKind::IdentificationUndone { person, .. } => {
+                self.separate_patient(*person);
+                self.repeat_undone_merge(*person, latest);
+            }
             EventKind::PersonDied { person, mistake: None } => {
                 drop(RecordDeath { person: *person, mistake: None }.apply(self));
             }

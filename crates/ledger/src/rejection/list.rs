@@ -451,6 +451,16 @@ pub enum Rejection {
     150 IdentityInUse,
     /// The referral has no such identification or death that can be undone.
     129 NothingToCorrect,
+    /// No merge of this record can be undone any more.
+    490 MergeFinal,
+    /// The record was merged again, and that merge must be undone first.
+    491 LaterMerge,
+    /// A record that came after the merge is assigned to neither patient, or to both.
+    492 RecordsUnassigned,
+    /// The record has no CURP, or the CURP's holder has used it too.
+    493 RecordInUse,
+    /// The caller took this permission, so someone else must review it.
+    494 OwnPermission,
 
     // Staff accounts.
     /// No such account.

@@ -58,7 +58,7 @@ impl Codes {
         self.digest = self.digest.plus(record_hash(0, &(person, code)));
     }
 
-    fn remove(&mut self, person: PersonId) {
+    pub fn remove(&mut self, person: PersonId) {
         if let Some(code) = self.by_person.remove(&person) {
             self.order.remove(&(code.issued, person));
             self.digest = self.digest.minus(record_hash(0, &(person, code)));

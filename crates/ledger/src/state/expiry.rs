@@ -105,6 +105,7 @@ impl ApplyContext<'_> {
         }
         self.state.changes.evict(self.moment);
         self.expire_details();
+        self.state.evict_final_merges();
         self.fire_care_timers();
         self.evict_ended_commitments(EXPIRIES_PER_ENTRY_MAX + 2 * HOLD_ITEMS_MAX * commands);
         self.evict_past_cancellations();

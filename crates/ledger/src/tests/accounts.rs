@@ -354,6 +354,23 @@ fn ended_cover_can_be_taken_once_more_in_an_emergency() {
 }
 
 #[test]
+fn manager_cannot_review_a_permission_that_they_took() {
+    let mut script = check("0 o1 level 12 => ok");
+    script.send(OPERATOR, invitation(10, Role::Facility, 0, true)).unwrap();
+    script.accept(10).unwrap();
+    let limit = SetAccountPermissions { username: username(10), permissions: Some(Permissions(0)) };
+    script.send(OPERATOR, Operation::SetAccountPermissions(limit)).unwrap();
+    let manager = Author { principal: 10, role: Role::Facility };
+    script.send(manager, take_deaths()).unwrap();
+
+    let end = EndTakenPermission { username: username(10), permission: Permission::Deaths };
+    let end = Operation::EndTakenPermission(end);
+    assert_eq!(script.send(manager, end.clone()), Err(Rejection::OwnPermission));
+    assert!(script.ledger.has_unreviewed_permissions(FacilityId(0)));
+    script.send(OPERATOR, end).unwrap();
+}
+
+#[test]
 fn permission_changes_are_replayed_and_survive_a_rollback() {
     let mut script = script_with_pharmacist();
     let end = EndTakenPermission { username: username(10), permission: Permission::Deaths };

@@ -7,7 +7,7 @@
 //! one. Patient details and case summaries depend on the key that encrypted them.
 
 use ledger::View;
-use ledger::model::{Link, PersonDetails};
+use ledger::model::{Link, Merge, PersonDetails};
 use std::collections::{BTreeMap, BTreeSet};
 use std::num::NonZeroU8;
 
@@ -111,6 +111,8 @@ pub fn count_dependents(view: &View) -> BTreeMap<u8, KeyDependents> {
         let details = if is_survivor { view.details(id) } else { None };
         let details =
             details.into_iter().flat_map(PersonDetails::values).map(|value| value.key_version());
+        let remembered = person.merge().into_iter().flat_map(Merge::values);
+        let details = details.chain(remembered.map(|value| value.key_version()));
         for version in tokens.chain(details).collect::<BTreeSet<u8>>() {
             counts.entry(version).or_default().people += 1;
         }

@@ -5,14 +5,17 @@ use super::value::enum_values;
 use ledger::model::{
     Acceptance, Action, Affiliation, Attestation, Channel, Cohort, Consent, ConsentDispute,
     ConsentProxy, ConsentRequest, ConsentReview, Coverage, Credential, CredentialStatus,
-    DeathEffects, Detour, Disposition, EndedBooking, EndedLine, EndedReferral, EndedWait, Envelope,
-    Evidence, EvidenceRules, ExportKind, Feeders, Identification, IdentityChange, IdentityProposal,
-    JudicialOrder, Justification, JustificationReason, Link, Person, PersonExtras, PersonStatus,
-    Policy, Purpose, Representation, RepresentationKind, Representatives, Routing, Rule, Scope,
-    Sex, Triage, UndoneDeath, Witnesses,
+    DeathEffects, Detour, DifferentPeople, Disposition, EndedBooking, EndedLine, EndedReferral,
+    EndedWait, Envelope, Evidence, EvidenceRules, ExportKind, Feeders, FormerRecord,
+    Identification, IdentityChange, IdentityProposal, JudicialOrder, Justification,
+    JustificationReason, Link, Merge, PatientRecord, Person, PersonExtras, PersonStatus, Policy,
+    Purpose, Representation, RepresentationKind, Representatives, Routing, Rule, Scope, Sex,
+    Triage, UndoneDeath, Witnesses,
 };
 use ledger::operations::{
-    CloseConsentDispute, CountersignConsent, DisputeConsent, EndRepresentation,
+    CloseConsentDispute, CountersignConsent, DeclineIdentityChange, DisputeConsent,
+    EndRepresentation, MarkDifferent, MergePatients, RegisterOwnPatient, RemoveCopy, ReplaceCurp,
+    UndoMerge,
 };
 use ledger::{Crossing, Denial, Feed, ProvidedCare};
 
@@ -24,9 +27,26 @@ messages! {
     PersonExtras {
         1 many affiliations, 2 many links, 3 maybe merged_into, 4 many merged_from, 5 added died,
         6 added representatives, 20 added death_effects, 30 added links_revoked,
-        31 added identification, 35 added proposal, 36 added identified
+        31 added identification, 35 added proposal, 36 added identified, 40 added registrar,
+        41 added different_people, 42 added merge
     }
-    IdentityProposal { 1 one change, 2 one author, 3 one expires }
+    IdentityProposal { 1 one change, 2 one author, 3 one expires, 10 added facility }
+    DifferentPeople { 1 many all }
+    Merge {
+        1 one into, 2 one time, 3 maybe facility, 4 one status, 5 one next_commitment,
+        6 one duplicate, 7 one survivor
+    }
+    FormerRecord {
+        1 many merged_from, 2 many links, 3 many affiliations, 4 maybe credential, 5 maybe details,
+        6 many consents, 7 many orders, 8 many representations, 9 many records, 10 many shared_waits
+    }
+    RegisterOwnPatient { 1 one person, 2 one facility }
+    RemoveCopy { 1 one person, 2 one facility }
+    MergePatients { 1 one duplicate, 2 one into }
+    UndoMerge { 1 one duplicate, 2 many returned, 3 many kept }
+    MarkDifferent { 1 one person, 2 one other, 3 one different }
+    ReplaceCurp { 1 one person, 2 maybe link, 3 one holder }
+    DeclineIdentityChange { 1 one person }
     Identification {
         1 many referrals, 2 many links, 3 many consents, 4 many orders, 5 many fields,
         6 one person_had_died, 7 maybe outsider, 8 maybe stated_age
@@ -96,10 +116,21 @@ choices! {
     IdentityChange {
         1 MergeInto { 1 one into },
         2 AddCurp { 1 one link },
+        3 NewCurp { 1 maybe link },
+    }
+    PatientRecord {
+        1 OwnBooking { 1 one commitment },
+        2 OwnReferral { 1 one referral },
+        3 OwnWait { 1 one service },
+        4 OwnStudy { 1 one study },
+        5 OwnLine { 1 one line },
+        6 OwnDocument { 1 one document },
+        7 OwnRequest { 1 one request },
+        8 OwnCurp {},
     }
 }
 
-choice_messages!(IdentityChange);
+choice_messages!(IdentityChange, PatientRecord);
 
 enum_values! {
     PersonStatus, Coverage, CredentialStatus, Purpose, Action, Channel, Triage, Disposition,

@@ -297,6 +297,9 @@ pub(super) fn index_keys(event: &Event, ordinal: u32) -> impl Iterator<Item = Ve
         let when = if *start == Moment::ZERO { event.moment } else { *start };
         of_facility = event.facility.map(|at| key::facility_booking_key(at, when, id));
     }
+    if let EventKind::BookingReassigned { commitment, person } = event.kind {
+        of_person = Some(key::person_booking_key(person, event.revision, commitment));
+    }
     let trails = AuditTrailKey::for_event(event)
         .map(move |trail| key::trail_event_key(trail, event.revision, ordinal));
     [person_key, merged, commitment_key, referral_key, of_person, of_facility]

@@ -4,7 +4,7 @@ use super::error::HistoryError;
 use super::lookup::EventReader;
 use super::{ENTRY_EVENTS_MAX, History, PAGE_ENTRIES_MAX, key};
 use ledger::model::{CommitmentId, FacilityId, Moment, PersonId, Revision};
-use ledger::{Event, View};
+use ledger::{Event, EventKind, View};
 use std::sync::atomic::Ordering;
 use store::index::{Index, IndexError, KeyValue};
 
@@ -92,6 +92,22 @@ pub struct HistoryEntry {
     pub events: Vec<Event>,
 }
 
+impl HistoryEntry {
+    /// Returns the booking's patient.
+    #[must_use]
+    pub fn person(&self) -> Option<PersonId> {
+        Event::patient_of(&self.events)
+    }
+
+    /// Returns when the booking last went to another patient, and to whom.
+    fn reassignment(&self) -> Option<(Revision, PersonId)> {
+        self.events.iter().rev().find_map(|event| match event.kind {
+            EventKind::BookingReassigned { person, .. } => Some((event.revision, person)),
+            _ => None,
+        })
+    }
+}
+
 impl History {
     /// Returns a page of history, up to the revision that the index has reached.
     ///
@@ -139,14 +155,21 @@ fn read_page(
     let range = PageRange::for_query(reader.index, query)?;
     match query.subject {
         HistorySubject::Commitment(commitment) => events_page(reader, &range, commitment),
-        HistorySubject::Person(_) => {
+        HistorySubject::Person(person) => {
             let merged: Vec<_> =
                 query.merged_person_ids.iter().map(|id| key::person_prefix(*id)).collect();
-            bookings_page(reader, &range, &merged, |_| true)
+            // A reassigned booking is indexed under each patient that it has had.
+            let is_current = |key: &[u8], entry: &HistoryEntry| {
+                entry.reassignment().is_none_or(|(revision, owner)| {
+                    (owner == person || query.merged_person_ids.contains(&owner))
+                        && key == key::person_booking_key(person, revision, entry.commitment)
+                })
+            };
+            bookings_page(reader, &range, &merged, |_| true, is_current)
         }
         HistorySubject::Facility { facility, until, .. } => {
             let end = key::facility_start_key(facility, until);
-            bookings_page(reader, &range, &[], |key| key < end.as_slice())
+            bookings_page(reader, &range, &[], |key| key < end.as_slice(), |_, _| true)
         }
     }
 }
@@ -260,6 +283,7 @@ fn bookings_page(
     range: &PageRange,
     merged: &[Vec<u8>],
     within: impl Fn(&[u8]) -> bool,
+    is_listed: impl Fn(&[u8], &HistoryEntry) -> bool,
 ) -> Result<HistoryPage, HistoryError> {
     let pairs = range.read(reader.index, merged)?;
     let last = pairs.last().map(|(key, _)| key.as_slice()).filter(|key| within(key));
@@ -275,8 +299,9 @@ fn bookings_page(
         let events = reader.read(&more_pairs, range.revision)?;
         // All pages are read as of the first page's revision. Skip a commitment that was granted
         // later, which has no events up to that revision.
-        if !events.is_empty() {
-            entries.push(HistoryEntry { commitment, events });
+        let entry = HistoryEntry { commitment, events };
+        if !entry.events.is_empty() && is_listed(key, &entry) {
+            entries.push(entry);
         }
     }
     Ok(HistoryPage { entries, next, revision: range.revision })

@@ -1,6 +1,6 @@
 //! The page on which a patient, or their representative, sees, changes and clears their details.
 
-use super::{clinic, phone};
+use super::{clinic, copies, phone};
 use crate::components::{hours, layout};
 use crate::request::calls::{linearizable, reference_by_id};
 use crate::request::context::RequestContext;
@@ -108,6 +108,7 @@ async fn show(context: &RequestContext<'_>, failure: Option<&PageError>) -> Page
     let notices = [
         ("saved", t!("web-citizen-details-saved")),
         ("cleared", t!("web-citizen-details-cleared")),
+        ("copy_removed", t!("web-citizen-copy-removed")),
         ("verified", t!("web-citizen-phone-now-verified")),
     ];
     let clear = Button::submit(t!(context, "web-citizen-yes-clear")).danger();
@@ -119,6 +120,7 @@ async fn show(context: &RequestContext<'_>, failure: Option<&PageError>) -> Page
         @if let Some(details) = &details { (phone::status(context, details)) }
         (ui::panel(form(context, &values, failure)))
         (clinic_card(context, clinic.as_ref()))
+        (copies::render(context).await?)
         (Card::new(t!(context, "web-citizen-how-long-kept")).body(html! {
             @if let Some(day) = stored.expire_time.map(|it| context.format_date(it, NO_FACILITY)) {
                 (t!(context, "web-citizen-kept-until", day))

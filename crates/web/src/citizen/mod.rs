@@ -7,6 +7,7 @@ mod calendar_entry;
 mod check;
 mod clinic;
 mod consents;
+mod copies;
 mod credential;
 mod details;
 mod family;
@@ -64,6 +65,7 @@ routes! {
     GET "details" => details::page;
     POST "details" => details::save;
     POST "forget" => details::clear;
+    POST "forget-copy" => copies::remove;
     GET "clinic" => clinic::page;
     POST "clinic" => clinic::save;
     POST "code" => phone::send_code;

@@ -66,7 +66,7 @@ impl PatientsByCase {
             )
             .with_some(
                 t!(context, "web-desk-sex"),
-                summary.and_then(|it| sex(context, it)).map(capitalize),
+                summary.and_then(|it| sex(context, it.sex())).map(capitalize),
             )
             .with_some(
                 t!(context, "web-patient-reason-label"),
@@ -128,7 +128,7 @@ impl RequestContext<'_> {
     /// Formats an age and sex as `70 años · mujer`, omitting what is unknown.
     pub fn age_and_sex(&self, summary: &v1::CaseSummary) -> String {
         let age = age(self, summary);
-        age.as_deref().into_iter().chain(sex(self, summary)).collect::<Vec<_>>().join(" · ")
+        age.as_deref().into_iter().chain(sex(self, summary.sex())).collect::<Vec<_>>().join(" · ")
     }
 
     /// Renders the delivery status of the latest message to a patient.
@@ -178,6 +178,12 @@ pub fn phone(context: &RequestContext<'_>, patient: &v1::PatientMatch) -> String
     }
 }
 
+/// Formats a patient's chart numbers as `Exp. 19-0441`, if they have any.
+pub fn chart(context: &RequestContext<'_>, details: &v1::PersonDetails) -> Option<String> {
+    let numbers = Some(details.chart_numbers.join(", ")).filter(|it| !it.is_empty())?;
+    Some(t!(context, "web-patient-chart-short", numbers))
+}
+
 pub fn death_tag(context: &RequestContext<'_>, patient: &v1::PatientMatch) -> Markup {
     ui::optional(patient.deceased.then(|| Tag::warning(t!(context, "web-patient-deceased"))))
 }
@@ -205,7 +211,7 @@ pub fn facts(context: &RequestContext<'_>, patient: &v1::PatientMatch) -> Facts 
 
     Facts::default()
         .with_some(t!(context, "web-patient-age-label"), age(context, &summary))
-        .with_some(t!(context, "web-desk-sex"), sex(context, &summary).map(capitalize))
+        .with_some(t!(context, "web-desk-sex"), sex(context, summary.sex()).map(capitalize))
         .with_some(t!(context, "web-patient-birth"), birth_date(context, details))
 }
 
@@ -217,8 +223,8 @@ fn age(context: &RequestContext<'_>, summary: &v1::CaseSummary) -> Option<String
     })
 }
 
-fn sex(context: &RequestContext<'_>, summary: &v1::CaseSummary) -> Option<&'static str> {
-    match summary.sex() {
+pub fn sex(context: &RequestContext<'_>, sex: Sex) -> Option<&'static str> {
+    match sex {
         Sex::Female => Some(t!(context, "web-patient-female")),
         Sex::Male => Some(t!(context, "web-patient-male")),
         Sex::Unspecified => None,

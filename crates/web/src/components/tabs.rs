@@ -65,6 +65,7 @@ pub enum Tab {
     Patients,
     /// The search among all of the facility's patients.
     Find,
+    Duplicates,
     Referrals,
     Day,
     Week,
@@ -99,6 +100,10 @@ impl Tab {
             Self::Find => {
                 (t!("web-ward-tab-patients"), &["find", "patient", "details", "waiting-list"])
             }
+            Self::Duplicates => (
+                t!("web-duplicates-tab"),
+                &["duplicates", "merge", "merges", "unmerge", "identity-requests"],
+            ),
             Self::Referrals => (
                 t!("web-referral-all"),
                 &["referrals", "referral", "referral-note", "referral-return", "referral-print"],
@@ -146,7 +151,7 @@ impl Tab {
             Self::Desk | Self::Requests => Icon::Ambulance,
             Self::Beds => Icon::Bed,
             Self::Status => Icon::Live,
-            Self::Patients | Self::Day => Icon::People,
+            Self::Patients | Self::Day | Self::Duplicates => Icon::People,
             Self::Referrals | Self::Inbox => Icon::Swap,
             Self::Find => Icon::Find,
             Self::Week => Icon::Calendar,
@@ -216,7 +221,7 @@ fn ward_tabs(job: Job, is_manager: bool, has_beds: bool) -> Vec<Tab> {
         Job::Nurse => vec![Beds, Patients, Status, Day],
         Job::WardDoctor => vec![Beds, Patients, Referrals, Status, Studies, Documents],
         Job::ClinicDoctor => vec![Day, Find, Inbox, Week, Requests, Referrals, Studies, Documents],
-        Job::Receptionist => vec![Day, Find, Week, Calls, Requests],
+        Job::Receptionist => vec![Day, Find, Week, Calls, Requests, Duplicates],
         Job::Pharmacist => vec![Medicines, Stock],
         Job::Laboratory => vec![Studies, Day, Documents, Find],
         Job::Administrator => vec![Hospital, Week, Status, Import],
@@ -239,8 +244,8 @@ fn ward_tabs(job: Job, is_manager: bool, has_beds: bool) -> Vec<Tab> {
 pub fn ward_sections(has_beds: bool) -> Vec<Tab> {
     use Tab::*;
     let tabs = vec![
-        Beds, Patients, Referrals, Inbox, Status, Day, Find, Week, Calls, Hospital, Medicines,
-        Stock, Studies, Documents, Report, Import,
+        Beds, Patients, Referrals, Inbox, Status, Day, Find, Duplicates, Week, Calls, Hospital,
+        Medicines, Stock, Studies, Documents, Report, Import,
     ];
     if has_beds { tabs } else { without_beds(tabs) }
 }

@@ -8,6 +8,7 @@ use crate::components::recovery::{self, Part};
 use crate::components::tabs::BOARD_URL;
 use crate::components::{booking, card};
 use crate::limits::ROWS_MAX;
+use crate::patient::duplicates;
 use crate::referrals;
 use crate::request::calls::FacilityDirectory;
 use crate::request::cases::Case;
@@ -213,6 +214,7 @@ pub async fn render_home(context: &RequestContext<'_>, found: Markup) -> PageRes
     let follow_ups = referrals::worklist::render_links(context).await;
     let demo_person = card::demo_person(context).await;
     let (restored, _) = Box::pin(recovery::render(context, Part::Referrals)).await;
+    let requests = Box::pin(duplicates::requests::render_alert(context)).await;
     let cases = Case::all(context);
     let owners = lists.visible_referrals().map(|entry| &entry.owner_facility);
     let wards = lists.visible_referrals().filter_map(|it| Some(&it.acknowledgement.as_ref()?.ward));
@@ -237,7 +239,7 @@ pub async fn render_home(context: &RequestContext<'_>, found: Markup) -> PageRes
         },
     };
     let body = html! {
-        (found) (outcome::warnings(context)) (start) (restored) (follow_ups)
+        (found) (outcome::warnings(context)) (start) (restored) (follow_ups) (requests)
         (home.render(context)) (sidebar(context, Some(&home.lists)))
     };
     let page = Page::new(&facility.display_name).wide().live("live");

@@ -165,6 +165,8 @@ pub fn contact(
     let phone = ui::telephone(&patients::phone(context, patient));
     let facts = Facts::default()
         .with(t!(context, "web-desk-mobile"), phone)
+        .with_some(t!(context, "web-patient-chart"), details.map(|it| it.chart_numbers.join(", ")))
+        .with_some(t!(context, "web-patient-nss"), details.map(|it| &it.nss))
         .with_some(t!(context, "web-clinic-details-email"), details.map(|it| &it.email))
         .with_some(t!(context, "web-clinic-details-postcode"), details.map(|it| &it.postcode));
     let rows = person

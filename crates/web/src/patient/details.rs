@@ -1,27 +1,32 @@
 //! Entering and correcting a patient's details at the counter.
 
-use super::require_case;
+use super::registration::consent_choices;
+use super::{open_case, require_case};
 use crate::components::booking::BookingView;
 use crate::components::layout;
 use crate::components::page::Page;
+use crate::components::places;
 use crate::request::calls::reference_by_id;
 use crate::request::context::RequestContext;
 use crate::request::details_form;
 use crate::request::error::{PageError, PageResult};
 use crate::request::fields::Fields;
 use crate::ui::{self, Button, Field, Notice};
+use api::convert::details::NUMBER_FIELDS;
 use api::v1::{self, ErrorReason, Sex};
 use i18n::{Language, Message, t};
 use maud::{Markup, html};
 use prost::bytes::Bytes;
 
 /// The inputs: their field in the API, label and HTML type.
-const INPUTS: [(&str, Message, &str); 8] = [
+const INPUTS: [(&str, Message, &str); 10] = [
     ("curp", t!("web-patient-curp"), "text"),
     ("full_name", t!("web-clinic-details-name"), "text"),
     ("birth_date", t!("web-clinic-details-birth-date"), "date"),
     ("sex", t!("web-clinic-details-sex"), "select"),
     ("phone", t!("web-clinic-details-phone"), "tel"),
+    ("chart_numbers", t!("web-patient-chart"), "text"),
+    ("nss", t!("web-patient-nss"), "text"),
     ("email", t!("web-clinic-details-email"), "email"),
     ("language", t!("web-clinic-details-language"), "select"),
     ("postcode", t!("web-clinic-details-postcode"), "text"),
@@ -61,6 +66,10 @@ pub async fn save(context: &RequestContext<'_>) -> PageResult {
 
     match subject.save(context).await {
         Ok(()) => layout::redirect(&subject.query.with("saved", 1).to_url(subject.origin)),
+        Err(failure) if failure.reason() == Some(ErrorReason::ColleagueNeeded) => {
+            let case = open_case(context, &subject.person, t!(context, "web-patient-no-name"));
+            layout::redirect(&case.query().with("requested", 1).to_url("patient"))
+        }
         Err(failure) if failure.is_retryable() => Err(failure),
         Err(failure) => subject.render(context, &context.fields, Some(&failure)),
     }
@@ -96,16 +105,22 @@ impl Subject {
         let changes =
             details_form::changes(&context.fields).map_err(|it| context.input_error(it))?;
         if let Some((details, clear)) = changes {
-            self.save_details(context, Some(details), clear).await?;
+            self.save_details(context, details, clear).await?;
         }
 
         let curp = compact_curp(context.fields.text("curp"));
-        if !curp.is_empty() {
-            let person = self.person.clone();
-            let request_id = context.request_id(1)?;
+        let replace_curp = context.fields.has("replace_curp");
+        if !curp.is_empty() || replace_curp {
             rpc!(
                 context,
-                Details.update_patient(UpdatePatientRequest { person, curp, request_id })
+                Details.update_patient(UpdatePatientRequest {
+                    person: self.person.clone(),
+                    curp,
+                    replace_curp,
+                    confirm_curp: is_curp_confirmed(context),
+                    consent: context.form::<Consent>()?.consent,
+                    request_id: context.request_id(1)?,
+                })
             )?;
         }
         Ok(())
@@ -114,8 +129,8 @@ impl Subject {
     async fn save_details(
         &self,
         context: &RequestContext<'_>,
-        details: Option<v1::PersonDetails>,
-        clear: Vec<String>,
+        mut details: v1::PersonDetails,
+        mut clear: Vec<String>,
     ) -> Result<(), PageError> {
         // A registration needs a name, and has none of the shared record's other fields.
         let changes_shared =
@@ -125,7 +140,7 @@ impl Subject {
                 context,
                 Details.update_patient(UpdatePatientRequest {
                     person: self.person.clone(),
-                    details: details.clone(),
+                    details: Some(details.clone()),
                     clear: clear.clone(),
                 })
             ) {
@@ -134,7 +149,28 @@ impl Subject {
             }
         }
 
+        // Only the registration has these.
+        let numbers = v1::PersonDetails {
+            chart_numbers: std::mem::take(&mut details.chart_numbers),
+            nss: std::mem::take(&mut details.nss),
+            ..Default::default()
+        };
+        if NUMBER_FIELDS.iter().any(|it| details_form::is_changed(&context.fields, it)) {
+            rpc!(
+                context,
+                Details.update_patient(UpdatePatientRequest {
+                    person: self.person.clone(),
+                    details: Some(numbers),
+                    clear: clear
+                        .extract_if(.., |it| NUMBER_FIELDS.contains(&it.as_str()))
+                        .collect(),
+                    request_id: context.request_id(2)?,
+                })
+            )?;
+        }
+
         let person = reference_by_id(&self.person);
+        let details = Some(details);
         rpc_write!(
             context,
             Details.put_person_details(PutPersonDetailsRequest { person, details, clear })
@@ -149,7 +185,7 @@ impl Subject {
         failure: Option<&PageError>,
     ) -> PageResult {
         let mut hidden = details_form::with_originals(self.query.clone(), values);
-        let mut names = vec!["birth_date", "sex", "phone"];
+        let mut names = vec!["birth_date", "sex", "phone", "chart_numbers", "nss"];
         if self.has_own_copy() {
             hidden = SHARED_ONLY.into_iter().fold(hidden, details_form::without_original);
         } else {
@@ -163,8 +199,8 @@ impl Subject {
             @else { (Notice::warning(t!(context, "web-clinic-details-withheld"))) }
             (field("full_name"))
             div.tiles { @for name in names { (field(name)) } }
-            @if self.patient.as_ref().is_some_and(|it| !it.has_curp) {
-                (field("curp").hint(t!(context, "web-patient-add-curp-hint")))
+            @if let Some(patient) = &self.patient {
+                (curp_fields(context, patient, values, failure))
             }
             (ui::action_bar(Button::submit(t!(context, "web-ward-save")).main()))
         });
@@ -183,6 +219,58 @@ impl Subject {
         let page = Page::new(t!(context, "web-clinic-details"));
         page.back(self.query.to_url(self.origin)).render(context, body)
     }
+}
+
+#[derive(Default, serde::Deserialize)]
+#[serde(default)]
+struct Consent {
+    consent: i32,
+}
+
+/// Renders the fields that add a CURP, or correct a wrong one.
+fn curp_fields(
+    context: &RequestContext<'_>,
+    patient: &v1::PatientMatch,
+    values: &Fields,
+    failure: Option<&PageError>,
+) -> Markup {
+    let institution = places::institution_label(&context.caller.institution_code);
+    let question = t!(context, "web-patient-consent-question", institution);
+    let needs_consent = failure.and_then(PageError::reason) == Some(ErrorReason::NeedsPermission);
+    let questions = html! {
+        (curp_confirmation(context, values, failure))
+        @if needs_consent || values.has("consent") { (consent_choices(context, &question, values)) }
+    };
+
+    let curp = input(context, "curp", values, failure);
+    if !patient.has_curp {
+        return html! { (curp.hint(t!(context, "web-patient-add-curp-hint"))) (questions) };
+    }
+    let is_wrong = values.has("replace_curp");
+    let content = html! {
+        (ui::checkbox("replace_curp", t!(context, "web-patient-curp-is-wrong"), is_wrong))
+        (curp.hint(t!(context, "web-patient-replace-curp-hint")))
+        (questions)
+    };
+    let is_open = is_wrong || values.has("curp");
+    ui::disclosure("wrong-curp", t!(context, "web-patient-correct-curp"), is_open, content)
+}
+
+/// Asks whether a CURP that does not fit the name is the patient's own, once the service has.
+pub fn curp_confirmation(
+    context: &RequestContext<'_>,
+    values: &Fields,
+    failure: Option<&PageError>,
+) -> Markup {
+    let is_asked = failure.and_then(PageError::reason) == Some(ErrorReason::CurpUnconfirmed);
+    let is_confirmed = values.has("confirm_curp");
+    html! { @if is_asked || is_confirmed {
+        (ui::checkbox("confirm_curp", t!(context, "web-patient-confirm-curp"), is_confirmed))
+    } }
+}
+
+pub fn is_curp_confirmed(context: &RequestContext<'_>) -> bool {
+    context.fields.has("confirm_curp")
 }
 
 /// Removes the spaces and lower case with which a CURP may be typed.

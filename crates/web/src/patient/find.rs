@@ -1,10 +1,12 @@
 //! The page that finds or registers a patient, and then opens them.
 
+use super::duplicates::queue;
 use super::{PatientPicker, open_case};
+use crate::components::page::Page;
 use crate::components::{card, layout};
 use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult};
-use crate::ui::{self, Notice};
+use crate::ui::{self, Button, Notice};
 use i18n::t;
 use maud::html;
 
@@ -46,5 +48,6 @@ fn render(context: &RequestContext<'_>, picker: &PatientPicker) -> PageResult {
         @if context.fields.has("removed") { (Notice::success(t!(context, "web-patient-removed"))) }
         (ui::form("find", context.fields.only(&["to"]), content))
     };
-    context.page(t!(context, "web-ward-tab-patients"), body)
+    let duplicates = Button::link(t!(context, "web-duplicates-possible"), queue::PAGE).quiet();
+    Page::new(t!(context, "web-ward-tab-patients")).actions(duplicates).render(context, body)
 }

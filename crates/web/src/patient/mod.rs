@@ -2,6 +2,7 @@
 
 mod cards;
 mod details;
+pub mod duplicates;
 mod find;
 mod page;
 mod picker;
@@ -28,6 +29,14 @@ routes! {
     POST "details" => details::save;
     GET "waiting-list" => waiting_list::page;
     POST "waiting-list" => waiting_list::page;
+    GET "duplicates" => duplicates::queue::page;
+    POST "duplicates" => duplicates::queue::answer;
+    GET "merge" => duplicates::search::page;
+    POST "merge" => duplicates::search::page;
+    GET "merges" => duplicates::merges::page;
+    POST "unmerge" => duplicates::merges::undo;
+    GET "identity-requests" => duplicates::requests::page;
+    POST "identity-requests" => duplicates::requests::answer;
 }
 
 /// Returns whether the request is for one of these pages.
@@ -35,7 +44,8 @@ pub fn handles(context: &RequestContext<'_>) -> bool {
     match context.page.as_str() {
         // The desk's own form also verifies phones and records consents.
         "details" => context.portal == Some(Portal::Ward),
-        "find" | "care-patient" | "patient" | "waiting-list" => {
+        "find" | "care-patient" | "patient" | "waiting-list" | "duplicates" | "merge"
+        | "merges" | "unmerge" | "identity-requests" => {
             matches!(context.portal, Some(Portal::Ward | Portal::Desk))
         }
         _ => false,

@@ -1,5 +1,6 @@
 //! One patient's page. It leaves out each part that the user may not see.
 
+use super::duplicates::{requests, search};
 use super::{cards, open_case, require_case};
 use crate::care::Overview;
 use crate::components::page::Page;
@@ -53,6 +54,7 @@ pub async fn render(context: &RequestContext<'_>) -> PageResult {
         @if context.fields.has("kept") {
             (Notice::warning(t!(context, "web-patient-details-kept")))
         }
+        @if context.fields.has("requested") { (requests::sent_notice(context)) }
         div.split {
             div.column {
                 (ui::optional(next_step))
@@ -117,6 +119,8 @@ fn actions(context: &RequestContext<'_>, case: &Case, is_main: bool) -> Markup {
 
     let more = html! {
         (Button::link(t!(context, "web-patient-wait-join"), case.query().to_url("waiting-list")))
+        @let merge_url = case.query().to_url(search::PAGE);
+        (Button::link(t!(context, "web-duplicates-merge-action"), merge_url))
         (Button::link(t!(context, "web-care-other-patient"), "find"))
         (Button::print(t!(context, "web-booking-print")))
     };

@@ -1,11 +1,12 @@
 //! Choosing a patient: the search, its results and the registration, as the fields of one form.
 
+use super::duplicates;
 use super::registration::{self, Registration};
 use crate::components::{card, patients};
 use crate::request::cases::Case;
 use crate::request::context::RequestContext;
 use crate::request::error::PageError;
-use crate::ui::{self, Button, Card, Choices, Field, Icon, Item, Notice};
+use crate::ui::{self, Button, Card, Choices, Field, Icon, Item, Notice, Tag};
 use api::v1::PatientMatch;
 use api::v1::person_reference::Person;
 use i18n::t;
@@ -237,6 +238,15 @@ fn identity(context: &RequestContext<'_>, patient: &PatientMatch) -> Markup {
     let born =
         patients::birth_date(context, details).map(|date| t!(context, "web-patient-born", date));
     let phone = patients::phone(context, patient);
+    let chart = ui::optional(patients::chart(context, details));
+    let reason = patient.comparison.and_then(|it| duplicates::reason_label(context, it.reason()));
+    let reason = ui::optional(reason.map(Tag::plain));
 
-    ui::meta(&[&ui::optional(born), &phone, &patients::death_tag(context, patient)])
+    ui::meta(&[
+        &ui::optional(born),
+        &phone,
+        &chart,
+        &reason,
+        &patients::death_tag(context, patient),
+    ])
 }

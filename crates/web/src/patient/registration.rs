@@ -12,8 +12,10 @@ use api::v1::{self, Channel, ErrorReason};
 use i18n::t;
 use maud::{Markup, html};
 use prost::bytes::Bytes;
+use uuid::Uuid;
 
-const FIELDS: [&str; 5] = ["curp", "full_name", "phone", "birth_date", "consent"];
+const FIELDS: [&str; 8] =
+    ["curp", "full_name", "phone", "birth_date", "chart_numbers", "nss", "consent", "confirm_curp"];
 
 /// The form as it was typed, and why it did not register the patient.
 #[derive(Default)]
@@ -39,6 +41,12 @@ pub async fn submit(
     let details = details_form::from_fields(&context.fields.only(&FIELDS));
     let details = Some(details.map_err(|it| context.input_error(it))?);
     let curp = details::compact_curp(&curp);
+    let confirm_curp = details::is_curp_confirmed(context);
+    let shown = context.fields.text("shown").split(' ').filter(|_| allow_duplicate);
+    let different_from = shown
+        .filter_map(|id| Uuid::parse_str(id).ok())
+        .map(|id| Bytes::copy_from_slice(id.as_bytes()))
+        .collect();
 
     rpc_write!(
         context,
@@ -46,13 +54,16 @@ pub async fn submit(
             curp,
             details,
             consent,
-            allow_duplicate
+            allow_duplicate,
+            confirm_curp,
+            different_from
         })
     )
 }
 
-/// Gives a known patient the form's phone and date of birth, where they have none. Returns whether
-/// their record now has all that was typed. A CURP is never added here, as it may merge records.
+/// Gives a known patient the form's phone, date of birth and numbers, where they have none. Returns
+/// whether their record now has all that was typed.
+/// A CURP is never added here, as it may merge records.
 pub async fn add_missing_details(
     context: &RequestContext<'_>,
     person: &Bytes,
@@ -63,7 +74,13 @@ pub async fn add_missing_details(
     let digits = |text: &str| text.replace(|it: char| !it.is_ascii_digit(), "");
     let mut is_complete = !context.fields.has("curp");
     let mut missing = Fields::default();
-    for (name, value) in [("phone", &stored.phone), ("birth_date", &stored.birth_date)] {
+    let charts = stored.chart_numbers.join(", ");
+    for (name, value) in [
+        ("phone", &stored.phone),
+        ("birth_date", &stored.birth_date),
+        ("chart_numbers", &charts),
+        ("nss", &stored.nss),
+    ] {
         let typed = context.fields.text(name);
         if value.is_empty() {
             missing = missing.with(name, typed);
@@ -136,8 +153,9 @@ impl Registration {
             @if error.and_then(PageError::reason) == Some(ErrorReason::NeedsPermission) {
                 (Notice::error(t!(context, "web-patient-consent-needed")))
             } @else { (details::other_error(context, error)) }
-            (curp) (name)
+            (curp) (details::curp_confirmation(context, &self.values, error)) (name)
             (ui::field_grid(html! { (input("phone")) (input("birth_date")) }))
+            (ui::field_grid(html! { (input("chart_numbers")) (input("nss")) }))
             (consent_choices(context, &question, &self.values))
             (ui::action_bar(html! { (register.main()) (cancel) }))
         }
@@ -145,9 +163,11 @@ impl Registration {
 
     fn render_duplicates(&self, context: &RequestContext<'_>) -> Markup {
         let warning = t!(context, "web-patient-duplicate", name = self.values.text("full_name"));
+        let ids = self.duplicates.iter().filter_map(|it| Uuid::from_slice(&it.person).ok());
+        let shown = ids.map(|id| id.to_string()).collect::<Vec<_>>().join(" ");
 
         html! {
-            (ui::hidden_inputs(&self.values))
+            (ui::hidden_inputs(&self.values.clone().with("shown", shown)))
             (Notice::warning(warning).advice(t!(context, "web-patient-duplicate-advice")))
             (match_list(context, &self.duplicates, t!(context, "web-patient-same-person")))
             (ui::action_bar(html! {

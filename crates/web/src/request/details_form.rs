@@ -2,6 +2,7 @@
 //! was opened, and saves only what its user changed, so that concurrent edits are kept.
 
 use crate::request::fields::Fields;
+use api::convert::details::NUMBER_FIELDS;
 use api::v1::{PersonDetails, Sex};
 use i18n::{Message, t};
 
@@ -17,7 +18,8 @@ pub fn initial_values(details: &PersonDetails) -> Fields {
 
 /// Adds the values with which a form was opened to its `hidden` fields.
 pub fn with_originals(hidden: Fields, values: &Fields) -> Fields {
-    FIELDS.map(original_name).iter().fold(hidden, |all, name| all.with(name, values.text(name)))
+    let names = FIELDS.into_iter().chain(NUMBER_FIELDS).map(original_name);
+    names.fold(hidden, |all, name| all.with(&name, values.text(&name)))
 }
 
 /// Removes the original value of a field that the form does not show, so that it is not cleared.
@@ -29,7 +31,7 @@ pub fn without_original(hidden: Fields, name: &str) -> Fields {
 pub fn changes(form: &Fields) -> Result<Option<(PersonDetails, Vec<String>)>, Message> {
     let mut changed = Fields::default();
     let mut emptied = Vec::new();
-    for name in FIELDS {
+    for name in FIELDS.into_iter().chain(NUMBER_FIELDS) {
         match form.text(name).trim() {
             _ if !is_changed(form, name) => {}
             "" => emptied.push(name.to_owned()),
@@ -55,7 +57,11 @@ fn to_fields(details: &PersonDetails) -> Fields {
     let sex = if details.sex == 0 { String::new() } else { details.sex.to_string() };
     let PersonDetails { full_name, birth_date, phone, email, language, postcode, .. } = details;
     let values = [full_name, birth_date, &sex, phone, email, language, postcode];
-    FIELDS.iter().zip(values).fold(Fields::default(), |all, (name, value)| all.with(name, value))
+    let fields = FIELDS
+        .iter()
+        .zip(values)
+        .fold(Fields::default(), |all, (name, value)| all.with(name, value));
+    fields.with("chart_numbers", details.chart_numbers.join(", ")).with("nss", &details.nss)
 }
 
 /// Converts a form's values to details.
@@ -75,6 +81,12 @@ pub fn from_fields(fields: &Fields) -> Result<PersonDetails, Message> {
         email: text("email"),
         language: text("language"),
         postcode: text("postcode"),
+        chart_numbers: fields
+            .text("chart_numbers")
+            .split_terminator(',')
+            .map(str::to_owned)
+            .collect(),
+        nss: text("nss"),
         ..Default::default()
     })
 }

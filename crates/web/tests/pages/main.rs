@@ -5,6 +5,7 @@ mod access;
 mod agenda;
 mod citizen;
 mod desk;
+mod duplicates;
 mod imports;
 mod navigation;
 mod support;

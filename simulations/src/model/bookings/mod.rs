@@ -100,7 +100,7 @@ impl Model {
         }
         let overcapacity = operation.overcapacity.is_some();
         let patient = self.patient_of_hold(booker, operation)?;
-        self.check_alive(operation.person)?;
+        self.check_alive_before_basis(operation.person)?;
         let allows_another =
             operation.allow_conflict.0 == Some(true) || operation.triage == Some(Triage::Red);
         let checked_person =
@@ -150,6 +150,7 @@ impl Model {
             places.push(item.candidates[usize::from(at)]);
             bases.push(basis);
         }
+        self.check_alive(operation.person)?;
         if referral.is_none() {
             places.iter().try_for_each(|place| self.check_second_bed(operation, *place))?;
             places.iter().try_for_each(|place| self.check_second_visit(operation, *place))?;

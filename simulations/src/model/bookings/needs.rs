@@ -100,6 +100,14 @@ impl Model {
         }
     }
 
+    /// Rejects if the person has died, at the levels that check this before the legal basis.
+    pub(crate) fn check_alive_before_basis(
+        &self,
+        person: Option<PersonId>,
+    ) -> Result<(), Rejection> {
+        if self.level.0 >= 12 { Ok(()) } else { self.check_alive(person) }
+    }
+
     /// Closes the person's open referrals, and releases their holds, for which `is_needless`
     /// returns true. `is_needless` is called with the place for a hold, and with the ID for a
     /// referral.

@@ -65,8 +65,9 @@ impl Model {
         let issuer = self.require_open_facility(new.issuer)?.profile.clone();
         self.check_dispensable(new.medicine)?;
         let person = self.resolve_person(new.person)?;
-        self.check_alive(Some(person))?;
+        self.check_alive_before_basis(Some(person))?;
         self.facility_basis(person, new.issuer, Action::Book, Purpose::Prescription)?;
+        self.check_alive(Some(person))?;
         let mut own = self.lines_of(person);
         own.sort_by_key(|(_, it)| (it.status == LineStatus::Cancelled, Reverse(it.supplied())));
         let same = own.iter().find(|(_, it)| {

@@ -21,7 +21,8 @@ impl Model {
         }
 
         let expires = self.moment.plus_seconds(IDENTITY_PROPOSAL_SECONDS);
-        let proposal = IdentityProposal { change, author, expires };
+        let facility = AddedField(self.caller.facility.0.filter(|_| self.level.0 >= 12));
+        let proposal = IdentityProposal { change, author, expires, facility };
         self.change_person(person, |record| record.proposal = Some(proposal));
         true
     }

@@ -93,10 +93,11 @@ impl Model {
         let mut list = self.appointment_service(service)?.waiting_list.clone();
         self.check_named_person(Some(person))?;
         let patient = self.patient_to_check(Some(person))?;
-        self.check_alive(Some(person))?;
+        self.check_alive_before_basis(Some(person))?;
         if let Some(patient) = patient {
             self.authorise(patient, &self.access_request(Place::Bed(service), Action::Book, 0))?;
         }
+        self.check_alive(Some(person))?;
         let position = self.waiting_position(service, person).unwrap_or(list.len());
         match list.get(position) {
             Some(entry) => self.check_entry_owner(service, entry)?,

@@ -205,6 +205,30 @@ rows! {
     485 COLLEAGUE_NEEDED: FailedPrecondition, Conflict,
         t!("reason-colleague-needed"),
         t!("reason-colleague-needed-hint");
+    490 MERGE_FINAL: FailedPrecondition, Conflict,
+        t!("reason-merge-final"),
+        t!("reason-merge-final-hint");
+    491 LATER_MERGE: FailedPrecondition, Conflict,
+        t!("reason-later-merge"),
+        t!("reason-later-merge-hint");
+    492 RECORDS_UNASSIGNED: FailedPrecondition, Conflict,
+        t!("reason-records-unassigned"),
+        t!("reason-records-unassigned-hint");
+    493 RECORD_IN_USE: FailedPrecondition, Conflict,
+        t!("reason-record-in-use"),
+        t!("reason-record-in-use-hint");
+    494 OWN_PERMISSION: FailedPrecondition, Conflict,
+        t!("reason-own-permission"),
+        t!("reason-own-permission-hint");
+    495 CURP_UNCONFIRMED: InvalidArgument, Usage,
+        t!("reason-curp-unconfirmed"),
+        t!("reason-curp-unconfirmed-hint");
+    496 DIFFERENT_CURPS: FailedPrecondition, Conflict,
+        t!("reason-different-curps"),
+        t!("reason-different-curps-hint");
+    497 NO_SUCH_REQUEST: NotFound, NotFound,
+        t!("reason-no-such-request"),
+        t!("reason-no-such-request-hint");
     125 WARD_UNSUITABLE: FailedPrecondition, Conflict,
         t!("reason-ward-unsuitable"),
         t!("reason-ward-unsuitable-hint");

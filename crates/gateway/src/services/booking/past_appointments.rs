@@ -46,12 +46,12 @@ fn replay(view: &View, entry: &HistoryEntry) -> Option<v1::Commitment> {
                 appointment.grant_time = time::timestamp(event.moment);
                 appointment.time_zone = commitment::time_zone_name(view, event.facility);
             }
-            EventKind::Ended { ending, person, .. } => {
+            EventKind::Ended { ending, .. } => {
                 let status = Status::Ended(*ending);
                 appointment.name = names::commitment_name(status, entry.commitment);
                 appointment.set_status(commitment::status_message(status));
                 appointment.end_time = time::timestamp(event.moment);
-                appointment.person = request::person_bytes(*person);
+                appointment.person = request::person_bytes(entry.person());
             }
             EventKind::Corrected { .. } => appointment.end_time = None,
             EventKind::Schedule(ScheduleEvent::Replaced { successor, .. }) => {

@@ -1,6 +1,7 @@
 //! The age and sex of a patient who needs a bed.
 
-use super::encryption::{age_years, decrypt_field, fill_from_copies};
+use super::encryption::{age_years, decrypt_field};
+use super::registration::fill_from_copy;
 use crate::access::{Authentication, Resource, Viewer};
 use crate::admission::CallContext;
 use crate::state::GatewayState;
@@ -84,7 +85,8 @@ pub(in crate::services) fn stored_age_and_sex(
             details::set_text(&mut stored, field, text);
         }
     }
-    fill_from_copies(&keys, view, person, &mut stored);
+    let facility = call.caller.facility.and_then(|clues| view.resolve_clues(&clues));
+    fill_from_copy(gateway, view, person, facility, &mut stored);
 
     let age_years = age_years(&stored.birth_date, now);
     let is_newborn = match age_years {

@@ -1,6 +1,7 @@
 //! Converts between the details in API messages and their encrypted form in the ledger.
 
 use super::contact_source::{ContactSource, ContactTag, join_tag, split_tag};
+use super::copy_encryption::{decrypt_tagged_copy, rewrap_copy};
 use crate::access::Viewer;
 use crate::errors::ApiError;
 use crate::state::GatewayState;
@@ -203,27 +204,20 @@ fn decrypt_plaintext(
     person: PersonId,
     field: DetailField,
 ) -> Option<String> {
-    let value = &view.details(person)?.get(field)?;
-    let mut ids = view.ids_of(person).into_iter();
-    let plaintext = ids.find_map(|id| keys.decrypt(Binding::Detail(id, field), value));
-    String::from_utf8(plaintext.or_else(|| report_unreadable(value))?).ok()
+    decrypt_value(keys, view, person, field, &view.details(person)?.get(field)?)
 }
 
-/// Decrypts a facility's own copy of a person's details.
-pub(super) fn decrypt_copy(
+/// As [`decrypt_plaintext`], for a value that the field has or had.
+pub(super) fn decrypt_value(
     keys: &Keys,
     view: &View,
     person: PersonId,
+    field: DetailField,
     value: &Encrypted,
-) -> Option<v1::PersonDetails> {
+) -> Option<String> {
     let mut ids = view.ids_of(person).into_iter();
-    let plaintext = ids.find_map(|id| keys.decrypt(Binding::Registration(id), value));
-    v1::PersonDetails::decode(&*plaintext.or_else(|| report_unreadable(value))?).ok()
-}
-
-pub(super) fn encrypt_copy(keys: &Keys, person: PersonId, copy: &v1::PersonDetails) -> Encrypted {
-    let value = keys.encrypt(Binding::Registration(person), &copy.encode_to_vec());
-    value.expect("a validated name, date of birth, sex and phone fit in the ledger")
+    let plaintext = ids.find_map(|id| keys.decrypt(Binding::Detail(id, field), value));
+    String::from_utf8(plaintext.or_else(|| report_unreadable(value))?).ok()
 }
 
 /// Whether two values are both known, and unequal.
@@ -244,24 +238,7 @@ pub(super) fn fill(
     }
 }
 
-/// Takes a missing name, date of birth or sex from the most recently used copy, so that the
-/// receiver of a referral knows the patient. A copy under a wrong CURP describes someone else, so
-/// copies are not mixed, and one with another date of birth is skipped.
-pub(super) fn fill_from_copies(
-    keys: &Keys,
-    view: &View,
-    person: PersonId,
-    target: &mut v1::PersonDetails,
-) {
-    let Some(stored) = view.details(person) else { return };
-    let values = stored.registrations().iter().rev().filter_map(|it| it.copy.as_ref());
-    let mut copies = values.filter_map(|value| decrypt_copy(keys, view, person, value));
-    if let Some(copy) = copies.find(|copy| !differ(&copy.birth_date, &target.birth_date)) {
-        fill(target, &copy, &[DetailField::FullName, DetailField::BirthDate, DetailField::Sex]);
-    }
-}
-
-fn report_unreadable(value: &Encrypted) -> Option<Vec<u8>> {
+pub(super) fn report_unreadable(value: &Encrypted) -> Option<Vec<u8>> {
     let key_version = value.key_version();
     tracing::error!(key_version, "cannot decrypt patient details: identity key missing or changed");
     None
@@ -319,7 +296,6 @@ fn decrypt_details(
             details::set_text(&mut message, field, text.to_owned());
         }
     }
-    fill_from_copies(&keys, view, person, &mut message);
     if !message.phone.is_empty()
         && let Some(attestation) = view.phone_attestation(person, gateway.now(view))
     {
@@ -365,12 +341,10 @@ pub(in crate::services) fn rewrap_operations(
         .into_iter()
         .flat_map(model::PersonDetails::copies)
         .filter(|value| value.key_version() < keys.current_version());
-    let rewrap_copy = |value: &Encrypted| {
-        let new = encrypt_copy(keys, person, &decrypt_copy(keys, view, person, value)?);
-        let old = Detail { field: DetailField::FullName, value: value.clone() };
-        Some(Operation::RewrapDetail(RewrapDetail { person, old, new }))
+    let renew_copy = |value: &Encrypted| {
+        Some(rewrap_copy(keys, person, value, &decrypt_tagged_copy(keys, view, person, value)?))
     };
-    outdated.filter_map(rewrap).chain(copies.filter_map(rewrap_copy)).collect()
+    outdated.filter_map(rewrap).chain(copies.filter_map(renew_copy)).collect()
 }
 
 #[cfg(test)]

@@ -2,6 +2,8 @@
 
 mod age;
 mod contact_source;
+mod copies;
+mod copy_encryption;
 mod encryption;
 mod notes;
 mod past_visits;
@@ -16,7 +18,7 @@ mod write;
 pub(super) use age::{KnownPatient, stored_age_and_sex};
 pub(crate) use encryption::stored_details;
 pub(super) use encryption::{
-    DetailValues, age_years, details_for_messages, differ, phone_owner, rewrap_operations,
+    DetailValues, age_years, details_for_messages, phone_owner, rewrap_operations,
 };
 pub(super) use registration::{facility_copy, known_patient};
 pub(super) use repeated::completed_summary;
@@ -26,6 +28,8 @@ pub(super) use write::{initial_summary, tag_contacts_of_representatives};
 
 use crate::state::GatewayState;
 use api::v1::details_service_server::DetailsService;
+use api::v1::duplicate_service_server::DuplicateService;
+use patients::{duplicates, identity_requests, merges};
 use std::sync::Arc;
 
 /// The details service.
@@ -44,5 +48,26 @@ impl DetailsService for DetailsHandler {
         update_patient(&UpdatePatientRequest) -> PersonResponse = patients::update;
         get_patient_profile(&GetPatientProfileRequest) -> GetPatientProfileResponse =
             patients::profile;
+        get_details_copies(&GetDetailsCopiesRequest) -> GetDetailsCopiesResponse = copies::list;
+        remove_details_copy(&RemoveDetailsCopyRequest) -> ChangeResponse = copies::remove;
+    }
+}
+
+/// The duplicate service.
+pub(crate) struct DuplicateHandler(pub Arc<GatewayState>);
+
+impl DuplicateService for DuplicateHandler {
+    unary! {
+        list_duplicates(&ListDuplicatesRequest) -> ListDuplicatesResponse = duplicates::list;
+        compare_patients(&ComparePatientsRequest) -> PatientPair = duplicates::compare_patients;
+        merge_patients(&MergePatientsRequest) -> PersonResponse = duplicates::merge;
+        mark_different(&MarkDifferentRequest) -> ChangeResponse = duplicates::mark_different;
+        list_merges(&ListMergesRequest) -> ListMergesResponse = merges::list;
+        get_merge(&GetMergeRequest) -> PatientMerge = merges::get;
+        undo_merge(&UndoMergeRequest) -> PersonResponse = merges::undo;
+        list_identity_requests(&ListIdentityRequestsRequest) -> ListIdentityRequestsResponse =
+            identity_requests::list;
+        answer_identity_request(&AnswerIdentityRequestRequest) -> PersonResponse =
+            identity_requests::answer;
     }
 }

@@ -41,13 +41,18 @@ fn read(replica: &Replica, id: CommitmentId) -> Option<PastVisit> {
         limit: PAGE_ENTRIES_MAX,
     };
     let page = replica.history(&query).ok()?;
-    page.entries.iter().flat_map(|entry| &entry.events).find_map(from_event)
+    let entry = page.entries.first()?;
+    Some(PastVisit {
+        facility: entry.events.iter().find_map(facility_of_visit)?,
+        person: entry.person()?,
+    })
 }
 
-fn from_event(event: &Event) -> Option<PastVisit> {
-    let EventKind::Ended { place: Place::Slot(_), ending, person, .. } = event.kind else {
+fn facility_of_visit(event: &Event) -> Option<FacilityId> {
+    let EventKind::Ended { place: Place::Slot(_), ending, .. } = event.kind else {
         return None;
     };
-    let visit = PastVisit { facility: event.facility?, person: person? };
-    matches!(ending, Ending::Fulfilled | Ending::NoShow | Ending::Unreported).then_some(visit)
+    event
+        .facility
+        .filter(|_| matches!(ending, Ending::Fulfilled | Ending::NoShow | Ending::Unreported))
 }

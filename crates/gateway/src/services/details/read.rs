@@ -2,8 +2,11 @@
 
 use super::encryption::{age_years, decrypt_summary, details_for_viewer};
 use super::past_visits::{self, PastVisit};
-use super::registration::{known_patient, own_copy, with_own_copy};
-use crate::access::permissions::{self, REFERRAL_REASONS};
+use super::registration::{
+    fill_from_copy, fill_from_senders, is_description, known_patient, own_copy, sender_of,
+    with_own_copy,
+};
+use crate::access::permissions::{self, CASE_PATIENTS, REFERRAL_REASONS};
 use crate::access::{Grant, Journal, Resource, Scope, Viewer};
 use crate::admission::CallContext;
 use crate::errors::ApiError;
@@ -14,8 +17,8 @@ use api::v1::ErrorReason;
 use api::{FieldError, names, time, v1};
 use ledger::limits::DISCLOSURES_MAX;
 use ledger::model::{
-    self, AddedField, AttachmentId, Case, CommitmentId, DocumentRequestId, Feature, LineId,
-    PersonId, Purpose, RecoverySubject, StudyId,
+    self, AddedField, AttachmentId, Case, CommitmentId, DocumentRequestId, FacilityId, Feature,
+    LineId, PersonId, Purpose, RecoverySubject, StudyId,
 };
 use ledger::operations::{Disclose, Disclosure, RecordDisclosures};
 use ledger::{Operation, Row, View};
@@ -137,6 +140,10 @@ pub(super) async fn details(
             continue;
         }
         response.details = details_for_viewer(gateway, &viewer, person);
+        if let Some(details) = &mut response.details {
+            fill_from_copy(gateway, &view, person, viewer.facility(), details);
+            fill_from_senders(gateway, &viewer, person, details);
+        }
         let zone = response.details.as_ref().and_then(|details| home_zone(&view, details));
         response.home_time_zone = zone.map(|zone| zone.name().to_owned()).unwrap_or_default();
         response.expire_time = view.details_expiry(person).and_then(time::timestamp);
@@ -246,7 +253,7 @@ impl Record {
     fn is_withheld(self, gateway: &GatewayState, viewer: &Viewer<'_>) -> bool {
         let Self::Case(case) = self else { return false };
         viewer.treats_patient_of(case)
-            && copy_for_case(gateway, viewer, case).is_none()
+            && copy_for_case(gateway, viewer, case).is_none_or(|(_, it)| !is_description(&it))
             && !viewer.decide(&Resource::Case(case)).is_ok_and(|it| it.scope == Scope::Details)
     }
 
@@ -254,24 +261,31 @@ impl Record {
     /// list the phone too.
     fn patient(self, gateway: &GatewayState, viewer: &Viewer<'_>) -> Option<(Grant, v1::Patient)> {
         let view = viewer.view;
-        let person = match self {
+        if matches!(self, Self::Case(_) | Self::PastVisit(_) | Self::Lost(_)) {
+            permissions::check(view, Some(viewer.author), viewer.now, CASE_PATIENTS).ok()?;
+        }
+
+        let (person, parties) = match self {
             Self::Case(case) => return case_patient(gateway, viewer, case),
             Self::Study(id) => worklist_patient(viewer, view.studies().get(id)?)?,
             Self::PastVisit(visit) => {
                 viewer.decide(&Resource::Facility(visit.facility)).ok()?;
-                visit.person
+                (visit.person, Vec::new())
             }
             Self::Lost(subject) => {
                 let item = view.recovery_record(subject)?;
                 view.facility_of_item(item).filter(|at| viewer.works_at(*at))?;
-                item.person?
+                (item.person?, Vec::new())
             }
             Self::Line(id) => worklist_patient(viewer, view.lines().get(id)?)?,
             Self::Request(id) => worklist_patient(viewer, view.document_requests().get(id)?)?,
             Self::Attachment(id) => worklist_patient(viewer, view.attachments().get(id)?)?,
         };
 
-        let (access, known) = known_patient(gateway, viewer, person)?;
+        let (access, mut known) = known_patient(gateway, viewer, person)?;
+        if known.full_name.is_empty() {
+            fill_from_copy(gateway, view, person, parties, &mut known);
+        }
         let mut details = v1::PersonDetails { full_name: known.full_name, ..Default::default() };
         let is_on_call_list = match self {
             Self::Line(id) => view.lines().get(id).is_some_and(|line| {
@@ -286,10 +300,10 @@ impl Record {
     }
 }
 
-/// Returns the patient of a row on the caller's own worklist.
-fn worklist_patient(viewer: &Viewer<'_>, row: &impl Row) -> Option<PersonId> {
+/// Returns the patient of a row on the caller's own worklist, and the facilities that share it.
+fn worklist_patient(viewer: &Viewer<'_>, row: &impl Row) -> Option<(PersonId, Vec<FacilityId>)> {
     row.facilities().find(|at| viewer.works_at(*at))?;
-    Some(row.person())
+    Some((row.person(), row.facilities().collect()))
 }
 
 /// Returns what a case opens to the caller, together with their facility's own copy.
@@ -300,7 +314,9 @@ fn case_patient(
 ) -> Option<(Grant, v1::Patient)> {
     let access = viewer.decide(&Resource::Case(case)).ok();
     let patient = access.and_then(|access| patient_message(gateway, viewer, case, access));
-    let Some((own_access, copy)) = copy_for_case(gateway, viewer, case) else {
+    let has_details = patient.as_ref().is_some_and(|it| it.details.is_some());
+    let copy = copy_for_case(gateway, viewer, case);
+    let Some((own_access, copy)) = copy.filter(|(_, it)| has_details || is_description(it)) else {
         return access.zip(patient);
     };
 
@@ -337,7 +353,12 @@ fn patient_message(
     access: Grant,
 ) -> Option<v1::Patient> {
     let person = if access.scope >= Scope::Summary { access.person } else { None };
-    let details = person.and_then(|person| details_for_viewer(gateway, viewer, person));
+    let details = person.and_then(|person| {
+        let mut details = details_for_viewer(gateway, viewer, person)?;
+        let sender = sender_of(viewer.view, person, case);
+        fill_from_copy(gateway, viewer.view, person, sender, &mut details);
+        Some(details)
+    });
     let keys = gateway.details_keys().ok()?;
     let stored =
         stored_summary(viewer.view, case).and_then(|stored| decrypt_summary(&keys, stored));

@@ -2,16 +2,19 @@
 
 use super::age::{corrected_age_of_case, corrected_age_of_person};
 use super::contact_source::{ContactSource, ContactTag};
+use super::copy_encryption::tag_copies;
 use super::encryption::{
     DetailValues, age_years, decrypt_field, encrypt_summary, guardian_with, retag, stored_tag,
 };
 use super::phone_attestation::attest;
+use super::registration::has_numbers;
 use crate::access::{Resource, Viewer};
 use crate::admission::CallContext;
 use crate::errors::ApiError;
 use crate::state::GatewayState;
 use api::convert::{details, request};
 use api::{FieldError, MutatingRequest, Problem, names, v1};
+use i18n::t;
 use identity::Binding;
 use ledger::model::{AddedField, Author, DetailField, Feature, InitialSummary, PersonId, Role};
 use ledger::operations::{PutDetails, PutSummary, VerifyPhone};
@@ -25,6 +28,11 @@ pub(super) async fn put_details(
 ) -> Result<v1::PersonResponse, ApiError> {
     let subject = gateway.person_ref("person", input.person.as_ref())?;
     let values = DetailValues::parse(input.details.as_ref(), gateway.clock.now())?;
+    if let Some(numbers) = input.details.as_ref().filter(|it| has_numbers(it)) {
+        let field = details::NUMBER_FIELDS[usize::from(numbers.chart_numbers.is_empty())];
+        let error = FieldError::inconsistent(field, t!("details-only-in-registration"));
+        return Err(error.within("details").into());
+    }
     let clear = details::parse_fields("clear", &input.clear)?;
     if let Some(field) = clear.iter().find(|field| values.get(**field).is_some()) {
         let problem = Problem::MutuallyExclusive { other: "clear" };
@@ -107,7 +115,7 @@ pub(in crate::services) async fn tag_contacts_of_representatives(
     person: PersonId,
 ) -> Result<(), ApiError> {
     let Some(keys) = gateway.settings.identity_keys.get() else { return Ok(()) };
-    let mut operations = Vec::new();
+    let mut operations = tag_copies(&keys, view, person);
     for field in DetailField::CONTACTS {
         if stored_tag(&keys, view, person, field).is_none()
             && let Some(text) = decrypt_field(&keys, view, person, field)

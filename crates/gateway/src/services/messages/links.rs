@@ -1,6 +1,7 @@
 //! The signed links in messages to patients. A link ends in `{booking}-{signature}`, and is valid
 //! until the visit starts, or for a visit from home until its room closes, unless it is revoked.
 
+use super::recipient::Recipient;
 use crate::access::CallerIdentity;
 use crate::admission::CallContext;
 use crate::errors::ApiError;
@@ -24,8 +25,15 @@ use workers::messages::visit::{Visit, is_stranded};
 pub(super) const LINK_AUTHOR: Author = Author { principal: 0, role: Role::Citizen };
 
 /// Returns the token `{booking}-{signature}`, which is the last path segment of a visit's link.
-pub(super) fn token(keys: &Keys, visit: &Visit<'_>, revoked: Option<Moment>) -> String {
-    format!("{}-{}", visit.id.0, audit::to_hex(&keys.sign_link(visit.id, visit.person, revoked)))
+pub(super) fn token(
+    keys: &Keys,
+    visit: &Visit<'_>,
+    revoked: Option<Moment>,
+    recipient: Option<&Recipient>,
+) -> String {
+    let phone = recipient.and_then(Recipient::link_phone);
+    let signature = keys.sign_link(visit.id, visit.person, revoked, phone);
+    format!("{}-{}", visit.id.0, audit::to_hex(&signature))
 }
 
 /// Verifies a link's token and returns its visit. Every failure gives the same error, so that a
@@ -44,7 +52,10 @@ pub(super) fn resolve<'a>(
         let now = gateway.now(view);
         let revoked = visit.links_revoked(view, now);
         let room = if visit.mode.is_from_home() { open_period(view, visit.id) } else { None };
-        let is_valid = keys.verify_link(visit.id, visit.person, revoked, signature)
+        let is_signed = |phone| keys.verify_link(visit.id, visit.person, revoked, phone, signature);
+        let copy = Recipient::in_copy(gateway, view, visit.person, visit.facility, now);
+        let is_valid = (is_signed(None)
+            || is_signed(copy.as_ref().and_then(Recipient::link_phone)))
             && now < room.map_or(visit.start, |period| period.end)
             && visit.has_patient(view);
         is_valid.then_some(visit)

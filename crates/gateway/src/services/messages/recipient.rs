@@ -1,4 +1,4 @@
-//! Who receives the messages about a patient.
+//! Decides who receives the messages about a patient.
 
 use super::opt_outs;
 use crate::services::details::{details_for_messages, facility_copy, stored_details};
@@ -6,7 +6,7 @@ use crate::state::GatewayState;
 use api::v1;
 use i18n::Language;
 use ledger::View;
-use ledger::model::{Medium, Moment, PersonId};
+use ledger::model::{FacilityId, Medium, Moment, PersonId};
 use notifications::wording::first_name;
 use workers::messages::visit::Visit;
 
@@ -16,8 +16,15 @@ pub(super) struct Recipient {
     /// The bit set of configured media (phone, e-mail) for which the recipient has an address;
     /// never empty.
     pub media: u8,
-    /// Whether the recipient is the patient's representative rather than the patient.
-    pub is_representative: bool,
+    source: Source,
+}
+
+/// Whose details a recipient's address is in.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Source {
+    Patient,
+    Representative,
+    Copy,
 }
 
 impl Recipient {
@@ -29,12 +36,12 @@ impl Recipient {
         patient: PersonId,
         now: Moment,
     ) -> Option<Self> {
-        Self::ignoring_opt_out(gateway, view, patient, None, now)
+        Self::own(gateway, view, patient, &|phone| opt_outs::contains(gateway, view, phone), now)
     }
 
-    /// Returns who gets the messages about a visit, as if `phone` had not opted out. The last
-    /// resort is the phone that the visit's facility entered. It may be a clerk's own, so it learns
-    /// only what that facility knows.
+    /// Returns who gets the messages about a visit, as if `phone` had not opted out. If neither the
+    /// patient nor a representative has an address, that is the phone that the visit's facility
+    /// entered. It may be a clerk's own, so it learns only what that facility knows.
     pub fn for_visit(
         gateway: &GatewayState,
         view: &View,
@@ -42,47 +49,69 @@ impl Recipient {
         phone: Option<&str>,
         now: Moment,
     ) -> Option<Self> {
-        if let Some(own) = Self::ignoring_opt_out(gateway, view, visit.person, phone, now) {
-            return Some(own);
-        }
-
-        let details = facility_copy(gateway, view, visit.person, visit.facility)?;
-        let messenger = gateway.settings.messenger.borrow().clone()?;
-        let is_usable = messenger.supports(Medium::Phone)
-            && !details.phone.is_empty()
-            && view.person(visit.person).is_ok_and(|(_, person)| !person.has_died())
-            && (phone == Some(details.phone.as_str())
-                || !opt_outs::contains(gateway, view, &details.phone));
-        is_usable.then_some(Self { details, media: Medium::Phone as u8, is_representative: false })
+        let has_opted_out = |it: &str| phone != Some(it) && opt_outs::contains(gateway, view, it);
+        Self::own(gateway, view, visit.person, &has_opted_out, now).or_else(|| {
+            let copy = Self::in_copy(gateway, view, visit.person, visit.facility, now)?;
+            (!has_opted_out(&copy.details.phone)).then_some(copy)
+        })
     }
 
-    /// As [`Self::for_patient`], but as if `phone` had not opted out.
-    fn ignoring_opt_out(
+    /// Returns the phone in a facility's copy, if it is the one for that facility's visits. It does
+    /// not replace a patient's own phone that has opted out.
+    pub fn in_copy(
         gateway: &GatewayState,
         view: &View,
         patient: PersonId,
-        phone: Option<&str>,
+        facility: FacilityId,
+        now: Moment,
+    ) -> Option<Self> {
+        let details = facility_copy(gateway, view, patient, facility)?;
+        let messenger = gateway.settings.messenger.borrow().clone()?;
+
+        let is_usable = messenger.supports(Medium::Phone)
+            && !details.phone.is_empty()
+            && view.person(patient).is_ok_and(|(_, person)| !person.has_died())
+            && Self::own(gateway, view, patient, &|_| false, now).is_none();
+        is_usable.then_some(Self { details, media: Medium::Phone as u8, source: Source::Copy })
+    }
+
+    /// Returns the patient or their first representative who has an address.
+    fn own(
+        gateway: &GatewayState,
+        view: &View,
+        patient: PersonId,
+        has_opted_out: &dyn Fn(&str) -> bool,
         now: Moment,
     ) -> Option<Self> {
         let messenger = gateway.settings.messenger.borrow().clone()?;
         let alive = |id| Some(view.person(id).ok().filter(|(_, person)| !person.has_died())?.0);
-        let reachable = |person, is_representative| {
+        let reachable = |person, source| {
             let details = details_for_messages(gateway, view, person, now)?;
             let is_usable = |medium: &Medium| {
                 messenger.supports(*medium)
                     && !address(&details, *medium).is_empty()
-                    && (*medium == Medium::Mail
-                        || phone == Some(details.phone.as_str())
-                        || !opt_outs::contains(gateway, view, &details.phone))
+                    && (*medium == Medium::Mail || !has_opted_out(&details.phone))
             };
             let media = Medium::ALL.into_iter().filter(is_usable).map(|medium| medium as u8).sum();
-            (media != 0).then_some(Self { details, media, is_representative })
+            (media != 0).then_some(Self { details, media, source })
         };
+
         let patient = alive(patient)?;
-        reachable(patient, false).or_else(|| {
+        reachable(patient, Source::Patient).or_else(|| {
             let mut all = view.representatives(patient, now).into_iter();
-            all.find_map(|record| reachable(alive(record.representative)?, true))
+            all.find_map(|record| reachable(alive(record.representative)?, Source::Representative))
         })
+    }
+
+    /// Whether the recipient is the patient's representative rather than the patient.
+    pub fn is_representative(&self) -> bool {
+        self.source == Source::Representative
+    }
+
+    /// Returns the phone, if it comes from a facility's copy. Its links are valid only while it is
+    /// the recipient, which can end without any change to the patient's own contacts.
+    pub fn link_phone(&self) -> Option<&str> {
+        (self.source == Source::Copy).then_some(&self.details.phone)
     }
 
     /// Returns the bit set of media that reach a patient or their representative.
@@ -105,7 +134,7 @@ impl Recipient {
         patient: PersonId,
     ) -> Option<String> {
         let (patient, _) = view.person(patient).ok()?;
-        if self.is_representative {
+        if self.is_representative() {
             return Some(stored_details(gateway, view, patient).unwrap_or_default().full_name);
         }
         first_name(&self.details.full_name).map(str::to_owned)

@@ -1,6 +1,7 @@
 //! Moves an appointment through the link in a message, to another time of the same service.
 
 use super::links::{self, LINK_AUTHOR};
+use super::recipient::Recipient;
 use crate::admission::CallContext;
 use crate::errors::ApiError;
 use crate::limits::{LINKED_DAYS_MAX, PAGE_SIZE_MAX};
@@ -190,6 +191,8 @@ fn completed_move(
     let successor = visit.booking.extras().successor.0?;
     let moved = Visit::for_commitment(view, successor).filter(|moved| moved.start == start)?;
     let keys = gateway.settings.identity_keys.get()?;
-    let token = links::token(&keys, &moved, moved.links_revoked(view, gateway.now(view)));
+    let now = gateway.now(view);
+    let copy = Recipient::in_copy(gateway, view, moved.person, moved.facility, now);
+    let token = links::token(&keys, &moved, moved.links_revoked(view, now), copy.as_ref());
     Some(v1::MoveLinkedBookingResponse { token, revision: view.revision().0 })
 }

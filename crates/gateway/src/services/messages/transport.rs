@@ -86,7 +86,7 @@ impl Transport for Channels {
             _ => None,
         };
         let keys = self.gateway.settings.identity_keys.get()?;
-        let token = links::token(&keys, visit, message.links_revoked.0);
+        let token = links::token(&keys, visit, message.links_revoked.0, Some(&recipient));
         let cancelled = series::cancelled_run(view, visit, now);
         let is_carrier = cancelled.len() > 1 && cancelled.last() == Some(&(visit.start, visit.id));
         let announcement = Announcement {

@@ -6,18 +6,20 @@ use crate::admission::CallContext;
 use crate::errors::ApiError;
 use crate::search::slots::{listed_slots_between, service_zone};
 use crate::services::details::patients::{
-    consent_to_visit, name_key, patient_of_booking, register_with_seed,
+    NewPatient, consent_to_visit, patient_of_booking, register_with_seed,
 };
 use crate::state::GatewayState;
 use api::Order as _;
 use api::convert::{capacity, request};
 use api::v1::ErrorReason;
-use api::{FieldError, Problem, names, time, v1};
+use api::v1::patient_comparison::Verdict;
+use api::{FieldError, Problem, free_text, names, time, v1};
 use calendar::DAY_MINUTES;
 use calendar::schedule::moment_at_minute;
 use ledger::limits::{CANDIDATES_MAX, REASON_BYTES_MAX};
 use ledger::model::{
-    Feature, Moment, OfflineEntry, OfflineKind, OfflineProblem, PersonId, Place, ServiceId, Text,
+    Day, Feature, Moment, OfflineEntry, OfflineKind, OfflineProblem, PersonId, Place, ServiceId,
+    Text,
 };
 use ledger::operations::RecordOfflineEntry;
 use ledger::{Operation, Rejection, View};
@@ -174,7 +176,7 @@ async fn add_patient(
     let details =
         input.details.as_ref().ok_or_else(|| FieldError::new("details", Problem::Missing))?;
     if view.offline_device(facility, device).is_some() {
-        match identify(gateway, call, input, details).await? {
+        match identify(gateway, call, view, input, details).await? {
             Ok(person) => operation.person = Some(person),
             Err(problem) => operation.problem = Some(problem),
         }
@@ -190,6 +192,7 @@ async fn add_patient(
 async fn identify(
     gateway: &GatewayState,
     call: &CallContext,
+    view: &View,
     input: &v1::SendOfflineEntryRequest,
     details: &v1::PersonDetails,
 ) -> Result<Result<PersonId, OfflineProblem>, ApiError> {
@@ -201,7 +204,8 @@ async fn identify(
         request_id: derived_request_id(&input.request_id)?,
         ..Default::default()
     };
-    let response = match register_with_seed(gateway, call, &request, input.entry.into()).await {
+    let seed = shared_seed(gateway, view, details).unwrap_or(input.entry);
+    let response = match register_with_seed(gateway, call, &request, seed.into()).await {
         Ok(response) => response,
         Err(error) if error.reason() == ErrorReason::NeedsPermission => {
             return Ok(Err(OfflineProblem::NoLegalBasis));
@@ -216,8 +220,10 @@ async fn identify(
         }
     };
 
-    let patient = match &response.duplicates[..] {
-        [only] if only.details.as_ref().is_some_and(|it| is_same_person(it, details)) => Some(only),
+    let is_same =
+        |it: &&v1::PatientMatch| it.comparison.is_some_and(|it| it.verdict() == Verdict::Same);
+    let patient = match Vec::from_iter(response.duplicates.iter().filter(is_same))[..] {
+        [only] => Some(only),
         _ => response.patient.as_ref(),
     };
     let Some(patient) = patient else { return Ok(Err(OfflineProblem::PatientUnclear)) };
@@ -242,18 +248,27 @@ fn derived_request_id(id: &str) -> Result<String, FieldError> {
     Ok(uuid::Uuid::from_u128(id).to_string())
 }
 
-/// Whether the whole name and the date of birth are equal. Anything less is for a clerk to decide.
-fn is_same_person(stored: &v1::PersonDetails, typed: &v1::PersonDetails) -> bool {
-    !typed.birth_date.is_empty()
-        && stored.birth_date == typed.birth_date
-        && name_key(&stored.full_name) == name_key(&typed.full_name)
+/// Returns a seed that is equal for all of today's entries of one patient, if they certainly are of
+/// one. Two devices that send them at once then register the same ID.
+fn shared_seed(gateway: &GatewayState, view: &View, details: &v1::PersonDetails) -> Option<u64> {
+    let patient = NewPatient::parse(gateway, "", details).ok()?;
+    let entry = patient.describe(view);
+    let is_certain = matching::compare(&entry, &entry).verdict == matching::Verdict::Same;
+
+    let today = Day::from_moment(gateway.now(view));
+    is_certain.then(|| ledger::record_hash(today.0.into(), patient.details.phone.as_bytes()))
 }
 
-/// Joins what reception typed, which may be invalid, into one storable line.
+/// Joins what reception typed, which may be invalid, into one storable line. If it has a CURP or
+/// an NSS, only the words without digits stay.
 fn note(details: &v1::PersonDetails) -> Text<REASON_BYTES_MAX> {
     let mut parts = vec![&*details.full_name, &*details.birth_date, &*details.phone];
     parts.retain(|part| !part.is_empty());
-    let line = parts.join(", ").replace(char::is_control, " ");
+    let mut line = parts.join(", ").replace(char::is_control, " ");
+    if free_text::contains_identifier(&line) {
+        let words = line.split(' ').filter(|word| !word.contains(char::is_numeric));
+        line = words.chain([free_text::REDACTED]).collect::<Vec<_>>().join(" ");
+    }
 
     Text::new(&line[..line.floor_char_boundary(REASON_BYTES_MAX)]).expect("the line fits")
 }

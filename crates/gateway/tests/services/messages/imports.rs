@@ -255,11 +255,11 @@ async fn other_institutions_patient_needs_a_consent_for_each_row() {
         with_curp(row("10:00", "Ana Muestra")),
         row("09:00", "Eva Muestra"),
     ];
-    import(&clinic, &rows, &[Rejected; 3]).await;
-    assert_eq!(counts(&clinic), (0, 0));
+    import(&clinic, &rows, &[Rejected, Rejected, Booked]).await;
+    assert_eq!(counts(&clinic), (1, 1), "a patient without a CURP is the clinic's own");
 
     let rows = rows.map(|row| AppointmentRow { consented: true, ..row });
-    import(&clinic, &rows, &[Booked; 3]).await;
+    import(&clinic, &rows, &[Booked, Booked, Existing]).await;
     import(&clinic, &rows, &[Existing; 3]).await;
 }
 
@@ -287,6 +287,18 @@ async fn undo_keeps_moved_visits_and_lets_rows_be_imported_again() {
 
     import(&clinic, &rows, &[Existing, Booked]).await;
     assert_eq!(counts(&clinic), (3, 3));
+}
+
+#[tokio::test]
+async fn undo_withdraws_the_statements_of_its_rows() {
+    let clinic = start("IMS").await;
+    let row = with_curp(row("08:00", "Ana Muestra"));
+    let wrong =
+        import(&clinic, &[AppointmentRow { consented: true, ..row.clone() }], &[Booked]).await;
+
+    undo(&clinic, wrong.import_number).await;
+
+    import(&clinic, &[row], &[Rejected]).await;
 }
 
 #[tokio::test]

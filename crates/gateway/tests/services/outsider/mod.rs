@@ -13,6 +13,7 @@ mod patients;
 mod property;
 mod random_request;
 mod reception;
+mod repairs;
 mod sessions;
 mod sign_in;
 mod transfers;

@@ -25,7 +25,7 @@ fn form(curp: &str, name: &str) -> v1::RegisterPatientRequest {
     }
 }
 
-async fn submit(
+pub(super) async fn submit(
     caller: &Connection,
     form: v1::RegisterPatientRequest,
 ) -> Result<v1::RegisterPatientResponse, String> {
@@ -33,7 +33,10 @@ async fn submit(
     response.map(tonic::Response::into_inner).map_err(|status| reason(&status))
 }
 
-async fn register(caller: &Connection, form: v1::RegisterPatientRequest) -> v1::PatientMatch {
+pub(super) async fn register(
+    caller: &Connection,
+    form: v1::RegisterPatientRequest,
+) -> v1::PatientMatch {
     submit(caller, form).await.expect("register").patient.expect("no duplicate")
 }
 
@@ -41,7 +44,7 @@ fn curps_birth_date() -> v1::PersonDetails {
     v1::PersonDetails { birth_date: "1940-04-13".into(), ..Default::default() }
 }
 
-fn change(person: &Bytes) -> v1::UpdatePatientRequest {
+pub(super) fn change(person: &Bytes) -> v1::UpdatePatientRequest {
     v1::UpdatePatientRequest {
         person: person.clone(),
         request_id: request_id(),
@@ -49,12 +52,12 @@ fn change(person: &Bytes) -> v1::UpdatePatientRequest {
     }
 }
 
-async fn update(caller: &Connection, request: v1::UpdatePatientRequest) -> String {
+pub(super) async fn update(caller: &Connection, request: v1::UpdatePatientRequest) -> String {
     outcome(Details::new(caller.clone()).update_patient(request).await)
 }
 
 /// Returns the names of the patients that a search finds.
-async fn search(caller: &Connection, query: &str) -> Vec<String> {
+pub(super) async fn search(caller: &Connection, query: &str) -> Vec<String> {
     let request =
         v1::SearchPatientsRequest { query: query.into(), facility_only: true, author: None };
     let response = Details::new(caller.clone()).search_patients(request).await.expect("search");
@@ -144,7 +147,10 @@ async fn rejected_form_registers_nobody() {
     let scenario = Scenario::with_name().await;
     let clerk = scenario.staff(20, Role::Facility, PATIENT_HOSPITAL);
     let cases = [
-        (v1::RegisterPatientRequest { consent: 0, ..form("", NAME) }, "NEEDS_PERMISSION"),
+        (
+            v1::RegisterPatientRequest { consent: 0, ..form(&curp(CURP_PREFIX), NAME) },
+            "NEEDS_PERMISSION",
+        ),
         (v1::RegisterPatientRequest { consent: 1, ..form("", NAME) }, "INVALID_ARGUMENT"),
         (form("XEXB", NAME), "INVALID_ARGUMENT"),
         (form("", " "), "INVALID_ARGUMENT"),
@@ -168,13 +174,16 @@ async fn duplicate_is_reported_and_merged_by_its_curp() {
 
         let second = form(&curp(CURP_PREFIX), NAME);
         let warning = submit(&clerk, second.clone()).await.expect("a warning");
-        assert_eq!((warning.patient, warning.duplicates), (None, vec![again]));
+        let duplicates = Vec::from_iter(warning.duplicates.into_iter().map(|it| it.person));
+        assert_eq!((warning.patient, duplicates), (None, vec![again.person]));
         register(&clerk, v1::RegisterPatientRequest { allow_duplicate: true, ..second }).await;
         let repeated = submit(&clerk, form(&curp(CURP_PREFIX), "Luis Peña")).await;
         assert_eq!(repeated.expect("the same patient").kept_fields, ["full_name"]);
 
-        let undated =
+        let mistyped =
             || v1::UpdatePatientRequest { curp: curp(CURP_PREFIX), ..change(&patient.person) };
+        assert_eq!(update(&clerk, mistyped()).await, "CURP_UNCONFIRMED");
+        let undated = || v1::UpdatePatientRequest { confirm_curp: true, ..mistyped() };
         assert_eq!(update(&clerk, undated()).await, "INVALID_ARGUMENT");
         let identify =
             || v1::UpdatePatientRequest { details: Some(curps_birth_date()), ..undated() };
@@ -216,8 +225,12 @@ async fn first_curp_cannot_give_a_stranger_a_phone() {
     let scenario = Scenario::with_name().await;
     let clerk = scenario.outsider();
     let person = register(&clerk, form("", NAME)).await.person;
-    let merge = v1::UpdatePatientRequest { curp: curp(ANA_CURP_PREFIX), ..change(&person) };
-    assert_eq!(update(&clerk, merge).await, "NOT_YOUR_INSTITUTION");
+    let merge = || v1::UpdatePatientRequest { curp: curp(ANA_CURP_PREFIX), ..change(&person) };
+    assert_eq!(update(&clerk, merge()).await, "COLLEAGUE_NEEDED");
+    assert_eq!(update(&scenario.staff(21, Role::Facility, HOSPITAL), merge()).await, "");
+
+    let own = get_details(&scenario.own).await.expect("her own details");
+    assert_eq!([own.full_name, own.phone], ["Ana Núñez Ejemplo", ""]);
 }
 
 #[tokio::test]
@@ -235,7 +248,7 @@ async fn curp_with_another_birth_date_is_rejected() {
 }
 
 #[tokio::test]
-async fn latest_copy_names_a_person_without_details() {
+async fn copy_is_no_evidence_for_another_facility() {
     let (scenario, _) = Scenario::with_phone().await;
     scenario.node.world.hospital("OCIMB000022", 1).await;
     for (clues, name) in [(HOSPITAL, "Otro Nombre"), ("OCIMB000022", "Ana Ejemplo")] {
@@ -245,7 +258,7 @@ async fn latest_copy_names_a_person_without_details() {
 
     let covering = scenario.staff(30, Role::Desk, PATIENT_HOSPITAL);
     let seen = get_details(&covering).await.expect("its own patient");
-    assert_eq!([seen.full_name, seen.phone], ["Ana Ejemplo", ""]);
+    assert_eq!([seen.full_name, seen.phone], ["", ""]);
 }
 
 #[tokio::test]

@@ -115,8 +115,22 @@ async fn errors_hide_coverage_and_journal_a_revealed_death() {
         assert!(!status.details().windows(3).any(|bytes| bytes == b"IMS"), "{status}");
     }
 
-    let booked =
-        Bookings::new(scenario.outsider()).book(scenario.bed_request(v1::Triage::Red)).await;
-    assert_eq!(outcome(booked), "PERSON_DIED");
+    let mut outsider = Bookings::new(scenario.outsider());
+    let routine = outsider.book(scenario.bed_request(v1::Triage::Green)).await;
+    assert_eq!(outcome(routine), "NEEDS_PERMISSION");
+    let emergency = outsider.book(scenario.bed_request(v1::Triage::Red)).await;
+    assert_eq!(outcome(emergency), "PERSON_DIED");
+    wait_for_disclosure(&scenario.node.world, scenario.ana, v1::Role::Desk).await;
+}
+
+#[tokio::test]
+async fn clash_that_an_outsider_learns_of_is_journalled() {
+    let (scenario, _) = Scenario::with_phone().await;
+    let legs = book(&ward(PATIENT_HOSPITAL)).legs;
+    let second_bed = v1::BookRequest { legs, ..scenario.bed_request(v1::Triage::Green) };
+
+    let booked = Bookings::new(scenario.outsider()).book(second_bed).await;
+
+    assert_eq!(outcome(booked), "HAS_ANOTHER");
     wait_for_disclosure(&scenario.node.world, scenario.ana, v1::Role::Desk).await;
 }

@@ -306,6 +306,19 @@ features! {
     WardTable = 12,
     /// A pathway's time limit includes the time from the hospital's door to the treatment.
     DoorToTreatment = 12,
+    /// Reception merges its patients, tells them apart and replaces a wrong CURP, and a merge can
+    /// be undone. A registration can have a chart number and an NSS.
+    RecordRepair = 12,
+    /// A patient without an identifier needs no consent at the institution that registered them,
+    /// and statements charge their care to nobody.
+    OwnPatients = 12,
+    /// A patient can remove a facility's copy of their details, and undoing an import revokes its
+    /// consents.
+    CopyRemoval = 12,
+    /// Nobody reviews a permission that they took themselves.
+    PermissionReview = 12,
+    /// A request without a legal basis is denied before it learns of a death.
+    DeathPrivacy = 12,
 }
 
 impl Default for FeatureLevel {

@@ -4,6 +4,7 @@ pub(crate) mod death;
 pub(crate) mod details;
 pub(crate) mod envelope;
 pub(crate) mod identification;
+pub(crate) mod merge;
 pub(crate) mod person;
 pub(crate) mod proposal;
 pub(crate) mod representation;

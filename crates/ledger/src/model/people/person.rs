@@ -3,6 +3,7 @@
 
 use super::death::DeathEffects;
 use super::identification::Identification;
+use super::merge::{DifferentPeople, Merge};
 use super::proposal::IdentityProposal;
 use super::representation::{Representation, Representatives};
 use crate::model::added_field::AddedField;
@@ -171,8 +172,14 @@ pub struct PersonExtras {
     pub identification: AddedField<Arc<Identification>>,
     /// The latest change of identity that waits for a second staff member.
     pub proposal: AddedField<Arc<IdentityProposal>>,
-    /// When this record, being provisional, was last merged or given a CURP.
+    /// When this record last came to stand for another identity, which ends its sessions.
     pub identified: AddedField<Moment>,
+    /// The institution that registered the patient without an identifier.
+    pub registrar: AddedField<InstitutionCode>,
+    /// The similar patients who are other people.
+    pub different_people: AddedField<DifferentPeople>,
+    /// For a duplicate, how to undo its merge.
+    pub merge: AddedField<Arc<Merge>>,
 }
 
 impl Person {
@@ -220,6 +227,40 @@ impl Person {
     #[must_use]
     pub fn identification(&self) -> Option<&Identification> {
         self.extras.as_ref()?.identification.0.as_deref()
+    }
+
+    /// Returns this duplicate's merge, until it is final.
+    #[must_use]
+    pub fn merge(&self) -> Option<&Merge> {
+        self.extras.as_ref()?.merge.0.as_deref()
+    }
+
+    /// Returns the latest change of identity that waits for a second staff member.
+    #[must_use]
+    pub fn proposal(&self) -> Option<&IdentityProposal> {
+        self.extras.as_ref()?.proposal.0.as_deref()
+    }
+
+    /// Whether a facility registered the patient by name, so that nobody knows who covers them.
+    #[must_use]
+    pub fn has_only_a_name(&self) -> bool {
+        self.link.is_none() && self.affiliation.is_none() && self.status == PersonStatus::Registered
+    }
+
+    /// Returns the institution that registered a patient who still has only a name.
+    #[must_use]
+    pub fn registrar(&self) -> Option<InstitutionCode> {
+        self.extras.as_ref().filter(|_| self.has_only_a_name())?.registrar.0
+    }
+
+    pub(crate) fn different_people(&self) -> &[PersonId] {
+        let list = self.extras.as_ref().and_then(|extras| extras.different_people.0.as_ref());
+        list.map_or(&[], |list| &list.all)
+    }
+
+    pub(crate) fn set_different_people(&mut self, all: Vec<PersonId>) {
+        self.extras_mut().different_people.0 = (!all.is_empty()).then_some(DifferentPeople { all });
+        self.extras = self.extras.take().filter(|extras| **extras != PersonExtras::default());
     }
 
     /// Sets or clears the death record.

@@ -1,6 +1,6 @@
 //! Changes of a person's identity that wait for a second staff member.
 
-use crate::model::{Author, Link, Moment, PersonId};
+use crate::model::{AddedField, Author, FacilityId, Link, Moment, PersonId};
 
 /// A change that opens a record to the holder of another identity.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Digestible)]
@@ -15,6 +15,11 @@ pub enum IdentityChange {
         /// The CURP's token.
         link: Link,
     },
+    /// The record loses a wrong CURP.
+    NewCurp {
+        /// The token of the right CURP, if it is known.
+        link: Option<Link>,
+    },
 }
 
 /// A change that one staff member has requested.
@@ -26,4 +31,6 @@ pub struct IdentityProposal {
     pub author: Author,
     /// The time from which it can no longer be confirmed.
     pub expires: Moment,
+    /// The staff member's facility, whose worklist shows it.
+    pub facility: AddedField<FacilityId>,
 }

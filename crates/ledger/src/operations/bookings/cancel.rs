@@ -1,6 +1,9 @@
 //! Cancel a booking with its group, or with its visit.
 
-use crate::model::{Commitment, CommitmentId, Ending, Feature, Place, Status, Text};
+use crate::model::{
+    BasisKind, Channel, Commitment, CommitmentId, ConsentId, Ending, Feature, Moment, Place,
+    Status, Text,
+};
 use crate::operations::Dispute;
 use crate::outcome::Done;
 use crate::rejection::Rejection;
@@ -85,7 +88,10 @@ impl CancelImported {
     /// Rejections: those of [`Cancel`], and [`Rejection::WrongKind`] if it was not imported.
     pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
         let commitment = self.commitment;
-        let flags = context.active_booking(commitment)?.visit_flags();
+        let booking = context.active_booking(commitment)?;
+        let flags = booking.visit_flags();
+        let basis = booking.basis().filter(|basis| basis.kind == BasisKind::Consent);
+        let consent = basis.map(|basis| ConsentId(basis.reference));
         if flags.import.is_none() {
             return Err(Rejection::WrongKind);
         }
@@ -99,6 +105,23 @@ impl CancelImported {
         if flags.silent {
             context.state.set_cancelled_visit(self.commitment, None);
         }
+        if let Some(id) = consent.filter(|id| is_unneeded_import_statement(context, *id)) {
+            context.revoke_consent(id);
+            context.withdraw_registrations(id);
+            context.on_basis_lost(BasisKind::Consent, id.0, None);
+        }
         Ok(Done::Empty)
     }
+}
+
+/// Whether a consent is only what an import states, and no other booking depends on it.
+fn is_unneeded_import_statement(context: &ApplyContext<'_>, id: ConsentId) -> bool {
+    let bases = &context.state.legal_bases;
+    context.state.level.supports(Feature::CopyRemoval)
+        && bases.dependents.commitments_of(BasisKind::Consent, id.0).next().is_none()
+        && bases.consents.get(id.0).is_some_and(|consent| {
+            consent.channel == Channel::Paper
+                && consent.is_lone_staff_statement()
+                && consent.revoked == Moment::ZERO
+        })
 }

@@ -136,7 +136,7 @@ impl Hold {
     /// Rejections, in order: [`Rejection::OrderRequired`], [`Rejection::OutOfBounds`],
     /// [`Rejection::ReasonMissing`], [`Rejection::TooManyCommitments`],
     /// [`Rejection::PersonMissing`], [`Rejection::UnknownPerson`], [`Rejection::PersonErased`],
-    /// [`Rejection::PersonDied`].
+    /// [`Rejection::PersonDied`]. From level 12, that last one follows the candidates' rejections.
     ///
     /// If every candidate of an item fails, the most actionable of their rejections is returned: a
     /// rejection for lack of a legal basis at a place with capacity; else
@@ -304,7 +304,7 @@ impl Hold {
         let mut choices = [0; HOLD_ITEMS_MAX];
         let mut bases = [None; HOLD_ITEMS_MAX];
         let patient = self.patient(booker, context)?;
-        context.state.check_alive(self.person)?;
+        context.state.check_alive_before_basis(self.person)?;
         let action = self.requested_action();
         // Only an identified caller can declare an emergency.
         let triage = if context.author.is_some() { self.triage } else { None };
@@ -371,6 +371,8 @@ impl Hold {
                 booked.push((taken, None));
             }
         }
+        context.state.check_alive(self.person)?;
+
         let person = patient.map_or(self.person, |patient| Some(patient.id));
         Ok(PlaceSelection { person, choices, bases })
     }

@@ -33,8 +33,8 @@ impl EnterLine {
     /// Rejections, in order: [`Rejection::OutOfBounds`], [`Rejection::UnknownFacility`],
     /// [`Rejection::FacilityClosed`], [`Rejection::UnknownMedicine`],
     /// [`Rejection::ControlledMedicine`], [`Rejection::UnknownPerson`],
-    /// [`Rejection::PersonErased`], [`Rejection::PersonDied`], a rejection for lack of a legal
-    /// basis, [`Rejection::LineExists`], [`Rejection::CareLimitReached`].
+    /// [`Rejection::PersonErased`], a rejection for lack of a legal basis,
+    /// [`Rejection::PersonDied`], [`Rejection::LineExists`], [`Rejection::CareLimitReached`].
     pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
         let state = &*context.state;
         let now = context.moment;
@@ -49,8 +49,9 @@ impl EnterLine {
         let issuer = &state.require_open_facility(self.issuer)?.profile;
         state.care.check_dispensable(self.medicine)?;
         let (person, _) = state.people.person(self.person)?;
-        state.check_alive(Some(person))?;
+        state.check_alive_before_basis(Some(person))?;
         let basis = state.prescription_basis(person, self.issuer, Action::Book, now)?;
+        state.check_alive(Some(person))?;
         let own = state.rows_of(&state.care.lines, person);
         let same = state.find_line(&own, self.medicine, &self.folio);
         match same {

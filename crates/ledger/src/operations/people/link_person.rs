@@ -50,10 +50,22 @@ impl LinkPerson {
             establish_identity(context, id);
         }
 
-        context.state.people.link(id, self.link);
-        let version = self.link.version.get();
-        context.emit(None, EventKind::PersonLinked { person: id, version });
+        context.link_identifier(id, self.link);
         Ok(Done::Person(id))
+    }
+}
+
+impl ApplyContext<'_> {
+    /// Gives a person a token that belongs to nobody. A patient who had only a name keeps their
+    /// bookings, even if the institution that registered them no longer covers them.
+    pub(crate) fn link_identifier(&mut self, person: PersonId, link: Link) {
+        let had_registrar = self.state.people.record(person).and_then(Person::registrar).is_some();
+
+        self.state.people.link(person, link);
+        self.emit(None, EventKind::PersonLinked { person, version: link.version.get() });
+        if had_registrar {
+            self.review_bases_of_patient(person);
+        }
     }
 }
 

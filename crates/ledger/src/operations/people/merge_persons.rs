@@ -18,6 +18,7 @@ use alloc::sync::Arc;
 /// Merges a temporary or duplicate person record into another. References to the duplicate then
 /// resolve to the surviving record. Holds, bookings and queue positions are preserved, and keep the
 /// person ID that they were made with. A death on either record applies to both.
+/// [`UndoMerge`](crate::operations::UndoMerge) reverses it.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible, RequiredLevel)]
 pub struct MergePersons {
     /// The duplicate record.
@@ -64,6 +65,8 @@ impl MergePersons {
         let has_died = person.has_died();
         let earlier = duplicate.merged_from().to_vec();
         let identification = context.describe_identification(from, into);
+        let merge = context.describe_merge(from, into).filter(|_| identification.is_none());
+        let bookings = context.state.live_commitments_of_person(from).collect();
 
         if context.has_provisional_authority(from) {
             context.mark_identified(from);
@@ -105,6 +108,7 @@ impl MergePersons {
             extras.affiliations.clear();
             extras.merged_from.clear();
             extras.merged_into = Some(into);
+            extras.merge.0 = merge.map(Arc::new);
             if let Some(identification) = identification {
                 extras.identification.0 = Some(Arc::new(identification));
                 extras.died.0 = duplicate.death_time();
@@ -121,6 +125,9 @@ impl MergePersons {
         context.state.details.merge(from, into, context.moment);
         debug_assert_eq!(context.state.people.record(into).and_then(|p| p.credential), credential);
         context.emit(None, EventKind::PersonsMerged { person: from, into });
+        if duplicate.registrar().is_some() {
+            context.review_settled_bases(bookings);
+        }
         context.resolve_duplicate_referrals(into);
         context.cancel_duplicate_lines(into);
         Ok(Done::Person(into))

@@ -17,6 +17,7 @@ pub(crate) mod record_disclosures;
 pub(crate) mod record_export;
 pub(crate) mod register_person;
 pub(crate) mod release_envelope;
+mod repair_records;
 pub(crate) mod represent;
 mod sessions;
 pub(crate) mod shred_envelope;
@@ -34,13 +35,16 @@ pub use link_person::LinkPerson;
 pub use merge_persons::MergePersons;
 pub use publish_envelope_key::PublishEnvelopeKey;
 pub use put_details::{PutDetails, RewrapDetail, VerifyPhone};
-pub use put_registration::PutRegistration;
+pub use put_registration::{PutRegistration, RemoveCopy};
 pub use put_summary::PutSummary;
 pub use record_death::RecordDeath;
 pub use record_disclosures::{Disclosure, RecordDisclosures};
 pub use record_export::RecordExport;
-pub use register_person::RegisterPerson;
+pub use register_person::{RegisterOwnPatient, RegisterPerson};
 pub use release_envelope::ReleaseEnvelope;
+pub use repair_records::{
+    DeclineIdentityChange, MarkDifferent, MergePatients, ReplaceCurp, UndoMerge,
+};
 pub use represent::EndRepresentation;
 pub use shred_envelope::ShredEnvelope;
 pub use sign_in_codes::{EnterSignInCode, IssueSignInCode};

@@ -65,3 +65,27 @@ impl PutRegistration {
         context.emit(None, EventKind::Details(event));
     }
 }
+
+/// Destroys what a facility keeps of a person's details, at that person's request. Their bookings
+/// and consents stay.
+#[derive(Clone, Debug, PartialEq, Eq, Digestible, RequiredLevel)]
+pub struct RemoveCopy {
+    /// The person.
+    pub person: PersonId,
+    /// The facility, which includes those that were merged into it.
+    pub facility: FacilityId,
+}
+
+impl RemoveCopy {
+    /// Returns the person. Repeating it changes nothing. Rejections, in order:
+    /// [`Rejection::UnknownPerson`], [`Rejection::PersonErased`], [`Rejection::OtherPerson`].
+    pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
+        let (person, _) = context.state.people.person(self.person)?;
+        context.check_may_answer_for(Some(person), core::iter::empty())?;
+
+        for facility in context.state.facility_and_duplicates(self.facility) {
+            context.remove_registration(person, facility);
+        }
+        Ok(Done::Person(person))
+    }
+}

@@ -1,7 +1,7 @@
 //! Register a person.
 
 use crate::events::EventKind;
-use crate::model::{Link, Person, PersonId, PersonStatus};
+use crate::model::{FacilityId, Link, Person, PersonId, PersonStatus};
 use crate::outcome::Done;
 use crate::rejection::Rejection;
 use crate::state::ApplyContext;
@@ -46,6 +46,28 @@ impl RegisterPerson {
         let status = self.status;
         context.state.people.update(existing, |person| person.status = status);
         context.emit(None, EventKind::PersonRegistered { person: existing, status });
+    }
+}
+
+/// Registers a facility's patient by name. Its institution covers them until they have an
+/// identifier, because nobody knows which other one might.
+#[derive(Clone, Debug, PartialEq, Eq, Digestible, RequiredLevel)]
+pub struct RegisterOwnPatient {
+    /// An unused ID.
+    pub person: PersonId,
+    /// The facility.
+    pub facility: FacilityId,
+}
+
+impl RegisterOwnPatient {
+    /// Returns the person. Rejections, in order: [`Rejection::UnknownFacility`],
+    /// [`Rejection::PersonTaken`], [`Rejection::CatalogueFull`].
+    pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
+        let registrar = Some(context.state.institution_of(self.facility)?);
+
+        context.register_person(self.person, PersonStatus::Registered, None)?;
+        context.state.people.update(self.person, |it| it.extras_mut().registrar.0 = registrar);
+        Ok(Done::Person(self.person))
     }
 }
 

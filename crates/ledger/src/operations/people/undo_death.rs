@@ -184,7 +184,8 @@ impl ApplyContext<'_> {
         true
     }
 
-    fn restore_waiting_entry(&mut self, wait: &EndedWait) {
+    /// Puts an entry back at its place in the queue, without the slots that it was offered.
+    pub(crate) fn restore_waiting_entry(&mut self, wait: &EndedWait) {
         let Ok(list) = self.state.require_open_service(wait.service) else { return };
         if list.waiting_entries().len() < WAITING_ENTRIES_MAX
             && self.state.waiting_entry(list, wait.entry.person).is_none()

@@ -1,6 +1,7 @@
 //! Set, take and end the permissions of staff accounts.
 
 use super::manage_account::find_managed_account;
+use crate::model::Feature;
 use crate::model::{Permission, PermissionReason, Permissions, Username};
 use crate::state::ApplyContext;
 use crate::{Done, Rejection};
@@ -77,9 +78,14 @@ pub struct EndTakenPermission {
 }
 
 impl EndTakenPermission {
-    /// Rejections: [`Rejection::UnknownAccount`].
+    /// Rejections, in order: [`Rejection::UnknownAccount`], [`Rejection::OwnPermission`].
     pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
-        let (_, id, account) = find_managed_account(context, &self.username)?;
+        let (caller, id, account) = find_managed_account(context, &self.username)?;
+        if caller == account.profile.login(id)
+            && context.state.level.supports(Feature::PermissionReview)
+        {
+            return Err(Rejection::OwnPermission);
+        }
 
         if account.unreviewed_permissions().any(|taken| taken.permission == self.permission) {
             context.end_permission(account.profile.login(id), self.permission);

@@ -20,6 +20,11 @@ impl State {
         }
     }
 
+    /// Rejects if the person has died, at the levels that check this before the legal basis.
+    pub fn check_alive_before_basis(&self, person: Option<PersonId>) -> Result<(), Rejection> {
+        if self.level.supports(Feature::DeathPrivacy) { Ok(()) } else { self.check_alive(person) }
+    }
+
     /// Whether a bed of this service meets the need.
     pub fn meets_need(&self, id: ServiceId, need: &Need) -> bool {
         let service = self.services.get(u64::from(id.0));

@@ -56,6 +56,10 @@ impl ApplyContext<'_> {
     ) -> Option<InstitutionCode> {
         let on_arrival = booking.extras().insurer.0;
         let Ok((_, person)) = self.state.people.person(booking.person?) else { return on_arrival };
+        if person.has_only_a_name() && self.state.level.supports(Feature::OwnPatients) {
+            return None;
+        }
+
         let known_now = insurer_at(person, provider, start);
         if known_now == Some(provider) {
             return known_now;

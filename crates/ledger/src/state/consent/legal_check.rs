@@ -348,7 +348,9 @@ impl<'a> Patient<'a> {
         } else {
             None
         };
-        own.map(|a| (a.institution, Some(a))).chain(by_policy.map(|code| (code, None)))
+        let registrar = self.person.registrar().filter(|code| Some(*code) != by_policy);
+        let others = registrar.into_iter().chain(by_policy);
+        own.map(|a| (a.institution, Some(a))).chain(others.map(|code| (code, None)))
     }
 
     /// Returns the legal basis for an action, or `None` if it needs none.

@@ -381,6 +381,17 @@ impl ApplyContext<'_> {
             .map_or(Disposition::Release, |(_, policy)| policy.default_disposition)
     }
 
+    /// Ends a consent request, and releases the holds that awaited its answer.
+    pub fn refuse_consent_request(&mut self, id: ConsentRequestId) {
+        let dependents = &self.state.legal_bases.dependents;
+        let holds: Vec<_> = dependents.commitments_of(BasisKind::ConsentRequest, id.0).collect();
+
+        self.expire_consent_request(id);
+        for hold in holds {
+            self.withdraw_group(hold);
+        }
+    }
+
     /// Creates a consent request that covers these actions, and expires at `deadline` or else after
     /// the policy's time. Returns its ID and deadline.
     pub fn request_consent(

@@ -2,9 +2,9 @@
 
 use crate::limits::IDENTITY_PROPOSAL_SECONDS;
 use crate::model::{
-    AddedField, BasisKind, CalendarOwner, Consent, ConsentId, ConsentProxy, Day, DetailField,
-    Disposition, Feature, IdentityChange, IdentityProposal, Moment, PersonId, PersonStatus,
-    Representation, RepresentationKind, Role,
+    AddedField, Author, BasisKind, CalendarOwner, Consent, ConsentId, ConsentProxy, Day,
+    DetailField, Disposition, Feature, IdentityChange, IdentityProposal, Moment, Person, PersonId,
+    PersonStatus, Representation, RepresentationKind, Role,
 };
 use crate::state::{ApplyContext, State};
 use crate::{EventKind, ReadEvent};
@@ -18,7 +18,22 @@ impl State {
         proxy.is_some_and(|proxy| self.is_same_person(proxy.representative, representative))
     }
 
-    fn unrevoked_consents(
+    /// Whether a staff member who is independent of `author` has proposed this change.
+    pub fn confirms_identity_change(
+        &self,
+        person: PersonId,
+        change: IdentityChange,
+        author: Author,
+        now: Moment,
+    ) -> bool {
+        self.people.record(person).and_then(Person::proposal).is_some_and(|first| {
+            first.change == change
+                && now < first.expires
+                && !self.may_be_same_person(first.author, author)
+        })
+    }
+
+    pub(super) fn unrevoked_consents(
         &self,
         person: PersonId,
         matches: impl Fn(&Consent) -> bool,
@@ -34,18 +49,16 @@ impl ApplyContext<'_> {
     /// staff member has proposed it. Otherwise it becomes the caller's proposal.
     pub fn confirm_or_propose(&mut self, person: PersonId, change: IdentityChange) -> bool {
         let Some(author) = self.author.filter(|it| it.role != Role::Operator) else { return true };
-        let extras = self.state.people.record(person).and_then(|record| record.extras.as_ref());
-        let is_confirmed = extras.and_then(|it| it.proposal.0.as_ref()).is_some_and(|first| {
-            first.change == change
-                && self.moment < first.expires
-                && !self.state.may_be_same_person(first.author, author)
-        });
-        if is_confirmed || !self.state.level.supports(Feature::WitnessedAuthority) {
+        if self.state.confirms_identity_change(person, change, author, self.moment)
+            || !self.state.level.supports(Feature::WitnessedAuthority)
+        {
             return true;
         }
 
         let expires = self.moment.plus_seconds(IDENTITY_PROPOSAL_SECONDS);
-        let proposal = Arc::new(IdentityProposal { change, author, expires });
+        let is_listed = self.state.level.supports(Feature::RecordRepair);
+        let facility = AddedField(self.caller.facility.0.filter(|_| is_listed));
+        let proposal = Arc::new(IdentityProposal { change, author, expires, facility });
         self.state.people.update(person, |record| record.extras_mut().proposal.0 = Some(proposal));
         self.emit(None, EventKind::IdentityChangeProposed { person });
         false
@@ -89,7 +102,7 @@ impl ApplyContext<'_> {
     }
 
     /// Revokes consents that lost their source. The patient did not object, so their bookings stay.
-    fn revoke_and_keep_bookings(&mut self, consents: Vec<ConsentId>) {
+    pub(super) fn revoke_and_keep_bookings(&mut self, consents: Vec<ConsentId>) {
         for id in consents {
             self.revoke_consent(id);
             self.on_basis_lost(BasisKind::Consent, id.0, Some(Disposition::Keep));

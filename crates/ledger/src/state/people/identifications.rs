@@ -117,11 +117,16 @@ impl State {
         })
     }
 
-    /// Makes a person's identifications final, which destroys the tokens that they list.
+    /// Makes a person's identifications and merges final, which destroys the tokens and details
+    /// that they list, and forgets whom the person resembles.
     pub fn erase_identifications(&mut self, person: PersonId) {
-        let patients: Vec<_> = self.identifications_of(person).map(|(id, _)| id).collect();
-        for id in patients {
-            self.people.update(id, |record| record.extras_mut().identification.0 = None);
+        for id in self.ids_of(person).collect::<Vec<_>>() {
+            self.people.update(id, |record| {
+                let Some(extras) = record.extras.as_mut().map(Arc::make_mut) else { return };
+                extras.identification.0 = None;
+                extras.merge.0 = None;
+                extras.different_people.0 = None;
+            });
         }
     }
 

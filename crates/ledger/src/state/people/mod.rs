@@ -6,19 +6,23 @@ pub(crate) mod details;
 mod identifications;
 mod last_use;
 pub(crate) mod link_revocation;
+mod merges;
 pub(crate) mod ownership;
+mod reassignment;
 mod registrations;
 pub(crate) mod representations;
 pub(crate) mod revocations;
 mod separation;
 pub(crate) mod sign_in_codes;
+mod unmerge;
 
 use crate::collections::persistent_map::PersistentMap;
 use crate::digest::{Digest, record_hash};
 use crate::limit_kind::Limit;
 use crate::limits::{LINKS_PER_PERSON_MAX, PEOPLE_MAX};
 use crate::model::{
-    CredentialStatus, Day, InstitutionCode, Link, Moment, Person, PersonId, PersonStatus,
+    CredentialStatus, Day, FacilityId, InstitutionCode, Link, Moment, Person, PersonId,
+    PersonStatus,
 };
 use crate::rejection::Rejection;
 use core::num::NonZeroU128;
@@ -27,6 +31,18 @@ use imbl::{OrdMap, OrdSet};
 /// The largest leaf in the maps of people. With 110 to 140 million people, a smaller limit would
 /// add a level to both trees, whose many small leaves would use more memory.
 const LEAF_MAX: usize = 160;
+
+/// A record's merge or proposal: its deadline, the record, and the facility that made it.
+type Pending = (Moment, PersonId, Option<FacilityId>);
+
+/// Returns a record's entries in [`People::merges`] and [`People::proposals`].
+fn pending_of(id: PersonId, person: &Person) -> [Option<Pending>; 2] {
+    let proposal = person.proposal().filter(|it| it.facility.0.is_some());
+    [
+        person.merge().map(|it| (it.deadline(), id, it.facility)),
+        proposal.map(|it| (it.expires, id, it.facility.0)),
+    ]
+}
 
 /// All person records and their indexes.
 #[derive(Clone, Debug, Default)]
@@ -38,6 +54,10 @@ pub(crate) struct People {
     index: PersistentMap<(), LEAF_MAX>,
     /// Pairs of (representative, represented person). Derived from `records`.
     pub(super) by_representative: OrdSet<(PersonId, PersonId)>,
+    /// The merges that are remembered. Derived from `records`.
+    pub merges: OrdSet<Pending>,
+    /// The changes of identity that a facility has proposed. Derived from `records`.
+    pub proposals: OrdSet<Pending>,
     /// How far each institution's affiliation feed has been applied.
     pub feeds: OrdMap<InstitutionCode, Feed>,
     /// The credentials that were invalidated before their expiry date, as (expiry day, holder,
@@ -134,7 +154,18 @@ impl People {
         }
         self.by_representative
             .extend(person.representatives().iter().map(|r| (r.representative, id)));
+        self.index_pending([None; 2], pending_of(id, &person));
         self.records.insert(id.key(), person);
+    }
+
+    fn index_pending(&mut self, before: [Option<Pending>; 2], after: [Option<Pending>; 2]) {
+        let indexes = [&mut self.merges, &mut self.proposals];
+        for (index, (before, after)) in indexes.into_iter().zip(before.into_iter().zip(after)) {
+            if before != after {
+                before.and_then(|entry| index.remove(&entry));
+                index.extend(after);
+            }
+        }
     }
 
     /// Loads people whose IDs ascend and exceed all loaded ones. Call [`Self::rebuild_indexes`]
@@ -146,7 +177,12 @@ impl People {
     /// Builds the indexes from the records.
     pub fn rebuild_indexes(&mut self) {
         let mut by_representative = OrdSet::new();
+        let mut merges = OrdSet::new();
+        let mut proposals = OrdSet::new();
         let keys = self.iter_from(0).flat_map(|(id, person)| {
+            let [merge, proposal] = pending_of(id, person);
+            merges.extend(merge);
+            proposals.extend(proposal);
             for representation in person.representatives() {
                 by_representative.insert((representation.representative, id));
             }
@@ -154,11 +190,18 @@ impl People {
         });
         self.index = keys.collect();
         self.by_representative = by_representative;
+        self.merges = merges;
+        self.proposals = proposals;
     }
 
     /// Updates a person's record. The closure must not change their identifier tokens.
     pub fn update<R>(&mut self, id: PersonId, change: impl FnOnce(&mut Person) -> R) -> Option<R> {
-        self.records.update(id.key(), change)
+        let (before, result, after) = self.records.update(id.key(), |person| {
+            (pending_of(id, person), change(person), pending_of(id, person))
+        })?;
+
+        self.index_pending(before, after);
+        Some(result)
     }
 
     /// Adds an identifier token to a person. It must not belong to anyone yet.
@@ -281,7 +324,7 @@ impl People {
         feeds.chain([record_hash(2, &voided)]).fold(records, Digest::plus)
     }
 
-    /// Whether the index matches the records.
+    /// Whether the indexes match the records.
     pub fn is_consistent(&self) -> bool {
         let mut link_count = 0;
         let all_indexed = self.records.iter_from(0).all(|(key, person)| {
@@ -294,7 +337,14 @@ impl People {
         });
         // The index may have fewer keys than there are tokens, because tokens with the same first
         // half can share a key.
-        all_indexed && self.index.len() <= link_count
+        let is_complete = |at: usize, index: &OrdSet<Pending>| {
+            let entries = self.iter_from(0).filter_map(|(id, person)| pending_of(id, person)[at]);
+            entries.collect::<OrdSet<Pending>>() == *index
+        };
+        all_indexed
+            && self.index.len() <= link_count
+            && is_complete(0, &self.merges)
+            && is_complete(1, &self.proposals)
     }
 }
 

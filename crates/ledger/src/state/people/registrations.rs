@@ -59,6 +59,7 @@ impl ApplyContext<'_> {
     pub fn remove_registration(&mut self, person: PersonId, facility: FacilityId) {
         if self.state.details.registration(person, facility).is_some() {
             self.state.details.unregister(person, facility);
+            self.state.forget_merged_copies(person, facility);
             let event = DetailsEvent::RegistrationChanged { person, facility, removed: true };
             self.emit(None, EventKind::Details(event));
         }

@@ -73,6 +73,15 @@ impl People {
         removed
     }
 
+    /// Returns the representations in which a person takes either part, with the IDs under which
+    /// they were recorded.
+    pub fn stored_representations(&self, id: PersonId) -> Vec<Representation> {
+        self.stored_representations_of(id)
+            .chain(self.stored_representations_by(id))
+            .copied()
+            .collect()
+    }
+
     fn ids(&self, id: PersonId) -> impl Iterator<Item = PersonId> {
         self.person(id).into_iter().flat_map(|(id, _)| self.ids_of(id))
     }
@@ -95,7 +104,11 @@ impl People {
 
     /// Returns the representation with both person IDs resolved through any merges, or `None` if it
     /// has expired or either person has died.
-    fn active_representation(&self, recorded: &Representation, day: Day) -> Option<Representation> {
+    pub(super) fn active_representation(
+        &self,
+        recorded: &Representation,
+        day: Day,
+    ) -> Option<Representation> {
         let alive =
             |id| self.person(id).ok().filter(|(_, entry)| !entry.has_died()).map(|(id, _)| id);
         let person = alive(recorded.person)?;

@@ -3,8 +3,8 @@
 use crate::events::EventKind;
 use crate::events::details::DetailsEvent;
 use crate::model::{
-    Action, Attachment, AttachmentParent, BasisKind, Case, CaseSummary, DeathEffects, DetailField,
-    EndedBooking, Identification, PersonId, PersonStatus, Status,
+    Action, Attachment, AttachmentParent, BasisKind, Case, CaseSummary, CommitmentId, DeathEffects,
+    DetailField, EndedBooking, Identification, PersonId, PersonStatus, Status,
 };
 use crate::state::{ApplyContext, BasisRecord, State};
 use alloc::sync::Arc;
@@ -108,7 +108,7 @@ impl ApplyContext<'_> {
         self.revoke_links_about(patient);
         self.revoke_links_about(person);
 
-        self.review_bases_of(patient);
+        self.review_bases(self.state.live_commitments_of_person(patient).collect());
         // The patient loses the person's coverage, and the person loses the patient's consents.
         self.recheck_reservations_of(patient, |_| true);
         self.recheck_reservations_of(person, |reservation| reservation.basis.is_some());
@@ -122,10 +122,20 @@ impl ApplyContext<'_> {
         self.resolve_duplicate_referrals(person);
     }
 
+    /// As [`Self::review_bases`], but a booking that awaits its patient's decision still does.
+    pub fn review_settled_bases(&mut self, mut ids: Vec<CommitmentId>) {
+        ids.retain(|id| self.state.live_commitment(*id).is_some_and(|it| !it.is_undecided()));
+        self.review_bases(ids);
+    }
+
+    /// Reviews a patient's bookings after a change of identity has changed who covers them.
+    pub fn review_bases_of_patient(&mut self, patient: PersonId) {
+        self.review_settled_bases(self.state.live_commitments_of_person(patient).collect());
+    }
+
     /// Keeps the bookings that relied on another person's coverage or consent, and releases such
     /// holds.
-    fn review_bases_of(&mut self, patient: PersonId) {
-        let mut ids: Vec<_> = self.state.live_commitments_of_person(patient).collect();
+    fn review_bases(&mut self, mut ids: Vec<CommitmentId>) {
         ids.sort_unstable();
         for id in ids {
             let Some(commitment) = self.state.live_commitment(id) else { continue };

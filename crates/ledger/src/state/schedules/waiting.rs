@@ -47,10 +47,12 @@ impl State {
         now: Moment,
     ) -> Result<(), Rejection> {
         let patient = self.patient(Some(person), now)?;
-        self.check_alive(Some(person))?;
-        let Some(patient) = patient else { return Ok(()) };
-        // No slot is known yet, so `Place::Bed` is used only to identify the service.
-        patient.authorise(&self.access_request(Place::Bed(id), Action::Book, now, 0)?).map(drop)
+        self.check_alive_before_basis(Some(person))?;
+        if let Some(patient) = patient {
+            // No slot is known yet, so `Place::Bed` is used only to identify the service.
+            patient.authorise(&self.access_request(Place::Bed(id), Action::Book, now, 0)?)?;
+        }
+        self.check_alive(Some(person))
     }
 
     /// Whether a waiting-list entry has no current hold and cannot get any further offer.

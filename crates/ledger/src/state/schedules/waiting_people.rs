@@ -69,7 +69,7 @@ impl ApplyContext<'_> {
         }
     }
 
-    fn remove_waiting_entry(&mut self, service: ServiceId, entry: &WaitingEntry) {
+    pub fn remove_waiting_entry(&mut self, service: ServiceId, entry: &WaitingEntry) {
         if let Some(hold) = self.state.offered_hold(entry, self.moment) {
             self.end_commitment(hold, Ending::Released);
         }

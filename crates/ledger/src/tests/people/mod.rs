@@ -7,6 +7,7 @@ pub(crate) mod details;
 mod envelopes;
 mod registrations;
 pub(crate) mod registry;
+mod repairs;
 pub(crate) mod representations;
 pub(crate) mod revocations;
 mod sign_in_codes;

@@ -15,6 +15,7 @@ mod clinics;
 mod outcomes;
 mod people;
 mod referrals;
+mod repairs;
 
 pub use outcomes::format_outcome;
 

@@ -186,7 +186,7 @@ pub fn operation(words: &[&str], options: &Options<'_>) -> Option<Operation> {
             purpose: Purpose::Booking,
         }),
         "shred" => Operation::ShredEnvelope(ShredEnvelope { commitment: CommitmentId(numbered()) }),
-        _ => return None,
+        _ => return super::repairs::operation(words, options),
     })
 }
 
@@ -206,7 +206,7 @@ pub fn triage(text: &str) -> Triage {
     }
 }
 
-fn link(text: &str) -> Link {
+pub fn link(text: &str) -> Link {
     // `FIRST.REST` gives the two 64-bit halves of the token, so tests can write tokens that share
     // their first half.
     let (first, rest) = text.split_once('.').unwrap_or((text, "0"));

@@ -2,16 +2,16 @@
 //! adds anything to a patient's record.
 
 use super::Import;
-use super::name::Name;
 use super::rows::Row;
 use crate::access::Viewer;
 use crate::errors::ApiError;
 use crate::live::live_commitments;
-use crate::services::details::{differ, known_patient};
+use crate::services::details::known_patient;
+use crate::services::details::patients::describe;
 use api::Order as _;
-use api::v1;
 use ledger::model::{CommitmentId, Ending, Moment, PersonId, Place, ServiceId, Status};
 use ledger::{EventKind, View};
+use matching::{Agreement, Patient, compare};
 use replica::history::{HistoryEntry, HistoryQuery, HistorySubject, PAGE_ENTRIES_MAX};
 use std::collections::{BTreeMap, BTreeSet, HashMap};
 use std::ops::RangeInclusive;
@@ -31,12 +31,6 @@ pub(super) struct Visit {
     /// The patient, if the caller may see them.
     patient: Option<Patient>,
     is_paired: bool,
-}
-
-struct Patient {
-    name: Name,
-    details: v1::PersonDetails,
-    has_curp: bool,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -66,7 +60,7 @@ pub(super) struct Existing {
     visits: Vec<Visit>,
     by_start: BTreeMap<Moment, Vec<usize>>,
     by_person: BTreeMap<PersonId, Vec<usize>>,
-    by_name: HashMap<Name, Vec<usize>>,
+    by_name: HashMap<String, Vec<usize>>,
     /// The visit of each paired row, by the row's index.
     pairs: BTreeMap<usize, (Relation, usize)>,
     /// The imports that this sheet repeats in part.
@@ -104,14 +98,13 @@ impl Existing {
 
     fn add(&mut self, import: &Import, viewer: &Viewer<'_>, mut visit: Visit) {
         let index = self.visits.len();
-        if let Ok((person, record)) = viewer.view.person(visit.person) {
+        if let Ok((person, _)) = viewer.view.person(visit.person) {
             visit.person = person;
             let known = known_patient(&import.gateway, viewer, person);
             if let Some((_, details)) = known.filter(|(_, it)| !it.full_name.is_empty()) {
-                let name = Name::new(&details.full_name);
-                self.by_name.entry(name.clone()).or_default().push(index);
-                let has_curp = record.link.is_some() && !record.status.is_temporary();
-                visit.patient = Some(Patient { name, details, has_curp });
+                let patient = describe(viewer.view, person, &details);
+                self.by_name.entry(patient.name.unordered_key()).or_default().push(index);
+                visit.patient = Some(patient);
             }
         }
 
@@ -123,7 +116,8 @@ impl Existing {
     /// Returns the unpaired visits at a row's time, of its person or under its name.
     fn candidates(&self, row: &Row) -> impl Iterator<Item = (usize, &Visit)> + use<'_> {
         let of_person = row.person.and_then(|person| self.by_person.get(&person));
-        let lists = [of_person, self.by_name.get(&row.name), self.by_start.get(&row.start)];
+        let of_name = self.by_name.get(&row.entry.name.unordered_key());
+        let lists = [of_person, of_name, self.by_start.get(&row.start)];
         let visits = lists.into_iter().flatten().flatten().map(|at| (*at, &self.visits[*at]));
         visits.filter(|(_, visit)| !visit.is_paired)
     }
@@ -143,12 +137,14 @@ impl Existing {
                 && visit.import.is_some_and(|number| self.repeated.contains(&number));
             match relation {
                 _ if visit.state == VisitState::Undone => false,
-                Relation::Same => visit.is_at(row) && visit.is_for(row, Name::eq),
-                Relation::Abbreviated => visit.is_at(row) && visit.is_for(row, Name::fits),
+                Relation::Same => visit.is_at(row) && visit.is_for(row, Agreement::Equal),
+                Relation::Abbreviated => {
+                    visit.is_at(row) && visit.is_for(row, Agreement::Shortened)
+                }
                 _ if row.is_cancelled => false,
                 Relation::Rescheduled => {
                     visit.state == VisitState::Live
-                        && visit.is_for(row, Name::eq)
+                        && visit.is_for(row, Agreement::Equal)
                         && (is_dropped
                             || visit.start == row.start
                             || visit.service == row.service && day(visit.start) == day(row.start))
@@ -179,7 +175,7 @@ impl Existing {
         self.candidates(row).map(|(_, visit)| visit).find(|visit| {
             visit.state == VisitState::Live
                 && visit.service == row.service
-                && visit.is_for(row, Name::eq)
+                && visit.is_for(row, Agreement::Equal)
         })
     }
 
@@ -188,7 +184,7 @@ impl Existing {
         let found = self.candidates(row).find(|(_, visit)| {
             visit.state == VisitState::Undone
                 && visit.is_at(row)
-                && visit.patient.as_ref().is_some_and(|it| it.details == row.patient.details)
+                && visit.patient.as_ref() == Some(&row.entry)
         });
         found.map(|(_, visit)| visit.person).filter(|_| row.patient.curp.is_none())
     }
@@ -233,14 +229,13 @@ impl Visit {
 
         let mut events = entry.events.iter().filter(|event| event.revision <= view.revision());
         events.find_map(|event| {
-            let EventKind::Granted { place, service, start, person, visit, .. } = &event.kind
-            else {
+            let EventKind::Granted { place, service, start, visit, .. } = &event.kind else {
                 return None;
             };
             let flags = visit.0.as_deref();
             Some(Self {
                 id: entry.commitment,
-                person: (*person)?,
+                person: entry.person()?,
                 start: flags.and_then(|it| it.promised).unwrap_or(*start),
                 import: flags.and_then(|it| it.import),
                 state,
@@ -260,19 +255,19 @@ impl Visit {
     }
 
     /// Whether the patient has the row's CURP, or its name and nothing that contradicts it.
-    fn is_for(&self, row: &Row, is_same_name: fn(&Name, &Name) -> bool) -> bool {
+    fn is_for(&self, row: &Row, name: Agreement) -> bool {
+        let agrees = |field| matches!(field, Agreement::Equal | Agreement::Unknown);
         row.person == Some(self.person)
-            || self.patient.as_ref().is_some_and(|patient| {
-                let has_other_curp = patient.has_curp && row.patient.curp.is_some();
-                !has_other_curp
-                    && is_same_name(&patient.name, &row.name)
-                    && !differ(&patient.details.birth_date, &row.patient.details.birth_date)
-            })
+            || self
+                .patient
+                .as_ref()
+                .map(|patient| compare(patient, &row.entry))
+                .is_some_and(|it| it.name == name && agrees(it.birth_date) && agrees(it.curp))
     }
 
     /// Whether the patient could be the row's, after a correction or an erasure.
     fn resembles(&self, row: &Row) -> bool {
-        self.patient.as_ref().is_none_or(|patient| patient.name.shared_words(&row.name) >= 2)
+        self.patient.as_ref().is_none_or(|patient| patient.name.shared_words(&row.entry.name) >= 2)
     }
 }
 

@@ -5,7 +5,6 @@
 //! sheet is stored: a repeated row is recognised by the booking that it made.
 
 mod existing;
-mod name;
 mod plan;
 mod rows;
 mod slots;
@@ -27,6 +26,7 @@ use api::v1::ErrorReason;
 use api::{FieldError, MutatingRequest, Problem, names, v1};
 use calendar::Zone;
 use ledger::model::{CommitmentId, FacilityId, Moment};
+use ledger::operations::{GrantConsent, RevokeConsent};
 use ledger::{Command, Done, Operation, Outcome, Rejection, View};
 use plan::Plan;
 use replica::{Consistency, Instant};
@@ -65,6 +65,7 @@ pub(super) async fn run(
         gateway.record_listed_people(&import.call, plan.people_read.iter().copied());
 
         if import.input.preview || import.commit(&mut plan, first_new).await? {
+            import.record_attempts(&plan).await?;
             return Ok(v1::ImportAppointmentsResponse {
                 results: plan.results,
                 import_number: import.number(),
@@ -184,6 +185,39 @@ impl Import {
             }
         }
         Ok(true)
+    }
+
+    /// Journals the statements of the rows that could not be booked, because their verdicts may
+    /// reveal something about the patient, who can then dispute them. They are revoked at once.
+    async fn record_attempts(&self, plan: &Plan) -> Result<(), ApiError> {
+        let CallContext { caller, deadline, .. } = &self.call;
+        for batch in Vec::from_iter(plan.attempts.values()).chunks(IMPORT_BATCH_ROWS) {
+            let grants = batch.iter().map(|it| Command {
+                operation: Operation::GrantConsent((*it).clone()),
+                ..self.template.clone()
+            });
+            let applied = self.gateway.propose(caller, grants.collect(), *deadline).await?;
+
+            let mut revocations = Vec::new();
+            for (&&GrantConsent { person, channel, witness, .. }, result) in
+                batch.iter().zip(applied)
+            {
+                let consent = match result?.outcome {
+                    Outcome::Done(Done::Consent(consent)) => consent,
+                    Outcome::Done(_) => return Err(Rejection::Internal.into()),
+                    Outcome::Rejected(rejection) => return Err(rejection.into()),
+                };
+                let revoke = RevokeConsent { consent, bookings: None, channel, witness };
+                let mut command = Command {
+                    operation: Operation::RevokeConsent(revoke),
+                    ..self.template.clone()
+                };
+                command.caller.person.0 = Some(person);
+                revocations.push(command);
+            }
+            self.gateway.replica.propose(revocations, *deadline).await?;
+        }
+        Ok(())
     }
 
     fn key_version(&self) -> Result<u8, ApiError> {

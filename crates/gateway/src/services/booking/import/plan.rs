@@ -4,7 +4,7 @@ use super::existing::{Existing, Relation, Visit, VisitState};
 use super::rows::{self, Row, RowError};
 use super::{Import, slots};
 use crate::errors::ApiError;
-use crate::services::details::patients::{self, Directory, Enrolment, name_key};
+use crate::services::details::patients::{self, Directory, Enrolment, describe};
 use crate::services::details::{initial_summary, known_patient};
 use api::Order as _;
 use api::convert::request::row_uuid;
@@ -12,10 +12,14 @@ use api::v1::RowVerdict;
 use api::{names, v1};
 use i18n::t;
 use ledger::model::{
-    AddedField, Channel, CommitmentId, Moment, PersonId, Place, Revision, VisitFlags, VisitOptions,
+    AddedField, Channel, CommitmentId, Feature, Moment, PersonId, Place, Revision, VisitFlags,
+    VisitOptions,
 };
-use ledger::operations::{Hold, HoldOrBook};
+use ledger::operations::{GrantConsent, Hold, HoldOrBook, RegisterOwnPatient};
 use ledger::{Command, Done, Ledger, Operation, Outcome, Rejection, View};
+use matching::{Agreement, compare};
+use std::collections::BTreeMap;
+use std::num::NonZeroU128;
 use std::sync::Arc;
 
 /// The verdicts on an import's rows, and the commands that make them true.
@@ -24,6 +28,8 @@ pub(super) struct Plan {
     pub bookings: Vec<PlannedBooking>,
     /// The people about whom the verdicts reveal something: at most one for each row.
     pub people_read: Vec<PersonId>,
+    /// The statements of the rows that were rejected because of their patient's own records.
+    pub attempts: BTreeMap<PersonId, GrantConsent>,
     pub revision: Revision,
     /// The version of the identity key in the commands.
     pub key_version: u8,
@@ -46,7 +52,7 @@ impl Plan {
         let viewer = import.viewer(view, import.gateway.now(view))?;
         let mut parsed = rows::parse(import, &viewer);
         let mut people: Vec<_> = parsed.iter().map(|row| row.as_ref().ok()?.person).collect();
-        rows::check_curps(import, &viewer, &mut parsed);
+        rows::reject_shared_curps(&mut parsed);
         rows::skip_repetitions(&mut parsed);
 
         let mut results = vec![v1::AppointmentRowResult::default(); parsed.len()];
@@ -62,7 +68,8 @@ impl Plan {
             import,
             now: viewer.now,
             ledger: view.clone(),
-            directory: Directory::load(&import.gateway, view, import.facility)?,
+            directory: Directory::load(&import.gateway, &viewer, import.facility),
+            attempts: BTreeMap::new(),
             existing: Existing::find(import, &viewer, &valid)?,
         };
         let mut booked = Vec::new();
@@ -94,6 +101,7 @@ impl Plan {
                 .flatten()
                 .filter(|it| view.person(*it).is_ok())
                 .collect(),
+            attempts: planner.attempts,
             revision: view.revision(),
             key_version,
         })
@@ -106,6 +114,7 @@ struct Planner<'a> {
     ledger: Ledger,
     directory: Directory,
     existing: Existing,
+    attempts: BTreeMap<PersonId, GrantConsent>,
 }
 
 /// The slots that a row can take.
@@ -138,17 +147,35 @@ impl Planner<'_> {
     fn book(&mut self, row: &Row, places: Vec<Place>) -> Result<PlannedBooking, RowError> {
         let Import { gateway, input, template, .. } = self.import;
         let viewer = self.import.viewer(&self.ledger, self.now)?;
-        let known = self.directory.find(gateway, &viewer, &row.patient);
+        let is_consented = input.rows[row.index].consented;
+        if row.is_stranger && !is_consented {
+            return Err(RowError::Rejected(t!("import-visit-needs-consent")));
+        }
+
+        // Only a person gives a record its CURP.
+        let known = self.directory.find(&row.entry).filter(|_| row.patient.curp.is_none());
         let enrolment = Enrolment {
             patient: &row.patient,
             known: known.or_else(|| self.existing.undone_patient(row)),
             facility: self.import.facility,
-            consent: input.rows[row.index].consented.then_some(Channel::Paper),
+            consent: is_consented.then_some(Channel::Paper),
             visit: Some(row.start),
             request: row_uuid(self.import.request, row.index as u32),
         };
         let (person, mut operations) = patients::plan(gateway, &viewer, &enrolment)?;
-        operations.push(Operation::Hold(self.hold(row, places, person)?));
+        let statement = operations.iter().find_map(|operation| match operation {
+            Operation::GrantConsent(grant) if row.is_stranger && !input.preview => {
+                Some(grant.clone())
+            }
+            _ => None,
+        });
+        // A preview records no statement, so it must not meet the patient's other records.
+        let mut booked = person;
+        if row.is_stranger && input.preview && self.ledger.level().supports(Feature::OwnPatients) {
+            booked = PersonId(NonZeroU128::MIN.saturating_add(!person.key()));
+            operations = self.stand_in(booked).into_iter().collect();
+        }
+        operations.push(Operation::Hold(self.hold(row, places, booked)?));
         let command = |operation| Command { operation, ..template.clone() };
         let commands: Vec<_> = operations.into_iter().map(command).collect();
 
@@ -157,17 +184,25 @@ impl Planner<'_> {
             match applied.outcome {
                 Outcome::Done(Done::Granted(granted)) => {
                     self.ledger = trial;
-                    self.directory.insert(&row.patient.details.full_name, person);
+                    self.directory.insert(person, row.patient.describe(&self.ledger));
                     let id = granted.first;
                     return Ok(PlannedBooking { index: row.index, commands, id, person });
                 }
                 Outcome::Done(_) => {}
                 Outcome::Rejected(it) => {
+                    self.attempts.extend(statement.map(|grant| (person, grant)));
                     return Err(ApiError::RejectedInZone(it, self.import.zone).into());
                 }
             }
         }
         Err(Rejection::Internal.into())
+    }
+
+    /// Returns the operation that registers a person without records, unless an earlier row has.
+    fn stand_in(&self, person: PersonId) -> Option<Operation> {
+        let facility = self.import.facility;
+        let register = Operation::RegisterOwnPatient(RegisterOwnPatient { person, facility });
+        self.ledger.person(person).is_err().then_some(register)
     }
 
     fn hold(&self, row: &Row, places: Vec<Place>, person: PersonId) -> Result<Hold, ApiError> {
@@ -196,7 +231,6 @@ impl Planner<'_> {
         person: PersonId,
     ) -> Result<v1::AppointmentRowResult, ApiError> {
         let language = self.import.call.language;
-        let viewer = self.import.viewer(&self.ledger, self.now)?;
         let booking = self.ledger.commitment(id).ok_or(Rejection::Internal)?;
 
         let mut remarks = Vec::new();
@@ -206,8 +240,11 @@ impl Planner<'_> {
         if booking.visit_flags().promised.is_some() {
             remarks.push(t!(language, "import-visit-off-grid").to_owned());
         }
-        if self.directory.has_namesake(&self.import.gateway, &viewer, &row.patient, person) {
-            remarks.push(t!(language, "import-visit-namesake").to_owned());
+        if row.dropped_curp {
+            remarks.push(t!(language, "import-visit-curp-dropped").to_owned());
+        }
+        if self.directory.has_duplicate(&self.ledger, &row.patient.describe(&self.ledger), person) {
+            remarks.push(t!(language, "import-visit-possible-duplicate").to_owned());
         }
         if let Some(other) = self.existing.unlisted_visit(row) {
             let when = self.local_time(other.start);
@@ -261,14 +298,20 @@ impl Planner<'_> {
             return Ok(None);
         };
 
-        let given = &row.patient.details;
-        let is_new = |given: &str, stored: &str| !given.is_empty() && given != stored;
-        let is_respelled = given.full_name != stored.full_name
-            && name_key(&given.full_name) != name_key(&stored.full_name);
+        let given = row.patient.describe(&self.ledger);
+        let stored = describe(&self.ledger, person, &stored);
+        let result = compare(&given, &stored);
+        let fields = [
+            (true, result.name),
+            (given.birth_date.is_some(), result.birth_date),
+            (given.phone.is_some(), result.phone),
+            (!given.chart_numbers.is_empty(), result.chart_number),
+            (given.nss.is_some(), result.nss),
+            (given.curp.is_some(), result.curp),
+        ];
+        let is_respelled = !given.name.is_spelled_like(&stored.name);
         let differs = is_respelled
-            || is_new(&given.phone, &stored.phone)
-            || is_new(&given.birth_date, &stored.birth_date)
-            || row.patient.curp.as_ref().is_some_and(|it| it.find(&self.ledger) != Some(person));
+            || fields.iter().any(|(is_given, it)| *is_given && *it != Agreement::Equal);
         Ok(differs.then(|| t!(self.import.call.language, "import-visit-details-kept").to_owned()))
     }
 

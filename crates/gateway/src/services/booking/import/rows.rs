@@ -1,16 +1,15 @@
 //! Validates the rows of an import.
 
 use super::Import;
-use super::name::Name;
 use crate::access::Viewer;
 use crate::errors::ApiError;
-use crate::services::details::known_patient;
-use crate::services::details::patients::NewPatient;
+use crate::services::details::patients::{NewPatient, has_basis, holder_name};
 use api::v1::{ErrorReason, RowVerdict};
 use api::{FieldError, InputError, Problem, names, time, v1};
 use i18n::{Language, Message, t};
 use ledger::model::{FacilityId, Moment, PersonId, ServiceId, ServiceKind};
 use ledger::{Rejection, View};
+use matching::{CurpFit, Name, Patient};
 use std::collections::{BTreeMap, BTreeSet, HashMap, HashSet};
 
 /// A valid row. It has no `Debug`, so that it cannot be logged.
@@ -21,7 +20,12 @@ pub(super) struct Row {
     pub service: ServiceId,
     pub practitioner: Option<u32>,
     pub patient: NewPatient,
-    pub name: Name,
+    /// The patient as the matcher takes them.
+    pub entry: Patient,
+    /// Whether its CURP was left out, because it may be a relative's.
+    pub dropped_curp: bool,
+    /// Whether the institution has no legal basis for the visit of the person who has its CURP.
+    pub is_stranger: bool,
     /// Whether the sheet marks it as cancelled.
     pub is_cancelled: bool,
     /// The person who has the row's CURP.
@@ -127,44 +131,54 @@ fn parse_row(
     }
 
     let details = input.details.as_ref().ok_or_else(|| missing("details"))?;
-    let patient = NewPatient::parse(&import.gateway, &input.curp, details)?;
-    let name = Name::new(&patient.details.full_name);
-    let person = patient.curp.as_ref().and_then(|curp| curp.find(viewer.view));
+    let mut patient = NewPatient::parse(&import.gateway, &input.curp, details)?;
+    let dropped_curp = is_curp_doubtful(import, viewer, &patient)?;
+    if dropped_curp {
+        patient.drop_curp();
+    }
+
+    let person = patient.tokens().and_then(|curp| curp.find(viewer.view));
     Ok(Row {
         index,
         start,
         service,
         practitioner,
+        entry: patient.describe(viewer.view),
         patient,
-        name,
+        dropped_curp,
+        is_stranger: person.is_some_and(|id| !has_basis(viewer, id, Some(start))),
         is_cancelled: input.cancelled,
         person,
     })
 }
 
-/// Rejects the rows whose CURP may be another person's, such as a child with their mother's.
-pub(super) fn check_curps(
+/// Whether a row's CURP fits its name badly. It fails if the facility knows the holder, because the
+/// row then either is theirs and needs correcting, or is a relative's.
+fn is_curp_doubtful(
     import: &Import,
     viewer: &Viewer<'_>,
-    rows: &mut [Result<Row, RowError>],
-) {
+    patient: &NewPatient,
+) -> Result<bool, RowError> {
+    let holder = patient.tokens().and_then(|curp| curp.find(viewer.view));
+    let name = holder.and_then(|id| holder_name(&import.gateway, viewer, id)).map(|(_, name)| name);
+
+    match patient.curp_fit(name.as_ref()) {
+        None | Some(CurpFit::Fits) => Ok(false),
+        Some(_) if name.is_none() => Ok(true),
+        Some(_) => Err(RowError::Rejected(t!("import-visit-curp-other-name"))),
+    }
+}
+
+/// Rejects the rows that share a CURP under different names, as twins may.
+pub(super) fn reject_shared_curps(rows: &mut [Result<Row, RowError>]) {
     let mut spellings = HashMap::<String, Vec<Name>>::new();
     let mut shared = HashSet::new();
-    for entry in rows.iter_mut() {
-        let Some(row) = entry.as_ref().ok().filter(|it| it.patient.curp.is_some()) else {
-            continue;
-        };
-        let stored = row.person.and_then(|id| known_patient(&import.gateway, viewer, id));
-        if stored.is_some_and(|(_, it)| !Name::new(&it.full_name).fits(&row.name)) {
-            *entry = Err(RowError::Rejected(t!("import-visit-curp-other-name")));
-            continue;
-        }
-
+    for row in rows.iter().flatten().filter(|it| it.patient.curp.is_some()) {
         let earlier = spellings.entry(row.patient.key()).or_default();
-        if earlier.iter().any(|name| !name.fits(&row.name)) {
+        if earlier.iter().any(|name| row.patient.curp_fit(Some(name)) != Some(CurpFit::Fits)) {
             shared.insert(row.patient.key());
-        } else if !earlier.contains(&row.name) {
-            earlier.push(row.name.clone());
+        } else if !earlier.contains(&row.entry.name) {
+            earlier.push(row.entry.name.clone());
         }
     }
 

@@ -1,93 +1,71 @@
-//! Matches many entries, such as the rows of an import, with a facility's patients.
+//! Matches many entries at once: the rows of an import, or a facility's patients with each other.
 
-use super::enrolment::{NewPatient, name_key};
+use super::comparison::describe;
 use super::roster::Roster;
 use crate::access::Viewer;
-use crate::errors::ApiError;
-use crate::services::details::encryption::{decrypt_field, differ};
-use crate::services::details::registration::facility_copy;
+use crate::services::details::registration::known_patient;
 use crate::state::GatewayState;
-use api::v1;
 use ledger::View;
-use ledger::model::{DetailField, FacilityId, PersonId};
-use std::collections::{BTreeSet, HashMap};
+use ledger::model::{FacilityId, PersonId};
+use matching::{Comparison, Index, Patient, Verdict};
+use std::collections::BTreeSet;
 
-/// A facility's patients by name. It holds clear text, so it must not outlive its request.
+/// A facility's patients, as the caller sees them. It holds clear text, so it must not outlive its
+/// request.
+#[derive(Default)]
 pub(in crate::services) struct Directory {
-    roster: Roster,
-    by_name: HashMap<String, BTreeSet<PersonId>>,
+    index: Index,
+    /// The patient at each position of the index.
+    people: Vec<PersonId>,
+    listed: BTreeSet<PersonId>,
+    /// The number of patients whom the facility already had.
+    stored: usize,
 }
 
 impl Directory {
-    /// Decrypts the names of a facility's patients. Call it on a blocking thread.
-    pub fn load(
-        gateway: &GatewayState,
-        view: &View,
-        facility: FacilityId,
-    ) -> Result<Self, ApiError> {
-        let keys = gateway.details_keys()?;
-        let mut directory = Self { roster: Roster::new(facility), by_name: HashMap::new() };
-
-        for person in directory.roster.candidates(view) {
-            let own = decrypt_field(&keys, view, person, DetailField::FullName);
-            let copy = facility_copy(gateway, view, person, facility).map(|copy| copy.full_name);
-            for name in own.into_iter().chain(copy) {
-                directory.insert(&name, person);
+    /// Decrypts the details of a facility's patients. Call it on a blocking thread.
+    pub fn load(gateway: &GatewayState, viewer: &Viewer<'_>, facility: FacilityId) -> Self {
+        let mut directory = Self::default();
+        for person in Roster::new(facility).candidates(viewer.view) {
+            if let Some((_, details)) = known_patient(gateway, viewer, person) {
+                directory.insert(person, describe(viewer.view, person, &details));
             }
         }
-        Ok(directory)
+
+        directory.stored = directory.people.len();
+        directory
     }
 
-    pub fn insert(&mut self, name: &str, person: PersonId) {
-        self.by_name.entry(name_key(name)).or_default().insert(person);
+    /// Adds a patient, unless they are listed.
+    pub fn insert(&mut self, person: PersonId, patient: Patient) {
+        if self.listed.insert(person) {
+            self.index.insert(patient);
+            self.people.push(person);
+        }
     }
 
-    /// For an entry without a CURP, returns the only patient with its name and date of birth and
-    /// no other phone. A name and a phone are not enough, because relatives share both.
-    pub fn find(
-        &self,
-        gateway: &GatewayState,
-        viewer: &Viewer<'_>,
-        patient: &NewPatient,
-    ) -> Option<PersonId> {
-        let entry = &patient.details;
-        if patient.curp.is_some() || entry.birth_date.is_empty() {
-            return None;
+    /// Returns the only patient who is certainly this entry. If the facility has several, the
+    /// entries of one request share the record that the first of them made.
+    pub fn find(&self, entry: &Patient) -> Option<PersonId> {
+        let found = self.index.find(entry).into_iter();
+        let mut same: Vec<_> =
+            found.filter(|(_, it)| it.verdict == Verdict::Same).map(|(at, _)| at).collect();
+        if same.len() > 1 {
+            same.retain(|at| *at >= self.stored);
         }
 
-        let name = name_key(&entry.full_name);
-        let mut same = self.by_name.get(&name)?.iter().copied().filter(|person| {
-            self.details(gateway, viewer, *person, &name).is_some_and(|stored| {
-                stored.birth_date == entry.birth_date && !differ(&stored.phone, &entry.phone)
-            })
-        });
-        let first = same.next()?;
-        same.next().is_none().then_some(first)
+        if let [only] = same[..] { Some(self.people[only]) } else { None }
     }
 
-    /// Whether a patient other than `person` has an entry's name, and no other date of birth.
-    pub fn has_namesake(
-        &self,
-        gateway: &GatewayState,
-        viewer: &Viewer<'_>,
-        patient: &NewPatient,
-        person: PersonId,
-    ) -> bool {
-        let name = name_key(&patient.details.full_name);
-        let others = self.by_name.get(&name).into_iter().flatten().filter(|it| **it != person);
-        let mut stored = others.filter_map(|other| self.details(gateway, viewer, *other, &name));
-        stored.any(|it| !differ(&it.birth_date, &patient.details.birth_date))
+    /// Whether an entry that is on `person`'s record may be another patient.
+    pub fn has_duplicate(&self, view: &View, entry: &Patient, person: PersonId) -> bool {
+        let mut others = self.index.find(entry).into_iter().map(|(at, _)| self.people[at]);
+        others.any(|other| other != person && !view.are_marked_different(person, other))
     }
 
-    /// Returns a patient's details, if the caller sees them under this name.
-    fn details(
-        &self,
-        gateway: &GatewayState,
-        viewer: &Viewer<'_>,
-        person: PersonId,
-        name: &str,
-    ) -> Option<v1::PersonDetails> {
-        let stored = self.roster.get(gateway, viewer, person)?.patient.details;
-        stored.filter(|it| name_key(&it.full_name) == name)
+    /// Iterates over the pairs of patients who may be one.
+    pub fn pairs(&self) -> impl Iterator<Item = ([PersonId; 2], Comparison)> {
+        let pairs = self.index.pairs();
+        pairs.map(|(positions, comparison)| (positions.map(|at| self.people[at]), comparison))
     }
 }

@@ -1,118 +1,28 @@
 //! Builds the operations that register a patient at a facility.
 
+use super::duplicates::check_level;
+use super::entry::{FIELDS, NewPatient};
 use crate::access::{Resource, Viewer};
 use crate::errors::ApiError;
-use crate::identify::{IdentifierTokens, tokenize};
+use crate::identify::tokenize;
 use crate::services::details::contact_source::ContactSource;
-use crate::services::details::encryption::{DetailValues, age_years, differ, encrypt_copy, fill};
-use crate::services::details::registration::{facility_copy, is_covered};
-use crate::services::details::sources::{put_details, to_sex};
+use crate::services::details::copy_encryption::encrypt_copy;
+use crate::services::details::encryption::{DetailValues, fill};
+use crate::services::details::registration::{
+    has_numbers, is_covered, is_description, stored_copy,
+};
+use crate::services::details::sources::put_details;
 use crate::services::details::write::check_enabled;
 use crate::state::GatewayState;
-use api::convert::{consent_term, details};
-use api::{FieldError, Problem, v1};
-use i18n::t;
-use identity::{Bilingual, Curp, TemporaryId, TemporaryKind};
+use api::convert::consent_term;
+use api::{FieldError, v1};
+use identity::{TemporaryId, TemporaryKind};
 use ledger::model::{
-    Action, AddedField, Channel, DetailField, Evidence, FacilityId, Feature, InstitutionCode,
-    Moment, PersonId, PersonStatus, Purpose, Purposes, Scope,
+    Action, AddedField, Channel, Evidence, FacilityId, Feature, InstitutionCode, Moment, PersonId,
+    PersonStatus, Purpose, Purposes, Scope,
 };
-use ledger::operations::{GrantConsent, PutRegistration, RegisterPerson};
+use ledger::operations::{GrantConsent, PutRegistration, RegisterOwnPatient, RegisterPerson};
 use ledger::{HoldTarget, Operation, Rejection, Requester, View};
-use notifications::text::normalized_words;
-
-/// The details that a registration holds.
-pub(super) const FIELDS: [DetailField; 4] =
-    [DetailField::FullName, DetailField::BirthDate, DetailField::Sex, DetailField::Phone];
-
-/// A validated patient. It has no `Debug`, so that it cannot be logged.
-#[derive(Clone)]
-pub(in crate::services) struct NewPatient {
-    pub curp: Option<IdentifierTokens>,
-    pub details: v1::PersonDetails,
-}
-
-impl NewPatient {
-    /// Validates a patient. An empty `curp` means that they have none.
-    pub fn parse(
-        gateway: &GatewayState,
-        curp: &str,
-        details: &v1::PersonDetails,
-    ) -> Result<Self, ApiError> {
-        let now = gateway.clock.now();
-        let curp = curp.trim();
-        let tokens = if curp.is_empty() { None } else { Some(parse_curp(gateway, curp)?) };
-        let mut details = parse_details(Some(details), now)?;
-        if details.full_name.is_empty() {
-            return Err(FieldError::new("full_name", Problem::Missing).within("details").into());
-        }
-
-        check_birth_date(curp, &details.birth_date)?;
-        if let Ok(curp) = Curp::parse(curp) {
-            let birth_date = curp.birth_date().to_string();
-            if details.birth_date.is_empty() && age_years(&birth_date, now).is_some() {
-                details.birth_date = birth_date;
-            }
-            if details.sex() == v1::Sex::Unspecified {
-                details.set_sex(to_sex(curp.is_female()));
-            }
-        }
-        Ok(Self { curp: tokens, details })
-    }
-
-    /// Returns a text that is equal for two entries of the same person.
-    pub fn key(&self) -> String {
-        let v1::PersonDetails { full_name, birth_date, phone, .. } = &self.details;
-        match &self.curp {
-            Some(curp) => audit::to_hex(&curp.current_link.token),
-            None if birth_date.is_empty() => format!("{}/{phone}", name_key(full_name)),
-            None => format!("{}/{birth_date}", name_key(full_name)),
-        }
-    }
-}
-
-/// Returns a name without its case, accents and word order.
-pub(in crate::services) fn name_key(name: &str) -> String {
-    let mut words = normalized_words(name);
-    words.sort_unstable();
-    words.join(" ")
-}
-
-/// Rejects a CURP of someone who was born on another day, such as a child's mother.
-pub(super) fn check_birth_date(curp: &str, birth_date: &str) -> Result<(), FieldError> {
-    if Curp::parse(curp).is_ok_and(|curp| differ(&curp.birth_date().to_string(), birth_date)) {
-        return Err(FieldError::inconsistent("curp", t!("details-curp-other-birth-date")));
-    }
-    Ok(())
-}
-
-/// Parses a request's `curp` field.
-pub(super) fn parse_curp(gateway: &GatewayState, text: &str) -> Result<IdentifierTokens, ApiError> {
-    let curp = Curp::parse(text)
-        .map_err(|error| FieldError::new("curp", Problem::InvalidIdentifier(error.texts())))?;
-    tokenize(&gateway.settings.identity_keys, &curp.into())
-}
-
-/// Returns a request's `details` in their canonical form.
-pub(super) fn parse_details(
-    input: Option<&v1::PersonDetails>,
-    now: Moment,
-) -> Result<v1::PersonDetails, FieldError> {
-    let mut parsed = v1::PersonDetails::default();
-    for (field, text) in DetailValues::parse(input, now)?.0 {
-        if !FIELDS.contains(&field) {
-            return Err(only_fields("details", &FIELDS));
-        }
-        details::set_text(&mut parsed, field, text);
-    }
-    Ok(parsed)
-}
-
-pub(super) fn only_fields(name: &str, allowed: &[DetailField]) -> FieldError {
-    let fields =
-        allowed.iter().map(|field| details::field_name(*field)).collect::<Vec<_>>().join(", ");
-    FieldError::new(name, Problem::MalformedValue(t!("details-unknown-field", fields)))
-}
 
 /// Fails unless the cluster can store registrations.
 pub(in crate::services) fn check_supported(view: &View) -> Result<(), Rejection> {
@@ -139,7 +49,7 @@ pub(in crate::services) struct Enrolment<'a> {
 impl Enrolment<'_> {
     /// Returns the patient's ID, or the one that this request and its retries give them.
     pub(super) fn person(&self, gateway: &GatewayState, view: &View) -> Result<PersonId, ApiError> {
-        let id = match (self.known, &self.patient.curp) {
+        let id = match (self.known, self.patient.tokens()) {
             (Some(person), _) => person,
             (None, Some(curp)) => curp.person_id(view, self.request),
             (None, None) => {
@@ -172,22 +82,41 @@ pub(in crate::services) fn plan(
     let institution = viewer.institution.ok_or(Rejection::RoleMissing)?;
     let person = enrolment.person(gateway, view)?;
 
+    let facility = enrolment.facility;
+    let entered = &enrolment.patient.details;
+    if has_numbers(entered) {
+        check_level(view)?;
+    }
+
     let mut operations = Vec::new();
     let covered = if view.person(person).is_ok() {
         is_covered(viewer, person)
+    } else if enrolment.patient.curp.is_none() && view.level().supports(Feature::OwnPatients) {
+        operations.push(Operation::RegisterOwnPatient(RegisterOwnPatient { person, facility }));
+        // A CURP that is added later may show that the consent was needed.
+        if let (Some(channel), None) = (enrolment.consent, enrolment.visit) {
+            operations.push(statement(viewer, person, institution, channel, None)?);
+        }
+        true
     } else {
-        let link = enrolment.patient.curp.as_ref().map(|curp| curp.token_to_link(view));
+        let link = enrolment.patient.tokens().map(|curp| curp.token_to_link(view));
         let status = PersonStatus::Registered;
         operations.push(Operation::RegisterPerson(RegisterPerson { person, status, link }));
         view.policy().is_some_and(|(_, policy)| policy.unaffiliated == Some(institution))
     };
 
     let keys = gateway.details_keys()?;
-    let facility = enrolment.facility;
-    let stored_copy = facility_copy(gateway, view, person, facility);
-    let mut details = stored_copy.clone().unwrap_or_else(|| enrolment.patient.details.clone());
-    fill(&mut details, &enrolment.patient.details, &FIELDS);
-    let registration = registration(view, person, facility);
+    let stored = stored_copy(gateway, view, person, facility);
+    let mut copy = stored.clone().unwrap_or_default();
+    // A row with another chart number may be a relative's, so it adds none.
+    if copy.chart_numbers.is_empty() {
+        copy.chart_numbers.clone_from(&entered.chart_numbers);
+    }
+    if copy.nss.is_empty() {
+        copy.nss.clone_from(&entered.nss);
+    }
+    let mut details = copy.clone();
+    fill(&mut details, entered, &FIELDS);
 
     if covered {
         let mut values = DetailValues::valid_fields(&details, viewer.now);
@@ -198,38 +127,41 @@ pub(in crate::services) fn plan(
             let set = values.encrypt(&keys, view, person, ContactSource::TRUSTED, viewer.now);
             operations.push(put_details(person, set, &FIELDS));
         }
-        if view.registrations_at(person, facility).next().is_none() {
-            operations.push(Operation::PutRegistration(registration));
+    } else {
+        let has_copy = stored.as_ref().is_some_and(is_description);
+        match enrolment.consent {
+            _ if has_basis(viewer, person, enrolment.visit) => {}
+            Some(channel) => {
+                operations.push(statement(viewer, person, institution, channel, enrolment.visit)?);
+            }
+            None if has_copy => {}
+            None => {
+                return Err(
+                    Rejection::NeedsPermission { institution, purpose: Purpose::Booking }.into()
+                );
+            }
         }
-        return Ok((person, operations));
+        copy = details;
     }
 
-    let purpose = Purpose::Booking;
-    if !has_basis(viewer, person, institution, enrolment.visit) {
-        match enrolment.consent {
-            Some(channel) => {
-                operations.push(statement(viewer, person, institution, channel, enrolment.visit)?)
-            }
-            None if stored_copy.is_some() => {}
-            None => return Err(Rejection::NeedsPermission { institution, purpose }.into()),
-        }
-    }
-    if stored_copy.as_ref() != Some(&details) {
+    let registration = registration(view, person, facility);
+    if copy != stored.unwrap_or_default() {
         check_identified(view, person)?;
-        let copy = Some(encrypt_copy(&keys, person, &details));
+        let copy = Some(encrypt_copy(&keys, view, person, facility, &copy));
         operations.push(Operation::PutRegistration(PutRegistration { copy, ..registration }));
+    } else if view.registrations_at(person, facility).next().is_none() {
+        operations.push(Operation::PutRegistration(registration));
     }
     Ok((person, operations))
 }
 
-/// Whether an institution may register a person or, if there is a visit, book it.
-fn has_basis(
+/// Whether the caller's institution may register a person or, if there is a visit, book it.
+pub(in crate::services) fn has_basis(
     viewer: &Viewer<'_>,
     person: PersonId,
-    institution: InstitutionCode,
     visit: Option<Moment>,
 ) -> bool {
-    let Viewer { view, now, .. } = *viewer;
+    let Viewer { view, now, institution: Some(institution), .. } = *viewer else { return false };
     let purpose = Purpose::Booking;
     let Some(start) = visit else {
         return view.legal_basis(person, institution, Action::Disclose, purpose, now).is_ok();
@@ -258,7 +190,7 @@ pub(super) fn registration(view: &View, person: PersonId, facility: FacilityId) 
 }
 
 /// Returns the caller's statement that a person agreed to be booked at their institution.
-fn statement(
+pub(super) fn statement(
     viewer: &Viewer<'_>,
     person: PersonId,
     institution: InstitutionCode,

@@ -113,7 +113,7 @@ async fn past_visits(
 }
 
 /// Whether a commitment was booked, was not moved, and is the first slot of its visit.
-fn is_listed(visit: &v1::Commitment) -> bool {
+pub(super) fn is_listed(visit: &v1::Commitment) -> bool {
     use CommitmentStatus::{Expired, Held, Released, Transferred};
 
     let follows_another =

@@ -1,197 +1,84 @@
-//! Matches what a receptionist types against a patient's details.
+//! Parses what a receptionist types in a search.
 
-use crate::services::details::encryption::differ;
-use crate::signatures::Signature;
-use api::Order as _;
+use super::scan::{Probe, Rank};
 use api::v1;
 use identity::Day;
-use ledger::model::DetailField;
+use matching::{Closeness, Name, NameQuery, normalize_chart_number};
 use notifications::text::normalized_words;
 
-/// A shorter word is one typo away from too many names.
-const TYPO_LETTERS_MIN: usize = 4;
 /// The digits of a phone without its area code.
-const PHONE_DIGITS_MIN: usize = 7;
+pub(super) const PHONE_DIGITS_MIN: usize = 7;
 /// The digits of a phone without its country code.
 const PHONE_DIGITS_MAX: usize = 10;
 
-/// The terms of a search, all of which must match. It has no `Debug`, so that it cannot be logged.
+/// The terms of a search. It has no `Debug`, so that it cannot be logged.
 #[derive(Clone, Default)]
 pub(super) struct Query {
-    words: Vec<Word>,
-    /// How many of the words a name may lack.
-    spare_words: usize,
+    name: NameQuery,
     /// A date as YYYY-MM-DD, or as YY-MM-DD.
     birth_date: Option<String>,
     /// The last digits of a phone.
     phone: Option<String>,
-    /// The signature of the date, or else of the phone.
-    value: Option<Signature>,
-}
-
-#[derive(Clone)]
-struct Word {
-    text: String,
-    letters: usize,
-    signature: Signature,
+    /// The whole text as a chart number or an NSS, which matches without the other terms.
+    number: Option<String>,
 }
 
 impl Query {
     pub fn parse(text: &str) -> Self {
         let terms = || text.split([' ', ',']);
         let birth_date = terms().find_map(parse_date);
-        let others = terms().filter(|term| parse_date(term).is_none());
-        let mut words: Vec<String> = others.flat_map(normalized_words).collect();
+        let mut others: Vec<_> = terms().filter(|term| parse_date(term).is_none()).collect();
 
-        let digits: String = words.iter().filter(|it| is_number(it)).map(String::as_str).collect();
+        let digits: String = others.iter().flat_map(|it| it.matches(char::is_numeric)).collect();
         let mut phone = None;
         if digits.len() >= PHONE_DIGITS_MIN {
             phone = Some(suffix(&digits, PHONE_DIGITS_MAX).to_owned());
-            words.retain(|word| !is_number(word));
+            others.retain(|term| term.contains(char::is_alphabetic));
         }
 
-        let value = birth_date
-            .as_ref()
-            .or(phone.as_ref())
-            .map(|text| with_value(Signature::default(), text));
-        let words = words.into_iter().map(Word::new).collect();
-        Self { words, spare_words: 0, birth_date, phone, value }
+        let name = NameQuery::new(&others.join(" "));
+        Self { name, birth_date, phone, number: parse_number(text) }
     }
 
-    /// Returns the query for every word of a name.
-    fn for_name(name: &str) -> Self {
-        Self {
-            words: normalized_words(name).into_iter().map(Word::new).collect(),
-            ..Self::default()
-        }
-    }
-
-    /// Returns the query for the names that may be this one, with a given name or surname left out.
-    pub fn resembling(name: &str) -> Self {
-        let query = Self::for_name(name);
-        Self { spare_words: usize::from(query.words.len() > 2), ..query }
-    }
-
-    pub const fn is_empty(&self) -> bool {
-        self.words.is_empty() && self.value.is_none()
-    }
-
-    /// Returns the most selective field, which a scan reads.
-    pub const fn scanned_field(&self) -> DetailField {
-        if self.birth_date.is_some() {
-            DetailField::BirthDate
-        } else if self.phone.is_some() {
-            DetailField::Phone
-        } else {
-            DetailField::FullName
-        }
-    }
-
-    /// Whether a value of the scanned field that has this signature may match.
-    pub fn may_match(&self, stored: Signature) -> bool {
-        match self.value {
-            Some(value) => value.missing_from(stored) == 0,
-            None => {
-                self.words.iter().filter(|it| !it.may_match(stored)).count() <= self.spare_words
-            }
-        }
-    }
-
-    /// Returns how far a field is from its terms; `None` if it does not match.
-    pub fn field_distance(&self, field: DetailField, text: &str) -> Option<u32> {
-        let term = match field {
-            DetailField::BirthDate => &self.birth_date,
-            DetailField::Phone => &self.phone,
-            _ => return self.name_distance(text),
+    /// Returns what a scan looks for: the most selective term, and the number.
+    pub fn probes(&self) -> Vec<Probe> {
+        let term = match (&self.birth_date, &self.phone) {
+            (Some(date), _) => Some(Probe::BirthDate(date.clone())),
+            (_, Some(phone)) => Some(Probe::Phone(phone.clone())),
+            _ => (!self.name.is_empty()).then(|| Probe::Name(self.name.clone())),
         };
-        term.as_ref().is_none_or(|term| text.ends_with(term.as_str())).then_some(0)
+        term.into_iter().chain(self.number.clone().map(Probe::Number)).collect()
     }
 
     /// Returns how far details are from the query; `None` if they do not match.
-    pub fn distance(&self, details: &v1::PersonDetails) -> Option<u32> {
-        self.field_distance(DetailField::BirthDate, &details.birth_date)?;
-        self.field_distance(DetailField::Phone, &details.phone)?;
-        self.name_distance(&details.full_name)
-    }
-
-    /// Each word of the name matches once, so that "López López" does not find every López.
-    fn name_distance(&self, name: &str) -> Option<u32> {
-        let mut unused = normalized_words(name);
-        let mut missing: Vec<&Word> = self.words.iter().collect();
-        missing.order_by_key(|word| std::cmp::Reverse(word.letters));
-
-        let mut distance = 0;
-        for likeness in [Likeness::Equal, Likeness::Prefix, Likeness::Typo] {
-            missing.retain(|word| {
-                let found = unused.iter().position(|other| word.matches(other, likeness));
-                let Some(index) = found else { return true };
-                unused.swap_remove(index);
-                distance += likeness as u32;
-                false
-            });
+    pub fn rank(&self, details: &v1::PersonDetails) -> Option<Rank> {
+        let name = Name::new(&details.full_name);
+        if self.number.as_ref().is_some_and(|number| numbers(details).contains(number)) {
+            return Some(((Closeness::Close, 0), name.sort_key()));
         }
-        (missing.len() <= self.spare_words).then_some(distance)
-    }
-}
 
-/// How a typed word matches a word of a name. The value is its distance.
-#[derive(Clone, Copy)]
-enum Likeness {
-    Equal = 0,
-    Prefix = 1,
-    Typo = 10,
-}
-
-impl Word {
-    fn new(text: String) -> Self {
-        let signature = Signature::default().with_word(&text);
-        Self { letters: text.chars().count(), signature, text }
-    }
-
-    const fn may_match(&self, stored: Signature) -> bool {
-        let allowed = if self.letters >= TYPO_LETTERS_MIN { Signature::PAIRS_PER_TYPO } else { 0 };
-        self.signature.missing_from(stored) <= allowed
-    }
-
-    fn matches(&self, other: &str, likeness: Likeness) -> bool {
-        match likeness {
-            Likeness::Equal => other == self.text,
-            Likeness::Prefix => other.starts_with(&self.text),
-            Likeness::Typo => {
-                self.letters >= TYPO_LETTERS_MIN
-                    && self.letters.abs_diff(other.chars().count()) <= 1
-                    && strsim::osa_distance(&self.text, other) <= 1
-            }
+        let ends = |text: &str, term: &Option<String>| term.iter().all(|it| text.ends_with(it));
+        if !ends(&details.birth_date, &self.birth_date) || !ends(&details.phone, &self.phone) {
+            return None;
         }
+        Some((self.name.distance(&name)?, name.sort_key()))
     }
 }
 
-/// Returns the signature of a field's value.
-pub(super) fn signature(field: DetailField, text: &str) -> Signature {
-    let empty = Signature::default();
-    match field {
-        DetailField::BirthDate | DetailField::Phone => with_value(empty, text),
-        _ => normalized_words(text).iter().fold(empty, |all, word| all.with_word(word)),
+/// Returns a patient's chart numbers and NSS as a search has them.
+pub(super) fn numbers(details: &v1::PersonDetails) -> Vec<String> {
+    let all = details.chart_numbers.iter().chain([&details.nss]);
+    all.map(|text| normalize_chart_number(text)).filter(|number| !number.is_empty()).collect()
+}
+
+/// Parses "19-0441", "Exp. 19-0441" or "NSS 1234 56 7890 3".
+fn parse_number(text: &str) -> Option<String> {
+    let mut words = normalized_words(text);
+    if words.first().is_some_and(|it| ["exp", "expediente", "chart", "nss"].contains(&it.as_str()))
+    {
+        words.remove(0);
     }
-}
-
-/// Adds the end of a date or phone, which every way of typing it has.
-fn with_value(signature: Signature, text: &str) -> Signature {
-    signature.with_value(suffix(text, PHONE_DIGITS_MIN))
-}
-
-/// Whether two patients are probably one: their names agree, and they share a phone or their dates
-/// of birth do not differ.
-pub(super) fn are_alike(one: &v1::PersonDetails, other: &v1::PersonDetails) -> bool {
-    let shares_phone = !one.phone.is_empty() && one.phone == other.phone;
-    (shares_phone || !differ(&one.birth_date, &other.birth_date))
-        && names_agree(&one.full_name, &other.full_name)
-}
-
-/// Whether one name contains the other, despite abbreviations and typos.
-pub(super) fn names_agree(one: &str, other: &str) -> bool {
-    let contains = |name: &str, part: &str| Query::for_name(part).name_distance(name).is_some();
-    contains(one, other) || contains(other, one)
+    text.contains(char::is_numeric).then(|| normalize_chart_number(&words.concat()))
 }
 
 /// Parses "2423", "#2423" or "Folio 2423".
@@ -216,72 +103,41 @@ fn parse_date(term: &str) -> Option<String> {
     Day::parse(&format!("{century}{date}")).map(|_| date)
 }
 
-fn is_number(word: &str) -> bool {
-    word.bytes().all(|byte| byte.is_ascii_digit())
-}
-
-fn suffix(text: &str, bytes: usize) -> &str {
+pub(super) fn suffix(text: &str, bytes: usize) -> &str {
     text.get(text.len().saturating_sub(bytes)..).unwrap_or(text)
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
-    use api::convert::details;
-
-    fn patient(name: &str, birth_date: &str) -> v1::PersonDetails {
-        v1::PersonDetails {
-            full_name: name.into(),
-            birth_date: birth_date.into(),
-            ..Default::default()
-        }
-    }
 
     #[test]
-    fn query_tolerates_accents_order_and_one_typo() {
-        let mut stored = patient("María-José Núñez Ejemplo", "1985-03-07");
-        stored.phone = "+529511234567".into();
+    fn every_term_must_match_unless_the_text_is_a_number() {
+        let stored = v1::PersonDetails {
+            full_name: "María-José Núñez Ejemplo".into(),
+            birth_date: "1985-03-07".into(),
+            phone: "+529511234567".into(),
+            chart_numbers: vec!["019-0441".into(), "B/77".into()],
+            nss: "01234567897".into(),
+            ..Default::default()
+        };
         let cases = [
-            ("nunez MARIA", Some(0)),
-            ("jos ejem", Some(2)),
-            ("NÚÑ", Some(1)),
-            ("nunes", Some(10)),
-            ("ejmeplo", Some(10)),
-            ("jemplo marria", Some(20)),
-            ("7/3/85", Some(0)),
-            ("nunez, 07-03-1985", Some(0)),
-            ("1985-03-07", Some(0)),
-            ("+52 1 (951) 123-4567", Some(0)),
-            ("maria 123 4567", Some(0)),
-            ("ez", None),
-            ("nones", None),
-            ("nunez nunez", None),
-            ("maria prueba", None),
-            ("maria 3/7/1985", None),
-            ("4567", None),
+            ("nunez MARIA", true),
+            ("7/3/85", true),
+            ("nunez, 07-03-1985", true),
+            ("1985-03-07", true),
+            ("+52 1 (951) 123-4567", true),
+            ("maria 123 4567", true),
+            ("Exp. 19 0441", true),
+            ("b77", true),
+            ("0123-45-6789-7", true),
+            ("maria 3/7/1985", false),
+            ("prueba 123 4567", false),
+            ("4567", false),
+            ("0441", false),
         ];
         for (text, expected) in cases {
-            let query = Query::parse(text);
-            assert_eq!(query.distance(&stored), expected, "{text}");
-
-            let field = query.scanned_field();
-            let passes = query.may_match(signature(field, details::text(&stored, field)));
-            assert!(passes || expected.is_none(), "the signature rejects {text}");
-        }
-    }
-
-    #[test]
-    fn namesakes_are_alike_unless_born_on_different_days() {
-        let stored = patient("Ana Núñez Ejemplo", "1985-03-07");
-        let cases = [
-            ("NUNES EJEMPLO ANA", "1985-03-07", true),
-            ("Ana Núñez", "", true),
-            ("Ana Luz Núñez Ejemplo", "1985-03-07", true),
-            ("Ana Núñez Ejemplo", "2010-03-07", false),
-            ("Eva Núñez Ejemplo", "1985-03-07", false),
-        ];
-        for (name, birth_date, expected) in cases {
-            assert_eq!(are_alike(&patient(name, birth_date), &stored), expected, "{name}");
+            assert_eq!(Query::parse(text).rank(&stored).is_some(), expected, "{text}");
         }
     }
 }

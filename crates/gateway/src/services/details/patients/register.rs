@@ -1,20 +1,27 @@
 //! Registers a patient in one step, unless they seem to be registered already.
 
-use super::enrolment::{Enrolment, FIELDS, NewPatient, check_supported, plan};
-use super::query::{Query, are_alike, names_agree};
-use super::roster::{Found, Roster};
+use super::comparison::{self, describe};
+use super::duplicates::{check_level, required_person};
+use super::enrolment::{Enrolment, check_supported, plan};
+use super::entry::{FIELDS, NewPatient};
+use super::query::numbers;
+use super::roster::Roster;
+use super::scan::Probe;
 use crate::access::Viewer;
 use crate::admission::CallContext;
 use crate::errors::ApiError;
-use crate::limits::PATIENT_MATCHES_MAX;
-use crate::services::details::registration::{known_patient, own_copy};
 use crate::state::GatewayState;
+use api::Order as _;
 use api::convert::{details, request};
+use api::limits::PATIENT_MATCHES_MAX;
 use api::v1::ErrorReason;
 use api::{FieldError, MutatingRequest, Problem, v1};
 use i18n::t;
 use ledger::model::{Channel, DetailField, PersonId, RequestId};
+use ledger::operations::MarkDifferent;
 use ledger::{Command, Operation, Outcome, Rejection, View};
+use matching::{Comparison, NameQuery, Verdict, compare, normalize_chart_number};
+use std::cmp::Reverse;
 use std::sync::Arc;
 
 pub(in crate::services::details) async fn register(
@@ -73,7 +80,7 @@ async fn register_patient(
         input.details.as_ref().ok_or_else(|| FieldError::new("details", Problem::Missing))?;
     let patient = &NewPatient::parse(gateway, &input.curp, details)?;
     let consent = parse_consent(input.consent)?;
-    gateway.migrate_tokens(call, None, patient.curp.as_ref()).await?;
+    gateway.migrate_tokens(call, None, patient.tokens()).await?;
 
     let view = gateway.view_for_access_check(call, None).await?;
     check_supported(&view)?;
@@ -88,22 +95,22 @@ async fn register_patient(
         request,
     };
     let person = enrolment.person(gateway, &view)?;
-    if patient.curp.is_some() {
-        check_holder_name(gateway, call, &viewer, person, &details.full_name).await?;
+    if let Some(curp) = &patient.curp {
+        let is_confirmed = input.confirm_curp || input.allow_duplicate;
+        curp.check(gateway, call, &viewer, &patient.entered, is_confirmed).await?;
     }
+    let others = different_people(gateway, &viewer, &roster, input)?;
     let mut response =
         v1::RegisterPatientResponse { revision: view.revision().0, ..Default::default() };
 
     if !input.allow_duplicate && roster.get(gateway, &viewer, person).is_none() {
-        let similar = roster.scan(gateway, &view, &Query::resembling(&details.full_name)).await;
-        let duplicates = duplicates(gateway, &viewer, &roster, patient, similar);
-        response.duplicates = disclose(gateway, call, Arc::clone(&view), &duplicates).await?;
+        response.duplicates = duplicates(gateway, call, &view, &viewer, patient).await?;
         if !response.duplicates.is_empty() {
             return Ok(response);
         }
     }
 
-    let operations = match plan(gateway, &viewer, &enrolment) {
+    let mut operations = match plan(gateway, &viewer, &enrolment) {
         Ok((_, operations)) => operations,
         Err(error) => {
             if error.reason() == ErrorReason::NeedsPermission && view.person(person).is_ok() {
@@ -112,6 +119,9 @@ async fn register_patient(
             return Err(error);
         }
     };
+    let marks = others.into_iter().filter(|other| *other != person);
+    let marks = marks.map(|other| MarkDifferent { person, other, different: true });
+    operations.extend(marks.map(Operation::MarkDifferent));
     let view = apply_all(gateway, call, input, operations).await?;
     response.revision = view.revision().0;
 
@@ -124,33 +134,29 @@ async fn register_patient(
     Ok(response)
 }
 
-/// Rejects a CURP whose holder the caller knows by another name. A hidden name is not compared,
-/// because it could then be guessed letter by letter. Nor is another facility's copy, whose mistake
-/// must not lock the holder out.
-pub(super) async fn check_holder_name(
+/// Parses `different_from`, and leaves out those who are not the caller's patients.
+fn different_people(
     gateway: &GatewayState,
-    call: &CallContext,
     viewer: &Viewer<'_>,
-    holder: PersonId,
-    name: &str,
-) -> Result<(), ApiError> {
-    let has_name =
-        viewer.view.details(holder).is_some_and(|it| it.get(DetailField::FullName).is_some());
-    let known = if has_name {
-        known_patient(gateway, viewer, holder)
-    } else {
-        own_copy(gateway, viewer, holder)
-    };
-    let Some((access, stored)) = known else { return Ok(()) };
-
-    gateway.record_details_reads(call, viewer, [access]).await?;
-    if !names_agree(&stored.full_name, name) {
-        return Err(FieldError::inconsistent("curp", t!("details-curp-other-name")).into());
+    roster: &Roster,
+    input: &v1::RegisterPatientRequest,
+) -> Result<Vec<PersonId>, ApiError> {
+    if input.different_from.len() > PATIENT_MATCHES_MAX {
+        return Err(ApiError::batch_too_large(input.different_from.len(), PATIENT_MATCHES_MAX));
     }
-    Ok(())
+
+    let mut people = Vec::new();
+    for id in &input.different_from {
+        let person = required_person("different_from", id)?;
+        // Below feature level 12, staff are only asked again.
+        if check_level(viewer.view).is_ok() && roster.get(gateway, viewer, person).is_some() {
+            people.push(viewer.view.person(person)?.0);
+        }
+    }
+    Ok(people)
 }
 
-fn parse_consent(input: i32) -> Result<Option<Channel>, FieldError> {
+pub(super) fn parse_consent(input: i32) -> Result<Option<Channel>, FieldError> {
     match v1::Channel::try_from(input) {
         Ok(v1::Channel::Unspecified) => Ok(None),
         Ok(v1::Channel::Counter) => Ok(Some(Channel::Counter)),
@@ -160,21 +166,41 @@ fn parse_consent(input: i32) -> Result<Option<Channel>, FieldError> {
     }
 }
 
-/// Returns those of `similar` who are probably the new patient. Two CURPs are two people.
-fn duplicates(
+/// Returns the facility's patients who may be the new one, the likeliest first.
+async fn duplicates(
     gateway: &GatewayState,
+    call: &CallContext,
+    view: &Arc<View>,
     viewer: &Viewer<'_>,
-    roster: &Roster,
     new: &NewPatient,
-    similar: Vec<PersonId>,
-) -> Vec<PersonId> {
-    let is_duplicate = |Found { patient, .. }: Found| {
-        !(patient.has_curp && new.curp.is_some())
-            && patient.details.is_some_and(|stored| are_alike(&stored, &new.details))
-    };
-    let people = similar.into_iter();
-    let found = people.filter(|id| roster.get(gateway, viewer, *id).is_some_and(is_duplicate));
-    found.take(PATIENT_MATCHES_MAX).collect()
+) -> Result<Vec<v1::PatientMatch>, ApiError> {
+    let v1::PersonDetails { full_name, birth_date, phone, .. } = &new.details;
+    let mut probes = vec![Probe::Name(NameQuery::new(full_name))];
+    probes.extend((!birth_date.is_empty()).then(|| Probe::BirthDate(birth_date.clone())));
+    probes.extend((!phone.is_empty()).then(|| Probe::Phone(phone.clone())));
+    probes.extend(numbers(&new.details).into_iter().map(Probe::Number));
+    let roster = Roster::of(viewer)?;
+    let similar = roster.scan(gateway, view, probes).await.found;
+
+    let entry = new.describe(view);
+    let mut found: Vec<(PersonId, Comparison)> = similar
+        .into_iter()
+        .filter_map(|id| {
+            let details = roster.get(gateway, viewer, id)?.patient.details?;
+            Some((id, compare(&entry, &describe(view, id, &details))))
+        })
+        .filter(|(_, comparison)| comparison.verdict != Verdict::Different)
+        .collect();
+    found.order_by_key(|(_, comparison)| Reverse((comparison.verdict, comparison.bits)));
+    found.truncate(PATIENT_MATCHES_MAX);
+
+    let people: Vec<_> = found.iter().map(|(id, _)| *id).collect();
+    let mut patients = disclose(gateway, call, Arc::clone(view), &people).await?;
+    for patient in &mut patients {
+        let own = found.iter().find(|(id, _)| patient.person == request::person_bytes(Some(*id)));
+        patient.comparison = own.map(|(_, comparison)| comparison::message(comparison));
+    }
+    Ok(patients)
 }
 
 fn kept_fields(entered: &v1::PersonDetails, stored: &v1::PersonDetails) -> Vec<String> {
@@ -182,7 +208,13 @@ fn kept_fields(entered: &v1::PersonDetails, stored: &v1::PersonDetails) -> Vec<S
         let text = details::text(entered, *field);
         !text.is_empty() && text != details::text(stored, *field)
     };
-    FIELDS.into_iter().filter(is_kept).map(|it| details::field_name(it).to_owned()).collect()
+    let mut kept: Vec<_> = FIELDS.into_iter().filter(is_kept).map(details::field_name).collect();
+
+    let [charts, nss] = details::NUMBER_FIELDS;
+    let is_stored = |number: &String| numbers(stored).contains(&normalize_chart_number(number));
+    kept.extend((!entered.chart_numbers.iter().all(is_stored)).then_some(charts));
+    kept.extend((!entered.nss.is_empty() && entered.nss != stored.nss).then_some(nss));
+    kept.into_iter().map(str::to_owned).collect()
 }
 
 /// Journals a read of the facility's patients, and returns those whom the caller may still see.

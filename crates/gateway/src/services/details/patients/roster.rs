@@ -1,20 +1,18 @@
 //! Who a facility's patients are, and what its staff see of them.
 
-use super::query::{self, Query};
+use super::comparison::has_curp;
+use super::scan::{self, Probe, Scanned};
 use crate::access::{Grant, Resource, Viewer};
-use crate::blocking::run_blocking;
 use crate::errors::ApiError;
 use crate::live::live_commitments;
-use crate::services::details::encryption::{age_years, decrypt_copy, decrypt_field};
+use crate::services::details::encryption::age_years;
 use crate::services::details::registration::{is_covered, known_patient};
-use crate::signatures::Signatures;
 use crate::state::GatewayState;
-use api::convert::{details, request};
+use api::convert::request;
 use api::{FieldError, Problem, names, v1};
-use identity::Keys;
-use ledger::model::{Case, CommitmentId, Encrypted, FacilityId, PersonId, Referral, ReferralId};
+use ledger::model::{Case, CommitmentId, FacilityId, PersonId, Referral, ReferralId};
 use ledger::{Rejection, View};
-use notifications::text::normalized_words;
+use matching::Closeness;
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
@@ -61,32 +59,20 @@ impl Roster {
         people
     }
 
-    /// Returns the candidates whose scanned field matches, the closest first. It checks no access.
+    /// Returns the candidates who may match one of the probes. It checks no access.
     pub async fn scan(
         &self,
         gateway: &GatewayState,
         view: &Arc<View>,
-        query: &Query,
-    ) -> Vec<PersonId> {
-        let Ok(keys) = gateway.details_keys() else { return Vec::new() };
-        if query.is_empty() {
-            return Vec::new();
+        probes: Vec<Probe>,
+    ) -> Scanned {
+        if probes.is_empty() {
+            return Scanned::default();
         }
 
         let roster = self.clone();
-        let scan = Scan {
-            keys,
-            view: Arc::clone(view),
-            signatures: Arc::clone(&gateway.signatures),
-            query: query.clone(),
-        };
-        run_blocking(move || {
-            let people = roster.candidates(&scan.view).into_iter();
-            let mut found: Vec<_> = people.filter_map(|id| Some((scan.rank(id)?, id))).collect();
-            found.sort_unstable();
-            found.into_iter().map(|(_, person)| person).collect()
-        })
-        .await
+        scan::run(gateway, view, probes, Closeness::Close, move |view| roster.candidates(view))
+            .await
     }
 
     /// Returns a person if they are on the roster, and the caller may see them.
@@ -121,10 +107,11 @@ impl Roster {
             person: request::person_bytes(Some(person)),
             names: self.case_names(viewer, person),
             age_years: details.as_ref().and_then(|it| age_years(&it.birth_date, viewer.now)),
-            has_curp: record.link.is_some() && !record.status.is_temporary(),
+            has_curp: has_curp(record),
             deceased: record.has_died(),
             covered: is_covered(viewer, person),
             details,
+            comparison: None,
         };
         Ok(Found { access, patient })
     }
@@ -147,53 +134,5 @@ impl Roster {
     fn sends(&self, view: &View, referral: &Referral) -> bool {
         referral.stage.is_open()
             && referral.origin.is_some_and(|at| view.surviving_facility(at) == self.facility)
-    }
-}
-
-/// One pass over a field of many people's details.
-struct Scan {
-    keys: Arc<Keys>,
-    view: Arc<View>,
-    signatures: Arc<Signatures>,
-    query: Query,
-}
-
-/// A value's distance from the query, and its words.
-type Rank = (u32, Vec<String>);
-
-impl Scan {
-    /// Returns the best rank among a person's own value and the facilities' copies.
-    fn rank(&self, person: PersonId) -> Option<Rank> {
-        let field = self.query.scanned_field();
-        let stored = self.view.details(person)?;
-        let own = stored.get(field).and_then(|value| {
-            self.rank_value(&value, || decrypt_field(&self.keys, &self.view, person, field))
-        });
-        let copies = stored.copies().filter_map(|value| {
-            self.rank_value(value, || {
-                let copy = decrypt_copy(&self.keys, &self.view, person, value)?;
-                Some(details::text(&copy, field).to_owned())
-            })
-        });
-        copies.chain(own).min()
-    }
-
-    fn rank_value(&self, value: &Encrypted, decrypt: impl Fn() -> Option<String>) -> Option<Rank> {
-        let field = self.query.scanned_field();
-        let key = ledger::record_hash(field as u64, value);
-        let cached = self.signatures.get(key);
-        if cached.is_some_and(|signature| !self.query.may_match(signature)) {
-            return None;
-        }
-
-        let text = decrypt()?;
-        if cached.is_none() {
-            let signature = query::signature(field, &text);
-            self.signatures.insert(key, signature);
-            if !self.query.may_match(signature) {
-                return None;
-            }
-        }
-        Some((self.query.field_distance(field, &text)?, normalized_words(&text)))
     }
 }

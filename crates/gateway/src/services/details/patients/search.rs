@@ -1,21 +1,22 @@
 //! Finds a facility's own patients.
 
-use super::enrolment::parse_curp;
+use super::entry::EnteredCurp;
 use super::profile::read_history;
 use super::query::{Query, parse_folio};
 use super::roster::{Found, Roster};
+use super::scan;
 use crate::access::{CareParties, Viewer};
 use crate::admission::CallContext;
 use crate::errors::ApiError;
-use crate::limits::PATIENT_MATCHES_MAX;
 use crate::services::booking::recent;
 use crate::state::GatewayState;
 use api::Order as _;
+use api::limits::PATIENT_MATCHES_MAX;
 use api::{FULL_NAME_BYTES_MAX, FieldError, Problem, v1};
 use identity::Curp;
 use ledger::Rejection;
 use ledger::model::{Case, CommitmentId, PersonId, ReferralId};
-use notifications::text::normalized_words;
+use matching::Closeness;
 use replica::history::HistorySubject;
 
 pub(in crate::services::details) async fn search(
@@ -48,12 +49,13 @@ pub(in crate::services::details) async fn search(
     let mut query = Query::parse(text);
     let mut identified = Vec::new();
     if Curp::parse(text).is_ok() {
-        identified.extend(parse_curp(gateway, text)?.find(&view));
+        identified.extend(EnteredCurp::parse(gateway, text)?.and_then(|it| it.tokens.find(&view)));
         query = Query::default();
     } else if let Some(folio) = parse_folio(text) {
         identified = patients_with_folio(gateway, &viewer, folio).await;
     }
-    let mut scanned = roster.scan(gateway, &view, &query).await;
+    let scan::Scanned { found: mut scanned, mut distant } =
+        roster.scan(gateway, &view, query.probes()).await;
     scanned.retain(|person| !identified.contains(person));
 
     loop {
@@ -64,6 +66,12 @@ pub(in crate::services::details) async fn search(
             &query,
             scanned.iter().filter_map(|id| roster.get(gateway, &viewer, *id)),
         ));
+        if !distant.is_empty() && found.is_empty() {
+            let people = std::mem::take(&mut distant);
+            let again = scan::run(gateway, &view, query.probes(), Closeness::Distant, |_| people);
+            scanned = again.await.found;
+            continue;
+        }
         let truncated = found.len() > PATIENT_MATCHES_MAX;
         found.truncate(PATIENT_MATCHES_MAX);
 
@@ -82,14 +90,13 @@ pub(in crate::services::details) async fn search(
 /// that a search cannot test a guess of a hidden value.
 fn closest(query: &Query, patients: impl Iterator<Item = Found>) -> Vec<Found> {
     let mut ranked: Vec<_> = patients
-        .filter_map(|found| {
-            let details = found.patient.details.as_ref()?;
-            let rank = (query.distance(details)?, normalized_words(&details.full_name));
-            Some((rank, found))
-        })
+        .filter_map(|found| Some((query.rank(found.patient.details.as_ref()?)?, found)))
         .take(PATIENT_MATCHES_MAX + 1)
         .collect();
     ranked.order_by(|(one, _), (other, _)| one.cmp(other));
+
+    let best = ranked.first().map(|(((closeness, _), _), _)| *closeness);
+    ranked.retain(|(((closeness, _), _), _)| Some(*closeness) == best);
     ranked.into_iter().map(|(_, found)| found).collect()
 }
 

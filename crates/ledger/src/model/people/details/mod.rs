@@ -113,7 +113,8 @@ pub struct Registration {
     /// The facility.
     pub facility: FacilityId,
     /// The details that it entered while another institution covered the person. They are separate,
-    /// so that it can read and correct them without access to the person's own.
+    /// so that it can read and correct them without access to the person's own. Its chart numbers
+    /// and the patient's NSS are here too, whoever covers the person.
     pub copy: Option<Encrypted>,
 }
 
@@ -133,8 +134,13 @@ impl PersonDetails {
     /// Returns the value of a field.
     #[must_use]
     pub fn get(&self, field: DetailField) -> Option<Encrypted> {
-        let (_, bytes) = self.fields.entries().find(|(other, _)| *other == field)?;
-        Some(Encrypted(bytes.into()))
+        Some(Encrypted(self.ciphertext(field)?.into()))
+    }
+
+    /// Returns the bytes of a field's value, without copying them.
+    #[must_use]
+    pub fn ciphertext(&self, field: DetailField) -> Option<&[u8]> {
+        self.fields.entries().find(|(other, _)| *other == field).map(|(_, bytes)| bytes)
     }
 
     /// Returns the registrations, the least recently used first.

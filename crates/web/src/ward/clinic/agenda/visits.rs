@@ -2,6 +2,7 @@
 
 use super::query::{Done, FILTER_FIELDS};
 use super::{Agenda, fetch_visit, moving};
+use crate::components::patients;
 use crate::components::{booking, datetime, layout};
 use crate::request::calls::min_revision;
 use crate::request::context::RequestContext;
@@ -143,9 +144,14 @@ impl<'a> Visits<'a> {
         let referral = ui::optional(referral.map(|name| case_link(context, name, booking.id)));
         let host = clinic.host_label(booking.practitioner, &booking.service);
 
+        let details = self.contacts.patients.details(&booking.name);
+        let chart = ui::optional(details.and_then(|it| patients::chart(context, it)));
+        let nss = details.map(|it| &it.nss).filter(|nss| !nss.is_empty());
+        let nss = ui::optional(nss.map(|nss| format!("{} {nss}", t!(context, "web-patient-nss"))));
+
         let url = self.agenda.filters().with("visit", booking.id).to_url("day");
         Item::new(html! { a href=(url) { (self.contacts.title(&booking.name)) } })
-            .meta(&[&day, &age, &number, &host, &room, &referral])
+            .meta(&[&day, &age, &chart, &nss, &number, &host, &room, &referral])
             .lead(html! { time { (datetime::format_hour(*start, &booking.time_zone)) } })
             .selected([query.changed, query.visit].contains(&Some(booking.id)))
             .end(html! { p.chips { (self.tags(visit)) } })
