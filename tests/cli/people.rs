@@ -345,9 +345,20 @@ impl Scenario {
         let show = ["person", "show", "--number", newborn, "-o", "json"];
         let shown = self.json(&[&show[..], &DESK_ARGS].concat()).await;
         assert_eq!((&shown["number"], &shown["merged_from"][0]), (&ana.into(), &newborn.into()));
+        self.undo_and_repeat_merge(ana, newborn).await;
         self.run_ok(&[&["person", "erase", "--number", ana], &OPERATOR_ARGS[..]].concat()).await;
         let show = ["person", "show", "--curp", &curp];
         self.assert_rejected(&[&show[..], &DESK_ARGS].concat(), 3, "UNKNOWN_PERSON").await;
+    }
+
+    async fn undo_and_repeat_merge(&self, ana: &str, newborn: &str) {
+        let unmerge = [&["person", "unmerge", newborn, "-o", "json"], &OPERATOR_ARGS[..]].concat();
+        self.run_ok(&[&unmerge[..], &["--dry-run"]].concat()).await;
+        assert_eq!(self.json(&unmerge).await["number"], newborn);
+        self.assert_rejected(&unmerge, 5, "MERGE_FINAL").await;
+
+        let merge = ["person", "merge", "--number", newborn, "--into", ana];
+        self.run_ok(&[&merge[..], &OPERATOR_ARGS].concat()).await;
     }
 
     /// Asserts that the CURP appears neither in the servers' files nor in any CLI output.

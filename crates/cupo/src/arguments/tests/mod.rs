@@ -203,6 +203,7 @@ fn typical_command_lines_parse() {
         "person link --curp file.txt --to 0b7e5c1e-6f5e-4a39-8d1c-2f0e6b1a9c11",
         "person unlink --curp file.txt --from 0b7e5c1e-6f5e-4a39-8d1c-2f0e6b1a9c11",
         "person merge ONE --into 0b7e5c1e-6f5e-4a39-8d1c-2f0e6b1a9c12",
+        "person unmerge 0b7e5c1e-6f5e-4a39-8d1c-2f0e6b1a9c12 --return bookings/7 --keep curp",
         "person erase ONE",
         "person verify ONE --institution ims --purpose booking --generation 2 --max-staleness 30s",
         "affiliation feed people.csv --institution IMS --from-part 7",

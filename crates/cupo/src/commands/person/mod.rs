@@ -1,6 +1,7 @@
 //! `cupo person`.
 
 mod details;
+mod unmerge;
 
 use super::options::death::DeathArgs;
 use super::options::fields::date_text;
@@ -60,6 +61,8 @@ pub enum PersonCommand {
         #[arg(long, help = localize(t!("change-help-dry-run")))]
         dry_run: bool,
     },
+    #[command(about = localize(t!("help-person-unmerge")))]
+    Unmerge(unmerge::UnmergeArgs),
     #[command(about = localize(t!("help-person-erase")))]
     Erase {
         /// The person.
@@ -132,6 +135,7 @@ pub(super) async fn run(context: &Context, command: &PersonCommand) -> Result<Ex
     let response: Result<PersonResponse, ClientError> = match command {
         PersonCommand::Show(args) => return show(context, args).await,
         PersonCommand::Details(command) => return details::run(context, command).await,
+        PersonCommand::Unmerge(args) => return unmerge::run(context, args).await,
         PersonCommand::Verify(args) => return verify::run(context, args).await,
         PersonCommand::Erase { person, dry_run: true } => {
             let people = vec![person_reference(person)?];
@@ -253,7 +257,7 @@ pub async fn fetch_person(context: &Context, args: &PersonArgs) -> Result<Person
     fetch(context, person_reference(args)?).await
 }
 
-/// Shows the records that a change without an undo would affect, and what it does to them.
+/// Shows the records that a merge or erasure would affect, and what it does to them.
 async fn preview(
     context: &Context,
     people: Vec<PersonReference>,
