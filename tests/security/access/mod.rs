@@ -8,15 +8,14 @@ mod script;
 mod server;
 mod story;
 mod sweep;
+mod two_worlds;
 
 use crate::support::program::unpack_release;
 use crate::support::scenario::{env_number, seed};
 use oracle::{Report, Violation};
 use rand::SeedableRng;
 use rand::rngs::StdRng;
-use requests::Pool;
 use server::Server;
-use std::collections::BTreeMap;
 use std::path::PathBuf;
 use story::{Effort, Story};
 
@@ -35,7 +34,57 @@ async fn access_rules_hold_over_many_seeds_and_rounds() {
 }
 
 #[tokio::test]
-#[ignore = "suite: upgrade"]
+async fn replies_without_a_right_do_not_depend_on_the_patient() {
+    compare_worlds(env_number("CUPO_SEED").unwrap_or(1), 1).await;
+}
+
+#[tokio::test]
+#[ignore = "suite: stress"]
+async fn worlds_are_alike_over_many_rounds() {
+    compare_worlds(seed(), 12).await;
+}
+
+async fn compare_worlds(seed: u64, rounds: usize) {
+    let differences = two_worlds::compare(None, seed, rounds).await.describe();
+    assert!(differences.is_empty(), "with CUPO_SEED={seed}:\n{differences}");
+}
+
+#[tokio::test]
+#[ignore = "suite: older-upgrades"]
+async fn worlds_differ_in_release_f12b529() {
+    let directory = tempfile::tempdir().expect("a temporary directory");
+    let program = unpack_release("f12b529", directory.path());
+
+    let report = two_worlds::compare(Some(program), 1, 1).await;
+
+    let differences = report.describe();
+    for subject in [
+        "ImportAppointments in worlds/busy",
+        "ImportAppointments in worlds/dead",
+        "UpdatePatient in worlds/dead",
+    ] {
+        assert!(differences.contains(subject), "no difference of {subject}:\n{differences}");
+    }
+}
+
+#[tokio::test]
+#[ignore = "suite: older-upgrades"]
+async fn known_leaks_of_release_f12b529_are_found() {
+    let directory = tempfile::tempdir().expect("a temporary directory");
+    let program = unpack_release("f12b529", directory.path());
+
+    let report = run_stories(Some(program), 1, Effort { rounds: 0, shares: 1 }).await;
+
+    for (story, kind) in [
+        ("stories/guardian-in-copy", Violation::NotDenied),
+        ("stories/pharmacist", Violation::Leaked),
+    ] {
+        assert!(report.has(story, kind), "no {kind:?} in {story}:\n{}", report.describe());
+    }
+}
+
+#[tokio::test]
+#[ignore = "suite: older-upgrades"]
 async fn known_leaks_of_release_bfc1199_are_found() {
     let directory = tempfile::tempdir().expect("a temporary directory");
     let program = unpack_release("bfc1199", directory.path());
@@ -116,25 +165,11 @@ async fn run_stories(program: Option<PathBuf>, seed: u64, effort: Effort) -> Rep
         }
 
         ordinal += 1;
-        let mut variables = BTreeMap::from([("variant".to_owned(), variant)]);
-        variables.insert("story".into(), number.to_string());
-        variables.insert("ordinal".into(), ordinal.to_string());
+        let mut story = Story::new(name.clone(), &server, &mut report, rng, effort);
+        story.variables.insert("variant".into(), variant);
+        story.variables.insert("story".into(), number.to_string());
+        story.variables.insert("ordinal".into(), ordinal.to_string());
 
-        let mut story = Story {
-            name: name.clone(),
-            server: &server,
-            report: &mut report,
-            rng,
-            effort,
-            is_traced: selected.is_some(),
-            variables,
-            logins: BTreeMap::new(),
-            markers: Vec::new(),
-            controls: Vec::new(),
-            pool: Pool::default(),
-            receipts: Vec::new(),
-            old_messages: 0,
-        };
         let result = story.run(&script).await;
         story.check_log().await;
         if let Err(error) = result {

@@ -38,6 +38,8 @@ pub enum Violation {
     NotLogged,
     /// A marker is in one of the node's files.
     InClear,
+    /// A reply to a caller without a right depends on the patient's data.
+    Differs,
     /// A call that the story forbids succeeded.
     NotDenied,
     /// An honest step failed, so the rest of its story proves nothing.

@@ -59,6 +59,11 @@ impl Story<'_> {
             ["suspect", name, capacity, "through", parent] => {
                 self.suspect(name, capacity, Some(parent));
             }
+            ["observe", caller, rpc, ref request @ ..] => {
+                let call = Call { rpc: rpcs::rpc(rpc), request: request.join(" "), person: None };
+                self.observe(caller, &call).await;
+            }
+            ["observe-all", caller] => self.observe_all(caller).await,
             ["probe"] => self.probe().await,
             ["sweep"] => self.sweep().await?,
             ["receive", caller, phone, what] => self.receive(caller, phone, what, timeout).await?,

@@ -5,6 +5,7 @@ use super::oracle::{self, Marker, Report, Violation};
 use super::requests::Pool;
 use super::rpcs::{self, Reply};
 use super::server::Server;
+use super::two_worlds::Observation;
 use crate::support::tokens::{staff_claims, token};
 use prost_reflect::MethodDescriptor;
 use rand::Rng;
@@ -76,6 +77,8 @@ pub struct Story<'a> {
     pub receipts: Vec<Receipt>,
     /// The number of text messages that were sent before the last scripted call.
     pub old_messages: usize,
+    /// The replies that must be the same in every world.
+    pub observations: Vec<Observation>,
 }
 
 /// Converts a person's ID from the text format to a UUID.
@@ -83,7 +86,32 @@ pub fn person_uuid(escaped: &str) -> String {
     Uuid::parse_str(&escaped.replace("\\x", "")).expect("a person's ID").to_string()
 }
 
-impl Story<'_> {
+impl<'a> Story<'a> {
+    pub fn new(
+        name: String,
+        server: &'a Server,
+        report: &'a mut Report,
+        rng: StdRng,
+        effort: Effort,
+    ) -> Self {
+        Self {
+            name,
+            server,
+            report,
+            rng,
+            effort,
+            is_traced: super::selected_story().is_some(),
+            variables: Table::new(),
+            logins: BTreeMap::new(),
+            markers: Vec::new(),
+            controls: Vec::new(),
+            pool: Pool::default(),
+            receipts: Vec::new(),
+            old_messages: 0,
+            observations: Vec::new(),
+        }
+    }
+
     pub fn new_number(&mut self) -> u32 {
         self.rng.random_range(10_000_000..100_000_000)
     }
