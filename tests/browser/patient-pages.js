@@ -14,6 +14,13 @@ async function startRegistration(user, name) {
   await user.page.getByLabel("Sí, en persona").check();
 }
 
+/** @param {Visitor} user @param {string} name @param {string} chartNumber */
+async function registerWithChart(user, name, chartNumber) {
+  await startRegistration(user, name);
+  await user.page.getByLabel("Expediente").fill(chartNumber);
+  await user.activate(/^Registrar$/);
+}
+
 /** @type {Record<string, (fixture: Fixture) => Promise<void>>} */
 export const patientTasks = {
   async "a patient without papers is registered once, found and put on a list"({ demo, visit }) {
@@ -52,5 +59,31 @@ export const patientTasks = {
     await user.activate("Dermatología");
     await user.activate("Quitar de la lista");
     assert.doesNotMatch(await user.page.innerText("main"), /Dermatología/);
+  },
+
+  async "reception merges two records, undoes it, and keeps twins apart"({ demo, visit }) {
+    const user = await visit();
+    await openClinic(demo, user, "CHIMB999943", { job: "JOB_RECEPTIONIST" });
+    await registerWithChart(user, "Ana Sofía Ejemplo Muestra", "19-04417");
+    await registerWithChart(user, "Ana Lucía Ejemplo Muestra", "19-04418");
+    await user.expectText(/ya tenga registro.*Posibles gemelos/, "patient-twins");
+    await user.activate("Es otra persona");
+
+    await user.activate("Unir con otro registro");
+    await user.submit("19-04417");
+    await user.activate("Comparar");
+    await user.expectText("ya indicó que son personas distintas", "duplicates-pair");
+    await user.activate("Son la misma persona");
+    await user.expectText("Uniste los dos registros", "duplicates-merged");
+
+    await user.activate("Uniones recientes");
+    await user.expectText("Se puede deshacer hasta", "duplicates-merges");
+    await user.activate("Deshacer la unión");
+    await user.expectText("Cada registro recupera lo que tenía", "duplicates-undo");
+    await user.activate("Deshacer la unión");
+    await user.activate("Pacientes", "header");
+    await user.submit("19-04418");
+    await user.expectText("Ana Lucía Ejemplo Muestra");
+    assert.doesNotMatch(await user.page.innerText("main"), /Sofía/);
   },
 };
