@@ -5,6 +5,7 @@ mod authority;
 pub(crate) mod credentials;
 pub(crate) mod details;
 mod envelopes;
+mod merge_property;
 mod registrations;
 pub(crate) mod registry;
 mod repairs;

@@ -12,7 +12,7 @@ const DAY: u64 = 86_400;
 
 /// People 1 and 2 are patients of an IMB clinic, with only a name. IMS covers the unaffiliated.
 #[track_caller]
-fn run(table: &str) -> Script {
+pub(super) fn run(table: &str) -> Script {
     let table = table.replace("@clinic", "office=OCIMB000031");
     let script = check(&format!(
         "0 o1 level 12 => ok
@@ -31,11 +31,11 @@ fn run(table: &str) -> Script {
     script
 }
 
-fn person(number: u128) -> PersonId {
+pub(super) fn person(number: u128) -> PersonId {
     PersonId(number.try_into().unwrap())
 }
 
-fn bookings(script: &Script, number: u128) -> Vec<u64> {
+pub(super) fn bookings(script: &Script, number: u128) -> Vec<u64> {
     let mut ids: Vec<_> =
         script.ledger.live_commitments_of_person(person(number)).map(|id| id.0).collect();
     ids.sort_unstable();
