@@ -76,7 +76,7 @@ export const patientTasks = {
     await user.activate("Son la misma persona");
     await user.expectText("Uniste los dos registros", "duplicates-merged");
 
-    await user.activate("Uniones recientes");
+    await user.activate(/^Uniones$/);
     await user.expectText("Se puede deshacer hasta", "duplicates-merges");
     await user.activate("Deshacer la unión");
     await user.expectText("Cada registro recupera lo que tenía", "duplicates-undo");

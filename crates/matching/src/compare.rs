@@ -51,6 +51,8 @@ pub enum Agreement {
 pub enum Reason {
     /// They share a date of birth and most of a name, but may be two people.
     PossibleTwins,
+    /// One is named after the other, as in "RN de Rosa Luna".
+    PossibleRelative,
     /// They have one name and two dates of birth, as a parent and child may.
     Namesakes,
     /// They have the same chart number.
@@ -116,17 +118,27 @@ pub fn compare(one: &Patient, other: &Patient) -> Comparison {
     };
 
     let is_provisional = one.name.is_provisional() || other.name.is_provisional();
+    let is_named_after = one.name.is_provisional() != other.name.is_provisional();
     let is_unrefuted_namesake = result.name == Agreement::Equal
         && result.birth_date != Agreement::Different
         && result.curp != Agreement::Different;
     result.verdict = if result.is_same(relation, is_provisional) {
         Verdict::Same
+    } else if is_named_after
+        && result.birth_date == Agreement::Different
+        && result.curp != Agreement::Equal
+    {
+        Verdict::Different
     } else if result.bits >= ASK_BITS || result.curp == Agreement::Equal || is_unrefuted_namesake {
         Verdict::Ask
     } else {
         Verdict::Different
     };
-    result.reason = result.explain(relation, is_provisional);
+    result.reason = if is_named_after && result.birth_date != Agreement::Equal {
+        Reason::PossibleRelative
+    } else {
+        result.explain(relation, is_provisional)
+    };
     result
 }
 
@@ -140,7 +152,7 @@ pub(crate) fn may_match(one: &Patient, other: &Patient) -> bool {
 
 impl Comparison {
     /// Whether an identifier agrees, and nothing else casts doubt on it. A family shares its NSS,
-    /// and in many clinics its chart.
+    /// and in many clinics its chart, so with those a shorter name may be either twin's.
     fn is_same(&self, name: NameRelation, is_provisional: bool) -> bool {
         use Agreement::{Different, Equal, Similar};
 
@@ -157,11 +169,7 @@ impl Comparison {
         let is_born_same_day = self.birth_date == Equal;
         match name {
             NameRelation::Equal if self.chart_number == Equal => true,
-            NameRelation::Equal | NameRelation::Shorter
-                if self.chart_number == Equal || self.nss == Equal =>
-            {
-                is_born_same_day
-            }
+            NameRelation::Equal if self.nss == Equal => is_born_same_day,
             NameRelation::Equal => {
                 is_born_same_day && self.phone != Different && self.bits >= SAME_BITS
             }

@@ -26,6 +26,12 @@ impl Index {
         self.patients.push(patient);
     }
 
+    /// Returns the patient at a position.
+    #[must_use]
+    pub fn get(&self, position: usize) -> Option<&Patient> {
+        self.patients.get(position)
+    }
+
     /// Returns the positions of those who may be this patient, the likeliest first.
     #[must_use]
     pub fn find(&self, patient: &Patient) -> Vec<(usize, Comparison)> {

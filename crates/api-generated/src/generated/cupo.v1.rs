@@ -2508,6 +2508,7 @@ pub enum ErrorReason {
     CurpUnconfirmed = 495,
     DifferentCurps = 496,
     NoSuchRequest = 497,
+    MarkedDifferent = 498,
     ReferralNeedsStaff = 402,
     UnknownAccount = 176,
     UsernameTaken = 177,
@@ -2769,6 +2770,7 @@ impl ErrorReason {
             Self::CurpUnconfirmed => "ERROR_REASON_CURP_UNCONFIRMED",
             Self::DifferentCurps => "ERROR_REASON_DIFFERENT_CURPS",
             Self::NoSuchRequest => "ERROR_REASON_NO_SUCH_REQUEST",
+            Self::MarkedDifferent => "ERROR_REASON_MARKED_DIFFERENT",
             Self::ReferralNeedsStaff => "ERROR_REASON_REFERRAL_NEEDS_STAFF",
             Self::UnknownAccount => "ERROR_REASON_UNKNOWN_ACCOUNT",
             Self::UsernameTaken => "ERROR_REASON_USERNAME_TAKEN",
@@ -3027,6 +3029,7 @@ impl ErrorReason {
             "ERROR_REASON_CURP_UNCONFIRMED" => Some(Self::CurpUnconfirmed),
             "ERROR_REASON_DIFFERENT_CURPS" => Some(Self::DifferentCurps),
             "ERROR_REASON_NO_SUCH_REQUEST" => Some(Self::NoSuchRequest),
+            "ERROR_REASON_MARKED_DIFFERENT" => Some(Self::MarkedDifferent),
             "ERROR_REASON_REFERRAL_NEEDS_STAFF" => Some(Self::ReferralNeedsStaff),
             "ERROR_REASON_UNKNOWN_ACCOUNT" => Some(Self::UnknownAccount),
             "ERROR_REASON_USERNAME_TAKEN" => Some(Self::UsernameTaken),
@@ -7011,6 +7014,8 @@ pub struct PatientMatch {
     pub covered: bool,
     #[prost(message, optional, tag = "8")]
     pub comparison: ::core::option::Option<PatientComparison>,
+    #[prost(bool, tag = "9")]
+    pub has_identity_request: bool,
 }
 #[derive(Clone, Copy, PartialEq, Eq, Hash, ::prost::Message)]
 pub struct PatientComparison {
@@ -7100,6 +7105,7 @@ pub mod patient_comparison {
         ShorterName = 7,
         SimilarName = 8,
         SameName = 9,
+        PossibleRelative = 10,
     }
     impl Reason {
         /// String value of the enum field names used in the ProtoBuf definition.
@@ -7118,6 +7124,7 @@ pub mod patient_comparison {
                 Self::ShorterName => "REASON_SHORTER_NAME",
                 Self::SimilarName => "REASON_SIMILAR_NAME",
                 Self::SameName => "REASON_SAME_NAME",
+                Self::PossibleRelative => "REASON_POSSIBLE_RELATIVE",
             }
         }
         /// Creates an enum from field names used in the ProtoBuf definition.
@@ -7133,6 +7140,7 @@ pub mod patient_comparison {
                 "REASON_SHORTER_NAME" => Some(Self::ShorterName),
                 "REASON_SIMILAR_NAME" => Some(Self::SimilarName),
                 "REASON_SAME_NAME" => Some(Self::SameName),
+                "REASON_POSSIBLE_RELATIVE" => Some(Self::PossibleRelative),
                 _ => None,
             }
         }
@@ -20894,6 +20902,8 @@ pub struct MergePatientsRequest {
     pub duplicate: ::prost::bytes::Bytes,
     #[prost(bytes = "bytes", tag = "2")]
     pub into: ::prost::bytes::Bytes,
+    #[prost(bool, tag = "3")]
+    pub override_different: bool,
     #[prost(uint32, optional, tag = "13")]
     pub policy_version: ::core::option::Option<u32>,
     #[prost(message, optional, tag = "14")]
@@ -21085,6 +21095,8 @@ pub struct AnswerIdentityRequestRequest {
     pub expire_time: ::core::option::Option<::prost_types::Timestamp>,
     #[prost(bool, tag = "3")]
     pub confirm: bool,
+    #[prost(string, tag = "4")]
+    pub curp: ::prost::alloc::string::String,
     #[prost(uint32, optional, tag = "13")]
     pub policy_version: ::core::option::Option<u32>,
     #[prost(message, optional, tag = "14")]

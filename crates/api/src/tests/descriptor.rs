@@ -177,6 +177,7 @@ fn no_field_is_named_after_personal_data() {
         "cupo.v1.AppointmentRow.curp",
         "cupo.v1.RegisterPatientRequest.curp",
         "cupo.v1.UpdatePatientRequest.curp",
+        "cupo.v1.AnswerIdentityRequestRequest.curp",
         "cupo.v1.Facility.telephone",
         "cupo.v1.EditFacilityRequest.telephone",
         "cupo.v1.FacilityRecord.telephone",

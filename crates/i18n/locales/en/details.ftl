@@ -30,8 +30,9 @@ details-invalid-nss = an NSS has eleven digits, and the last one checks the othe
 details-invalid-chart-number = enter up to { $count } chart numbers, each with a digit and at most { $max } letters, digits, hyphens or slashes; a CURP has its own field
 details-only-in-registration = is stored only in a facility's registration; use UpdatePatient
 details-curp-other-name = is registered under another name; check that it is the patient's own and not a relative's, or first correct that name
+details-curp-not-requested = is not the one in the request; compare it with the ID and, if you typed it right, decline the request
 details-curp-needs-birth-date = already has a record, which may be a relative's; ask the patient for their date of birth, and enter it too
-details-has-identifier = cannot be added, because the patient already has another identifier; register them again with this CURP, and remove the wrong registration
+details-has-identifier = cannot be added, because the patient already has another identifier; if that is a wrong CURP, request its correction
 
 details-event-changed = personal details changed
 details-event-phone-verified = phone verified

@@ -54,9 +54,10 @@ web-patient-curp-hint = If they do not have it, enter their date of birth.
 web-patient-add-curp-hint = Check it against their ID. Someone else must then confirm it.
 web-patient-confirm-curp = I have seen their ID, and this CURP is theirs
 web-patient-correct-curp = Correct the CURP
-web-patient-curp-is-wrong = The recorded CURP is not this patient's
-web-patient-replace-curp-hint =
-    Enter the right one, or leave it empty to only remove the recorded one. Correct the date of birth and the sex too.
+web-patient-curp-is-wrong = I do not know the right one; only remove the recorded one
+web-patient-replace-curp-hint = Enter the right one. Correct the date of birth and the sex too.
+web-patient-curp-needs-consent = With that CURP, your institution does not cover them. Ask for their consent, and mark how they gave it.
+web-patient-copy-phone-hint = If their own institution has a mobile number for them, messages go to that one.
 web-patient-chart = Chart number
 web-patient-chart-short = Chart { $numbers }
 web-patient-nss = NSS

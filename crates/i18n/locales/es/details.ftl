@@ -25,9 +25,10 @@ details-curp-other-sex = es de una persona de otro sexo; revisa que sea la del p
 details-invalid-nss = un NSS tiene once dígitos, y el último verifica a los demás; compáralo con el documento o déjalo vacío
 details-invalid-chart-number = escribe hasta { $count } números de expediente, cada uno con algún dígito y hasta { $max } letras, dígitos, guiones o diagonales; una CURP va en su propio campo
 details-only-in-registration = solo se guarda en el registro de una unidad; usa UpdatePatient
-details-curp-other-name = está registrada con otro nombre; revisa que sea la del paciente y no la de un familiar, o corrige primero ese nombre
+details-curp-other-name = corresponde a alguien registrado con otro nombre; revisa que sea la del paciente y no la de un familiar, o corrige primero ese nombre
+details-curp-not-requested = no coincide con la de la solicitud; compárala con la identificación y, si la escribiste bien, descarta la solicitud
 details-curp-needs-birth-date = ya tiene un registro, que podría ser de un familiar; pregunta al paciente su fecha de nacimiento y captúrala también
-details-has-identifier = no se puede agregar, porque el paciente ya tiene otro identificador; regístralo de nuevo con esta CURP y quita el registro equivocado
+details-has-identifier = no se puede agregar, porque el paciente ya tiene otro identificador; si es una CURP equivocada, pide que se corrija
 
 details-event-changed = datos personales modificados
 details-event-phone-verified = teléfono verificado

@@ -1,7 +1,7 @@
 ## The queue of possible duplicates.
 
 web-duplicates-tab = Duplicados
-web-duplicates-possible = Posibles duplicados
+web-duplicates-possible = Por revisar
 web-duplicates-title =
     { $count ->
         [one] { $count } posible duplicado
@@ -14,6 +14,7 @@ web-duplicates-none-advice = Para unir otros dos registros, abre la página de u
 web-duplicates-position = { $position } de { $total }
 web-duplicates-later = Decidir después
 web-duplicates-reason-twins = Posibles gemelos
+web-duplicates-reason-relative = Posible hijo o hija
 web-duplicates-reason-namesakes = Mismo nombre, otro nacimiento
 web-duplicates-reason-chart = Mismo expediente
 web-duplicates-reason-nss = Mismo NSS
@@ -29,6 +30,9 @@ web-duplicates-question = ¿Son la misma persona?
 web-duplicates-twins = Podrían ser gemelos.
 web-duplicates-twins-advice =
     Nacieron el mismo día y comparten parte del nombre, pero algo cambia. Pregunta a la familia antes de unirlos.
+web-duplicates-relative = Uno podría ser hijo o hija del otro.
+web-duplicates-relative-advice =
+    Un recién nacido suele registrarse con el nombre, el teléfono y el expediente de su madre. No los unas sin preguntar.
 web-duplicates-namesakes = Podrían ser familiares o tocayos.
 web-duplicates-namesakes-advice = Se llaman igual, pero tienen otra fecha de nacimiento. Confírmala antes de unirlos.
 web-duplicates-marked = Alguien ya indicó que son personas distintas.
@@ -41,6 +45,8 @@ web-duplicates-record-b = Registro B
 web-duplicates-name = Nombre
 web-duplicates-born = Nacimiento
 web-duplicates-phone = Teléfono
+web-duplicates-coverage = Derechohabiencia
+web-duplicates-elsewhere = Otra institución
 web-duplicates-has-curp = Registrada
 web-duplicates-no-value = Sin dato
 web-duplicates-agrees = Coincide
@@ -65,6 +71,7 @@ web-duplicates-different = Son personas distintas
 web-duplicates-different-effect = Cada una conserva su registro. No volveremos a preguntar por este par.
 web-duplicates-merged = Uniste los dos registros de { $name }.
 web-duplicates-kept-apart = Quedaron como personas distintas.
+web-duplicates-already-merged = Alguien acaba de unir estos registros. Si son dos personas, deshaz la unión.
 web-duplicates-listed-again = El par vuelve a estar por revisar.
 web-duplicates-merge-action = Unir con otro registro
 web-duplicates-merge-with = Buscar otro registro de { $name }
@@ -73,14 +80,16 @@ web-duplicates-compare = Comparar
 
 ## Undoing a merge.
 
-web-duplicates-merges = Uniones recientes
+web-duplicates-merges = Uniones
 web-duplicates-no-merges = No hay uniones que se puedan deshacer
 web-duplicates-merged-with = Se unió con { $other }
+web-duplicates-curp-record = El registro que ya tenía esa CURP
 web-duplicates-undo-until = Se puede deshacer hasta el { $day }
 web-duplicates-undo = Deshacer la unión
 web-duplicates-undo-effect =
-    Cada registro recupera lo que tenía. Terminan los consentimientos y representantes que se registraron después, y
-    dejan de servir los enlaces enviados. Si el teléfono cambió, se borra de ambos.
+    Cada registro recupera lo que tenía, así que se pierden las correcciones posteriores, como un NSS nuevo. Terminan los
+    consentimientos y representantes que se registraron después, y dejan de servir los enlaces enviados. Si el teléfono
+    cambió, se borra de ambos.
 web-duplicates-assign = ¿De quién es lo que se registró después?
 web-duplicates-later-booking = Folio { $number }
 web-duplicates-later-referral = Referencia { $number }
@@ -91,7 +100,7 @@ web-duplicates-later-document = Documento
 web-duplicates-later-curp = La CURP que se agregó
 web-duplicates-undone = La unión se deshizo.
 web-duplicates-undone-advice =
-    Confirma el teléfono de cada paciente. Si son dos personas, indícalo en «Posibles duplicados».
+    Confirma el teléfono de cada paciente. Si son dos personas, indícalo en «Por revisar».
 
 ## Requests that await a second person.
 
@@ -105,16 +114,17 @@ web-duplicates-requests-waiting =
 web-duplicates-review = Revisar
 web-duplicates-requests-advice =
     Antes de confirmar, revisa la identificación del paciente, o llama a la unidad para que te la lean.
-web-duplicates-request-sent = Falta que otra persona lo confirme.
+web-duplicates-request-sent = Falta que otra persona confirme el cambio de CURP o la unión.
 web-duplicates-request-sent-advice =
     La solicitud estará 7 días en «Por confirmar», para tus colegas y para las mesas de referencia de tu institución en
     el estado.
-web-duplicates-request-add = Agregar su CURP
+web-duplicates-request-add = Agregar su CURP. Si ya tiene un registro, los dos se unirán
 web-duplicates-request-replace = Cambiar una CURP equivocada
 web-duplicates-request-remove = Quitar una CURP equivocada
 web-duplicates-request-merge = Unir con { $other }
 web-duplicates-requested-by = Lo pidió { $author }; vence el { $day }
 web-duplicates-confirm = Confirmar
+web-duplicates-read-curp = CURP, tal como aparece en su identificación
 web-duplicates-decline = Descartar
 web-duplicates-needs-another = Debe confirmarla otra persona
 web-duplicates-request-confirmed = El cambio quedó hecho.

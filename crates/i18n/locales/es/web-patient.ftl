@@ -53,9 +53,10 @@ web-patient-curp-hint = Si no la tiene, captura su fecha de nacimiento.
 web-patient-add-curp-hint = Compárala con su identificación. Después, otra persona debe confirmarla.
 web-patient-confirm-curp = Vi su identificación, y esta CURP es la suya
 web-patient-correct-curp = Corregir la CURP
-web-patient-curp-is-wrong = La CURP registrada no es de este paciente
-web-patient-replace-curp-hint =
-    Escribe la correcta, o déjala vacía para solo quitar la registrada. Corrige también la fecha de nacimiento y el sexo.
+web-patient-curp-is-wrong = No conozco la correcta; solo quita la registrada
+web-patient-replace-curp-hint = Escribe la correcta. Corrige también la fecha de nacimiento y el sexo.
+web-patient-curp-needs-consent = Con esa CURP no aparece como derechohabiente de tu institución. Pide su autorización y marca cómo la dio.
+web-patient-copy-phone-hint = Si tiene un celular registrado en su propia institución, los avisos llegan a ese.
 web-patient-chart = Expediente
 web-patient-chart-short = Exp. { $numbers }
 web-patient-nss = NSS

@@ -90,6 +90,17 @@ fn relatives_and_strangers_raise_no_question() {
 }
 
 #[test]
+fn newborn_is_not_taken_for_the_mother() {
+    let mother = "Rosa Muestra Luna | 1990-03-07 | tel 1 | chart 7";
+    check(mother, &[("RN de Rosa Muestra Luna | 2026-12-30 | tel 1 | chart 7", Different)]);
+
+    for name in ["RN de Rosa Muestra Luna", "Rosa Muestra Luna (bebé)", "Rosa Muestra Luna Jr."] {
+        let result = compare(&patient(mother), &patient(&format!("{name} | tel 1 | chart 7")));
+        assert_eq!((result.verdict, result.reason), (Ask, Reason::PossibleRelative), "{name}");
+    }
+}
+
+#[test]
 fn common_name_needs_more_evidence() {
     check(
         "Juan García | 1970-04-21 | tel 1",
@@ -111,10 +122,11 @@ fn identifier_joins_only_if_the_rest_agrees() {
             ("Pedro Muestra | curp 1", Same),
             ("Rosa Prueba | curp 1 | tel 1", Ask),
             ("Pedro Pablo Muestra Ejemplo | chart 4417 | tel 2", Same),
-            ("Pedro Muestra | 1970-04-21 | chart 4417", Same),
+            ("Pedro Muestra | 1970-04-21 | chart 4417", Ask),
             ("Pedro Muestra | chart 4417", Ask),
             ("Pedro Pablo Muestra Ejemplo | 1999-12-30 | chart 4417", Ask),
-            ("Pedro Muestra Ejemplo | 1970-04-21 | nss 9 | tel 2", Same),
+            ("Pedro Muestra Ejemplo | 1970-04-21 | nss 9 | tel 2", Ask),
+            ("Pedro Pablo Muestra Ejemplo | 1970-04-21 | nss 9 | tel 2", Same),
             ("Pedro Pablo Muestra Ejemplo | nss 9", Ask),
             ("Pedro Pablo Muestra Ejemplo | 1970-04-21 | F", Ask),
             ("Pedro Pablo Muestra Ejemplo | 1970-04-21 | chart 5", Ask),

@@ -68,7 +68,7 @@ pub async fn save(context: &RequestContext<'_>) -> PageResult {
         Ok(()) => layout::redirect(&subject.query.with("saved", 1).to_url(subject.origin)),
         Err(failure) if failure.reason() == Some(ErrorReason::ColleagueNeeded) => {
             let case = open_case(context, &subject.person, t!(context, "web-patient-no-name"));
-            layout::redirect(&case.query().with("requested", 1).to_url("patient"))
+            layout::redirect(&case.query().to_url("patient"))
         }
         Err(failure) if failure.is_retryable() => Err(failure),
         Err(failure) => subject.render(context, &context.fields, Some(&failure)),
@@ -109,7 +109,8 @@ impl Subject {
         }
 
         let curp = compact_curp(context.fields.text("curp"));
-        let replace_curp = context.fields.has("replace_curp");
+        let has_curp = self.patient.as_ref().is_some_and(|it| it.has_curp);
+        let replace_curp = context.fields.has("remove_curp") || has_curp && !curp.is_empty();
         if !curp.is_empty() || replace_curp {
             rpc!(
                 context,
@@ -194,11 +195,12 @@ impl Subject {
 
         let field = |name| input(context, name, values, failure);
         let content = ui::panel(html! {
-            (other_error(context, failure))
+            (other_error(context, failure.filter(|it| !lacks_consent(it, values))))
             @if self.patient.is_some() { p.soft { (t!(context, "web-clinic-details-hint")) } }
             @else { (Notice::warning(t!(context, "web-clinic-details-withheld"))) }
             (field("full_name"))
             div.tiles { @for name in names { (field(name)) } }
+            @if self.has_own_copy() { small { (t!(context, "web-patient-copy-phone-hint")) } }
             @if let Some(patient) = &self.patient {
                 (curp_fields(context, patient, values, failure))
             }
@@ -236,8 +238,9 @@ fn curp_fields(
 ) -> Markup {
     let institution = places::institution_label(&context.caller.institution_code);
     let question = t!(context, "web-patient-consent-question", institution);
-    let needs_consent = failure.and_then(PageError::reason) == Some(ErrorReason::NeedsPermission);
+    let needs_consent = failure.is_some_and(|it| lacks_consent(it, values));
     let questions = html! {
+        @if needs_consent { (Notice::error(t!(context, "web-patient-curp-needs-consent"))) }
         (curp_confirmation(context, values, failure))
         @if needs_consent || values.has("consent") { (consent_choices(context, &question, values)) }
     };
@@ -246,14 +249,19 @@ fn curp_fields(
     if !patient.has_curp {
         return html! { (curp.hint(t!(context, "web-patient-add-curp-hint"))) (questions) };
     }
-    let is_wrong = values.has("replace_curp");
+    let is_removed = values.has("remove_curp");
     let content = html! {
-        (ui::checkbox("replace_curp", t!(context, "web-patient-curp-is-wrong"), is_wrong))
         (curp.hint(t!(context, "web-patient-replace-curp-hint")))
+        (ui::checkbox("remove_curp", t!(context, "web-patient-curp-is-wrong"), is_removed))
         (questions)
     };
-    let is_open = is_wrong || values.has("curp");
+    let is_open = is_removed || values.has("curp");
     ui::disclosure("wrong-curp", t!(context, "web-patient-correct-curp"), is_open, content)
+}
+
+/// Whether a typed CURP was rejected because its holder is another institution's patient.
+fn lacks_consent(failure: &PageError, values: &Fields) -> bool {
+    values.has("curp") && failure.reason() == Some(ErrorReason::NeedsPermission)
 }
 
 /// Asks whether a CURP that does not fit the name is the patient's own, once the service has.

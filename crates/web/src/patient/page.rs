@@ -54,7 +54,7 @@ pub async fn render(context: &RequestContext<'_>) -> PageResult {
         @if context.fields.has("kept") {
             (Notice::warning(t!(context, "web-patient-details-kept")))
         }
-        @if context.fields.has("requested") { (requests::sent_notice(context)) }
+        @if patient.is_some_and(|it| it.has_identity_request) { (requests::sent_notice(context)) }
         div.split {
             div.column {
                 (ui::optional(next_step))

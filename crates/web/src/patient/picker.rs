@@ -132,8 +132,9 @@ impl PatientPicker {
         person: Bytes,
     ) -> Result<Self, PageError> {
         let is_complete = registration::add_missing_details(context, &person).await?;
+        let has_curp = registration::request_curp(context, &person).await?;
         let picker = Self::with_person(context, Some(person)).await?;
-        Ok(Self { kept_details: !is_complete, ..picker })
+        Ok(Self { kept_details: !(is_complete && has_curp), ..picker })
     }
 
     /// Selects an identified person, even one whose details the user may not read.
@@ -209,6 +210,9 @@ impl PatientPicker {
             }
             @if self.is_truncated { small { (t!(context, "web-patient-more-matches")) } }
             @if self.kept_details { (Notice::warning(t!(context, "web-patient-details-kept"))) }
+            @if self.selected().is_some_and(|it| it.has_identity_request) {
+                (duplicates::requests::sent_notice(context))
+            }
             p { (register.icon(Icon::Plus).quiet()) }
         }
     }

@@ -63,7 +63,6 @@ pub async fn submit(
 
 /// Gives a known patient the form's phone, date of birth and numbers, where they have none. Returns
 /// whether their record now has all that was typed.
-/// A CURP is never added here, as it may merge records.
 pub async fn add_missing_details(
     context: &RequestContext<'_>,
     person: &Bytes,
@@ -72,7 +71,7 @@ pub async fn add_missing_details(
     let Some(stored) = patient.and_then(|it| it.details) else { return Ok(false) };
 
     let digits = |text: &str| text.replace(|it: char| !it.is_ascii_digit(), "");
-    let mut is_complete = !context.fields.has("curp");
+    let mut is_complete = true;
     let mut missing = Fields::default();
     let charts = stored.chart_numbers.join(", ");
     for (name, value) in [
@@ -99,6 +98,30 @@ pub async fn add_missing_details(
     match rpc_write!(context, Details.update_patient(UpdatePatientRequest { person, details })) {
         Err(error) if error.is_retryable() => Err(error),
         saved => Ok(is_complete && saved.is_ok()),
+    }
+}
+
+/// Requests that a known patient get the form's CURP, if it has one. Returns whether they have it,
+/// or will once a second person confirms it.
+pub async fn request_curp(context: &RequestContext<'_>, person: &Bytes) -> Result<bool, PageError> {
+    let Identification { curp, consent } = context.form()?;
+    let curp = details::compact_curp(&curp);
+    if curp.is_empty() {
+        return Ok(true);
+    }
+
+    match rpc!(
+        context,
+        Details.update_patient(UpdatePatientRequest {
+            person: person.clone(),
+            curp,
+            consent,
+            request_id: context.request_id(1)?,
+        })
+    ) {
+        Ok(_) => Ok(true),
+        Err(error) if error.is_retryable() => Err(error),
+        Err(error) => Ok(error.reason() == Some(ErrorReason::ColleagueNeeded)),
     }
 }
 

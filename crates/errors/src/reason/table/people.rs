@@ -229,6 +229,9 @@ rows! {
     497 NO_SUCH_REQUEST: NotFound, NotFound,
         t!("reason-no-such-request"),
         t!("reason-no-such-request-hint");
+    498 MARKED_DIFFERENT: FailedPrecondition, Conflict,
+        t!("reason-marked-different"),
+        t!("reason-marked-different-hint");
     125 WARD_UNSUITABLE: FailedPrecondition, Conflict,
         t!("reason-ward-unsuitable"),
         t!("reason-ward-unsuitable-hint");

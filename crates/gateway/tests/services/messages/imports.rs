@@ -5,7 +5,9 @@ use crate::people::consent::policy;
 use crate::people::registry::curp;
 use crate::world::{clock, leg, reason, request_id};
 use api::convert::request::author_message;
+use api::convert::request::person_bytes;
 use api::v1::RowVerdict::{self, Booked, Conflict, Existing, Rejected, Skipped};
+use api::v1::duplicate_service_client::DuplicateServiceClient;
 use api::v1::{self, AppointmentRow, ImportAppointmentsRequest, ImportAppointmentsResponse};
 use ledger::Operation;
 use ledger::model::{Commitment, CommitmentId};
@@ -287,6 +289,40 @@ async fn undo_keeps_moved_visits_and_lets_rows_be_imported_again() {
 
     import(&clinic, &rows, &[Existing, Booked]).await;
     assert_eq!(counts(&clinic), (3, 3));
+}
+
+#[tokio::test]
+async fn merged_spelling_and_dropped_curp_are_recognised_again() {
+    let clinic = start("IMB").await;
+    let rosa = |row| AppointmentRow { curp: curp("MUER850307MNESJS0"), ..row };
+    let luis = |time, name| with_details(row(time, name), "1950-03-04", PHONE);
+    let mut rows = vec![
+        luis("08:00", "Luis Javier Muestra"),
+        luis("09:00", "Luis Jaiver Muestra"),
+        rosa(row("10:00", "Rosa Muestra Ejemplo")),
+        rosa(row("11:00", "Iker Prueba Muestra")),
+    ];
+    let first = import(&clinic, &rows, &[Booked; 4]).await.results;
+    let [into, duplicate] = [0, 1].map(|at| person_bytes(booking(&clinic, &first[at]).person));
+    let merge = v1::MergePatientsRequest {
+        duplicate,
+        into,
+        author: CLERK,
+        request_id: request_id(),
+        ..Default::default()
+    };
+    let mut merge = tonic::Request::new(merge);
+    merge.metadata_mut().insert("x-cupo-facility", "OCIMB000010".parse().expect("plain text"));
+    let mut client = DuplicateServiceClient::new(clinic.world.channel(0).await);
+    client.merge_patients(merge).await.expect("merge");
+
+    import(&clinic, &rows, &[Existing; 4]).await;
+
+    clinic.apply(Operation::Cancel(Cancel { commitment: id(&first[1]) })).await;
+    rows.push(luis("12:00", "Luis Jaiver Muestra"));
+    let second = import(&clinic, &rows, &[Existing, Existing, Existing, Existing, Booked]).await;
+
+    assert_eq!(booking(&clinic, &second.results[4]).person, booking(&clinic, &first[0]).person);
 }
 
 #[tokio::test]

@@ -61,7 +61,7 @@ async fn undo(clerk: &Connection, duplicate: &Bytes) -> String {
 }
 
 /// Confirms the only request that the caller sees; `None` if they see none.
-async fn confirm(caller: &Connection) -> Option<String> {
+async fn confirm(caller: &Connection, curp_prefix: &str) -> Option<String> {
     let mut client = Duplicates::new(caller.clone());
     let list = client.list_identity_requests(v1::ListIdentityRequestsRequest::default()).await;
     let request = list.expect("list").into_inner().requests.pop()?;
@@ -70,6 +70,7 @@ async fn confirm(caller: &Connection) -> Option<String> {
         person: request.patient.expect("a patient").person,
         expire_time: request.expire_time,
         confirm: true,
+        curp: curp(curp_prefix),
         request_id: request_id(),
         ..Default::default()
     };
@@ -145,8 +146,11 @@ async fn boy_takes_his_mothers_curp_only_if_staff_insist_and_can_return_it() {
         ..Default::default()
     };
     assert_eq!(update(&clerk, correction(Some(own))).await, "COLLEAGUE_NEEDED");
-    assert_eq!(confirm(&clerk).await.as_deref(), Some("COLLEAGUE_NEEDED"));
-    assert_eq!(confirm(&scenario.staff(21, Role::Facility, HOSPITAL)).await.as_deref(), Some(""));
+    assert_eq!(confirm(&clerk, IKER).await.as_deref(), Some("COLLEAGUE_NEEDED"));
+    assert_eq!(
+        confirm(&scenario.staff(21, Role::Facility, HOSPITAL), IKER).await.as_deref(),
+        Some("")
+    );
 
     assert_eq!(search(&clerk, &curp(IKER)).await, ["Iker Prueba Muestra"]);
     let mother =
@@ -168,7 +172,11 @@ async fn lone_clerks_request_goes_to_a_desk_of_their_institution() {
         (Role::Facility, "OCIMB000022", None),
         (Role::Desk, "OCIMB000022", Some("")),
     ] {
-        assert_eq!(confirm(&scenario.staff(30, role, clues)).await.as_deref(), expected, "{clues}");
+        assert_eq!(
+            confirm(&scenario.staff(30, role, clues), ROSA).await.as_deref(),
+            expected,
+            "{clues}"
+        );
     }
     assert_eq!(search(&clerk, &curp(ROSA)).await, ["Rosa Muestra Ejemplo"]);
 }

@@ -127,7 +127,8 @@ async fn errors_hide_coverage_and_journal_a_revealed_death() {
 async fn clash_that_an_outsider_learns_of_is_journalled() {
     let (scenario, _) = Scenario::with_phone().await;
     let legs = book(&ward(PATIENT_HOSPITAL)).legs;
-    let second_bed = v1::BookRequest { legs, ..scenario.bed_request(v1::Triage::Green) };
+    let second_bed =
+        v1::BookRequest { legs, another: false, ..scenario.bed_request(v1::Triage::Green) };
 
     let booked = Bookings::new(scenario.outsider()).book(second_bed).await;
 

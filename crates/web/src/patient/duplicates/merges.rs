@@ -58,7 +58,7 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
 /// Names one of the two records by what tells it from the other.
 fn describe(context: &RequestContext<'_>, details: Option<&v1::PersonDetails>) -> String {
     let Some(details) = details.filter(|it| !it.full_name.is_empty()) else {
-        return t!(context, "web-patient-no-name").to_owned();
+        return t!(context, "web-duplicates-curp-record").to_owned();
     };
 
     let mut parts = vec![details.full_name.clone()];

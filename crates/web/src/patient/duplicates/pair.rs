@@ -1,7 +1,7 @@
 //! Two patients side by side, with the question whether they are one.
 
 use super::field_value;
-use crate::components::patients;
+use crate::components::{patients, places};
 use crate::request::context::RequestContext;
 use crate::request::error::PageError;
 use crate::request::error::Required;
@@ -27,6 +27,7 @@ pub fn reason_label(context: &RequestContext<'_>, reason: Reason) -> Option<&'st
     Some(context.translate(match reason {
         Reason::Unspecified => return None,
         Reason::PossibleTwins => t!("web-duplicates-reason-twins"),
+        Reason::PossibleRelative => t!("web-duplicates-reason-relative"),
         Reason::Namesakes => t!("web-duplicates-reason-namesakes"),
         Reason::SameChartNumber => t!("web-duplicates-reason-chart"),
         Reason::SameNss => t!("web-duplicates-reason-nss"),
@@ -53,7 +54,8 @@ pub async fn render(
     let sides = [survivor?, duplicate?];
     let hidden = hidden
         .with("into", field_value(&sides[0].patient.person)?)
-        .with("duplicate", field_value(&sides[1].patient.person)?);
+        .with("duplicate", field_value(&sides[1].patient.person)?)
+        .with_some("marked", pair.marked_different.then_some(1));
     let zone = context.facility(&context.caller.facility).await?.time_zone;
     let title = t!(context, "web-duplicates-question");
 
@@ -74,7 +76,7 @@ pub async fn render(
                 (visit_rows(context, &sides, &zone))
             }
         }
-        (ui::form(super::queue::PAGE, hidden, answers(context, &comparison)))
+        (ui::form(super::queue::PAGE, hidden, answers(context, pair, &comparison)))
     } })
 }
 
@@ -103,6 +105,9 @@ fn warning(
             (t!("web-duplicates-unlike"), t!("web-duplicates-check-advice"))
         }
         Reason::PossibleTwins => (t!("web-duplicates-twins"), t!("web-duplicates-twins-advice")),
+        Reason::PossibleRelative => {
+            (t!("web-duplicates-relative"), t!("web-duplicates-relative-advice"))
+        }
         Reason::Namesakes => {
             (t!("web-duplicates-namesakes"), t!("web-duplicates-namesakes-advice"))
         }
@@ -149,6 +154,9 @@ fn compared_rows(
         (row(t!("web-patient-chart"), comparison.chart_number(), &|side| {
             text(&side.details.chart_numbers.join(", "))
         }))
+        (row(t!("web-duplicates-coverage"), Agreement::Unspecified, &|side| {
+            coverage(context, side)
+        }))
         @if sides.iter().any(|side| !side.details.nss.is_empty()) {
             (row(t!("web-patient-nss"), comparison.nss(), &|side| text(&side.details.nss)))
         }
@@ -192,6 +200,16 @@ fn born(context: &RequestContext<'_>, side: &Side<'_>) -> Option<Markup> {
     Some(html! { (date) " (" (context.age_and_sex(&summary)) ")" })
 }
 
+/// Says whether the caller's institution covers a patient. Without a CURP, nobody knows.
+fn coverage(context: &RequestContext<'_>, side: &Side<'_>) -> Option<Markup> {
+    let own = places::institution_label(&context.caller.institution_code);
+    side.patient.has_curp.then(|| {
+        html! {
+            @if side.patient.covered { (own) } @else { (t!(context, "web-duplicates-elsewhere")) }
+        }
+    })
+}
+
 fn visit_rows(context: &RequestContext<'_>, sides: &[Side<'_>; 2], zone: &str) -> Markup {
     let when = |visit: &v1::Commitment| visit.slot_start_time.map(|it| context.date_time(it, zone));
     let attended = |visits: &[v1::Commitment]| {
@@ -226,12 +244,20 @@ fn visit_rows(context: &RequestContext<'_>, sides: &[Side<'_>; 2], zone: &str) -
 }
 
 /// Renders both answers. The filled one is the likelier.
-fn answers(context: &RequestContext<'_>, comparison: &v1::PatientComparison) -> Markup {
+fn answers(
+    context: &RequestContext<'_>,
+    pair: &v1::PatientPair,
+    comparison: &v1::PatientComparison,
+) -> Markup {
     let has_two_curps = comparison.curp() == Agreement::Different;
-    let may_be_two = matches!(
-        comparison.reason(),
-        Reason::Unspecified | Reason::PossibleTwins | Reason::Namesakes
-    );
+    let may_be_two = pair.marked_different
+        || matches!(
+            comparison.reason(),
+            Reason::Unspecified
+                | Reason::PossibleTwins
+                | Reason::PossibleRelative
+                | Reason::Namesakes
+        );
     let button =
         |label, icon, answer| Button::submit(label).icon(icon).value("answer", answer).large();
 

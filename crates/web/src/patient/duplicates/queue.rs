@@ -35,6 +35,10 @@ pub async fn answer(context: &RequestContext<'_>) -> PageResult {
         Err(error) if error.reason() == Some(ErrorReason::ColleagueNeeded) => {
             super::requests::sent_notice(context).render()
         }
+        Err(error) if error.reason() == Some(ErrorReason::SamePerson) => {
+            let review = Button::link(t!(context, "web-duplicates-review"), merges::PAGE);
+            Notice::warning(t!(context, "web-duplicates-already-merged")).action(review).render()
+        }
         Err(error) => Notice::error(error.message(context)).render(),
     };
     render(context, outcome).await
@@ -44,9 +48,12 @@ async fn merge(context: &RequestContext<'_>) -> Result<Markup, PageError> {
     let duplicate = person_field(context, "duplicate")?;
     let into = person_field(context, "into")?;
     let fields = with("duplicate", field_value(&duplicate)?).with("confirm", 1);
+    let override_different = context.fields.has("marked");
 
-    let merged =
-        rpc_write!(context, Duplicates.merge_patients(MergePatientsRequest { duplicate, into }))?;
+    let merged = rpc_write!(
+        context,
+        Duplicates.merge_patients(MergePatientsRequest { duplicate, into, override_different })
+    )?;
     let patient = context.fetch_patient(&merged.number).await?.required("patient")?;
     let text = t!(context, "web-duplicates-merged", name = patients::name(context, &patient));
     Ok(ui::undo(context, text, merges::UNDO_PAGE, fields))
@@ -122,14 +129,12 @@ async fn render_list(
     for (at, pair) in (first..).zip(&list.pairs) {
         let name = patients::name(context, pair.survivor.as_ref().required("survivor")?);
         let reason = pair::reason_label(context, pair.comparison.required("comparison")?.reason());
-        let visit = pair.next_visit_time.map(|time| {
-            if hours::local_date(time, &zone) == today {
-                return Tag::plain(t!(context, "web-duplicates-visit-today"));
-            }
-            Tag::plain(context.format_short_time(time, &zone))
-        });
-        let row = Item::link(name, url(at)).meta(&[&ui::optional(reason)]);
-        rows.push(row.status(ui::optional(visit)).selected(at == selected));
+        let day = pair.next_visit_time.map(|time| hours::local_date(time, &zone));
+        let later = day.filter(|day| *day != today).map(|day| context.format_day(day));
+        let tag =
+            (day == Some(today)).then(|| Tag::plain(t!(context, "web-duplicates-visit-today")));
+        let row = Item::link(name, url(at)).meta(&[&ui::optional(reason), &ui::optional(later)]);
+        rows.push(row.status(ui::optional(tag)).selected(at == selected));
     }
 
     let next = first + PATIENT_MATCHES_MAX;

@@ -4,11 +4,12 @@ use super::next_page_link;
 use super::{field_value, person_field, tabs};
 use crate::components::page::Page;
 use crate::components::{layout, patients};
+use crate::patient::details::compact_curp;
 use crate::request::context::RequestContext;
 use crate::request::error::Required;
 use crate::request::error::{PageError, PageResult, none_if_rejected};
 use crate::request::fields::with;
-use crate::ui::{self, Button, Card, Icon, Item, Notice};
+use crate::ui::{self, Button, Card, Field, Icon, Item, Notice};
 use api::convert::request::author_text;
 use api::v1;
 use api::v1::identity_request::Kind;
@@ -53,13 +54,15 @@ pub async fn answer(context: &RequestContext<'_>) -> PageResult {
     let seconds = context.required_field("seconds")?;
     let expire_time = Some(Timestamp { seconds, nanos: context.required_field("nanos")? });
     let confirm = context.fields.has("confirm");
+    let curp = compact_curp(context.fields.text("curp"));
 
     match rpc_write!(
         context,
         Duplicates.answer_identity_request(AnswerIdentityRequestRequest {
             person,
             expire_time,
-            confirm
+            confirm,
+            curp
         })
     ) {
         Ok(_) => {
@@ -77,8 +80,8 @@ async fn render(context: &RequestContext<'_>, failure: Option<&PageError>) -> Pa
         Duplicates.list_identity_requests(ListIdentityRequestsRequest { page_token })
     )?;
     let mut rows = Vec::new();
-    for request in &list.requests {
-        rows.push(row(context, request).await?);
+    for (position, request) in list.requests.iter().enumerate() {
+        rows.push(row(context, position, request).await?);
     }
 
     let notices = [
@@ -105,6 +108,7 @@ async fn render(context: &RequestContext<'_>, failure: Option<&PageError>) -> Pa
 
 async fn row(
     context: &RequestContext<'_>,
+    position: usize,
     request: &v1::IdentityRequest,
 ) -> Result<Item, PageError> {
     let patient = request.patient.as_ref().required("patient")?;
@@ -136,8 +140,16 @@ async fn row(
         .with("seconds", expires.seconds)
         .with("nanos", expires.nanos);
     let confirm = Button::submit(t!(context, "web-duplicates-confirm")).icon(Icon::Ok);
-    let buttons = html! { div.row.wrap {
-        @if request.confirmable { (confirm.post(PAGE, fields.clone().with("confirm", 1))) }
+    let curp = Field::input("text", "curp", t!(context, "web-duplicates-read-curp"));
+    let curp = curp.id(format!("curp-{position}")).required();
+    let confirmation = html! {
+        @if matches!(request.kind(), Kind::AddCurp | Kind::ReplaceCurp) { (curp.button(confirm)) }
+        @else { (confirm) }
+    };
+    let buttons = html! { div.stack.tight {
+        @if request.confirmable {
+            (ui::form(PAGE, fields.clone().with("confirm", 1), confirmation))
+        }
         @else { span.soft { (t!(context, "web-duplicates-needs-another")) } }
         (Button::submit(t!(context, "web-duplicates-decline")).quiet().post(PAGE, fields))
     } };

@@ -115,7 +115,7 @@ impl Existing {
 
     /// Returns the unpaired visits at a row's time, of its person or under its name.
     fn candidates(&self, row: &Row) -> impl Iterator<Item = (usize, &Visit)> + use<'_> {
-        let of_person = row.person.and_then(|person| self.by_person.get(&person));
+        let of_person = row.person.or(row.matched).and_then(|person| self.by_person.get(&person));
         let of_name = self.by_name.get(&row.entry.name.unordered_key());
         let lists = [of_person, of_name, self.by_start.get(&row.start)];
         let visits = lists.into_iter().flatten().flatten().map(|at| (*at, &self.visits[*at]));
@@ -257,7 +257,7 @@ impl Visit {
     /// Whether the patient has the row's CURP, or its name and nothing that contradicts it.
     fn is_for(&self, row: &Row, name: Agreement) -> bool {
         let agrees = |field| matches!(field, Agreement::Equal | Agreement::Unknown);
-        row.person == Some(self.person)
+        row.person.or(row.matched) == Some(self.person)
             || self
                 .patient
                 .as_ref()

@@ -1,7 +1,7 @@
 //! Books an import's rows in a private copy of the ledger.
 
 use super::existing::{Existing, Relation, Visit, VisitState};
-use super::rows::{self, Row, RowError};
+use super::rows::{self, DroppedCurp, Row, RowError};
 use super::{Import, slots};
 use crate::errors::ApiError;
 use crate::services::details::patients::{self, Directory, Enrolment, describe};
@@ -55,6 +55,12 @@ impl Plan {
         rows::reject_shared_curps(&mut parsed);
         rows::skip_repetitions(&mut parsed);
 
+        let mut directory = Directory::load(&import.gateway, &viewer, import.facility);
+        directory.add_merged(&import.gateway, &viewer, import.facility);
+        for row in parsed.iter_mut().flatten().filter(|row| row.patient.curp.is_none()) {
+            row.matched = directory.find(&row.entry);
+        }
+
         let mut results = vec![v1::AppointmentRowResult::default(); parsed.len()];
         let mut valid = Vec::new();
         for (row, result) in parsed.into_iter().zip(&mut results) {
@@ -68,7 +74,7 @@ impl Plan {
             import,
             now: viewer.now,
             ledger: view.clone(),
-            directory: Directory::load(&import.gateway, &viewer, import.facility),
+            directory,
             attempts: BTreeMap::new(),
             existing: Existing::find(import, &viewer, &valid)?,
         };
@@ -136,6 +142,9 @@ impl Planner<'_> {
     fn places(&self, row: &Row) -> Places {
         if row.is_cancelled {
             return Err(RowError::Skipped(t!("import-visit-marked-cancelled")));
+        }
+        if row.dropped_curp == Some(DroppedCurp::OtherHolder) {
+            return Err(RowError::Rejected(t!("import-visit-curp-other-name")));
         }
 
         let service = self.ledger.service(row.service).ok_or(Rejection::UnknownService)?;
@@ -240,10 +249,10 @@ impl Planner<'_> {
         if booking.visit_flags().promised.is_some() {
             remarks.push(t!(language, "import-visit-off-grid").to_owned());
         }
-        if row.dropped_curp {
+        if row.dropped_curp.is_some() {
             remarks.push(t!(language, "import-visit-curp-dropped").to_owned());
         }
-        if self.directory.has_duplicate(&self.ledger, &row.patient.describe(&self.ledger), person) {
+        if self.directory.has_duplicate(&self.ledger, person) {
             remarks.push(t!(language, "import-visit-possible-duplicate").to_owned());
         }
         if let Some(other) = self.existing.unlisted_visit(row) {

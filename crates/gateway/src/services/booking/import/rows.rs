@@ -22,8 +22,10 @@ pub(super) struct Row {
     pub patient: NewPatient,
     /// The patient as the matcher takes them.
     pub entry: Patient,
-    /// Whether its CURP was left out, because it may be a relative's.
-    pub dropped_curp: bool,
+    /// Why its CURP was left out, if it was.
+    pub dropped_curp: Option<DroppedCurp>,
+    /// The facility's patient who certainly is that of a row without a CURP.
+    pub matched: Option<PersonId>,
     /// Whether the institution has no legal basis for the visit of the person who has its CURP.
     pub is_stranger: bool,
     /// Whether the sheet marks it as cancelled.
@@ -132,8 +134,8 @@ fn parse_row(
 
     let details = input.details.as_ref().ok_or_else(|| missing("details"))?;
     let mut patient = NewPatient::parse(&import.gateway, &input.curp, details)?;
-    let dropped_curp = is_curp_doubtful(import, viewer, &patient)?;
-    if dropped_curp {
+    let dropped_curp = check_curp(import, viewer, &patient);
+    if dropped_curp.is_some() {
         patient.drop_curp();
     }
 
@@ -146,26 +148,31 @@ fn parse_row(
         entry: patient.describe(viewer.view),
         patient,
         dropped_curp,
+        matched: None,
         is_stranger: person.is_some_and(|id| !has_basis(viewer, id, Some(start))),
         is_cancelled: input.cancelled,
         person,
     })
 }
 
-/// Whether a row's CURP fits its name badly. It fails if the facility knows the holder, because the
-/// row then either is theirs and needs correcting, or is a relative's.
-fn is_curp_doubtful(
-    import: &Import,
-    viewer: &Viewer<'_>,
-    patient: &NewPatient,
-) -> Result<bool, RowError> {
+/// Why a row's CURP is not used.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum DroppedCurp {
+    /// It fits the name badly, and may be a relative's.
+    Doubtful,
+    /// The facility knows its holder by another name. Unless it is booked already, the row is
+    /// rejected, because it may be the holder's and need correcting.
+    OtherHolder,
+}
+
+fn check_curp(import: &Import, viewer: &Viewer<'_>, patient: &NewPatient) -> Option<DroppedCurp> {
     let holder = patient.tokens().and_then(|curp| curp.find(viewer.view));
     let name = holder.and_then(|id| holder_name(&import.gateway, viewer, id)).map(|(_, name)| name);
 
     match patient.curp_fit(name.as_ref()) {
-        None | Some(CurpFit::Fits) => Ok(false),
-        Some(_) if name.is_none() => Ok(true),
-        Some(_) => Err(RowError::Rejected(t!("import-visit-curp-other-name"))),
+        None | Some(CurpFit::Fits) => None,
+        Some(_) if name.is_none() => Some(DroppedCurp::Doubtful),
+        Some(_) => Some(DroppedCurp::OtherHolder),
     }
 }
 

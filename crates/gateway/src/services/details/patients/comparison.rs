@@ -48,6 +48,7 @@ pub(super) fn message(comparison: &Comparison) -> v1::PatientComparison {
     let reason = match comparison.reason {
         _ if verdict == Verdict::Different => Reason::Unspecified,
         matching::Reason::PossibleTwins => Reason::PossibleTwins,
+        matching::Reason::PossibleRelative => Reason::PossibleRelative,
         matching::Reason::Namesakes => Reason::Namesakes,
         matching::Reason::SameChartNumber => Reason::SameChartNumber,
         matching::Reason::SameNss => Reason::SameNss,

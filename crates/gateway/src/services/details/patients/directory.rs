@@ -3,12 +3,13 @@
 use super::comparison::describe;
 use super::roster::Roster;
 use crate::access::Viewer;
-use crate::services::details::registration::known_patient;
+use crate::services::details::registration::{former_details, known_patient};
 use crate::state::GatewayState;
 use ledger::View;
 use ledger::model::{FacilityId, PersonId};
 use matching::{Comparison, Index, Patient, Verdict};
-use std::collections::BTreeSet;
+use std::collections::btree_map::Entry;
+use std::collections::{BTreeMap, BTreeSet};
 
 /// A facility's patients, as the caller sees them. It holds clear text, so it must not outlive its
 /// request.
@@ -17,7 +18,8 @@ pub(in crate::services) struct Directory {
     index: Index,
     /// The patient at each position of the index.
     people: Vec<PersonId>,
-    listed: BTreeSet<PersonId>,
+    /// The position of each patient's current details.
+    positions: BTreeMap<PersonId, usize>,
     /// The number of patients whom the facility already had.
     stored: usize,
 }
@@ -36,9 +38,30 @@ impl Directory {
         directory
     }
 
+    /// Also lists the patients of recent merges as their duplicates were written, because a
+    /// clinic's book still has those.
+    pub fn add_merged(
+        &mut self,
+        gateway: &GatewayState,
+        viewer: &Viewer<'_>,
+        facility: FacilityId,
+    ) {
+        let view = viewer.view;
+        for merge in view.recent_merges(facility, viewer.now).filter_map(|id| view.merge_of(id)) {
+            if self.positions.contains_key(&merge.into)
+                && let Some(details) = former_details(gateway, viewer, merge.into, &merge.duplicate)
+            {
+                self.index.insert(describe(view, merge.into, &details));
+                self.people.push(merge.into);
+            }
+        }
+        self.stored = self.people.len();
+    }
+
     /// Adds a patient, unless they are listed.
     pub fn insert(&mut self, person: PersonId, patient: Patient) {
-        if self.listed.insert(person) {
+        if let Entry::Vacant(entry) = self.positions.entry(person) {
+            entry.insert(self.people.len());
             self.index.insert(patient);
             self.people.push(person);
         }
@@ -47,19 +70,22 @@ impl Directory {
     /// Returns the only patient who is certainly this entry. If the facility has several, the
     /// entries of one request share the record that the first of them made.
     pub fn find(&self, entry: &Patient) -> Option<PersonId> {
-        let found = self.index.find(entry).into_iter();
-        let mut same: Vec<_> =
-            found.filter(|(_, it)| it.verdict == Verdict::Same).map(|(at, _)| at).collect();
-        if same.len() > 1 {
-            same.retain(|at| *at >= self.stored);
-        }
+        let mut same = self.index.find(entry);
+        same.retain(|(_, comparison)| comparison.verdict == Verdict::Same);
 
-        if let [only] = same[..] { Some(self.people[only]) } else { None }
+        let only_from = |first: usize| {
+            let positions = same.iter().map(|(at, _)| *at).filter(|at| *at >= first);
+            let people: BTreeSet<_> = positions.map(|at| self.people[at]).collect();
+            people.first().copied().filter(|_| people.len() == 1)
+        };
+        only_from(0).or_else(|| only_from(self.stored))
     }
 
-    /// Whether an entry that is on `person`'s record may be another patient.
-    pub fn has_duplicate(&self, view: &View, entry: &Patient, person: PersonId) -> bool {
-        let mut others = self.index.find(entry).into_iter().map(|(at, _)| self.people[at]);
+    /// Whether the queue of duplicates has a pair with this patient.
+    pub fn has_duplicate(&self, view: &View, person: PersonId) -> bool {
+        let own = self.positions.get(&person).and_then(|at| self.index.get(*at));
+        let mut others =
+            own.into_iter().flat_map(|it| self.index.find(it)).map(|(at, _)| self.people[at]);
         others.any(|other| other != person && !view.are_marked_different(person, other))
     }
 

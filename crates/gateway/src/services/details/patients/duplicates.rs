@@ -195,6 +195,9 @@ pub(in crate::services::details) async fn merge(
     if person == into {
         return Ok(person_response(into, view.revision()));
     }
+    if view.are_marked_different(person, into) && !input.override_different {
+        return Err(ErrorReason::MarkedDifferent.into());
+    }
     if has_curp(view.person(person)?.1) {
         std::mem::swap(&mut person, &mut into);
     }

@@ -4,7 +4,7 @@ use super::comparison::has_curp;
 use super::enrolment::{registration, statement};
 use super::entry::FIELDS;
 use super::roster::Roster;
-use crate::access::{Resource, Viewer};
+use crate::access::{CallerIdentity, Resource, Viewer};
 use crate::admission::CallContext;
 use crate::errors::ApiError;
 use crate::services::details::copy_encryption::encrypt_copy;
@@ -57,6 +57,8 @@ pub(super) async fn apply(
     let stays_covered = stays_covered(&viewer, change, holder);
     if !stays_covered && !is_chosen_pair {
         let consent = consent_statement(&viewer, request, holder)?;
+        // The call may name the patient as present, whose record is not the holder's yet.
+        let call = &call.with_caller(CallerIdentity { person: None, ..call.caller });
         apply_all(gateway, call, &viewer, consent).await?;
     }
     // A merge would pass a death on, which `MergePersons` does only after a confirmation.

@@ -2,6 +2,7 @@
 //! the desks of its institution in its state can answer them too.
 
 use super::duplicates::{current_view, required_person};
+use super::entry::EnteredCurp;
 use super::identity_change::{self, Request, apply_all};
 use super::register::disclose;
 use super::update::person_response;
@@ -14,7 +15,8 @@ use api::convert::request;
 use api::limits::PATIENT_MATCHES_MAX;
 use api::v1::ErrorReason;
 use api::v1::identity_request::Kind;
-use api::{names, time, v1};
+use api::{FieldError, Problem, names, time, v1};
+use i18n::t;
 use ledger::model::{FacilityId, IdentityChange, IdentityProposal, PersonId, StaffMember};
 use ledger::operations::DeclineIdentityChange;
 use ledger::{Operation, Rejection, View};
@@ -153,8 +155,34 @@ pub(in crate::services::details) async fn answer(
         }
         _ => false,
     };
+    if !is_chosen_pair {
+        check_curp(gateway, &view, change, &input.curp)?;
+    }
+
     let request = Request { person, change, is_chosen_pair, consent: None };
     let confirming = Box::pin(identity_change::apply(gateway, call, &view, request));
     let (survivor, view) = gateway.while_key_is_stable(call, confirming).await?;
     Ok(person_response(survivor, view.revision()))
+}
+
+/// Checks that the second person has read the same CURP as the first, if the change has one.
+fn check_curp(
+    gateway: &GatewayState,
+    view: &View,
+    change: IdentityChange,
+    text: &str,
+) -> Result<(), ApiError> {
+    let curp = EnteredCurp::parse(gateway, text)?.ok_or(FieldError::new("curp", Problem::Missing));
+    let is_same = match change {
+        IdentityChange::NewCurp { link: None } => true,
+        IdentityChange::AddCurp { link } | IdentityChange::NewCurp { link: Some(link) } => {
+            curp?.tokens.token_to_link(view) == link
+        }
+        IdentityChange::MergeInto { into } => curp?.tokens.find(view) == Some(view.person(into)?.0),
+    };
+
+    if !is_same {
+        return Err(FieldError::inconsistent("curp", t!("details-curp-not-requested")).into());
+    }
+    Ok(())
 }

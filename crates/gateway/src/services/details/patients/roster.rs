@@ -112,6 +112,9 @@ impl Roster {
             covered: is_covered(viewer, person),
             details,
             comparison: None,
+            has_identity_request: record
+                .proposal()
+                .is_some_and(|it| it.facility.0 == Some(self.facility) && viewer.now < it.expires),
         };
         Ok(Found { access, patient })
     }
