@@ -21,7 +21,7 @@ pub use curp::{CurpFit, check_curp};
 pub use index::Index;
 pub use name::Name;
 pub use patient::{Patient, normalize_chart_number};
-pub use query::{Closeness, NameQuery};
+pub use query::{Closeness, Depth, NameQuery};
 pub use sex::Sex;
 pub use signature::Signature;
 

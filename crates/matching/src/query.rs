@@ -26,6 +26,17 @@ pub enum Closeness {
     Distant,
 }
 
+/// How far a search must look to consider a name. Each step admits many more names.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Depth {
+    /// The name may have each word as it was typed.
+    Exact,
+    /// It may fit with one typo, or be shorter than the search.
+    OneTypo,
+    /// It may fit with several typos.
+    SeveralTypos,
+}
+
 impl NameQuery {
     /// Parses the words of a search.
     #[must_use]
@@ -44,23 +55,30 @@ impl NameQuery {
         self.words.is_empty()
     }
 
-    /// Returns how close a name with this signature can be; `None` if it does not fit.
+    /// Returns the depth at which a name with this signature may fit; `None` if it cannot.
     #[must_use]
-    pub fn may_match(&self, stored: Signature) -> Option<Closeness> {
-        let mut mistyped =
+    pub fn may_match(&self, stored: Signature) -> Option<Depth> {
+        let missing = self.signature.missing_from(stored);
+        if missing == 0 {
+            return Some(Depth::Exact);
+        }
+
+        let mut garbled =
             self.words.iter().filter(|(word, allowed)| word.missing_from(stored) > *allowed);
-        let Some((first, _)) = mistyped.next() else {
-            return Some(Closeness::Close);
-        };
+        let first = garbled.next();
+        let has_one_typo = first.is_none() && missing <= Signature::PAIRS_PER_TYPO;
+        if self.words.len() == 1 {
+            return has_one_typo.then_some(Depth::OneTypo);
+        }
 
         // The stored name may be the shorter one, or divide its words differently.
         let unexplained = stored.missing_from(self.signature);
-        match self.words.len() {
-            1 => None,
-            _ if unexplained <= 2 * Signature::PAIRS_PER_TYPO => Some(Closeness::Close),
-            _ => (first.is_half_in(stored) && mistyped.next().is_none())
-                .then_some(Closeness::Distant),
+        if has_one_typo || unexplained <= Signature::PAIRS_PER_TYPO {
+            return Some(Depth::OneTypo);
         }
+        let may_fit = unexplained <= 2 * Signature::PAIRS_PER_TYPO
+            || first.is_none_or(|(word, _)| word.is_half_in(stored)) && garbled.next().is_none();
+        may_fit.then_some(Depth::SeveralTypos)
     }
 
     /// Returns how far a name is from the search, to sort by; `None` if it does not fit.

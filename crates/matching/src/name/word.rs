@@ -68,7 +68,11 @@ impl Word {
         }
 
         let letters = self.letters().max(other.letters());
-        if letters < TYPO_LETTERS_MIN || self.letters().abs_diff(other.letters()) > 2 {
+        if letters < TYPO_LETTERS_MIN
+            || self.letters().abs_diff(other.letters()) > 2
+            || !(may_be_two_edits(&self.text, &other.text)
+                || may_be_two_edits(&self.sound, &other.sound))
+        {
             return None;
         }
         let are_both_names = self.entry.is_some() && other.entry.is_some();
@@ -109,6 +113,14 @@ impl Word {
         };
         is_feminine_of(&self.sound, &other.sound) || is_feminine_of(&other.sound, &self.sound)
     }
+}
+
+/// Whether two edits could turn one word into the other. It is much faster than counting them: an
+/// edit brings in at most one new letter.
+fn may_be_two_edits(one: &str, other: &str) -> bool {
+    let letters = |word: &str| word.chars().fold(0_u64, |set, it| set | 1 << (u32::from(it) % 64));
+    let [one, other] = [letters(one), letters(other)];
+    (one & !other).count_ones() <= 2 && (other & !one).count_ones() <= 2
 }
 
 /// Returns a word with one spelling for the letters that sound alike in Mexican Spanish.

@@ -1,7 +1,7 @@
 //! Searches by name.
 
 use crate::Closeness::{Close, Distant};
-use crate::{Name, NameQuery, Signature};
+use crate::{Depth, Name, NameQuery, Signature};
 
 #[test]
 fn search_forgives_what_clerks_type() {
@@ -27,8 +27,21 @@ fn search_forgives_what_clerks_type() {
         let closeness = query.distance(&stored).map(|(closeness, _)| closeness);
         assert_eq!(closeness, expected, "{text}");
 
-        let bound = query.may_match(Signature::of_name(&stored));
-        assert!(expected.is_none() || bound.is_some_and(|it| Some(it) <= expected), "{text}");
+        let depth = query.may_match(Signature::of_name(&stored));
+        assert!(expected.is_none() || depth.is_some(), "{text}");
+    }
+}
+
+#[test]
+fn each_typo_needs_a_deeper_search() {
+    let stored = Signature::of_name(&Name::new("Leticia Muestra Ejemplo"));
+    for (text, expected) in [
+        ("muestra leti", Depth::Exact),
+        ("Leticia Muestra Ejenplo", Depth::OneTypo),
+        ("Ana Leticia Muestra Ejemplo", Depth::OneTypo),
+        ("Ledicia Muesdra Ejenplo", Depth::SeveralTypos),
+    ] {
+        assert_eq!(NameQuery::new(text).may_match(stored), Some(expected), "{text}");
     }
 }
 

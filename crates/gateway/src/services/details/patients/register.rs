@@ -20,7 +20,7 @@ use i18n::t;
 use ledger::model::{Channel, DetailField, PersonId, RequestId};
 use ledger::operations::MarkDifferent;
 use ledger::{Command, Operation, Outcome, Rejection, View};
-use matching::{Comparison, NameQuery, Verdict, compare, normalize_chart_number};
+use matching::{Comparison, Depth, NameQuery, Verdict, compare, normalize_chart_number};
 use std::cmp::Reverse;
 use std::sync::Arc;
 
@@ -180,7 +180,7 @@ async fn duplicates(
     probes.extend((!phone.is_empty()).then(|| Probe::Phone(phone.clone())));
     probes.extend(numbers(&new.details).into_iter().map(Probe::Number));
     let roster = Roster::of(viewer)?;
-    let similar = roster.scan(gateway, view, probes).await.found;
+    let similar = roster.scan(gateway, view, probes, Depth::SeveralTypos).await.found;
 
     let entry = new.describe(view);
     let mut found: Vec<(PersonId, Comparison)> = similar

@@ -12,7 +12,7 @@ use api::convert::request;
 use api::{FieldError, Problem, names, v1};
 use ledger::model::{Case, CommitmentId, FacilityId, PersonId, Referral, ReferralId};
 use ledger::{Rejection, View};
-use matching::Closeness;
+use matching::Depth;
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
@@ -65,14 +65,14 @@ impl Roster {
         gateway: &GatewayState,
         view: &Arc<View>,
         probes: Vec<Probe>,
+        limit: Depth,
     ) -> Scanned {
         if probes.is_empty() {
             return Scanned::default();
         }
 
         let roster = self.clone();
-        scan::run(gateway, view, probes, Closeness::Close, move |view| roster.candidates(view))
-            .await
+        scan::run(gateway, view, probes, limit, move |view| roster.candidates(view)).await
     }
 
     /// Returns a person if they are on the roster, and the caller may see them.

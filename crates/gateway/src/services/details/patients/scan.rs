@@ -13,7 +13,7 @@ use api::v1;
 use identity::Keys;
 use ledger::View;
 use ledger::model::{DetailField, PersonId};
-use matching::{Closeness, Name, NameQuery, Signature};
+use matching::{Closeness, Depth, Name, NameQuery, Signature};
 use std::sync::Arc;
 
 /// One thing to look for.
@@ -36,8 +36,8 @@ pub(super) type Rank = ((Closeness, usize), Vec<String>);
 pub(super) struct Scanned {
     /// The people who match a probe, the closest first.
     pub found: Vec<PersonId>,
-    /// Those whose names could only match distantly, and were not decrypted.
-    pub distant: Vec<PersonId>,
+    /// Those whose names could only match at a greater depth, and were not decrypted.
+    pub deferred: Vec<(Depth, PersonId)>,
 }
 
 impl Probe {
@@ -93,7 +93,7 @@ pub(super) async fn run(
     gateway: &GatewayState,
     view: &Arc<View>,
     probes: Vec<Probe>,
-    limit: Closeness,
+    limit: Depth,
     people: impl FnOnce(&View) -> Vec<PersonId> + Send + 'static,
 ) -> Scanned {
     let Ok(keys) = gateway.details_keys() else { return Scanned::default() };
@@ -108,21 +108,20 @@ fn scan(
     view: &View,
     people: Vec<PersonId>,
     probes: &[Probe],
-    limit: Closeness,
+    limit: Depth,
 ) -> Scanned {
     let cache = signatures.read();
     let mut scan =
-        Scan { keys, view, cache: &cache, limit, new_signatures: Vec::new(), is_distant: false };
+        Scan { keys, view, cache: &cache, limit, new_signatures: Vec::new(), depth_needed: None };
     let probes: Vec<_> = probes.iter().map(|probe| (probe, probe.own_signature())).collect();
 
     let mut ranked = Vec::new();
-    let mut distant = Vec::new();
+    let mut deferred = Vec::new();
     for person in people {
-        scan.is_distant = false;
+        scan.depth_needed = None;
         match scan.rank_person(person, &probes) {
             Some(rank) => ranked.push((rank, person)),
-            None if scan.is_distant => distant.push(person),
-            None => {}
+            None => deferred.extend(scan.depth_needed.map(|depth| (depth, person))),
         }
     }
 
@@ -130,17 +129,17 @@ fn scan(
     drop(cache);
     signatures.extend(new_signatures);
     ranked.order_by(Ord::cmp);
-    Scanned { found: ranked.into_iter().map(|(_, person)| person).collect(), distant }
+    Scanned { found: ranked.into_iter().map(|(_, person)| person).collect(), deferred }
 }
 
 struct Scan<'a> {
     keys: &'a Keys,
     view: &'a View,
     cache: &'a SignatureMap,
-    limit: Closeness,
+    limit: Depth,
     new_signatures: Vec<(u64, Signature)>,
-    /// Whether a name of the current person was beyond the limit.
-    is_distant: bool,
+    /// The least depth of the current person's names that were beyond the limit.
+    depth_needed: Option<Depth>,
 }
 
 impl Scan<'_> {
@@ -185,12 +184,12 @@ impl Scan<'_> {
             }
         };
 
-        let closeness = match probe {
+        let depth = match probe {
             Probe::Name(query) => query.may_match(signature)?,
-            _ => wanted.may_be_in(signature).then_some(Closeness::Close)?,
+            _ => wanted.may_be_in(signature).then_some(Depth::Exact)?,
         };
-        if closeness > self.limit {
-            self.is_distant = true;
+        if depth > self.limit {
+            self.depth_needed = Some(self.depth_needed.map_or(depth, |least| least.min(depth)));
             return None;
         }
         probe.rank(&decrypted.or_else(decrypt)?)

@@ -16,7 +16,7 @@ use api::{FULL_NAME_BYTES_MAX, FieldError, Problem, v1};
 use identity::Curp;
 use ledger::Rejection;
 use ledger::model::{Case, CommitmentId, PersonId, ReferralId};
-use matching::Closeness;
+use matching::Depth;
 use replica::history::HistorySubject;
 
 pub(in crate::services::details) async fn search(
@@ -54,8 +54,9 @@ pub(in crate::services::details) async fn search(
     } else if let Some(folio) = parse_folio(text) {
         identified = patients_with_folio(gateway, &viewer, folio).await;
     }
-    let scan::Scanned { found: mut scanned, mut distant } =
-        roster.scan(gateway, &view, query.probes()).await;
+    let scan::Scanned { found: mut scanned, mut deferred } =
+        roster.scan(gateway, &view, query.probes(), Depth::Exact).await;
+    let mut depth = Depth::Exact;
     scanned.retain(|person| !identified.contains(person));
 
     loop {
@@ -66,12 +67,16 @@ pub(in crate::services::details) async fn search(
             &query,
             scanned.iter().filter_map(|id| roster.get(gateway, &viewer, *id)),
         ));
-        if !distant.is_empty() && found.is_empty() {
-            let people = std::mem::take(&mut distant);
-            let again = scan::run(gateway, &view, query.probes(), Closeness::Distant, |_| people);
-            scanned = again.await.found;
+        if let Some(deeper) = next_depth(depth, found.len()).filter(|_| !deferred.is_empty()) {
+            depth = deeper;
+            let due = deferred.extract_if(.., |(needed, _)| *needed <= depth);
+            let people = due.map(|(_, person)| person).collect();
+            let again = scan::run(gateway, &view, query.probes(), depth, |_| people).await;
+            scanned.extend(again.found.into_iter().filter(|it| !identified.contains(it)));
+            deferred.extend(again.deferred);
             continue;
         }
+
         let truncated = found.len() > PATIENT_MATCHES_MAX;
         found.truncate(PATIENT_MATCHES_MAX);
 
@@ -83,6 +88,15 @@ pub(in crate::services::details) async fn search(
         let matches = found.into_iter().map(|found| found.patient).collect();
         let revision = view.revision().0;
         return Ok(v1::SearchPatientsResponse { matches, truncated, revision, incomplete });
+    }
+}
+
+/// Returns how deep to search next, if so few patients were found.
+const fn next_depth(depth: Depth, found: usize) -> Option<Depth> {
+    match depth {
+        Depth::Exact if found <= PATIENT_MATCHES_MAX => Some(Depth::OneTypo),
+        Depth::OneTypo if found == 0 => Some(Depth::SeveralTypos),
+        _ => None,
     }
 }
 
