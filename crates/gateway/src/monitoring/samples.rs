@@ -77,7 +77,7 @@ impl Samples {
         labels: &[&str],
         value: impl Into<Value>,
     ) -> &mut Series {
-        debug_assert_eq!(labels.len(), metric.labels.len(), "{}", metric.name);
+        assert_eq!(labels.len(), metric.labels.len(), "{}", metric.name);
         let labels = labels.iter().map(ToString::to_string).collect();
         let series = Series { labels, value: value.into(), detail: String::new() };
         self.0.entry(metric.name).or_default().push_mut(series)
