@@ -28,12 +28,18 @@ pub(crate) async fn require_index(
 }
 
 /// Waits briefly for the index to reach `revision`, so that a caller finds a booking just made. The
-/// index follows the journal, which is written with a short delay.
+/// index follows the journal, which is written with a short delay, and opens shortly after the node
+/// starts. A restored node opens it only after downloading its old journal, which takes too long.
 pub(crate) async fn wait_for_index(gateway: &GatewayState, revision: Revision) {
     for _ in 0..INDEX_POLLS_MAX {
-        if gateway.replica.history_revision().is_none_or(|indexed| indexed >= revision) {
+        let is_done = match gateway.replica.history_revision() {
+            Some(indexed) => indexed >= revision,
+            None => gateway.replica.pending_history().is_some(),
+        };
+        if is_done {
             return;
         }
+
         gateway.replica.prioritize_indexing();
         tokio::time::sleep(INDEX_POLL_INTERVAL).await;
     }
