@@ -181,6 +181,24 @@ impl Cluster {
         for status in self.wait_until_converged().await {
             assert_eq!(status.level, status.known_level, "the level of node {}", status.node_id);
         }
+        self.wait_for_history().await;
+    }
+
+    /// Waits until every node has opened its history index. The indexer runs at a low priority, so
+    /// on a busy machine it starts seconds after its node.
+    async fn wait_for_history(&self) {
+        let client = self.client();
+        let deadline = Instant::now() + READY_TIMEOUT;
+        for index in 0..self.nodes.len() {
+            while !client
+                .status(index)
+                .await
+                .is_ok_and(|status| status.figures.contains_key("history.revision"))
+            {
+                assert!(Instant::now() < deadline, "{}", self.nodes[index].log_tail());
+                tokio::time::sleep(Duration::from_millis(50)).await;
+            }
+        }
     }
 
     /// Returns a node's real peer port.
