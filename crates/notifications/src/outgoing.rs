@@ -12,7 +12,7 @@ pub struct OutgoingMessage {
     /// The phone number in E.164 form, or the e-mail address.
     pub to: String,
     /// `confirmation`, `reminder`, `offer`, `change`, `cancellation`, `code`, `pickup`,
-    /// `result` or `reply`.
+    /// `result`, `reply` or `transfer`.
     pub kind: &'static str,
     /// The language of the text.
     #[serde(serialize_with = "language_tag")]
@@ -35,6 +35,8 @@ impl OutgoingMessage {
     pub const OFFER: &str = "offer";
     /// The kind of the answer to a patient's text.
     pub const REPLY: &str = "reply";
+    /// The kind of a text to on-call staff, a regulator or an ambulance crew.
+    pub const TRANSFER: &str = "transfer";
 }
 
 fn language_tag<S: serde::Serializer>(language: &Language, out: S) -> Result<S::Ok, S::Error> {

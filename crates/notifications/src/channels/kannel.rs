@@ -18,6 +18,9 @@ use ring::hmac;
 /// The receipts to request: delivered (1), undelivered (2) and rejected by the carrier (16).
 const RECEIPT_MASK: &str = "19";
 
+/// The priority with which a message overtakes those in Kannel's own queue.
+const HIGHEST_PRIORITY: &str = "3";
+
 /// A client of Kannel.
 #[derive(Debug)]
 pub struct Kannel {
@@ -79,6 +82,11 @@ impl Channel for Kannel {
             .header("x-kannel-coding", if is_gsm7(&message.text) { "0" } else { "2" })
             .header("x-kannel-dlr-mask", RECEIPT_MASK)
             .header("x-kannel-dlr-url", receipt_url);
+        let request = if message.kind == OutgoingMessage::TRANSFER {
+            request.header("x-kannel-priority", HIGHEST_PRIORITY)
+        } else {
+            request
+        };
         interpret(request.send(message.text.as_str()), check_response)
     }
 

@@ -7,6 +7,8 @@ use std::time::{Duration, Instant};
 /// A class of messages that wait for each other, but for at most one message of each other class.
 #[derive(Clone, Copy)]
 pub(super) enum Lane {
+    /// It waits for no other class.
+    Emergency,
     Code,
     Offer,
     Pickup,
@@ -17,19 +19,30 @@ pub(super) enum Lane {
 pub(super) struct Pacer {
     interval: Duration,
     /// Only the thread that holds its lane's lock may reserve a time to send.
-    lanes: [Mutex<()>; 4],
-    next_request: Mutex<Instant>,
+    lanes: [Mutex<()>; 5],
+    schedule: Mutex<Schedule>,
     paused_until: Mutex<Instant>,
+}
+
+#[derive(Debug)]
+struct Schedule {
+    /// The first time that no request has reserved.
+    unreserved: Instant,
+    /// The first time that the requests already sent allow.
+    after_sent: Instant,
+    /// The number of emergencies so far. Each one cancels the other requests' reservations.
+    emergencies: u64,
 }
 
 impl Pacer {
     /// A rate of 0 is unlimited.
     pub fn new(per_second: u32) -> Self {
+        let now = Instant::now();
         Self {
             interval: Duration::from_secs(1).checked_div(per_second).unwrap_or_default(),
             lanes: Default::default(),
-            next_request: Mutex::new(Instant::now()),
-            paused_until: Mutex::new(Instant::now()),
+            schedule: Mutex::new(Schedule { unreserved: now, after_sent: now, emergencies: 0 }),
+            paused_until: Mutex::new(now),
         }
     }
 
@@ -40,16 +53,24 @@ impl Pacer {
         loop {
             let now = Instant::now();
             let paused_until = *lock(&self.paused_until);
-            let mut next = lock(&self.next_request);
-            let start = (*next).max(paused_until).max(now.checked_sub(RATE_SLACK).unwrap_or(now));
+            let mut schedule = lock(&self.schedule);
+            let is_emergency = matches!(lane, Lane::Emergency);
+            let free = if is_emergency { schedule.after_sent } else { schedule.unreserved };
+            let start = free.max(paused_until).max(now.checked_sub(RATE_SLACK).unwrap_or(now));
             let wait = start.saturating_duration_since(now);
             if start > deadline {
                 return Err(wait.max(THROTTLE_PAUSE));
             }
-            *next = start + self.interval;
-            drop(next);
+            schedule.unreserved = start + self.interval;
+            schedule.emergencies += u64::from(is_emergency);
+            let emergencies = schedule.emergencies;
+            drop(schedule);
+
             std::thread::sleep(wait);
-            if *lock(&self.paused_until) <= Instant::now() {
+            let is_paused = *lock(&self.paused_until) > Instant::now();
+            let mut schedule = lock(&self.schedule);
+            if !is_paused && schedule.emergencies == emergencies {
+                schedule.after_sent = schedule.after_sent.max(start + self.interval);
                 return Ok(());
             }
         }
@@ -88,5 +109,29 @@ mod tests {
         });
         assert!(started.elapsed() >= Duration::from_secs(2));
         assert!(lock(&order)[..8].iter().any(|lane| matches!(lane, Lane::Code)));
+    }
+
+    #[test]
+    fn emergency_takes_the_next_turn_from_every_other_lane() {
+        let started = Instant::now();
+        let pacer = Pacer::new(1);
+        let order = Mutex::new(Vec::new());
+        let send = |lane| {
+            pacer.acquire(lane).expect("the wait is short");
+            lock(&order).push(lane);
+        };
+
+        send(Lane::Routine);
+        std::thread::scope(|scope| {
+            scope.spawn(|| send(Lane::Code));
+            scope.spawn(|| send(Lane::Offer));
+            while lock(&pacer.schedule).unreserved < started + Duration::from_secs(3) {
+                std::thread::yield_now();
+            }
+            send(Lane::Emergency);
+        });
+
+        assert!(matches!(lock(&order)[1], Lane::Emergency));
+        assert!(started.elapsed() >= Duration::from_secs(3), "the rate holds");
     }
 }

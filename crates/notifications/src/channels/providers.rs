@@ -67,6 +67,7 @@ impl Route {
     /// Waits for the rate limit, sends a message, and blocks until the provider responds.
     pub fn submit(&self, message: &OutgoingMessage) -> ProviderResponse {
         let lane = match message.kind {
+            OutgoingMessage::TRANSFER => Lane::Emergency,
             OutgoingMessage::CODE => Lane::Code,
             OutgoingMessage::OFFER | OutgoingMessage::REPLY => Lane::Offer,
             OutgoingMessage::PICKUP | OutgoingMessage::RESULT => Lane::Pickup,
