@@ -11,11 +11,13 @@ const ENCRYPTED: &str = "
     EnterOrder.issuer EnterOrder.case Order.issuer Order.case
     StudyOrder.examination StudyOrder.reason
     RecordOfflineEntry.note OfflineRecord.note
+    AddShiftNote.text ShiftNote.text IssueCrewLink.phone Crew.phone
     ReviewFinding.note FindingReviewed.note";
 
 /// Text about the catalogue, the policy, staff and incidents. An offer's reason is the policy's.
 const IMPERSONAL: &str = "
     OfflineDevice.name PutOfflineDevice.name OfflineDevicePut.name
+    OnCall.entrance OnCallPhone.label OnCallPhone.number IssueCrewLink.unit Crew.unit
     RecoveryItem.facility RecoveryItem.service
     ServiceProfile.preparation SetPreparation.text PreparationSet.text
     Bed.label Contact.link Contact.telephone FacilityProfile.name FacilityProfile.telephone

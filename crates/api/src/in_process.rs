@@ -22,9 +22,11 @@ pub use crate::v1::offline_service_client::OfflineServiceClient as Offline;
 pub use crate::v1::people_service_client::PeopleServiceClient as People;
 pub use crate::v1::policy_service_client::PolicyServiceClient as Policies;
 pub use crate::v1::referral_service_client::ReferralServiceClient as Referrals;
+pub use crate::v1::regulation_service_client::RegulationServiceClient as Regulation;
 pub use crate::v1::report_service_client::ReportServiceClient as Reports;
 pub use crate::v1::staff_service_client::StaffServiceClient as Staff;
 pub use crate::v1::study_service_client::StudyServiceClient as Studies;
+pub use crate::v1::transfer_service_client::TransferServiceClient as Transfers;
 
 /// Calls an RPC through a [`Caller`](crate::Caller), and awaits its response. Omitted request
 /// fields get their defaults.

@@ -80,6 +80,9 @@ fn fields(operation: &mut Operation) -> Option<(Subject, Vec<&mut dyn Field>)> {
         Operation::ReviewFinding(it) => (Subject::Nobody, vec![&mut it.note]),
         // The note describes a walk-in who matches no record.
         Operation::RecordOfflineEntry(it) => (Subject::Nobody, vec![&mut it.note]),
+        Operation::AddShiftNote(it) => (Subject::Nobody, vec![&mut it.text]),
+        // The crew's own number is needed only for this transfer, and the log outlives that.
+        Operation::IssueCrewLink(it) => (Subject::Nobody, vec![&mut it.phone]),
         _ => return None,
     })
 }

@@ -23,8 +23,8 @@ use crate::services::{
     AccessHandler, AccountHandler, AuditHandler, BackupHandler, BookingHandler, Callbacks,
     CapacityHandler, CareHandler, CatalogueHandler, ChangeHandler, ClusterHandler, ConsentHandler,
     DebugHandler, DetailsHandler, DuplicateHandler, HealthHandler, IncidentHandler, Messages,
-    OccupancyHandler, OfflineHandler, PeopleHandler, PolicyHandler, ReferralHandler, ReportHandler,
-    SettingsHandler, StaffHandler,
+    OccupancyHandler, OfflineHandler, PeopleHandler, PolicyHandler, ReferralHandler,
+    RegulationHandler, ReportHandler, SettingsHandler, StaffHandler, TransferHandler,
 };
 use crate::settings::Settings;
 use crate::site::Site;
@@ -53,10 +53,12 @@ use api::v1::offline_service_server::OfflineServiceServer;
 use api::v1::people_service_server::PeopleServiceServer;
 use api::v1::policy_service_server::PolicyServiceServer;
 use api::v1::referral_service_server::ReferralServiceServer;
+use api::v1::regulation_service_server::RegulationServiceServer;
 use api::v1::report_service_server::ReportServiceServer;
 use api::v1::settings_service_server::SettingsServiceServer;
 use api::v1::staff_service_server::StaffServiceServer;
 use api::v1::study_service_server::StudyServiceServer;
+use api::v1::transfer_service_server::TransferServiceServer;
 use futures::FutureExt;
 use futures::future::BoxFuture;
 use replica::{Clock, Replica};
@@ -222,6 +224,8 @@ impl Gateway {
             .add_service(admitted!(PolicyServiceServer(PolicyHandler), PERMISSION_BYTES_MAX))
             .add_service(admitted!(ReferralServiceServer(ReferralHandler), REFERRAL_BYTES_MAX))
             .add_service(admitted!(IncidentServiceServer(IncidentHandler), REFERRAL_BYTES_MAX))
+            .add_service(admitted!(RegulationServiceServer(RegulationHandler), REFERRAL_BYTES_MAX))
+            .add_service(admitted!(TransferServiceServer(TransferHandler), REFERRAL_BYTES_MAX))
             .add_service(admitted!(SettingsServiceServer(SettingsHandler), CLUSTER_BYTES_MAX))
             .add_service(admitted!(AccountServiceServer(AccountHandler), ACCOUNT_BYTES_MAX))
             .add_service(admitted!(StaffServiceServer(StaffHandler), PEOPLE_BYTES_MAX))

@@ -24,12 +24,12 @@ const FLUENT_SOURCES: &[(&str, Texts<&str>)] = areas! {
     "help-booking" "help-consent" "help-credential" "help-facility" "help-place" "help-referral"
     "help-schedule" "icalendar" "identity" "import" "incident" "input" "member" "message" "node"
     "note" "notice" "occupancy" "offline"
-    "output" "pathway" "presence" "problem" "reason" "recovery" "reminder" "report" "roads"
-    "settings" "setup" "staff" "system" "toml"
+    "output" "pathway" "presence" "problem" "reason" "recovery" "regulation" "reminder"
+    "report" "roads" "settings" "setup" "staff" "system" "toml"
     "triage" "usage" "web" "web-account" "web-agenda" "web-auditor" "web-booking" "web-care"
     "web-citizen" "web-clinic" "web-decision" "web-desk" "web-duplicates" "web-front" "web-hospital"
     "web-import" "web-inbox" "web-message" "web-offline" "web-operator" "web-patient" "web-referral"
-    "web-report" "web-unavailable" "web-ward" "word"
+    "web-regulation" "web-report" "web-transfer" "web-unavailable" "web-ward" "word"
 };
 
 static BUNDLES: [Texts<OnceLock<Bundle>>; FLUENT_SOURCES.len()] =

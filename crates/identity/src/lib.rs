@@ -49,4 +49,4 @@ pub use key_id::KeyId;
 pub use nss::Nss;
 pub use random_bytes::RandomBytes;
 pub use temporary::{TemporaryId, TemporaryKind};
-pub use token::{KeyFile, Keys, Token};
+pub use token::{KeyFile, Keys, Token, TransferLink};

@@ -76,6 +76,7 @@ pub fn parse_job(text: &str) -> Result<Job, ValueError> {
         "LABORATORISTA" => Some(Job::Laboratory),
         "ADMINISTRADOR" | "ADMINISTRADORA" => Some(Job::Administrator),
         "DIRECTORA" => Some(Job::Director),
+        "REGULADORA" => Some(Job::Regulator),
         _ => labels::all_jobs().find(|job| {
             [Language::Es, Language::En].iter().any(|it| normalize(&name(*job, *it)) == text)
         }),

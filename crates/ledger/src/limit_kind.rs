@@ -155,6 +155,10 @@ pub enum Limit {
     DocumentRequests = 175,
     /// The number of attachments, in total or of one referral.
     Attachments = 176,
+    /// The number of a facility's on-call phones.
+    OnCallPhones = 210,
+    /// The number of a regulation centre's shift notes.
+    ShiftNotes = 211,
 }
 
 numbered!(Limit:
@@ -166,4 +170,5 @@ numbered!(Limit:
     PerBasis, Policies, Rules, Cohorts, PolicySeconds, CredentialDays, Generations, Envelopes,
     Weights, ReferralTimes, Need, Referrals, Decision, Invitations, JournalDays, ReportSequence,
     LoginsEnded, Schedule, Waiters, WaitingTime, Visits, Details, DetailsDays, Notes,
-    Studies, Medicines, Lines, LineTerms, Documents, DocumentRequests, Attachments);
+    Studies, Medicines, Lines, LineTerms, Documents, DocumentRequests, Attachments, OnCallPhones,
+    ShiftNotes);

@@ -51,7 +51,7 @@ pub use referrals::plan::{
     RecomputedCandidate, is_sorted_by_cost, plan, plan_initial_offers, recompute_costs,
 };
 pub use referrals::preferred::{
-    WardChoice, find_destination_fit, find_new_destination, find_own_ward,
+    WardChoice, find_destination_fit, find_new_destination, find_own_ward, find_redirect_options,
     find_referral_stabilising_ward, plan_preferred_ward, plan_redirect, plan_referral_treatment,
     plan_transfer,
 };

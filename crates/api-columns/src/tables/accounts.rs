@@ -32,6 +32,7 @@ enum_labels! {
         Laboratory: "laboratory", t!("account-job-laboratory");
         Administrator: "administrator", t!("account-job-administrator");
         Director: "director", t!("account-job-director");
+        Regulator: "regulator", t!("regulation-job");
     }
 
     /// Returns the label of a permission.

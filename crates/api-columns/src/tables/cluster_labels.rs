@@ -34,6 +34,11 @@ enum_labels! {
         OfflineEntryApplied: "offline_entry_applied", t!("offline-event-entry-applied");
         OfflineConflictOpened: "offline_conflict_opened", t!("offline-event-conflict-opened");
         OfflineConflictSettled: "offline_conflict_settled", t!("offline-event-conflict-settled");
+        RegulationCentreEnabled: "regulation_centre_enabled", t!("regulation-event-centre-enabled");
+        RegulationCentreDisabled: "regulation_centre_disabled",
+            t!("regulation-event-centre-disabled");
+        ShiftNotesChanged: "shift_notes_changed", t!("regulation-event-shift-notes");
+        OnCallPut: "on_call_put", t!("regulation-event-on-call");
         ListRead: "list_read", t!("word-cluster-change-list-read");
         CalendarShared: "calendar_shared", t!("word-cluster-change-calendar-shared");
         CalendarEnded: "calendar_ended", t!("word-cluster-change-calendar-ended");

@@ -27,6 +27,17 @@ enum_labels! {
         AcknowledgementOverdue: "acknowledgement_overdue", t!("word-acknowledgement-overdue");
         Telephoned: "ward_telephoned", t!("word-acknowledgement-telephoned");
         JoinedIncident: "joined_incident", t!("incident-joined");
+        CaseTaken: "case_taken", t!("regulation-event-taken");
+        CaseHandedOver: "case_handed_over", t!("regulation-event-handed-over");
+        CaseReleased: "case_released", t!("regulation-event-released");
+        CallRecorded: "call_recorded", t!("regulation-event-call");
+        TextChanged: "text_changed", t!("regulation-event-text");
+        CrewLinkIssued: "crew_link_issued", t!("regulation-event-link-issued");
+        CrewLinkRevoked: "crew_link_revoked", t!("regulation-event-link-revoked");
+        CrewConfirmed: "crew_confirmed", t!("regulation-event-crew-confirmed");
+        CrewDelayed: "crew_delayed", t!("regulation-event-crew-delayed");
+        CrewAtDoor: "crew_at_door", t!("regulation-event-at-door");
+        CrewNotAtDoor: "crew_not_at_door", t!("regulation-event-not-at-door");
         TransferNoted: "transfer_noted", t!("note-kind-transfer");
         QuestionAsked: "question_asked", t!("note-kind-question");
         QuestionAnswered: "question_answered", t!("note-kind-answer");
@@ -42,6 +53,44 @@ enum_labels! {
         Answer: "answer", t!("note-kind-answer");
         Advice: "advice", t!("note-kind-advice");
         CounterReferral: "counter-referral", t!("note-kind-counter-referral");
+    }
+
+    /// Returns the label of who was called about a case.
+    call_party(v1::CallParty) {
+        Unspecified: "unspecified", t!("regulation-unspecified");
+        Origin: "origin", t!("regulation-party-origin");
+        Destination: "destination", t!("regulation-party-destination");
+        Crew: "crew", t!("regulation-party-crew");
+    }
+
+    /// Returns the label of such a call's result.
+    call_result(v1::CallResult) {
+        Unspecified: "unspecified", t!("regulation-unspecified");
+        NoAnswer: "no_answer", t!("regulation-result-no-answer");
+        Spoke: "spoke", t!("regulation-result-spoke");
+        Confirmed: "confirmed", t!("regulation-result-confirmed");
+        Unable: "unable", t!("regulation-result-unable");
+    }
+
+    /// Returns the label of the purpose of a text about a transfer.
+    text_kind(v1::transfer_text::Kind) {
+        Unspecified: "unspecified", t!("regulation-unspecified");
+        OnCall: "on_call", t!("regulation-kind-on-call");
+        Regulator: "regulator", t!("regulation-kind-regulator");
+        CrewLink: "crew_link", t!("regulation-kind-crew-link");
+        CrewRedirect: "crew_redirect", t!("regulation-kind-crew-redirect");
+        CrewNoBed: "crew_no_bed", t!("regulation-kind-crew-no-bed");
+        CrewCalledOff: "crew_called_off", t!("regulation-kind-crew-called-off");
+    }
+
+    /// Returns the label of such a text's status.
+    text_status(v1::transfer_text::Status) {
+        Unspecified: "unspecified", t!("regulation-unspecified");
+        Sending: "sending", t!("regulation-status-sending");
+        Accepted: "accepted", t!("regulation-status-accepted");
+        Delivered: "delivered", t!("regulation-status-delivered");
+        Failed: "failed", t!("regulation-status-failed");
+        Unknown: "unknown", t!("regulation-status-unknown");
     }
 
     /// Returns the label of a ward's acknowledgement of an emergency patient.

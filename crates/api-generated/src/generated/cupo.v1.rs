@@ -448,6 +448,7 @@ pub enum Job {
     Laboratory = 6,
     Administrator = 7,
     Director = 8,
+    Regulator = 9,
 }
 impl Job {
     /// String value of the enum field names used in the ProtoBuf definition.
@@ -465,6 +466,7 @@ impl Job {
             Self::Laboratory => "JOB_LABORATORY",
             Self::Administrator => "JOB_ADMINISTRATOR",
             Self::Director => "JOB_DIRECTOR",
+            Self::Regulator => "JOB_REGULATOR",
         }
     }
     /// Creates an enum from field names used in the ProtoBuf definition.
@@ -479,6 +481,7 @@ impl Job {
             "JOB_LABORATORY" => Some(Self::Laboratory),
             "JOB_ADMINISTRATOR" => Some(Self::Administrator),
             "JOB_DIRECTOR" => Some(Self::Director),
+            "JOB_REGULATOR" => Some(Self::Regulator),
             _ => None,
         }
     }
@@ -2509,6 +2512,9 @@ pub enum ErrorReason {
     DifferentCurps = 496,
     NoSuchRequest = 497,
     MarkedDifferent = 498,
+    NotRegulator = 800,
+    CaseTaken = 801,
+    UnknownTransferLink = 802,
     ReferralNeedsStaff = 402,
     UnknownAccount = 176,
     UsernameTaken = 177,
@@ -2771,6 +2777,9 @@ impl ErrorReason {
             Self::DifferentCurps => "ERROR_REASON_DIFFERENT_CURPS",
             Self::NoSuchRequest => "ERROR_REASON_NO_SUCH_REQUEST",
             Self::MarkedDifferent => "ERROR_REASON_MARKED_DIFFERENT",
+            Self::NotRegulator => "ERROR_REASON_NOT_REGULATOR",
+            Self::CaseTaken => "ERROR_REASON_CASE_TAKEN",
+            Self::UnknownTransferLink => "ERROR_REASON_UNKNOWN_TRANSFER_LINK",
             Self::ReferralNeedsStaff => "ERROR_REASON_REFERRAL_NEEDS_STAFF",
             Self::UnknownAccount => "ERROR_REASON_UNKNOWN_ACCOUNT",
             Self::UsernameTaken => "ERROR_REASON_USERNAME_TAKEN",
@@ -3030,6 +3039,9 @@ impl ErrorReason {
             "ERROR_REASON_DIFFERENT_CURPS" => Some(Self::DifferentCurps),
             "ERROR_REASON_NO_SUCH_REQUEST" => Some(Self::NoSuchRequest),
             "ERROR_REASON_MARKED_DIFFERENT" => Some(Self::MarkedDifferent),
+            "ERROR_REASON_NOT_REGULATOR" => Some(Self::NotRegulator),
+            "ERROR_REASON_CASE_TAKEN" => Some(Self::CaseTaken),
+            "ERROR_REASON_UNKNOWN_TRANSFER_LINK" => Some(Self::UnknownTransferLink),
             "ERROR_REASON_REFERRAL_NEEDS_STAFF" => Some(Self::ReferralNeedsStaff),
             "ERROR_REASON_UNKNOWN_ACCOUNT" => Some(Self::UnknownAccount),
             "ERROR_REASON_USERNAME_TAKEN" => Some(Self::UsernameTaken),
@@ -4822,6 +4834,8 @@ pub struct GetCallerResponse {
     pub details_enabled: bool,
     #[prost(bool, tag = "46")]
     pub codes_enabled: bool,
+    #[prost(string, tag = "47")]
+    pub regulated_state: ::prost::alloc::string::String,
 }
 #[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
 pub struct EndLoginsRequest {
@@ -8362,6 +8376,262 @@ pub struct RemoveAttachmentRequest {
     #[prost(string, tag = "15")]
     pub request_id: ::prost::alloc::string::String,
 }
+#[derive(Clone, PartialEq, ::prost::Message)]
+pub struct Coordination {
+    #[prost(message, optional, tag = "1")]
+    pub assignment: ::core::option::Option<CaseAssignment>,
+    #[prost(message, repeated, tag = "2")]
+    pub calls: ::prost::alloc::vec::Vec<CaseCall>,
+    #[prost(message, repeated, tag = "3")]
+    pub texts: ::prost::alloc::vec::Vec<TransferText>,
+    #[prost(message, optional, tag = "4")]
+    pub crew: ::core::option::Option<Crew>,
+}
+#[derive(Clone, PartialEq, ::prost::Message)]
+pub struct CaseAssignment {
+    #[prost(message, optional, tag = "1")]
+    pub regulator: ::core::option::Option<StaffContact>,
+    #[prost(message, optional, tag = "2")]
+    pub centre: ::core::option::Option<FacilityContact>,
+    #[prost(message, optional, tag = "3")]
+    pub assign_time: ::core::option::Option<::prost_types::Timestamp>,
+    #[prost(bool, tag = "4")]
+    pub accepted: bool,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct StaffContact {
+    #[prost(message, optional, tag = "1")]
+    pub login: ::core::option::Option<Author>,
+    #[prost(string, tag = "2")]
+    pub display_name: ::prost::alloc::string::String,
+}
+#[derive(Clone, PartialEq, ::prost::Message)]
+pub struct FacilityContact {
+    #[prost(string, tag = "1")]
+    pub name: ::prost::alloc::string::String,
+    #[prost(string, tag = "2")]
+    pub display_name: ::prost::alloc::string::String,
+    #[prost(string, tag = "3")]
+    pub telephone: ::prost::alloc::string::String,
+    #[prost(string, tag = "4")]
+    pub address: ::prost::alloc::string::String,
+    #[prost(message, optional, tag = "5")]
+    pub position: ::core::option::Option<Position>,
+    #[prost(string, tag = "6")]
+    pub entrance: ::prost::alloc::string::String,
+    #[prost(string, tag = "7")]
+    pub time_zone: ::prost::alloc::string::String,
+}
+#[derive(Clone, PartialEq, ::prost::Message)]
+pub struct CaseCall {
+    #[prost(message, optional, tag = "1")]
+    pub caller: ::core::option::Option<StaffContact>,
+    #[prost(enumeration = "CallParty", tag = "2")]
+    pub party: i32,
+    #[prost(enumeration = "CallResult", tag = "3")]
+    pub result: i32,
+    #[prost(message, optional, tag = "4")]
+    pub record_time: ::core::option::Option<::prost_types::Timestamp>,
+    #[prost(message, optional, tag = "5")]
+    pub facility: ::core::option::Option<FacilityContact>,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct TransferText {
+    #[prost(enumeration = "transfer_text::Kind", tag = "1")]
+    pub kind: i32,
+    #[prost(string, tag = "2")]
+    pub recipient: ::prost::alloc::string::String,
+    #[prost(enumeration = "transfer_text::Status", tag = "3")]
+    pub status: i32,
+    #[prost(message, optional, tag = "4")]
+    pub send_time: ::core::option::Option<::prost_types::Timestamp>,
+}
+/// Nested message and enum types in `TransferText`.
+pub mod transfer_text {
+    #[derive(
+        Clone,
+        Copy,
+        Debug,
+        PartialEq,
+        Eq,
+        Hash,
+        PartialOrd,
+        Ord,
+        ::prost::Enumeration
+    )]
+    #[repr(i32)]
+    pub enum Kind {
+        Unspecified = 0,
+        OnCall = 1,
+        Regulator = 2,
+        CrewLink = 3,
+        CrewRedirect = 4,
+        CrewNoBed = 5,
+        CrewCalledOff = 6,
+    }
+    impl Kind {
+        /// String value of the enum field names used in the ProtoBuf definition.
+        ///
+        /// The values are not transformed in any way and thus are considered stable
+        /// (if the ProtoBuf definition does not change) and safe for programmatic use.
+        pub fn as_str_name(&self) -> &'static str {
+            match self {
+                Self::Unspecified => "KIND_UNSPECIFIED",
+                Self::OnCall => "KIND_ON_CALL",
+                Self::Regulator => "KIND_REGULATOR",
+                Self::CrewLink => "KIND_CREW_LINK",
+                Self::CrewRedirect => "KIND_CREW_REDIRECT",
+                Self::CrewNoBed => "KIND_CREW_NO_BED",
+                Self::CrewCalledOff => "KIND_CREW_CALLED_OFF",
+            }
+        }
+        /// Creates an enum from field names used in the ProtoBuf definition.
+        pub fn from_str_name(value: &str) -> ::core::option::Option<Self> {
+            match value {
+                "KIND_UNSPECIFIED" => Some(Self::Unspecified),
+                "KIND_ON_CALL" => Some(Self::OnCall),
+                "KIND_REGULATOR" => Some(Self::Regulator),
+                "KIND_CREW_LINK" => Some(Self::CrewLink),
+                "KIND_CREW_REDIRECT" => Some(Self::CrewRedirect),
+                "KIND_CREW_NO_BED" => Some(Self::CrewNoBed),
+                "KIND_CREW_CALLED_OFF" => Some(Self::CrewCalledOff),
+                _ => None,
+            }
+        }
+    }
+    #[derive(
+        Clone,
+        Copy,
+        Debug,
+        PartialEq,
+        Eq,
+        Hash,
+        PartialOrd,
+        Ord,
+        ::prost::Enumeration
+    )]
+    #[repr(i32)]
+    pub enum Status {
+        Unspecified = 0,
+        Sending = 1,
+        Accepted = 2,
+        Delivered = 3,
+        Failed = 4,
+        Unknown = 5,
+    }
+    impl Status {
+        /// String value of the enum field names used in the ProtoBuf definition.
+        ///
+        /// The values are not transformed in any way and thus are considered stable
+        /// (if the ProtoBuf definition does not change) and safe for programmatic use.
+        pub fn as_str_name(&self) -> &'static str {
+            match self {
+                Self::Unspecified => "STATUS_UNSPECIFIED",
+                Self::Sending => "STATUS_SENDING",
+                Self::Accepted => "STATUS_ACCEPTED",
+                Self::Delivered => "STATUS_DELIVERED",
+                Self::Failed => "STATUS_FAILED",
+                Self::Unknown => "STATUS_UNKNOWN",
+            }
+        }
+        /// Creates an enum from field names used in the ProtoBuf definition.
+        pub fn from_str_name(value: &str) -> ::core::option::Option<Self> {
+            match value {
+                "STATUS_UNSPECIFIED" => Some(Self::Unspecified),
+                "STATUS_SENDING" => Some(Self::Sending),
+                "STATUS_ACCEPTED" => Some(Self::Accepted),
+                "STATUS_DELIVERED" => Some(Self::Delivered),
+                "STATUS_FAILED" => Some(Self::Failed),
+                "STATUS_UNKNOWN" => Some(Self::Unknown),
+                _ => None,
+            }
+        }
+    }
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct Crew {
+    #[prost(string, tag = "1")]
+    pub unit: ::prost::alloc::string::String,
+    #[prost(message, optional, tag = "2")]
+    pub issue_time: ::core::option::Option<::prost_types::Timestamp>,
+    #[prost(bool, tag = "3")]
+    pub unconfirmed: bool,
+    #[prost(message, optional, tag = "4")]
+    pub confirm_time: ::core::option::Option<::prost_types::Timestamp>,
+    #[prost(message, optional, tag = "5")]
+    pub depart_time: ::core::option::Option<::prost_types::Timestamp>,
+    #[prost(bool, tag = "6")]
+    pub delayed: bool,
+    #[prost(message, optional, tag = "7")]
+    pub door_time: ::core::option::Option<::prost_types::Timestamp>,
+}
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, PartialOrd, Ord, ::prost::Enumeration)]
+#[repr(i32)]
+pub enum CallParty {
+    Unspecified = 0,
+    Origin = 1,
+    Destination = 2,
+    Crew = 3,
+}
+impl CallParty {
+    /// String value of the enum field names used in the ProtoBuf definition.
+    ///
+    /// The values are not transformed in any way and thus are considered stable
+    /// (if the ProtoBuf definition does not change) and safe for programmatic use.
+    pub fn as_str_name(&self) -> &'static str {
+        match self {
+            Self::Unspecified => "CALL_PARTY_UNSPECIFIED",
+            Self::Origin => "CALL_PARTY_ORIGIN",
+            Self::Destination => "CALL_PARTY_DESTINATION",
+            Self::Crew => "CALL_PARTY_CREW",
+        }
+    }
+    /// Creates an enum from field names used in the ProtoBuf definition.
+    pub fn from_str_name(value: &str) -> ::core::option::Option<Self> {
+        match value {
+            "CALL_PARTY_UNSPECIFIED" => Some(Self::Unspecified),
+            "CALL_PARTY_ORIGIN" => Some(Self::Origin),
+            "CALL_PARTY_DESTINATION" => Some(Self::Destination),
+            "CALL_PARTY_CREW" => Some(Self::Crew),
+            _ => None,
+        }
+    }
+}
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, PartialOrd, Ord, ::prost::Enumeration)]
+#[repr(i32)]
+pub enum CallResult {
+    Unspecified = 0,
+    NoAnswer = 1,
+    Spoke = 2,
+    Confirmed = 3,
+    Unable = 4,
+}
+impl CallResult {
+    /// String value of the enum field names used in the ProtoBuf definition.
+    ///
+    /// The values are not transformed in any way and thus are considered stable
+    /// (if the ProtoBuf definition does not change) and safe for programmatic use.
+    pub fn as_str_name(&self) -> &'static str {
+        match self {
+            Self::Unspecified => "CALL_RESULT_UNSPECIFIED",
+            Self::NoAnswer => "CALL_RESULT_NO_ANSWER",
+            Self::Spoke => "CALL_RESULT_SPOKE",
+            Self::Confirmed => "CALL_RESULT_CONFIRMED",
+            Self::Unable => "CALL_RESULT_UNABLE",
+        }
+    }
+    /// Creates an enum from field names used in the ProtoBuf definition.
+    pub fn from_str_name(value: &str) -> ::core::option::Option<Self> {
+        match value {
+            "CALL_RESULT_UNSPECIFIED" => Some(Self::Unspecified),
+            "CALL_RESULT_NO_ANSWER" => Some(Self::NoAnswer),
+            "CALL_RESULT_SPOKE" => Some(Self::Spoke),
+            "CALL_RESULT_CONFIRMED" => Some(Self::Confirmed),
+            "CALL_RESULT_UNABLE" => Some(Self::Unable),
+            _ => None,
+        }
+    }
+}
 #[derive(Clone, Copy, PartialEq, Eq, Hash, ::prost::Message)]
 pub struct BedCount {
     #[prost(uint32, tag = "1")]
@@ -9221,6 +9491,8 @@ pub struct Referral {
     pub replying_facility: ::prost::alloc::string::String,
     #[prost(bool, tag = "72")]
     pub routine: bool,
+    #[prost(message, optional, tag = "80")]
+    pub coordination: ::core::option::Option<Coordination>,
 }
 #[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
 pub struct WardAcknowledgement {
@@ -9406,6 +9678,14 @@ pub struct ReferralChange {
     pub wristband: ::prost::alloc::string::String,
     #[prost(message, optional, tag = "41")]
     pub arrive_time: ::core::option::Option<::prost_types::Timestamp>,
+    #[prost(message, optional, tag = "50")]
+    pub regulator: ::core::option::Option<Author>,
+    #[prost(enumeration = "CallParty", tag = "51")]
+    pub call_party: i32,
+    #[prost(enumeration = "CallResult", tag = "52")]
+    pub call_result: i32,
+    #[prost(message, optional, tag = "53")]
+    pub text: ::core::option::Option<TransferText>,
 }
 /// Nested message and enum types in `ReferralChange`.
 pub mod referral_change {
@@ -9446,6 +9726,17 @@ pub mod referral_change {
         QuestionAnswered = 42,
         Advised = 43,
         ReturnNoted = 44,
+        CaseTaken = 50,
+        CaseHandedOver = 51,
+        CaseReleased = 52,
+        CallRecorded = 53,
+        TextChanged = 54,
+        CrewLinkIssued = 55,
+        CrewLinkRevoked = 56,
+        CrewConfirmed = 57,
+        CrewDelayed = 58,
+        CrewAtDoor = 59,
+        CrewNotAtDoor = 60,
     }
     impl Kind {
         /// String value of the enum field names used in the ProtoBuf definition.
@@ -9478,6 +9769,17 @@ pub mod referral_change {
                 Self::QuestionAnswered => "KIND_QUESTION_ANSWERED",
                 Self::Advised => "KIND_ADVISED",
                 Self::ReturnNoted => "KIND_RETURN_NOTED",
+                Self::CaseTaken => "KIND_CASE_TAKEN",
+                Self::CaseHandedOver => "KIND_CASE_HANDED_OVER",
+                Self::CaseReleased => "KIND_CASE_RELEASED",
+                Self::CallRecorded => "KIND_CALL_RECORDED",
+                Self::TextChanged => "KIND_TEXT_CHANGED",
+                Self::CrewLinkIssued => "KIND_CREW_LINK_ISSUED",
+                Self::CrewLinkRevoked => "KIND_CREW_LINK_REVOKED",
+                Self::CrewConfirmed => "KIND_CREW_CONFIRMED",
+                Self::CrewDelayed => "KIND_CREW_DELAYED",
+                Self::CrewAtDoor => "KIND_CREW_AT_DOOR",
+                Self::CrewNotAtDoor => "KIND_CREW_NOT_AT_DOOR",
             }
         }
         /// Creates an enum from field names used in the ProtoBuf definition.
@@ -9507,6 +9809,17 @@ pub mod referral_change {
                 "KIND_QUESTION_ANSWERED" => Some(Self::QuestionAnswered),
                 "KIND_ADVISED" => Some(Self::Advised),
                 "KIND_RETURN_NOTED" => Some(Self::ReturnNoted),
+                "KIND_CASE_TAKEN" => Some(Self::CaseTaken),
+                "KIND_CASE_HANDED_OVER" => Some(Self::CaseHandedOver),
+                "KIND_CASE_RELEASED" => Some(Self::CaseReleased),
+                "KIND_CALL_RECORDED" => Some(Self::CallRecorded),
+                "KIND_TEXT_CHANGED" => Some(Self::TextChanged),
+                "KIND_CREW_LINK_ISSUED" => Some(Self::CrewLinkIssued),
+                "KIND_CREW_LINK_REVOKED" => Some(Self::CrewLinkRevoked),
+                "KIND_CREW_CONFIRMED" => Some(Self::CrewConfirmed),
+                "KIND_CREW_DELAYED" => Some(Self::CrewDelayed),
+                "KIND_CREW_AT_DOOR" => Some(Self::CrewAtDoor),
+                "KIND_CREW_NOT_AT_DOOR" => Some(Self::CrewNotAtDoor),
                 _ => None,
             }
         }
@@ -10011,6 +10324,10 @@ pub mod cluster_change {
         OfflineEntryApplied = 732,
         OfflineConflictOpened = 733,
         OfflineConflictSettled = 734,
+        RegulationCentreEnabled = 800,
+        RegulationCentreDisabled = 801,
+        ShiftNotesChanged = 802,
+        OnCallPut = 803,
     }
     impl Kind {
         /// String value of the enum field names used in the ProtoBuf definition.
@@ -10049,6 +10366,10 @@ pub mod cluster_change {
                 Self::OfflineEntryApplied => "KIND_OFFLINE_ENTRY_APPLIED",
                 Self::OfflineConflictOpened => "KIND_OFFLINE_CONFLICT_OPENED",
                 Self::OfflineConflictSettled => "KIND_OFFLINE_CONFLICT_SETTLED",
+                Self::RegulationCentreEnabled => "KIND_REGULATION_CENTRE_ENABLED",
+                Self::RegulationCentreDisabled => "KIND_REGULATION_CENTRE_DISABLED",
+                Self::ShiftNotesChanged => "KIND_SHIFT_NOTES_CHANGED",
+                Self::OnCallPut => "KIND_ON_CALL_PUT",
             }
         }
         /// Creates an enum from field names used in the ProtoBuf definition.
@@ -10084,6 +10405,10 @@ pub mod cluster_change {
                 "KIND_OFFLINE_ENTRY_APPLIED" => Some(Self::OfflineEntryApplied),
                 "KIND_OFFLINE_CONFLICT_OPENED" => Some(Self::OfflineConflictOpened),
                 "KIND_OFFLINE_CONFLICT_SETTLED" => Some(Self::OfflineConflictSettled),
+                "KIND_REGULATION_CENTRE_ENABLED" => Some(Self::RegulationCentreEnabled),
+                "KIND_REGULATION_CENTRE_DISABLED" => Some(Self::RegulationCentreDisabled),
+                "KIND_SHIFT_NOTES_CHANGED" => Some(Self::ShiftNotesChanged),
+                "KIND_ON_CALL_PUT" => Some(Self::OnCallPut),
                 _ => None,
             }
         }
@@ -25391,6 +25716,772 @@ pub mod referral_service_server {
     }
 }
 #[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct SetRegulationCentreRequest {
+    #[prost(string, tag = "1")]
+    pub name: ::prost::alloc::string::String,
+    #[prost(bool, tag = "2")]
+    pub enabled: bool,
+    #[prost(uint32, optional, tag = "13")]
+    pub policy_version: ::core::option::Option<u32>,
+    #[prost(message, optional, tag = "14")]
+    pub author: ::core::option::Option<Author>,
+    #[prost(string, tag = "15")]
+    pub request_id: ::prost::alloc::string::String,
+}
+#[derive(Clone, Copy, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct GetRegulationCentreRequest {
+    #[prost(message, optional, tag = "1")]
+    pub consistency: ::core::option::Option<Consistency>,
+}
+#[derive(Clone, PartialEq, ::prost::Message)]
+pub struct GetRegulationCentreResponse {
+    #[prost(message, optional, tag = "1")]
+    pub centre: ::core::option::Option<FacilityContact>,
+    #[prost(message, repeated, tag = "2")]
+    pub notes: ::prost::alloc::vec::Vec<ShiftNote>,
+    #[prost(message, repeated, tag = "3")]
+    pub colleagues: ::prost::alloc::vec::Vec<StaffContact>,
+    #[prost(uint64, tag = "4")]
+    pub revision: u64,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct ShiftNote {
+    #[prost(uint64, tag = "1")]
+    pub id: u64,
+    #[prost(string, tag = "2")]
+    pub text: ::prost::alloc::string::String,
+    #[prost(message, optional, tag = "3")]
+    pub writer: ::core::option::Option<StaffContact>,
+    #[prost(message, optional, tag = "4")]
+    pub create_time: ::core::option::Option<::prost_types::Timestamp>,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct ChangeShiftNotesRequest {
+    #[prost(uint32, optional, tag = "13")]
+    pub policy_version: ::core::option::Option<u32>,
+    #[prost(message, optional, tag = "14")]
+    pub author: ::core::option::Option<Author>,
+    #[prost(string, tag = "15")]
+    pub request_id: ::prost::alloc::string::String,
+    #[prost(oneof = "change_shift_notes_request::Change", tags = "1, 2")]
+    pub change: ::core::option::Option<change_shift_notes_request::Change>,
+}
+/// Nested message and enum types in `ChangeShiftNotesRequest`.
+pub mod change_shift_notes_request {
+    #[derive(Clone, PartialEq, Eq, Hash, ::prost::Oneof)]
+    pub enum Change {
+        #[prost(string, tag = "1")]
+        Add(::prost::alloc::string::String),
+        #[prost(uint64, tag = "2")]
+        Remove(u64),
+    }
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct ListCasesRequest {
+    #[prost(string, tag = "1")]
+    pub state: ::prost::alloc::string::String,
+    #[prost(int32, tag = "2")]
+    pub page_size: i32,
+    #[prost(string, tag = "3")]
+    pub page_token: ::prost::alloc::string::String,
+    #[prost(message, optional, tag = "4")]
+    pub consistency: ::core::option::Option<Consistency>,
+}
+#[derive(Clone, PartialEq, ::prost::Message)]
+pub struct ListCasesResponse {
+    #[prost(message, repeated, tag = "1")]
+    pub cases: ::prost::alloc::vec::Vec<RegulatedCase>,
+    #[prost(string, tag = "2")]
+    pub next_page_token: ::prost::alloc::string::String,
+    #[prost(uint64, tag = "3")]
+    pub revision: u64,
+}
+#[derive(Clone, PartialEq, ::prost::Message)]
+pub struct RegulatedCase {
+    #[prost(message, optional, tag = "1")]
+    pub referral: ::core::option::Option<Referral>,
+    #[prost(enumeration = "regulated_case::Status", tag = "2")]
+    pub status: i32,
+    #[prost(message, optional, tag = "3")]
+    pub due_time: ::core::option::Option<::prost_types::Timestamp>,
+    #[prost(message, optional, tag = "4")]
+    pub origin: ::core::option::Option<FacilityContact>,
+    #[prost(message, optional, tag = "5")]
+    pub destination: ::core::option::Option<FacilityContact>,
+    #[prost(string, tag = "6")]
+    pub ward: ::prost::alloc::string::String,
+    #[prost(bool, tag = "7")]
+    pub over_capacity: bool,
+    #[prost(message, optional, tag = "8")]
+    pub treatment_limit_time: ::core::option::Option<::prost_types::Timestamp>,
+}
+/// Nested message and enum types in `RegulatedCase`.
+pub mod regulated_case {
+    #[derive(
+        Clone,
+        Copy,
+        Debug,
+        PartialEq,
+        Eq,
+        Hash,
+        PartialOrd,
+        Ord,
+        ::prost::Enumeration
+    )]
+    #[repr(i32)]
+    pub enum Status {
+        Unspecified = 0,
+        Untriaged = 1,
+        NoDestination = 2,
+        Offered = 3,
+        DestinationInDoubt = 4,
+        CrewUnconfirmed = 5,
+        Unacknowledged = 6,
+        AwaitingDeparture = 7,
+        InTransit = 8,
+        Delayed = 9,
+        AtDoor = 10,
+    }
+    impl Status {
+        /// String value of the enum field names used in the ProtoBuf definition.
+        ///
+        /// The values are not transformed in any way and thus are considered stable
+        /// (if the ProtoBuf definition does not change) and safe for programmatic use.
+        pub fn as_str_name(&self) -> &'static str {
+            match self {
+                Self::Unspecified => "STATUS_UNSPECIFIED",
+                Self::Untriaged => "STATUS_UNTRIAGED",
+                Self::NoDestination => "STATUS_NO_DESTINATION",
+                Self::Offered => "STATUS_OFFERED",
+                Self::DestinationInDoubt => "STATUS_DESTINATION_IN_DOUBT",
+                Self::CrewUnconfirmed => "STATUS_CREW_UNCONFIRMED",
+                Self::Unacknowledged => "STATUS_UNACKNOWLEDGED",
+                Self::AwaitingDeparture => "STATUS_AWAITING_DEPARTURE",
+                Self::InTransit => "STATUS_IN_TRANSIT",
+                Self::Delayed => "STATUS_DELAYED",
+                Self::AtDoor => "STATUS_AT_DOOR",
+            }
+        }
+        /// Creates an enum from field names used in the ProtoBuf definition.
+        pub fn from_str_name(value: &str) -> ::core::option::Option<Self> {
+            match value {
+                "STATUS_UNSPECIFIED" => Some(Self::Unspecified),
+                "STATUS_UNTRIAGED" => Some(Self::Untriaged),
+                "STATUS_NO_DESTINATION" => Some(Self::NoDestination),
+                "STATUS_OFFERED" => Some(Self::Offered),
+                "STATUS_DESTINATION_IN_DOUBT" => Some(Self::DestinationInDoubt),
+                "STATUS_CREW_UNCONFIRMED" => Some(Self::CrewUnconfirmed),
+                "STATUS_UNACKNOWLEDGED" => Some(Self::Unacknowledged),
+                "STATUS_AWAITING_DEPARTURE" => Some(Self::AwaitingDeparture),
+                "STATUS_IN_TRANSIT" => Some(Self::InTransit),
+                "STATUS_DELAYED" => Some(Self::Delayed),
+                "STATUS_AT_DOOR" => Some(Self::AtDoor),
+                _ => None,
+            }
+        }
+    }
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct AssignCaseRequest {
+    #[prost(string, tag = "1")]
+    pub name: ::prost::alloc::string::String,
+    #[prost(message, optional, tag = "2")]
+    pub regulator: ::core::option::Option<Author>,
+    #[prost(message, optional, tag = "3")]
+    pub expected_regulator: ::core::option::Option<Author>,
+    #[prost(uint32, optional, tag = "13")]
+    pub policy_version: ::core::option::Option<u32>,
+    #[prost(message, optional, tag = "14")]
+    pub author: ::core::option::Option<Author>,
+    #[prost(string, tag = "15")]
+    pub request_id: ::prost::alloc::string::String,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct RecordCaseCallRequest {
+    #[prost(string, tag = "1")]
+    pub name: ::prost::alloc::string::String,
+    #[prost(enumeration = "CallParty", tag = "2")]
+    pub party: i32,
+    #[prost(enumeration = "CallResult", tag = "3")]
+    pub result: i32,
+    #[prost(string, tag = "4")]
+    pub booking: ::prost::alloc::string::String,
+    #[prost(enumeration = "Triage", tag = "5")]
+    pub urgency: i32,
+    #[prost(uint32, optional, tag = "13")]
+    pub policy_version: ::core::option::Option<u32>,
+    #[prost(message, optional, tag = "14")]
+    pub author: ::core::option::Option<Author>,
+    #[prost(string, tag = "15")]
+    pub request_id: ::prost::alloc::string::String,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct SearchDestinationsRequest {
+    #[prost(string, tag = "1")]
+    pub name: ::prost::alloc::string::String,
+}
+#[derive(Clone, PartialEq, ::prost::Message)]
+pub struct SearchDestinationsResponse {
+    #[prost(message, repeated, tag = "1")]
+    pub destinations: ::prost::alloc::vec::Vec<Destination>,
+    #[prost(uint64, tag = "2")]
+    pub revision: u64,
+}
+#[derive(Clone, PartialEq, ::prost::Message)]
+pub struct Destination {
+    #[prost(string, tag = "1")]
+    pub ward: ::prost::alloc::string::String,
+    #[prost(message, optional, tag = "2")]
+    pub kind: ::core::option::Option<ServiceKind>,
+    #[prost(message, optional, tag = "3")]
+    pub facility: ::core::option::Option<FacilityContact>,
+    #[prost(uint32, tag = "4")]
+    pub travel_seconds: u32,
+    #[prost(uint32, tag = "5")]
+    pub free_beds: u32,
+    #[prost(bool, tag = "6")]
+    pub over_capacity: bool,
+    #[prost(message, optional, tag = "7")]
+    pub treatment: ::core::option::Option<Treatment>,
+    #[prost(enumeration = "WardFit", tag = "8")]
+    pub fit: i32,
+    #[prost(bool, tag = "9")]
+    pub declined: bool,
+    #[prost(bool, tag = "10")]
+    pub saturated: bool,
+    #[prost(bool, tag = "11")]
+    pub capability_unknown: bool,
+    #[prost(bool, tag = "12")]
+    pub outdated: bool,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct ListHospitalStatusesRequest {
+    #[prost(string, tag = "1")]
+    pub state: ::prost::alloc::string::String,
+    #[prost(int32, tag = "2")]
+    pub page_size: i32,
+    #[prost(string, tag = "3")]
+    pub page_token: ::prost::alloc::string::String,
+    #[prost(message, optional, tag = "4")]
+    pub consistency: ::core::option::Option<Consistency>,
+}
+#[derive(Clone, PartialEq, ::prost::Message)]
+pub struct ListHospitalStatusesResponse {
+    #[prost(message, repeated, tag = "1")]
+    pub hospitals: ::prost::alloc::vec::Vec<HospitalStatus>,
+    #[prost(string, tag = "2")]
+    pub next_page_token: ::prost::alloc::string::String,
+    #[prost(uint64, tag = "3")]
+    pub revision: u64,
+}
+#[derive(Clone, PartialEq, ::prost::Message)]
+pub struct HospitalStatus {
+    #[prost(message, optional, tag = "1")]
+    pub facility: ::core::option::Option<FacilityContact>,
+    #[prost(message, optional, tag = "2")]
+    pub report_time: ::core::option::Option<::prost_types::Timestamp>,
+    #[prost(message, optional, tag = "3")]
+    pub offline_since_time: ::core::option::Option<::prost_types::Timestamp>,
+    #[prost(message, repeated, tag = "4")]
+    pub suspensions: ::prost::alloc::vec::Vec<Suspension>,
+    #[prost(btree_map = "string, message", tag = "5")]
+    pub capabilities: ::prost::alloc::collections::BTreeMap<
+        ::prost::alloc::string::String,
+        IntakeStatus,
+    >,
+    #[prost(message, optional, tag = "6")]
+    pub emergency: ::core::option::Option<IntakeStatus>,
+    #[prost(message, optional, tag = "7")]
+    pub adult_intensive: ::core::option::Option<IntakeStatus>,
+    #[prost(message, optional, tag = "8")]
+    pub paediatric_intensive: ::core::option::Option<IntakeStatus>,
+    #[prost(message, optional, tag = "9")]
+    pub neonatal_intensive: ::core::option::Option<IntakeStatus>,
+}
+#[derive(Clone, Copy, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct IntakeStatus {
+    #[prost(enumeration = "intake_status::State", tag = "1")]
+    pub state: i32,
+    #[prost(message, optional, tag = "2")]
+    pub until_time: ::core::option::Option<::prost_types::Timestamp>,
+    #[prost(uint32, tag = "3")]
+    pub free_beds: u32,
+    #[prost(uint32, tag = "4")]
+    pub total_beds: u32,
+}
+/// Nested message and enum types in `IntakeStatus`.
+pub mod intake_status {
+    #[derive(
+        Clone,
+        Copy,
+        Debug,
+        PartialEq,
+        Eq,
+        Hash,
+        PartialOrd,
+        Ord,
+        ::prost::Enumeration
+    )]
+    #[repr(i32)]
+    pub enum State {
+        Unspecified = 0,
+        Absent = 1,
+        Undeclared = 2,
+        Open = 3,
+        OverCapacity = 4,
+        Full = 5,
+        Suspended = 6,
+        OutsideHours = 7,
+        Offline = 8,
+        Unreported = 9,
+        OutOfService = 10,
+    }
+    impl State {
+        /// String value of the enum field names used in the ProtoBuf definition.
+        ///
+        /// The values are not transformed in any way and thus are considered stable
+        /// (if the ProtoBuf definition does not change) and safe for programmatic use.
+        pub fn as_str_name(&self) -> &'static str {
+            match self {
+                Self::Unspecified => "STATE_UNSPECIFIED",
+                Self::Absent => "STATE_ABSENT",
+                Self::Undeclared => "STATE_UNDECLARED",
+                Self::Open => "STATE_OPEN",
+                Self::OverCapacity => "STATE_OVER_CAPACITY",
+                Self::Full => "STATE_FULL",
+                Self::Suspended => "STATE_SUSPENDED",
+                Self::OutsideHours => "STATE_OUTSIDE_HOURS",
+                Self::Offline => "STATE_OFFLINE",
+                Self::Unreported => "STATE_UNREPORTED",
+                Self::OutOfService => "STATE_OUT_OF_SERVICE",
+            }
+        }
+        /// Creates an enum from field names used in the ProtoBuf definition.
+        pub fn from_str_name(value: &str) -> ::core::option::Option<Self> {
+            match value {
+                "STATE_UNSPECIFIED" => Some(Self::Unspecified),
+                "STATE_ABSENT" => Some(Self::Absent),
+                "STATE_UNDECLARED" => Some(Self::Undeclared),
+                "STATE_OPEN" => Some(Self::Open),
+                "STATE_OVER_CAPACITY" => Some(Self::OverCapacity),
+                "STATE_FULL" => Some(Self::Full),
+                "STATE_SUSPENDED" => Some(Self::Suspended),
+                "STATE_OUTSIDE_HOURS" => Some(Self::OutsideHours),
+                "STATE_OFFLINE" => Some(Self::Offline),
+                "STATE_UNREPORTED" => Some(Self::Unreported),
+                "STATE_OUT_OF_SERVICE" => Some(Self::OutOfService),
+                _ => None,
+            }
+        }
+    }
+}
+/// Generated client implementations.
+pub mod regulation_service_client {
+    #![allow(
+        unused_variables,
+        dead_code,
+        missing_docs,
+        clippy::wildcard_imports,
+        clippy::let_unit_value,
+    )]
+    use tonic::codegen::*;
+    use tonic::codegen::http::Uri;
+    #[derive(Debug, Clone)]
+    pub struct RegulationServiceClient<T> {
+        inner: tonic::client::Grpc<T>,
+    }
+    impl RegulationServiceClient<tonic::transport::Channel> {
+        /// Attempt to create a new client by connecting to a given endpoint.
+        pub async fn connect<D>(dst: D) -> Result<Self, tonic::transport::Error>
+        where
+            D: TryInto<tonic::transport::Endpoint>,
+            D::Error: Into<StdError>,
+        {
+            let conn = tonic::transport::Endpoint::new(dst)?.connect().await?;
+            Ok(Self::new(conn))
+        }
+    }
+    impl<T> RegulationServiceClient<T>
+    where
+        T: tonic::client::GrpcService<tonic::body::Body>,
+        T::Error: Into<StdError>,
+        T::ResponseBody: Body<Data = Bytes> + std::marker::Send + 'static,
+        <T::ResponseBody as Body>::Error: Into<StdError> + std::marker::Send,
+    {
+        pub fn new(inner: T) -> Self {
+            let inner = tonic::client::Grpc::new(inner);
+            Self { inner }
+        }
+        pub fn with_origin(inner: T, origin: Uri) -> Self {
+            let inner = tonic::client::Grpc::with_origin(inner, origin);
+            Self { inner }
+        }
+        pub fn with_interceptor<F>(
+            inner: T,
+            interceptor: F,
+        ) -> RegulationServiceClient<InterceptedService<T, F>>
+        where
+            F: tonic::service::Interceptor,
+            T::ResponseBody: Default,
+            T: tonic::codegen::Service<
+                http::Request<tonic::body::Body>,
+                Response = http::Response<
+                    <T as tonic::client::GrpcService<tonic::body::Body>>::ResponseBody,
+                >,
+            >,
+            <T as tonic::codegen::Service<
+                http::Request<tonic::body::Body>,
+            >>::Error: Into<StdError> + std::marker::Send + std::marker::Sync,
+        {
+            RegulationServiceClient::new(InterceptedService::new(inner, interceptor))
+        }
+        /// Compress requests with the given encoding.
+        ///
+        /// This requires the server to support it otherwise it might respond with an
+        /// error.
+        #[must_use]
+        pub fn send_compressed(mut self, encoding: CompressionEncoding) -> Self {
+            self.inner = self.inner.send_compressed(encoding);
+            self
+        }
+        /// Enable decompressing responses.
+        #[must_use]
+        pub fn accept_compressed(mut self, encoding: CompressionEncoding) -> Self {
+            self.inner = self.inner.accept_compressed(encoding);
+            self
+        }
+        /// Limits the maximum size of a decoded message.
+        ///
+        /// Default: `4MB`
+        #[must_use]
+        pub fn max_decoding_message_size(mut self, limit: usize) -> Self {
+            self.inner = self.inner.max_decoding_message_size(limit);
+            self
+        }
+        /// Limits the maximum size of an encoded message.
+        ///
+        /// Default: `usize::MAX`
+        #[must_use]
+        pub fn max_encoding_message_size(mut self, limit: usize) -> Self {
+            self.inner = self.inner.max_encoding_message_size(limit);
+            self
+        }
+        pub async fn set_regulation_centre(
+            &mut self,
+            request: impl tonic::IntoRequest<super::SetRegulationCentreRequest>,
+        ) -> std::result::Result<tonic::Response<super::ChangeResponse>, tonic::Status> {
+            let request = crate::unary::encode_request(request.into_request());
+            let path = "/cupo.v1.RegulationService/SetRegulationCentre";
+            crate::unary::decode_response(crate::unary::send(&mut self.inner, path, request).await)
+        }
+        pub async fn get_regulation_centre(
+            &mut self,
+            request: impl tonic::IntoRequest<super::GetRegulationCentreRequest>,
+        ) -> std::result::Result<
+            tonic::Response<super::GetRegulationCentreResponse>,
+            tonic::Status,
+        > {
+            let request = crate::unary::encode_request(request.into_request());
+            let path = "/cupo.v1.RegulationService/GetRegulationCentre";
+            crate::unary::decode_response(crate::unary::send(&mut self.inner, path, request).await)
+        }
+        pub async fn change_shift_notes(
+            &mut self,
+            request: impl tonic::IntoRequest<super::ChangeShiftNotesRequest>,
+        ) -> std::result::Result<tonic::Response<super::ChangeResponse>, tonic::Status> {
+            let request = crate::unary::encode_request(request.into_request());
+            let path = "/cupo.v1.RegulationService/ChangeShiftNotes";
+            crate::unary::decode_response(crate::unary::send(&mut self.inner, path, request).await)
+        }
+        pub async fn list_cases(
+            &mut self,
+            request: impl tonic::IntoRequest<super::ListCasesRequest>,
+        ) -> std::result::Result<
+            tonic::Response<super::ListCasesResponse>,
+            tonic::Status,
+        > {
+            let request = crate::unary::encode_request(request.into_request());
+            let path = "/cupo.v1.RegulationService/ListCases";
+            crate::unary::decode_response(crate::unary::send(&mut self.inner, path, request).await)
+        }
+        pub async fn assign_case(
+            &mut self,
+            request: impl tonic::IntoRequest<super::AssignCaseRequest>,
+        ) -> std::result::Result<tonic::Response<super::ChangeResponse>, tonic::Status> {
+            let request = crate::unary::encode_request(request.into_request());
+            let path = "/cupo.v1.RegulationService/AssignCase";
+            crate::unary::decode_response(crate::unary::send(&mut self.inner, path, request).await)
+        }
+        pub async fn record_case_call(
+            &mut self,
+            request: impl tonic::IntoRequest<super::RecordCaseCallRequest>,
+        ) -> std::result::Result<tonic::Response<super::ChangeResponse>, tonic::Status> {
+            let request = crate::unary::encode_request(request.into_request());
+            let path = "/cupo.v1.RegulationService/RecordCaseCall";
+            crate::unary::decode_response(crate::unary::send(&mut self.inner, path, request).await)
+        }
+        pub async fn search_destinations(
+            &mut self,
+            request: impl tonic::IntoRequest<super::SearchDestinationsRequest>,
+        ) -> std::result::Result<
+            tonic::Response<super::SearchDestinationsResponse>,
+            tonic::Status,
+        > {
+            let request = crate::unary::encode_request(request.into_request());
+            let path = "/cupo.v1.RegulationService/SearchDestinations";
+            crate::unary::decode_response(crate::unary::send(&mut self.inner, path, request).await)
+        }
+        pub async fn list_hospital_statuses(
+            &mut self,
+            request: impl tonic::IntoRequest<super::ListHospitalStatusesRequest>,
+        ) -> std::result::Result<
+            tonic::Response<super::ListHospitalStatusesResponse>,
+            tonic::Status,
+        > {
+            let request = crate::unary::encode_request(request.into_request());
+            let path = "/cupo.v1.RegulationService/ListHospitalStatuses";
+            crate::unary::decode_response(crate::unary::send(&mut self.inner, path, request).await)
+        }
+    }
+}
+/// Generated server implementations.
+pub mod regulation_service_server {
+    #![allow(
+        unused_variables,
+        dead_code,
+        missing_docs,
+        clippy::wildcard_imports,
+        clippy::let_unit_value,
+    )]
+    use tonic::codegen::*;
+    /// Generated trait containing gRPC methods that should be implemented for use with RegulationServiceServer.
+    pub trait RegulationService: std::marker::Send + std::marker::Sync + 'static {
+        fn set_regulation_centre(
+            &self,
+            request: tonic::Request<super::SetRegulationCentreRequest>,
+        ) -> impl Future<Output = std::result::Result<tonic::Response<super::ChangeResponse>, tonic::Status>> + Send;
+        fn get_regulation_centre(
+            &self,
+            request: tonic::Request<super::GetRegulationCentreRequest>,
+        ) -> impl Future<Output = std::result::Result<
+            tonic::Response<super::GetRegulationCentreResponse>,
+            tonic::Status,
+        >> + Send;
+        fn change_shift_notes(
+            &self,
+            request: tonic::Request<super::ChangeShiftNotesRequest>,
+        ) -> impl Future<Output = std::result::Result<tonic::Response<super::ChangeResponse>, tonic::Status>> + Send;
+        fn list_cases(
+            &self,
+            request: tonic::Request<super::ListCasesRequest>,
+        ) -> impl Future<Output = std::result::Result<
+            tonic::Response<super::ListCasesResponse>,
+            tonic::Status,
+        >> + Send;
+        fn assign_case(
+            &self,
+            request: tonic::Request<super::AssignCaseRequest>,
+        ) -> impl Future<Output = std::result::Result<tonic::Response<super::ChangeResponse>, tonic::Status>> + Send;
+        fn record_case_call(
+            &self,
+            request: tonic::Request<super::RecordCaseCallRequest>,
+        ) -> impl Future<Output = std::result::Result<tonic::Response<super::ChangeResponse>, tonic::Status>> + Send;
+        fn search_destinations(
+            &self,
+            request: tonic::Request<super::SearchDestinationsRequest>,
+        ) -> impl Future<Output = std::result::Result<
+            tonic::Response<super::SearchDestinationsResponse>,
+            tonic::Status,
+        >> + Send;
+        fn list_hospital_statuses(
+            &self,
+            request: tonic::Request<super::ListHospitalStatusesRequest>,
+        ) -> impl Future<Output = std::result::Result<
+            tonic::Response<super::ListHospitalStatusesResponse>,
+            tonic::Status,
+        >> + Send;
+    }
+    #[derive(Debug)]
+    pub struct RegulationServiceServer<T> {
+        inner: Arc<T>,
+        accept_compression_encodings: EnabledCompressionEncodings,
+        send_compression_encodings: EnabledCompressionEncodings,
+        max_decoding_message_size: Option<usize>,
+        max_encoding_message_size: Option<usize>,
+    }
+    impl<T> RegulationServiceServer<T> {
+        pub fn new(inner: T) -> Self {
+            Self::from_arc(Arc::new(inner))
+        }
+        pub fn from_arc(inner: Arc<T>) -> Self {
+            Self {
+                inner,
+                accept_compression_encodings: Default::default(),
+                send_compression_encodings: Default::default(),
+                max_decoding_message_size: None,
+                max_encoding_message_size: None,
+            }
+        }
+        pub fn with_interceptor<F>(
+            inner: T,
+            interceptor: F,
+        ) -> InterceptedService<Self, F>
+        where
+            F: tonic::service::Interceptor,
+        {
+            InterceptedService::new(Self::new(inner), interceptor)
+        }
+        /// Enable decompressing requests with the given encoding.
+        #[must_use]
+        pub fn accept_compressed(mut self, encoding: CompressionEncoding) -> Self {
+            self.accept_compression_encodings.enable(encoding);
+            self
+        }
+        /// Compress responses with the given encoding, if the client supports it.
+        #[must_use]
+        pub fn send_compressed(mut self, encoding: CompressionEncoding) -> Self {
+            self.send_compression_encodings.enable(encoding);
+            self
+        }
+        /// Limits the maximum size of a decoded message.
+        ///
+        /// Default: `4MB`
+        #[must_use]
+        pub fn max_decoding_message_size(mut self, limit: usize) -> Self {
+            self.max_decoding_message_size = Some(limit);
+            self
+        }
+        /// Limits the maximum size of an encoded message.
+        ///
+        /// Default: `usize::MAX`
+        #[must_use]
+        pub fn max_encoding_message_size(mut self, limit: usize) -> Self {
+            self.max_encoding_message_size = Some(limit);
+            self
+        }
+    }
+    impl<T, B> tonic::codegen::Service<http::Request<B>> for RegulationServiceServer<T>
+    where
+        T: RegulationService,
+        B: Body + std::marker::Send + 'static,
+        B::Error: Into<StdError> + std::marker::Send + 'static,
+    {
+        type Response = http::Response<tonic::body::Body>;
+        type Error = std::convert::Infallible;
+        type Future = BoxFuture<Self::Response, Self::Error>;
+        fn poll_ready(
+            &mut self,
+            _cx: &mut Context<'_>,
+        ) -> Poll<std::result::Result<(), Self::Error>> {
+            Poll::Ready(Ok(()))
+        }
+        fn call(&mut self, req: http::Request<B>) -> Self::Future {
+            match req.uri().path() {
+                "/cupo.v1.RegulationService/SetRegulationCentre" => {
+                    let inner = Arc::clone(&self.inner);
+                    let limits = (self.max_decoding_message_size, self.max_encoding_message_size);
+                    crate::unary::serve(req, limits, Box::new(|request| Box::pin(async move {
+                        let request = crate::unary::decode_request(request)?;
+                        crate::unary::encode_response(T::set_regulation_centre(&inner, request).await)
+                    })))
+                }
+                "/cupo.v1.RegulationService/GetRegulationCentre" => {
+                    let inner = Arc::clone(&self.inner);
+                    let limits = (self.max_decoding_message_size, self.max_encoding_message_size);
+                    crate::unary::serve(req, limits, Box::new(|request| Box::pin(async move {
+                        let request = crate::unary::decode_request(request)?;
+                        crate::unary::encode_response(T::get_regulation_centre(&inner, request).await)
+                    })))
+                }
+                "/cupo.v1.RegulationService/ChangeShiftNotes" => {
+                    let inner = Arc::clone(&self.inner);
+                    let limits = (self.max_decoding_message_size, self.max_encoding_message_size);
+                    crate::unary::serve(req, limits, Box::new(|request| Box::pin(async move {
+                        let request = crate::unary::decode_request(request)?;
+                        crate::unary::encode_response(T::change_shift_notes(&inner, request).await)
+                    })))
+                }
+                "/cupo.v1.RegulationService/ListCases" => {
+                    let inner = Arc::clone(&self.inner);
+                    let limits = (self.max_decoding_message_size, self.max_encoding_message_size);
+                    crate::unary::serve(req, limits, Box::new(|request| Box::pin(async move {
+                        let request = crate::unary::decode_request(request)?;
+                        crate::unary::encode_response(T::list_cases(&inner, request).await)
+                    })))
+                }
+                "/cupo.v1.RegulationService/AssignCase" => {
+                    let inner = Arc::clone(&self.inner);
+                    let limits = (self.max_decoding_message_size, self.max_encoding_message_size);
+                    crate::unary::serve(req, limits, Box::new(|request| Box::pin(async move {
+                        let request = crate::unary::decode_request(request)?;
+                        crate::unary::encode_response(T::assign_case(&inner, request).await)
+                    })))
+                }
+                "/cupo.v1.RegulationService/RecordCaseCall" => {
+                    let inner = Arc::clone(&self.inner);
+                    let limits = (self.max_decoding_message_size, self.max_encoding_message_size);
+                    crate::unary::serve(req, limits, Box::new(|request| Box::pin(async move {
+                        let request = crate::unary::decode_request(request)?;
+                        crate::unary::encode_response(T::record_case_call(&inner, request).await)
+                    })))
+                }
+                "/cupo.v1.RegulationService/SearchDestinations" => {
+                    let inner = Arc::clone(&self.inner);
+                    let limits = (self.max_decoding_message_size, self.max_encoding_message_size);
+                    crate::unary::serve(req, limits, Box::new(|request| Box::pin(async move {
+                        let request = crate::unary::decode_request(request)?;
+                        crate::unary::encode_response(T::search_destinations(&inner, request).await)
+                    })))
+                }
+                "/cupo.v1.RegulationService/ListHospitalStatuses" => {
+                    let inner = Arc::clone(&self.inner);
+                    let limits = (self.max_decoding_message_size, self.max_encoding_message_size);
+                    crate::unary::serve(req, limits, Box::new(|request| Box::pin(async move {
+                        let request = crate::unary::decode_request(request)?;
+                        crate::unary::encode_response(T::list_hospital_statuses(&inner, request).await)
+                    })))
+                }
+                _ => {
+                    Box::pin(async move {
+                        let mut response = http::Response::new(
+                            tonic::body::Body::default(),
+                        );
+                        let headers = response.headers_mut();
+                        headers
+                            .insert(
+                                tonic::Status::GRPC_STATUS,
+                                (tonic::Code::Unimplemented as i32).into(),
+                            );
+                        headers
+                            .insert(
+                                http::header::CONTENT_TYPE,
+                                tonic::metadata::GRPC_CONTENT_TYPE,
+                            );
+                        Ok(response)
+                    })
+                }
+            }
+        }
+    }
+    impl<T> Clone for RegulationServiceServer<T> {
+        fn clone(&self) -> Self {
+            let inner = self.inner.clone();
+            Self {
+                inner,
+                accept_compression_encodings: self.accept_compression_encodings,
+                send_compression_encodings: self.send_compression_encodings,
+                max_decoding_message_size: self.max_decoding_message_size,
+                max_encoding_message_size: self.max_encoding_message_size,
+            }
+        }
+    }
+    /// Generated gRPC service name
+    pub const SERVICE_NAME: &str = "cupo.v1.RegulationService";
+    impl<T> tonic::server::NamedService for RegulationServiceServer<T> {
+        const NAME: &'static str = SERVICE_NAME;
+    }
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
 pub struct GetReportRequest {
     #[prost(string, tag = "1")]
     pub region: ::prost::alloc::string::String,
@@ -27358,6 +28449,700 @@ pub mod study_service_server {
     /// Generated gRPC service name
     pub const SERVICE_NAME: &str = "cupo.v1.StudyService";
     impl<T> tonic::server::NamedService for StudyServiceServer<T> {
+        const NAME: &'static str = SERVICE_NAME;
+    }
+}
+#[derive(Clone, PartialEq, ::prost::Message)]
+pub struct OnCall {
+    #[prost(message, repeated, tag = "1")]
+    pub phones: ::prost::alloc::vec::Vec<OnCallPhone>,
+    #[prost(string, tag = "2")]
+    pub entrance: ::prost::alloc::string::String,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct OnCallPhone {
+    #[prost(string, tag = "1")]
+    pub label: ::prost::alloc::string::String,
+    #[prost(string, tag = "2")]
+    pub number: ::prost::alloc::string::String,
+    #[prost(string, tag = "3")]
+    pub ward: ::prost::alloc::string::String,
+    #[prost(enumeration = "Pathway", tag = "4")]
+    pub pathway: i32,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct GetOnCallRequest {
+    #[prost(string, tag = "1")]
+    pub name: ::prost::alloc::string::String,
+    #[prost(message, optional, tag = "2")]
+    pub consistency: ::core::option::Option<Consistency>,
+}
+#[derive(Clone, PartialEq, ::prost::Message)]
+pub struct GetOnCallResponse {
+    #[prost(message, optional, tag = "1")]
+    pub on_call: ::core::option::Option<OnCall>,
+    #[prost(bool, tag = "2")]
+    pub texts_enabled: bool,
+    #[prost(uint64, tag = "3")]
+    pub revision: u64,
+}
+#[derive(Clone, PartialEq, ::prost::Message)]
+pub struct PutOnCallRequest {
+    #[prost(string, tag = "1")]
+    pub name: ::prost::alloc::string::String,
+    #[prost(message, optional, tag = "2")]
+    pub on_call: ::core::option::Option<OnCall>,
+    #[prost(uint64, optional, tag = "3")]
+    pub expected_revision: ::core::option::Option<u64>,
+    #[prost(uint32, optional, tag = "13")]
+    pub policy_version: ::core::option::Option<u32>,
+    #[prost(message, optional, tag = "14")]
+    pub author: ::core::option::Option<Author>,
+    #[prost(string, tag = "15")]
+    pub request_id: ::prost::alloc::string::String,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct GetAlertRequest {
+    #[prost(string, tag = "1")]
+    pub token: ::prost::alloc::string::String,
+}
+#[derive(Clone, PartialEq, ::prost::Message)]
+pub struct GetAlertResponse {
+    #[prost(enumeration = "get_alert_response::State", tag = "1")]
+    pub state: i32,
+    #[prost(uint64, tag = "2")]
+    pub referral_id: u64,
+    #[prost(enumeration = "Triage", tag = "3")]
+    pub urgency: i32,
+    #[prost(enumeration = "Pathway", tag = "4")]
+    pub pathway: i32,
+    #[prost(message, optional, tag = "5")]
+    pub facility: ::core::option::Option<FacilityContact>,
+    #[prost(message, optional, tag = "6")]
+    pub ward_kind: ::core::option::Option<ServiceKind>,
+    #[prost(message, optional, tag = "7")]
+    pub origin: ::core::option::Option<FacilityContact>,
+    #[prost(message, optional, tag = "8")]
+    pub announced_time: ::core::option::Option<::prost_types::Timestamp>,
+    #[prost(uint32, tag = "9")]
+    pub patient_count: u32,
+    #[prost(uint64, tag = "10")]
+    pub revision: u64,
+}
+/// Nested message and enum types in `GetAlertResponse`.
+pub mod get_alert_response {
+    #[derive(
+        Clone,
+        Copy,
+        Debug,
+        PartialEq,
+        Eq,
+        Hash,
+        PartialOrd,
+        Ord,
+        ::prost::Enumeration
+    )]
+    #[repr(i32)]
+    pub enum State {
+        Unspecified = 0,
+        Pending = 1,
+        Acknowledged = 2,
+        Arrived = 3,
+        NotComing = 4,
+        NotEmergency = 5,
+    }
+    impl State {
+        /// String value of the enum field names used in the ProtoBuf definition.
+        ///
+        /// The values are not transformed in any way and thus are considered stable
+        /// (if the ProtoBuf definition does not change) and safe for programmatic use.
+        pub fn as_str_name(&self) -> &'static str {
+            match self {
+                Self::Unspecified => "STATE_UNSPECIFIED",
+                Self::Pending => "STATE_PENDING",
+                Self::Acknowledged => "STATE_ACKNOWLEDGED",
+                Self::Arrived => "STATE_ARRIVED",
+                Self::NotComing => "STATE_NOT_COMING",
+                Self::NotEmergency => "STATE_NOT_EMERGENCY",
+            }
+        }
+        /// Creates an enum from field names used in the ProtoBuf definition.
+        pub fn from_str_name(value: &str) -> ::core::option::Option<Self> {
+            match value {
+                "STATE_UNSPECIFIED" => Some(Self::Unspecified),
+                "STATE_PENDING" => Some(Self::Pending),
+                "STATE_ACKNOWLEDGED" => Some(Self::Acknowledged),
+                "STATE_ARRIVED" => Some(Self::Arrived),
+                "STATE_NOT_COMING" => Some(Self::NotComing),
+                "STATE_NOT_EMERGENCY" => Some(Self::NotEmergency),
+                _ => None,
+            }
+        }
+    }
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct AcknowledgeAlertRequest {
+    #[prost(string, tag = "1")]
+    pub token: ::prost::alloc::string::String,
+    #[prost(enumeration = "Triage", tag = "2")]
+    pub urgency: i32,
+    #[prost(uint32, tag = "3")]
+    pub patient_count: u32,
+    #[prost(uint32, optional, tag = "13")]
+    pub policy_version: ::core::option::Option<u32>,
+    #[prost(message, optional, tag = "14")]
+    pub author: ::core::option::Option<Author>,
+    #[prost(string, tag = "15")]
+    pub request_id: ::prost::alloc::string::String,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct PutCrewRequest {
+    #[prost(string, tag = "1")]
+    pub name: ::prost::alloc::string::String,
+    #[prost(string, tag = "2")]
+    pub unit: ::prost::alloc::string::String,
+    #[prost(string, tag = "3")]
+    pub number: ::prost::alloc::string::String,
+    #[prost(bool, tag = "4")]
+    pub revoke: bool,
+    #[prost(uint32, optional, tag = "13")]
+    pub policy_version: ::core::option::Option<u32>,
+    #[prost(message, optional, tag = "14")]
+    pub author: ::core::option::Option<Author>,
+    #[prost(string, tag = "15")]
+    pub request_id: ::prost::alloc::string::String,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct GetCrewLinkRequest {
+    #[prost(string, tag = "1")]
+    pub name: ::prost::alloc::string::String,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct GetCrewLinkResponse {
+    #[prost(string, tag = "1")]
+    pub token: ::prost::alloc::string::String,
+    #[prost(string, tag = "2")]
+    pub url: ::prost::alloc::string::String,
+    #[prost(string, tag = "3")]
+    pub number: ::prost::alloc::string::String,
+    #[prost(bool, tag = "4")]
+    pub texts_enabled: bool,
+    #[prost(uint64, tag = "5")]
+    pub revision: u64,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct GetTransferRequest {
+    #[prost(string, tag = "1")]
+    pub token: ::prost::alloc::string::String,
+}
+#[derive(Clone, PartialEq, ::prost::Message)]
+pub struct GetTransferResponse {
+    #[prost(uint64, tag = "1")]
+    pub referral_id: u64,
+    #[prost(bool, tag = "2")]
+    pub called_off: bool,
+    #[prost(enumeration = "Triage", tag = "3")]
+    pub urgency: i32,
+    #[prost(enumeration = "Pathway", tag = "4")]
+    pub pathway: i32,
+    #[prost(message, optional, tag = "5")]
+    pub crew: ::core::option::Option<Crew>,
+    #[prost(string, tag = "6")]
+    pub booking: ::prost::alloc::string::String,
+    #[prost(message, optional, tag = "7")]
+    pub destination: ::core::option::Option<FacilityContact>,
+    #[prost(message, optional, tag = "8")]
+    pub ward_kind: ::core::option::Option<ServiceKind>,
+    #[prost(bool, tag = "9")]
+    pub over_capacity: bool,
+    #[prost(message, optional, tag = "10")]
+    pub former_destination: ::core::option::Option<FacilityContact>,
+    #[prost(uint32, optional, tag = "11")]
+    pub travel_seconds: ::core::option::Option<u32>,
+    #[prost(message, optional, tag = "12")]
+    pub announced_time: ::core::option::Option<::prost_types::Timestamp>,
+    #[prost(bool, tag = "13")]
+    pub departed: bool,
+    #[prost(message, optional, tag = "14")]
+    pub origin: ::core::option::Option<FacilityContact>,
+    #[prost(message, optional, tag = "15")]
+    pub centre: ::core::option::Option<FacilityContact>,
+    #[prost(bool, tag = "16")]
+    pub in_doubt: bool,
+    #[prost(uint64, tag = "17")]
+    pub revision: u64,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct ReportTransferRequest {
+    #[prost(string, tag = "1")]
+    pub token: ::prost::alloc::string::String,
+    #[prost(enumeration = "report_transfer_request::Step", tag = "2")]
+    pub step: i32,
+    #[prost(string, tag = "3")]
+    pub booking: ::prost::alloc::string::String,
+    #[prost(uint32, tag = "4")]
+    pub minutes: u32,
+    #[prost(uint32, optional, tag = "13")]
+    pub policy_version: ::core::option::Option<u32>,
+    #[prost(message, optional, tag = "14")]
+    pub author: ::core::option::Option<Author>,
+    #[prost(string, tag = "15")]
+    pub request_id: ::prost::alloc::string::String,
+}
+/// Nested message and enum types in `ReportTransferRequest`.
+pub mod report_transfer_request {
+    #[derive(
+        Clone,
+        Copy,
+        Debug,
+        PartialEq,
+        Eq,
+        Hash,
+        PartialOrd,
+        Ord,
+        ::prost::Enumeration
+    )]
+    #[repr(i32)]
+    pub enum Step {
+        Unspecified = 0,
+        Departed = 1,
+        Delayed = 2,
+        AtDoor = 3,
+        NotAtDoor = 4,
+        Confirmed = 5,
+    }
+    impl Step {
+        /// String value of the enum field names used in the ProtoBuf definition.
+        ///
+        /// The values are not transformed in any way and thus are considered stable
+        /// (if the ProtoBuf definition does not change) and safe for programmatic use.
+        pub fn as_str_name(&self) -> &'static str {
+            match self {
+                Self::Unspecified => "STEP_UNSPECIFIED",
+                Self::Departed => "STEP_DEPARTED",
+                Self::Delayed => "STEP_DELAYED",
+                Self::AtDoor => "STEP_AT_DOOR",
+                Self::NotAtDoor => "STEP_NOT_AT_DOOR",
+                Self::Confirmed => "STEP_CONFIRMED",
+            }
+        }
+        /// Creates an enum from field names used in the ProtoBuf definition.
+        pub fn from_str_name(value: &str) -> ::core::option::Option<Self> {
+            match value {
+                "STEP_UNSPECIFIED" => Some(Self::Unspecified),
+                "STEP_DEPARTED" => Some(Self::Departed),
+                "STEP_DELAYED" => Some(Self::Delayed),
+                "STEP_AT_DOOR" => Some(Self::AtDoor),
+                "STEP_NOT_AT_DOOR" => Some(Self::NotAtDoor),
+                "STEP_CONFIRMED" => Some(Self::Confirmed),
+                _ => None,
+            }
+        }
+    }
+}
+/// Generated client implementations.
+pub mod transfer_service_client {
+    #![allow(
+        unused_variables,
+        dead_code,
+        missing_docs,
+        clippy::wildcard_imports,
+        clippy::let_unit_value,
+    )]
+    use tonic::codegen::*;
+    use tonic::codegen::http::Uri;
+    #[derive(Debug, Clone)]
+    pub struct TransferServiceClient<T> {
+        inner: tonic::client::Grpc<T>,
+    }
+    impl TransferServiceClient<tonic::transport::Channel> {
+        /// Attempt to create a new client by connecting to a given endpoint.
+        pub async fn connect<D>(dst: D) -> Result<Self, tonic::transport::Error>
+        where
+            D: TryInto<tonic::transport::Endpoint>,
+            D::Error: Into<StdError>,
+        {
+            let conn = tonic::transport::Endpoint::new(dst)?.connect().await?;
+            Ok(Self::new(conn))
+        }
+    }
+    impl<T> TransferServiceClient<T>
+    where
+        T: tonic::client::GrpcService<tonic::body::Body>,
+        T::Error: Into<StdError>,
+        T::ResponseBody: Body<Data = Bytes> + std::marker::Send + 'static,
+        <T::ResponseBody as Body>::Error: Into<StdError> + std::marker::Send,
+    {
+        pub fn new(inner: T) -> Self {
+            let inner = tonic::client::Grpc::new(inner);
+            Self { inner }
+        }
+        pub fn with_origin(inner: T, origin: Uri) -> Self {
+            let inner = tonic::client::Grpc::with_origin(inner, origin);
+            Self { inner }
+        }
+        pub fn with_interceptor<F>(
+            inner: T,
+            interceptor: F,
+        ) -> TransferServiceClient<InterceptedService<T, F>>
+        where
+            F: tonic::service::Interceptor,
+            T::ResponseBody: Default,
+            T: tonic::codegen::Service<
+                http::Request<tonic::body::Body>,
+                Response = http::Response<
+                    <T as tonic::client::GrpcService<tonic::body::Body>>::ResponseBody,
+                >,
+            >,
+            <T as tonic::codegen::Service<
+                http::Request<tonic::body::Body>,
+            >>::Error: Into<StdError> + std::marker::Send + std::marker::Sync,
+        {
+            TransferServiceClient::new(InterceptedService::new(inner, interceptor))
+        }
+        /// Compress requests with the given encoding.
+        ///
+        /// This requires the server to support it otherwise it might respond with an
+        /// error.
+        #[must_use]
+        pub fn send_compressed(mut self, encoding: CompressionEncoding) -> Self {
+            self.inner = self.inner.send_compressed(encoding);
+            self
+        }
+        /// Enable decompressing responses.
+        #[must_use]
+        pub fn accept_compressed(mut self, encoding: CompressionEncoding) -> Self {
+            self.inner = self.inner.accept_compressed(encoding);
+            self
+        }
+        /// Limits the maximum size of a decoded message.
+        ///
+        /// Default: `4MB`
+        #[must_use]
+        pub fn max_decoding_message_size(mut self, limit: usize) -> Self {
+            self.inner = self.inner.max_decoding_message_size(limit);
+            self
+        }
+        /// Limits the maximum size of an encoded message.
+        ///
+        /// Default: `usize::MAX`
+        #[must_use]
+        pub fn max_encoding_message_size(mut self, limit: usize) -> Self {
+            self.inner = self.inner.max_encoding_message_size(limit);
+            self
+        }
+        pub async fn get_on_call(
+            &mut self,
+            request: impl tonic::IntoRequest<super::GetOnCallRequest>,
+        ) -> std::result::Result<
+            tonic::Response<super::GetOnCallResponse>,
+            tonic::Status,
+        > {
+            let request = crate::unary::encode_request(request.into_request());
+            let path = "/cupo.v1.TransferService/GetOnCall";
+            crate::unary::decode_response(crate::unary::send(&mut self.inner, path, request).await)
+        }
+        pub async fn put_on_call(
+            &mut self,
+            request: impl tonic::IntoRequest<super::PutOnCallRequest>,
+        ) -> std::result::Result<tonic::Response<super::ChangeResponse>, tonic::Status> {
+            let request = crate::unary::encode_request(request.into_request());
+            let path = "/cupo.v1.TransferService/PutOnCall";
+            crate::unary::decode_response(crate::unary::send(&mut self.inner, path, request).await)
+        }
+        pub async fn get_alert(
+            &mut self,
+            request: impl tonic::IntoRequest<super::GetAlertRequest>,
+        ) -> std::result::Result<
+            tonic::Response<super::GetAlertResponse>,
+            tonic::Status,
+        > {
+            let request = crate::unary::encode_request(request.into_request());
+            let path = "/cupo.v1.TransferService/GetAlert";
+            crate::unary::decode_response(crate::unary::send(&mut self.inner, path, request).await)
+        }
+        pub async fn acknowledge_alert(
+            &mut self,
+            request: impl tonic::IntoRequest<super::AcknowledgeAlertRequest>,
+        ) -> std::result::Result<tonic::Response<super::ChangeResponse>, tonic::Status> {
+            let request = crate::unary::encode_request(request.into_request());
+            let path = "/cupo.v1.TransferService/AcknowledgeAlert";
+            crate::unary::decode_response(crate::unary::send(&mut self.inner, path, request).await)
+        }
+        pub async fn put_crew(
+            &mut self,
+            request: impl tonic::IntoRequest<super::PutCrewRequest>,
+        ) -> std::result::Result<tonic::Response<super::ChangeResponse>, tonic::Status> {
+            let request = crate::unary::encode_request(request.into_request());
+            let path = "/cupo.v1.TransferService/PutCrew";
+            crate::unary::decode_response(crate::unary::send(&mut self.inner, path, request).await)
+        }
+        pub async fn get_crew_link(
+            &mut self,
+            request: impl tonic::IntoRequest<super::GetCrewLinkRequest>,
+        ) -> std::result::Result<
+            tonic::Response<super::GetCrewLinkResponse>,
+            tonic::Status,
+        > {
+            let request = crate::unary::encode_request(request.into_request());
+            let path = "/cupo.v1.TransferService/GetCrewLink";
+            crate::unary::decode_response(crate::unary::send(&mut self.inner, path, request).await)
+        }
+        pub async fn get_transfer(
+            &mut self,
+            request: impl tonic::IntoRequest<super::GetTransferRequest>,
+        ) -> std::result::Result<
+            tonic::Response<super::GetTransferResponse>,
+            tonic::Status,
+        > {
+            let request = crate::unary::encode_request(request.into_request());
+            let path = "/cupo.v1.TransferService/GetTransfer";
+            crate::unary::decode_response(crate::unary::send(&mut self.inner, path, request).await)
+        }
+        pub async fn report_transfer(
+            &mut self,
+            request: impl tonic::IntoRequest<super::ReportTransferRequest>,
+        ) -> std::result::Result<tonic::Response<super::ChangeResponse>, tonic::Status> {
+            let request = crate::unary::encode_request(request.into_request());
+            let path = "/cupo.v1.TransferService/ReportTransfer";
+            crate::unary::decode_response(crate::unary::send(&mut self.inner, path, request).await)
+        }
+    }
+}
+/// Generated server implementations.
+pub mod transfer_service_server {
+    #![allow(
+        unused_variables,
+        dead_code,
+        missing_docs,
+        clippy::wildcard_imports,
+        clippy::let_unit_value,
+    )]
+    use tonic::codegen::*;
+    /// Generated trait containing gRPC methods that should be implemented for use with TransferServiceServer.
+    pub trait TransferService: std::marker::Send + std::marker::Sync + 'static {
+        fn get_on_call(
+            &self,
+            request: tonic::Request<super::GetOnCallRequest>,
+        ) -> impl Future<Output = std::result::Result<
+            tonic::Response<super::GetOnCallResponse>,
+            tonic::Status,
+        >> + Send;
+        fn put_on_call(
+            &self,
+            request: tonic::Request<super::PutOnCallRequest>,
+        ) -> impl Future<Output = std::result::Result<tonic::Response<super::ChangeResponse>, tonic::Status>> + Send;
+        fn get_alert(
+            &self,
+            request: tonic::Request<super::GetAlertRequest>,
+        ) -> impl Future<Output = std::result::Result<
+            tonic::Response<super::GetAlertResponse>,
+            tonic::Status,
+        >> + Send;
+        fn acknowledge_alert(
+            &self,
+            request: tonic::Request<super::AcknowledgeAlertRequest>,
+        ) -> impl Future<Output = std::result::Result<tonic::Response<super::ChangeResponse>, tonic::Status>> + Send;
+        fn put_crew(
+            &self,
+            request: tonic::Request<super::PutCrewRequest>,
+        ) -> impl Future<Output = std::result::Result<tonic::Response<super::ChangeResponse>, tonic::Status>> + Send;
+        fn get_crew_link(
+            &self,
+            request: tonic::Request<super::GetCrewLinkRequest>,
+        ) -> impl Future<Output = std::result::Result<
+            tonic::Response<super::GetCrewLinkResponse>,
+            tonic::Status,
+        >> + Send;
+        fn get_transfer(
+            &self,
+            request: tonic::Request<super::GetTransferRequest>,
+        ) -> impl Future<Output = std::result::Result<
+            tonic::Response<super::GetTransferResponse>,
+            tonic::Status,
+        >> + Send;
+        fn report_transfer(
+            &self,
+            request: tonic::Request<super::ReportTransferRequest>,
+        ) -> impl Future<Output = std::result::Result<tonic::Response<super::ChangeResponse>, tonic::Status>> + Send;
+    }
+    #[derive(Debug)]
+    pub struct TransferServiceServer<T> {
+        inner: Arc<T>,
+        accept_compression_encodings: EnabledCompressionEncodings,
+        send_compression_encodings: EnabledCompressionEncodings,
+        max_decoding_message_size: Option<usize>,
+        max_encoding_message_size: Option<usize>,
+    }
+    impl<T> TransferServiceServer<T> {
+        pub fn new(inner: T) -> Self {
+            Self::from_arc(Arc::new(inner))
+        }
+        pub fn from_arc(inner: Arc<T>) -> Self {
+            Self {
+                inner,
+                accept_compression_encodings: Default::default(),
+                send_compression_encodings: Default::default(),
+                max_decoding_message_size: None,
+                max_encoding_message_size: None,
+            }
+        }
+        pub fn with_interceptor<F>(
+            inner: T,
+            interceptor: F,
+        ) -> InterceptedService<Self, F>
+        where
+            F: tonic::service::Interceptor,
+        {
+            InterceptedService::new(Self::new(inner), interceptor)
+        }
+        /// Enable decompressing requests with the given encoding.
+        #[must_use]
+        pub fn accept_compressed(mut self, encoding: CompressionEncoding) -> Self {
+            self.accept_compression_encodings.enable(encoding);
+            self
+        }
+        /// Compress responses with the given encoding, if the client supports it.
+        #[must_use]
+        pub fn send_compressed(mut self, encoding: CompressionEncoding) -> Self {
+            self.send_compression_encodings.enable(encoding);
+            self
+        }
+        /// Limits the maximum size of a decoded message.
+        ///
+        /// Default: `4MB`
+        #[must_use]
+        pub fn max_decoding_message_size(mut self, limit: usize) -> Self {
+            self.max_decoding_message_size = Some(limit);
+            self
+        }
+        /// Limits the maximum size of an encoded message.
+        ///
+        /// Default: `usize::MAX`
+        #[must_use]
+        pub fn max_encoding_message_size(mut self, limit: usize) -> Self {
+            self.max_encoding_message_size = Some(limit);
+            self
+        }
+    }
+    impl<T, B> tonic::codegen::Service<http::Request<B>> for TransferServiceServer<T>
+    where
+        T: TransferService,
+        B: Body + std::marker::Send + 'static,
+        B::Error: Into<StdError> + std::marker::Send + 'static,
+    {
+        type Response = http::Response<tonic::body::Body>;
+        type Error = std::convert::Infallible;
+        type Future = BoxFuture<Self::Response, Self::Error>;
+        fn poll_ready(
+            &mut self,
+            _cx: &mut Context<'_>,
+        ) -> Poll<std::result::Result<(), Self::Error>> {
+            Poll::Ready(Ok(()))
+        }
+        fn call(&mut self, req: http::Request<B>) -> Self::Future {
+            match req.uri().path() {
+                "/cupo.v1.TransferService/GetOnCall" => {
+                    let inner = Arc::clone(&self.inner);
+                    let limits = (self.max_decoding_message_size, self.max_encoding_message_size);
+                    crate::unary::serve(req, limits, Box::new(|request| Box::pin(async move {
+                        let request = crate::unary::decode_request(request)?;
+                        crate::unary::encode_response(T::get_on_call(&inner, request).await)
+                    })))
+                }
+                "/cupo.v1.TransferService/PutOnCall" => {
+                    let inner = Arc::clone(&self.inner);
+                    let limits = (self.max_decoding_message_size, self.max_encoding_message_size);
+                    crate::unary::serve(req, limits, Box::new(|request| Box::pin(async move {
+                        let request = crate::unary::decode_request(request)?;
+                        crate::unary::encode_response(T::put_on_call(&inner, request).await)
+                    })))
+                }
+                "/cupo.v1.TransferService/GetAlert" => {
+                    let inner = Arc::clone(&self.inner);
+                    let limits = (self.max_decoding_message_size, self.max_encoding_message_size);
+                    crate::unary::serve(req, limits, Box::new(|request| Box::pin(async move {
+                        let request = crate::unary::decode_request(request)?;
+                        crate::unary::encode_response(T::get_alert(&inner, request).await)
+                    })))
+                }
+                "/cupo.v1.TransferService/AcknowledgeAlert" => {
+                    let inner = Arc::clone(&self.inner);
+                    let limits = (self.max_decoding_message_size, self.max_encoding_message_size);
+                    crate::unary::serve(req, limits, Box::new(|request| Box::pin(async move {
+                        let request = crate::unary::decode_request(request)?;
+                        crate::unary::encode_response(T::acknowledge_alert(&inner, request).await)
+                    })))
+                }
+                "/cupo.v1.TransferService/PutCrew" => {
+                    let inner = Arc::clone(&self.inner);
+                    let limits = (self.max_decoding_message_size, self.max_encoding_message_size);
+                    crate::unary::serve(req, limits, Box::new(|request| Box::pin(async move {
+                        let request = crate::unary::decode_request(request)?;
+                        crate::unary::encode_response(T::put_crew(&inner, request).await)
+                    })))
+                }
+                "/cupo.v1.TransferService/GetCrewLink" => {
+                    let inner = Arc::clone(&self.inner);
+                    let limits = (self.max_decoding_message_size, self.max_encoding_message_size);
+                    crate::unary::serve(req, limits, Box::new(|request| Box::pin(async move {
+                        let request = crate::unary::decode_request(request)?;
+                        crate::unary::encode_response(T::get_crew_link(&inner, request).await)
+                    })))
+                }
+                "/cupo.v1.TransferService/GetTransfer" => {
+                    let inner = Arc::clone(&self.inner);
+                    let limits = (self.max_decoding_message_size, self.max_encoding_message_size);
+                    crate::unary::serve(req, limits, Box::new(|request| Box::pin(async move {
+                        let request = crate::unary::decode_request(request)?;
+                        crate::unary::encode_response(T::get_transfer(&inner, request).await)
+                    })))
+                }
+                "/cupo.v1.TransferService/ReportTransfer" => {
+                    let inner = Arc::clone(&self.inner);
+                    let limits = (self.max_decoding_message_size, self.max_encoding_message_size);
+                    crate::unary::serve(req, limits, Box::new(|request| Box::pin(async move {
+                        let request = crate::unary::decode_request(request)?;
+                        crate::unary::encode_response(T::report_transfer(&inner, request).await)
+                    })))
+                }
+                _ => {
+                    Box::pin(async move {
+                        let mut response = http::Response::new(
+                            tonic::body::Body::default(),
+                        );
+                        let headers = response.headers_mut();
+                        headers
+                            .insert(
+                                tonic::Status::GRPC_STATUS,
+                                (tonic::Code::Unimplemented as i32).into(),
+                            );
+                        headers
+                            .insert(
+                                http::header::CONTENT_TYPE,
+                                tonic::metadata::GRPC_CONTENT_TYPE,
+                            );
+                        Ok(response)
+                    })
+                }
+            }
+        }
+    }
+    impl<T> Clone for TransferServiceServer<T> {
+        fn clone(&self) -> Self {
+            let inner = self.inner.clone();
+            Self {
+                inner,
+                accept_compression_encodings: self.accept_compression_encodings,
+                send_compression_encodings: self.send_compression_encodings,
+                max_decoding_message_size: self.max_decoding_message_size,
+                max_encoding_message_size: self.max_encoding_message_size,
+            }
+        }
+    }
+    /// Generated gRPC service name
+    pub const SERVICE_NAME: &str = "cupo.v1.TransferService";
+    impl<T> tonic::server::NamedService for TransferServiceServer<T> {
         const NAME: &'static str = SERVICE_NAME;
     }
 }

@@ -305,6 +305,16 @@ calls! {
         set_emergency_rate(SetEmergencyRateRequest) -> ChangeResponse = "/cupo.v1.ReferralService/SetEmergencyRate";
         set_intake(SetIntakeRequest) -> ChangeResponse = "/cupo.v1.ReferralService/SetIntake";
     }
+    regulation_service_client::RegulationServiceClient {
+        set_regulation_centre(SetRegulationCentreRequest) -> ChangeResponse = "/cupo.v1.RegulationService/SetRegulationCentre";
+        get_regulation_centre(GetRegulationCentreRequest) -> GetRegulationCentreResponse = "/cupo.v1.RegulationService/GetRegulationCentre";
+        change_shift_notes(ChangeShiftNotesRequest) -> ChangeResponse = "/cupo.v1.RegulationService/ChangeShiftNotes";
+        list_cases(ListCasesRequest) -> ListCasesResponse = "/cupo.v1.RegulationService/ListCases";
+        assign_case(AssignCaseRequest) -> ChangeResponse = "/cupo.v1.RegulationService/AssignCase";
+        record_case_call(RecordCaseCallRequest) -> ChangeResponse = "/cupo.v1.RegulationService/RecordCaseCall";
+        search_destinations(SearchDestinationsRequest) -> SearchDestinationsResponse = "/cupo.v1.RegulationService/SearchDestinations";
+        list_hospital_statuses(ListHospitalStatusesRequest) -> ListHospitalStatusesResponse = "/cupo.v1.RegulationService/ListHospitalStatuses";
+    }
     report_service_client::ReportServiceClient {
         get_report(GetReportRequest) -> GetReportResponse = "/cupo.v1.ReportService/GetReport";
         get_comparison(GetComparisonRequest) -> GetComparisonResponse = "/cupo.v1.ReportService/GetComparison";
@@ -329,11 +339,22 @@ calls! {
         get_study(GetStudyRequest) -> StudyResponse = "/cupo.v1.StudyService/GetStudy";
         list_studies(ListStudiesRequest) -> ListStudiesResponse = "/cupo.v1.StudyService/ListStudies";
     }
+    transfer_service_client::TransferServiceClient {
+        get_on_call(GetOnCallRequest) -> GetOnCallResponse = "/cupo.v1.TransferService/GetOnCall";
+        put_on_call(PutOnCallRequest) -> ChangeResponse = "/cupo.v1.TransferService/PutOnCall";
+        get_alert(GetAlertRequest) -> GetAlertResponse = "/cupo.v1.TransferService/GetAlert";
+        acknowledge_alert(AcknowledgeAlertRequest) -> ChangeResponse = "/cupo.v1.TransferService/AcknowledgeAlert";
+        put_crew(PutCrewRequest) -> ChangeResponse = "/cupo.v1.TransferService/PutCrew";
+        get_crew_link(GetCrewLinkRequest) -> GetCrewLinkResponse = "/cupo.v1.TransferService/GetCrewLink";
+        get_transfer(GetTransferRequest) -> GetTransferResponse = "/cupo.v1.TransferService/GetTransfer";
+        report_transfer(ReportTransferRequest) -> ChangeResponse = "/cupo.v1.TransferService/ReportTransfer";
+    }
 }
 wire! {
     AcceptInvitationRequest,
     AccountResponse,
     AccountSession,
+    AcknowledgeAlertRequest,
     AcknowledgeReferralRequest,
     AddFacilityServiceRequest,
     AddIncidentPatientsRequest,
@@ -346,6 +367,7 @@ wire! {
     AnswerIdentityRequestRequest,
     AnswerLinkRequest,
     AnswerOfferRequest,
+    AssignCaseRequest,
     AttachEnvelopeRequest,
     AttachmentResponse,
     BlockSlotsRequest,
@@ -364,6 +386,7 @@ wire! {
     ChangeResponse,
     ChangeSharedSettingsRequest,
     ChangeSharedSettingsResponse,
+    ChangeShiftNotesRequest,
     CloseConsentDisputeRequest,
     CloseDocumentRequestRequest,
     CloseFacilityRequest,
@@ -413,6 +436,8 @@ wire! {
     FinishUploadRequest,
     GetAccessSummaryRequest,
     GetAccessSummaryResponse,
+    GetAlertRequest,
+    GetAlertResponse,
     GetAppointmentImportsRequest,
     GetAppointmentImportsResponse,
     GetAttachmentRequest,
@@ -434,6 +459,8 @@ wire! {
     GetComparisonResponse,
     GetConsentRequest,
     GetConsentResponse,
+    GetCrewLinkRequest,
+    GetCrewLinkResponse,
     GetCurrentBookingRequest,
     GetDetailsCopiesRequest,
     GetDetailsCopiesResponse,
@@ -480,6 +507,8 @@ wire! {
     GetOfflineDevicesResponse,
     GetOfflineStatusRequest,
     GetOfflineStatusResponse,
+    GetOnCallRequest,
+    GetOnCallResponse,
     GetPatientProfileRequest,
     GetPatientProfileResponse,
     GetPatientsRequest,
@@ -498,6 +527,8 @@ wire! {
     GetReferralNotesResponse,
     GetReferralRequest,
     GetReferralResponse,
+    GetRegulationCentreRequest,
+    GetRegulationCentreResponse,
     GetReportRequest,
     GetReportResponse,
     GetSchedulesRequest,
@@ -515,6 +546,8 @@ wire! {
     GetStrandedBookingsRequest,
     GetStrandedBookingsResponse,
     GetStudyRequest,
+    GetTransferRequest,
+    GetTransferResponse,
     GetWaitingListRequest,
     GetWaitingListResponse,
     GrantConsentRequest,
@@ -551,6 +584,8 @@ wire! {
     ListBookingsResponse,
     ListCapacitiesRequest,
     ListCapacitiesResponse,
+    ListCasesRequest,
+    ListCasesResponse,
     ListChangesRequest,
     ListChangesResponse,
     ListConsentDisputesRequest,
@@ -563,6 +598,8 @@ wire! {
     ListDuplicatesResponse,
     ListFacilitiesRequest,
     ListFacilitiesResponse,
+    ListHospitalStatusesRequest,
+    ListHospitalStatusesResponse,
     ListIdentityRequestsRequest,
     ListIdentityRequestsResponse,
     ListIncidentsRequest,
@@ -628,17 +665,20 @@ wire! {
     PublishEnvelopeKeyRequest,
     PublishScheduleRequest,
     PutCaseSummaryRequest,
+    PutCrewRequest,
     PutDisplayNameRequest,
     PutIdentityKeysRequest,
     PutIdentityKeysResponse,
     PutInstitutionRequest,
     PutOfflineDeviceRequest,
+    PutOnCallRequest,
     PutPersonDetailsRequest,
     PutPolicyRequest,
     PutPolicyResponse,
     RecomputeScheduleRequest,
     RecordArrivalRequest,
     RecordCallRequest,
+    RecordCaseCallRequest,
     RecordDeathRequest,
     RecordDischargeRequest,
     RecordFulfilmentRequest,
@@ -672,6 +712,7 @@ wire! {
     ReportPresenceResponse,
     ReportStockRequest,
     ReportStockResponse,
+    ReportTransferRequest,
     RequestDocumentRequest,
     ReserveLineRequest,
     ResolveRequestRequest,
@@ -683,6 +724,8 @@ wire! {
     SaveSnapshotRequest,
     SaveSnapshotResponse,
     ScheduleResponse,
+    SearchDestinationsRequest,
+    SearchDestinationsResponse,
     SearchEventsRequest,
     SearchEventsResponse,
     SearchLocationsRequest,
@@ -713,6 +756,7 @@ wire! {
     SetLogLevelRequest,
     SetModalityRequest,
     SetReferralPathwayRequest,
+    SetRegulationCentreRequest,
     SetServicePreparationRequest,
     SettleOfflineConflictRequest,
     SettleRecoveryItemRequest,
@@ -769,12 +813,14 @@ page_requests! {
     ListBookingHistoryRequest,
     ListBookingsRequest,
     ListCapacitiesRequest,
+    ListCasesRequest,
     ListChangesRequest,
     ListConsentDisputesRequest,
     ListDeliveriesRequest,
     ListDocumentRequestsRequest,
     ListDuplicatesRequest,
     ListFacilitiesRequest,
+    ListHospitalStatusesRequest,
     ListIdentityRequestsRequest,
     ListIncidentsRequest,
     ListInstitutionsRequest,
@@ -804,12 +850,14 @@ page_responses! {
     ListBookingHistoryResponse,
     ListBookingsResponse,
     ListCapacitiesResponse,
+    ListCasesResponse,
     ListChangesResponse,
     ListConsentDisputesResponse,
     ListDeliveriesResponse,
     ListDocumentRequestsResponse,
     ListDuplicatesResponse,
     ListFacilitiesResponse,
+    ListHospitalStatusesResponse,
     ListIdentityRequestsResponse,
     ListIncidentsResponse,
     ListInstitutionsResponse,

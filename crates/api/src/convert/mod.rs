@@ -10,6 +10,7 @@ pub mod care;
 pub mod catalogue;
 pub mod commitment;
 pub mod consent_term;
+pub mod coordination;
 pub mod details;
 pub mod diversion;
 pub mod event;

@@ -5,7 +5,7 @@ use crate::convert::referral_message::{
 };
 use crate::convert::{commitment, findings, need, request};
 use crate::{names, time, v1};
-use ledger::model::{Moment, NoteKind, OfferAnswer, OfferKind, ServiceId, Status};
+use ledger::model::{CrewChange, Moment, NoteKind, OfferAnswer, OfferKind, ServiceId, Status};
 use ledger::{EventKind, ReferralEvent, View};
 use v1::referral_change::Kind;
 
@@ -98,6 +98,40 @@ fn change_details(view: &View, change: &ReferralEvent) -> v1::ReferralChange {
         | ReferralEvent::Accepted { .. }
         | ReferralEvent::Refused { .. }
         | ReferralEvent::OfferEnded { .. } => offer_change(view, change),
+        ReferralEvent::CaseAssigned { .. }
+        | ReferralEvent::CallRecorded { .. }
+        | ReferralEvent::TextChanged { .. }
+        | ReferralEvent::CrewChanged { .. } => coordination_change(change),
+    }
+}
+
+/// Converts an event about a regulator, a call, a text or the crew.
+fn coordination_change(change: &ReferralEvent) -> v1::ReferralChange {
+    match *change {
+        ReferralEvent::CaseAssigned { regulator: None, .. } => empty_change(Kind::CaseReleased),
+        ReferralEvent::CaseAssigned { regulator, accepted } => v1::ReferralChange {
+            regulator: regulator.map(request::author_message),
+            ..empty_change(if accepted { Kind::CaseTaken } else { Kind::CaseHandedOver })
+        },
+        ReferralEvent::CallRecorded { party, result } => v1::ReferralChange {
+            call_party: party as i32,
+            call_result: result as i32,
+            ..empty_change(Kind::CallRecorded)
+        },
+        ReferralEvent::TextChanged { kind, status } => {
+            let text =
+                v1::TransferText { kind: kind as i32, status: status as i32, ..Default::default() };
+            v1::ReferralChange { text: Some(text), ..empty_change(Kind::TextChanged) }
+        }
+        ReferralEvent::CrewChanged { change } => empty_change(match change {
+            CrewChange::Issued => Kind::CrewLinkIssued,
+            CrewChange::Revoked => Kind::CrewLinkRevoked,
+            CrewChange::Confirmed => Kind::CrewConfirmed,
+            CrewChange::Delayed => Kind::CrewDelayed,
+            CrewChange::AtDoor => Kind::CrewAtDoor,
+            CrewChange::NotAtDoor => Kind::CrewNotAtDoor,
+        }),
+        _ => v1::ReferralChange::default(),
     }
 }
 

@@ -1,6 +1,8 @@
 //! Conversion of referrals to messages.
 
-use crate::convert::{acknowledgement, commitment, findings, need, pathway, place, request};
+use crate::convert::{
+    acknowledgement, commitment, coordination, findings, need, pathway, place, request,
+};
 use crate::{names, time, v1};
 use ledger::View;
 use ledger::model::{
@@ -101,6 +103,7 @@ pub fn summary_message(view: &View, id: ReferralId, referral: &Referral) -> v1::
         escalate_time: referral.escalated.and_then(to_timestamp),
         alert: view.referral_alert(id).map_or(0, |alert| alert as i32),
         acknowledgement: acknowledgement::message(view, referral),
+        coordination: coordination::message(view, referral),
         treatment: referral.treatment().map(pathway::treatment_message),
         incident: member.map(|it| names::numbered_name(it.incident.id)).unwrap_or_default(),
         wristband: member.map(|it| names::wristband(it.incident.id, it.number)).unwrap_or_default(),

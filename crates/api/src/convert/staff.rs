@@ -192,6 +192,21 @@ pub(super) fn cluster_change(
             let text = format!("{}, {:?}, {}", entry.id, entry.kind, time::text(entry.time));
             (kind, names::facility_name(view, entry.facility), text)
         }
+        StaffEvent::RegulationCentreSet { facility, enabled } => {
+            let kind = if *enabled {
+                Kind::RegulationCentreEnabled
+            } else {
+                Kind::RegulationCentreDisabled
+            };
+            (kind, names::facility_name(view, *facility), String::new())
+        }
+        StaffEvent::ShiftNotesChanged { facility } => {
+            (Kind::ShiftNotesChanged, names::facility_name(view, *facility), String::new())
+        }
+        StaffEvent::OnCallPut { facility, on_call } => {
+            let labels = Vec::from_iter(on_call.phones.iter().map(|phone| &*phone.label));
+            (Kind::OnCallPut, names::facility_name(view, *facility), labels.join(", "))
+        }
         StaffEvent::ServiceAdded { .. }
         | StaffEvent::FacilityEdited { .. }
         | StaffEvent::BedsStated { .. } => return None,

@@ -79,8 +79,10 @@ fn rejections_reasons_and_entries_map_one_to_one() {
     };
     let rejection_numbers: BTreeSet<i32> =
         sample_rejections().iter().map(|rejection| from_rejection(rejection) as i32).collect();
-    assert_eq!(rejection_numbers, &published(1..200) | &published(490..495));
+    let ranges = [1..200, 490..495, 800..900];
+    assert_eq!(rejection_numbers, ranges.into_iter().flat_map(published).collect());
     assert_eq!(rejection_numbers.len(), sample_rejections().len());
+    assert!(Reason::all().all(|it| it.is_final() || !rejection_numbers.contains(&it.number)));
     let entry_numbers: BTreeSet<i32> = Reason::all().map(|entry| entry.number).collect();
     assert_eq!(entry_numbers, published(0..1_000));
     for entry in Reason::all() {

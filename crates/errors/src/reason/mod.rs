@@ -51,7 +51,7 @@ impl Reason {
     /// ledger rejections and invalid requests.
     #[must_use]
     pub const fn is_final(&self) -> bool {
-        self.number > 0 && self.number <= 200
+        matches!(self.number, 1..=200 | 490..=494 | 800..=899)
     }
 
     /// Returns the full user-facing message: the error's description, followed by the hint on how

@@ -13,6 +13,7 @@ pub(crate) fn study_parties(study: &Study) -> Resource {
         author: study.author,
         facilities: study.facilities().collect(),
         requested_by_patient: false,
+        regulator: None,
     })
 }
 

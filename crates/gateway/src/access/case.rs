@@ -13,11 +13,11 @@ use ledger::{HoldTarget, Requester};
 
 /// The ledger's records of one case: a hold or booking, a referral, or both if they are linked.
 #[derive(Clone, Copy)]
-struct CaseRecords<'a> {
+pub(super) struct CaseRecords<'a> {
     commitment: Option<&'a Commitment>,
     referral: Option<&'a Referral>,
     /// The patient's current ID.
-    person: Option<PersonId>,
+    pub person: Option<PersonId>,
 }
 
 impl<'a> Viewer<'a> {
@@ -143,7 +143,7 @@ impl<'a> Viewer<'a> {
     }
 
     /// Returns a case's records, unless the case or its patient is unknown.
-    fn records(&self, case: Case) -> Option<CaseRecords<'a>> {
+    pub(super) fn records(&self, case: Case) -> Option<CaseRecords<'a>> {
         let (commitment, referral) = match case {
             Case::OfCommitment { commitment } => {
                 let commitment = self.view.commitment(commitment)?;
@@ -238,19 +238,24 @@ impl<'a> Viewer<'a> {
     /// caller's institution. This basis never gives access to the patient's details, because nobody
     /// is yet required to justify the emergency.
     fn pending_emergency(&self, person: PersonId, case: CaseRecords<'_>) -> Option<Basis> {
+        self.hold_basis(person, case)?.filter(is_emergency)
+    }
+
+    /// Returns the basis on which an open referral could get a place at the caller's institution.
+    pub(super) fn hold_basis(&self, person: PersonId, case: CaseRecords<'_>) -> Option<LegalBasis> {
         let triage = case.referral.filter(|referral| referral.stage.is_open())?.urgency();
         let requester = Requester { person: Some(person), triage, request_consent: false };
         let institution = self.institution?;
         let purpose = Purpose::Booking;
         let now = self.now;
         let target = HoldTarget { institution, purpose, starts_at: now, valid_beyond: now, now };
-        self.view.basis_for_hold(&requester, &target).ok()?.filter(is_emergency)
+        self.view.basis_for_hold(&requester, &target).ok()
     }
 
     /// Whether the caller alone created this legal basis, by declaring the emergency, by saying who
     /// its patient is, or by recording a consent with no other evidence. A basis created by a staff
     /// account that the caller might control also counts as the caller's.
-    fn is_self_declared(&self, basis: LegalBasis, case: CaseRecords<'_>) -> bool {
+    pub(super) fn is_self_declared(&self, basis: LegalBasis, case: CaseRecords<'_>) -> bool {
         // A ward that accepts an offer may be the booking's author, but did not set the triage.
         let was_offered = case.referral.is_some_and(|referral| !referral.offers.is_empty());
         let booker =

@@ -71,6 +71,7 @@ pub(super) fn for_staff(viewer: &Viewer<'_>, resource: &Resource) -> ApiError {
         | Resource::Case(_)
         | Resource::StudyOrder(..)
         | Resource::Note(..) => Rejection::NotYours.into(),
+        Resource::Regulation(_) => Rejection::NotRegulator.into(),
         Resource::Login(_) => wrong_role(author, "operator"),
         Resource::Patient(_) | Resource::Overcapacity | Resource::Triage | Resource::AllPeople => {
             Rejection::RoleMissing.into()

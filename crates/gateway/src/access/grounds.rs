@@ -74,6 +74,12 @@ pub(super) enum Ground {
     /// The caller's facility performs the study, and is treating, covers the person, or has a basis
     /// for referral documents.
     Performing,
+    /// The caller is a regulator, and the case starts or ends in their state. It opens the summary,
+    /// age and sex, unless the caller made the referral.
+    Regulates,
+    /// The caller is the regulator who has taken the case. Details and notes also need a legal
+    /// basis of the centre's institution, or an emergency that someone else declared.
+    HasCase,
     /// The caller acts for that institution, and is an operator or is listed in the policy.
     Feeder,
 }
@@ -128,6 +134,9 @@ impl Ground {
                 viewer.institution == Some(other.profile.institution)
                     && own.clues.state() == other.clues.state()
             }
+            (Self::Regulates, &Resource::Regulation(id)) => viewer.regulates(id),
+            (Self::Regulates, &Resource::Case(case)) => viewer.regulates_for_sender(case),
+            (Self::HasCase, Resource::CareParties(care)) => care.regulator == Some(viewer.author),
             (Self::Feeder, &Resource::Feed(institution)) => viewer.may_feed(institution),
 
             (Self::PrescriptionBasis, _) if works_there() || viewer.names(person?) => {
@@ -147,6 +156,12 @@ impl Ground {
             (Self::OpenQuestion, &Resource::Note(id, kind, _)) => {
                 return viewer.question_basis(id, kind);
             }
+            (Self::HasCase, &Resource::Case(Case::OfReferral { referral })) => {
+                return viewer.regulator_basis(referral);
+            }
+            (Self::HasCase, &Resource::Note(id, _, writer)) => {
+                return viewer.regulator_note_basis(id, writer);
+            }
             (Self::Performing, &Resource::StudyOrder(id, _)) => return viewer.study_basis(id),
             _ => false,
         };
@@ -156,7 +171,7 @@ impl Ground {
     /// Returns how much of a case this ground opens.
     pub const fn scope(self) -> Scope {
         match self {
-            Self::Consulted => Scope::Summary,
+            Self::Consulted | Self::Regulates => Scope::Summary,
             Self::CaseAuthor => Scope::StoredSummary,
             _ => Scope::Details,
         }

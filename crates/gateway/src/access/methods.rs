@@ -125,6 +125,10 @@ const DISPENSING: Needs = Needs::AnyOf(&[Dispensing]);
 const LINES: Needs = Needs::AnyOf(&[Dispensing, Clinical]);
 const STOCK: Needs = Needs::AnyOf(&[Dispensing, Administration]);
 const DEATHS: Needs = Needs::AnyOf(&[Deaths]);
+const ON_CALL: Needs = Needs::AnyOf(&[Beds, Administration, Referring]);
+
+/// What only a regulator does.
+const REGULATORS: AccessRule = row([N, O, N, N, N, N]).needing(REFERRING);
 
 #[rustfmt::skip]
 pub(super) const ACCESS_TABLE: &[(&str, &[Row])] = &[
@@ -375,6 +379,14 @@ pub(super) const ACCESS_TABLE: &[(&str, &[Row])] = &[
         (STAFF_READS.needing(PLACES), &["GetEmergencyQueue"]),
         (FACILITY_REPORTS.needing(INTAKE), &["SetEmergencyRate"]),
     ]),
+    ("RegulationService", &[
+        (OPERATORS, &["SetRegulationCentre"]),
+        (REGULATORS, &["GetRegulationCentre", "ChangeShiftNotes", "AssignCase"]),
+        (row([N, O, N, N, A, A]).needing(REFERRING), &["ListCases"]),
+        (row([N, O, N, N, A, N]).needing(REFERRING), &["SearchDestinations"]),
+        (STAFF_ACTIONS.needing(REFERRING), &["RecordCaseCall"]),
+        (row([N, A, A, N, A, A]), &["ListHospitalStatuses"]),
+    ]),
     ("ReportService", &[
         (STAFF_READS.needing(ADMINISTRATION), &[
             "GetReport", "GetComparison", "GetStatement", "ListStatementLines",
@@ -394,6 +406,12 @@ pub(super) const ACCESS_TABLE: &[(&str, &[Row])] = &[
     ("StudyService", &[
         (PATIENT_ACTIONS.needing(BOOKING), &["SearchStudySlots", "BookStudy", "CancelStudy"]),
         (READ_RECORDS.needing(STUDIES), &["GetStudy", "ListStudies"]),
+    ]),
+    ("TransferService", &[
+        (STAFF_ACTIONS.needing(ON_CALL), &["GetOnCall", "PutOnCall"]),
+        (STAFF_ACTIONS.needing(REFERRING), &["PutCrew", "GetCrewLink"]),
+        // No authentication is needed, because the request carries the link's signature.
+        (PUBLIC, &["GetAlert", "AcknowledgeAlert", "GetTransfer", "ReportTransfer"]),
     ]),
 ];
 

@@ -40,6 +40,8 @@ macro_rules! unowned_operation {
         | Operation::RewrapDetail(_) | Operation::ReviewFinding(_) | Operation::PutMedicines(_)
         | Operation::RecordResultNotice(_) | Operation::RecordPresence(_)
         | Operation::RecordLineNotice(_) | Operation::RewrapAttachment(_) | Operation::Tick
+        | Operation::SetRegulationCentre(_) | Operation::StartText(_)
+        | Operation::RecordTextStatus(_) | Operation::ReportTransfer(_)
     };
 }
 
@@ -54,6 +56,25 @@ macro_rules! care_operation {
         | Operation::OpenAttachment(_) | Operation::ReleaseAttachment(_)
         | Operation::RemoveAttachment(_) | Operation::RecordResultCall(_)
         | Operation::RecordLineCall(_)
+    };
+}
+
+/// Matches the operations for which the ledger itself checks who may sign a judicial order, who
+/// manages an account, or who is a regulator.
+macro_rules! self_checking_operation {
+    () => {
+        Operation::AddShiftNote(_)
+            | Operation::RemoveShiftNote(_)
+            | Operation::EnterOrder(_)
+            | Operation::CountersignOrder(_)
+            | Operation::EndOrder(_)
+            | Operation::InviteAccount(_)
+            | Operation::ReinviteAccount(_)
+            | Operation::SetAccountJob(_)
+            | Operation::SetAccountPermissions(_)
+            | Operation::TakePermission(_)
+            | Operation::EndTakenPermission(_)
+            | Operation::RevokeAccount(_)
     };
 }
 
@@ -72,15 +93,17 @@ pub(crate) fn accessed_resources(view: &View, op: &Operation) -> Result<Vec<Reso
         booking commitment: AttachEnvelope ShredEnvelope Attend SetModality;
         // Only the facility that hosts a visit may record its progress, even if it did not book it.
         visit commitment: Arrive Discharge Fulfil NoShow Dispute ReleaseEnvelope CancelImported;
-        referral referral: TriageReferral AdvanceReferral RedirectReferral ReturnReferral;
-        referral referral: SetPathway;
+        referral referral: TriageReferral AdvanceReferral ReturnReferral SetPathway;
+        regulated_referral referral: RedirectReferral;
+        sent_referral referral: RecordCaseCall IssueCrewLink RevokeCrewLink;
+        regulation referral: AssignCase;
         consent consent: RevokeConsent CountersignConsent;
         consent_request request: AnswerConsentRequest;
         pending_justification justification: Justify;
         facility facility: Heartbeat PublishEnvelopeKey ReadList AddService Suspend Resume;
         case case: PutSummary;
         facility facility: PutRegistration RegisterOwnPatient PutOfflineDevice SettleOfflineEntry;
-        facility facility: SetEmergencyRate EditFacility AddReferralNote;
+        facility facility: SetEmergencyRate EditFacility AddReferralNote PutOnCall;
         consenting_person consent: DisputeConsent;
         calendar owner: PutCalendar;
         booking commitment: RecordCall AnswerLink;
@@ -151,13 +174,7 @@ pub(crate) fn accessed_resources(view: &View, op: &Operation) -> Result<Vec<Reso
         Operation::EndLogins(op) => vec![Resource::Login(op.author)],
         Operation::PutDisplayName(op) => vec![staff_resource(op.member)],
         care_operation!() => super::care::accessed_resources(view, op)?,
-
-        // The ledger itself checks who may sign a judicial order, and who manages an account.
-        Operation::EnterOrder(_) | Operation::CountersignOrder(_) | Operation::EndOrder(_)
-        | Operation::InviteAccount(_) | Operation::ReinviteAccount(_)
-        | Operation::SetAccountJob(_) | Operation::SetAccountPermissions(_)
-        | Operation::TakePermission(_) | Operation::EndTakenPermission(_)
-        | Operation::RevokeAccount(_) => Vec::new(),
+        self_checking_operation!() => Vec::new(),
         unowned_operation!() => vec![Resource::AllPeople],
     ))
 }
@@ -389,6 +406,24 @@ impl ResourceResolver<'_> {
     fn referral(&self, id: ReferralId) -> Result<Resource, Rejection> {
         let record = self.0.referral(id).ok_or_else(|| self.0.missing_referral_error(id))?;
         Ok(Resource::CareParties(CareParties::for_referral(self.0, record)))
+    }
+
+    /// Like `referral`, for what the regulator who has the case may do too.
+    fn regulated_referral(&self, id: ReferralId) -> Result<Resource, Rejection> {
+        let record = self.0.referral(id).ok_or_else(|| self.0.missing_referral_error(id))?;
+        let parties = CareParties::for_referral(self.0, record);
+        Ok(Resource::CareParties(parties.with_regulator(self.0, Some(record))))
+    }
+
+    /// Like `regulated_referral`, without the receiver.
+    fn sent_referral(&self, id: ReferralId) -> Result<Resource, Rejection> {
+        let record = self.0.referral(id).ok_or_else(|| self.0.missing_referral_error(id))?;
+        let parties = CareParties::for_sender(record);
+        Ok(Resource::CareParties(parties.with_regulator(self.0, Some(record))))
+    }
+
+    const fn regulation(&self, id: ReferralId) -> Result<Resource, Rejection> {
+        Ok(Resource::Regulation(id))
     }
 
     /// Returns the resources for a decision about a booking whose consent was withdrawn. Keeping

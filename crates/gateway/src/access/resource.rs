@@ -36,6 +36,8 @@ pub(crate) enum Resource {
     Feed(InstitutionCode),
     /// A booking, a referral or a consent.
     CareParties(CareParties),
+    /// A referral as one of the cases of a state's regulators.
+    Regulation(ReferralId),
     /// A booking that moves to another institution with its referral's notes or files.
     Diversion(CareParties),
     /// A person's prescription line, with the facilities that entered or supply it.
@@ -104,9 +106,9 @@ impl Resource {
             Self::Case(Case::OfCommitment { commitment }) => {
                 current(view.commitment(commitment)?.person?)
             }
-            Self::Case(Case::OfReferral { referral }) | Self::Note(referral, ..) => {
-                current(view.referral(referral)?.person?)
-            }
+            Self::Case(Case::OfReferral { referral })
+            | Self::Note(referral, ..)
+            | Self::Regulation(referral) => current(view.referral(referral)?.person?),
             Self::Facility(_)
             | Self::Place(_)
             | Self::Overcapacity
@@ -161,6 +163,8 @@ pub(crate) struct CareParties {
     /// Whether a citizen requested the referral. Such a referral is handled by the desks of the
     /// institution that covers the citizen.
     pub requested_by_patient: bool,
+    /// The regulator who has taken the case, for the calls that are open to them.
+    pub regulator: Option<Author>,
 }
 
 impl CareParties {
@@ -173,6 +177,7 @@ impl CareParties {
             author: record.author,
             facilities: facility.into_iter().chain(record.sender()).collect(),
             requested_by_patient: referral.is_some_and(is_requested_by_patient),
+            regulator: None,
         }
     }
 
@@ -196,6 +201,16 @@ impl CareParties {
             author: Some(record.author),
             facilities: facilities.collect(),
             requested_by_patient: is_requested_by_patient(record),
+            regulator: None,
+        }
+    }
+
+    /// Returns the parties that send a referral's patient.
+    pub fn for_sender(record: &Referral) -> Self {
+        Self {
+            author: Some(record.author),
+            facilities: record.managing_facility().into_iter().collect(),
+            ..Self::default()
         }
     }
 
@@ -211,6 +226,7 @@ impl CareParties {
                 .into_iter()
                 .collect(),
             requested_by_patient: false,
+            regulator: None,
         }
     }
 
@@ -222,7 +238,13 @@ impl CareParties {
             author: events.iter().find_map(|event| event.author),
             facilities: events.iter().filter_map(|event| event.facility).collect(),
             requested_by_patient: false,
+            regulator: None,
         }
+    }
+
+    /// Adds the regulator who has taken the case.
+    pub fn with_regulator(self, view: &View, record: Option<&Referral>) -> Self {
+        Self { regulator: record.and_then(|record| view.case_regulator(record)), ..self }
     }
 
     /// Adds the parties that may only read: the referral's origin, the facilities with an open

@@ -3,9 +3,9 @@
 use super::grounds::Ground::{
     self, Admitted, AdmittedUnidentified, AnyBasis, AnyDesk, AnyStaff, AskedByPatient,
     AtOwnCounter, Attending, Author, CaseAuthor, Consulted, Covers, DocumentBasis, Emergency,
-    Feeder, IndependentBasis, KnowsAllDetails, OpenQuestion, OwnInstitution, Performing,
-    PrescriptionBasis, RecentHandover, Registered, RegisteredByName, StateDesk, Treating,
-    WorksThere,
+    Feeder, HasCase, IndependentBasis, KnowsAllDetails, OpenQuestion, OwnInstitution, Performing,
+    PrescriptionBasis, RecentHandover, Registered, RegisteredByName, Regulates, StateDesk,
+    Treating, WorksThere,
 };
 use super::resource::Resource;
 use super::session::Assurance;
@@ -103,8 +103,16 @@ const REPRESENTATION: Rule = Rule {
 /// A booking, referral, study or consent.
 const CARE: Rule = Rule {
     citizens: Some(Assurance::Unverified),
-    staff: &[Author, WorksThere, Attending, AskedByPatient],
+    staff: &[Author, WorksThere, Attending, AskedByPatient, HasCase],
     nationwide: &[Role::Operator, Role::Auditor],
+    journal: Journal::After(Purpose::Booking),
+    ..CLOSED
+};
+
+/// Take a regulator's case, or search for its other destinations.
+const REGULATION: Rule = Rule {
+    staff: &[Regulates],
+    nationwide: &[Role::Operator],
     journal: Journal::After(Purpose::Booking),
     ..CLOSED
 };
@@ -205,7 +213,7 @@ const COPIES: Rule = Rule {
 
 /// Read a case's patient and summary.
 const CASE: Rule = Rule {
-    staff: &[Treating, Consulted, CaseAuthor, AtOwnCounter],
+    staff: &[Treating, HasCase, Consulted, CaseAuthor, AtOwnCounter, Regulates],
     is_encrypted: true,
     journal: Journal::Before(Purpose::Booking),
     ..CLOSED
@@ -213,7 +221,7 @@ const CASE: Rule = Rule {
 
 /// Read a referral's note.
 const NOTE: Rule = Rule {
-    staff: &[WorksThere, DocumentBasis, Emergency, OpenQuestion],
+    staff: &[WorksThere, DocumentBasis, Emergency, OpenQuestion, HasCase],
     is_encrypted: true,
     journal: Journal::Before(Purpose::ReferralDocuments),
     ..CLOSED
@@ -256,6 +264,7 @@ impl Rule {
             Resource::Identification(..) => &IDENTIFICATION,
             Resource::Representation(..) => &REPRESENTATION,
             Resource::CareParties(_) => &CARE,
+            Resource::Regulation(_) => &REGULATION,
             Resource::Diversion(_) => &DIVERSION,
             Resource::Line(..) => &LINE,
             Resource::LineRead(..) => &LINE_READ,
@@ -293,6 +302,7 @@ pub(super) const ALL: &[Rule] = &[
     IDENTIFICATION,
     REPRESENTATION,
     CARE,
+    REGULATION,
     DIVERSION,
     LINE,
     LINE_READ,

@@ -3,7 +3,7 @@
 use super::accounts::{AccountManager, staff_accounts};
 use super::messages::sign_in_codes;
 use super::{calendars, sign_in, staff};
-use crate::access::Authentication;
+use crate::access::{Authentication, Viewer};
 use crate::admission::{Admitted, CallContext};
 use crate::state::GatewayState;
 use api::convert::account::job_number;
@@ -121,6 +121,10 @@ fn caller(
     let job = context.author.and_then(|login| {
         gateway.replica.with_latest_view(|view| view.account_by_login(login).map(job_number))
     });
+    let regulated_state = gateway.replica.with_latest_view(|view| {
+        let viewer = Viewer::new(context, None, view, gateway.now(view)).ok()?;
+        Some(viewer.regulation_centre()?.1.clues.state().to_owned())
+    });
     let details_enabled = gateway.replica.with_latest_view(|view| view.stores_details());
     let messenger = gateway.settings.messenger.borrow().clone();
     v1::GetCallerResponse {
@@ -131,6 +135,7 @@ fn caller(
         manages_accounts: accounts_enabled && manager.is_some(),
         permissions_to_review,
         job: job.unwrap_or_default(),
+        regulated_state: regulated_state.unwrap_or_default(),
         author: context.author.map(request::author_message),
         facility: context.facility.map_or_else(String::new, |clues| format!("facilities/{clues}")),
         institution_code: institution.map_or_else(String::new, |code| code.to_string()),

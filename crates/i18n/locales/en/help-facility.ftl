@@ -48,3 +48,5 @@ help-facility-edit-address = The street address; empty to remove it
 help-facility-edit-capabilities = All capabilities, such as "ct; dialysis (mon-fri 8:00-20:00)"
 help-facility-edit-follow-catalogue = Let imports overwrite the earlier edits
 help-facility-resize = Set a ward's number of beds. A large increase awaits an operator's confirmation
+help-facility-regulate = Make a facility its state's regulation centre (CRUM)
+help-facility-regulate-end = End that, release its cases and delete its shift notes

@@ -48,3 +48,5 @@ help-facility-edit-address = Domicilio; vacío para quitarlo
 help-facility-edit-capabilities = Todas las capacidades, como "tomografía; diálisis (lun-vie 8:00-20:00)"
 help-facility-edit-follow-catalogue = Permite que las importaciones sustituyan lo que se editó antes
 help-facility-resize = Cambia el número de camas de una sala. Un aumento grande espera la confirmación de un operador
+help-facility-regulate = Designa a una unidad como centro regulador (CRUM) de su estado
+help-facility-regulate-end = Retira la designación, suelta sus casos y borra sus notas de turno

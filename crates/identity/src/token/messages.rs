@@ -4,7 +4,7 @@
 
 use super::Keys;
 use hmac::{Hmac, Mac};
-use ledger::model::{CommitmentId, LineId, Moment, PersonId};
+use ledger::model::{CommitmentId, LineId, Moment, PersonId, ReferralId, Revision};
 use sha2::Sha256;
 use subtle::ConstantTimeEq;
 
@@ -13,6 +13,9 @@ const LINK_DOMAIN: &[u8] = b"cupo message link\0";
 
 /// Domain separator for a link that is valid only while one phone gets its messages.
 const PHONE_LINK_DOMAIN: &[u8] = b"cupo message link for a phone\0";
+
+/// Domain separator for the signature of an on-call text's link or a crew's link.
+const TRANSFER_LINK_DOMAIN: &[u8] = b"cupo transfer link\0";
 
 /// Domain separator for the digits of a one-time code.
 const CODE_DOMAIN: &[u8] = b"cupo one-time code\0";
@@ -32,6 +35,15 @@ const PICKUP_DOMAIN: &[u8] = b"cupo pickup code\0";
 /// The signature of a link in a patient message. 96 bits are too many to guess through requests to
 /// the server, yet few enough to keep an SMS short.
 pub type LinkSignature = [u8; 12];
+
+/// What a link about a transfer lets its holder do.
+#[derive(Clone, Copy, Debug)]
+pub enum TransferLink {
+    /// Acknowledge the patient that the referral's text with this number announced.
+    Alert(u32),
+    /// Follow the transfer as the crew whose link this revision issued.
+    Crew(Revision),
+}
 
 impl Keys {
     /// Signs the link to a person's booking.
@@ -60,6 +72,24 @@ impl Keys {
         self.keys.iter().any(|(_, key)| {
             link_signature(key, booking, person, revoked, phone).ct_eq(signature).into()
         })
+    }
+
+    /// Signs a link about a referral's transfer.
+    #[must_use]
+    pub fn sign_transfer_link(&self, referral: ReferralId, link: TransferLink) -> LinkSignature {
+        transfer_signature(self.current_key(), referral, link)
+    }
+
+    /// Whether `signature` is valid for such a link, under any key.
+    #[must_use]
+    pub fn verify_transfer_link(
+        &self,
+        referral: ReferralId,
+        link: TransferLink,
+        signature: &[u8],
+    ) -> bool {
+        let mut expected = self.keys.iter().map(|(_, key)| transfer_signature(key, referral, link));
+        expected.any(|it| it.ct_eq(signature).into())
     }
 
     /// Derives a six-digit one-time code from the person and the ID of the request that asks for
@@ -119,6 +149,14 @@ fn link_signature(
 ) -> LinkSignature {
     let signature: LinkSignature = sign_record(key, LINK_DOMAIN, booking.0, person, revoked);
     phone.map_or(signature, |it| keyed_hash(key, PHONE_LINK_DOMAIN, &[&signature, it.as_bytes()]))
+}
+
+fn transfer_signature(key: &Hmac<Sha256>, id: ReferralId, link: TransferLink) -> LinkSignature {
+    let (kind, number) = match link {
+        TransferLink::Alert(text) => (1, text.into()),
+        TransferLink::Crew(issued) => (2, issued.0),
+    };
+    keyed_hash(key, TRANSFER_LINK_DOMAIN, &[&id.0.to_be_bytes(), &[kind], &number.to_be_bytes()])
 }
 
 fn pickup_code(

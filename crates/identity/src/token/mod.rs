@@ -4,6 +4,7 @@ mod file;
 mod messages;
 
 pub use file::KeyFile;
+pub use messages::TransferLink;
 
 use crate::error::KeysError;
 use crate::identifier::Identifier;

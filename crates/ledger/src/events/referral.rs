@@ -1,9 +1,9 @@
 //! Referral events, for watchers and for the journal.
 
 use crate::model::{
-    AddedField, Basis, CloseReason, CommitmentId, Decision, DeclineReason, Ending, FacilityId,
-    IncidentId, Moment, Need, NoteKind, OfferAnswer, OfferKind, Place, ReturnReason, ServiceId,
-    Stage, Suggestion, Triage,
+    AddedField, Author, Basis, CallParty, CallResult, CloseReason, CommitmentId, CrewChange,
+    Decision, DeclineReason, Ending, FacilityId, IncidentId, Moment, Need, NoteKind, OfferAnswer,
+    OfferKind, Place, ReturnReason, ServiceId, Stage, Suggestion, TextKind, TextStatus, Triage,
 };
 use alloc::sync::Arc;
 
@@ -166,6 +166,32 @@ pub enum ReferralEvent {
         /// Its purpose.
         kind: NoteKind,
     } = 40,
+    /// A regulator took, handed over or released the case.
+    CaseAssigned {
+        /// Who has it now.
+        regulator: Option<Author>,
+        /// Whether they took it themselves.
+        accepted: bool,
+    } = 50,
+    /// Staff recorded a call.
+    CallRecorded {
+        /// Who was called.
+        party: CallParty,
+        /// The result.
+        result: CallResult,
+    } = 51,
+    /// A text about the transfer is being sent, or has a result.
+    TextChanged {
+        /// Its purpose.
+        kind: TextKind,
+        /// Its new status.
+        status: TextStatus,
+    } = 52,
+    /// The crew's link changed, or the crew reported through it.
+    CrewChanged {
+        /// The change.
+        change: CrewChange,
+    } = 53,
 }
 
 impl ReferralEvent {
@@ -184,6 +210,10 @@ impl ReferralEvent {
             Self::Requested { .. }
             | Self::JoinedIncident { .. }
             | Self::NoteWritten { .. }
+            | Self::CaseAssigned { .. }
+            | Self::CallRecorded { .. }
+            | Self::TextChanged { .. }
+            | Self::CrewChanged { .. }
             | Self::Triaged { .. }
             | Self::Decided { .. }
             | Self::Offered { .. }

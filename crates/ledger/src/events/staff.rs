@@ -4,7 +4,7 @@
 use crate::limits::{OFFLINE_DEVICE_NAME_BYTES_MAX, REASON_BYTES_MAX};
 use crate::model::{
     AccountChange, AccountId, AccountProfile, Author, DisplayName, FacilityEdit, FacilityId,
-    FindingId, OfflineEntry, OfflineProblem, Permission, PermissionReason, Permissions,
+    FindingId, OfflineEntry, OfflineProblem, OnCall, Permission, PermissionReason, Permissions,
     ServiceCode, ServiceId, ServiceProfile, StaffMember, Text,
 };
 
@@ -103,5 +103,24 @@ pub enum StaffEvent {
         problem: Option<OfflineProblem>,
         /// Whether it is on the worklist.
         is_open: bool,
+    },
+    /// A facility became a regulation centre, or ceased to be one.
+    RegulationCentreSet {
+        /// The facility.
+        facility: FacilityId,
+        /// Whether it is one now.
+        enabled: bool,
+    },
+    /// A regulator added or removed a shift note.
+    ShiftNotesChanged {
+        /// The regulation centre.
+        facility: FacilityId,
+    },
+    /// A facility's on-call phones or ambulance entrance changed.
+    OnCallPut {
+        /// The facility.
+        facility: FacilityId,
+        /// The new values.
+        on_call: OnCall,
     },
 }

@@ -1,5 +1,6 @@
 //! Invariant of the directory that maps CLUES codes to facilities: each of a facility's codes
-//! resolves to that facility, and each entry points to a facility that has the code.
+//! resolves to that facility, and each entry points to a facility that has the code. The index of
+//! regulation centres also matches the facilities.
 
 use super::Violation;
 use crate::model::{FacilityId, FacilityStatus};
@@ -8,10 +9,13 @@ use crate::state::State;
 pub(super) fn check(state: &State) -> Option<Violation> {
     let mut codes = 0;
     for (number, facility) in state.facilities.iter_from(0) {
+        let id = FacilityId(u32::try_from(number).unwrap_or(u32::MAX));
+        if facility.regulation.0.is_some() != state.regulation_centres.contains(&id) {
+            return Some(Violation::DirectoryMismatch(facility.clues));
+        }
         if facility.status == FacilityStatus::Merged {
             continue;
         }
-        let id = FacilityId(u32::try_from(number).unwrap_or(u32::MAX));
         for clues in facility.aliases.iter().map(|a| a.clues).chain([facility.clues]) {
             codes += 1;
             if state.directory.get(&clues) != Some(&id) {

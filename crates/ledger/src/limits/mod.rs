@@ -3,6 +3,7 @@
 mod beds;
 mod care;
 mod changes;
+mod coordination;
 mod diversion;
 mod exchange;
 mod incidents;
@@ -16,6 +17,7 @@ mod staff;
 
 pub use beds::*;
 pub use changes::*;
+pub use coordination::*;
 pub use notes::*;
 pub use offline::*;
 pub use presence::*;

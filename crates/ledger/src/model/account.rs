@@ -39,11 +39,14 @@ pub enum Job {
     Administrator = 7,
     /// A director.
     Director = 8,
+    /// A physician or operator of a regulation centre.
+    #[level(Regulation)]
+    Regulator = 9,
 }
 
 numbered!(
     Job: Nurse, WardDoctor, ClinicDoctor, Receptionist, Pharmacist, Laboratory, Administrator,
-    Director
+    Director, Regulator
 );
 
 impl Job {
@@ -58,6 +61,7 @@ impl Job {
             Self::Laboratory => &[Booking, Clinical],
             Self::Administrator => &[Booking, Administration],
             Self::Director => &[Booking, Beds, Referring, Evacuation, Administration],
+            Self::Regulator => &[Booking, Clinical, Referring],
         }
     }
 }

@@ -55,6 +55,7 @@ pub use catalogue::clues::{Clues, CluesError};
 pub use catalogue::edit::{EditedFields, FacilityEdit};
 pub use catalogue::facility::{Alias, Facility, FacilityProfile, FacilityStatus, Level, Position};
 pub use catalogue::institution::{Holiday, Holidays, Institution, InstitutionCode};
+pub use catalogue::on_call::{OnCall, OnCallPhone, RegulationCentre, ShiftNote, StoredOnCall};
 pub use catalogue::presence::{OpenScreen, PresenceReport, PresenceSignal, PresenceState};
 pub use catalogue::service::{
     Acceptance, AgeGroup, BedArea, BedType, Intake, Service, ServiceClass, ServiceCode,
@@ -121,6 +122,10 @@ pub use prehashed::Prehashed;
 pub use recovery::{RecoveryAction, RecoveryItem, RecoveryReason, RecoverySubject};
 pub use referrals::acknowledgement::{Acknowledgement, WardReceipt};
 pub use referrals::alert::{BedAlert, DestinationWatch};
+pub use referrals::coordination::{
+    BookedBed, CallParty, CallResult, CaseAssignment, CaseCall, Coordination, Crew, CrewChange,
+    TextKind, TextStatus, TextTopic, TransferText,
+};
 pub use referrals::decision::{Decision, Excluded, ExcludedWard, ExcludedWards, RankedCandidate};
 pub use referrals::emergency_queue::{EmergencyQueue, QueueRule};
 pub use referrals::incident::{Incident, IncidentMember, IncidentProfile};

@@ -346,6 +346,28 @@ macro_rules! each_operation {
     643 RemoveAttachment: STAFF, Attachments;
     /// Move a file's key to a newer identity key.
     644 RewrapAttachment: ANY, Attachments;
+    /// Make a facility a regulation centre, or end that.
+    800 SetRegulationCentre: OPERATORS, Regulation;
+    /// Add a regulation centre's shift note.
+    801 AddShiftNote: STAFF, Regulation;
+    /// Remove a shift note.
+    802 RemoveShiftNote: STAFF, Regulation;
+    /// Take a case, hand it to a colleague, or release it.
+    803 AssignCase: STAFF, Regulation;
+    /// Record a call about a case.
+    804 RecordCaseCall: STAFF, Regulation;
+    /// Replace a facility's on-call phones and ambulance entrance.
+    805 PutOnCall: STAFF, Regulation;
+    /// Record a text about a transfer before it is sent.
+    806 StartText: ANY, Regulation;
+    /// Record the result of such a text.
+    807 RecordTextStatus: ANY, Regulation;
+    /// Issue a link for an ambulance crew.
+    808 IssueCrewLink: STAFF, Regulation;
+    /// Revoke that link.
+    809 RevokeCrewLink: STAFF, Regulation;
+    /// Record what the crew reports through it.
+    810 ReportTransfer: STAFF, Regulation;
     } };
 }
 

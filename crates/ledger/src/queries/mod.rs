@@ -4,6 +4,7 @@ mod accounts;
 mod care;
 mod changes;
 pub(crate) mod codes;
+mod coordination;
 pub(crate) mod details;
 mod emergency_queues;
 mod incidents;

@@ -2,7 +2,7 @@
 
 use crate::events::staff::StaffEvent;
 use crate::model::{AddedField, StaffMember};
-use crate::operations::{AddService, EditFacility, PutDisplayName, PutService};
+use crate::operations::{AddService, EditFacility, PutDisplayName, PutOnCall, PutService};
 use crate::state::ApplyContext;
 
 impl ApplyContext<'_> {
@@ -54,6 +54,14 @@ impl ApplyContext<'_> {
                 self.put_offline_entry(entry, problem, is_open);
                 true
             }
+            StaffEvent::RegulationCentreSet { facility, enabled } => {
+                self.set_regulation_centre(facility, enabled)
+            }
+            StaffEvent::OnCallPut { facility, on_call } => {
+                PutOnCall { facility, on_call, expected: AddedField(None) }.apply(self).is_ok()
+            }
+            // The event lacks the note.
+            StaffEvent::ShiftNotesChanged { .. } => false,
             // There is nothing to replay, because reviews are stored only in the journal.
             StaffEvent::FindingReviewed { .. } => true,
         }

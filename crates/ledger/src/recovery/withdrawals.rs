@@ -26,7 +26,8 @@ pub enum Withdrawal {
     /// A judicial order was ended.
     Order,
     /// A caller's tokens were revoked, or a staff account's invitation link, password or
-    /// authenticator app became invalid, or its job or permissions changed.
+    /// authenticator app became invalid, or its job or permissions changed. It also covers the end
+    /// of a regulation centre, and a change of on-call phones.
     Login,
     /// A person's authority to act for another was ended, shortened or changed to another kind.
     Representation,
@@ -131,13 +132,17 @@ impl Withdrawal {
                 Some(Self::Login)
             }
             StaffEvent::NamePut { name: None, .. } => Some(Self::PersonalData),
-            StaffEvent::OfflineDevicePut { name: None, .. } => Some(Self::Login),
+            StaffEvent::OfflineDevicePut { name: None, .. }
+            | StaffEvent::RegulationCentreSet { enabled: false, .. }
+            | StaffEvent::OnCallPut { .. } => Some(Self::Login),
             StaffEvent::NamePut { name: Some(_), .. }
             | StaffEvent::ServiceAdded { .. }
             | StaffEvent::FacilityEdited { .. }
             | StaffEvent::BedsStated { .. }
             | StaffEvent::OfflineDevicePut { name: Some(_), .. }
             | StaffEvent::OfflineEntryPut { .. }
+            | StaffEvent::RegulationCentreSet { enabled: true, .. }
+            | StaffEvent::ShiftNotesChanged { .. }
             | StaffEvent::PermissionTaken { .. }
             | StaffEvent::FindingReviewed { .. } => None,
         }
@@ -314,6 +319,10 @@ impl ApplyContext<'_> {
             EventKind::Staff(StaffEvent::OfflineDevicePut { facility, device, name: None }) => {
                 self.state.offline.put_device(*facility, *device, None);
             }
+            EventKind::Staff(
+                change @ (StaffEvent::RegulationCentreSet { enabled: false, .. }
+                | StaffEvent::OnCallPut { .. }),
+            ) => _ = self.replay_staff_event(change),
             EventKind::Staff(StaffEvent::NamePut { member, name: None }) => {
                 self.state.display_names.put(*member, None);
             }

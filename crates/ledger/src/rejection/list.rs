@@ -558,6 +558,14 @@ pub enum Rejection {
         /// The limit.
         1 one bound: Limit,
     },
+
+    // Regulation and transfers.
+    /// The caller is not a regulator, or not for that state.
+    800 NotRegulator,
+    /// Another regulator has taken or released the case since the caller read it.
+    801 CaseTaken,
+    /// The crew's link was revoked, or its transfer has ended.
+    802 UnknownTransferLink,
 }
     } };
 }

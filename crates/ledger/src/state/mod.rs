@@ -88,6 +88,8 @@ pub(crate) struct State {
     pub display_names: display_names::DisplayNames,
     pub accounts: accounts::Accounts,
     pub facilities: PersistentArray<Facility>,
+    /// The facilities that are regulation centres. Derived from the facilities.
+    pub regulation_centres: OrdSet<FacilityId>,
     /// Presence by facility ID. It changes too often to be part of a facility's record.
     pub presence: PersistentArray<PresenceState>,
     pub services: PersistentArray<Service, 1>,

@@ -133,6 +133,9 @@ impl Restorer {
         if let Some(due) = facility.next_resumption() {
             self.state.deadlines.insert((due, Timer::Suspension(id)));
         }
+        if facility.regulation.0.is_some() {
+            self.state.regulation_centres.insert(id);
+        }
         self.state.facilities.insert(number, facility);
         Ok(())
     }

@@ -6,10 +6,12 @@ mod pickup;
 mod result;
 #[cfg(test)]
 mod tests;
+mod transfer;
 
 pub use appointment::Announcement;
 pub use pickup::{Pickup, Reservation};
 pub use result::ResultNews;
+pub use transfer::TransferNews;
 
 use crate::limits::{
     FIRST_NAME_CHARS_MAX, INSTITUTION_CHARS_MAX, PLACE_CHARS_MAX, SMS_SEGMENTS_MAX,

@@ -15,6 +15,7 @@
 mod care;
 mod changes;
 mod command;
+mod coordination;
 mod details;
 mod diversion;
 mod error;

@@ -207,7 +207,8 @@ messages! {
     StreamReceipt { 1 one sequence, 2 one receipt }
     Facility {
         1 one clues, 2 one profile, 3 one status, 4 many aliases, 5 many services,
-        6 added envelope_keys, 10 added suspensions, 30 added emergency_rate, 31 added edited
+        6 added envelope_keys, 10 added suspensions, 30 added emergency_rate, 31 added edited,
+        40 added on_call, 41 added regulation
     }
     FacilityService { 1 one code, 2 one service }
     EnvelopeKeys { 1 many keys }

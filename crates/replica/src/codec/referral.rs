@@ -75,7 +75,8 @@ messages! {
         16 many offers,
         17 one last_offer, 18 many skipped_services, 19 maybe decision, 20 added known_at,
         21 added triaged_by, 22 added lost_ward, 23 added before_close, 30 added acknowledgement,
-        40 added member, 55 added notes, 70 added watch, 80 added unconfirmed_emergency
+        40 added member, 55 added notes, 70 added watch, 80 added unconfirmed_emergency,
+        90 added coordination
     }
     DestinationWatch { 1 one declared, 2 one was_suitable, 3 one was_in_time, 4 maybe next_review }
     ReferralTimes {
@@ -129,6 +130,10 @@ choices! {
         21 AcknowledgementOverdue { 1 one commitment },
         30 JoinedIncident { 1 one incident, 2 one number },
         40 NoteWritten { 1 one kind },
+        50 CaseAssigned { 1 maybe regulator, 2 one accepted },
+        51 CallRecorded { 1 one party, 2 one result },
+        52 TextChanged { 1 one kind, 2 one status },
+        53 CrewChanged { 1 one change },
     }
 }
 

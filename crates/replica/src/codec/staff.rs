@@ -64,6 +64,9 @@ choices! {
         9 BedsStated { 1 one service, 2 one beds, 3 one is_plausible },
         320 OfflineDevicePut { 1 one facility, 2 one device, 3 maybe name },
         321 OfflineEntryPut { 1 one entry, 2 maybe problem, 3 one is_open },
+        800 RegulationCentreSet { 1 one facility, 2 one enabled },
+        801 ShiftNotesChanged { 1 one facility },
+        802 OnCallPut { 1 one facility, 2 one on_call },
     }
 }
 

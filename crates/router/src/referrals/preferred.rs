@@ -135,6 +135,33 @@ pub fn find_new_destination(
     others.find(|row| u64::from(seconds(row)) < booked_seconds)
 }
 
+/// Returns the recommended other ward for a referral, and its alternatives. It includes the wards
+/// that have declined, which staff may call again. A redirect books at once, so it leaves out those
+/// for which the patient would first have to consent.
+#[must_use]
+pub fn find_redirect_options(
+    index: &ServiceIndex,
+    view: &View,
+    referral: &Referral,
+    now: Moment,
+) -> Vec<Candidate> {
+    let fresh = Referral {
+        stage: Stage::Searching,
+        skipped_services: view.destination(referral).into_iter().collect(),
+        decision: None,
+        ..referral.clone()
+    };
+    let without_consent = |mut query: Query| {
+        query.requester.request_consent = false;
+        query
+    };
+
+    let found = search_with(index, view, &fresh, now, &without_consent);
+    let mut options = found.map_or_else(Vec::new, |found| found.ranked);
+    options.retain(|option| !fresh.skipped_services.contains(&option.service));
+    options
+}
+
 /// Returns a ward of the referring facility that has a suitable free bed, unless the patient is
 /// already booked in a suitable ward there, or has departed for a bed that still awaits them. The
 /// ward is never farther than the destination. If the patient has a bed, the ward suits them as

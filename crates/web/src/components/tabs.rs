@@ -215,7 +215,7 @@ pub fn start_page(context: &RequestContext<'_>) -> &'static str {
 fn ward_tabs(job: Job, is_manager: bool, has_beds: bool) -> Vec<Tab> {
     use Tab::*;
     let mut tabs = match job {
-        Job::Unspecified => {
+        Job::Unspecified | Job::Regulator => {
             vec![Beds, Status, Patients, Day, Week, Calls, Hospital, Care, Inbox, Find]
         }
         Job::Nurse => vec![Beds, Patients, Status, Day],

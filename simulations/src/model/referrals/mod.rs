@@ -207,6 +207,7 @@ impl Model {
             known_at: operation.known_at,
             triaged_by: AddedField(None),
             unconfirmed_emergency: AddedField(None),
+            coordination: AddedField(None),
             lost_ward: AddedField(None),
             watch: AddedField(None),
             before_close: AddedField(None),

@@ -7,6 +7,7 @@ pub(crate) mod get;
 pub(crate) mod import;
 pub(crate) mod list;
 mod queue;
+mod regulate;
 mod road_times;
 mod template;
 
@@ -108,6 +109,8 @@ pub enum FacilityCommand {
     Reopen(FacilityOrService),
     #[command(about = localize(t!("help-facility-queue")))]
     Queue(queue::QueueArgs),
+    #[command(about = localize(t!("help-facility-regulate")))]
+    Regulate(regulate::RegulateArgs),
     #[command(about = localize(t!("care-help-preparation")))]
     Preparation {
         #[arg(value_parser = values::parse_clues, value_name = "CLUES",
@@ -180,6 +183,7 @@ pub async fn run(context: &Context, command: FacilityCommand) -> Result<Exit, Co
         }
         FacilityCommand::Reopen(target) => change::reopen(context, &target).await,
         FacilityCommand::Queue(args) => queue::run(context, &args).await,
+        FacilityCommand::Regulate(args) => regulate::run(context, &args).await,
         FacilityCommand::Preparation { clues, service, text } => {
             change::set_preparation(context, clues, &service, text).await
         }

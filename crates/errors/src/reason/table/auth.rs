@@ -78,6 +78,15 @@ rows! {
     310 UNKNOWN_LINK: NotFound, NotFound,
         t!("message-reason-unknown-link"),
         t!("message-reason-unknown-link-hint");
+    800 NOT_REGULATOR: PermissionDenied, Denied,
+        t!("regulation-reason-not-regulator"),
+        t!("regulation-reason-not-regulator-hint");
+    801 CASE_TAKEN: FailedPrecondition, Conflict,
+        t!("regulation-reason-case-taken"),
+        t!("regulation-reason-case-taken-hint");
+    802 UNKNOWN_TRANSFER_LINK: NotFound, NotFound,
+        t!("regulation-reason-unknown-link"),
+        t!("regulation-reason-unknown-link-hint");
     311 CODE_WRONG: FailedPrecondition, Denied,
         t!("message-reason-code-wrong"),
         t!("message-reason-code-wrong-hint"),

@@ -126,4 +126,8 @@ phrases! {
         t!("fact-bound-waiting-time");
     "bound" "visits":
         t!("fact-bound-visits");
+    "bound" "onCallPhones":
+        t!("regulation-bound-on-call-phones");
+    "bound" "shiftNotes":
+        t!("regulation-bound-shift-notes");
 }

@@ -109,7 +109,7 @@ pub(in crate::services) fn age_years(birth_date: &str, now: Moment) -> Option<u3
 
 impl GatewayState {
     /// Returns the keys that encrypt details.
-    pub(super) fn details_keys(&self) -> Result<Arc<Keys>, ApiError> {
+    pub(in crate::services) fn details_keys(&self) -> Result<Arc<Keys>, ApiError> {
         Ok(self.settings.identity_keys.get().ok_or(ErrorReason::IdentityKeysMissing)?)
     }
 }

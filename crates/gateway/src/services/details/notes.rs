@@ -49,7 +49,9 @@ pub(super) async fn get(
     let mut view = gateway.view_for_access_check(call, None).await?;
     loop {
         let record = view.referral(id).ok_or_else(|| referral_not_found(&view, id, &input.name))?;
-        let parties = CareParties::for_referral(&view, record).with_readers(&view, Some(record));
+        let parties = CareParties::for_referral(&view, record)
+            .with_readers(&view, Some(record))
+            .with_regulator(&view, Some(record));
         gateway.check_access(call, &view, &Resource::CareParties(parties))?;
         let mut response =
             v1::GetReferralNotesResponse { revision: view.revision().0, ..Default::default() };

@@ -6,6 +6,7 @@ use super::opt_outs;
 use super::pickups::Pickups;
 use super::replies::Replies;
 use super::results::Results;
+use super::transfers;
 use crate::json::CallbackHandler;
 use crate::limits::{CALLBACK_BYTES_MAX, CALLBACK_TIMEOUT};
 use crate::state::GatewayState;
@@ -118,6 +119,8 @@ impl Callbacks {
                 status => status,
             };
             Some(Operation::RecordReceipt(RecordReceipt { commitment, sequence, provider, status }))
+        } else if let Some(text) = id.strip_prefix(transfers::ID_PREFIX).and_then(parse_id) {
+            Some(transfers::receipt(text, status))
         } else if status == ReceiptStatus::Delivered {
             if let Some(message) = id.strip_prefix(Pickups::ID_PREFIX).and_then(parse_id) {
                 confirm::<Pickups>(gateway, message).await

@@ -2,7 +2,8 @@
 //!
 //! [`workers::messages`] decides which messages about appointments are due, and `transport` sends
 //! them to the `recipient`. `notices` sends those about medicines (`pickups`) and `results`.
-//! `callbacks` receives the providers' receipts and the patients' `replies`.
+//! `transfers` texts on-call staff and crews. `callbacks` receives the providers' receipts and the
+//! patients' `replies`.
 
 mod callbacks;
 pub(super) mod codes;
@@ -17,6 +18,7 @@ mod replies;
 mod reschedule;
 mod results;
 pub(super) mod sign_in_codes;
+mod transfers;
 mod transport;
 
 pub(crate) use callbacks::Callbacks;

@@ -3,7 +3,7 @@
 use super::pickups::Pickups;
 use super::recipient::Recipient;
 use super::results::Results;
-use super::{links, notices, opt_outs};
+use super::{links, notices, opt_outs, transfers};
 use crate::services::patient_zone::patient_zone;
 use crate::state::GatewayState;
 use api::v1::MessageKind;
@@ -34,7 +34,7 @@ pub(super) async fn run(gateway: Arc<GatewayState>) {
             let sweeps = &gateway.settings.message_sweeps;
             let pickups = notices::run::<Pickups>(&gateway, messenger, &sweeps.prescription_lines);
             let results = notices::run::<Results>(&gateway, messenger, &sweeps.results);
-            tokio::join!(appointments, pickups, results);
+            tokio::join!(transfers::run(&gateway, messenger), appointments, pickups, results);
         };
         tokio::select! {
             () = work => return,

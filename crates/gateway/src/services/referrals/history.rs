@@ -43,7 +43,8 @@ pub(crate) async fn page(
         || CareParties::from_events(&page.events),
         |referral| CareParties::for_referral(&view, referral),
     );
-    gateway.check_access(call, &view, &Resource::CareParties(care.with_readers(&view, record)))?;
+    let readers = care.with_readers(&view, record).with_regulator(&view, record);
+    gateway.check_access(call, &view, &Resource::CareParties(readers))?;
     gateway.record_listed_people(call, page.events.iter().filter_map(|event| event.kind.person()));
     let next = page.next.map(|token| audit::to_hex(&token.to_bytes()));
     Ok(v1::ListReferralHistoryResponse {

@@ -107,6 +107,7 @@ pub(crate) async fn list_referrals(
             item.offers = offers.map(|offer| referral_message::offer(&view, offer)).collect();
         }
     }
+    referrals.iter_mut().for_each(|item| hide_staff(call, item));
     if query.without_people {
         referrals.iter_mut().for_each(|item| item.person.clear());
     }
@@ -222,6 +223,13 @@ fn offers_to<'a>(
 
     offers.retain(|(_, record, _)| query.routine.is_none_or(|it| it == record.is_routine()));
     offers
+}
+
+/// Removes the names of staff for a citizen, who learns only those in their own access log.
+pub(super) fn hide_staff(call: &CallContext, referral: &mut v1::Referral) {
+    if call.caller.author.is_some_and(|author| author.role == Role::Citizen) {
+        referral.coordination = None;
+    }
 }
 
 /// Returns whether the caller may see a referral. Listings omit referrals for which this is false.

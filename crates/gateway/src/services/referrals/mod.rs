@@ -117,7 +117,9 @@ impl ReferralService for ReferralHandler {
             let view = self.0.read(&call, input.consistency.as_ref()).await?;
             let record =
                 view.referral(id).ok_or_else(|| referral_not_found(&view, id, &input.name))?;
-            let care = CareParties::for_referral(&view, record).with_readers(&view, Some(record));
+            let care = CareParties::for_referral(&view, record)
+                .with_readers(&view, Some(record))
+                .with_regulator(&view, Some(record));
             self.0.check_read(&call, &view, &Resource::CareParties(care))?;
             let mut referral = referral_message::full_message(&view, id, record);
             if let (Some(decision), Some(decision_message)) =
@@ -129,6 +131,7 @@ impl ReferralService for ReferralHandler {
                 list::is_visible(&self.0, &call, &view, other)
             });
             referral.own_ward = self.own_ward(&view, record).await;
+            list::hide_staff(&call, &mut referral);
             referral.stabilising_ward = self.stabilising_ward(&view, record).await;
             referral.plan = treatment_plan(&self.0, &view, id).await;
             referral.set_ward_fit(self.ward_fit(&view, record).await);

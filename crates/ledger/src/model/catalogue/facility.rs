@@ -4,6 +4,7 @@ use super::capability::{Capability, CapabilitySet, FacilityCapabilities};
 use super::clues::Clues;
 use super::edit::EditedFields;
 use super::institution::InstitutionCode;
+use super::on_call::{OnCall, RegulationCentre, StoredOnCall};
 use super::service::ServiceCode;
 use super::suspension::{Suspension, Suspensions};
 use crate::limits::{ADDRESS_BYTES_MAX, NAME_BYTES_MAX, TELEPHONE_BYTES_MAX, ZONE_BYTES_MAX};
@@ -165,6 +166,10 @@ pub struct Facility {
     pub emergency_rate: AddedField<u8>,
     /// The fields of its profile that were edited; unset if there are none.
     pub edited: AddedField<Arc<EditedFields>>,
+    /// Its on-call phones and ambulance entrance; unset if it never had any.
+    pub on_call: AddedField<Arc<StoredOnCall>>,
+    /// Set if it is a regulation centre.
+    pub regulation: AddedField<Arc<RegulationCentre>>,
 }
 
 impl Facility {
@@ -181,6 +186,12 @@ impl Facility {
         update.address.0.take_if(|_| edited.address.is_some());
         update.capabilities.0.take_if(|_| edited.capabilities.is_some());
         self.profile.with_update(&update)
+    }
+
+    /// Returns its on-call phones and ambulance entrance.
+    #[must_use]
+    pub fn on_call(&self) -> Option<&OnCall> {
+        self.on_call.0.as_ref().map(|stored| &stored.current)
     }
 
     /// Returns the suspensions whose timers have not fired, oldest first.

@@ -319,6 +319,8 @@ features! {
     PermissionReview = 12,
     /// A request without a legal basis is denied before it learns of a death.
     DeathPrivacy = 12,
+    /// Regulators take a state's cases, on-call phones are texted, and a crew has a link.
+    Regulation = 12,
 }
 
 impl Default for FeatureLevel {

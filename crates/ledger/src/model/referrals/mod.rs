@@ -2,6 +2,7 @@
 
 pub(crate) mod acknowledgement;
 pub(crate) mod alert;
+pub(crate) mod coordination;
 pub(crate) mod decision;
 pub(crate) mod emergency_queue;
 pub(crate) mod incident;

@@ -32,6 +32,7 @@
 
 use super::acknowledgement::Acknowledgement;
 use super::alert::DestinationWatch;
+use super::coordination::{BookedBed, CallParty, CallResult, Coordination, Crew, TransferText};
 use super::decision::Decision;
 use super::incident::{Incident, IncidentMember};
 use super::note::{ReferralNote, ReferralNotes};
@@ -125,6 +126,8 @@ pub struct Referral {
     pub notes: AddedField<Arc<ReferralNotes>>,
     /// What the booked bed is checked against.
     pub watch: AddedField<DestinationWatch>,
+    /// The regulator, calls, texts and crew; unset until there is one.
+    pub coordination: AddedField<Arc<Coordination>>,
 }
 
 /// The triage level that a rule set derives from a questionnaire. It can raise the urgency that a
@@ -251,6 +254,76 @@ impl Referral {
         if self.stage.is_on_the_way() { self.commitment } else { None }
     }
 
+    /// Returns the bed at which the patient is expected.
+    #[must_use]
+    pub fn expected_bed(&self) -> Option<BookedBed> {
+        let bed = BookedBed { booking: self.pending_booking()?, ward: self.acceptance()?.service };
+        self.awaits_bed().then_some(bed)
+    }
+
+    /// Whether it is a regulator's case: a bed that is urgent or untriaged, until the arrival.
+    #[must_use]
+    pub fn is_regulated(&self) -> bool {
+        self.awaits_bed() && self.urgency().is_none_or(|triage| triage <= Triage::Yellow)
+    }
+
+    /// Returns the crew that has a link.
+    #[must_use]
+    pub fn crew(&self) -> Option<&Crew> {
+        self.coordination.0.as_ref()?.crew.as_ref()
+    }
+
+    /// Whether the patient's bed has changed, and the crew has not confirmed the new one.
+    #[must_use]
+    pub fn awaits_crew_confirmation(&self) -> bool {
+        self.crew().zip(self.expected_bed()).is_some_and(|(crew, bed)| crew.known != bed)
+    }
+
+    /// Returns when the current ward or the crew said that they are unable, unless a later call to
+    /// the same party confirmed the bed.
+    #[must_use]
+    pub fn refusal_time(&self) -> Option<Moment> {
+        let calls = &self.coordination.0.as_ref()?.calls;
+        let last_decision = |party| {
+            calls.iter().rfind(|call| {
+                call.party == party
+                    && call.bed == self.expected_bed()
+                    && matches!(call.result, CallResult::Confirmed | CallResult::Unable)
+            })
+        };
+
+        [CallParty::Destination, CallParty::Crew]
+            .into_iter()
+            .filter_map(last_decision)
+            .find(|call| call.result == CallResult::Unable)
+            .map(|call| call.recorded)
+    }
+
+    /// Whether a ward has said on the telephone that it cannot receive the patient.
+    #[must_use]
+    pub fn was_unable(&self, ward: ServiceId) -> bool {
+        self.coordination.0.iter().flat_map(|it| &it.calls).any(|call| {
+            (call.party, call.result) == (CallParty::Destination, CallResult::Unable)
+                && call.bed.is_some_and(|bed| bed.ward == ward)
+        })
+    }
+
+    /// Returns the texts about the transfer, oldest first.
+    #[must_use]
+    pub fn texts(&self) -> &[TransferText] {
+        self.coordination.0.as_ref().map_or(&[], |coordination| &coordination.texts)
+    }
+
+    /// Returns the number of the next text about the transfer.
+    #[must_use]
+    pub fn next_text_number(&self) -> u32 {
+        self.texts().last().map_or(1, |text| text.number + 1)
+    }
+
+    pub(crate) fn coordination_mut(&mut self) -> &mut Coordination {
+        Arc::make_mut(self.coordination.0.get_or_insert_default())
+    }
+
     /// Returns the pathway's treatment for which a bed was offered or booked.
     #[must_use]
     pub fn treatment(&self) -> Option<Treatment> {
@@ -271,6 +344,14 @@ impl Referral {
     pub(crate) fn travel_seconds(&self, ward: Place) -> u64 {
         let mut rows = self.decision.iter().flat_map(|decision| &decision.rows);
         rows.find(|row| Place::Bed(row.service) == ward).map_or(0, |row| row.travel_seconds.into())
+    }
+
+    /// Returns the travel time from the start to the expected bed, if the last ranking has it.
+    #[must_use]
+    pub fn recorded_travel_seconds(&self) -> Option<u32> {
+        let ward = self.expected_bed()?.ward;
+        let row = self.decision.as_ref()?.rows.iter().find(|row| row.service == ward)?;
+        self.need.near.and(Some(row.travel_seconds))
     }
 
     /// Whether the ward has yet to acknowledge the patient.

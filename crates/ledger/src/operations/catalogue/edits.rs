@@ -6,7 +6,7 @@ use crate::state::ApplyContext;
 
 impl ApplyContext<'_> {
     /// Rejects an edit of an outdated copy of a record.
-    pub(super) fn check_unchanged(
+    pub(in crate::operations) fn check_unchanged(
         &self,
         expected: AddedField<ExpectedRevision>,
         changed: AddedField<Revision>,

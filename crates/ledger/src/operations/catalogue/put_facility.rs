@@ -165,6 +165,8 @@ impl PutFacility {
             envelope_keys: AddedField(None),
             suspensions: AddedField(None),
             emergency_rate: AddedField(None),
+            on_call: AddedField(None),
+            regulation: AddedField(None),
             edited: AddedField(None),
         }
     }

@@ -31,6 +31,8 @@ impl State {
         let account = self.accounts.iter_from((id, AccountId(0))).next();
         facility.edited.0.is_none()
             && facility.emergency_rate.0.is_none()
+            && facility.on_call.0.is_none()
+            && facility.regulation.0.is_none()
             && facility.envelope_keys().is_empty()
             && facility.services.iter().all(|(_, service)| self.is_service_unused(*service))
             && account.is_none_or(|(_, account)| account.profile.facility != id)

@@ -49,6 +49,13 @@ impl AdvanceReferral {
         if !context.may_manage_referral(referral, author) {
             return Err(Rejection::NotYours);
         }
+
+        self.advance(context)
+    }
+
+    /// Like [`Self::apply`], for a caller who is already authorised.
+    pub(crate) fn advance(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
+        let referral = context.state.referrals.find_open(self.referral)?;
         let stage_allows = match self.progress {
             Progress::TransportArranged { .. } => {
                 matches!(referral.stage, Stage::Accepted | Stage::TransportArranged)

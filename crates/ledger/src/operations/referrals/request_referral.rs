@@ -182,6 +182,7 @@ impl RequestReferral {
             known_at: self.known_at,
             triaged_by: AddedField(None),
             unconfirmed_emergency: AddedField(None),
+            coordination: AddedField(None),
             lost_ward: AddedField(None),
             watch: AddedField(None),
             before_close: AddedField(None),

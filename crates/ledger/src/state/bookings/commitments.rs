@@ -149,6 +149,7 @@ impl ApplyContext<'_> {
             });
         may_act_on_commitment(referral.author, Some(caller))
             || is_colleague
+            || self.state.case_regulator(referral) == Some(caller)
             || is_desk_for_citizen(referral.author, Some(caller))
             || self.is_own_record(referral.person)
     }

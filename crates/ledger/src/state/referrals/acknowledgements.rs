@@ -7,10 +7,7 @@
 //! bed to a later one, and the ward's silence says nothing about the bed.
 
 use crate::events::referral::ReferralEvent;
-use crate::model::{
-    Acknowledgement, ByTriage, CommitmentId, Feature, Moment, OfferAnswer, Referral, ReferralId,
-    ServiceId, Triage,
-};
+use crate::model::{Acknowledgement, ByTriage, Feature, Moment, Referral, ReferralId, Triage};
 use crate::state::{ApplyContext, State};
 
 /// The policy's rules for acknowledgements, at one time.
@@ -33,7 +30,7 @@ impl AcknowledgementRules {
 
     /// Returns the acknowledgement of a referral that has changed from `before` to `after`.
     pub(super) fn apply(&self, before: &Referral, after: &Referral) -> Option<Acknowledgement> {
-        let is_same_bed = Some(expected_bed(after)?) == expected_bed(before);
+        let is_same_bed = Some(after.expected_bed()?) == before.expected_bed();
         let urgency = after.urgency()?;
         let current = if is_same_bed { after.acknowledgement.0 } else { None };
         if is_same_bed && before.urgency() == Some(urgency) {
@@ -53,13 +50,6 @@ impl AcknowledgementRules {
             _ => Acknowledgement { requested: self.now, due, overdue: false, receipt: None },
         })
     }
-}
-
-/// Returns the booking and the ward at which a patient is expected.
-fn expected_bed(referral: &Referral) -> Option<(CommitmentId, ServiceId)> {
-    let booking = referral.pending_booking()?;
-    let offer = referral.offers.iter().find(|offer| offer.answer == OfferAnswer::Accepted)?;
-    referral.awaits_bed().then_some((booking, offer.service))
 }
 
 impl ApplyContext<'_> {

@@ -10,6 +10,8 @@ pub(crate) mod invitations;
 mod notes;
 pub(crate) mod offers;
 mod pathways;
+mod regulation;
+mod texts;
 pub(crate) mod transitions;
 mod watch;
 
@@ -50,6 +52,10 @@ pub(crate) struct Referrals {
     pub by_answering_service: OrdSet<(ServiceId, ReferralId)>,
     /// Open and closed referrals by incident.
     pub by_incident: OrdSet<(IncidentId, ReferralId)>,
+    /// The referrals for which [`Referral::is_regulated`] holds.
+    pub regulated: OrdSet<ReferralId>,
+    /// The referrals about which a text may be due or in flight.
+    pub texting: OrdSet<ReferralId>,
     pub notes: notes::NoteIndex,
 }
 
@@ -104,8 +110,14 @@ impl Referrals {
         if let Some(incident) = referral.incident() {
             set_index_membership(&mut self.by_incident, (incident.id, id), indexed);
         }
+        if texts::may_need_text(referral) {
+            set_index_membership(&mut self.texting, id, indexed);
+        }
         if !referral.stage.is_open() {
             return;
+        }
+        if referral.is_regulated() {
+            set_index_membership(&mut self.regulated, id, indexed);
         }
         if referral.stage == Stage::Searching {
             set_index_membership(
@@ -149,6 +161,8 @@ impl Referrals {
             && fresh.worklist == self.worklist
             && fresh.notes == self.notes
             && fresh.by_incident == self.by_incident
+            && fresh.regulated == self.regulated
+            && fresh.texting == self.texting
             && fresh.by_offered_service == self.by_offered_service
             && fresh.by_answering_service == self.by_answering_service
     }
@@ -226,6 +240,7 @@ impl State {
             if let Some(rules) = &rules {
                 referral.acknowledgement.0 = rules.apply(&before, referral);
             }
+            texts::mark_called_off(&before, referral);
             referral.deadline = referral.next_deadline(&timeouts);
             (result, referral.clone())
         });

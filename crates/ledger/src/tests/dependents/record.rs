@@ -69,6 +69,7 @@ columns!(State {
     // These concern no patient.
     moment revision incarnation level journal restorations catalogue_revision presence => [],
     display_names accounts revocations deadlines requests opt_outs replies => [],
+    regulation_centres => [],
 });
 
 columns!(Care {

@@ -3,6 +3,7 @@
 mod acknowledgements;
 mod ages;
 mod alerts;
+mod coordination;
 mod duplicates;
 mod identification;
 mod incidents;

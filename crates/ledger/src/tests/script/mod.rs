@@ -12,6 +12,7 @@
 
 mod care;
 mod clinics;
+mod coordination;
 mod outcomes;
 mod people;
 mod referrals;
@@ -127,7 +128,8 @@ impl Script {
         (moment, command)
     }
 
-    fn apply(&mut self, moment: Moment, command: Command) -> String {
+    /// Applies a command, and returns its outcome as the tables write it.
+    pub fn apply(&mut self, moment: Moment, command: Command) -> String {
         // Fire the due timers with a separate tick first, so that their effects are not mistaken
         // for changes made by a rejected command.
         self.ledger.apply(
@@ -334,6 +336,7 @@ impl Script {
             }),
             verb => people::operation(words, options)
                 .or_else(|| referrals::operation(self, words, options))
+                .or_else(|| coordination::operation(self, words, options))
                 .or_else(|| care::operation(self, words, options))
                 .or_else(|| clinics::operation(self, words, options))
                 .unwrap_or_else(|| panic!("unknown verb: {verb}")),

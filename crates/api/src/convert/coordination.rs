@@ -1,0 +1,200 @@
+//! Conversion of regulators' cases, on-call phones and crews.
+
+use crate::convert::details::normalize_phone;
+use crate::convert::staff::parse_visible_text;
+use crate::convert::{pathway, place, request};
+use crate::input::{FieldError, InputError, Problem};
+use crate::validate::{check_max_count, parse_enum};
+use crate::{names, time, v1};
+use i18n::t;
+use ledger::View;
+use ledger::limits::{ON_CALL_PHONES_MAX, PHONE_BYTES_MAX};
+use ledger::model::{
+    Author, CallParty, CallResult, CaseCall, Crew, FacilityId, OnCall, OnCallPhone, Referral,
+    ServiceId, StaffMember, Text, TransferText,
+};
+use ledger::operations::{PutOnCall, RecordCaseCall};
+
+/// Converts what is known of a referral's regulator, calls, texts and crew.
+pub(crate) fn message(view: &View, referral: &Referral) -> Option<v1::Coordination> {
+    let stored = referral.coordination.0.as_ref()?;
+    let assignment = view.case_assignment(referral).map(|it| v1::CaseAssignment {
+        regulator: Some(staff_contact(view, it.regulator)),
+        centre: facility_contact(view, it.centre),
+        assign_time: time::timestamp(it.since),
+        accepted: it.accepted,
+    });
+
+    Some(v1::Coordination {
+        assignment,
+        calls: stored.calls.iter().map(|call| call_message(view, call)).collect(),
+        texts: referral.current_texts().map(text_message).collect(),
+        crew: referral.crew().map(|crew| crew_message(referral, crew)),
+    })
+}
+
+fn call_message(view: &View, call: &CaseCall) -> v1::CaseCall {
+    let called = call.bed.filter(|_| call.party == CallParty::Destination);
+    v1::CaseCall {
+        caller: Some(staff_contact(view, call.author)),
+        party: call.party as i32,
+        result: call.result as i32,
+        record_time: time::timestamp(call.recorded),
+        facility: called.and_then(|bed| hospital_contact(view, bed.ward)),
+    }
+}
+
+fn text_message(text: &TransferText) -> v1::TransferText {
+    v1::TransferText {
+        kind: text.topic.kind as i32,
+        recipient: text.topic.phone.as_ref().map_or_else(String::new, |it| it.label.to_string()),
+        status: text.status as i32,
+        send_time: time::timestamp(text.started),
+    }
+}
+
+/// Converts a crew. What it reported about an earlier destination is left out.
+#[must_use]
+pub fn crew_message(referral: &Referral, crew: &Crew) -> v1::Crew {
+    let unconfirmed = referral.awaits_crew_confirmation();
+    v1::Crew {
+        unit: crew.unit.to_string(),
+        issue_time: time::timestamp(crew.issued),
+        unconfirmed,
+        confirm_time: crew.confirmed.filter(|_| !unconfirmed).and_then(time::timestamp),
+        depart_time: crew.departed.and_then(time::timestamp),
+        delayed: crew.delayed && !unconfirmed,
+        door_time: crew.at_door.filter(|_| !unconfirmed).and_then(time::timestamp),
+    }
+}
+
+/// Returns a login with its display name.
+#[must_use]
+pub fn staff_contact(view: &View, login: Author) -> v1::StaffContact {
+    let name = view.display_name(StaffMember::Login { author: login });
+    v1::StaffContact {
+        login: Some(request::author_message(login)),
+        display_name: name.map_or_else(String::new, |name| name.text.to_string()),
+    }
+}
+
+/// Returns how to find and call a facility, or the one that it was merged into.
+#[must_use]
+pub fn facility_contact(view: &View, id: FacilityId) -> Option<v1::FacilityContact> {
+    let id = view.surviving_facility(id);
+    let facility = view.facility(id)?;
+    let profile = &facility.profile;
+    Some(v1::FacilityContact {
+        name: names::facility_name(view, id),
+        display_name: profile.name.to_string(),
+        telephone: profile.telephone.0.as_ref().map_or_else(String::new, ToString::to_string),
+        address: profile.address.0.as_ref().map_or_else(String::new, ToString::to_string),
+        position: Some(place::position_message(profile.position)),
+        entrance: facility.on_call().map_or_else(String::new, |it| it.entrance.to_string()),
+        time_zone: profile.zone.to_string(),
+    })
+}
+
+/// Returns how to find and call a ward's hospital.
+#[must_use]
+pub fn hospital_contact(view: &View, ward: ServiceId) -> Option<v1::FacilityContact> {
+    facility_contact(view, view.service(ward)?.facility)
+}
+
+/// Converts a facility's on-call phones and entrance.
+#[must_use]
+pub fn on_call_message(view: &View, on_call: &OnCall) -> v1::OnCall {
+    let phones = on_call.phones.iter().map(|phone| v1::OnCallPhone {
+        label: phone.label.to_string(),
+        number: phone.number.to_string(),
+        ward: phone.ward.map_or_else(String::new, |ward| names::service_name(view, ward)),
+        pathway: phone.pathway.map_or(0, |pathway| pathway as i32),
+    });
+    v1::OnCall { phones: phones.collect(), entrance: on_call.entrance.to_string() }
+}
+
+/// Parses a mobile number into E.164 form.
+///
+/// # Errors
+/// Fails if it is not a phone number.
+pub fn parse_number(field: &str, input: &str) -> Result<Text<PHONE_BYTES_MAX>, FieldError> {
+    let malformed = || Problem::MalformedValue(t!("regulation-problem-number").into());
+    normalize_phone(input.trim())
+        .and_then(|number| Text::new(&number).ok())
+        .ok_or_else(|| FieldError::new(field, malformed()))
+}
+
+/// Parses a request to replace a facility's on-call phones.
+///
+/// # Errors
+/// Fails if a field is invalid, or a facility or ward is unknown.
+pub fn parse_on_call(view: &View, input: &v1::PutOnCallRequest) -> Result<PutOnCall, InputError> {
+    let facility = names::facility(view, "name", &input.name)?;
+    let missing = || FieldError::new("on_call", Problem::Missing);
+    let v1::OnCall { phones, entrance } = input.on_call.as_ref().ok_or_else(missing)?;
+    check_max_count("on_call.phones", phones.len(), ON_CALL_PHONES_MAX)?;
+
+    let phones = phones.iter().enumerate().map(|(index, phone)| {
+        parse_phone(view, facility, &format!("on_call.phones[{index}]"), phone)
+    });
+    let on_call = OnCall {
+        phones: phones.collect::<Result<_, _>>()?,
+        entrance: parse_visible_text("on_call.entrance", entrance)?,
+    };
+    let expected = request::expected_revision(view, input.expected_revision);
+    Ok(PutOnCall { facility, on_call, expected })
+}
+
+fn parse_phone(
+    view: &View,
+    facility: FacilityId,
+    parent: &str,
+    input: &v1::OnCallPhone,
+) -> Result<OnCallPhone, InputError> {
+    let field = |name| format!("{parent}.{name}");
+    let label = parse_visible_text(&field("label"), &input.label)?;
+    if label.is_empty() {
+        return Err(FieldError::new(&field("label"), Problem::Missing).into());
+    }
+
+    let ward = (!input.ward.is_empty())
+        .then(|| names::service(view, &field("ward"), &input.ward))
+        .transpose()?;
+    let service = ward.and_then(|ward| view.service(ward));
+    if service.is_some_and(|it| it.facility != facility || !it.profile.kind.is_bed()) {
+        return Err(FieldError::inconsistent(&field("ward"), t!("regulation-problem-ward")).into());
+    }
+
+    Ok(OnCallPhone {
+        label,
+        number: parse_number(&field("number"), &input.number)?,
+        ward,
+        pathway: pathway::parse_optional(input.pathway).map_err(|error| error.within(parent))?,
+    })
+}
+
+/// Parses a request to record a call.
+///
+/// # Errors
+/// Fails if a field is invalid, or does not go with the party that was called.
+pub fn parse_call(input: &v1::RecordCaseCallRequest) -> Result<RecordCaseCall, FieldError> {
+    let party = parse_enum("party", input.party, CallParty::from_number)?;
+    let result = parse_enum("result", input.result, CallResult::from_number)?;
+    let is_decision = matches!(result, CallResult::Confirmed | CallResult::Unable);
+    if party == CallParty::Origin && is_decision {
+        return Err(FieldError::inconsistent("result", t!("regulation-problem-origin-result")));
+    }
+
+    // A crew can be called while its patient has no bed.
+    let needs_booking = party == CallParty::Destination || is_decision;
+    let booking = (needs_booking || !input.booking.is_empty())
+        .then(|| names::commitment("booking", &input.booking))
+        .transpose()?;
+    Ok(RecordCaseCall {
+        referral: names::referral("name", &input.name)?,
+        party,
+        result,
+        booking,
+        urgency: request::parse_triage("urgency", input.urgency)?,
+    })
+}

@@ -1,0 +1,122 @@
+//! The page behind an on-call text, and its button.
+
+use super::links::resolve_alert;
+use crate::admission::CallContext;
+use crate::errors::ApiError;
+use crate::state::GatewayState;
+use api::convert::{coordination, request, service};
+use api::v1::get_alert_response::State;
+use api::{FieldError, Problem, time, v1};
+use ledger::model::{
+    AddedField, Author, BookedBed, CallerContext, Referral, ReferralId, Role, Stage,
+};
+use ledger::operations::AcknowledgeReferral;
+use ledger::{Command, Operation, Outcome, Rejection, View};
+use replica::Consistency;
+
+/// The author that the journal records for an acknowledgement through a link.
+const ON_CALL_AUTHOR: Author = Author { principal: 0, role: Role::Facility };
+
+/// An alert as it stands now.
+struct Alert<'a> {
+    id: ReferralId,
+    referral: &'a Referral,
+    bed: BookedBed,
+    /// The patients whom it covers, and whom nobody has acknowledged.
+    awaited: Vec<(ReferralId, &'a Referral)>,
+}
+
+impl<'a> Alert<'a> {
+    fn resolve(gateway: &GatewayState, view: &'a View, token: &str) -> Result<Self, ApiError> {
+        let (id, referral, text) = resolve_alert(gateway, view, token)?;
+        let bed = text.topic.bed.ok_or(Rejection::UnknownTransferLink)?;
+        let awaited = view.alerted_patients(id, referral, bed).collect();
+        Ok(Self { id, referral, bed, awaited })
+    }
+
+    fn state(&self) -> State {
+        let is_this_ward = self.referral.acceptance().is_some_and(|it| it.service == self.bed.ward);
+        match self.referral.stage {
+            _ if !self.awaited.is_empty() => State::Pending,
+            Stage::Arrived | Stage::Admitted if is_this_ward => State::Arrived,
+            stage if !is_this_ward || !stage.is_on_the_way() => State::NotComing,
+            _ if self.referral.acknowledgement.0.is_some() => State::Acknowledged,
+            _ => State::NotEmergency,
+        }
+    }
+}
+
+pub(super) async fn get(
+    gateway: &GatewayState,
+    call: &CallContext,
+    input: &v1::GetAlertRequest,
+) -> Result<v1::GetAlertResponse, ApiError> {
+    let view = gateway.replica.read(Consistency::Linearizable, call.deadline).await?;
+    let alert = Alert::resolve(gateway, &view, &input.token)?;
+    let response = v1::GetAlertResponse {
+        state: alert.state().into(),
+        referral_id: alert.id.0,
+        facility: coordination::hospital_contact(&view, alert.bed.ward),
+        revision: view.revision().0,
+        ..Default::default()
+    };
+    if alert.state() == State::NotComing {
+        return Ok(response);
+    }
+
+    let most_urgent = alert.awaited.iter().map(|(_, it)| *it).min_by_key(|it| it.urgency());
+    let shown = most_urgent.unwrap_or(alert.referral);
+    Ok(v1::GetAlertResponse {
+        urgency: shown.urgency().map_or(0, |triage| triage as i32),
+        pathway: shown.need.pathway.0.map_or(0, |pathway| pathway as i32),
+        ward_kind: view.service(alert.bed.ward).map(|it| service::kind_message(it.profile.kind)),
+        origin: shown.managing_facility().and_then(|id| coordination::facility_contact(&view, id)),
+        announced_time: time::timestamp(shown.announced_arrival),
+        patient_count: alert.awaited.len() as u32,
+        ..response
+    })
+}
+
+pub(super) async fn acknowledge(
+    gateway: &GatewayState,
+    call: &CallContext,
+    input: &v1::AcknowledgeAlertRequest,
+) -> Result<v1::ChangeResponse, ApiError> {
+    request::parse_uuid("request_id", &input.request_id)?;
+    let seen = request::parse_triage("urgency", input.urgency)?
+        .ok_or_else(|| FieldError::new("urgency", Problem::Missing))?;
+    let view = gateway.replica.read(Consistency::Linearizable, call.deadline).await?;
+    let alert = Alert::resolve(gateway, &view, &input.token)?;
+
+    let is_worse = alert.awaited.len() > input.patient_count as usize
+        || alert.awaited.iter().any(|(_, it)| it.urgency() < Some(seen));
+    if is_worse || alert.state() == State::NotComing {
+        return Err(Rejection::ReferralMoved { round: alert.referral.round }.into());
+    }
+    if alert.awaited.is_empty() {
+        return Ok(v1::ChangeResponse { revision: view.revision().0, ..Default::default() });
+    }
+
+    // An acknowledgement is idempotent, so the commands need no request ID.
+    let ward = alert.bed.ward;
+    let facility = AddedField(view.service(ward).map(|service| service.facility));
+    let commands = alert.awaited.iter().map(|&(referral, _)| {
+        let urgency = Some(seen);
+        let operation = AcknowledgeReferral { referral, ward, urgency, by_telephone: false };
+        Command {
+            author: Some(ON_CALL_AUTHOR),
+            caller: CallerContext { facility, ..CallerContext::NONE },
+            not_after: call.not_after,
+            ..Command::without_request_id(Operation::AcknowledgeReferral(operation))
+        }
+    });
+
+    let mut revision = view.revision();
+    for applied in gateway.replica.propose(commands.collect(), call.deadline).await? {
+        if let Outcome::Rejected(rejection) = applied.outcome {
+            return Err(rejection.into());
+        }
+        revision = applied.revision;
+    }
+    Ok(v1::ChangeResponse { revision: revision.0, ..Default::default() })
+}

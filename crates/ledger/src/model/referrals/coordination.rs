@@ -1,0 +1,228 @@
+//! What the regulator, the on-call staff and the ambulance crew have done about a transfer.
+//!
+//! None of it describes the patient, so a merge or an erasure leaves it alone. It ends with its
+//! referral.
+
+use crate::limits::{CREW_UNIT_BYTES_MAX, PHONE_BYTES_MAX};
+use crate::model::catalogue::on_call::OnCallPhone;
+use crate::model::cluster::author::Author;
+use crate::model::ids::{CommitmentId, FacilityId, ServiceId};
+use crate::model::moment::{Moment, Revision};
+use crate::model::numbered::numbered;
+use crate::model::text::Text;
+use alloc::vec::Vec;
+
+/// The people who work on a referral for a bed.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Digestible)]
+pub struct Coordination {
+    /// The regulator who has the case.
+    pub assignment: Option<CaseAssignment>,
+    /// The latest calls, oldest first.
+    pub calls: Vec<CaseCall>,
+    /// The latest texts, oldest first.
+    pub texts: Vec<TransferText>,
+    /// The crew that has a link.
+    pub crew: Option<Crew>,
+}
+
+/// A regulator's charge of a case.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Digestible)]
+pub struct CaseAssignment {
+    /// The regulator.
+    pub regulator: Author,
+    /// Their regulation centre.
+    pub centre: FacilityId,
+    /// When they took the case, or it was handed to them.
+    pub since: Moment,
+    /// Whether they have taken it. A colleague may hand a case to someone who has gone home.
+    pub accepted: bool,
+}
+
+/// A telephone or radio call about a case.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Digestible)]
+pub struct CaseCall {
+    /// Who called.
+    pub author: Author,
+    /// When it was recorded.
+    pub recorded: Moment,
+    /// Who was called.
+    pub party: CallParty,
+    /// The result.
+    pub result: CallResult,
+    /// The bed that it was about; `None` for a call to the origin.
+    pub bed: Option<BookedBed>,
+}
+
+/// A referral's bed at one time.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Digestible, RequiredLevel)]
+pub struct BookedBed {
+    /// The booking. Every redirect makes a new one, even back to an earlier ward.
+    pub booking: CommitmentId,
+    /// Its ward.
+    pub ward: ServiceId,
+}
+
+/// Who was called. The numbers match the public `CallParty`.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Digestible, RequiredLevel)]
+#[repr(u8)]
+pub enum CallParty {
+    /// The referring facility.
+    Origin = 1,
+    /// The hospital that has the patient's bed.
+    Destination = 2,
+    /// The ambulance crew.
+    Crew = 3,
+}
+
+numbered!(CallParty: Origin, Destination, Crew);
+
+/// The result of a call. The numbers match the public `CallResult`.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Digestible, RequiredLevel)]
+#[repr(u8)]
+pub enum CallResult {
+    /// Nobody answered.
+    NoAnswer = 1,
+    /// Someone answered, and nothing was decided.
+    Spoke = 2,
+    /// The ward expects the patient, or the crew is going there.
+    Confirmed = 3,
+    /// The ward cannot receive the patient, or the crew cannot go there.
+    Unable = 4,
+}
+
+numbered!(CallResult: NoAnswer, Spoke, Confirmed, Unable);
+
+/// An SMS about a transfer. It is recorded before it is sent, so that no later leader repeats it.
+#[derive(Clone, Debug, PartialEq, Eq, Digestible)]
+pub struct TransferText {
+    /// Its number within the referral, from 1.
+    pub number: u32,
+    /// What it says, and to whom.
+    pub topic: TextTopic,
+    /// When the leader started to send it.
+    pub started: Moment,
+    /// Its state.
+    pub status: TextStatus,
+}
+
+/// What a text says, and to whom.
+#[derive(Clone, Debug, PartialEq, Eq, Digestible, RequiredLevel)]
+pub struct TextTopic {
+    /// Its purpose.
+    pub kind: TextKind,
+    /// The bed that it announces; `None` if it says that there is none.
+    pub bed: Option<BookedBed>,
+    /// When the ward was asked to acknowledge, or the crew's link was issued.
+    pub since: Moment,
+    /// The on-call phone; `None` for the crew.
+    pub phone: Option<OnCallPhone>,
+}
+
+/// The purpose of a text. The numbers match the public `TransferText.Kind`.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Digestible, RequiredLevel)]
+#[repr(u8)]
+pub enum TextKind {
+    /// It asks an on-call phone to acknowledge the patient.
+    OnCall = 1,
+    /// It tells a regulation centre that the ward has not.
+    Regulator = 2,
+    /// It gives the crew their link.
+    CrewLink = 3,
+    /// It gives the crew a new destination.
+    CrewRedirect = 4,
+    /// It tells the crew that the patient has lost their bed.
+    CrewNoBed = 5,
+    /// It tells the crew that the transfer was called off.
+    CrewCalledOff = 6,
+}
+
+numbered!(TextKind: OnCall, Regulator, CrewLink, CrewRedirect, CrewNoBed, CrewCalledOff);
+
+impl TextKind {
+    /// Whether the text goes to the crew.
+    #[must_use]
+    pub const fn is_for_crew(self) -> bool {
+        !matches!(self, Self::OnCall | Self::Regulator)
+    }
+}
+
+/// The state of a text. The numbers match the public `TransferText.Status`.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Digestible, RequiredLevel)]
+#[repr(u8)]
+pub enum TextStatus {
+    /// The leader is sending it.
+    Sending = 1,
+    /// A provider accepted it.
+    Accepted = 2,
+    /// It reached the phone.
+    Delivered = 3,
+    /// It was not sent, or did not reach the phone.
+    Failed = 4,
+    /// No result was reported in time, so it may or may not have been sent.
+    Unknown = 5,
+}
+
+numbered!(TextStatus: Sending, Accepted, Delivered, Failed, Unknown);
+
+impl TextStatus {
+    /// Whether it says more than `current`. A receipt can overtake the provider's response.
+    #[must_use]
+    pub const fn supersedes(self, current: Self) -> bool {
+        self.certainty() > current.certainty()
+    }
+
+    const fn certainty(self) -> u8 {
+        match self {
+            Self::Sending => 0,
+            Self::Unknown => 1,
+            Self::Accepted => 2,
+            Self::Failed => 3,
+            Self::Delivered => 4,
+        }
+    }
+}
+
+/// An ambulance crew that has a link to the transfer.
+#[derive(Clone, Debug, PartialEq, Eq, Digestible)]
+pub struct Crew {
+    /// The revision that issued the link. The link's signature covers it.
+    pub link: Revision,
+    /// When the link was issued.
+    pub issued: Moment,
+    /// The ambulance's name; may be empty.
+    pub unit: Text<CREW_UNIT_BYTES_MAX>,
+    /// The crew's number, encrypted; empty for none.
+    pub phone: Text<PHONE_BYTES_MAX>,
+    /// The bed for which the link was issued, or that the crew last confirmed.
+    pub known: BookedBed,
+    /// When the crew last confirmed a new bed.
+    pub confirmed: Option<Moment>,
+    /// When the crew reported their departure.
+    pub departed: Option<Moment>,
+    /// Whether they reported a delay on the way to the known bed.
+    pub delayed: bool,
+    /// When they reached the door of the known bed's hospital.
+    pub at_door: Option<Moment>,
+    /// Whether the referral was closed before the arrival.
+    pub called_off: bool,
+}
+
+/// A change to a crew. Departures are stages of the referral, and have their own event.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Digestible)]
+#[repr(u8)]
+pub enum CrewChange {
+    /// Staff issued a link.
+    Issued = 1,
+    /// Staff revoked the link.
+    Revoked = 2,
+    /// The crew confirmed a new destination.
+    Confirmed = 3,
+    /// The crew reported a delay.
+    Delayed = 4,
+    /// The crew is at the door.
+    AtDoor = 5,
+    /// The crew took that back.
+    NotAtDoor = 6,
+}
+
+numbered!(CrewChange: Issued, Revoked, Confirmed, Delayed, AtDoor, NotAtDoor);
