@@ -49,12 +49,10 @@ async function expectAlerts(operator, facility) {
   await expectOneScreen(page, "#alerts");
 
   await operator.open(`/web/operator/?state=${facility.split("/")[1].slice(0, 2)}`);
-  await operator.expectText(
-    /sin «Enterado» [1-9].*Rojo.*Evacuación.*edificio cerrado.*\d cerrado.*\d incidente/,
-    "operations-state-alerts",
-  );
-  assert.ok(await page.locator('#calls a[href^="tel:"]').count());
-  await expectOneScreen(page, "#map");
+  await operator.expectText(/suspendidos?.*(Evacuación|incidentes).*Rojo.*Sin «Enterado»/);
+  await operator.activate(/\d/, "#cases tbody");
+  await operator.expectText("Necesita", "operations-state-alerts");
+  assert.ok(await page.locator('#selected a[href^="tel:"]').count());
 }
 
 /** @type {Record<string, (fixture: Fixture) => Promise<void>>} */

@@ -80,10 +80,14 @@ export const operatorTasks = {
     await operator.expectText("Todo el país · Hospitalización", "operations-country");
     assert.match(await operator.download("Descargar cifras"), /^SR,Sonora,hospitalización,\d+,/m);
     await operator.activate("Sonora", "#beds");
-    await operator.expectText("Sonora, ahora", "operations-state-map");
+    await operator.expectText("Sonora, ahora", "operations-state-cases");
     const { hospitals } = await demo.call("operator", "occupancy?region=SR&allAreas=true");
-    const markers = operator.page.locator('#map a[href*="hospital="]');
-    assert.equal(await markers.count(), hospitals.length);
+    await operator.activate("Hospitales", "#views");
+    await operator.expectText("UCI adultos", "operations-state-board");
+    assert.equal(
+      await operator.page.locator("#board tbody a[href*=hospital]").count(),
+      hospitals.length,
+    );
     await operator.activate("Hospitales y cifras");
     await operator.expectText(
       /Sonora · Hospitalización.*80\s% de probabilidad/,

@@ -135,6 +135,9 @@ pub const REFERRAL_HISTORY_TIMEOUT: Duration = Duration::from_millis(750);
 /// The minimum interval between updates of a live screen.
 pub const LIVE_UPDATE_INTERVAL: Duration = Duration::from_millis(500);
 
+/// What the regulator's console adds to that interval, because each update reads all of its cases.
+pub const LIVE_CONSOLE_PAUSE: Duration = Duration::from_millis(1_500);
+
 /// The keep-alive interval of an idle event stream. The page's script, `live.js`, reports an outage
 /// after two and a half intervals without an event.
 pub const LIVE_KEEP_ALIVE: Duration = Duration::from_secs(4);

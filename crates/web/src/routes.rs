@@ -9,7 +9,8 @@ use crate::start_page;
 use crate::state::WebUi;
 use crate::state::assets::Asset;
 use crate::{
-    accounts, auditor, citizen, desk, guides, help, incidents, message_link, operator, ward,
+    accounts, auditor, citizen, desk, guides, help, incidents, message_link, operator, regulation,
+    transfers, ward,
 };
 use futures::future::BoxFuture;
 use http::{HeaderValue, Request, Response, header};
@@ -83,6 +84,12 @@ impl WebUi {
                 page if let Some(token) = page.strip_prefix("m/") => {
                     Box::pin(message_link::page(context, token)).await
                 }
+                page if let Some(token) = page.strip_prefix("a/") => {
+                    Box::pin(transfers::alert::page(context, token)).await
+                }
+                page if let Some(token) = page.strip_prefix("t/") => {
+                    Box::pin(transfers::crew::page(context, token)).await
+                }
                 "help" => layout::redirect(guides::PATH),
                 page if let Some(name) = page.strip_prefix("help/") => help::page(context, name),
                 page if page.starts_with("back") => Box::pin(providers::callback(context)).await,
@@ -120,6 +127,8 @@ impl WebUi {
             _ if crate::care::handles(context) => crate::care::route(context),
             _ if incidents::handles(context) => incidents::route(context),
             _ if crate::referrals::handles(context) => crate::referrals::route(context),
+            _ if regulation::handles(context) => regulation::route(context),
+            _ if transfers::handles(context) => transfers::route(context),
             _ if crate::report::handles(context) => crate::report::route(context),
             Portal::Citizen => citizen::route(context),
             Portal::Desk => desk::route(context),

@@ -75,10 +75,6 @@ incident-patient-count = { $count ->
     [one] { $count } patient
    *[other] { $count } patients
     }
-incident-hospital-count = { $count ->
-    [one] { $count } hospital
-   *[other] { $count } hospitals
-    }
 incident-red-count = { $count } red
 incident-orange-count = { $count } orange
 incident-yellow-count = { $count } yellow

@@ -106,15 +106,6 @@ web-operator-hospital-closed = Closed
 web-operator-suspensions = Closures and suspensions
 web-operator-state-now = { $state }, now
 web-operator-all-figures = Hospitals and figures
-web-operator-map-open = { $count } open
-web-operator-map-full = { $count } crowded
-web-operator-map-suspended = { $count } with a suspension
-web-operator-map-closed = { $count } closed
-web-operator-map-silent = { $count } not reporting
-web-operator-map-incidents = { $count ->
-    [one] { $count } incident
-   *[other] { $count } incidents
-    }
 web-operator-free-count = { $count } free
 web-operator-prescription-count = { $count ->
     [one] { $count } prescription

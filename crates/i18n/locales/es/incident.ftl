@@ -75,10 +75,6 @@ incident-patient-count = { $count ->
     [one] { $count } paciente
    *[other] { $count } pacientes
     }
-incident-hospital-count = { $count ->
-    [one] { $count } hospital
-   *[other] { $count } hospitales
-    }
 incident-red-count = { $count ->
     [one] { $count } rojo
    *[other] { $count } rojos

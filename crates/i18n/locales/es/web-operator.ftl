@@ -101,24 +101,6 @@ web-operator-hospital-closed = Cerrado
 web-operator-suspensions = Cierres y suspensiones
 web-operator-state-now = { $state }, ahora
 web-operator-all-figures = Hospitales y cifras
-web-operator-map-open = { $count ->
-    [one] { $count } abierto
-   *[other] { $count } abiertos
-    }
-web-operator-map-full = { $count ->
-    [one] { $count } saturado
-   *[other] { $count } saturados
-    }
-web-operator-map-suspended = { $count } con suspensión
-web-operator-map-closed = { $count ->
-    [one] { $count } cerrado
-   *[other] { $count } cerrados
-    }
-web-operator-map-silent = { $count } sin reporte
-web-operator-map-incidents = { $count ->
-    [one] { $count } incidente
-   *[other] { $count } incidentes
-    }
 web-operator-free-count = { $count ->
     [one] { $count } libre
    *[other] { $count } libres

@@ -20,9 +20,13 @@ pub fn code(context: &RequestContext<'_>) -> Field {
     field.hint(t!(context, "web-account-code-hint")).autocomplete("one-time-code").required()
 }
 
-/// Creates the list of jobs. At a desk, only a director has different pages.
+/// Creates the list of jobs. At a desk, only a director and a regulator have different pages.
 pub fn job(context: &RequestContext<'_>, role: Role, selected: i32) -> Field {
-    let applies = |job: &Job| role != Role::Desk || matches!(job, Job::Unspecified | Job::Director);
+    let applies = |job: &Job| match job {
+        Job::Unspecified | Job::Director => true,
+        Job::Regulator => role == Role::Desk,
+        _ => role != Role::Desk,
+    };
     let numbers = labels::all_jobs().filter(applies).map(i32::from);
     let options = numbers.map(|number| (number, context.cell_title(labels::job(number))));
     Field::select("job", t!(context, "web-account-job"), options).value(selected)

@@ -39,6 +39,7 @@ fn own_guide(context: &RequestContext<'_>) -> &'static str {
     match context.portal {
         None => "",
         Some(Portal::Citizen) => "citizen",
+        Some(Portal::Desk) if context.is_regulator() => "regulator",
         Some(Portal::Desk) => "desk",
         Some(Portal::Operations) => "operations",
         Some(Portal::Auditor) => "auditor",

@@ -3,7 +3,8 @@
 
 use crate::components::layout;
 use crate::limits::{
-    LIVE_KEEP_ALIVE, LIVE_STALENESS_MAX, LIVE_STREAM_LIFETIME, LIVE_UPDATE_INTERVAL,
+    LIVE_CONSOLE_PAUSE, LIVE_KEEP_ALIVE, LIVE_STALENESS_MAX, LIVE_STREAM_LIFETIME,
+    LIVE_UPDATE_INTERVAL,
 };
 use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult};
@@ -28,6 +29,11 @@ pub fn resource_stream(context: &RequestContext<'_>, name: String) -> PageResult
 /// changed. It is for pages that show the whole country.
 pub fn periodic_stream(context: &RequestContext<'_>) -> PageResult {
     event_stream(context, String::new(), Duration::ZERO, CHANGED_EVENT)
+}
+
+/// Like [`periodic_stream`], at the slower pace of a page that reads a whole state's cases.
+pub fn console_stream(context: &RequestContext<'_>) -> PageResult {
+    event_stream(context, String::new(), LIVE_CONSOLE_PAUSE, CHANGED_EVENT)
 }
 
 /// Passes on a ward page's report that it is open, or was closed.

@@ -46,7 +46,8 @@ pub fn alternative_tier(ward: &v1::DecisionRow) -> i32 {
     ward.treatment.as_ref().map_or(0, |treatment| treatment.tier)
 }
 
-fn treatment_tag(context: &RequestContext<'_>, treatment: &v1::Treatment) -> Tag {
+/// Renders a treatment, as a warning if it is not the preferred one.
+pub fn treatment_tag(context: &RequestContext<'_>, treatment: &v1::Treatment) -> Tag {
     match treatment.tier() {
         v1::TreatmentTier::Primary => Tag::plain(treatment_label(context, treatment)),
         _ => Tag::warning(treatment_label(context, treatment)),

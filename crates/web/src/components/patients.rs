@@ -151,6 +151,21 @@ impl RequestContext<'_> {
     }
 }
 
+/// Returns the sex and age as `Hombre, 67 años`, as far as they are known.
+pub fn headline(context: &RequestContext<'_>, summary: Option<&v1::CaseSummary>) -> String {
+    let person = capitalize(match summary.map(v1::CaseSummary::sex) {
+        Some(Sex::Female) => t!(context, "web-patient-female"),
+        Some(Sex::Male) => t!(context, "web-patient-male"),
+        _ => t!(context, "web-ward-patient"),
+    });
+
+    match summary.and_then(|it| it.age_years) {
+        Some(0) => format!("{person}, {}", t!(context, "web-patient-age-infant")),
+        Some(years) => t!(context, "web-ward-person-aged", person, years),
+        None => person,
+    }
+}
+
 fn stored_name(patient: &v1::PatientMatch) -> Option<&str> {
     patient.details.as_ref().map(|it| it.full_name.as_str()).filter(|name| !name.is_empty())
 }

@@ -35,6 +35,17 @@ pub fn login_resource(author: &v1::Author) -> String {
 }
 
 impl RequestContext<'_> {
+    /// Names a staff member by their display name, or else by their login.
+    pub fn staff_label(&self, contact: Option<&v1::StaffContact>) -> String {
+        match contact {
+            Some(contact) if !contact.display_name.is_empty() => contact.display_name.clone(),
+            Some(v1::StaffContact { login: Some(login), .. }) => {
+                t!(self, "web-regulation-login", number = login.principal)
+            }
+            _ => t!(self, "regulation-unspecified").to_owned(),
+        }
+    }
+
     /// Fetches the display names of these logins and practitioners. Passing a facility's resource
     /// name fetches all of its practitioners. If a call fails, the page is shown without those
     /// names.

@@ -29,13 +29,16 @@ const CITIZEN_SECTIONS: &[Section] = &[
     ),
 ];
 
+const INCIDENT_PAGES: &[&str] =
+    &["incidents", "incident", "incident-add", "incident-patient", "incident-cancel"];
+
 const OPERATIONS_SECTIONS: &[Section] = &[
-    (t!("web-workplace-operations"), Icon::Live, &["", "status", "suspend", "health", "shortages"]),
     (
-        t!("incident-all"),
-        Icon::Ambulance,
-        &["incidents", "incident", "incident-add", "incident-patient", "incident-cancel"],
+        t!("web-workplace-operations"),
+        Icon::Live,
+        &["", "status", "suspend", "health", "shortages", "regulation", "regulation-board"],
     ),
+    (t!("incident-all"), Icon::Ambulance, INCIDENT_PAGES),
     (t!("web-report-tab"), Icon::Chart, &["report", "compare", "statement"]),
     (t!("web-operator-services"), Icon::Bed, &["services", "service-status", "import"]),
     (t!("web-operator-holidays"), Icon::Calendar, &["holidays"]),
@@ -55,6 +58,9 @@ pub const AUDIT_SCOPE: &[&str] = &["first", "last_day", "role", "facility"];
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Tab {
     Desk,
+    Regulation,
+    Incidents,
+    OnCall,
     Beds,
     /// The same board as `Beds`, for staff who only answer its requests.
     Requests,
@@ -87,6 +93,12 @@ impl Tab {
     fn definition(self) -> (Message, &'static [&'static str]) {
         match self {
             Self::Desk => (Portal::Desk.into(), &[""]),
+            Self::Regulation => (
+                t!("web-regulation-tab"),
+                &["regulation", "regulation-board", "regulation-redirect", "regulation-notes"],
+            ),
+            Self::Incidents => (t!("incident-all"), INCIDENT_PAGES),
+            Self::OnCall => (t!("web-transfer-on-call"), &["on-call"]),
             Self::Beds => (
                 t!("web-ward-beds"),
                 &["", "refuse", "withdraw", "count", "tap", "restore", "queue", "beds"],
@@ -148,14 +160,14 @@ impl Tab {
 
     pub const fn icon(self) -> Icon {
         match self {
-            Self::Desk | Self::Requests => Icon::Ambulance,
+            Self::Desk | Self::Requests | Self::Incidents => Icon::Ambulance,
             Self::Beds => Icon::Bed,
-            Self::Status => Icon::Live,
+            Self::Status | Self::Regulation => Icon::Live,
             Self::Patients | Self::Day | Self::Duplicates => Icon::People,
             Self::Referrals | Self::Inbox => Icon::Swap,
             Self::Find => Icon::Find,
             Self::Week => Icon::Calendar,
-            Self::Calls => Icon::Phone,
+            Self::Calls | Self::OnCall => Icon::Phone,
             Self::Hospital => Icon::Pin,
             Self::Care | Self::Medicines => Icon::Pill,
             Self::Studies => Icon::Flask,
@@ -201,6 +213,10 @@ pub fn for_user(context: &RequestContext<'_>) -> Vec<Tab> {
     match context.portal {
         _ if context.caller.facility.is_empty() => Vec::new(),
         Some(Portal::Ward) => ward_tabs(job, is_manager, context.has_beds),
+        Some(Portal::Desk) if context.is_regulator() => {
+            let tabs = [Tab::Regulation, Tab::Incidents, Tab::OnCall, Tab::Desk];
+            tabs.into_iter().chain(is_manager.then_some(Tab::Report)).collect()
+        }
         Some(Portal::Desk) if job == Job::Director => vec![Tab::Report, Tab::Desk],
         Some(Portal::Desk) if is_manager => vec![Tab::Desk, Tab::Report],
         _ => Vec::new(),
@@ -245,7 +261,7 @@ pub fn ward_sections(has_beds: bool) -> Vec<Tab> {
     use Tab::*;
     let tabs = vec![
         Beds, Patients, Referrals, Inbox, Status, Day, Find, Duplicates, Week, Calls, Hospital,
-        Medicines, Stock, Studies, Documents, Report, Import,
+        OnCall, Medicines, Stock, Studies, Documents, Report, Import,
     ];
     if has_beds { tabs } else { without_beds(tabs) }
 }
@@ -255,7 +271,7 @@ fn without_beds(mut tabs: Vec<Tab>) -> Vec<Tab> {
         tabs.retain(|tab| *tab != Tab::Beds);
         return tabs;
     }
-    tabs.retain(|tab| !matches!(tab, Tab::Beds | Tab::Patients | Tab::Day));
+    tabs.retain(|tab| !matches!(tab, Tab::Beds | Tab::Patients | Tab::Day | Tab::OnCall));
     [vec![Tab::Day, Tab::Requests], tabs].concat()
 }
 
@@ -305,7 +321,8 @@ fn relative_links(context: &RequestContext<'_>) -> Vec<TabLink> {
 
 /// Names the user's job, or their portal if they have none.
 pub fn job_label(context: &RequestContext<'_>) -> String {
-    match (current_job(context), context.portal) {
+    let job = if context.is_regulator() { Job::Regulator } else { current_job(context) };
+    match (job, context.portal) {
         (Job::Unspecified, Some(portal)) => context.translate(portal).to_owned(),
         (job, _) => context.cell_title(output::tables::accounts::job(job.into())),
     }

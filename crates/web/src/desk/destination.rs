@@ -2,39 +2,17 @@
 
 use super::comparison::{Comparison, Hospital, SendForm, is_declared};
 use super::{onset, pathways, referral};
-use crate::components::{pathway, places, suspensions};
+use crate::components::{places, suspensions};
 use crate::referrals::ward_fit;
 use crate::request::calls::FacilityDirectory;
 use crate::request::context::RequestContext;
-use crate::request::error::PageError;
 use crate::request::fields::with;
 use crate::ui::{self, Button, Card, Item, Notice, Tag};
-use api::names::{Name, NameField};
+use api::names::NameField;
 use api::v1::{self, BedAlert, ReferralStage as Stage};
 use i18n::t;
 use maud::{Markup, html};
 use output::tables::{diversion, labels};
-
-/// Books `ward` for a referral, in place of its current bed.
-pub async fn redirect(
-    context: &RequestContext<'_>,
-    id: u64,
-    ward: &str,
-) -> Result<v1::ReferralChangeResponse, PageError> {
-    let name = Name::Referral(id).to_string();
-    let ward = ward.to_owned();
-    let expected_tier = pathway::expected_tier(context)?;
-    let overcapacity = context.fields.has("overcapacity");
-    rpc_write!(
-        context,
-        Referrals.redirect_referral(RedirectReferralRequest {
-            name,
-            ward,
-            expected_tier,
-            overcapacity
-        })
-    )
-}
 
 /// Renders the referral's alert and the wards to which the desk can redirect it. The `chosen` field
 /// names a ward that the clerk chose without knowing that the patient already had a bed.

@@ -1,7 +1,7 @@
 //! Holds or books a place for the patient at the desk, or creates a referral.
 
 use super::need::{self, CaseWithNeed};
-use super::{agreed, case, destination, outcome, referral, summary};
+use super::{agreed, case, outcome, referral, summary};
 use crate::components::{booking, error_page, hours, layout, pathway};
 use crate::request::calls::single_candidate;
 use crate::request::context::RequestContext;
@@ -60,7 +60,7 @@ async fn take_place(context: &RequestContext<'_>) -> PageResult {
             return Box::pin(create_referral(context, &case_need, &place)).await;
         };
         // A redirected referral keeps its number.
-        destination::redirect(context, item.id, &place).await?;
+        crate::referrals::redirect(context, item.id, &place).await?;
         return finish(context, &case_need, &item.name, with("id", item.id), true).await;
     }
 

@@ -5,7 +5,8 @@ use crate::components::page::Page;
 use crate::components::{booking, datetime, layout};
 use crate::referrals::next_step::Task;
 use crate::referrals::page::{PortalParts, ReferralView};
-use crate::referrals::{closing, status};
+use crate::referrals::{assignment, closing, status};
+use crate::regulation;
 use crate::request::calls::linearizable;
 use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult};
@@ -43,7 +44,10 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
     update_basis(context, &mut item).await;
     let mut view = Box::pin(ReferralView::fetch(context, item)).await?;
 
-    let parts = if is_receiving_desk(context, &view.item) {
+    let is_sender = view.item.origin == context.caller.facility;
+    let parts = if assignment::has_case(context, &view.item) && !is_sender {
+        regulation::referral_parts(context, &view.item)
+    } else if is_receiving_desk(context, &view.item) {
         let link = booking_link(&view.item, t!(context, "web-desk-see-booking"));
         let is_here =
             view.receiver() == context.caller.facility && view.item.stage() < Stage::Returned;
@@ -326,7 +330,7 @@ pub async fn change(context: &RequestContext<'_>) -> PageResult {
     }
 
     let changed = if let Some(ward) = ward {
-        destination::redirect(context, id, &ward).await
+        crate::referrals::redirect(context, id, &ward).await
     } else if let Some(triage) = triage {
         rpc_write!(context, Referrals.triage_referral(TriageReferralRequest { name, triage }))
     } else if let Some((stage, minutes)) = stage.zip(minutes) {

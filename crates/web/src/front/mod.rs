@@ -19,9 +19,10 @@ use maud::{Markup, Render, html};
 /// A card's portal, job, icon and purpose.
 type Entry = (Portal, Option<Job>, Icon, Message);
 
-const ENTRIES: [Entry; 13] = [
+const ENTRIES: [Entry; 14] = [
     (Portal::Citizen, None, Icon::Calendar, t!("web-front-citizen")),
     (Portal::Desk, None, Icon::Swap, t!("web-front-desk")),
+    (Portal::Desk, Some(Job::Regulator), Icon::Live, t!("web-regulation-front")),
     (Portal::Ward, None, Icon::Bed, t!("web-front-ward")),
     (Portal::Ward, Some(Job::Nurse), Icon::Bed, t!("web-front-nurse")),
     (Portal::Ward, Some(Job::WardDoctor), Icon::Ambulance, t!("web-front-ward-doctor")),
@@ -100,7 +101,10 @@ fn figures(context: &RequestContext<'_>, country: &v1::GetOccupancyResponse) -> 
 
 /// Renders the cards. Only a demo has one for each job, because a real account has its own job.
 fn entries(context: &RequestContext<'_>, is_demo: bool) -> Markup {
-    let is_shown = |(portal, job, ..): &Entry| *portal != Portal::Ward || job.is_some() == is_demo;
+    let is_shown = |(portal, job, ..): &Entry| match job {
+        Some(_) => is_demo,
+        None => *portal != Portal::Ward || !is_demo,
+    };
     let card = |(portal, job, icon, purpose): Entry| {
         let name = job.map_or(context.translate(portal).to_owned(), |job| {
             context.cell_title(output::tables::accounts::job(job.into()))

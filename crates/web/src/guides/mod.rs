@@ -16,9 +16,11 @@ pub const PATH: &str = "/web/help/";
 static FILES: Dir<'_> = include_dir!("$CARGO_MANIFEST_DIR/guides");
 
 /// The guides, in the order of the index.
-const NAMES: [&str; 11] = [
+const NAMES: [&str; 13] = [
     "citizen",
     "desk",
+    "regulator",
+    "transfers",
     "ward",
     "clinic",
     "pharmacy",

@@ -48,6 +48,15 @@ pub fn patient_url(incident: &str, referral: &str) -> String {
     with("id", incident.id()).with("referral", referral.id()).to_url("incident-patient")
 }
 
+/// Whether an incident's site or evacuated facility is in a state.
+pub fn is_in_state(incident: &v1::Incident, state: &str) -> bool {
+    if let Some(Name::Facility(clues)) = incident.evacuated_facility.resource() {
+        return clues.starts_with(state);
+    }
+    let nearest = incident.site.and_then(|it| geography::state_near(it.latitude, it.longitude));
+    nearest.is_some_and(|it| it.clues_prefix == state)
+}
+
 /// Returns the URL of an incident's board.
 pub fn board_url(incident: &v1::Incident) -> String {
     with("id", incident.name.id()).to_url("incident")

@@ -52,7 +52,9 @@ impl Alerts {
         let directory = context.fetch_directory(names).await?;
 
         let mut incidents = incidents::fetch_all(context, allow_stale()).await?;
-        incidents.retain(|it| it.pending_count > 0 && (state.is_empty() || is_in_state(it, state)));
+        incidents.retain(|it| {
+            it.pending_count > 0 && (state.is_empty() || incidents::is_in_state(it, state))
+        });
 
         let mut suspensions = region.suspensions.clone();
         suspensions.order_by_key(|it| !is_closure(it));
@@ -177,14 +179,6 @@ fn is_closure(suspension: &Suspension) -> bool {
     suspension.ward.is_empty()
         && suspension.capability.is_empty()
         && suspension.reason() != v1::SuspensionReason::Saturation
-}
-
-fn is_in_state(incident: &v1::Incident, state: &str) -> bool {
-    if let Some(Name::Facility(clues)) = incident.evacuated_facility.resource() {
-        return clues.starts_with(state);
-    }
-    let nearest = incident.site.and_then(|it| geography::state_near(it.latitude, it.longitude));
-    nearest.is_some_and(|it| it.clues_prefix == state)
 }
 
 #[derive(PartialEq)]

@@ -11,7 +11,6 @@ mod region;
 mod selection;
 mod services;
 mod shortages;
-mod state;
 mod wall;
 
 use crate::components::{facility_status, live};
@@ -49,7 +48,7 @@ async fn home(context: &RequestContext<'_>) -> PageResult {
     let selection = RegionSelection::parse(context)?;
     match selection.screen {
         Screen::Wall => wall::page(context, selection).await,
-        Screen::State => state::page(context, selection).await,
+        Screen::State => crate::regulation::console(context).await,
         Screen::Figures => region::page(context, selection).await,
     }
 }

@@ -1,5 +1,6 @@
 //! A referral's progress and history, from its events.
 
+use super::coordination;
 use super::page::ReferralView;
 use crate::components::events;
 use crate::components::staff::{StaffNames, login_resource};
@@ -114,6 +115,12 @@ fn describe(
         (Kind::Advanced, _) => return context.cell_title(labels::referral_stage(change.stage)),
         // An emergency's bed is booked unasked, so "accepted" would mislead.
         (Kind::Accepted, _) => return t!(context, "web-desk-step-booked").to_owned(),
+        (Kind::CallRecorded, _) => {
+            return coordination::call_summary(context, change.call_party, change.call_result);
+        }
+        (Kind::TextChanged, _) if let Some(text) = &change.text => {
+            return coordination::text_summary(context, text);
+        }
         (Kind::Closed, _) => labels::close_reason(change.close_reason),
         (Kind::Triaged, _) if change.triage != 0 => {
             // The more urgent of the chosen and the suggested level applies.
@@ -146,6 +153,10 @@ impl History {
         );
         let searching = [Kind::Decided, Kind::Offered, Kind::OfferEnded];
         all.retain(|event| change_of(event).is_some_and(|it| !searching.contains(&it.kind())));
+        all.retain(|event| {
+            let text = change_of(event).and_then(|it| it.text.as_ref());
+            text.is_none_or(|it| it.status() != v1::transfer_text::Status::Sending)
+        });
         let authors: Vec<_> = all.iter().map(|event| event.author).collect();
         let staff = events::fetch_names(context, authors).await;
         let facilities = events::fetch_facilities(context, &all).await?;

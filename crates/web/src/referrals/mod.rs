@@ -1,6 +1,8 @@
 //! The referral's page that the sending desk and the receiving ward share, with its forms.
 
+pub mod assignment;
 pub mod closing;
+pub mod coordination;
 mod counter_referral;
 mod findings;
 mod history;
@@ -12,7 +14,7 @@ pub mod status;
 pub mod ward_fit;
 pub mod worklist;
 
-use crate::components::{layout, live};
+use crate::components::{layout, live, pathway};
 use crate::request::calls::linearizable;
 use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult, Required};
@@ -56,6 +58,27 @@ pub async fn fetch(context: &RequestContext<'_>, id: u64) -> Result<v1::Referral
     let consistency = linearizable();
     let response = rpc!(context, Referrals.get_referral(GetReferralRequest { name, consistency }))?;
     response.referral.required("referral")
+}
+
+/// Books `ward` for a referral, in place of its current bed.
+pub async fn redirect(
+    context: &RequestContext<'_>,
+    id: u64,
+    ward: &str,
+) -> Result<v1::ReferralChangeResponse, PageError> {
+    let name = Name::Referral(id).to_string();
+    let ward = ward.to_owned();
+    let expected_tier = pathway::expected_tier(context)?;
+    let overcapacity = context.fields.has("overcapacity");
+    rpc_write!(
+        context,
+        Referrals.redirect_referral(RedirectReferralRequest {
+            name,
+            ward,
+            expected_tier,
+            overcapacity
+        })
+    )
 }
 
 fn requested_name(context: &RequestContext<'_>) -> Result<String, PageError> {

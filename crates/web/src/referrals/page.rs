@@ -1,5 +1,7 @@
 //! The parts of a referral's page that both hospitals see, and its printout.
 
+use super::assignment;
+use super::coordination;
 use super::history::History;
 use super::next_step::{self, Task};
 use super::{notes, status, ward_fit};
@@ -95,7 +97,7 @@ impl ReferralView {
     }
 
     /// Fetches the referral in the `id` field.
-    pub(super) async fn from_id_field(context: &RequestContext<'_>) -> Result<Self, PageError> {
+    pub async fn from_id_field(context: &RequestContext<'_>) -> Result<Self, PageError> {
         Box::pin(Self::fetch(context, super::fetch_referral(context).await?)).await
     }
 
@@ -170,7 +172,11 @@ impl ReferralView {
     }
 
     fn back_link(&self, context: &RequestContext<'_>) -> Button {
-        let link = Button::link(t!(context, "web-referral-back"), super::url(self.item.id));
+        let link = if assignment::has_case(context, &self.item) {
+            Button::link(t!(context, "web-regulation-back"), assignment::case_url(self.item.id))
+        } else {
+            Button::link(t!(context, "web-referral-back"), super::url(self.item.id))
+        };
         link.icon(Icon::Back).quiet()
     }
 
@@ -225,14 +231,16 @@ impl ReferralView {
         html! {
             (Card::default().live("progress").part(self.banner(context, end))
                 .part(ui::optional(steps)))
-            div.stack id="alerts" data-live { (parts.alerts) }
+            div.stack id="alerts" data-live { (parts.alerts) (coordination::alerts(context, self)) }
             div.split {
                 div.column {
                     div.screen id="next-step" data-live { @if !parts.needs_decision {
                         (next_step::render(context, self, parts.task, &parts.exit))
                     } }
                     (status::card(context, self, &parts.remarks))
-                    div.stack id="related" data-live { (parts.cards) }
+                    div.stack id="related" data-live {
+                        (ui::optional(coordination::card(context, self))) (parts.cards)
+                    }
                     div.stack id="notes" data-live {
                         (ui::optional(missing_note)) (self.render_notes(context))
                     }

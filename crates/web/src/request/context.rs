@@ -156,6 +156,11 @@ impl<'a> RequestContext<'a> {
         Ok(())
     }
 
+    /// Whether the user regulates a state.
+    pub fn is_regulator(&self) -> bool {
+        !self.caller.regulated_state.is_empty()
+    }
+
     /// Returns whether the request is a POST.
     pub fn is_post(&self) -> bool {
         self.head.method == Method::POST

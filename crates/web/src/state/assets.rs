@@ -34,6 +34,7 @@ impl Assets {
             asset!("style/staff.css"),
             asset!("style/charts.css"),
             asset!("style/layouts.css"),
+            asset!("style/transfers.css"),
             asset!("style/offline.css"),
         ]);
 

@@ -40,6 +40,11 @@ impl Button {
         Some(Self::link(number, telephone_url(number)?).icon(Icon::Phone))
     }
 
+    /// Like [`Self::call`], and says whose number it is.
+    pub fn call_named(name: &str, number: &str) -> Option<Self> {
+        Some(Self { label: html! { (name) ": " (number) }, ..Self::call(number)? })
+    }
+
     /// Creates a button that prints the page. It is hidden without JavaScript.
     pub fn print(label: impl Render) -> Self {
         Self { prints: true, ..Self::submit(label).icon(Icon::Print) }

@@ -1,13 +1,13 @@
 //! What the ward's pages show of one patient.
 
 use super::cases;
+use crate::components::patients::headline;
 use crate::components::{attachments, pathway, places, staff, suspensions};
 use crate::incidents;
 use crate::limits::{CLINICAL_PREVIEW_TIMEOUT, CLINICAL_PREVIEWS_MAX};
 use crate::referrals::ward_fit;
 use crate::request::context::RequestContext;
 use crate::request::error::PageError;
-use crate::translation::capitalize;
 use crate::ui::{self, Button, Facts, Notice, Tag};
 use api::convert::acknowledgement::awaited;
 use api::convert::ward_table::ward_excludes_age;
@@ -73,21 +73,6 @@ pub async fn add_previews(context: &RequestContext<'_>, patients: &mut [Patient]
 
     if tokio::time::timeout(CLINICAL_PREVIEW_TIMEOUT, reads).await.is_err() {
         context.report_unavailable(t!("web-unavailable-notes"));
-    }
-}
-
-/// Returns the sex and age as `Hombre, 67 años`, as far as they are known.
-pub fn headline(context: &RequestContext<'_>, summary: Option<&v1::CaseSummary>) -> String {
-    let person = capitalize(match summary.map(v1::CaseSummary::sex) {
-        Some(v1::Sex::Female) => t!(context, "web-patient-female"),
-        Some(v1::Sex::Male) => t!(context, "web-patient-male"),
-        _ => t!(context, "web-ward-patient"),
-    });
-
-    match summary.and_then(|it| it.age_years) {
-        Some(0) => format!("{person}, {}", t!(context, "web-patient-age-infant")),
-        Some(years) => t!(context, "web-ward-person-aged", person, years),
-        None => person,
     }
 }
 

@@ -8,5 +8,6 @@ mod desk;
 mod duplicates;
 mod imports;
 mod navigation;
+mod regulation;
 mod support;
 mod ward;

@@ -23,7 +23,8 @@ pub(super) fn summary(context: &RequestContext<'_>, facility: &v1::Facility) -> 
         .with(t!(context, "web-hospital-telephone"), &facility.telephone);
 
     let edit = Button::link(t!(context, "web-hospital-edit"), "hospital-contact");
-    html! { (facts) (edit.icon(Icon::Pen)) }
+    let on_call = Button::link(t!(context, "web-transfer-on-call"), "on-call").icon(Icon::Phone);
+    html! { (facts) (edit.icon(Icon::Pen)) @if context.has_beds { (on_call) } }
 }
 
 /// Renders the form.

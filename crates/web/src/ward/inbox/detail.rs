@@ -1,6 +1,7 @@
 //! The selected referral: what its sender asks, and the proposed appointment.
 
 use super::{Entry, answer, filter, list};
+use crate::components::patients::headline;
 use crate::components::{attachments, booking, hours, places};
 use crate::referrals::{self, page::ReferralView};
 use crate::request::context::RequestContext;
@@ -8,7 +9,6 @@ use crate::request::error::{PageError, Required, none_if_forbidden};
 use crate::request::fields::with;
 use crate::translation::capitalize;
 use crate::ui::{self, Button, Facts, Icon, Notice};
-use crate::ward::patient::headline;
 use api::names::NameField;
 use api::v1::{self, NoteKind, OfferAnswer};
 use i18n::t;

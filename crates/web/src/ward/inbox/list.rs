@@ -2,12 +2,12 @@
 
 use super::{Entry, PAGE, Tray, filter};
 use crate::components::datetime;
+use crate::components::patients::headline;
 use crate::limits::ROWS_MAX;
 use crate::request::context::RequestContext;
 use crate::request::error::{PageError, Required};
 use crate::translation::capitalize;
 use crate::ui::{self, Button, Field, Icon, Item, TabLink, Tag};
-use crate::ward::patient::headline;
 use api::names::NameField;
 use api::v1::{self, OfferAnswer};
 use i18n::t;

@@ -144,6 +144,22 @@ impl World {
         user
     }
 
+    /// Makes [`FOREIGN`] a regulation centre, signs in one of its regulators, and opens the console.
+    pub fn regulator(&self, principal: u64, name: &str) -> User {
+        self.post(
+            &format!("facilities/{FOREIGN}:setRegulationCentre"),
+            &json!({ "enabled": true }),
+        );
+        let login = format!("staff/desk:{principal}");
+        self.post("displayNames:put", &json!({ "name": login, "displayName": { "text": name } }));
+
+        let centre = Clues::parse(FOREIGN).expect("a CLUES");
+        let mut user =
+            self.visitor(&self.token(Author { principal, role: Role::Desk }, Some(centre), None));
+        user.open("/web/desk/");
+        user
+    }
+
     /// Signs in a patient, and opens their portal.
     pub fn citizen(&self, patient: &Patient) -> User {
         let id = uuid::Uuid::parse_str(&patient.number).expect("a UUID").as_u128();

@@ -1,0 +1,188 @@
+//! Who has a case, and what the texts, the calls and the crew have reported.
+
+use super::assignment::assignment;
+use super::page::ReferralView;
+use crate::request::context::RequestContext;
+use crate::request::fields::with;
+use crate::request::portal::Portal;
+use crate::ui::{self, Button, Card, Icon, Item, Notice, Tag};
+use api::v1::transfer_text::{Kind, Status};
+use api::v1::{self, ReferralStage as Stage};
+use i18n::t;
+use maud::{Markup, Render, html};
+use output::tables::labels;
+use prost_types::Timestamp;
+
+/// Returns the URL of the page that records a call about a referral.
+pub fn call_url(id: u64) -> String {
+    with("id", id).to_url("transfer-call")
+}
+
+/// Returns the URL of the page with the crew's link.
+pub fn crew_url(id: u64) -> String {
+    with("id", id).to_url("transfer-crew")
+}
+
+/// Returns the crew that has a link to a referral.
+pub fn crew(referral: &v1::Referral) -> Option<&v1::Crew> {
+    referral.coordination.as_ref()?.crew.as_ref()
+}
+
+pub fn crew_name(context: &RequestContext<'_>, crew: &v1::Crew) -> String {
+    if crew.unit.is_empty() {
+        t!(context, "web-transfer-crew").to_owned()
+    } else {
+        crew.unit.clone()
+    }
+}
+
+/// Renders the crew's latest report.
+pub fn crew_status(context: &RequestContext<'_>, crew: &v1::Crew, zone: &str) -> Markup {
+    let clock = |time| context.format_short_time(time, zone);
+    if crew.unconfirmed {
+        return Tag::warning(t!(context, "web-transfer-crew-unconfirmed")).render();
+    }
+
+    html! {
+        @if let Some(time) = crew.confirm_time.map(clock) {
+            (Tag::good(t!(context, "web-transfer-crew-confirmed", time)).icon(Icon::Ok))
+        }
+        @if let Some(time) = crew.door_time.map(clock) {
+            (Tag::good(t!(context, "web-transfer-crew-at-door", time)))
+        } @else if crew.delayed {
+            (Tag::pending(t!(context, "web-transfer-crew-delayed")))
+        } @else if let Some(time) = crew.depart_time.map(clock) {
+            (Tag::plain(t!(context, "web-transfer-crew-departed", time)))
+        } @else {
+            (Tag::plain(t!(context, "web-transfer-crew-has-link")))
+        }
+    }
+}
+
+fn render_time(context: &RequestContext<'_>, time: Option<Timestamp>, zone: &str) -> Markup {
+    html! { @if let Some(time) = time {
+        span.soft { (context.format_short_time(time, zone)) } " "
+    } }
+}
+
+/// Says whom a call was to, and how it ended.
+pub fn call_summary(context: &RequestContext<'_>, party: i32, result: i32) -> String {
+    let party = context.cell_text(labels::call_party(party));
+    let result = context.cell_text(labels::call_result(result));
+    t!(context, "web-transfer-call-summary", party, result)
+}
+
+pub fn describe_call(context: &RequestContext<'_>, call: &v1::CaseCall, zone: &str) -> Markup {
+    let hospital = call.facility.as_ref().map(|it| &it.display_name);
+    html! {
+        (render_time(context, call.record_time, zone))
+        (call_summary(context, call.party, call.result))
+        (ui::meta(&[&context.staff_label(call.caller.as_ref()), &ui::optional(hospital)]))
+    }
+}
+
+/// Says what a text was for, and whether it arrived.
+pub fn text_summary(context: &RequestContext<'_>, text: &v1::TransferText) -> String {
+    let kind = context.cell_text(labels::text_kind(text.kind));
+    let status = context.cell_text(labels::text_status(text.status));
+    match text.recipient.as_str() {
+        "" => t!(context, "web-transfer-text-summary", kind, status),
+        recipient => t!(context, "web-transfer-text-summary-to", kind, recipient, status),
+    }
+}
+
+fn has_failed(text: &v1::TransferText) -> bool {
+    matches!(text.status(), Status::Failed | Status::Unknown)
+}
+
+pub fn describe_text(context: &RequestContext<'_>, text: &v1::TransferText, zone: &str) -> Markup {
+    let summary = text_summary(context, text);
+    html! {
+        (render_time(context, text.send_time, zone))
+        @if has_failed(text) { b { (summary) } } @else { (summary) }
+    }
+}
+
+/// Whether the user sends the patient, or regulates their case.
+fn is_coordinating(context: &RequestContext<'_>, view: &ReferralView) -> bool {
+    let here = context.caller.facility.as_str();
+    view.item.origin == here || context.portal == Some(Portal::Desk) && view.receiver() != here
+}
+
+/// Renders what the sender must act on: a ward or a crew that has not heard of the patient.
+pub fn alerts(context: &RequestContext<'_>, view: &ReferralView) -> Markup {
+    let item = &view.item;
+    let Some(coordination) = &item.coordination else { return html! {} };
+    if item.stage() >= Stage::Arrived || !is_coordinating(context, view) {
+        return html! {};
+    }
+
+    let texts = &coordination.texts;
+    let is_for_crew =
+        |text: &&v1::TransferText| !matches!(text.kind(), Kind::OnCall | Kind::Regulator);
+    let is_retried = |text: &v1::TransferText| {
+        texts
+            .iter()
+            .any(|it| (it.kind, &it.recipient) == (text.kind, &text.recipient) && !has_failed(it))
+    };
+    let ward_failure =
+        texts.iter().rfind(|it| !is_for_crew(it) && has_failed(it) && !is_retried(it));
+    let ward_failure =
+        ward_failure.filter(|_| api::convert::acknowledgement::awaited(item).is_some());
+    let is_crew_silent = |crew: &v1::Crew| crew.unconfirmed || crew.depart_time.is_none();
+    let crew_failure = texts.iter().rfind(is_for_crew).filter(|it| has_failed(it));
+    let crew_failure = crew_failure.filter(|_| crew(item).is_some_and(is_crew_silent));
+    let call = || Button::link(t!(context, "web-transfer-record-call"), call_url(item.id));
+
+    html! {
+        @if crew(item).is_some_and(|it| it.unconfirmed) {
+            (Notice::warning(t!(context, "web-transfer-alert-unconfirmed"))
+                .advice(t!(context, "web-transfer-alert-unconfirmed-advice")).action(call()))
+        }
+        @for text in ward_failure.into_iter().chain(crew_failure) {
+            (Notice::warning(text_summary(context, text) + ".")
+                .advice(t!(context, "web-transfer-alert-text-advice")))
+        }
+    }
+}
+
+/// Renders the card of a referral's page, until the patient arrives.
+pub fn card(context: &RequestContext<'_>, view: &ReferralView) -> Option<Card> {
+    let item = &view.item;
+    let can_act = view.is_due() && view.is_for_bed() && is_coordinating(context, view);
+    if item.stage() >= Stage::Arrived || !can_act && item.coordination.is_none() {
+        return None;
+    }
+
+    let zone = &item.time_zone;
+    let regulator = assignment(item).map(|assignment| {
+        let name = context.staff_label(assignment.regulator.as_ref());
+        let title = if assignment.accepted {
+            t!(context, "web-transfer-regulated-by", name)
+        } else {
+            t!(context, "web-regulation-handed-to", name)
+        };
+        let centre = assignment.centre.as_ref();
+        Item::new(title)
+            .meta(&[&ui::optional(centre.map(|it| &it.display_name))])
+            .end(ui::optional(centre.and_then(|it| Button::call(&it.telephone))))
+    });
+    let crew = crew(item)
+        .map(|crew| Item::new(crew_name(context, crew)).status(crew_status(context, crew, zone)));
+    let log = item.coordination.iter().flat_map(|it| {
+        let texts = it.texts.iter().map(|text| describe_text(context, text, zone));
+        texts.chain(it.calls.iter().map(|call| describe_call(context, call, zone)))
+    });
+
+    let card = Card::new(t!(context, "web-transfer-card"))
+        .list(regulator.into_iter().chain(crew))
+        .list(log.map(|entry| html! { li { (entry) } }));
+    if !can_act {
+        return Some(card);
+    }
+    Some(card.foot(html! {
+        (Button::link(t!(context, "web-transfer-crew-link"), crew_url(item.id))
+            .icon(Icon::Ambulance))
+        (Button::link(t!(context, "web-transfer-record-call"), call_url(item.id)).icon(Icon::Phone))
+    }))
+}
