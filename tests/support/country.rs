@@ -48,7 +48,8 @@ impl SyntheticCountry {
     /// beds as free.
     pub async fn create(client: &Client, clinics: u32, hospitals: u32) -> Self {
         let mut country = Self::default();
-        country.register(client, clinics, hospitals).await;
+        let records = (0..clinics + hospitals).map(|nth| facility_record(nth, nth >= clinics));
+        country.register(client, records.collect()).await;
         let (clinic_names, wards) = country.facilities.split_at(clinics as usize);
         let mut capacities = BTreeMap::new();
         for facility in clinic_names {
@@ -74,10 +75,19 @@ impl SyntheticCountry {
         self.capacities.keys().filter(|name| name.contains("/slots/"))
     }
 
-    async fn register(&mut self, client: &Client, clinics: u32, hospitals: u32) {
+    /// Adds hospitals with free beds to a country of `existing` facilities, and returns their names.
+    pub async fn add_hospitals(client: &Client, existing: u32, count: u32) -> Vec<String> {
+        let mut added = Self::default();
+        let records = (existing..existing + count).map(|nth| facility_record(nth, true));
+        added.register(client, records.collect()).await;
+        for facility in &added.facilities {
+            report_free_beds(client, facility).await;
+        }
+        added.facilities
+    }
+
+    async fn register(&mut self, client: &Client, facilities: Vec<FacilityRecord>) {
         put_institution(client, INSTITUTION).await;
-        let facilities: Vec<_> =
-            (0..clinics + hospitals).map(|nth| facility_record(nth, nth >= clinics)).collect();
         self.facilities =
             facilities.iter().map(|item| format!("facilities/{}", item.clues)).collect();
         let request =

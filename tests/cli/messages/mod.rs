@@ -2,6 +2,7 @@
 //! messages, and one-time codes.
 
 mod kannel;
+mod transfers;
 
 use crate::support::mail::MailServer;
 use crate::support::program::CommandOutput;

@@ -2,6 +2,7 @@
 
 mod server;
 
+use super::transfers::{CREW_PHONE, FIRST_PHONE, link_token};
 use super::{ANA_PHONE, ClinicFixture, consent_command, find_link, text};
 use crate::support::client::request_id;
 use crate::support::receivers::{UNKNOWN_PHONE, eventually};
@@ -13,7 +14,7 @@ use api::v1::booking_service_client::BookingServiceClient;
 use server::Kannel;
 use std::fs;
 use std::path::Path;
-use std::time::Duration;
+use std::time::{Duration, UNIX_EPOCH};
 
 const CURP: &str = "HEGG560427MVZRRL04";
 const TIMEOUT: Duration = Duration::from_secs(60);
@@ -191,4 +192,32 @@ async fn unroutable_messages_are_kept_and_the_operator_is_warned() {
     assert!(clinic.cluster.nodes.iter().any(|node| node.read_log().contains("Not routable")));
     SecretScanner::for_strings("contact", &[UNKNOWN_PHONE[1..].to_owned()])
         .assert_absent_under(clinic.cluster.directory());
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "suite: integrations"]
+async fn on_call_phone_and_crew_are_texted_in_quiet_hours_and_once_across_a_failover() {
+    use v1::transfer_text::Status::{Delivered, Failed};
+    let mut clinic = ClinicFixture::with_kannel().await;
+    // The hospitals are six hours behind UTC.
+    let hour = UNIX_EPOCH.elapsed().expect("after 1970").as_secs() / 3_600 - 6;
+    let quiet = format!("quiet_hours = \"{}:00-{}:00\"", hour % 24, (hour + 2) % 24);
+    edit(&clinic.cluster.config_file(), |text| text.replace("quiet_hours = \"none\"", &quiet));
+    clinic.run("settings reload").await;
+
+    let (referral, other_ward) = clinic.send_red_patient(&[UNKNOWN_PHONE, FIRST_PHONE]).await;
+    let alert =
+        clinic.receivers.wait_for_sms(FIRST_PHONE, |sms| sms.contains("paciente rojo")).await;
+    clinic.wait_for_texts(&referral, &[Failed, Delivered]).await;
+
+    let leader = clinic.cluster.leader().await;
+    clinic.cluster.nodes[leader].kill();
+    clinic.acknowledge(&referral, &alert).await;
+    clinic.text_crew(&referral).await;
+    let link = clinic.receivers.wait_for_sms(CREW_PHONE, |sms| sms.contains("Unidad 1")).await;
+    clinic.redirect(&referral, other_ward).await;
+    let change = clinic.receivers.wait_for_sms(CREW_PHONE, |sms| sms.contains("CAMBIO")).await;
+
+    assert_eq!(link_token(&change), link_token(&link));
+    assert_eq!(clinic.receivers.inbox(FIRST_PHONE), [alert]);
 }

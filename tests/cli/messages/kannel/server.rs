@@ -89,7 +89,7 @@ impl Kannel {
     }
 
     /// Returns a phone's complete texts. Each must be in GSM-7, and in at most two segments.
-    fn inbox(&self, to: &str) -> Vec<String> {
+    pub fn inbox(&self, to: &str) -> Vec<String> {
         let log = self.log("fakesmsc");
         let prefix = format!(": <{SHORT_CODE} {to} ");
         let mut texts = Vec::new();
