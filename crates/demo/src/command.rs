@@ -162,7 +162,7 @@ impl DemoRun<'_> {
         if let Some(own) = &own {
             samples::set_login_names(&desk_session, &manual_facility).await?;
             if has_samples {
-                samples::issue_job_tokens(self.logins, own.record.clues)?;
+                samples::issue_job_tokens(self.logins, own)?;
             } else {
                 samples::open_clinic(&desk_session, own, false).await?;
             }
@@ -201,11 +201,15 @@ impl DemoRun<'_> {
             super::past_figures::write(self.layout, [&own].into_iter().chain(&others), seed, now)?;
             let mut spared = vec![manual_facility];
             spared.extend(samples::heart_centres(&own).iter().map(samples::facility_name));
+            spared.extend(samples::night_hospitals(&own).iter().map(samples::facility_name));
             desks = desks.sparing(spared);
             let logins = self.logins.clone();
             let manager =
                 samples::set_up_hospital(new_session(&addresses)?, logins, own.record.clues);
             tasks.spawn(stop.clone().run_until_cancelled_owned(manager).map(drop).boxed());
+            let sessions = [new_session(&addresses)?, new_session(&addresses)?];
+            let night = samples::run_night(Arc::clone(&desk_session), sessions, own.clone());
+            tasks.spawn(stop.clone().run_until_cancelled_owned(night).map(drop).boxed());
             let counter = samples::at_counter(new_session(&addresses)?, &own);
             let cases = samples::run_sample_cases(desk_session, counter, own, others, seed);
             tasks.spawn(stop.clone().run_until_cancelled_owned(cases).map(drop).boxed());

@@ -64,7 +64,7 @@ pub async fn start(layout: &Layout, language: Language) -> io::Result<SocketAddr
     let web_file = layout.logins_directory().join(WEB_SETTINGS_FILE);
     let web_settings = std::fs::read_to_string(&web_file)?;
     write_private(&web_file, &format!("trial_phone = \"http://{address}/\"\n{web_settings}"))?;
-    let inbox = Inbox { messages: Mutex::default(), link_prefix: public_url + "/web/m/", language };
+    let inbox = Inbox { messages: Mutex::default(), link_prefix: public_url + "/web/", language };
     let asset = |kind, text: &'static str| {
         get(move || async move { ([(header::CONTENT_TYPE, kind)], text) })
     };

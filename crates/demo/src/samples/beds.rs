@@ -27,36 +27,50 @@ const RECOUNT_MINUTES: u64 = 8;
 /// Invents hospitals with catheterisation near the demo's, because a synthetic country may have
 /// none that a heart attack can reach in time.
 pub(crate) fn heart_centres(hospital: &Establishment) -> [Establishment; 2] {
-    HEART_CENTRES.map(|(serial, name, [north, east])| {
-        let mut record = hospital.record.clone();
-        let prefix = &hospital.record.clues.as_str()[..5];
-        let clues = |digit| Clues::parse(&format!("{prefix}{serial}{digit}")).expect("well-formed");
-        record.clues = clues(clues(0).check_digit());
-        record.aliases.clear();
-        record.services.retain(|service| CENTRE_WARDS.contains(&service.code.as_str()));
-        record.services.iter_mut().for_each(|ward| ward.beds = Some(CENTRE_WARD_BEDS));
-
-        let profile = &mut record.profile;
-        profile.name = Text::new(name).expect("a short name");
-        profile.level = Level::Third;
-        profile.position.latitude_e6 += north;
-        profile.position.longitude_e6 += east;
-        profile.telephone = AddedField(Text::new(&format!("000 {serial:07}")).ok());
-        profile.address = AddedField(Text::new(&format!("Calle del Ejemplo {serial}")).ok());
-        profile.capabilities = AddedField(sample_capabilities(Level::Third));
-        Establishment { record, patterns: Vec::new(), zone: hospital.zone }
-    })
+    HEART_CENTRES.map(|(serial, name, offset)| invent(hospital, serial, name, Level::Third, offset))
 }
 
-/// Registers the heart centres, and reports their beds.
-pub(super) async fn open(session: &Session, centres: &[Establishment]) -> Result<(), DemoError> {
+/// Invents a hospital of the same state and institution, at an offset from `hospital`.
+pub(super) fn invent(
+    hospital: &Establishment,
+    serial: u32,
+    name: &str,
+    level: Level,
+    [north, east]: [i32; 2],
+) -> Establishment {
+    let mut record = hospital.record.clone();
+    let prefix = &hospital.record.clues.as_str()[..5];
+    let clues = |digit| Clues::parse(&format!("{prefix}{serial}{digit}")).expect("well-formed");
+    record.clues = clues(clues(0).check_digit());
+    record.aliases.clear();
+    record.services.retain(|service| CENTRE_WARDS.contains(&service.code.as_str()));
+    record.services.iter_mut().for_each(|ward| ward.beds = Some(CENTRE_WARD_BEDS));
+
+    let profile = &mut record.profile;
+    profile.name = Text::new(name).expect("a short name");
+    profile.level = level;
+    profile.position.latitude_e6 += north;
+    profile.position.longitude_e6 += east;
+    profile.telephone = AddedField(Text::new(&format!("000 {serial:07}")).ok());
+    profile.address = AddedField(Text::new(&format!("Calle del Ejemplo {serial}")).ok());
+    profile.capabilities = AddedField(sample_capabilities(level));
+    Establishment { record, patterns: Vec::new(), zone: hospital.zone }
+}
+
+/// Registers invented facilities, and gives their wards these numbers of free beds in turn.
+pub(super) async fn open(
+    session: &Session,
+    centres: &[Establishment],
+    free_beds: &[u32],
+) -> Result<(), DemoError> {
     let records: Vec<_> = centres.iter().map(|centre| &centre.record).collect();
     check_outcomes(&import_batch(session, &records, false).await?, &[])?;
 
     let wards = centres.iter().flat_map(|centre| {
-        CENTRE_WARDS.map(|code| format!("{}/services/{code}", facility_name(centre)))
+        let wards = centre.record.services.iter();
+        wards.map(|ward| format!("{}/services/{}", facility_name(centre), ward.code))
     });
-    let counts = wards.zip(9..).map(|(name, free)| {
+    let counts = wards.zip(free_beds.iter().copied().cycle()).map(|(name, free)| {
         let beds = v1::BedCount { free, occupied: CENTRE_WARD_BEDS - free, ..Default::default() };
         v1::WardCount { name, beds: Some(beds), ..Default::default() }
     });

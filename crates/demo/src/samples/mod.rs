@@ -22,6 +22,7 @@ mod inbox;
 mod incident;
 mod manager;
 mod medicines;
+mod night;
 mod patients;
 mod reception;
 mod referrals;
@@ -31,6 +32,7 @@ mod statements;
 pub(crate) use beds::heart_centres;
 pub(crate) use clinic::open_clinic;
 pub(crate) use manager::set_up_hospital;
+pub(crate) use night::{night_hospitals, run_night};
 pub(crate) use patients::{put_sample_details, set_login_names};
 pub(crate) use staff::{OTHER_HOSPITALS_DESK, issue_job_tokens};
 
@@ -110,7 +112,9 @@ pub(crate) async fn run_sample_cases(
     };
     let referrals = async {
         let centres = heart_centres(&hospital);
-        report("facility import", beds::open(session, &centres).await);
+        report("facility import", beds::open(session, &centres, &[9, 10, 11, 12, 13, 14]).await);
+        let staffed: Vec<_> = centres.iter().chain([&hospital]).collect();
+        report("facility edit", night::list_on_call_phones(session, &staffed).await);
         if let Some(hospital) = distant {
             report("incident open", incident::open_road_crash(session, hospital).await);
         }
@@ -125,10 +129,13 @@ pub(crate) async fn run_sample_cases(
 
 /// Makes a session that of the hospital's simulated receptionist.
 pub(crate) fn at_counter(session: Session, hospital: &Establishment) -> Session {
-    let author = api::convert::request::author_text(&staff::RECEPTIONIST);
+    as_staff(session, staff::RECEPTIONIST, hospital)
+}
+
+fn as_staff(session: Session, author: api::v1::Author, facility: &Establishment) -> Session {
     session
-        .with_metadata("x-cupo-author", Some(author))
-        .with_metadata("x-cupo-facility", Some(hospital.record.clues.to_string()))
+        .with_metadata("x-cupo-author", Some(api::convert::request::author_text(&author)))
+        .with_metadata("x-cupo-facility", Some(facility.record.clues.to_string()))
 }
 
 fn report(command: &str, result: Result<(), impl Display>) {

@@ -27,7 +27,7 @@ pub(super) fn today() -> LocalDate {
 }
 
 /// Returns a phone number that cannot exist, because no subscriber number begins with a zero.
-fn sample_phone(number: u32) -> String {
+pub(super) fn sample_phone(number: u32) -> String {
     format!("550{number:07}")
 }
 

@@ -28,7 +28,7 @@ const ANSWER_MINUTES: u64 = 8;
 const STAY_MINUTES: u64 = 20;
 
 /// A sample reason for a referral, with the bed and the triage level that it needs.
-type Condition = (&'static str, BedArea, Triage);
+pub(super) type Condition = (&'static str, BedArea, Triage);
 
 const SAMPLE_CONDITIONS: [Condition; 6] = [
     ("Neumonía con insuficiencia respiratoria", BedArea::Intensive, Triage::Yellow),
@@ -41,19 +41,20 @@ const SAMPLE_CONDITIONS: [Condition; 6] = [
 
 /// A sample condition for which no bed is ever found, because no synthetic ward has intensive care
 /// with isolation.
-const UNPLACEABLE_CONDITION: Condition =
+pub(super) const UNPLACEABLE_CONDITION: Condition =
     ("Sepsis; requiere aislamiento", BedArea::Intensive, Triage::Red);
 
 /// A referral to create.
 #[derive(Clone, Copy)]
-struct Case<'a> {
-    origin: &'a Establishment,
+pub(super) struct Case<'a> {
+    pub origin: &'a Establishment,
     /// The hospital around which to search.
-    near: &'a Establishment,
-    author: v1::Author,
-    condition: Condition,
+    pub near: &'a Establishment,
+    pub author: v1::Author,
+    pub condition: Condition,
+    pub pathway: v1::Pathway,
     /// The stage to which the demo advances the referral at once. The rest takes real time.
-    stage: Stage,
+    pub stage: Stage,
 }
 
 /// Keeps referring patients from the `neighbour` to the demo's `hospital`, from there to a heart
@@ -69,6 +70,7 @@ pub(super) async fn refer_patients(
         origin,
         near,
         condition,
+        pathway: v1::Pathway::Unspecified,
         stage,
     };
     let incoming = |nth: usize, stage| case(neighbour, hospital, SAMPLE_CONDITIONS[nth], stage);
@@ -133,6 +135,12 @@ pub(super) fn sample_findings(referral: u64) -> v1::Findings {
 }
 
 async fn refer(session: &Session, case: Case<'_>) -> Result<(), ClientError> {
+    let name = create(session, case).await?;
+    follow(session, name, case).await
+}
+
+/// Creates a referral with its patient, summary and note, and returns its name.
+pub(super) async fn create(session: &Session, case: Case<'_>) -> Result<String, ClientError> {
     let (reason, area, triage) = case.condition;
     let bed = v1::BedNeed {
         area: area.into(),
@@ -147,6 +155,7 @@ async fn refer(session: &Session, case: Case<'_>) -> Result<(), ClientError> {
         need: Some(v1::Need {
             kind: Some(v1::need::Kind::Bed(bed)),
             near: Some(position_message(case.near.record.profile.position)),
+            pathway: case.pathway.into(),
             ..Default::default()
         }),
         triage: triage.into(),
@@ -183,21 +192,22 @@ async fn refer(session: &Session, case: Case<'_>) -> Result<(), ClientError> {
         ..Default::default()
     };
     session.send(call!(DetailsServiceClient::add_referral_note, request)).await?;
-    follow(session, created.name, case).await
+    Ok(created.name)
 }
 
 /// Takes a sample referral to its end, so that cases do not pile up.
-async fn follow(session: &Session, name: String, case: Case<'_>) -> Result<(), ClientError> {
+pub(super) async fn follow(
+    session: &Session,
+    name: String,
+    case: Case<'_>,
+) -> Result<(), ClientError> {
     match case.stage {
         Stage::Searching => wait_minutes(STAY_MINUTES).await,
         Stage::Offered => wait_minutes(ANSWER_MINUTES).await,
         _ => {}
     }
 
-    let want = Some(v1::consistency::Want::Linearizable(true));
-    let request = v1::GetReferralRequest { name, consistency: Some(v1::Consistency { want }) };
-    let response = session.read(call!(Referrals::get_referral, request)).await?;
-    let referral = response.referral.ok_or(ClientError::IncompleteResponse { what: "referral" })?;
+    let referral = fetch(session, name).await?;
     if referral.stage() == Stage::Searching {
         return close(session, referral.name, case.author).await;
     }
@@ -249,6 +259,13 @@ async fn follow(session: &Session, name: String, case: Case<'_>) -> Result<(), C
 
     let name = departed.commitment;
     send!(session, OPERATOR, Bookings::record_discharge, RecordDischargeRequest { name }).map(drop)
+}
+
+pub(super) async fn fetch(session: &Session, name: String) -> Result<v1::Referral, ClientError> {
+    let want = Some(v1::consistency::Want::Linearizable(true));
+    let request = v1::GetReferralRequest { name, consistency: Some(v1::Consistency { want }) };
+    let response = session.read(call!(Referrals::get_referral, request)).await?;
+    response.referral.ok_or(ClientError::IncompleteResponse { what: "referral" })
 }
 
 /// Ends a referral that found no bed.
