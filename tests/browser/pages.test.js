@@ -30,6 +30,7 @@ import { pathwayTasks } from "./pathways.js";
 import { patientTasks } from "./patient-pages.js";
 import { presenceTasks } from "./presence.js";
 import { followReferrals } from "./referrals.js";
+import { regulationTasks, visitNight } from "./regulation.js";
 import { compareHospitals, exportStatement, readReport } from "./report.js";
 import { visitSamples } from "./samples.js";
 import { serviceTasks } from "./services.js";
@@ -49,6 +50,7 @@ const MAIN_JOURNEYS = {
   receptionist: "roles: two receptionists book, move and cancel in the agenda",
   administrator: "roles: a manager follows the checklist, and keeps the beds true",
   operator: "roles: the wall fits one screen and is legible",
+  regulator: "regulation: a silent ward's red patient is redirected while the leader is killed",
   auditor: "roles: an auditor navigates by person, booking, facility and staff",
   visitor: "sample cases: a new demo shows a country at work",
   director: "sample cases: a director compares hospitals",
@@ -86,6 +88,7 @@ const roleTasks = Object.entries({
 });
 const sampleTasks = Object.entries({
   "a new demo shows a country at work": visitSamples,
+  "a regulator has a busy night": visitNight,
   "a director reads and exports a report": readReport,
   "a director compares hospitals": compareHospitals,
   "a director exports a statement": exportStatement,
@@ -122,6 +125,9 @@ function group(title, tasks, start, options) {
 describe("tasks", { concurrency: 2 }, () => {
   // The reverse order makes a task fail if it needs another one to have run, or not to have run.
   group("roles", script ? roleTasks : [...roleTasks].reverse(), startStaffedDemo, { script });
+
+  // It kills a node.
+  group("regulation", Object.entries(regulationTasks), startQuietDemo, { script });
 
   const startDefaultDemo = () => startQuietDemo(DEFAULT_FACILITIES);
   group("decisions", Object.entries(decisionTasks), startDefaultDemo, { script });
