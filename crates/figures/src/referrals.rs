@@ -120,7 +120,7 @@ impl Progress {
                     self.arrived.take_if(|arrival| arrival.booking == commitment.0);
                 }
             }
-            ReferralEvent::Reopened { .. } => self.closed = None,
+            ReferralEvent::Reopened { .. } | ReferralEvent::CloseUndone => self.closed = None,
             ReferralEvent::Closed { .. } => self.closed = Some(time),
             _ => {}
         }

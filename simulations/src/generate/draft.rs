@@ -275,6 +275,7 @@ const fn authorised_role(operation: &Operation) -> Option<Role> {
         | Operation::MakeOffers(_)
         | Operation::ReviewBooking(_)
         | Operation::CloseReferral(_)
+        | Operation::ReopenReferral(_)
         | Operation::ReturnReferral(_) => Some(Role::Desk),
         _ => None,
     }

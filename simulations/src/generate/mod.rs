@@ -198,6 +198,7 @@ const WEIGHTED_GENERATORS: &[(u32, GenerateFn)] = &[
     (4, |draft| draft.undo_identification()),
     (2, |draft| draft.undo_referral_death()),
     (30, |draft| draft.close_referral()),
+    (10, |draft| draft.reopen_referral()),
     (70, |draft| draft.return_referral()),
 ];
 

@@ -17,8 +17,8 @@ use ledger::model::{
 use ledger::operations::{
     AcknowledgeReferral, AdvanceReferral, AnswerDeadlines, AnswerOffer, Arrive, CloseReferral,
     CountBeds, Discharge, EarlyCloseReason, Fulfil, Heartbeat, InitialOffering, MakeOffers,
-    OfferMode, OfferReply, Offering, Progress, RedirectReferral, RequestReferral, Return,
-    ReturnReferral, SetIntake, SetPathway, SetPreparation, TriageReferral,
+    OfferMode, OfferReply, Offering, Progress, RedirectReferral, ReopenReferral, RequestReferral,
+    Return, ReturnReferral, SetIntake, SetPathway, SetPreparation, TriageReferral,
 };
 use ledger::{Command, Operation};
 use std::sync::Arc;
@@ -403,6 +403,11 @@ impl CommandDraft<'_> {
             EarlyCloseReason::TakenElsewhere,
         ];
         Operation::CloseReferral(CloseReferral { referral, exit: self.rng.one_of(exits) })
+    }
+
+    pub fn reopen_referral(&mut self) -> Operation {
+        let referral = self.pick_referral(|referral| !referral.stage.is_open());
+        Operation::ReopenReferral(ReopenReferral { referral })
     }
 
     pub fn return_referral(&mut self) -> Operation {

@@ -319,6 +319,7 @@ impl Model {
             MakeOffers make_offers, AnswerOffer answer_offer, AdvanceReferral advance_referral,
             CloseReferral close_referral_operation, ReturnReferral return_referral,
             RedirectReferral redirect_referral, SetPathway set_pathway,
+            ReopenReferral reopen_referral,
             AcknowledgeReferral acknowledge_referral, AddReferralNote add_referral_note,
             AddIncidentPatients add_incident_patients, IdentifyPatient identify_patient,
             UndoIdentification undo_identification, UndoReferralDeath undo_referral_death,
@@ -478,6 +479,7 @@ fn uses_level_twelve(operation: &Operation) -> bool {
     let treatment = referrals::offering_of(operation).and_then(|it| it.decision.treatment.0);
     let is_used = match operation {
         Operation::RequestReferral(it) => it.need.traits.0.is_some(),
+        Operation::ReopenReferral(_) => true,
         Operation::PutPolicy(it) => {
             let mut rules = it.policy.pathways.0.iter().flat_map(|table| &table.rules);
             rules.any(|rule| rule.door_seconds.0.is_some())

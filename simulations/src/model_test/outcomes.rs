@@ -376,6 +376,7 @@ const OUTCOMES_BY_OPERATION: &[(&str, &[&str])] = &[
     ("UndoReferralDeath", &["UpgradeUnfinished NothingToCorrect"]),
     ("RedirectReferral", &["Referral UpgradeUnfinished RoleMissing WrongStage WardUnsuitable"]),
     ("SetPathway", &["Referral OutOfBounds:Need"]),
+    ("ReopenReferral", &["Referral UpgradeUnfinished NothingToCorrect"]),
     ("TriageReferral", &["Referral RoleMissing WrongStage", REFERRAL_ERRORS]),
     (
         "MakeOffers",
@@ -435,6 +436,7 @@ const RARE_OUTCOMES: &[(&str, &str)] = &[
     ("LinkPerson", "Empty UpgradeUnfinished"),
     ("MergePersons", "Empty PersonDied IdentityInUse"),
     ("IdentifyPatient", "PersonDied IdentityInUse"),
+    ("ReopenReferral", "RoleMissing UnknownReferral Forgotten NotYours PersonDied ReferralPending"),
     ("UndoIdentification", "Person DeathUndone RoleMissing UnknownReferral Forgotten"),
     ("UndoReferralDeath", "DeathUndone RoleMissing UnknownReferral Forgotten ReasonMissing"),
     ("EndRepresentation", "PersonErased OtherPerson"),

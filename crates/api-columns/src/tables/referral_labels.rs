@@ -23,6 +23,7 @@ enum_labels! {
         ReturnOwed: "return_owed", t!("word-referral-change-return-owed");
         Returned: "referral_returned", t!("word-referral-change-referral-returned");
         Closed: "referral_closed", t!("word-referral-change-referral-closed");
+        CloseUndone: "close_undone", t!("word-referral-change-close-undone");
         Acknowledged: "referral_acknowledged", t!("word-acknowledgement-given");
         AcknowledgementOverdue: "acknowledgement_overdue", t!("word-acknowledgement-overdue");
         Telephoned: "ward_telephoned", t!("word-acknowledgement-telephoned");

@@ -140,6 +140,7 @@ changing! {
     SetReferralPathwayRequest,
     RedirectReferralRequest,
     CloseReferralRequest,
+    ReopenReferralRequest,
     UndoReferralDeathRequest,
     ReturnReferralRequest,
     SetEmergencyRateRequest,

@@ -9493,6 +9493,8 @@ pub struct Referral {
     pub routine: bool,
     #[prost(message, optional, tag = "80")]
     pub coordination: ::core::option::Option<Coordination>,
+    #[prost(message, optional, tag = "90")]
+    pub reopen_deadline_time: ::core::option::Option<::prost_types::Timestamp>,
 }
 #[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
 pub struct WardAcknowledgement {
@@ -9717,6 +9719,7 @@ pub mod referral_change {
         ReturnOwed = 12,
         Returned = 13,
         Closed = 14,
+        CloseUndone = 15,
         Acknowledged = 20,
         AcknowledgementOverdue = 21,
         Telephoned = 22,
@@ -9760,6 +9763,7 @@ pub mod referral_change {
                 Self::ReturnOwed => "KIND_RETURN_OWED",
                 Self::Returned => "KIND_RETURNED",
                 Self::Closed => "KIND_CLOSED",
+                Self::CloseUndone => "KIND_CLOSE_UNDONE",
                 Self::Acknowledged => "KIND_ACKNOWLEDGED",
                 Self::AcknowledgementOverdue => "KIND_ACKNOWLEDGEMENT_OVERDUE",
                 Self::Telephoned => "KIND_TELEPHONED",
@@ -9800,6 +9804,7 @@ pub mod referral_change {
                 "KIND_RETURN_OWED" => Some(Self::ReturnOwed),
                 "KIND_RETURNED" => Some(Self::Returned),
                 "KIND_CLOSED" => Some(Self::Closed),
+                "KIND_CLOSE_UNDONE" => Some(Self::CloseUndone),
                 "KIND_ACKNOWLEDGED" => Some(Self::Acknowledged),
                 "KIND_ACKNOWLEDGEMENT_OVERDUE" => Some(Self::AcknowledgementOverdue),
                 "KIND_TELEPHONED" => Some(Self::Telephoned),
@@ -22247,6 +22252,8 @@ pub struct IncidentPatient {
     pub alert: i32,
     #[prost(bool, tag = "13")]
     pub identified: bool,
+    #[prost(message, optional, tag = "14")]
+    pub reopen_deadline_time: ::core::option::Option<::prost_types::Timestamp>,
 }
 #[derive(Clone, PartialEq, ::prost::Message)]
 pub struct PatientGroup {
@@ -24890,6 +24897,17 @@ pub struct CloseReferralRequest {
     pub request_id: ::prost::alloc::string::String,
 }
 #[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct ReopenReferralRequest {
+    #[prost(string, tag = "1")]
+    pub name: ::prost::alloc::string::String,
+    #[prost(uint32, optional, tag = "13")]
+    pub policy_version: ::core::option::Option<u32>,
+    #[prost(message, optional, tag = "14")]
+    pub author: ::core::option::Option<Author>,
+    #[prost(string, tag = "15")]
+    pub request_id: ::prost::alloc::string::String,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
 pub struct UndoReferralDeathRequest {
     #[prost(string, tag = "1")]
     pub name: ::prost::alloc::string::String,
@@ -25240,6 +25258,17 @@ pub mod referral_service_client {
             let path = "/cupo.v1.ReferralService/CloseReferral";
             crate::unary::decode_response(crate::unary::send(&mut self.inner, path, request).await)
         }
+        pub async fn reopen_referral(
+            &mut self,
+            request: impl tonic::IntoRequest<super::ReopenReferralRequest>,
+        ) -> std::result::Result<
+            tonic::Response<super::ReferralChangeResponse>,
+            tonic::Status,
+        > {
+            let request = crate::unary::encode_request(request.into_request());
+            let path = "/cupo.v1.ReferralService/ReopenReferral";
+            crate::unary::decode_response(crate::unary::send(&mut self.inner, path, request).await)
+        }
         pub async fn undo_referral_death(
             &mut self,
             request: impl tonic::IntoRequest<super::UndoReferralDeathRequest>,
@@ -25402,6 +25431,13 @@ pub mod referral_service_server {
         fn close_referral(
             &self,
             request: tonic::Request<super::CloseReferralRequest>,
+        ) -> impl Future<Output = std::result::Result<
+            tonic::Response<super::ReferralChangeResponse>,
+            tonic::Status,
+        >> + Send;
+        fn reopen_referral(
+            &self,
+            request: tonic::Request<super::ReopenReferralRequest>,
         ) -> impl Future<Output = std::result::Result<
             tonic::Response<super::ReferralChangeResponse>,
             tonic::Status,
@@ -25617,6 +25653,14 @@ pub mod referral_service_server {
                     crate::unary::serve(req, limits, Box::new(|request| Box::pin(async move {
                         let request = crate::unary::decode_request(request)?;
                         crate::unary::encode_response(T::close_referral(&inner, request).await)
+                    })))
+                }
+                "/cupo.v1.ReferralService/ReopenReferral" => {
+                    let inner = Arc::clone(&self.inner);
+                    let limits = (self.max_decoding_message_size, self.max_encoding_message_size);
+                    crate::unary::serve(req, limits, Box::new(|request| Box::pin(async move {
+                        let request = crate::unary::decode_request(request)?;
+                        crate::unary::encode_response(T::reopen_referral(&inner, request).await)
                     })))
                 }
                 "/cupo.v1.ReferralService/UndoReferralDeath" => {

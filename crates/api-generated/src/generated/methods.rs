@@ -297,6 +297,7 @@ calls! {
         redirect_referral(RedirectReferralRequest) -> ReferralChangeResponse = "/cupo.v1.ReferralService/RedirectReferral";
         set_referral_pathway(SetReferralPathwayRequest) -> ReferralChangeResponse = "/cupo.v1.ReferralService/SetReferralPathway";
         close_referral(CloseReferralRequest) -> ReferralChangeResponse = "/cupo.v1.ReferralService/CloseReferral";
+        reopen_referral(ReopenReferralRequest) -> ReferralChangeResponse = "/cupo.v1.ReferralService/ReopenReferral";
         undo_referral_death(UndoReferralDeathRequest) -> UndoResponse = "/cupo.v1.ReferralService/UndoReferralDeath";
         return_referral(ReturnReferralRequest) -> ReferralChangeResponse = "/cupo.v1.ReferralService/ReturnReferral";
         list_offers(ListOffersRequest) -> ListOffersResponse = "/cupo.v1.ReferralService/ListOffers";
@@ -703,6 +704,7 @@ wire! {
     RemoveRequest,
     ReopenFacilityRequest,
     ReopenFacilityServiceRequest,
+    ReopenReferralRequest,
     ReplaceRequest,
     ReportCapacityRequest,
     ReportCapacityResponse,

@@ -179,5 +179,6 @@ pub fn patient_message(view: &View, id: ReferralId, referral: &Referral) -> v1::
         acknowledgement: summary.acknowledgement,
         alert: summary.alert,
         identified: !view.is_wristband_patient(referral),
+        reopen_deadline_time: summary.reopen_deadline_time,
     }
 }

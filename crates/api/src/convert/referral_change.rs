@@ -90,6 +90,7 @@ fn change_details(view: &View, change: &ReferralEvent) -> v1::ReferralChange {
             basis: basis.as_ref().map(request::basis_message),
             ..empty_change(Kind::Returned)
         },
+        ReferralEvent::CloseUndone => empty_change(Kind::CloseUndone),
         ReferralEvent::Closed { reason } => {
             v1::ReferralChange { close_reason: *reason as i32, ..empty_change(Kind::Closed) }
         }

@@ -109,6 +109,7 @@ pub fn summary_message(view: &View, id: ReferralId, referral: &Referral) -> v1::
         wristband: member.map(|it| names::wristband(it.incident.id, it.number)).unwrap_or_default(),
         routine: referral.is_routine(),
         question_open: view.has_open_question(referral),
+        reopen_deadline_time: reopen_deadline(view, referral),
         replying_facility: facility(view.replying_facility(referral)),
         expected_time: to_timestamp(referral.expected_arrival),
         announced_time: to_timestamp(referral.announced_arrival),
@@ -125,6 +126,11 @@ pub fn summary_message(view: &View, id: ReferralId, referral: &Referral) -> v1::
             .flatten(),
         ..Default::default()
     }
+}
+
+fn reopen_deadline(view: &View, referral: &Referral) -> Option<prost_types::Timestamp> {
+    let is_supported = view.level().supports(Feature::ReferralReopening);
+    referral.reopen_deadline().filter(|_| is_supported).and_then(time::timestamp)
 }
 
 /// Converts an offer for the facility that must answer it. The result does not identify the

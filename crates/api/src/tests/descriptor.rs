@@ -70,7 +70,7 @@ fn mutating_requests_have_request_id_and_author() {
         // Its next call replaces it.
         .filter(|m| m.name() != "ReportPresence")
         .collect();
-    assert_eq!(mutating.len(), 155);
+    assert_eq!(mutating.len(), 156);
     for method in mutating {
         let request = method.input();
         let field = request

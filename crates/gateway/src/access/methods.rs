@@ -369,7 +369,7 @@ pub(super) const ACCESS_TABLE: &[(&str, &[Row])] = &[
             "TriageReferral", "RedirectReferral", "ReturnReferral",
         ]),
         (STAFF_ACTIONS.needing(BED_DECISIONS), &["AcknowledgeReferral"]),
-        (STAFF_ACTIONS.needing(REFERRING), &["SetReferralPathway"]),
+        (STAFF_ACTIONS.needing(REFERRING), &["SetReferralPathway", "ReopenReferral"]),
         (STAFF_ACTIONS.needing(DEATHS), &["UndoReferralDeath"]),
         (FACILITY_REPORTS.needing(PLACES), &["AnswerOffer"]),
         (FACILITY_REPORTS.needing(ADMINISTRATION), &["SetIntake"]),

@@ -93,7 +93,7 @@ pub(crate) fn accessed_resources(view: &View, op: &Operation) -> Result<Vec<Reso
         booking commitment: AttachEnvelope ShredEnvelope Attend SetModality;
         // Only the facility that hosts a visit may record its progress, even if it did not book it.
         visit commitment: Arrive Discharge Fulfil NoShow Dispute ReleaseEnvelope CancelImported;
-        referral referral: TriageReferral AdvanceReferral ReturnReferral SetPathway;
+        referral referral: TriageReferral AdvanceReferral ReturnReferral SetPathway ReopenReferral;
         regulated_referral referral: RedirectReferral;
         sent_referral referral: RecordCaseCall IssueCrewLink RevokeCrewLink;
         regulation referral: AssignCase;

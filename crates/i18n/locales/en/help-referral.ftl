@@ -25,6 +25,7 @@ help-referral-redirect-overcapacity = Send an emergency even if the ward is full
 help-referral-set-pathway = Correct the emergency pathway, or the time from which its limit runs
 help-referral-set-pathway-time = The diagnosis, or the first symptom if the rule has within_onset
 help-referral-close = Close a referral that is no longer needed
+help-referral-reopen = Undo the close of a referral, within two hours
 help-referral-undo-death = Undo the death that closed a referral, and restore what it ended
 help-referral-undo-death-mistake = Why the death was recorded by mistake
 help-referral-close-reason = The reason

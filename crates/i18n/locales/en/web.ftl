@@ -120,6 +120,7 @@ web-event-referral = { $kind ->
     [KIND_RETURN_OWED] Follow-up care had yet to be arranged
     [KIND_RETURNED] Follow-up care was arranged
     [KIND_CLOSED] The referral was closed
+    [KIND_CLOSE_UNDONE] The referral was reopened
     [KIND_ACKNOWLEDGED] The hospital confirmed that it expects the patient
     [KIND_ACKNOWLEDGEMENT_OVERDUE] The hospital did not confirm in time
     [KIND_TELEPHONED] The hospital was reached by phone

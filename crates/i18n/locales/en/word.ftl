@@ -35,6 +35,7 @@ word-referral-change-referral-reopened = search resumed
 word-referral-change-return-owed = counter-referral pending
 word-referral-change-referral-returned = counter-referred
 word-referral-change-referral-closed = referral closed
+word-referral-change-close-undone = close undone
 word-referral-stage-unspecified = unspecified
 word-referral-stage-requested = awaits triage
 # Stage of a referral: cupo is searching for a bed or an appointment.

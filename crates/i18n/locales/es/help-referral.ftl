@@ -25,6 +25,7 @@ help-referral-redirect-overcapacity = Envía una emergencia aunque el servicio e
 help-referral-set-pathway = Corrige el código de emergencia o la hora desde la que corre su límite
 help-referral-set-pathway-time = El diagnóstico, o el primer síntoma si la regla tiene within_onset
 help-referral-close = Cierra una referencia que ya no se necesita
+help-referral-reopen = Deshace el cierre de una referencia, durante dos horas
 help-referral-undo-death = Anula la defunción que cerró una referencia y recupera lo que se canceló
 help-referral-undo-death-mistake = Por qué se registró la defunción por error
 help-referral-close-reason = El motivo

@@ -118,6 +118,7 @@ web-event-referral = { $kind ->
     [KIND_RETURN_OWED] Faltaba indicar dónde sigue la atención
     [KIND_RETURNED] Se indicó dónde sigue la atención
     [KIND_CLOSED] Se cerró la referencia
+    [KIND_CLOSE_UNDONE] Se reabrió la referencia
     [KIND_ACKNOWLEDGED] El hospital confirmó que espera al paciente
     [KIND_ACKNOWLEDGEMENT_OVERDUE] El hospital no confirmó a tiempo
     [KIND_TELEPHONED] Se habló por teléfono con el hospital

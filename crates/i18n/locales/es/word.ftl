@@ -31,6 +31,7 @@ word-referral-change-referral-reopened = búsqueda reanudada
 word-referral-change-return-owed = contrarreferencia pendiente
 word-referral-change-referral-returned = contrarreferida
 word-referral-change-referral-closed = referencia cerrada
+word-referral-change-close-undone = se deshizo el cierre
 word-referral-stage-unspecified = sin especificar
 word-referral-stage-requested = espera triage
 word-referral-stage-searching = se busca lugar

@@ -142,6 +142,8 @@ pub enum ReferralEvent {
         /// The reason for closing it.
         reason: CloseReason,
     } = 14,
+    /// Staff undid the referral's close.
+    CloseUndone = 15,
     /// The ward knows of its emergency patient.
     WardAcknowledged {
         /// The booking.
@@ -222,7 +224,8 @@ impl ReferralEvent {
             | Self::Escalated { .. }
             | Self::ReturnOwed { .. }
             | Self::Returned { .. }
-            | Self::Closed { .. } => None,
+            | Self::Closed { .. }
+            | Self::CloseUndone => None,
         }
     }
 }

@@ -234,6 +234,8 @@ macro_rules! each_operation {
     104 AdvanceReferral: STAFF_AND_PATIENTS, Base;
     /// Close a referral early.
     105 CloseReferral: STAFF_AND_PATIENTS, Base;
+    /// Undo the early close of a referral.
+    830 ReopenReferral: STAFF, ReferralReopening;
     /// Refer a patient back to the referring facility, or waive that return.
     106 ReturnReferral: STAFF, Base;
     /// Book a ward that staff chose for a referral, in place of its current one.

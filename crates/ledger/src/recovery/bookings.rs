@@ -44,7 +44,8 @@ impl LaterChanges<'_> {
                         | ReferralEvent::Accepted { .. }
                         | ReferralEvent::Reopened { .. }
                         | ReferralEvent::Advanced { stage: Stage::Searching, .. }
-                        | ReferralEvent::Closed { .. },
+                        | ReferralEvent::Closed { .. }
+                        | ReferralEvent::CloseUndone,
                     ..
                 }
         )

@@ -89,6 +89,9 @@ impl<'a> Later<'a> {
                 } if !is_premature => {
                     closed.insert(*referral, *reason);
                 }
+                EventKind::Referral { referral, event: ReferralEvent::CloseUndone, .. } => {
+                    closed.remove(referral);
+                }
                 EventKind::Referral { referral, event: ReferralEvent::Accepted { .. }, .. } => {
                     placed.insert(*referral);
                 }

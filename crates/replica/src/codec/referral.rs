@@ -14,8 +14,8 @@ use ledger::model::{
 use ledger::operations::{
     AcknowledgeReferral, AddReferralNote, AdvanceReferral, AnswerDeadlines, AnswerOffer,
     CloseReferral, EarlyCloseReason, InitialOffering, MakeOffers, OfferMode, OfferReply, Offering,
-    Progress, RedirectReferral, RequestReferral, Return, ReturnReferral, SetEmergencyRate,
-    SetIntake, SetPathway, TriageReferral,
+    Progress, RedirectReferral, ReopenReferral, RequestReferral, Return, ReturnReferral,
+    SetEmergencyRate, SetIntake, SetPathway, TriageReferral,
 };
 use prost::encoding::WireType;
 
@@ -45,6 +45,7 @@ messages! {
     ReferralNote { 1 one kind, 2 one facility, 3 one author, 4 one written, 5 one content }
     ReferralNotes { 1 many entries }
     CloseReferral { 1 one referral, 2 one exit }
+    ReopenReferral { 1 one referral }
     ReturnReferral { 1 one referral, 2 one method }
     Need {
         1 one kind, 2 maybe near, 3 one level, 4 one sex, 5 added capabilities, 6 added pathway,
@@ -126,6 +127,7 @@ choices! {
         12 ReturnOwed { 1 one origin, 2 one due },
         13 Returned { 1 maybe commitment, 2 maybe reason, 3 maybe basis },
         14 Closed { 1 one reason },
+        15 CloseUndone {},
         20 WardAcknowledged { 1 one commitment, 2 one by_telephone },
         21 AcknowledgementOverdue { 1 one commitment },
         30 JoinedIncident { 1 one incident, 2 one number },

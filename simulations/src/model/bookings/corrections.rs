@@ -205,7 +205,7 @@ impl Model {
         self.restore_referral(ended.id, id, ended.stage);
     }
 
-    fn reopen_without_bed(&mut self, id: ReferralId) {
+    pub(crate) fn reopen_without_bed(&mut self, id: ReferralId) {
         let closed = self.referrals[&id].clone();
         self.resume_search(id);
         if closed.before_close.0.is_some() {

@@ -192,7 +192,7 @@ impl Model {
     }
 
     /// Returns an open or closed referral to a staff member.
-    fn referral_for_staff(&self, id: ReferralId) -> Result<&Referral, Rejection> {
+    pub(super) fn referral_for_staff(&self, id: ReferralId) -> Result<&Referral, Rejection> {
         self.require_role(&STAFF_ROLES)?;
         match self.referrals.get(&id) {
             Some(referral) => Ok(referral),

@@ -17,13 +17,17 @@ pub(crate) mod urgency;
 mod watch;
 
 use super::{Model, ModelMutant};
-use ledger::limits::{REFERRALS_MAX, REFERRALS_PER_PERSON_MAX, URGENT_REFERRALS_PER_PERSON_MAX};
+use ledger::limits::{
+    CORRECTION_WINDOW_SECONDS, REFERRALS_MAX, REFERRALS_PER_PERSON_MAX,
+    URGENT_REFERRALS_PER_PERSON_MAX,
+};
 use ledger::model::{
-    AddedField, Author, Case, CloseReason, CommitmentId, Feature, Moment, OfferAnswer, PersonId,
-    Referral, ReferralId, Role, Stage, Triage,
+    AddedField, Author, Case, CloseReason, CommitmentId, Ending, Feature, Moment, OfferAnswer,
+    PersonId, Referral, ReferralId, Role, Stage, Text, Triage,
 };
 use ledger::operations::{
-    CloseReferral, EarlyCloseReason, Offering, RequestReferral, TriageReferral,
+    CloseReferral, Correct, EarlyCloseReason, Offering, ReopenReferral, RequestReferral,
+    TriageReferral,
 };
 use ledger::{Done, Limit, Operation, Rejection};
 
@@ -304,6 +308,44 @@ impl Model {
                 && caller.role == Role::Desk
                 && self.level.supports(Feature::SharedReferrals);
         if is_allowed { Ok(()) } else { Err(Rejection::NotYours) }
+    }
+
+    pub(super) fn reopen_referral(
+        &mut self,
+        operation: &ReopenReferral,
+    ) -> Result<Done, Rejection> {
+        use CloseReason::{Improved, TakenElsewhere, Withdrawn};
+
+        let id = operation.referral;
+        let mut referral = self.referral_for_staff(id)?.clone();
+        self.check_referral_access(&referral)?;
+        let window_end = referral.since.plus_seconds(CORRECTION_WINDOW_SECONDS);
+        if !matches!(referral.stage, Stage::Closed(Withdrawn | Improved | TakenElsewhere))
+            || self.moment >= window_end
+        {
+            return Err(Rejection::NothingToCorrect);
+        }
+        let person = referral.person.map(|person| self.resolve_person(person)).transpose();
+        referral.person = person.map_err(|_| Rejection::NothingToCorrect)?;
+        self.check_alive(referral.person)?;
+        let repeats = |other: &ReferralId| {
+            self.may_be_duplicate(&referral, *other)
+                && self.same_sender(&referral, &self.referrals[other])
+        };
+        if let Some(referral) = self.same_kind(&referral).into_iter().find(repeats) {
+            return Err(Rejection::ReferralPending { referral });
+        }
+
+        let booking = referral.before_close.0.and_then(|ended| ended.commitment);
+        let ended = Some(Ending::Cancelled);
+        let correction = booking
+            .filter(|booking| self.commitments.contains_key(booking))
+            .map(|commitment| Correct { commitment, ended, reason: Text::default() });
+        if correction.is_none_or(|correction| self.reinstate(&correction).is_err()) {
+            self.reopen_without_bed(id);
+        }
+        self.update_escalations(id);
+        Ok(self.referral_result(id))
     }
 
     pub(super) fn close_referral_operation(

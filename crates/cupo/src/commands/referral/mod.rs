@@ -115,6 +115,12 @@ pub enum ReferralCommand {
         #[command(flatten)]
         death: DeathArgs,
     },
+    #[command(about = localize(t!("help-referral-reopen")))]
+    Reopen {
+        #[arg(value_parser = values::parse_referral_id, value_name = "REFERRAL",
+            help = localize(t!("help-referral-referral-number")))]
+        id: u64,
+    },
     #[command(about = localize(t!("help-referral-undo-death")))]
     UndoDeath {
         #[arg(value_parser = values::parse_referral_id, value_name = "REFERRAL",
@@ -297,14 +303,10 @@ pub async fn run(context: &Context, command: &ReferralCommand) -> Result<Exit, C
         }
         ReferralCommand::Advance { id, to, expected } => {
             let expected = time_in_destination_zone(context, *id, *expected).await?;
-            let request = v1::AdvanceReferralRequest {
-                name: referral_name(*id),
-                stage: *to,
-                expected_time: expected.and_then(api::time::timestamp),
-                policy_version,
-                author,
-                request_id,
-            };
+            let name = referral_name(*id);
+            let expected_time = expected.and_then(api::time::timestamp);
+            let base = v1::AdvanceReferralRequest { author, request_id, ..Default::default() };
+            let request = v1::AdvanceReferralRequest { name, stage: *to, expected_time, ..base };
             request!(context, send, ReferralServiceClient::advance_referral, request)?
         }
         ReferralCommand::Acknowledge(args) => acknowledge::send(context, args, request_id).await?,
@@ -322,6 +324,11 @@ pub async fn run(context: &Context, command: &ReferralCommand) -> Result<Exit, C
                 request_id,
             };
             request!(context, send, ReferralServiceClient::close_referral, request)?
+        }
+        ReferralCommand::Reopen { id } => {
+            let name = referral_name(*id);
+            let request = v1::ReopenReferralRequest { name, policy_version, author, request_id };
+            request!(context, send, ReferralServiceClient::reopen_referral, request)?
         }
         ReferralCommand::UndoDeath { id, mistake } => {
             let name = referral_name(*id);

@@ -6,7 +6,8 @@ use crate::errors::ApiError;
 use crate::services::deaths;
 use crate::state::GatewayState;
 use api::convert::referral;
-use api::v1;
+use api::{names, v1};
+use ledger::operations::ReopenReferral;
 use ledger::{Operation, View};
 
 pub(super) async fn close(
@@ -19,6 +20,16 @@ pub(super) async fn close(
         deaths::check_confirmed(gateway, call, input.death_confirmed, &build).await?;
     }
     state_response(&gateway.change(call, input, |view, _| build(view)).await?)
+}
+
+pub(super) async fn reopen(
+    gateway: &GatewayState,
+    call: &CallContext,
+    input: &v1::ReopenReferralRequest,
+) -> Result<v1::ReferralChangeResponse, ApiError> {
+    let referral = names::referral("name", &input.name)?;
+    let build = |_: &View, _: &_| Ok(Operation::ReopenReferral(ReopenReferral { referral }));
+    state_response(&gateway.change(call, input, build).await?)
 }
 
 pub(super) async fn refer_back(

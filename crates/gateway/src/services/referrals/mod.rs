@@ -45,6 +45,7 @@ impl ReferralService for ReferralHandler {
         set_referral_pathway(&SetReferralPathwayRequest) -> ReferralChangeResponse =
             set_pathway::apply;
         close_referral(&CloseReferralRequest) -> ReferralChangeResponse = ending::close;
+        reopen_referral(&ReopenReferralRequest) -> ReferralChangeResponse = ending::reopen;
         return_referral(&ReturnReferralRequest) -> ReferralChangeResponse = ending::refer_back;
         undo_referral_death(&UndoReferralDeathRequest) -> UndoResponse = deaths::undo;
     }

@@ -315,6 +315,8 @@ features! {
     /// A patient can remove a facility's copy of their details, and undoing an import revokes its
     /// consents.
     CopyRemoval = 12,
+    /// The early close of a referral can be undone, whether or not it had a place.
+    ReferralReopening = 12,
     /// Nobody reviews a permission that they took themselves.
     PermissionReview = 12,
     /// A request without a legal basis is denied before it learns of a death.

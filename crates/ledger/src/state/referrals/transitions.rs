@@ -1,7 +1,7 @@
 //! Referral transitions caused by timeouts and by changes to the referral's commitment.
 
 use crate::events::referral::ReferralEvent;
-use crate::limits::ARRIVAL_MARGIN_SECONDS;
+use crate::limits::{ARRIVAL_MARGIN_SECONDS, CORRECTION_WINDOW_SECONDS};
 use crate::model::{
     Acknowledgement, AddedField, BasisKind, CloseReason, Commitment, CommitmentId,
     ConsentRequestId, EndedReferral, Ending, Feature, Moment, Offer, OfferAnswer, Place, Referral,
@@ -14,6 +14,17 @@ impl Referral {
     /// Returns the accepted offer.
     pub(crate) fn accepted_offer(&mut self) -> Option<&mut Offer> {
         self.offers.iter_mut().find(|offer| offer.answer == OfferAnswer::Accepted)
+    }
+
+    /// Returns the time until which the referral's close can be undone, if its reason allows that.
+    #[must_use]
+    pub const fn reopen_deadline(&self) -> Option<Moment> {
+        match self.stage {
+            Stage::Closed(
+                CloseReason::Withdrawn | CloseReason::Improved | CloseReason::TakenElsewhere,
+            ) => Some(self.since.plus_seconds(CORRECTION_WINDOW_SECONDS)),
+            _ => None,
+        }
     }
 
     /// Returns the transport stage that the arrival ended, while the patient's stay lasts.

@@ -13,6 +13,7 @@ mod notes;
 pub(crate) mod offers;
 pub(crate) mod queue;
 pub(crate) mod referral_property;
+mod reopening;
 mod routine;
 mod suspensions;
 pub(crate) mod urgency;

@@ -105,6 +105,7 @@ pub fn operation(script: &Script, words: &[&str], options: &Options<'_>) -> Opti
             ward: script.service(words[2]),
             initial_offering: InitialOffering(Some(to_offering(&"notify"))),
         }),
+        "unexit" => Operation::ReopenReferral(ReopenReferral { referral: id() }),
         "exit" => Operation::CloseReferral(CloseReferral {
             referral: id(),
             exit: match words[2] {
