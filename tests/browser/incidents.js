@@ -17,7 +17,7 @@ async function fill(user, values) {
 /** @param {Fixture["desk"]} user */
 async function cancelTransfers(user) {
   await user.activate("Cancelar traslados pendientes");
-  await user.expectText("No se puede deshacer", "incident-cancel");
+  await user.expectText("pulsera por pulsera", "incident-cancel");
   await user.activate("Sí, liberar");
   await user.expectText("Sin traslados pendientes");
 }

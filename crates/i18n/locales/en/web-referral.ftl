@@ -128,3 +128,4 @@ web-referral-hint-waive = Check the counter-referral first: after closing, it ca
 web-referral-patient = Referred patient
 web-referral-next-note-visit = The note for the specialist is missing.
 web-referral-return-needs-consent = The return needs the patient's consent. Ask the referring facility's desk to record it, and try again.
+web-referral-closed-as = The referral was closed: { $reason }.

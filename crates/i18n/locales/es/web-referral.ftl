@@ -128,3 +128,4 @@ web-referral-hint-waive = Revisa antes la contrarreferencia: al cerrar, ya no se
 web-referral-patient = Paciente referido
 web-referral-next-note-visit = Falta la nota para el especialista.
 web-referral-return-needs-consent = El regreso requiere el consentimiento del paciente. Pide a la mesa de la unidad de origen que lo registre y vuelve a intentarlo.
+web-referral-closed-as = Se cerró la referencia: { $reason }.

@@ -167,6 +167,8 @@ fn render_alerts(
         @if query.kept.is_set() { (Notice::warning(t!(context, "web-desk-bed-kept"))) }
         (summary::send_failure_alert(context))
         (closing::render_undone(context))
+        (closing::render_reopen(context, item.close_reason, item.reopen_deadline_time, "referral",
+            with("id", item.id)))
         (destination::render(context, item, directory, preferred, query.tier))
         (pathways::render_plan(context, item.plan.as_ref()))
         @if !item.waits_for.is_empty() {
@@ -312,6 +314,7 @@ fn triage_form(context: &RequestContext<'_>, item: &v1::Referral) -> Markup {
 struct Change {
     id: u64,
     alive: Flag,
+    reopen: Flag,
     ward: Option<String>,
     triage: Option<i32>,
     stage: Option<i32>,
@@ -320,16 +323,18 @@ struct Change {
 }
 
 /// Sets the referral's `triage`, advances it to a `stage`, redirects it to a `ward`, or closes it.
-/// With `alive`, undoes the death that closed it.
+/// With `reopen`, undoes its close, and with `alive` the death that closed it.
 pub async fn change(context: &RequestContext<'_>) -> PageResult {
-    let Change { id, alive, ward, triage, stage, minutes, close } = context.form()?;
+    let Change { id, alive, reopen, ward, triage, stage, minutes, close } = context.form()?;
     let name = Name::Referral(id).to_string();
     if alive.is_set() {
         let undone = closing::undo_death(context, name).await?;
         return layout::redirect(&closing::with_undone(with("id", id), &undone).to_url("referral"));
     }
 
-    let changed = if let Some(ward) = ward {
+    let changed = if reopen.is_set() {
+        closing::reopen(context, name).await
+    } else if let Some(ward) = ward {
         crate::referrals::redirect(context, id, &ward).await
     } else if let Some(triage) = triage {
         rpc_write!(context, Referrals.triage_referral(TriageReferralRequest { name, triage }))

@@ -35,6 +35,7 @@ struct Form {
     minutes: Option<u16>,
     curp: Option<String>,
     alive: Flag,
+    reopen: Flag,
     unidentify: Flag,
 }
 
@@ -155,6 +156,10 @@ fn render(
     let body = html! {
         (ui::optional(error.map(Notice::error)))
         (closing::render_undone(context))
+        @if incident.complete {
+            (closing::render_reopen(context, patient.close_reason, patient.reopen_deadline_time,
+                PAGE, keys(context)))
+        }
         @if can_move {
             (assignment.body(render_actions(context, patient)))
             (Card::new(t!(context, "incident-redirect")).id("alternatives").list([alternatives]))
@@ -297,7 +302,9 @@ async fn apply(context: &RequestContext<'_>, form: &Form) -> Result<String, Page
         return Ok(format!("{board}#patient-{}", form.referral));
     }
 
-    let changed = if let Some(ward) = form.ward.clone() {
+    let changed = if form.reopen.is_set() {
+        closing::reopen(context, name).await
+    } else if let Some(ward) = form.ward.clone() {
         let expected_tier = pathway::expected_tier(context)?;
         rpc_write!(
             context,

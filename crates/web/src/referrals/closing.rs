@@ -1,5 +1,6 @@
-//! The forms that close a referral before its patient arrives, and that record or undo a death.
+//! The forms that close a referral early or record a death, and those that undo either.
 
+use crate::components::datetime;
 use crate::request::context::RequestContext;
 use crate::request::error::PageError;
 use crate::request::fields::Fields;
@@ -9,6 +10,7 @@ use api::v1::CloseReason::{Died, Improved, TakenElsewhere, Withdrawn};
 use i18n::t;
 use maud::{Markup, html};
 use output::tables::labels;
+use prost_types::Timestamp;
 
 /// Renders the reasons for closing, which are posted to `action` in the field `close`. A death
 /// also cancels the patient's other bookings, so it needs a confirmation.
@@ -20,6 +22,30 @@ pub fn render(context: &RequestContext<'_>, action: &str, fields: Fields) -> Mar
         (ui::answer_form(action, fields.clone(), "close", reasons))
         (render_death(context, action, fields))
     }
+}
+
+/// Renders the reason of a close with its undo, which posts the field `reopen`, until `deadline`.
+pub fn render_reopen(
+    context: &RequestContext<'_>,
+    reason: i32,
+    deadline: Option<Timestamp>,
+    action: &str,
+    fields: Fields,
+) -> Markup {
+    let is_undoable = deadline.is_some_and(|time| context.now < datetime::moment(time));
+    html! { @if is_undoable {
+        @let reason = context.cell_text(labels::close_reason(reason));
+        @let text = t!(context, "web-referral-closed-as", reason);
+        (ui::undo(context, text, action, fields.with("reopen", 1)))
+    } }
+}
+
+/// Undoes the close of the referral `name`.
+pub async fn reopen(
+    context: &RequestContext<'_>,
+    name: String,
+) -> Result<v1::ReferralChangeResponse, PageError> {
+    rpc_write!(context, Referrals.reopen_referral(ReopenReferralRequest { name }))
 }
 
 /// Renders the form that closes a referral because its patient died.

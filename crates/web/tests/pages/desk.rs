@@ -25,6 +25,30 @@ fn desk_sends_an_emergency_and_closes_it() {
 }
 
 #[test]
+fn mistaken_close_is_undone_with_its_bed() {
+    let world = World::start();
+    let mut desk = world.staff(Role::Desk, OWN);
+    let id = send_emergency(&mut desk);
+    let bed = world.referral(&id)["commitment"].clone();
+
+    desk.click("Sale ahora").click("Cerrar la referencia").click("Mejoró");
+    desk.shows("Se cerró la referencia: mejoró").click("Deshacer");
+    desk.shows("En camino").shows("fractura <b>expuesta</b>").hides("Deshacer");
+    assert_eq!(world.referral(&id)["commitment"], bed);
+}
+
+#[test]
+fn mistaken_close_is_undone_without_a_bed() {
+    let world = World::start();
+    let mut desk = world.staff(Role::Desk, OWN);
+    desk.click("Paciente sin identificar").enter("need", "cama hombre 45 años amarillo");
+    let id = desk.click("Referir al paciente").query("id");
+
+    desk.click("Cerrar la referencia").click("Mejoró").click("Deshacer").hides("Cerrada");
+    world.staff(Role::Facility, NEIGHBOUR).reload_until(&format!("Referencia {id}"));
+}
+
+#[test]
 fn mistyped_curp_and_unknown_number_open_no_case() {
     let world = World::start();
     let mut desk = world.staff(Role::Desk, OWN);
