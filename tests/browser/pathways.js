@@ -67,7 +67,7 @@ export const pathwayTasks = {
     const id = desk.id();
     await desk.expectText("Límite para el tratamiento", "desk-pathway-booked");
     assert.equal(await desk.page.locator(".countdown").count(), 1);
-    await desk.expectText("Aún sin confirmar de enterado");
+    await desk.expectText("El hospital aún no confirma");
 
     const clues = hospital.facility.replace("facilities/", "");
     const ward = await visit({ token: await demo.issueToken("facility:78", clues) });

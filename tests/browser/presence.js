@@ -51,7 +51,7 @@ export const presenceTasks = {
 
     link.set("works");
     await sleep(REPORT_MS * 2);
-    await desk.expectUpdate("Aún sin confirmar de enterado");
+    await desk.expectUpdate("El hospital aún no confirma");
     assert.doesNotMatch(await desk.page.innerText("main"), /sin conexión desde/);
 
     await nurse.page.goto("about:blank");

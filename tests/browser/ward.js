@@ -244,7 +244,7 @@ export const wardTasks = {
       preferredWard: `${request.knownAt}/services/bed-general-adult`,
     });
     await desk.open(`/web/desk/referral?id=${id}`);
-    await desk.expectText("Aún sin confirmar de enterado", "desk-unacknowledged");
+    await desk.expectText("El hospital aún no confirma", "desk-unacknowledged");
     assert.doesNotMatch(await desk.page.innerText("main"), /Aceptada/);
     await demo.call("desk", `${name}:advance`, {
       stage: "REFERRAL_STAGE_DEPARTED",
@@ -267,7 +267,7 @@ export const wardTasks = {
     await demo.call("desk", `${name}:triage`, { triage: "TRIAGE_RED" });
     await ward.expectUpdate("Rojo · Urgencias por confirmar");
     if (script) assert.match(await ward.page.title(), /^\(1\) Rojo · Urgencias por confirmar/);
-    await desk.expectUpdate("Aún sin confirmar de enterado");
+    await desk.expectUpdate("El hospital aún no confirma");
     await desk.activate("Ya les avisé por teléfono");
     await ward.expectUpdate("Hospital enterado por teléfono");
     assert.equal(await ward.page.locator("[data-alarm]").count(), 0);

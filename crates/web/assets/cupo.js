@@ -11,7 +11,7 @@ function updateAges() {
     const elapsed = Date.now() / 1000 + skew - Number(el.dataset.since ?? el.dataset.until);
     const s = Math.max(0, el.dataset.since ? elapsed : -elapsed);
     const [by, unit] =
-      s < 120 ? [1, "s"] : s < 7200 ? [60, "min"] : s < 172800 ? [3600, "h"] : [86400, "d"];
+      s < 60 ? [1, "s"] : s < 7200 ? [60, "min"] : s < 172800 ? [3600, "h"] : [86400, "d"];
     el.textContent = `${Math.floor(s / by)} ${unit}`;
   }
 }

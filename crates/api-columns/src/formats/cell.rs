@@ -165,8 +165,8 @@ fn format_local_time(local: &str, zone: &str) -> String {
 
 fn format_age(seconds: u64) -> String {
     match seconds {
-        ..120 => format!("{seconds} s"),
-        120..7_200 => format!("{} min", seconds / 60),
+        ..60 => format!("{seconds} s"),
+        60..7_200 => format!("{} min", seconds / 60),
         7_200..172_800 => format!("{} h", seconds / 3_600),
         _ => format!("{} d", seconds / 86_400),
     }

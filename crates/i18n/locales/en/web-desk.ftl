@@ -125,6 +125,7 @@ web-desk-referrals-ahead-nationwide = { $before ->
     [one] { $before } referral is ahead of this one nationwide.
    *[other] { $before } referrals are ahead of this one nationwide.
 }
+web-desk-first-in-queue = It is first in the queue for this kind of place.
 web-desk-search-paused = The search is paused: this patient's referral { $other } already has a place of this type.
 
 web-desk-representatives = Their representatives

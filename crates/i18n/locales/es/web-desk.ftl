@@ -124,6 +124,7 @@ web-desk-referrals-ahead-nationwide = { $before ->
     [one] Hay { $before } referencia antes que esta en todo el país.
    *[other] Hay { $before } referencias antes que esta en todo el país.
 }
+web-desk-first-in-queue = Es la primera en la fila para este tipo de lugar.
 web-desk-search-paused = La búsqueda está en pausa: la referencia { $other } de este paciente ya tiene un lugar de este tipo.
 
 web-desk-representatives = Sus representantes

@@ -121,7 +121,10 @@ fn sender_parts(context: &RequestContext<'_>, view: &ReferralView, alerts: Marku
         @if item.stage() == Stage::Searching && item.waits_for.is_empty() {
             p { (t!(context, "web-desk-no-place-type-available-within")) }
             @if let Some(before) = item.queue_position {
-                small { (t!(context, "web-desk-referrals-ahead-nationwide", before)) }
+                small {
+                    @if before == 0 { (t!(context, "web-desk-first-in-queue")) }
+                    @else { (t!(context, "web-desk-referrals-ahead-nationwide", before)) }
+                }
             }
         }
     };
