@@ -6,7 +6,7 @@ use crate::components::datetime;
 use crate::request::context::RequestContext;
 use crate::request::error::PageError;
 use crate::ui::{self, Card, Facts, Icon, Tag};
-use api::convert::care::note::{ALLERGIES, fields, text};
+use api::convert::care::note::{ALLERGIES, denies_allergies, fields, text};
 use api::v1::{self, NoteKind};
 use i18n::t;
 use maud::{Markup, html};
@@ -53,6 +53,9 @@ pub fn allergy_tag(context: &RequestContext<'_>, view: &ReferralView) -> Tag {
         latest(&view.notes, NoteKind::Transfer).is_some_and(|it| it.content.is_none());
 
     match recorded {
+        Some(text) if denies_allergies(text) => {
+            Tag::plain(t!(context, "web-referral-allergies", text))
+        }
         Some(text) if text.chars().count() <= ALLERGY_TAG_CHARACTERS_MAX => {
             Tag::warning(t!(context, "web-referral-allergies", text))
         }
@@ -81,6 +84,7 @@ fn render(context: &RequestContext<'_>, view: &ReferralView, note: &v1::Referral
         let value = html! { @match (field.name, text(content, field.name).trim()) {
             (ALLERGIES, "") => (Tag::pending(t!(context, "note-allergies-not-recorded"))),
             (_, "") | ("licence", _) => {},
+            (ALLERGIES, text) if denies_allergies(text) => p { (text) },
             (ALLERGIES, text) => b.row.tight.typed { (Icon::Warning) (text) },
             ("diagnosis", text) => b.typed { (text) },
             ("physician", name) => {

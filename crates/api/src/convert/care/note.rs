@@ -9,6 +9,30 @@ use i18n::{Message, t};
 /// The name of the field for allergies. Older clients omit it, so empty means "not recorded".
 pub const ALLERGIES: &str = "allergies";
 
+/// The usual ways to write that a patient has no known allergies.
+const NO_ALLERGIES: [&str; 14] = [
+    "negada",
+    "negadas",
+    "negados",
+    "niega alergias",
+    "ninguna",
+    "ninguna conocida",
+    "no conocidas",
+    "sin alergias",
+    "sin alergias conocidas",
+    "nka",
+    "no allergies",
+    "no known allergies",
+    "none",
+    "none known",
+];
+
+/// Whether the text of [`ALLERGIES`] says only that none is known. Any other word may name one.
+#[must_use]
+pub fn denies_allergies(text: &str) -> bool {
+    NO_ALLERGIES.contains(&text.trim().trim_end_matches('.').to_lowercase().as_str())
+}
+
 /// A text field of a note.
 #[derive(Clone, Copy)]
 pub struct NoteField {
@@ -163,6 +187,16 @@ mod tests {
             let content = from_texts(|name| if name == field { value } else { "1" });
             let error = validate(kind, &content).err();
             assert_eq!(error.as_ref().map(|error| &*error.field), expected, "{field}");
+        }
+    }
+
+    #[test]
+    fn only_a_plain_denial_means_no_allergies() {
+        for text in ["Ninguna conocida", " NEGADAS. ", "No known allergies"] {
+            assert!(denies_allergies(text), "{text}");
+        }
+        for text in ["", "No se sabe", "Penicilina", "Ninguna conocida, salvo látex"] {
+            assert!(!denies_allergies(text), "{text}");
         }
     }
 }
