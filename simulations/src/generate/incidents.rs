@@ -104,6 +104,7 @@ impl CommandDraft<'_> {
                 need: self.need(),
                 triage: self.triage_level(),
                 initial_offering: InitialOffering(Some(self.offering(true, &[]))),
+                deceased: AddedField(self.rng.once_in(16).then_some(true)),
             });
         }
         Operation::AddIncidentPatients(AddIncidentPatients { target, patients })

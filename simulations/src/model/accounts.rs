@@ -124,6 +124,7 @@ impl Model {
             }
             Operation::AddIncidentPatients(it) => match &it.target {
                 IncidentTarget::Opening(new) if new.evacuated.is_some() => Permission::Evacuation,
+                _ if it.patients.iter().any(|it| it.deceased.0 == Some(true)) => Permission::Deaths,
                 _ => return Ok(()),
             },
             _ => return Ok(()),

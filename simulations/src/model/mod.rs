@@ -480,6 +480,7 @@ fn uses_level_twelve(operation: &Operation) -> bool {
     let is_used = match operation {
         Operation::RequestReferral(it) => it.need.traits.0.is_some(),
         Operation::ReopenReferral(_) => true,
+        Operation::AddIncidentPatients(it) => it.patients.iter().any(|it| it.deceased.0.is_some()),
         Operation::PutPolicy(it) => {
             let mut rules = it.policy.pathways.0.iter().flat_map(|table| &table.rules);
             rules.any(|rule| rule.door_seconds.0.is_some())

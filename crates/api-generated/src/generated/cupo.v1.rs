@@ -22300,6 +22300,8 @@ pub struct CreateIncidentRequest {
     pub groups: ::prost::alloc::vec::Vec<PatientGroup>,
     #[prost(bool, tag = "6")]
     pub preview: bool,
+    #[prost(uint32, tag = "7")]
+    pub deceased_count: u32,
     #[prost(uint32, optional, tag = "13")]
     pub policy_version: ::core::option::Option<u32>,
     #[prost(message, optional, tag = "14")]
@@ -22315,6 +22317,8 @@ pub struct AddIncidentPatientsRequest {
     pub groups: ::prost::alloc::vec::Vec<PatientGroup>,
     #[prost(bool, tag = "3")]
     pub preview: bool,
+    #[prost(uint32, tag = "4")]
+    pub deceased_count: u32,
     #[prost(uint32, optional, tag = "13")]
     pub policy_version: ::core::option::Option<u32>,
     #[prost(message, optional, tag = "14")]

@@ -33,6 +33,10 @@ pub fn parse_profile(
             return Err(FieldError::new("site", problem).into());
         }
     };
+    if evacuated.is_some() && input.deceased_count > 0 {
+        let problem = Problem::MutuallyExclusive { other: "evacuated_facility" };
+        return Err(FieldError::new("deceased_count", problem).into());
+    }
     let title = input.title.trim();
     if title.is_empty() && evacuated.is_none() {
         return Err(FieldError::new("title", Problem::Missing).into());
@@ -53,23 +57,41 @@ pub fn parse_profile(
     })
 }
 
-/// Returns each patient's level and need, the most urgent first.
+/// A patient who is to be added to an incident.
+#[derive(Clone, Copy, Debug)]
+pub struct NewPatient {
+    /// The triage level.
+    pub triage: Triage,
+    /// The bed that the patient needs.
+    pub need: Need,
+    /// Whether the patient was found dead.
+    pub is_deceased: bool,
+}
+
+/// Returns the patients of a request: the most urgent first, and the dead last.
 ///
 /// # Errors
 /// Fails if a group is invalid, or if there are no patients or too many.
-pub fn parse_groups(
+pub fn parse_patients(
     view: &View,
     groups: &[v1::PatientGroup],
-) -> Result<Vec<(Triage, Need)>, FieldError> {
-    let total: i64 = groups.iter().map(|group| i64::from(group.count)).sum();
-    check_range("groups.count", total, 1, INCIDENT_PATIENTS_MAX)?;
+    deceased_count: u32,
+) -> Result<Vec<NewPatient>, FieldError> {
+    let living: i64 = groups.iter().map(|group| i64::from(group.count)).sum();
+    check_range("groups.count", living + i64::from(deceased_count), 1, INCIDENT_PATIENTS_MAX)?;
+
     let mut patients = Vec::new();
     for (index, group) in groups.iter().enumerate() {
         let patient =
             parse_group(view, group).map_err(|error| error.within_item("groups", index))?;
         patients.extend(std::iter::repeat_n(patient, group.count as usize));
     }
-    patients.sort_by_key(|(triage, need)| (*triage, !is_perinatal(need.kind)));
+    patients.sort_by_key(|it| (it.triage, !is_perinatal(it.need.kind)));
+
+    // A casualty who turns out to be alive needs a bed at once.
+    let red = v1::PatientGroup { triage: v1::Triage::Red.into(), ..Default::default() };
+    let dead = NewPatient { is_deceased: true, ..parse_group(view, &red)? };
+    patients.extend(std::iter::repeat_n(dead, deceased_count as usize));
     Ok(patients)
 }
 
@@ -104,7 +126,7 @@ pub fn group_need(bed: Option<v1::Need>, age_group: Option<i32>, pathway: Option
     need
 }
 
-fn parse_group(view: &View, group: &v1::PatientGroup) -> Result<(Triage, Need), FieldError> {
+fn parse_group(view: &View, group: &v1::PatientGroup) -> Result<NewPatient, FieldError> {
     let triage = request::parse_triage("triage", group.triage)?
         .ok_or_else(|| FieldError::new("triage", Problem::Missing))?;
     let mut input = group.need.clone().unwrap_or_default();
@@ -118,7 +140,7 @@ fn parse_group(view: &View, group: &v1::PatientGroup) -> Result<(Triage, Need), 
     diversion::check_known(view, "need.capabilities", need.required().iter())?;
     pathway::check_defined(view, &need)?;
     need::check_cot(view, &need, Some(triage))?;
-    Ok((triage, need::storable(view, need)))
+    Ok(NewPatient { triage, need: need::storable(view, need), is_deceased: false })
 }
 
 /// Converts an incident, counting only the `visible` referrals.

@@ -96,6 +96,9 @@ pub struct PatientArgs {
     yellow: Option<u32>,
     #[arg(long, value_name = "N", help = localize(t!("incident-help-count")))]
     green: Option<u32>,
+    #[arg(long, value_name = "N", default_value_t = 0, hide_default_value = true,
+        help = localize(t!("incident-help-deceased")))]
+    deceased: u32,
     #[arg(long, value_name = "TEXT", value_parser = parse_bed,
         help = localize(t!("incident-need")))]
     bed: Option<Box<ParsedNeed>>,
@@ -169,6 +172,7 @@ pub async fn run(context: &Context, command: IncidentCommand) -> Result<Exit, Co
             let request = v1::AddIncidentPatientsRequest {
                 name: incident.name,
                 groups: patients.groups(context).await?,
+                deceased_count: patients.deceased,
                 preview: patients.dry_run,
                 policy_version,
                 author,
@@ -220,6 +224,7 @@ async fn open(
 ) -> Result<v1::IncidentResponse, CommandError> {
     request.justification = args.reason;
     request.groups = args.patients.groups(context).await?;
+    request.deceased_count = args.patients.deceased;
     request.preview = args.patients.dry_run;
     let response = request!(context, send, Incidents::create_incident, request)?;
     if let Some(incident) = response.incident.as_ref().filter(|it| !it.name.is_empty()) {

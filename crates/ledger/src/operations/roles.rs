@@ -45,8 +45,10 @@ impl Operation {
                 Some(Permission::Deaths)
             }
             Self::AddIncidentPatients(it) => match &it.target {
-                IncidentTarget::Opening(new) => new.evacuated.map(|_| Permission::Evacuation),
-                IncidentTarget::Ongoing(_) => None,
+                IncidentTarget::Opening(new) if new.evacuated.is_some() => {
+                    Some(Permission::Evacuation)
+                }
+                _ => it.patients.iter().any(|it| it.is_deceased()).then_some(Permission::Deaths),
             },
             _ => None,
         }

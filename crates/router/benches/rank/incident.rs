@@ -43,6 +43,7 @@ fn place(index: &ServiceIndex, mut ledger: Ledger, site: Position) -> Duration {
         need: query(bed(BedArea::Emergency), site).need,
         triage: Triage::Red,
         initial_offering: InitialOffering::default(),
+        deceased: AddedField(None),
     });
     let mut operation = AddIncidentPatients { target, patients: patients.collect() };
     let before = thread_time();

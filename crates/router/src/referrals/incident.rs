@@ -25,6 +25,9 @@ pub fn plan_incident(
         return Err(rejection);
     }
     for (patient, id) in operation.patients.iter_mut().zip(first..) {
+        if patient.is_deceased() {
+            continue;
+        }
         patient.initial_offering.0 = preview.place(ReferralId(id));
     }
     Ok(ReferralId(first))

@@ -99,13 +99,19 @@ async fn send(
     let beside = |field| move |error| Rejection { field: Some(field), error };
     let bed = parse_bed(context, form).await.map_err(beside("bed"))?;
     let groups = parse_groups(context, bed.as_ref(), form.pathway)?;
+    let deceased_count = parse_count(context, "deceased")?.unwrap_or(0);
     let preview = !form.book.is_set();
 
     if let Some(id) = form.id {
         let name = Name::Incident(id).to_string();
         return Ok(rpc_write!(
             context,
-            Incidents.add_incident_patients(AddIncidentPatientsRequest { name, groups, preview })
+            Incidents.add_incident_patients(AddIncidentPatientsRequest {
+                name,
+                groups,
+                deceased_count,
+                preview
+            })
         )?);
     }
 
@@ -121,6 +127,7 @@ async fn send(
             site,
             evacuated_facility,
             groups,
+            deceased_count,
             preview,
         })
     )?)
@@ -153,16 +160,18 @@ fn parse_groups(
     let mut groups = Vec::new();
     for (prefix, age, _) in AGE_ROWS {
         for (triage, level) in LEVELS {
-            let field = format!("{prefix}{level}");
-            if context.fields.has(&field) {
-                let invalid = || context.input_error(t!("incident-bad-count"));
-                let count = context.fields.parsed(&field).ok_or_else(invalid)?;
+            if let Some(count) = parse_count(context, &format!("{prefix}{level}"))? {
                 let need = Some(group_need(bed.cloned(), age.map(i32::from), pathway));
                 groups.push(v1::PatientGroup { count, triage: triage.into(), need });
             }
         }
     }
     Ok(groups)
+}
+
+fn parse_count(context: &RequestContext<'_>, field: &str) -> Result<Option<u32>, PageError> {
+    let invalid = || context.input_error(t!("incident-bad-count"));
+    context.fields.has(field).then(|| context.fields.parsed(field).ok_or_else(invalid)).transpose()
 }
 
 struct View<'a> {
@@ -267,6 +276,10 @@ impl View<'_> {
                         .min(0).max(INCIDENT_PATIENTS_MAX).value(context.fields.text(&name)))
                 } }
             } } }
+            @if self.evacuated.is_none() {
+                (Field::input("number", "deceased", ui::black_tag(t!(context, "incident-deceased")))
+                    .min(0).max(INCIDENT_PATIENTS_MAX).value(context.fields.text("deceased")))
+            }
             (Field::select("pathway", t!(context, "incident-pathway"), options)
                 .value(context.fields.text("pathway")))
             (self.text_field("bed", t!("incident-other-bed")))

@@ -127,11 +127,13 @@ pub async fn cancel(context: &RequestContext<'_>) -> PageResult {
 }
 
 fn totals(context: &RequestContext<'_>, patients: &[v1::IncidentPatient]) -> Card {
-    let mut by_level = BTreeMap::<i32, [u32; 4]>::new();
+    let mut by_level = BTreeMap::new();
     let mut totals = [0; 4];
     for patient in patients {
         let column = Phase::of(patient) as usize;
-        by_level.entry(patient.triage).or_default()[column] += 1;
+        let has_died = patient::has_died(patient);
+        let key = (has_died, if has_died { 0 } else { patient.triage });
+        by_level.entry(key).or_insert((patient, [0; 4])).1[column] += 1;
         totals[column] += 1;
     }
 
@@ -148,8 +150,8 @@ fn totals(context: &RequestContext<'_>, patients: &[v1::IncidentPatient]) -> Car
         total,
     ];
     let rows = html! {
-        @for (level, counts) in by_level {
-            tr { th scope="row" { (ui::triage(context, level)) } (cells(counts)) }
+        @for (first, counts) in by_level.into_values() {
+            tr { th scope="row" { (patient::render_level(context, first)) } (cells(counts)) }
         }
         tr.b { th scope="row" { (total) } (cells(totals)) }
     };
@@ -165,7 +167,8 @@ fn render_patients(context: &RequestContext<'_>, query: &Query, board: &Distribu
         let wanted = Wristband::parse(typed).map_or_else(|_| typed.to_owned(), |it| it.label);
         patients.retain(|it| it.wristband.ends_with(&wanted));
     }
-    patients.order_by_key(|it| (Phase::of(it).max(Phase::InTransit), it.triage));
+    patients
+        .order_by_key(|it| (Phase::of(it).max(Phase::InTransit), patient::has_died(it), it.triage));
 
     let total = patients.len();
     let page = query.page.min(total.saturating_sub(1) / INCIDENT_ROWS_MAX);
@@ -202,12 +205,12 @@ fn row(
     let referral = patient.referral.id();
     let lead = html! {
         a.b id={ "patient-" (referral) } href=(url) { (patient.wristband) }
-        (ui::triage(context, patient.triage))
+        (patient::render_level(context, patient))
     };
-    let row = Item::new(&patient.facility_display_name).lead(lead).meta(&[
-        &context.need_label(patient.need.as_ref()),
-        &patient::render_tags(context, patient),
-    ]);
+    let bed = (!patient::has_died(patient)).then(|| context.need_label(patient.need.as_ref()));
+    let row = Item::new(&patient.facility_display_name)
+        .lead(lead)
+        .meta(&[&ui::optional(bed), &patient::render_tags(context, patient)]);
     if !incident.complete || Phase::of(patient) != Phase::OnSite || patient.facility.is_empty() {
         return row.end(patient::render_stage(context, patient, &incident.time_zone));
     }

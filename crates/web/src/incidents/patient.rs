@@ -59,6 +59,18 @@ impl Phase {
     }
 }
 
+pub(super) fn has_died(patient: &IncidentPatient) -> bool {
+    patient.close_reason() == CloseReason::Died
+}
+
+/// Renders the colour of the patient's triage tag.
+pub(super) fn render_level(context: &RequestContext<'_>, patient: &IncidentPatient) -> Markup {
+    if has_died(patient) {
+        return ui::black_tag(t!(context, "incident-black"));
+    }
+    ui::triage(context, patient.triage)
+}
+
 pub(super) fn render_stage(
     context: &RequestContext<'_>,
     patient: &IncidentPatient,
@@ -168,14 +180,14 @@ fn render(
         @if can_move {
             (ui::disclosure("close", t!(context, "incident-close"), false,
                 closing::render(context, PAGE, keys(context))))
-        } @else if patient.close_reason() == CloseReason::Died {
+        } @else if has_died(patient) {
             (closing::render_undo_death(context, PAGE, keys(context)))
         } @else if matches!(patient.stage(), Stage::Arrived | Stage::Admitted) {
             (closing::render_death(context, PAGE, keys(context)))
         }
     };
     let need = html! { p.chips {
-        (ui::triage(context, patient.triage)) (context.need_label(patient.need.as_ref()))
+        (render_level(context, patient)) (context.need_label(patient.need.as_ref()))
         (pathway::render(context, patient.need.as_ref(), None))
         (ward_fit::patient_tags(context, patient.need.as_ref()))
     } };
@@ -206,7 +218,7 @@ fn render_identity(
         (Field::text("curp", "CURP").hint(t!(context, "incident-identify-hint")).required()
             .value(context.fields.text("curp")).autofocus(error.is_some()).error(error))
         // Identifying a patient who died records the death of the person with that CURP.
-        @if patient.close_reason() == CloseReason::Died { (closing::death_confirmation(context)) }
+        @if has_died(patient) { (closing::death_confirmation(context)) }
         p { (Button::submit(t!(context, "incident-identify")).main_if(has_arrived)) }
     };
     ui::panel(ui::form(PAGE, keys(context), content))

@@ -61,6 +61,11 @@ pub fn triage_chip(level: i32, text: impl Render) -> Markup {
     html! { span class={ "tri " (labels::triage(level).to_csv_field()) } { (text) } " " }
 }
 
+/// Renders the black triage tag of an incident's dead. The text must say what it means.
+pub fn black_tag(text: impl Render) -> Markup {
+    html! { span.tri.black { (text) } " " }
+}
+
 /// Renders a count beside a tab or heading. An urgent one needs an answer now.
 pub fn badge(count: impl Render, is_urgent: bool) -> Markup {
     html! { " " span.badge.urgent[is_urgent] { (count) } }

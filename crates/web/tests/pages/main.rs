@@ -7,6 +7,7 @@ mod citizen;
 mod desk;
 mod duplicates;
 mod imports;
+mod incidents;
 mod navigation;
 mod regulation;
 mod support;

@@ -186,7 +186,13 @@ impl Model {
             let referral = self.new_referral(&request, author, request.person);
             self.referrals.insert(id, referral);
             self.change_referral(id, |referral| referral.member.0 = Some(member));
-            self.apply_initial_offering(id, &request.initial_offering);
+            if patient.deceased.0 == Some(true) {
+                self.note_death_effects(patient.person);
+                self.close_referral(id, CloseReason::Died);
+                self.on_death(patient.person);
+            } else {
+                self.apply_initial_offering(id, &request.initial_offering);
+            }
         }
         Ok(self.referral_result(first))
     }

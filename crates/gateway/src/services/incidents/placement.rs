@@ -10,7 +10,7 @@ use api::convert::{incident, request};
 use api::v1::ErrorReason;
 use api::{FieldError, MutatingRequest, names, v1};
 use i18n::t;
-use ledger::model::{IncidentId, PersonId, Referral, ReferralId};
+use ledger::model::{AddedField, IncidentId, PersonId, Referral, ReferralId};
 use ledger::operations::{AddIncidentPatients, IncidentPatient, IncidentTarget, InitialOffering};
 use ledger::{Done, Operation, Rejection, View};
 use replica::Consistency;
@@ -23,6 +23,7 @@ use std::sync::Arc;
 struct Batch<'a> {
     target: IncidentTarget,
     groups: &'a [v1::PatientGroup],
+    deceased_count: u32,
     is_preview: bool,
 }
 
@@ -35,7 +36,8 @@ pub(super) async fn create(
     let profile = incident::parse_profile(&view, input)?;
     let counted = if input.groups.is_empty() { profile.evacuated } else { None };
     let target = IncidentTarget::Opening(profile);
-    let batch = Batch { target, groups: &input.groups, is_preview: input.preview };
+    let deceased_count = input.deceased_count;
+    let batch = Batch { target, groups: &input.groups, deceased_count, is_preview: input.preview };
     let Some(hospital) = counted else { return place(gateway, call, view, input, batch).await };
 
     // The counts may have changed since the first attempt, so a retry is not the same operation.
@@ -59,7 +61,8 @@ pub(super) async fn add(
 ) -> Result<v1::IncidentResponse, ApiError> {
     let target = IncidentTarget::Ongoing(names::numbered::<IncidentId>("name", &input.name)?);
     let view = gateway.replica.read(Consistency::Linearizable, call.deadline).await?;
-    let batch = Batch { target, groups: &input.groups, is_preview: input.preview };
+    let deceased_count = input.deceased_count;
+    let batch = Batch { target, groups: &input.groups, deceased_count, is_preview: input.preview };
     place(gateway, call, view, input, batch).await
 }
 
@@ -73,10 +76,15 @@ async fn place<T: MutatingRequest + Sync>(
     gateway.check_access(call, &view, &operations::incident(&view, &batch.target)?)?;
     let uuid = request::parse_uuid("request_id", input.request_id())?;
     let mut operation = AddIncidentPatients { target: batch.target, patients: Vec::new() };
-    for ((triage, need), row) in incident::parse_groups(&view, batch.groups)?.into_iter().zip(0..) {
-        let person = person_id(uuid, row);
-        let initial_offering = InitialOffering::default();
-        operation.patients.push(IncidentPatient { person, need, triage, initial_offering });
+    let patients = incident::parse_patients(&view, batch.groups, batch.deceased_count)?;
+    for (patient, row) in patients.into_iter().zip(0..) {
+        operation.patients.push(IncidentPatient {
+            person: person_id(uuid, row),
+            need: patient.need,
+            triage: patient.triage,
+            initial_offering: InitialOffering::default(),
+            deceased: AddedField(patient.is_deceased.then_some(true)),
+        });
     }
     let author = call.caller.resolve_author(input.author())?;
     let caller = gateway.caller_context(call)?;

@@ -317,6 +317,8 @@ features! {
     CopyRemoval = 12,
     /// The early close of a referral can be undone, whether or not it had a place.
     ReferralReopening = 12,
+    /// An incident gives wristbands to its dead, and books no bed for them.
+    DeadCasualties = 12,
     /// Nobody reviews a permission that they took themselves.
     PermissionReview = 12,
     /// A request without a legal basis is denied before it learns of a death.

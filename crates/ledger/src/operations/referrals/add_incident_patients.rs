@@ -48,6 +48,9 @@ pub struct IncidentPatient {
     pub triage: Triage,
     /// The planned beds.
     pub initial_offering: InitialOffering,
+    /// Set if the patient was found dead. Their referral closes at once, without a bed.
+    #[level(DeadCasualties)]
+    pub deceased: AddedField<bool>,
 }
 
 impl AddIncidentPatients {
@@ -149,6 +152,12 @@ fn is_evacuating(context: &ApplyContext<'_>, hospital: FacilityId) -> bool {
 }
 
 impl IncidentPatient {
+    /// Whether the patient was found dead.
+    #[must_use]
+    pub const fn is_deceased(&self) -> bool {
+        matches!(self.deceased.0, Some(true))
+    }
+
     const fn need_at(&self, incident: &Incident) -> Need {
         Need { near: Some(incident.profile.site), ..self.need }
     }
@@ -173,6 +182,10 @@ impl IncidentPatient {
         referral.member = AddedField(Some(Arc::new(member)));
         let id = context.create_referral(referral);
         context.emit_referral_event(id, None, joined);
-        context.apply_initial_offering(id, &self.initial_offering);
+        if self.is_deceased() {
+            context.close_referral_as_reported(id, CloseReason::Died);
+        } else {
+            context.apply_initial_offering(id, &self.initial_offering);
+        }
     }
 }

@@ -48,6 +48,17 @@ fn colleagues_add_only_new_people_for_one_day() {
 }
 
 #[test]
+fn dead_casualty_gets_a_wristband_and_no_search() {
+    check(&format!(
+        "{OPENED}
+        2 d1 incident 0 13 14 dead=13 => UpgradeUnfinished
+        2 o1 level 12 => ok
+        2 d1 incident 0 13 14 dead=13 => referral 2 Closed(Died) round 0
+        3 d1 exit 3 withdrawn => referral 3 Closed(Withdrawn) round 0"
+    ));
+}
+
+#[test]
 fn evacuation_closes_intake_and_starts_once() {
     check(&format!(
         "{OPENED}

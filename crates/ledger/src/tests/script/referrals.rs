@@ -317,7 +317,7 @@ fn suspension_target(script: &Script, text: &str) -> SuspensionTarget {
     }
 }
 
-/// Parses `incident new|ID PERSON… [from=CLUES]`, which adds green patients.
+/// Parses `incident new|ID PERSON… [from=CLUES] [dead=PERSON]`, which adds green patients.
 fn incident(script: &Script, words: &[&str], options: &Options<'_>) -> Operation {
     let need = need("icu", options);
     let target = match words[1] {
@@ -334,6 +334,7 @@ fn incident(script: &Script, words: &[&str], options: &Options<'_>) -> Operation
         need,
         triage: Triage::Green,
         initial_offering: InitialOffering::default(),
+        deceased: AddedField(options.get("dead").map(|dead| dead == text)),
     });
     Operation::AddIncidentPatients(AddIncidentPatients { target, patients: patients.collect() })
 }

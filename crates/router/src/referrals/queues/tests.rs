@@ -111,6 +111,7 @@ fn plan_green_patients(
         need,
         triage: Triage::Green,
         initial_offering: InitialOffering::default(),
+        deceased: AddedField(None),
     });
     let mut operation = AddIncidentPatients { target, patients: patients.collect() };
     let author = Some(Author { role: Role::Operator, ..DESK });

@@ -57,6 +57,7 @@ pub fn open_with_pathway(
         need: Need { pathway: AddedField(pathway), ..need(bed) },
         triage: *triage,
         initial_offering: InitialOffering::default(),
+        deceased: AddedField(None),
     });
     let mut operation = AddIncidentPatients { target, patients: patients.collect() };
     let index = ServiceIndex::build(&world.ledger);
