@@ -1,8 +1,8 @@
 //! The form that adds patients: to the incident in the `id` field, to a new evacuation of
 //! `hospital`, or else to a new incident.
 
-use super::LEVELS;
 use super::hospitals::Distribution;
+use super::{LEVELS, patient};
 use crate::components::page::Page;
 use crate::components::{layout, near};
 use crate::request::context::RequestContext;
@@ -39,6 +39,8 @@ struct Form {
     reason: Option<i32>,
     pathway: Option<i32>,
     bed: Option<String>,
+    /// The pathway that the form took over from the patients who were added last.
+    earlier_pathway: Option<i32>,
     /// Books the beds. Without it, the form only previews them.
     book: Flag,
 }
@@ -58,7 +60,10 @@ impl From<PageError> for Rejection {
 /// Renders the form. A POST previews the distribution or books it.
 pub async fn page(context: &RequestContext<'_>) -> PageResult {
     let form: Form = context.form()?;
-    let mut view = View { context, evacuated: None, preview: None, rejection: None };
+    let mut view = View::new(context, &[]);
+    if let Some(id) = form.id.filter(|_| !context.is_post()) {
+        view = View::new(context, &super::fetch(context, id, None).await?.patients);
+    }
     if let Some(clues) = &form.hospital {
         view.evacuated = Some(context.facility(&Name::Facility(clues).to_string()).await?);
     }
@@ -85,8 +90,8 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
 }
 
 /// Returns the form as a card of the incident's board.
-pub(super) fn card(context: &RequestContext<'_>) -> Card {
-    let view = View { context, evacuated: None, preview: None, rejection: None };
+pub(super) fn card(context: &RequestContext<'_>, patients: &[v1::IncidentPatient]) -> Card {
+    let view = View::new(context, patients);
     let content = html! { (view.patient_fields()) div.chips { (view.buttons()) } };
     let form = ui::form("incident-add", context.fields.only(&["id"]), content);
     Card::new(t!(context, "incident-add")).id("add").body(form)
@@ -133,7 +138,8 @@ async fn send(
     )?)
 }
 
-/// Parses the typed bed. A pathway that its text suggests needs a yes or a no.
+/// Parses the typed bed. A pathway that its text suggests needs a yes or a no, which the earlier
+/// patients' pathway is not.
 async fn parse_bed(
     context: &RequestContext<'_>,
     form: &Form,
@@ -142,12 +148,15 @@ async fn parse_bed(
     let invalid = |error| context.invalid_input(&error);
     let typed = ParsedNeed::parse(text).map_err(invalid)?;
 
-    if form.pathway.is_none()
+    if [None, form.earlier_pathway].contains(&form.pathway)
         && let Some(policy) = rpc!(context, Policies.get_policy(GetPolicyRequest {}))?.policy
-        && let Some(pathway) = typed.unanswered_pathways(&policy.pathways).first()
     {
-        let name = context.cell_text(pathways::pathway((*pathway).into()));
-        return Err(PageError::InvalidInput(t!(context, "incident-pathway-suggested", name)));
+        let suggested = typed.unanswered_pathways(&policy.pathways).into_iter().map(i32::from);
+        let overridden = Some(typed.pathway).filter(|it| *it != 0 && form.pathway.is_some());
+        if let Some(pathway) = suggested.chain(overridden).find(|it| Some(*it) != form.pathway) {
+            let name = context.cell_text(pathways::pathway(pathway));
+            return Err(PageError::InvalidInput(t!(context, "incident-pathway-suggested", name)));
+        }
     }
     Ok(Some(typed.to_need().map_err(invalid)?))
 }
@@ -179,9 +188,18 @@ struct View<'a> {
     evacuated: Option<v1::Facility>,
     preview: Option<Distribution>,
     rejection: Option<Rejection>,
+    /// The pathway of the patients who were added last, if they have one.
+    earlier_pathway: Option<i32>,
 }
 
-impl View<'_> {
+impl<'a> View<'a> {
+    fn new(context: &'a RequestContext<'a>, patients: &[v1::IncidentPatient]) -> Self {
+        let last = patients.iter().rfind(|it| !patient::has_died(it));
+        let earlier_pathway = last.and_then(|it| Some(it.need.as_ref()?.pathway));
+        let earlier_pathway = earlier_pathway.filter(|pathway| *pathway != 0);
+        Self { context, evacuated: None, preview: None, rejection: None, earlier_pathway }
+    }
+
     fn render(&self, id: Option<u64>) -> PageResult {
         let context = self.context;
         let title = match &self.evacuated {
@@ -280,8 +298,10 @@ impl View<'_> {
                 (Field::input("number", "deceased", ui::black_tag(t!(context, "incident-deceased")))
                     .min(0).max(INCIDENT_PATIENTS_MAX).value(context.fields.text("deceased")))
             }
-            (Field::select("pathway", t!(context, "incident-pathway"), options)
-                .value(context.fields.text("pathway")))
+            @let pathway = Field::select("pathway", t!(context, "incident-pathway"), options);
+            @if let Some(earlier) = self.earlier_pathway {
+                (pathway.value(earlier)) (ui::hidden_inputs(&with("earlier_pathway", earlier)))
+            } @else { (pathway.value(context.fields.text("pathway"))) }
             (self.text_field("bed", t!("incident-other-bed")))
         }
     }

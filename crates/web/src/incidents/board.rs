@@ -72,7 +72,7 @@ fn render(context: &RequestContext<'_>, query: &Query, board: &Distribution) -> 
         (totals(context, &board.patients))
         div id="map" data-live { (board.map(context)) }
         (board.hospitals(context))
-        @if can_add { (add::card(context)) }
+        @if can_add { (add::card(context, &board.patients)) }
     } };
 
     let partial = (!incident.complete).then(|| t!(context, "incident-partial"));

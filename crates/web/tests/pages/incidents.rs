@@ -31,3 +31,19 @@ fn dead_get_a_black_tag_and_no_bed() {
     desk.click(&format!("{id}-003")).fill("mistake", "Respira").click("Anular la defunción");
     desk.shows("Rojo").hides("Negro");
 }
+
+#[test]
+fn added_patients_keep_the_incidents_pathway() {
+    let world = World::start();
+    let mut desk = world.staff(Role::Desk, OWN);
+    let trauma = (api::v1::Pathway::Trauma as i32).to_string();
+    let id = open_incident(&mut desk, &[("yellow", "1"), ("deceased", "1"), ("pathway", &trauma)]);
+
+    desk.fill("red", "1").click_in("add", "Agregar y asignar");
+    desk.click("Agregar pacientes").fill("red", "1").click("Agregar y asignar");
+    let added = &patients(&world, &id)[2..];
+    assert!(added.len() == 2 && added.iter().all(|it| it["need"]["pathway"] == "PATHWAY_TRAUMA"));
+
+    desk.fill("red", "1").fill("bed", "cama código mater").click_in("add", "Agregar y asignar");
+    desk.shows("El texto de la cama sugiere");
+}
