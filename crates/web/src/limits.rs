@@ -57,6 +57,9 @@ pub const APPOINTMENT_FILE_BYTES_MAX: usize = input::icalendar::CALENDAR_BYTES_M
 /// The number of patients on one page of an incident's board.
 pub const INCIDENT_ROWS_MAX: usize = 50;
 
+/// The longest travel time that an incident's forms accept: a day.
+pub const TRAVEL_MINUTES_MAX: u16 = 1_440;
+
 /// Maximum number of result pages fetched for one list: 100,000 entries.
 pub const PAGES_MAX: usize = 200;
 

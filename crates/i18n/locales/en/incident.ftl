@@ -117,6 +117,18 @@ incident-cancel-confirm = Yes, release the beds of everyone still on site
 incident-back = Back to the incident
 incident-minutes = Minutes until arrival
 incident-depart = Record departure
+incident-depart-several = Record several departures
+incident-depart-where = Which hospital are they going to?
+incident-depart-who = Who is leaving?
+incident-depart-checked = The ticked ones leave
+incident-depart-all = All leave ({ $count })
+incident-depart-none-checked = Tick at least one wristband, or press "All leave".
+incident-none-ready = No patient with a bed is ready to leave.
+incident-departed = { $count ->
+    [one] { $count } departure was recorded.
+   *[other] { $count } departures were recorded.
+    }
+incident-not-departed = No departure was recorded for { $wristbands }, whose transfer has just changed. Check the destination and tell the ambulance.
 incident-retriage = Change the triage level
 incident-redirect = Change the hospital
 incident-close = End this transfer

@@ -129,6 +129,18 @@ incident-cancel-confirm = Sí, liberar las camas de quienes siguen en el sitio
 incident-back = Volver al incidente
 incident-minutes = Minutos para llegar
 incident-depart = Registrar salida
+incident-depart-several = Registrar varias salidas
+incident-depart-where = ¿A qué hospital van?
+incident-depart-who = ¿Quiénes salen?
+incident-depart-checked = Salen los marcados
+incident-depart-all = Salen todos ({ $count })
+incident-depart-none-checked = Marca al menos una pulsera, o presiona «Salen todos».
+incident-none-ready = No hay pacientes con cama listos para salir.
+incident-departed = { $count ->
+    [one] Se registró { $count } salida.
+   *[other] Se registraron { $count } salidas.
+    }
+incident-not-departed = Falta registrar la salida de { $wristbands }: su traslado acaba de cambiar. Revisa el destino y avisa a la ambulancia.
 incident-retriage = Cambiar el triage
 incident-redirect = Cambiar de hospital
 incident-close = Terminar este traslado

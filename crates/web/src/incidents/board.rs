@@ -2,7 +2,7 @@
 
 use super::hospitals::Distribution;
 use super::patient::{self, Phase};
-use super::{add, board_url, patient_url, progress, title};
+use super::{add, board_url, departures, patient_url, progress, title};
 use crate::components::layout;
 use crate::components::page::Page;
 use crate::limits::INCIDENT_ROWS_MAX;
@@ -48,9 +48,11 @@ fn render(context: &RequestContext<'_>, query: &Query, board: &Distribution) -> 
     let id = with("id", query.id);
     let can_add = incident.complete && incident.accepts_patients;
     let add = Button::link(t!(context, "incident-add"), id.to_url("incident-add"));
+    let depart = Button::link(t!(context, "incident-depart-several"), id.to_url(departures::PAGE));
     let cancel = Button::link(t!(context, "incident-cancel"), id.to_url("incident-cancel"));
     let actions = html! {
         @if can_add { span.handheld { (add.icon(Icon::Plus).main()) } }
+        @if incident.complete && incident.pending_count > 1 { (depart.icon(Icon::Ambulance)) }
         (ui::action_menu(context, "more", html! {
             (Button::link(t!(context, "incident-all"), "incidents"))
             @if incident.complete && incident.pending_count > 0 { hr; (cancel) }
@@ -65,6 +67,7 @@ fn render(context: &RequestContext<'_>, query: &Query, board: &Distribution) -> 
     let body = html! { div.panels.incident {
         div.column {
             (ui::optional(describe_added(context, query, board).map(Notice::success)))
+            (departures::render_result(context, &board.patients))
             (Card::new(t!(context, "incident-by-wristband"))
                 .aside(ui::filter_form("incident", &id, search))
                 .part(render_patients(context, query, board)))

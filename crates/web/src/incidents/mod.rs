@@ -2,6 +2,7 @@
 
 mod add;
 mod board;
+mod departures;
 mod hospitals;
 mod patient;
 
@@ -33,6 +34,8 @@ routes! {
     POST "incident-add" => add::page;
     GET "incident-cancel" => board::confirm_cancel;
     POST "incident-cancel" => board::cancel;
+    GET "incident-departures" => departures::page;
+    POST "incident-departures" => departures::submit;
     GET "incident-patient" => patient::page;
     POST "incident-patient" => patient::page;
 }

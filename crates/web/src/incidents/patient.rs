@@ -3,6 +3,7 @@
 use super::{LEVELS, board};
 use crate::components::page::Page;
 use crate::components::{datetime, layout, pathway, places};
+use crate::limits::TRAVEL_MINUTES_MAX;
 use crate::referrals::{closing, ward_fit};
 use crate::request::calls::{FacilityDirectory, person_reference};
 use crate::request::context::RequestContext;
@@ -230,7 +231,8 @@ fn render_actions(context: &RequestContext<'_>, patient: &IncidentPatient) -> Ma
         _ => t!(context, "web-desk-correct-arrival"),
     };
     let mut minutes = Field::input("number", "minutes", t!(context, "incident-minutes"));
-    minutes = minutes.min(1).max(1_440).required().button(Button::submit(label).main());
+    minutes =
+        minutes.min(1).max(TRAVEL_MINUTES_MAX).required().button(Button::submit(label).main());
     if let Some(estimate) = travel_minutes(patient) {
         minutes = minutes.value(estimate);
     }

@@ -1,8 +1,8 @@
 //! Incidents, as their coordinator and a receiving ward see them.
 
-use crate::support::{NEIGHBOUR, OWN, User, World};
+use crate::support::{NEIGHBOUR, OWN, User, WARD, World};
 use ledger::model::Role;
-use serde_json::Value;
+use serde_json::{Value, json};
 
 /// Opens an incident with these fields, and returns its ID.
 fn open_incident(desk: &mut User, fields: &[(&str, &str)]) -> String {
@@ -16,6 +16,14 @@ fn open_incident(desk: &mut User, fields: &[(&str, &str)]) -> String {
 fn patients(world: &World, id: &str) -> Vec<Value> {
     let board = world.call(Role::Desk, &format!("incidents/{id}"), None);
     board["patients"].as_array().expect("patients").clone()
+}
+
+/// Returns the IDs of the referrals that have a bed at [`NEIGHBOUR`].
+fn sent_to_neighbour(world: &World, id: &str) -> Vec<String> {
+    let mut all = patients(world, id);
+    all.retain(|it| it["facility"] == format!("facilities/{NEIGHBOUR}"));
+    let name = |it: &Value| it["referral"].as_str().expect("a name").replace("referrals/", "");
+    all.iter().map(name).collect()
 }
 
 #[test]
@@ -46,4 +54,26 @@ fn added_patients_keep_the_incidents_pathway() {
 
     desk.fill("red", "1").fill("bed", "cama código mater").click_in("add", "Agregar y asignar");
     desk.shows("El texto de la cama sugiere");
+}
+
+#[test]
+fn patients_of_one_hospital_depart_together() {
+    let world = World::start();
+    let mut desk = world.staff(Role::Desk, OWN);
+    let id = open_incident(&mut desk, &[("yellow", "5")]);
+    let sent = sent_to_neighbour(&world, &id);
+    assert!(sent.len() >= 3, "{sent:?}");
+
+    desk.click("Registrar varias salidas").click("Hospital Vecino");
+    desk.click("Salen los marcados").shows("Marca al menos una pulsera");
+    desk.fill(&format!("p{}", sent[0]), "1").click("Salen los marcados");
+    desk.shows("Se registró 1 salida");
+    assert_eq!(world.referral(&sent[1])["stage"], "REFERRAL_STAGE_ACCEPTED");
+
+    desk.click("Registrar varias salidas").click("Hospital Vecino");
+    let ward = format!("facilities/{OWN}/services/{WARD}");
+    world.post(&format!("referrals/{}:redirect", sent[1]), &json!({ "ward": ward }));
+    desk.click("Salen todos").shows("Falta registrar la salida de");
+    assert_eq!(world.referral(&sent[1])["stage"], "REFERRAL_STAGE_ACCEPTED");
+    assert!(sent[2..].iter().all(|it| world.referral(it)["stage"] == "REFERRAL_STAGE_DEPARTED"));
 }
