@@ -138,6 +138,25 @@ web-ward-incident-patients =
 web-ward-mass-casualty = Mass casualties
 web-ward-evacuation = Hospital evacuation
 web-ward-see-wristbands = See wristbands
+web-ward-overflow = We cannot take them all
+web-ward-overflow-question = How many can you take?
+web-ward-overflow-effect = Another bed is sought for the others at once, and the incident's coordinator sees the change.
+web-ward-overflow-assigned = { $count ->
+    [one] You were assigned { $count } patient who has not left
+   *[other] You were assigned { $count } patients who have not left
+    }
+web-ward-overflow-confirm = Find the others another bed
+web-ward-overflow-bad-count = In each row, enter how many patients you can take, or 0 for none.
+web-ward-overflow-none = None of this hospital's patients is still on site.
+web-ward-overflow-departed = { $count ->
+    [one] { $count } patient has already left, and keeps their bed. To divert them, call the incident's coordinator.
+   *[other] { $count } patients have already left, and keep their beds. To divert them, call the incident's coordinator.
+    }
+web-ward-overflow-done = { $count ->
+    [one] Another bed is being sought for { $count } patient. You may be assigned more unless you suspend intake.
+   *[other] Other beds are being sought for { $count } patients. You may be assigned more unless you suspend intake.
+    }
+web-ward-overflow-suspend = Suspend intake
 web-ward-triage = Triage
 web-ward-coming = Coming
 web-ward-first-in = First in

@@ -134,6 +134,25 @@ web-ward-incident-patients =
 web-ward-mass-casualty = Múltiples víctimas
 web-ward-evacuation = Evacuación de un hospital
 web-ward-see-wristbands = Ver pulseras
+web-ward-overflow = No podemos recibir a todos
+web-ward-overflow-question = ¿A cuántos pueden recibir?
+web-ward-overflow-effect = A los demás se les busca otra cama de inmediato, y quien coordina el incidente ve el cambio.
+web-ward-overflow-assigned = { $count ->
+    [one] Les asignaron { $count } paciente que no ha salido
+   *[other] Les asignaron { $count } pacientes que no han salido
+    }
+web-ward-overflow-confirm = Buscar otra cama a los demás
+web-ward-overflow-bad-count = Escribe en cada renglón a cuántos pacientes pueden recibir; 0 si a ninguno.
+web-ward-overflow-none = Ningún paciente asignado a este hospital sigue en el sitio.
+web-ward-overflow-departed = { $count ->
+    [one] { $count } paciente ya salió y conserva su cama. Para desviarlo, llama a quien coordina el incidente.
+   *[other] { $count } pacientes ya salieron y conservan su cama. Para desviarlos, llama a quien coordina el incidente.
+    }
+web-ward-overflow-done = { $count ->
+    [one] Se le busca otra cama a { $count } paciente. Mientras no suspendas la recepción, pueden asignarte más.
+   *[other] Se les busca otra cama a { $count } pacientes. Mientras no suspendas la recepción, pueden asignarte más.
+    }
+web-ward-overflow-suspend = Suspender la recepción
 web-ward-triage = Triage
 web-ward-coming = Vienen
 web-ward-first-in = Primero en

@@ -2,6 +2,7 @@
 
 use super::cases::Cases;
 use super::incoming::{self, Incoming};
+use super::overflow;
 use crate::components::{acknowledgement, datetime, layout};
 use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult};
@@ -106,7 +107,10 @@ fn render_incident(context: &RequestContext<'_>, incident: &Incident<'_>) -> Mar
     };
     let description = record.as_ref().map_or(kind, |it| &it.title);
     let url = with("id", name.id()).to_url("incident");
-    let link = Button::link(t!(context, "web-ward-see-wristbands"), url).icon(Icon::Card);
+    let links = html! {
+        (Button::link(t!(context, "web-ward-see-wristbands"), url).icon(Icon::Card))
+        @if referrals.iter().any(|it| overflow::is_on_site(it)) { (overflow::link(context, name)) }
+    };
 
     let mut seen = Fields::default();
     for (referral, owed) in referrals.iter().filter_map(|it| Some((it, awaited(it)?))) {
@@ -114,7 +118,7 @@ fn render_incident(context: &RequestContext<'_>, incident: &Incident<'_>) -> Mar
         seen = seen.with(&format!("{SEEN_PREFIX}{}", referral.id), shown);
     }
     if seen.iter().next().is_none() {
-        return html! { li { (Notice::warning(description).advice(title).action(link)) } };
+        return html! { li { (Notice::warning(description).advice(title).action(links)) } };
     }
 
     let button = Button::submit(t!(context, "web-ward-acknowledge-all", count));
@@ -124,7 +128,7 @@ fn render_incident(context: &RequestContext<'_>, incident: &Incident<'_>) -> Mar
         subtitle: html! { b { (description) } },
         figure: html! {},
         details: triage_table(context, description, referrals).render(),
-        links: link.render(),
+        links,
         action: button.icon(Icon::Ok).main().giant().post("acknowledge-incident", seen),
     };
     alert.render()

@@ -2,7 +2,7 @@
 
 use super::cases::{self, Cases};
 use super::wards::{self, Ward};
-use super::{alerts, disputes, incoming, offers, offline, record};
+use super::{alerts, disputes, incoming, offers, offline, overflow, record};
 use crate::components::page::Page;
 use crate::components::recovery::{self, Part};
 use crate::components::tabs::Tab;
@@ -45,6 +45,7 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
         (disputes::render_alert(context, &cases.bookings))
         (conflicts)
         (record::render_notice(context))
+        (overflow::render_result(context))
         (answered)
         (restored)
         div.offers {

@@ -16,6 +16,7 @@ mod menu;
 mod notice;
 mod offers;
 mod offline;
+mod overflow;
 mod patient;
 mod patients;
 mod queue;
@@ -44,6 +45,8 @@ routes! {
     POST "inbox" => inbox::answer::submit;
     POST "acknowledge" => alerts::acknowledge;
     POST "acknowledge-incident" => alerts::acknowledge_incident;
+    GET "overflow" => overflow::form;
+    POST "overflow" => overflow::submit;
     GET "withdraw" => departure::confirm_withdrawal;
     GET "discharge" => departure::page;
     GET "transfer" => departure::transfer;

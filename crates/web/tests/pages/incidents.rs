@@ -77,3 +77,20 @@ fn patients_of_one_hospital_depart_together() {
     assert_eq!(world.referral(&sent[1])["stage"], "REFERRAL_STAGE_ACCEPTED");
     assert!(sent[2..].iter().all(|it| world.referral(it)["stage"] == "REFERRAL_STAGE_DEPARTED"));
 }
+
+#[test]
+fn hospital_gives_back_the_patients_that_it_cannot_take() {
+    let world = World::start();
+    let mut desk = world.staff(Role::Desk, OWN);
+    let id = open_incident(&mut desk, &[("yellow", "5")]);
+    let sent = sent_to_neighbour(&world, &id);
+
+    let mut ward = world.staff(Role::Facility, NEIGHBOUR);
+    ward.click("No podemos recibir a todos").fill("keep-0", "1");
+    desk.click(&format!("Registrar salida {id}-00{}", sent[1].parse::<u32>().unwrap() + 1));
+    ward.click("Buscar otra cama a los demás").shows("1 paciente ya salió y conserva su cama");
+    assert_eq!(sent_to_neighbour(&world, &id), sent[..2]);
+    ward.shows("Vienen 2 pacientes").click("Suspender la recepción").shows("Suspender ahora");
+
+    desk.open("").reload_until("Revisar el destino");
+}

@@ -1,0 +1,129 @@
+//! Gives back the beds of an incident's patients whom the hospital cannot receive. Their referrals
+//! search again, and alert the coordinator.
+
+use super::cases::Cases;
+use crate::components::layout;
+use crate::components::page::Page;
+use crate::request::calls::linearizable;
+use crate::request::context::RequestContext;
+use crate::request::error::{PageError, PageResult};
+use crate::request::fields::with;
+use crate::request::portal::HOME;
+use crate::ui::{self, Button, Field, Notice};
+use api::names::{Name, NameField};
+use api::v1::{self, ReferralStage as Stage};
+use i18n::t;
+use maud::{Markup, html};
+use std::collections::BTreeMap;
+
+const PAGE: &str = "overflow";
+
+/// Returns the link to the form.
+pub fn link(context: &RequestContext<'_>, incident: &str) -> Button {
+    Button::link(t!(context, "web-ward-overflow"), with("id", incident.id()).to_url(PAGE))
+}
+
+/// Whether a patient's bed can be given back. Only the coordinator can turn an ambulance.
+pub fn is_on_site(referral: &v1::Referral) -> bool {
+    matches!(referral.stage(), Stage::Accepted | Stage::TransportArranged)
+}
+
+/// Asks how many patients of each triage level each ward can receive.
+pub async fn form(context: &RequestContext<'_>) -> PageResult {
+    let incident = Name::Incident(context.required_field("id")?).to_string();
+    let cases = Box::pin(Cases::fetch(context)).await?;
+
+    let mut groups = BTreeMap::<_, Vec<_>>::new();
+    let mut departed = 0_usize;
+    for bed in cases.incoming_bookings() {
+        match cases.referral(&bed.referral).filter(|it| it.incident == incident) {
+            Some(it) if is_on_site(it) => {
+                groups.entry((it.urgency, &bed.service)).or_default().push(it.id.to_string());
+            }
+            Some(_) => departed += 1,
+            None => {}
+        }
+    }
+
+    let inputs = html! {
+        @for (index, ((urgency, ward), referrals)) in groups.iter().enumerate() {
+            @let count = referrals.len();
+            @let ward = context.service_label(&cases.facility, ward);
+            @let label = html! { (ui::triage(context, *urgency)) (ward) };
+            (ui::hidden_inputs(&with(&format!("group-{index}"), referrals.join("."))))
+            (Field::input("number", &format!("keep-{index}"), label).min(0).max(count).value(count)
+                .hint(t!(context, "web-ward-overflow-assigned", count)).required())
+        }
+    };
+    let content = html! {
+        p { (t!(context, "web-ward-overflow-effect")) }
+        (ui::panel(inputs))
+        (ui::action_bar(html! {
+            (Button::submit(t!(context, "web-ward-overflow-confirm")).main())
+            (Button::link(t!(context, "web-ward-change-nothing"), HOME))
+        }))
+    };
+    let body = html! {
+        @if departed > 0 {
+            (Notice::warning(t!(context, "web-ward-overflow-departed", count = departed)))
+        }
+        @if groups.is_empty() { (ui::panel(t!(context, "web-ward-overflow-none"))) }
+        @else { (ui::form(PAGE, context.fields.only(&["id"]), content)) }
+    };
+    Page::new(t!(context, "web-ward-overflow-question")).back(HOME).render(context, body)
+}
+
+/// Returns the referrals beyond the number that the form keeps of each group.
+fn excess(context: &RequestContext<'_>) -> Result<Vec<u64>, PageError> {
+    let mut all = Vec::new();
+    for (name, referrals) in context.fields.iter() {
+        let Some(index) = name.strip_prefix("group-") else { continue };
+        let kept = context.fields.parsed(&format!("keep-{index}"));
+        let kept = kept.ok_or_else(|| context.input_error(t!("web-ward-overflow-bad-count")))?;
+        for id in referrals.split('.').skip(kept) {
+            all.push(id.parse().map_err(|_| PageError::NotFound)?);
+        }
+    }
+    Ok(all)
+}
+
+/// Cancels the bookings of the excess patients, except those who have left meanwhile.
+pub async fn submit(context: &RequestContext<'_>) -> PageResult {
+    let excess = excess(context)?;
+    let current = super::cases::fetch_referrals(context, linearizable()).await?;
+
+    let mut result = with("board", 1);
+    let mut late = 0;
+    for (step, id) in (0..).zip(&excess) {
+        // A referral that is not listed has no bed here any more.
+        let Some(referral) = current.iter().find(|it| it.id == *id) else { continue };
+        if !is_on_site(referral) {
+            late += 1;
+            continue;
+        }
+        let cancelled = rpc!(
+            context,
+            Bookings.cancel_booking(CancelBookingRequest {
+                name: referral.commitment.clone(),
+                request_id: context.request_id(step)?,
+            })
+        )?;
+        result = result.with("at", cancelled.revision);
+    }
+    layout::redirect(&result.with("declined", excess.len() - late).with("late", late).to_url(HOME))
+}
+
+/// Reports the result of the form on the ward's board.
+pub fn render_result(context: &RequestContext<'_>) -> Markup {
+    let count = |name| context.fields.parsed::<u32>(name).filter(|count| *count > 0);
+    let suspend = Button::link(t!(context, "web-ward-overflow-suspend"), "suspend");
+
+    html! {
+        @if let Some(count) = count("declined") {
+            (Notice::success(t!(context, "web-ward-overflow-done", count)).action(suspend))
+        }
+        @if let Some(count) = count("late") {
+            (Notice::warning(t!(context, "web-ward-overflow-departed", count)))
+        }
+    }
+}
