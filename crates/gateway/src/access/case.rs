@@ -7,7 +7,7 @@ use super::grounds::LegalBasis;
 use super::viewer::Viewer;
 use ledger::model::{
     Basis, BasisKind, Case, CloseReason, Commitment, ConsentId, Ending, FacilityId, Moment,
-    NoteKind, PersonId, Purpose, Referral, ReferralId, Stage, Status,
+    NoteKind, PersonId, PersonStatus, Purpose, Referral, ReferralId, Stage, Status,
 };
 use ledger::{HoldTarget, Requester};
 
@@ -34,7 +34,17 @@ impl<'a> Viewer<'a> {
 
     pub(super) fn consulted_basis(&self, case: Case) -> Option<LegalBasis> {
         let case = self.records(case)?;
-        self.party_basis(case).filter(|basis| !self.is_self_declared(*basis, case))
+        let basis = self.party_basis(case).filter(|basis| !self.is_self_declared(*basis, case));
+        basis.or_else(|| (self.has_offer(case) && self.is_nameless(case)).then_some(None))
+    }
+
+    /// Whether a case's patient is unidentified and has no affiliation. As with a referral that
+    /// names no person, their summary then says nothing about a known person.
+    fn is_nameless(&self, case: CaseRecords<'_>) -> bool {
+        let record = case.person.and_then(|id| self.view.person(id).ok());
+        record.is_some_and(|(_, it)| {
+            it.status == PersonStatus::Unidentified && it.affiliation.is_none()
+        })
     }
 
     pub(super) fn case_author_basis(&self, case: Case) -> Option<LegalBasis> {

@@ -47,7 +47,7 @@ pub(super) enum Ground {
     /// emergency counts only for the facility with the booking.
     Treating,
     /// As for treating, but with only an offer, a hold, or an emergency that has no bed yet. It
-    /// opens the summary, age and sex.
+    /// opens the summary, age and sex. An offer for an unidentified patient needs no basis.
     Consulted,
     /// The caller created the case, or its only basis. It opens the summary as it was written.
     CaseAuthor,

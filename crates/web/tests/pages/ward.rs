@@ -1,7 +1,7 @@
 //! A ward's beds and patients.
 
 use crate::desk::send_emergency;
-use crate::support::{NEIGHBOUR, OWN, WARD, World};
+use crate::support::{FOREIGN, NEIGHBOUR, OWN, WARD, World};
 use ledger::model::Role;
 use serde_json::json;
 
@@ -40,6 +40,27 @@ fn ward_sees_a_name_only_after_it_accepts() {
     ward.reload_until(&format!("Referencia {id}")).hides("Luis Muestra Vega");
     ward.click("Aceptar").shows("aceptada").shows("Luis Muestra Vega");
     assert_eq!(world.referral(&id)["stage"], "REFERRAL_STAGE_ACCEPTED");
+}
+
+#[test]
+fn offer_to_another_institution_describes_only_an_unidentified_patient() {
+    let world = World::start();
+    let patient = world.add_patient('B', "Luis Muestra Vega");
+    let name = format!("facilities/{NEIGHBOUR}/services/{WARD}");
+    let count = json!({ "name": name, "beds": { "occupied": 10 } });
+    world.post("capacities:report", &json!({ "counts": [count] }));
+
+    let mut desk = world.staff(Role::Desk, OWN);
+    desk.enter("card", &patient.curp).enter("need", "cama amarillo motivo: neumonía");
+    let known = desk.click("Referir al paciente").query("id");
+    desk.open("/web/desk/").click("Paciente sin identificar");
+    desk.enter("need", "cama mujer 44 años amarillo motivo: fractura de cadera");
+    let unknown = desk.click("Referir al paciente").query("id");
+
+    let mut ward = world.staff(Role::Facility, FOREIGN);
+    ward.reload_until(&format!("Referencia {known}"))
+        .reload_until(&format!("Referencia {unknown}"));
+    ward.shows("Mujer, 44 años").shows("fractura de cadera").hides("neumonía");
 }
 
 #[test]
