@@ -127,5 +127,5 @@ web-referral-change-return = To change or cancel the return, call the referring 
 web-referral-hint-waive = Check the counter-referral first: after closing, it cannot be written or corrected.
 web-referral-patient = Referred patient
 web-referral-next-note-visit = The note for the specialist is missing.
-web-referral-return-needs-consent = The return needs the patient's consent. Ask the referring facility's desk to record it, and try again.
+web-referral-return-consent-evidence = Scan it if they have it. Without it, you are the witness, and the consent covers only this booking.
 web-referral-closed-as = The referral was closed: { $reason }.

@@ -127,5 +127,5 @@ web-referral-change-return = Para cambiar o cancelar el regreso, llama a la unid
 web-referral-hint-waive = Revisa antes la contrarreferencia: al cerrar, ya no se puede escribir ni corregir.
 web-referral-patient = Paciente referido
 web-referral-next-note-visit = Falta la nota para el especialista.
-web-referral-return-needs-consent = El regreso requiere el consentimiento del paciente. Pide a la mesa de la unidad de origen que lo registre y vuelve a intentarlo.
+web-referral-return-consent-evidence = Escanéalo si la trae. Sin él, quedas como testigo y el consentimiento vale solo para esta reserva.
 web-referral-closed-as = Se cerró la referencia: { $reason }.

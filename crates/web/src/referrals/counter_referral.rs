@@ -1,19 +1,23 @@
 //! Returns a discharged patient to their own facility: to an appointment, to a bed, or to neither.
 
 use super::page::ReferralView;
-use crate::components::{booking, datetime, hours, layout};
+use crate::components::{booking, consent, datetime, hours, layout, places};
 use crate::limits::{DAYS_SHOWN, SLOTS_FETCHED};
-use crate::request::calls::single_candidate;
+use crate::request::calls::{reference_by_id, single_candidate};
 use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult, Required};
 use crate::request::fields::with;
 use crate::translation::capitalize;
-use crate::ui::{self, Button, Card, Facts, Item};
+use crate::ui::{self, Button, Card, Facts, Field, Item, Notice};
+use api::convert::consent_term;
 use api::convert::ward_table::ward_excludes_return;
+use api::names::NameField;
 use api::time::timestamp;
+use api::v1::ErrorReason::{NeedsPermission, PermissionTooShort};
 use api::v1::{self, Quota, ReturnReason};
 use calendar::LocalDate;
 use i18n::{Message, t};
+use ledger::model::Moment;
 use maud::{Markup, html};
 use serde::Deserialize;
 
@@ -39,7 +43,14 @@ struct Query {
 #[derive(Deserialize)]
 struct Choice {
     place: Option<String>,
+    /// The day of the `place`, if it is an appointment.
+    day: Option<String>,
     reason: Option<i32>,
+    /// The end of the consent that the patient has just given, in seconds.
+    until: Option<u64>,
+    /// The code on the patient's credential.
+    #[serde(default)]
+    code: String,
 }
 
 /// Renders the origin's services or, for a `service`, its days or the times of its `day`.
@@ -147,7 +158,8 @@ fn add_slots(
     }
     if let Some(day) = day {
         let date = ui::meta(&[&capitalize(&context.format_day(day)), &context.zone_label(zone)]);
-        card = card.aside(date).body(ui::answer_form(PAGE, id.clone(), "place", times));
+        let fields = context.fields.only(&["id", "day"]);
+        card = card.aside(date).body(ui::answer_form(PAGE, fields, "place", times));
     }
 
     Ok(card.id("slots").list(days).foot(html! {
@@ -161,23 +173,95 @@ fn add_slots(
     }))
 }
 
-/// Books the `place`, or records the `reason` for booking none.
+/// Books the `place`, or records the `reason` for booking none. If the booking needs the patient's
+/// consent, it asks for that first.
 pub async fn submit(context: &RequestContext<'_>) -> PageResult {
     let name = super::requested_name(context)?;
-    let (candidates, reason) = match context.form()? {
-        Choice { place: Some(place), .. } => (single_candidate(&place), 0),
-        Choice { reason, .. } => (Vec::new(), reason.ok_or(PageError::NotFound)?),
+    let choice: Choice = context.form()?;
+    let (candidates, reason) = match &choice.place {
+        Some(place) => (single_candidate(place), 0),
+        None => (Vec::new(), choice.reason.ok_or(PageError::NotFound)?),
     };
+    if let Some(until) = choice.until {
+        match Box::pin(grant_consent(context, until, choice.code.trim())).await {
+            Ok(()) => {}
+            Err(failure) if failure.is_outage() => return Err(failure),
+            Err(failure) => return ask_consent(context, &choice, Some(failure)).await,
+        }
+    }
 
-    let changed = rpc_write!(
+    let result = rpc_write!(
         context,
         Referrals.return_referral(ReturnReferralRequest { name, candidates, reason })
-    )
-    .map_err(|failure| match failure.reason() {
-        Some(v1::ErrorReason::NeedsPermission) => {
-            context.input_error(t!("web-referral-return-needs-consent"))
+    );
+    match result {
+        Ok(changed) => layout::redirect(&super::url(changed.id)),
+        Err(failure) if matches!(failure.reason(), Some(NeedsPermission | PermissionTooShort)) => {
+            // A policy may demand more evidence than the consent that was just recorded has.
+            ask_consent(context, &choice, choice.until.map(|_| failure)).await
         }
-        _ => failure,
-    })?;
-    layout::redirect(&super::url(changed.id))
+        Err(failure) => Err(failure),
+    }
+}
+
+/// Asks whether the origin's institution may book the chosen place. The emergency that allowed the
+/// transfer ended with the discharge.
+async fn ask_consent(
+    context: &RequestContext<'_>,
+    choice: &Choice,
+    failure: Option<PageError>,
+) -> PageResult {
+    let view = ReferralView::from_id_field(context).await?;
+    let origin = view.directory.get(&view.item.origin);
+    let zone = datetime::zone(&origin.time_zone);
+    let visit = match &choice.day {
+        Some(day) => LocalDate::parse(day).ok().and_then(|day| zone.midnight(day)),
+        None => Some(context.now),
+    };
+    let until = consent_term::after_visit(visit.ok_or(PageError::NotFound)?);
+    let day = context.format_day(zone.to_local(until).date);
+    let institutions = places::institution_label(&origin.institution);
+
+    let id = context.fields.only(&["id"]);
+    let content = html! {
+        (ui::optional(failure.map(|it| Notice::error(it.message(context)))))
+        p.b { (t!(context, "web-consent-place-belongs", institutions, day)) }
+        (Field::text("code", t!(context, "web-desk-credential-code"))
+            .hint(t!(context, "web-referral-return-consent-evidence")))
+        (ui::action_bar(html! {
+            (Button::submit(t!(context, "web-consent-patient-consents")).main())
+            (Button::link(t!(context, "web-consent-patient-declines"), id.to_url(PAGE)))
+        }))
+    };
+    let fields = context.fields.only(&["id", "place", "day"]).with("until", until.seconds());
+    let title = t!(context, "web-consent-ask-patient");
+    view.form_page(context, title, Card::new(title).body(ui::form(PAGE, fields, content)))
+}
+
+async fn grant_consent(
+    context: &RequestContext<'_>,
+    until: u64,
+    credential_code: &str,
+) -> Result<(), PageError> {
+    let item = super::fetch_referral(context).await?;
+    let origin = context.facility(&item.origin).await?;
+    let scope = v1::Scope {
+        purposes: vec![v1::Purpose::Booking.into()],
+        institution_codes: vec![origin.institution.code().to_owned()],
+        from_time: None,
+        until_time: timestamp(Moment::from_seconds(until)),
+    };
+
+    context.mark_present(&item.person);
+    rpc!(
+        context,
+        Consents.grant_consent(GrantConsentRequest {
+            person: reference_by_id(&item.person),
+            scope: Some(scope),
+            given: consent::consent_statement(context),
+            credential_code: credential_code.to_owned(),
+            request_id: context.request_id(1)?,
+        })
+    )?;
+    Ok(())
 }

@@ -64,6 +64,28 @@ fn offer_to_another_institution_describes_only_an_unidentified_patient() {
 }
 
 #[test]
+fn return_to_another_institution_asks_for_consent() {
+    for choices in [&["Reservar cama"][..], &["Medicina familiar", " de ", ":00"]] {
+        let world = World::start();
+        let patient = world.add_patient('B', "Luis Muestra Vega");
+        let mut desk = world.staff(Role::Desk, FOREIGN);
+        desk.enter("card", &patient.curp).enter("need", "cama hombre 67 años rojo");
+        let id = desk.click_in("recommendation", "Enviar aquí").query("id");
+
+        let mut ward = world.staff(Role::Facility, NEIGHBOUR);
+        ward.click("Llegó").open("patients").click("Registrar egreso").click("Egresó");
+        ward.open(&format!("referral-return?id={id}")).click(choices[0]);
+        for choice in &choices[1..] {
+            ward.click_in("slots", choice);
+        }
+        ward.shows("¿Autorizas que esa institución").click("El paciente acepta");
+        ward.shows("Regresa a");
+        assert_eq!(ward.query("id"), id);
+        assert!(ward.url.starts_with("/web/ward/referral?"), "{}", ward.text());
+    }
+}
+
+#[test]
 fn invalid_bed_count_changes_nothing() {
     let world = World::start();
     let mut ward = world.staff(Role::Facility, OWN);
