@@ -246,7 +246,7 @@ export const deskTasks = {
     const colleague = await signInColleague(fixture);
     await colleague.open("/web/desk/");
     assert.ok(await colleague.page.locator('#lists [href^="tel:"]').count(), "no number to call");
-    await colleague.activate(`Referencia ${id}`, "#list-transfers");
+    await colleague.activate(`Referencia ${id}`, "#list-pending");
     await colleague.activate("Sale ahora");
     await colleague.expectText(/Llegada Prevista: .*En camino/, "desk-transfer");
     assert.ok((await getReferral(demo, id)).announcedTime);
@@ -300,7 +300,8 @@ export const deskTasks = {
       "desk-bed-lost",
     );
     await desk.open("/web/desk/");
-    await desk.activate(`Referencia ${id}`, "#list-alerts");
+    await desk.activate("Revisar el destino", "#counts");
+    await desk.activate(`Referencia ${id}`, "#list-pending");
     await sendPatient(desk, "#destinations");
     await desk.expectText(/Avisa a la ambulancia.*En camino.*Recibe/);
     const turned = await getReferral(demo, id);

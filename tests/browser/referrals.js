@@ -303,7 +303,8 @@ async function askAndAdvise(staff, curp) {
   await fill(ward, { text: "¿Tiene electrocardiograma?" });
   await ward.activate("Enviar la nota");
   await desk.open("/web/desk/");
-  await desk.activate(`Referencia ${id}`, "#list-questions");
+  await desk.activate("Piden información", "#counts");
+  await desk.activate(`Referencia ${id}`, "#list-pending");
   await desk.activate("Dar la información", NEXT);
   await desk.expectText("¿Tiene electrocardiograma?");
   await fill(desk, { text: "Ritmo sinusal" });

@@ -190,6 +190,9 @@ web-desk-booking-id = Booking { $id }
 web-desk-referral = Referral
 web-desk-pending-work = The facility's pending work
 web-desk-no-referrals = This facility has no open referrals.
+web-desk-open-referrals = Referrals in progress
+web-desk-list-empty = Nothing is pending in this list.
+web-desk-all-pending = See everything that is pending
 web-desk-case-justify = { $number }: justify the emergency by { $deadline }
 web-desk-case-why-consent = { $number }: why was consent not requested?
 

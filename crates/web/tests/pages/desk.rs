@@ -19,7 +19,7 @@ fn desk_sends_an_emergency_and_closes_it() {
     assert!(world.referral(&id)["offers"][0]["service"].to_string().contains(NEIGHBOUR));
 
     desk.click("Sale ahora").shows("En camino");
-    desk.open("/web/desk/").click_in("list-transfers", &format!("Referencia {id}"));
+    desk.open("/web/desk/").click_in("list-pending", &format!("Referencia {id}"));
     desk.click("Cerrar la referencia").click("Fue a otra parte").shows("Cerrada");
     desk.open("/web/desk/").shows("Por trasladar o en camino 0");
 }
@@ -46,6 +46,20 @@ fn mistaken_close_is_undone_without_a_bed() {
 
     desk.click("Cerrar la referencia").click("Mejoró").click("Deshacer").hides("Cerrada");
     world.staff(Role::Facility, NEIGHBOUR).reload_until(&format!("Referencia {id}"));
+}
+
+#[test]
+fn worklist_puts_a_red_patient_above_an_earlier_green_one() {
+    let world = World::start();
+    let mut desk = world.staff(Role::Desk, OWN);
+    desk.click("Paciente sin identificar").enter("need", "cama hombre 30 años verde");
+    let green = format!("Referencia {}", desk.click("Referir al paciente").query("id"));
+    let red = format!("Referencia {}", send_emergency(&mut desk));
+
+    let list = desk.open("/web/desk/").page.by_id("lists").expect("the lists").text();
+    assert!(list.find(&red).expect("red") < list.find(&green).expect("green"), "{list}");
+    desk.click_in("counts", "Buscando lugar").shows(&green).hides(&red);
+    desk.click("Ver todos los pendientes").shows(&red);
 }
 
 #[test]

@@ -1,0 +1,238 @@
+//! The desk's worklists: in full on the home page, and as counts and alerts on the other pages.
+
+mod home;
+
+pub use home::{home, home_with_error, render_home};
+
+use super::ward_call;
+use crate::components::datetime;
+use crate::components::page::Page;
+use crate::components::tabs::BOARD_URL;
+use crate::request::context::RequestContext;
+use crate::request::error::{PageError, PageResult, Required};
+use crate::ui::{Icon, TabLink};
+use api::Order as _;
+use api::convert::acknowledgement::awaited;
+use api::names::NameField;
+use api::v1::{self, ReferralStage as Stage, Triage};
+use i18n::{Message, t};
+use ledger::model::Moment;
+use maud::{Markup, html};
+use prost_types::Timestamp;
+
+/// A list of a desk's pending work, in order of urgency.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Worklist {
+    Alerts,
+    Telephone,
+    Overdue,
+    Questions,
+    Triage,
+    Searching,
+    Transfers,
+    Arrived,
+    Justifications,
+}
+
+impl Worklist {
+    const ALL: [Self; 9] = [
+        Self::Alerts,
+        Self::Telephone,
+        Self::Overdue,
+        Self::Questions,
+        Self::Triage,
+        Self::Searching,
+        Self::Transfers,
+        Self::Arrived,
+        Self::Justifications,
+    ];
+
+    fn of(referral: &v1::Referral) -> Self {
+        match referral.stage() {
+            _ if referral.alert != 0 => Self::Alerts,
+            _ if ward_call::is_due(referral) => Self::Telephone,
+            _ if referral.escalate_time.is_some() => Self::Overdue,
+            _ if referral.question_open => Self::Questions,
+            Stage::Requested => Self::Triage,
+            Stage::Searching | Stage::Offered => Self::Searching,
+            Stage::Accepted | Stage::TransportArranged | Stage::Departed => Self::Transfers,
+            _ => Self::Arrived,
+        }
+    }
+
+    /// Returns the list's code, icon and title.
+    fn definition(self) -> (&'static str, Icon, Message) {
+        match self {
+            Self::Alerts => ("alerts", Icon::Warning, t!("web-desk-check-destination")),
+            Self::Telephone => ("telephone", Icon::Phone, t!("web-desk-telephone-ward")),
+            Self::Overdue => ("overdue", Icon::Time, t!("web-desk-overdue-2")),
+            Self::Questions => ("questions", Icon::Document, t!("web-referral-questions")),
+            Self::Triage => ("triage", Icon::People, t!("web-desk-waiting-triage")),
+            Self::Searching => ("searching", Icon::Find, t!("web-desk-searching-place")),
+            Self::Transfers => {
+                ("transfers", Icon::Ambulance, t!("web-desk-awaiting-transfer-transit"))
+            }
+            Self::Arrived => ("arrived", Icon::Ok, t!("web-desk-arrived")),
+            Self::Justifications => ("justify", Icon::Shield, t!("web-desk-emergencies-justify")),
+        }
+    }
+
+    const fn is_urgent(self) -> bool {
+        matches!(self, Self::Alerts | Self::Telephone | Self::Overdue)
+    }
+
+    /// Returns the URL of the home page with only this list.
+    fn url(self, context: &RequestContext<'_>) -> String {
+        format!("{}{BOARD_URL}&list={}", context.home_path(), self.definition().0)
+    }
+}
+
+/// Returns the deadline that a referral has missed, or else its next one.
+fn deadline(referral: &v1::Referral) -> Option<Timestamp> {
+    let call = awaited(referral).and_then(|it| it.due_time);
+    let times = [call, referral.escalate_time, referral.deadline_time];
+    times.into_iter().flatten().min_by_key(|time| datetime::moment(*time))
+}
+
+/// Orders referrals by triage level, and then by deadline. One that awaits triage may be urgent, so
+/// it follows the orange ones.
+fn priority(referral: &v1::Referral) -> (Triage, bool, Moment, u64) {
+    let is_untriaged = referral.urgency() == Triage::Unspecified;
+    let level = if is_untriaged { Triage::Orange } else { referral.urgency() };
+    (level, is_untriaged, deadline(referral).map_or(Moment::MAX, datetime::moment), referral.id)
+}
+
+/// The facility's open referrals, by [`priority`], and the clerk's pending justifications.
+struct Worklists {
+    referrals: Vec<v1::Referral>,
+    /// The beds with an alert and no referral, which join [`Worklist::Alerts`].
+    beds: Vec<v1::Commitment>,
+    unjustified: Vec<v1::Justification>,
+}
+
+impl Worklists {
+    async fn fetch(context: &RequestContext<'_>) -> Result<Self, PageError> {
+        // List the referrals of the facility's whole state, because a citizen's self-referral has
+        // no referring facility and is shown at every desk in its state.
+        let facility = context.own_facility().await?.name;
+        let state = facility.state_code().required("name")?;
+        let mut all = rpc_list!(
+            context,
+            Referrals
+                .list_referrals(ListReferralsRequest {
+                    state: state.to_owned(),
+                    without_people: true
+                })
+                .referrals
+        );
+        all.retain(|entry| entry.origin.is_empty() || entry.origin == facility);
+        all.order_by_key(priority);
+        let unjustified = rpc_list!(
+            context,
+            Policies.list_justifications(ListJustificationsRequest {}).justifications
+        );
+        let beds = rpc_list!(
+            context,
+            Bookings
+                .list_bookings(ListBookingsRequest {
+                    parent: facility.clone(),
+                    outgoing_alerts: true
+                })
+                .commitments
+        );
+        Ok(Self { referrals: all, beds, unjustified })
+    }
+
+    fn referrals_in(&self, list: Worklist) -> impl Iterator<Item = &v1::Referral> {
+        self.referrals.iter().filter(move |referral| Worklist::of(referral) == list)
+    }
+
+    fn count(&self, list: Worklist) -> usize {
+        match list {
+            Worklist::Alerts => self.beds.len() + self.referrals_in(list).count(),
+            Worklist::Justifications => self.unjustified.len(),
+            _ => self.referrals_in(list).count(),
+        }
+    }
+
+    /// Shows the number of destinations to check in the browser's tab.
+    fn alert<'a>(&self, context: &RequestContext<'_>, page: Page<'a>) -> Page<'a> {
+        let text = t!(context, "web-desk-check-destination");
+        match self.count(Worklist::Alerts) {
+            0 => page,
+            count => page.tab_alert(&format!("({count}) {text}")),
+        }
+    }
+}
+
+/// Renders the size of each list, or a question mark if the lists could not be read.
+fn sidebar(context: &RequestContext<'_>, lists: Option<&Worklists>) -> Markup {
+    let title = t!(context, "web-desk-pending-work");
+    let link = |list: Worklist| {
+        let (code, icon, label) = list.definition();
+        let is_current = context.fields.text("list") == code;
+        let link = TabLink::new(context.translate(label), list.url(context), is_current).icon(icon);
+        match lists.map(|lists| lists.count(list)) {
+            Some(count) => link.count(count, count > 0 && list.is_urgent()),
+            None => link.count("?", list.is_urgent()),
+        }
+    };
+
+    html! { nav.card.side.screen id="counts" data-live aria-label=(title) {
+        small { (title) }
+        @for list in Worklist::ALL { (link(list)) }
+    } }
+}
+
+async fn fetch_optional(context: &RequestContext<'_>) -> Option<Worklists> {
+    context.optional(t!("web-unavailable-worklists"), Box::pin(Worklists::fetch(context)).await)
+}
+
+/// Renders a page with a sidebar of the worklists.
+pub async fn page_with_sidebar(
+    context: &RequestContext<'_>,
+    mut page: Page<'_>,
+    body: Markup,
+) -> PageResult {
+    let lists = fetch_optional(context).await;
+    if let Some(lists) = &lists {
+        page = lists.alert(context, page);
+    }
+    page.render(context, html! { (body) (sidebar(context, lists.as_ref())) })
+}
+
+/// Adds the worklists' alerts to the tab of a page that has no sidebar.
+pub async fn with_tab_alert<'a>(context: &RequestContext<'_>, page: Page<'a>) -> Page<'a> {
+    match fetch_optional(context).await {
+        Some(lists) => lists.alert(context, page),
+        None => page,
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn referrals_sort_by_triage_and_then_deadline() {
+        let referral = |id, urgency: Triage, seconds: Option<i64>| v1::Referral {
+            id,
+            urgency: urgency.into(),
+            deadline_time: seconds.map(|seconds| Timestamp { seconds, nanos: 0 }),
+            ..Default::default()
+        };
+        let missed = Some(Timestamp { seconds: 5, nanos: 0 });
+        let mut all = [
+            referral(0, Triage::Green, Some(1)),
+            referral(1, Triage::Unspecified, Some(1)),
+            referral(2, Triage::Red, None),
+            referral(3, Triage::Red, Some(20)),
+            referral(4, Triage::Red, Some(10)),
+            v1::Referral { escalate_time: missed, ..referral(5, Triage::Red, Some(90)) },
+            referral(6, Triage::Orange, Some(90)),
+        ];
+
+        all.order_by_key(priority);
+        assert_eq!(all.iter().map(|it| it.id).collect::<Vec<_>>(), [5, 4, 3, 2, 6, 1, 0]);
+    }
+}
