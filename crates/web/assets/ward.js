@@ -1,15 +1,10 @@
-// Announces new patients with a sound and in the tab's title, and guards the ward's buttons against
-// double taps and outdated pages. It also reports that the page is open, so that the cluster notices
-// when the facility is cut off.
+// Announces new patients in the tab's title, and guards the ward's buttons against double taps and
+// outdated pages. It also reports that the page is open, so that the cluster notices when the
+// facility is cut off.
 
-/** How often the alarm repeats: several times within a red patient's usual minute. */
-const ALARM_INTERVAL_MS = 15_000;
 /** The least time between presence reports, and how often one may be due. */
 const PRESENCE_MS = 6000;
 const PRESENCE_CHECK_MS = 4000;
-
-/** Whether an emergency patient waits to be acknowledged. */
-const hasAlarm = () => document.querySelector("[data-alarm]") !== null;
 
 /** The time at which rows last shifted. */
 let shiftedAt = Date.now();
@@ -63,67 +58,14 @@ addEventListener("refresh", () => {
   casualties = shownCasualties();
 });
 
-/**
- * Sets up the sound button. Browsers play nothing until the user has interacted with the site, so
- * the button offers to turn the sound on whenever it could not be heard.
- * @param {HTMLElement} button
- * @returns {() => void} A function that plays the chime unless it is muted.
- */
-function createChime(button) {
-  const audio = new AudioContext();
-  const isAudible = () => audio.state === "running" && !localStorage.getItem("muted");
-  function updateLabel() {
-    button.textContent = (isAudible() ? button.dataset.mute : button.dataset.enable) ?? "";
-    button.classList.toggle("muted", !isAudible());
-  }
-  function play() {
-    if (!isAudible()) return;
-    const notes = hasAlarm() ? [988, 988, 740, 988, 988, 740] : [660, 880, 660, 880];
-    for (const [nth, frequency] of notes.entries()) {
-      const start = audio.currentTime + nth * 0.25;
-      const [tone, volume] = [new OscillatorNode(audio, { frequency }), new GainNode(audio)];
-      volume.gain.setValueAtTime(0.4, start).exponentialRampToValueAtTime(0.001, start + 0.4);
-      tone.connect(volume).connect(audio.destination);
-      tone.start(start);
-      tone.stop(start + 0.4);
-    }
-  }
-  addEventListener("click", async ({ target }) => {
-    if (target === button) localStorage.setItem("muted", isAudible() ? "yes" : "");
-    await audio.resume();
-    updateLabel();
-    if (target === button) play();
-  });
-  audio.onstatechange = updateLabel;
-  addEventListener("storage", updateLabel);
-  updateLabel();
-  return play;
-}
-
-/** Returns the keys of the patients who ask for a place or are on their way. */
-const currentCases = () =>
-  document.querySelector("[data-cases]")?.getAttribute("data-cases")?.match(/\S+/g) ?? [];
-
 /** Puts the number of emergencies or requests before the title that the server sent. */
 function updateTitle() {
   const requests = document.querySelector("[data-title]")?.getAttribute("data-title");
   if (requests) document.title = `${requests} · ${document.title}`;
 }
 
-const soundButton = document.getElementById("sound");
-if (soundButton) {
-  const chime = createChime(soundButton);
-  let known = new Set(currentCases());
-  updateTitle();
-  setInterval(() => {
-    if (hasAlarm()) chime();
-  }, ALARM_INTERVAL_MS);
-  addEventListener("refresh", () => {
-    if (currentCases().some((key) => !known.has(key))) chime();
-    known = new Set(currentCases());
-    updateTitle();
-  });
-}
+updateTitle();
+addEventListener("refresh", updateTitle);
 
 let reportedAt = 0;
 /** The tab keeps its number from page to page, and through a reload. */

@@ -10,6 +10,8 @@ use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult};
 use api::v1::PresenceSignal;
 use futures::{StreamExt, stream};
+use i18n::t;
+use maud::{Markup, html};
 use std::convert::Infallible;
 use std::sync::Arc;
 use std::time::Duration;
@@ -34,6 +36,15 @@ pub fn periodic_stream(context: &RequestContext<'_>) -> PageResult {
 /// Like [`periodic_stream`], at the slower pace of a page that reads a whole state's cases.
 pub fn console_stream(context: &RequestContext<'_>) -> PageResult {
     event_stream(context, String::new(), LIVE_CONSOLE_PAUSE, CHANGED_EVENT)
+}
+
+/// Renders the button that switches the sound on and off. `sound.js` sets its label.
+pub fn sound_button(context: &RequestContext<'_>) -> Markup {
+    let enable = t!(context, "web-ward-sound-enable");
+    html! {
+        button.btn.scripted id="sound" type="button" data-enable=(enable)
+            data-mute=(t!(context, "web-ward-sound-mute")) { (enable) }
+    }
 }
 
 /// Passes on a ward page's report that it is open, or was closed.

@@ -50,6 +50,7 @@ impl Assets {
             ("desk.js", script(asset!("desk.js"))),
             ("agenda.js", script(asset!("agenda.js"))),
             ("ward.js", script(asset!("ward.js"))),
+            ("sound.js", script(asset!("sound.js"))),
             ("offline.js", script(asset!("offline.js"))),
             ("offline-page.js", script(asset!("offline-page.js"))),
             ("offline-store.js", script(asset!("offline-store.js"))),

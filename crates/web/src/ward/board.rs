@@ -6,7 +6,7 @@ use super::{alerts, disputes, incoming, offers, offline, overflow, record};
 use crate::components::page::Page;
 use crate::components::recovery::{self, Part};
 use crate::components::tabs::Tab;
-use crate::components::{datetime, facility_status, suspensions};
+use crate::components::{datetime, facility_status, live, suspensions};
 use crate::referrals;
 use crate::request::context::RequestContext;
 use crate::request::error::{PageResult, none_if_forbidden};
@@ -62,11 +62,12 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
             (Button::link(t!(context, "web-referral-all"), "referrals"))
         }
     };
-    let totals = html! { (wards::render_totals(context, &wards)) (sound_button(context)) };
+    let totals = html! { (wards::render_totals(context, &wards)) (live::sound_button(context)) };
     Page::new(&facility.display_name)
         .layout("ward")
         .actions(totals)
         .live("live")
+        .script("sound.js")
         .render(context, body)
 }
 
@@ -95,17 +96,8 @@ pub async fn status_page(context: &RequestContext<'_>) -> PageResult {
     facility_status::page_under(context, top).await
 }
 
-/// Renders the button that switches the sound on and off. `ward.js` sets its label.
-pub fn sound_button(context: &RequestContext<'_>) -> Markup {
-    let enable = t!(context, "web-ward-sound-enable");
-    html! {
-        button.btn.scripted id="sound" type="button" data-enable=(enable)
-            data-mute=(t!(context, "web-ward-sound-mute")) { (enable) }
-    }
-}
-
 /// Renders a link to the unacknowledged emergencies, or else to the requests for a place, and the
-/// keys from which `ward.js` detects a new patient. `data-background` keeps the page updating in a
+/// keys from which `sound.js` detects a new patient. `data-background` keeps the page updating in a
 /// hidden tab.
 pub fn render_call(context: &RequestContext<'_>, cases: &Cases) -> Markup {
     let requests = cases.offers_by_patient();

@@ -3,6 +3,7 @@
 use super::cases::{self, Cases};
 use super::patient::{self, Patient};
 use super::{Bookings, board, record};
+use crate::components::live;
 use crate::components::page::Page;
 use crate::components::patients::PatientsByCase;
 use crate::referrals;
@@ -115,7 +116,7 @@ pub async fn admitted_page(context: &RequestContext<'_>) -> PageResult {
         div id="endings" data-live { (endings) }
     };
     let page = Page::new(&cases.facility.display_name).wide().live("live");
-    page.actions(board::sound_button(context)).render(context, body)
+    page.script("sound.js").actions(live::sound_button(context)).render(context, body)
 }
 
 /// Returns the row that identifies a booking's patient by name.
