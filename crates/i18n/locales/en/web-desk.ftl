@@ -193,6 +193,7 @@ web-desk-no-referrals = This facility has no open referrals.
 web-desk-open-referrals = Referrals in progress
 web-desk-list-empty = Nothing is pending in this list.
 web-desk-all-pending = See everything that is pending
+web-desk-other-cases = Other cases:
 web-desk-case-justify = { $number }: justify the emergency by { $deadline }
 web-desk-case-why-consent = { $number }: why was consent not requested?
 

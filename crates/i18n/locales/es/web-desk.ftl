@@ -191,6 +191,7 @@ web-desk-no-referrals = Esta unidad no tiene referencias abiertas.
 web-desk-open-referrals = Referencias en curso
 web-desk-list-empty = No hay pendientes en esta lista.
 web-desk-all-pending = Ver todos los pendientes
+web-desk-other-cases = Otros casos:
 web-desk-case-justify = { $number }: justificar la urgencia antes del { $deadline }
 web-desk-case-why-consent = { $number }: ¿por qué no se pidió el consentimiento?
 

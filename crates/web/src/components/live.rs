@@ -24,18 +24,23 @@ const STALE_EVENT: &str = "data: stale\n\n";
 
 /// Returns a stream of changes to this resource, which the user must be allowed to see.
 pub fn resource_stream(context: &RequestContext<'_>, name: String) -> PageResult {
-    event_stream(context, name, LIVE_KEEP_ALIVE, KEEP_ALIVE_EVENT)
+    merged_stream(context, vec![name])
+}
+
+/// Like [`resource_stream`], for changes to any of several resources.
+pub fn merged_stream(context: &RequestContext<'_>, names: Vec<String>) -> PageResult {
+    event_stream(context, names, LIVE_KEEP_ALIVE, KEEP_ALIVE_EVENT)
 }
 
 /// Returns a stream that signals a change at every update interval, whether or not anything
 /// changed. It is for pages that show the whole country.
 pub fn periodic_stream(context: &RequestContext<'_>) -> PageResult {
-    event_stream(context, String::new(), Duration::ZERO, CHANGED_EVENT)
+    event_stream(context, vec![String::new()], Duration::ZERO, CHANGED_EVENT)
 }
 
 /// Like [`periodic_stream`], at the slower pace of a page that reads a whole state's cases.
 pub fn console_stream(context: &RequestContext<'_>) -> PageResult {
-    event_stream(context, String::new(), LIVE_CONSOLE_PAUSE, CHANGED_EVENT)
+    event_stream(context, vec![String::new()], LIVE_CONSOLE_PAUSE, CHANGED_EVENT)
 }
 
 /// Renders the button that switches the sound on and off. `sound.js` sets its label.
@@ -63,12 +68,14 @@ pub async fn report_presence(context: &RequestContext<'_>) -> PageResult {
 
 fn event_stream(
     context: &RequestContext<'_>,
-    name: String,
+    names: Vec<String>,
     wait: Duration,
     on_idle: &'static str,
 ) -> PageResult {
     let full = || PageError::Rpc(tonic::Status::unavailable("too many open streams"));
-    let changes = context.site.changes.subscribe(name).ok_or_else(full)?;
+    let subscribe = |name| context.site.changes.subscribe(name).ok_or_else(full);
+    let changes =
+        stream::select_all(names.into_iter().map(subscribe).collect::<Result<Vec<_>, _>>()?);
     let later = stream::unfold(changes, move |mut changes| async move {
         sleep(LIVE_UPDATE_INTERVAL).await;
         let changed = timeout(wait, changes.next()).await;

@@ -279,13 +279,13 @@ impl CaseView<'_> {
         if request.is_emergency_bed() || results.needs_age() {
             let body = self.render_decision(context, &request, &results)?;
             let page = search_page(context).layout("search decision");
-            return worklists::with_tab_alert(context, page).await.render(context, body);
+            return worklists::page_with_alerts(context, page, "", body).await;
         }
 
         let body = self.render_list(context, &request, &results)?;
         // A pathway's time bars need the sidebar's space.
         if request.rule.is_some() {
-            return search_page(context).render(context, body);
+            return worklists::page_with_alerts(context, search_page(context), "", body).await;
         }
         worklists::page_with_sidebar(context, search_page(context), body).await
     }
@@ -360,7 +360,9 @@ impl CaseView<'_> {
 }
 
 fn search_page(context: &RequestContext<'_>) -> Page<'static> {
-    Page::new(t!(context, "web-desk-new-request")).layout("search").own_heading()
+    let page = Page::new(t!(context, "web-desk-new-request")).layout("search").own_heading();
+    // The answer to a form has no URL from which to refresh the desk's alerts.
+    if context.is_post() { page } else { page.live("live") }
 }
 
 /// Renders the time left for a pathway's treatment, if its start is known.

@@ -107,12 +107,13 @@ pub fn enter_case(context: &mut RequestContext<'_>) -> bool {
 }
 
 async fn stream(context: &RequestContext<'_>) -> PageResult {
-    let name = match context.fields.text("of") {
+    let worklists = format!("{}/referrals", context.caller.facility);
+    let case = match context.fields.text("of") {
         "booking" => {
             Name::Booking(BookingView::from_id_field(context).await?.commitment.id).to_string()
         }
         "referral" => referral::fetch_referral(context).await?.name,
-        _ => format!("{}/referrals", context.caller.facility),
+        _ => return live::resource_stream(context, worklists),
     };
-    live::resource_stream(context, name)
+    live::merged_stream(context, vec![case, worklists])
 }

@@ -52,7 +52,7 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
     let page = Page::new(&title).own_heading();
     // Each refresh is a read that goes into the patient's access log.
     let page = if booking.pending_consent_request().is_some() { page.live(&stream) } else { page };
-    worklists::with_tab_alert(context, page).await.render(context, body)
+    worklists::page_with_alerts(context, page, &commitment.referral, body).await
 }
 
 /// Returns the number that staff use for a case: the referral's ID or, without a referral, the

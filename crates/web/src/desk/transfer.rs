@@ -71,7 +71,7 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
     let title = referral::number(context, &view.item);
     let stream = with("of", "referral").with("id", query.id).to_url("live");
     let page = Page::new(&title).layout("case").own_heading().live(&stream);
-    worklists::with_tab_alert(context, page).await.render(context, view.render(context, parts))
+    worklists::page_with_alerts(context, page, &view.item.name, view.render(context, parts)).await
 }
 
 /// Whether another facility sent the referral, and the clerk neither made it nor attends its

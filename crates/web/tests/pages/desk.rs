@@ -2,6 +2,7 @@
 
 use crate::support::{NEIGHBOUR, OWN, User, World};
 use ledger::model::Role;
+use serde_json::json;
 
 /// Sends an unidentified emergency to the recommended hospital, and returns the referral's ID.
 pub fn send_emergency(desk: &mut User) -> String {
@@ -60,6 +61,20 @@ fn worklist_puts_a_red_patient_above_an_earlier_green_one() {
     assert!(list.find(&red).expect("red") < list.find(&green).expect("green"), "{list}");
     desk.click_in("counts", "Buscando lugar").shows(&green).hides(&red);
     desk.click("Ver todos los pendientes").shows(&red);
+}
+
+#[test]
+fn emergency_page_shows_the_desks_other_alerts() {
+    let world = World::start();
+    let mut desk = world.staff(Role::Desk, OWN);
+    let id = send_emergency(&mut desk);
+    let terms = json!({ "reason": "SUSPENSION_REASON_STAFF", "duration": "3600s" });
+    world.post(&format!("facilities/{NEIGHBOUR}:suspend"), &terms);
+    desk.open("").hides("Revisar el destino (1)");
+
+    desk.open("/web/desk/").click("Paciente sin identificar").enter("need", "cama adulto rojo");
+    desk.shows("Recomendado").click_in("desk-alerts", "Revisar el destino (1)");
+    desk.shows(&format!("Referencia {id}"));
 }
 
 #[test]

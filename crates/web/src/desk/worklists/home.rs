@@ -1,11 +1,11 @@
 //! The desk's home page: one list of its open referrals, the most urgent first.
 
-use super::{Worklist, Worklists, deadline, sidebar};
+use super::{Worklist, Worklists, deadline, render_page, sidebar};
 use crate::components::page::Page;
 use crate::components::patients::PatientsByCase;
 use crate::components::recovery::{self, Part};
 use crate::components::tabs::BOARD_URL;
-use crate::components::{booking, card};
+use crate::components::{booking, card, live};
 use crate::desk::summary::has_age_mismatch;
 use crate::desk::{case, outcome, referral, reservation};
 use crate::limits::ROWS_MAX;
@@ -73,8 +73,11 @@ pub async fn render_home(context: &RequestContext<'_>, found: Markup) -> PageRes
         (found) (outcome::warnings(context)) (start) (restored) (follow_ups) (requests)
         (home.render(context)) (sidebar(context, Some(&home.lists)))
     };
-    let page = Page::new(&facility.display_name).wide().live("live");
-    home.lists.alert(context, page.header(card::search_box(context, true))).render(context, body)
+    // Only this page stays live in a hidden tab: a clerk may have more cases open than a browser
+    // has connections.
+    let sound = html! { div data-background { (live::sound_button(context)) } };
+    let page = Page::new(&facility.display_name).wide().live("live").actions(sound);
+    render_page(context, Some(&home.lists), page.header(card::search_box(context, true)), "", body)
 }
 
 /// Returns the referrals of the chosen list, or of all: those that are pending, and those whose

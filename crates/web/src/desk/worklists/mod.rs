@@ -10,7 +10,7 @@ use crate::components::page::Page;
 use crate::components::tabs::BOARD_URL;
 use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult, Required};
-use crate::ui::{Icon, TabLink};
+use crate::ui::{self, Icon, Notice, TabLink};
 use api::Order as _;
 use api::convert::acknowledgement::awaited;
 use api::names::NameField;
@@ -155,14 +155,65 @@ impl Worklists {
         }
     }
 
-    /// Shows the number of destinations to check in the browser's tab.
-    fn alert<'a>(&self, context: &RequestContext<'_>, page: Page<'a>) -> Page<'a> {
-        let text = t!(context, "web-desk-check-destination");
-        match self.count(Worklist::Alerts) {
-            0 => page,
-            count => page.tab_alert(&format!("({count}) {text}")),
+    /// Returns the size of each urgent list that is not empty, without the referral `own`.
+    fn urgent_counts(&self, own: &str) -> Vec<(Worklist, usize)> {
+        let count =
+            |list| self.count(list) - self.referrals_in(list).filter(|it| it.name == own).count();
+        let urgent = Worklist::ALL.into_iter().filter(|list| list.is_urgent());
+        urgent.map(|list| (list, count(list))).filter(|(_, count)| *count > 0).collect()
+    }
+
+    /// Shows the size of the most urgent list in the browser's tab.
+    fn announce<'a>(&self, context: &RequestContext<'_>, page: Page<'a>) -> Page<'a> {
+        match self.urgent_counts("").first() {
+            Some((list, count)) => {
+                page.tab_alert(&format!("({count}) {}", context.translate(list.definition().2)))
+            }
+            None => page,
         }
     }
+
+    /// Renders links to the urgent lists, and the keys from which `sound.js` detects a new alert.
+    /// The page of the referral `own` shows its alerts itself.
+    fn render_alerts(&self, context: &RequestContext<'_>, own: &str) -> Markup {
+        let counts = self.urgent_counts(own);
+        let link = |(list, count): &(Worklist, usize)| {
+            let label = context.translate(list.definition().2);
+            html! { a href=(list.url(context)) { (label) " (" (count) ")" } " " }
+        };
+        let links = html! { span.chips {
+            @if !context.page.is_empty() { span { (t!(context, "web-desk-other-cases")) } " " }
+            @for it in &counts { (link(it)) }
+        } };
+
+        let urgent = self.referrals.iter().filter(|it| Worklist::of(it).is_urgent());
+        let referrals = urgent
+            .map(|it| format!("{}:{}:{}", it.name, Worklist::of(it).definition().0, it.alert));
+        let beds = self.beds.iter().map(|it| format!("{}:{}", it.name, it.alert));
+        let keys = referrals.chain(beds).collect::<Vec<_>>().join(" ");
+
+        html! {
+            @if !counts.is_empty() { (Notice::warning(links)) }
+            // Only a call can be settled at once, so no other alert repeats its sound.
+            span hidden data-cases=(keys) data-alarm[self.count(Worklist::Telephone) > 0] {}
+        }
+    }
+}
+
+/// Renders a page under the desk's alerts, if they could be read.
+fn render_page(
+    context: &RequestContext<'_>,
+    lists: Option<&Worklists>,
+    mut page: Page<'_>,
+    own: &str,
+    body: Markup,
+) -> PageResult {
+    if let Some(lists) = lists {
+        page = lists.announce(context, page);
+    }
+    let alerts = ui::optional(lists.map(|lists| lists.render_alerts(context, own)));
+    let body = html! { div.screen id="desk-alerts" data-live { (alerts) } (body) };
+    page.script("sound.js").render(context, body)
 }
 
 /// Renders the size of each list, or a question mark if the lists could not be read.
@@ -188,25 +239,25 @@ async fn fetch_optional(context: &RequestContext<'_>) -> Option<Worklists> {
     context.optional(t!("web-unavailable-worklists"), Box::pin(Worklists::fetch(context)).await)
 }
 
-/// Renders a page with a sidebar of the worklists.
+/// Renders a page with the desk's alerts, and a sidebar of the worklists.
 pub async fn page_with_sidebar(
     context: &RequestContext<'_>,
-    mut page: Page<'_>,
+    page: Page<'_>,
     body: Markup,
 ) -> PageResult {
     let lists = fetch_optional(context).await;
-    if let Some(lists) = &lists {
-        page = lists.alert(context, page);
-    }
-    page.render(context, html! { (body) (sidebar(context, lists.as_ref())) })
+    let body = html! { (body) (sidebar(context, lists.as_ref())) };
+    render_page(context, lists.as_ref(), page, "", body)
 }
 
-/// Adds the worklists' alerts to the tab of a page that has no sidebar.
-pub async fn with_tab_alert<'a>(context: &RequestContext<'_>, page: Page<'a>) -> Page<'a> {
-    match fetch_optional(context).await {
-        Some(lists) => lists.alert(context, page),
-        None => page,
-    }
+/// Renders a page with the desk's alerts. `own` names the page's referral, or is empty.
+pub async fn page_with_alerts(
+    context: &RequestContext<'_>,
+    page: Page<'_>,
+    own: &str,
+    body: Markup,
+) -> PageResult {
+    render_page(context, fetch_optional(context).await.as_ref(), page, own, body)
 }
 
 #[cfg(test)]
