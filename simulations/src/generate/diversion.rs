@@ -32,6 +32,7 @@ impl CommandDraft<'_> {
         }
         let reason = self.rng.one_of([
             SuspensionReason::Saturation,
+            SuspensionReason::Full,
             SuspensionReason::Equipment,
             SuspensionReason::Building,
         ]);

@@ -40,7 +40,7 @@ use ledger::model::{
     CommitmentId, Consent, ConsentId, ConsentRequest, ConsentRequestId, Day, Envelope, ExportKind,
     FacilityId, FeatureLevel, Institution, InstitutionCode, JudicialOrder, Justification,
     JustificationId, Moment, OrderId, PersonDetails, PersonId, Policy, Purpose, Referral,
-    ReferralId, Representation, Revision, Role, ServiceId,
+    ReferralId, Representation, Revision, Role, ServiceId, SuspensionReason,
 };
 use ledger::{Command, Done, Operation, Outcome, Rejection};
 use std::collections::{BTreeMap, BTreeSet};
@@ -480,6 +480,7 @@ fn uses_level_twelve(operation: &Operation) -> bool {
     let is_used = match operation {
         Operation::RequestReferral(it) => it.need.traits.0.is_some(),
         Operation::ReopenReferral(_) => true,
+        Operation::Suspend(it) => it.reason == SuspensionReason::Full,
         Operation::AddIncidentPatients(it) => it.patients.iter().any(|it| it.deceased.0.is_some()),
         Operation::PutPolicy(it) => {
             let mut rules = it.policy.pathways.0.iter().flat_map(|table| &table.rules);

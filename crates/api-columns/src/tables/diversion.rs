@@ -32,6 +32,7 @@ enum_labels! {
         Supplies: "supplies", t!("diversion-reason-supplies");
         Building: "building", t!("diversion-reason-building");
         Other: "other", t!("diversion-reason-other");
+        Full: "full", t!("diversion-reason-full");
     }
 }
 

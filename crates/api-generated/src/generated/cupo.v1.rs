@@ -1838,6 +1838,7 @@ pub enum SuspensionReason {
     Supplies = 4,
     Building = 5,
     Other = 6,
+    Full = 7,
 }
 impl SuspensionReason {
     /// String value of the enum field names used in the ProtoBuf definition.
@@ -1853,6 +1854,7 @@ impl SuspensionReason {
             Self::Supplies => "SUSPENSION_REASON_SUPPLIES",
             Self::Building => "SUSPENSION_REASON_BUILDING",
             Self::Other => "SUSPENSION_REASON_OTHER",
+            Self::Full => "SUSPENSION_REASON_FULL",
         }
     }
     /// Creates an enum from field names used in the ProtoBuf definition.
@@ -1865,6 +1867,7 @@ impl SuspensionReason {
             "SUSPENSION_REASON_SUPPLIES" => Some(Self::Supplies),
             "SUSPENSION_REASON_BUILDING" => Some(Self::Building),
             "SUSPENSION_REASON_OTHER" => Some(Self::Other),
+            "SUSPENSION_REASON_FULL" => Some(Self::Full),
             _ => None,
         }
     }

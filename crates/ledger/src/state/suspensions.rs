@@ -75,7 +75,9 @@ impl State {
             referral.map(Referral::expected_capabilities).unwrap_or_default()
         };
         let alerts = |it: &Suspension| {
-            (it.is_absolute() || bed.granted <= it.since) && it.affects(ward, expected())
+            !it.spares_booked()
+                && (it.is_absolute() || bed.granted <= it.since)
+                && it.affects(ward, expected())
         };
         let (_, facility) = self.facility_of_ward(ward)?;
         facility.suspensions().iter().any(alerts).then_some(BedAlert::Suspended)

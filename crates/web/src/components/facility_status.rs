@@ -208,7 +208,10 @@ async fn render_form(context: &RequestContext<'_>, failure: Option<String>) -> P
     let target =
         targets(context, &facility).into_iter().find(is_chosen).ok_or(PageError::NotFound)?;
 
+    // A ward declares itself full on its incident's page, where it says whom it keeps.
     let reasons = SuspensionReason::ALL
+        .into_iter()
+        .filter(|reason| *reason != SuspensionReason::Full)
         .map(|reason| (reason as i32, context.cell_title(diversion::reason(reason as i32))));
     let reasons = Choices::new("reason", t!(context, "diversion-why"), reasons);
     let durations = HOURS.into_iter().filter_map(|hours| {

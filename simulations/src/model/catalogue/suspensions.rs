@@ -3,7 +3,7 @@
 use crate::model::Model;
 use crate::model::records::Agenda;
 use ledger::limits::{SATURATION_SECONDS_MAX, SUSPENSION_SECONDS_MAX, SUSPENSIONS_MAX};
-use ledger::model::SuspensionReason::{Building, Saturation};
+use ledger::model::SuspensionReason::{Building, Full, Saturation};
 use ledger::model::{
     BedAlert, CapabilitySet, CommitmentId, Ending, FacilityId, Need, OfferAnswer, OfferKind, Place,
     ReferralId, Role, SlotId, Suspension, SuspensionTarget, Treatment, TreatmentTier,
@@ -37,6 +37,9 @@ impl Model {
         }
         let closure = replaced.filter(|old| old.reason != Saturation && old.until > self.moment);
         if closure.is_some_and(|old| reason == Saturation || until < old.until) {
+            return Err(Rejection::AlreadySuspended);
+        }
+        if reason == Full && closure.is_some_and(|old| old.reason != Full) {
             return Err(Rejection::AlreadySuspended);
         }
         if closure.is_some() && closure == self.building_closure(facility) && reason != Building {
@@ -177,7 +180,11 @@ impl Model {
         let bed = &self.commitments[&id];
         let treatment = bed.extras.referral.and_then(|id| self.referrals.get(&id)?.treatment());
         let all = self.suspensions_of(bed.place, bed.extras.referral, treatment);
-        let alerts = |it: &Suspension| it.reason != Saturation || it.since >= bed.granted_at;
+        let alerts = |it: &Suspension| match it.reason {
+            Full => false,
+            Saturation => it.since >= bed.granted_at,
+            _ => true,
+        };
         all.iter().any(alerts).then_some(BedAlert::Suspended)
     }
 

@@ -56,7 +56,7 @@ impl Model {
     fn is_out_of_use(&self, ward: ServiceId, capability: Capability) -> bool {
         self.facilities[&self.services[&ward].facility].suspensions.iter().any(|it| {
             it.target == SuspensionTarget::Capability(capability)
-                && it.reason != SuspensionReason::Saturation
+                && !matches!(it.reason, SuspensionReason::Saturation | SuspensionReason::Full)
         })
     }
 

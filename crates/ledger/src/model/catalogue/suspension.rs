@@ -34,9 +34,12 @@ pub enum SuspensionReason {
     Building = 5,
     /// Any other reason.
     Other = 6,
+    /// It can receive the patients whom it expects, but no others. Their senders get no alert.
+    #[level(FullSuspensions)]
+    Full = 7,
 }
 
-numbered!(SuspensionReason: Saturation, Equipment, Staff, Supplies, Building, Other);
+numbered!(SuspensionReason: Saturation, Equipment, Staff, Supplies, Building, Other, Full);
 
 impl SuspensionReason {
     /// Returns the maximum length of a suspension for this reason, in seconds.
@@ -72,17 +75,26 @@ impl Suspension {
         self.reason != SuspensionReason::Saturation
     }
 
+    /// Whether the patients who already have a bed are received as planned.
+    #[must_use]
+    pub fn spares_booked(&self) -> bool {
+        self.reason == SuspensionReason::Full
+    }
+
     /// Whether it closes the whole building, as an evacuation does.
     #[must_use]
     pub fn closes_building(&self) -> bool {
         self.target == SuspensionTarget::AllIntake && self.reason == SuspensionReason::Building
     }
 
-    /// Whether it would replace an absolute suspension with one that gives way or ends sooner.
+    /// Whether it would replace an absolute suspension with one that gives way, ends sooner or
+    /// ends its alerts.
     pub(crate) fn weakens(&self, current: &Self) -> bool {
         self.target == current.target
             && current.is_absolute()
-            && (!self.is_absolute() || self.until < current.until)
+            && (!self.is_absolute()
+                || self.until < current.until
+                || self.spares_booked() && !current.spares_booked())
     }
 
     /// Whether it applies to a patient with these requirements, in a ward of its facility.

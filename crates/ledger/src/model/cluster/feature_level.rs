@@ -319,6 +319,8 @@ features! {
     ReferralReopening = 12,
     /// An incident gives wristbands to its dead, and books no bed for them.
     DeadCasualties = 12,
+    /// A full ward can turn new patients away without alerting the senders of those it expects.
+    FullSuspensions = 12,
     /// Nobody reviews a permission that they took themselves.
     PermissionReview = 12,
     /// A request without a legal basis is denied before it learns of a death.

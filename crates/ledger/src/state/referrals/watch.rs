@@ -69,7 +69,10 @@ impl Destination<'_> {
     /// Whether a capability is out of use, even for a patient who is already there.
     fn is_suspended(&self, capability: Capability) -> bool {
         let target = SuspensionTarget::Capability(capability);
-        self.facility.suspensions().iter().any(|it| it.is_absolute() && it.target == target)
+        self.facility
+            .suspensions()
+            .iter()
+            .any(|it| it.is_absolute() && !it.spares_booked() && it.target == target)
     }
 
     /// Returns the time at which the estimated arrival reaches its next boundary. It is always in

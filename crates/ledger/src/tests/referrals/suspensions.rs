@@ -23,6 +23,25 @@ fn sender_is_alerted_until_the_suspension_ends() {
 }
 
 #[test]
+fn full_hospital_keeps_its_patients_and_takes_no_others() {
+    let mut script = check(&format!(
+        "{BOOKED}
+        2 f1 suspend OCIMB000011 all full lasts=60 => UpgradeUnfinished
+        2 o1 level 12 => ok
+        2 f1 suspend OCIMB000011 all full lasts=60 => ok
+        3 d1 refer icu triage=red => referral 1 Searching round 0
+        3 - notify 1 OCIMB000011/icu => IntakeSuspended"
+    ));
+    assert_referral(&script, 0, Stage::Accepted, None);
+
+    script.lines(
+        "4 f1 suspend OCIMB000011 all lasts=60 => ok
+        5 f1 suspend OCIMB000011 all full lasts=600 => AlreadySuspended",
+    );
+    assert_referral(&script, 0, Stage::Accepted, Some(BedAlert::Suspended));
+}
+
+#[test]
 fn journal_records_an_arrival_without_the_required_capability() {
     for (level, need, expected) in
         [(11, " requires=ct", Some(true)), (11, "", None), (10, " requires=ct", None)]

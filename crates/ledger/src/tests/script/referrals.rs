@@ -167,6 +167,8 @@ fn intake_operation(script: &Script, words: &[&str], options: &Options<'_>) -> O
             target: suspension_target(script, words[2]),
             reason: if words.contains(&"saturated") {
                 SuspensionReason::Saturation
+            } else if words.contains(&"full") {
+                SuspensionReason::Full
             } else if words.contains(&"building") {
                 SuspensionReason::Building
             } else {
