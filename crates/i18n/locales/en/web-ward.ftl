@@ -153,10 +153,10 @@ web-ward-overflow-departed = { $count ->
    *[other] { $count } patients have already left, and keep their beds. To divert them, call the incident's coordinator.
     }
 web-ward-overflow-done = { $count ->
-    [one] Another bed is being sought for { $count } patient. You may be assigned more unless you suspend intake.
-   *[other] Other beds are being sought for { $count } patients. You may be assigned more unless you suspend intake.
+    [one] Another bed is being sought for { $count } patient.
+   *[other] Other beds are being sought for { $count } patients.
     }
-web-ward-overflow-suspend = Suspend intake
+web-ward-overflow-suspend = For one hour, suspend the wards that cannot take them all, also for other emergencies
 web-ward-triage = Triage
 web-ward-coming = Coming
 web-ward-first-in = First in

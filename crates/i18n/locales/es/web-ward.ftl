@@ -149,10 +149,10 @@ web-ward-overflow-departed = { $count ->
    *[other] { $count } pacientes ya salieron y conservan su cama. Para desviarlos, llama a quien coordina el incidente.
     }
 web-ward-overflow-done = { $count ->
-    [one] Se le busca otra cama a { $count } paciente. Mientras no suspendas la recepción, pueden asignarte más.
-   *[other] Se les busca otra cama a { $count } pacientes. Mientras no suspendas la recepción, pueden asignarte más.
+    [one] Se le busca otra cama a { $count } paciente.
+   *[other] Se les busca otra cama a { $count } pacientes.
     }
-web-ward-overflow-suspend = Suspender la recepción
+web-ward-overflow-suspend = Suspender una hora los servicios que no reciben a todos, también para otras urgencias
 web-ward-triage = Triage
 web-ward-coming = Vienen
 web-ward-first-in = Primero en

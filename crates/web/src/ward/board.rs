@@ -34,6 +34,7 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
     let (restored, _) = Box::pin(recovery::render(context, Part::Beds)).await;
 
     let body = html! {
+        (overflow::render_result(context))
         div id="emergencies" data-live {
             (alerts::render(context, facility, &incidents, &incoming))
         }
@@ -45,7 +46,6 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
         (disputes::render_alert(context, &cases.bookings))
         (conflicts)
         (record::render_notice(context))
-        (overflow::render_result(context))
         (answered)
         (restored)
         div.offers {

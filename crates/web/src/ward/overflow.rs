@@ -1,7 +1,8 @@
 //! Gives back the beds of an incident's patients whom the hospital cannot receive. Their referrals
-//! search again, and alert the coordinator.
+//! search again, and alert the coordinator. Unless the ward is suspended too, the incident's other
+//! patients would take those beds at once.
 
-use super::cases::Cases;
+use super::cases::{self, Cases};
 use crate::components::layout;
 use crate::components::page::Page;
 use crate::request::calls::linearizable;
@@ -11,12 +12,15 @@ use crate::request::fields::with;
 use crate::request::portal::HOME;
 use crate::ui::{self, Button, Field, Notice};
 use api::names::{Name, NameField};
-use api::v1::{self, ReferralStage as Stage};
+use api::v1::{self, ErrorReason, ReferralStage as Stage};
 use i18n::t;
 use maud::{Markup, html};
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 const PAGE: &str = "overflow";
+
+/// How long a ward takes no new patients. Staff can resume or extend it on the status page.
+const SUSPENSION_SECONDS: i64 = 3_600;
 
 /// Returns the link to the form.
 pub fn link(context: &RequestContext<'_>, incident: &str) -> Button {
@@ -48,12 +52,14 @@ pub async fn form(context: &RequestContext<'_>) -> PageResult {
     let inputs = html! {
         @for (index, ((urgency, ward), referrals)) in groups.iter().enumerate() {
             @let count = referrals.len();
-            @let ward = context.service_label(&cases.facility, ward);
-            @let label = html! { (ui::triage(context, *urgency)) (ward) };
-            (ui::hidden_inputs(&with(&format!("group-{index}"), referrals.join("."))))
+            @let service = context.service_label(&cases.facility, ward);
+            @let label = html! { (ui::triage(context, *urgency)) (service) };
+            (ui::hidden_inputs(&with(&format!("group-{index}"), referrals.join("."))
+                .with(&format!("ward-{index}"), ward.code())))
             (Field::input("number", &format!("keep-{index}"), label).min(0).max(count).value(count)
                 .hint(t!(context, "web-ward-overflow-assigned", count)).required())
         }
+        (ui::checkbox("suspend", t!(context, "web-ward-overflow-suspend"), true))
     };
     let content = html! {
         p { (t!(context, "web-ward-overflow-effect")) }
@@ -73,28 +79,54 @@ pub async fn form(context: &RequestContext<'_>) -> PageResult {
     Page::new(t!(context, "web-ward-overflow-question")).back(HOME).render(context, body)
 }
 
-/// Returns the referrals beyond the number that the form keeps of each group.
-fn excess(context: &RequestContext<'_>) -> Result<Vec<u64>, PageError> {
+/// Returns the referrals beyond the number that the form keeps of each group, with their wards.
+fn excess<'a>(context: &'a RequestContext<'_>) -> Result<Vec<(u64, &'a str)>, PageError> {
     let mut all = Vec::new();
     for (name, referrals) in context.fields.iter() {
         let Some(index) = name.strip_prefix("group-") else { continue };
         let kept = context.fields.parsed(&format!("keep-{index}"));
         let kept = kept.ok_or_else(|| context.input_error(t!("web-ward-overflow-bad-count")))?;
+        let ward = context.fields.text(&format!("ward-{index}"));
         for id in referrals.split('.').skip(kept) {
-            all.push(id.parse().map_err(|_| PageError::NotFound)?);
+            all.push((id.parse().map_err(|_| PageError::NotFound)?, ward));
         }
     }
     Ok(all)
 }
 
+/// Suspends a ward, unless it is already suspended for another reason or for longer.
+async fn suspend(context: &RequestContext<'_>, ward: &str, step: u32) -> Result<(), PageError> {
+    let result = rpc!(
+        context,
+        Catalogue.suspend_intake(SuspendIntakeRequest {
+            name: context.caller.facility.clone(),
+            ward: ward.to_owned(),
+            reason: v1::SuspensionReason::Full.into(),
+            duration: Some(prost_types::Duration { seconds: SUSPENSION_SECONDS, nanos: 0 }),
+            request_id: context.request_id(step)?,
+        })
+    );
+    match result {
+        Err(failure) if failure.reason() != Some(ErrorReason::AlreadySuspended) => Err(failure),
+        _ => Ok(()),
+    }
+}
+
 /// Cancels the bookings of the excess patients, except those who have left meanwhile.
 pub async fn submit(context: &RequestContext<'_>) -> PageResult {
     let excess = excess(context)?;
-    let current = super::cases::fetch_referrals(context, linearizable()).await?;
+    let mut steps = 0..;
+    if context.fields.has("suspend") {
+        let wards: BTreeSet<_> = excess.iter().map(|(_, ward)| *ward).collect();
+        for (ward, step) in wards.into_iter().zip(&mut steps) {
+            suspend(context, ward, step).await?;
+        }
+    }
 
+    let current = cases::fetch_referrals(context, linearizable()).await?;
     let mut result = with("board", 1);
     let mut late = 0;
-    for (step, id) in (0..).zip(&excess) {
+    for ((id, _), step) in excess.iter().zip(steps) {
         // A referral that is not listed has no bed here any more.
         let Some(referral) = current.iter().find(|it| it.id == *id) else { continue };
         if !is_on_site(referral) {
@@ -116,11 +148,10 @@ pub async fn submit(context: &RequestContext<'_>) -> PageResult {
 /// Reports the result of the form on the ward's board.
 pub fn render_result(context: &RequestContext<'_>) -> Markup {
     let count = |name| context.fields.parsed::<u32>(name).filter(|count| *count > 0);
-    let suspend = Button::link(t!(context, "web-ward-overflow-suspend"), "suspend");
 
     html! {
         @if let Some(count) = count("declined") {
-            (Notice::success(t!(context, "web-ward-overflow-done", count)).action(suspend))
+            (Notice::success(t!(context, "web-ward-overflow-done", count)))
         }
         @if let Some(count) = count("late") {
             (Notice::warning(t!(context, "web-ward-overflow-departed", count)))

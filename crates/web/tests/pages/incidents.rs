@@ -90,7 +90,10 @@ fn hospital_gives_back_the_patients_that_it_cannot_take() {
     desk.click(&format!("Registrar salida {id}-00{}", sent[1].parse::<u32>().unwrap() + 1));
     ward.click("Buscar otra cama a los demás").shows("1 paciente ya salió y conserva su cama");
     assert_eq!(sent_to_neighbour(&world, &id), sent[..2]);
-    ward.shows("Vienen 2 pacientes").click("Suspender la recepción").shows("Suspender ahora");
+    ward.shows("Vienen 2 pacientes").shows("sin cupo");
+    assert!(world.referral(&sent[0])["alert"].is_null());
 
     desk.open("").reload_until("Revisar el destino");
+    desk.fill("red", "9").fill("bed", "cama").click_in("add", "Agregar y asignar");
+    assert_eq!(sent_to_neighbour(&world, &id), sent[..2]);
 }
