@@ -1,6 +1,5 @@
 //! The alert that announces an emergency.
 
-use crate::ui::action_bar;
 use maud::{Markup, Render, html};
 
 /// A patient or an incident that waits to be acknowledged. It renders as a list item.
@@ -26,8 +25,8 @@ impl Render for Alert {
                 (self.figure)
             }
             div.about { (self.details) }
+            div.response { (self.action) }
             div.chips { (self.links) }
-            (action_bar(&self.action))
         } }
     }
 }

@@ -111,9 +111,7 @@ pub fn render_all(
                 (patient.sent_by(context))
                 (ui::meta(&[&number, &ui::optional(waited), &ui::optional(phone)]))
             }
-            (ui::action_bar(
-                render_answers(context, &asked.referral, &offers, &cases.facility, wards)
-            ))
+            (render_answers(context, &asked.referral, &offers, &cases.facility, wards))
         } }
     };
 
