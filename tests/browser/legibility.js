@@ -28,8 +28,9 @@ export function findIllegibleText() {
 
 /**
  * Returns the label of the page's main action if it is outside the first screen, or covered. That
- * action is the first filled button or, without one, the first button or linked row. Runs in the
- * page.
+ * action is the first filled button or, without one, the first button or linked row, so of several
+ * cards only the first must show its action. Warnings may push it down by their height, because
+ * they must be read first. Runs in the page.
  */
 export function findHiddenMainAction() {
   /** @param {string} selector */
@@ -40,12 +41,21 @@ export function findHiddenMainAction() {
   const action = first(".btn.main, .btn.danger") ?? first(".btn, a.item");
   if (!action) return "";
 
-  scrollTo(0, 0);
-  const box = action.getBoundingClientRect();
-  const isShown = [box.top + 2, box.bottom - 2].every((y) => {
-    const topmost = document.elementFromPoint(box.left + box.width / 2, y);
-    return action.contains(topmost) || topmost?.closest(".menu");
+  const gap = 12;
+  const warnings = Array.from(document.querySelectorAll("main .notice:is(.warning, .error)"));
+  const allowance = warnings
+    .filter((item) => item.compareDocumentPosition(action) & Node.DOCUMENT_POSITION_FOLLOWING)
+    .reduce((sum, item) => sum + item.getBoundingClientRect().height + gap, 0);
+
+  const isShown = [allowance, 0].some((top) => {
+    scrollTo(0, top);
+    const box = action.getBoundingClientRect();
+    return [box.top + 2, box.bottom - 2].every((y) => {
+      const topmost = document.elementFromPoint(box.left + box.width / 2, y);
+      return action.contains(topmost) || topmost?.closest(".menu");
+    });
   });
+  scrollTo(0, 0);
   return isShown ? "" : action.textContent || action.outerHTML;
 }
 

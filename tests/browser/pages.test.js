@@ -9,6 +9,7 @@ import { accountTasks } from "./accounts.js";
 import { auditorTasks } from "./auditor.js";
 import { bedBoardTasks } from "./bed-board.js";
 import { bookingRuleTasks } from "./booking-rules.js";
+import { busyNightTasks } from "./busy-night.js";
 import { careTasks, exchangeSealed } from "./care.js";
 import { citizenTasks } from "./citizen.js";
 import { runClinicDay } from "./clinic-day.js";
@@ -45,6 +46,7 @@ const MAIN_JOURNEYS = {
   citizen: "roles: a citizen books, downloads a receipt, reschedules and cancels",
   desk: "roles: a desk books an emergency with Enter and justifies it",
   nurse: "roles: a referred patient arrives and the bed is not offered twice",
+  nightNurse: "a busy night: a ward's cards stay readable",
   wardDoctor: "roles: a ward requests a transfer, and records a death",
   clinicDoctor: "roles: a patient and a doctor reach the same video room",
   receptionist: "roles: two receptionists book, move and cancel in the agenda",
@@ -131,6 +133,7 @@ describe("tasks", { concurrency: 2 }, () => {
 
   const startDefaultDemo = () => startQuietDemo(DEFAULT_FACILITIES);
   group("decisions", Object.entries(decisionTasks), startDefaultDemo, { script });
+  group("a busy night", Object.entries(busyNightTasks), startStaffedDemo, { script });
 
   const day = "a patient's whole day";
   if (select(day)) test(day, (context) => liveWholeDay(context, browser, script));

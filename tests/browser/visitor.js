@@ -7,6 +7,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { findHiddenMainAction, findIllegibleText, photographInEnglish } from "./legibility.js";
+import { findClippedText, findCoveredText } from "./overlaps.js";
 
 export const PHONE = { width: 360, height: 720 };
 export const DESKTOP = { width: 1366, height: 768 };
@@ -242,8 +243,8 @@ async function auditPage(page, devtools, name) {
     await page.setViewportSize(size);
     const width = await page.evaluate(() => document.documentElement.scrollWidth);
     if (width > size.width) found.push(`${width} px wide on ${size.width}`);
-    for (const problem of await page.evaluate(findIllegibleText))
-      found.push(`${problem} on ${size.width}`);
+    for (const check of [findIllegibleText, findClippedText, findCoveredText])
+      for (const problem of await page.evaluate(check)) found.push(`${problem} on ${size.width}`);
     const hidden = size !== ZOOMED && (await page.evaluate(findHiddenMainAction));
     if (hidden) found.push(`main action "${hidden}" needs scrolling on ${size.width}`);
     const folder = size !== ZOOMED && process.env.PICTURES;
