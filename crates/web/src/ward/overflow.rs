@@ -59,14 +59,13 @@ pub async fn form(context: &RequestContext<'_>) -> PageResult {
             (Field::input("number", &format!("keep-{index}"), label).min(0).max(count).value(count)
                 .hint(t!(context, "web-ward-overflow-assigned", count)).required())
         }
-        (ui::checkbox("suspend", t!(context, "web-ward-overflow-suspend"), true))
     };
     let content = html! {
         p { (t!(context, "web-ward-overflow-effect")) }
         (ui::panel(inputs))
         (ui::action_bar(html! {
+            (ui::checkbox("suspend", t!(context, "web-ward-overflow-suspend"), true))
             (Button::submit(t!(context, "web-ward-overflow-confirm")).main())
-            (Button::link(t!(context, "web-ward-change-nothing"), HOME))
         }))
     };
     let body = html! {
