@@ -29,8 +29,8 @@ export function findIllegibleText() {
 /**
  * Returns the label of the page's main action if it is outside the first screen, or covered. That
  * action is the first filled button or, without one, the first button or linked row, so of several
- * cards only the first must show its action. Warnings may push it down by their height, because
- * they must be read first. Runs in the page.
+ * cards only the first must show its action. Warnings and compared records may push it down by their
+ * height, because they must be read first. Runs in the page.
  */
 export function findHiddenMainAction() {
   /** @param {string} selector */
@@ -42,7 +42,9 @@ export function findHiddenMainAction() {
   if (!action) return "";
 
   const gap = 12;
-  const warnings = Array.from(document.querySelectorAll("main .notice:is(.warning, .error)"));
+  const warnings = Array.from(
+    document.querySelectorAll("main :is(.notice:is(.warning, .error), .pair)"),
+  );
   const allowance = warnings
     .filter((item) => item.compareDocumentPosition(action) & Node.DOCUMENT_POSITION_FOLLOWING)
     .reduce((sum, item) => sum + item.getBoundingClientRect().height + gap, 0);

@@ -152,6 +152,7 @@ async fn failed_text_moves_on_and_the_crew_hears_of_a_redirect() {
     assert!(change.contains("Unidad 2"), "{change}");
     assert_eq!(link_token(&change), link_token(&link));
 
+    clinic.receivers.wait_for_sms(FIRST_PHONE, "YA NO va a Unidad 1").await;
     let request = v1::GetAlertRequest { token: link_token(&text) };
     let alert = call!(clinic, Transfers::get_alert, request).expect("a valid link");
     assert_eq!(alert.state(), State::NotComing);

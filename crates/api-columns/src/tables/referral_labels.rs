@@ -82,6 +82,9 @@ enum_labels! {
         CrewRedirect: "crew_redirect", t!("regulation-kind-crew-redirect");
         CrewNoBed: "crew_no_bed", t!("regulation-kind-crew-no-bed");
         CrewCalledOff: "crew_called_off", t!("regulation-kind-crew-called-off");
+        CrewInDoubt: "crew_in_doubt", t!("regulation-kind-crew-in-doubt");
+        CrewResumed: "crew_resumed", t!("regulation-kind-crew-resumed");
+        StandDown: "stand_down", t!("regulation-kind-stand-down");
     }
 
     /// Returns the label of such a text's status.

@@ -8389,6 +8389,12 @@ pub struct Coordination {
     pub texts: ::prost::alloc::vec::Vec<TransferText>,
     #[prost(message, optional, tag = "4")]
     pub crew: ::core::option::Option<Crew>,
+    #[prost(bool, tag = "5")]
+    pub crew_unconfirmed: bool,
+    #[prost(message, optional, tag = "6")]
+    pub ward_refusal_time: ::core::option::Option<::prost_types::Timestamp>,
+    #[prost(message, optional, tag = "7")]
+    pub crew_refusal_time: ::core::option::Option<::prost_types::Timestamp>,
 }
 #[derive(Clone, PartialEq, ::prost::Message)]
 pub struct CaseAssignment {
@@ -8471,6 +8477,9 @@ pub mod transfer_text {
         CrewRedirect = 4,
         CrewNoBed = 5,
         CrewCalledOff = 6,
+        CrewInDoubt = 7,
+        CrewResumed = 8,
+        StandDown = 9,
     }
     impl Kind {
         /// String value of the enum field names used in the ProtoBuf definition.
@@ -8486,6 +8495,9 @@ pub mod transfer_text {
                 Self::CrewRedirect => "KIND_CREW_REDIRECT",
                 Self::CrewNoBed => "KIND_CREW_NO_BED",
                 Self::CrewCalledOff => "KIND_CREW_CALLED_OFF",
+                Self::CrewInDoubt => "KIND_CREW_IN_DOUBT",
+                Self::CrewResumed => "KIND_CREW_RESUMED",
+                Self::StandDown => "KIND_STAND_DOWN",
             }
         }
         /// Creates an enum from field names used in the ProtoBuf definition.
@@ -8498,6 +8510,9 @@ pub mod transfer_text {
                 "KIND_CREW_REDIRECT" => Some(Self::CrewRedirect),
                 "KIND_CREW_NO_BED" => Some(Self::CrewNoBed),
                 "KIND_CREW_CALLED_OFF" => Some(Self::CrewCalledOff),
+                "KIND_CREW_IN_DOUBT" => Some(Self::CrewInDoubt),
+                "KIND_CREW_RESUMED" => Some(Self::CrewResumed),
+                "KIND_STAND_DOWN" => Some(Self::StandDown),
                 _ => None,
             }
         }
@@ -24881,6 +24896,8 @@ pub struct RedirectReferralRequest {
     pub expected_tier: i32,
     #[prost(bool, tag = "4")]
     pub overcapacity: bool,
+    #[prost(string, optional, tag = "5")]
+    pub expected_commitment: ::core::option::Option<::prost::alloc::string::String>,
     #[prost(uint32, optional, tag = "13")]
     pub policy_version: ::core::option::Option<u32>,
     #[prost(message, optional, tag = "14")]
@@ -25865,6 +25882,8 @@ pub struct RegulatedCase {
     pub over_capacity: bool,
     #[prost(message, optional, tag = "8")]
     pub treatment_limit_time: ::core::option::Option<::prost_types::Timestamp>,
+    #[prost(message, optional, tag = "9")]
+    pub ward_kind: ::core::option::Option<ServiceKind>,
 }
 /// Nested message and enum types in `RegulatedCase`.
 pub mod regulated_case {
@@ -28579,6 +28598,10 @@ pub struct GetAlertResponse {
     pub patient_count: u32,
     #[prost(uint64, tag = "10")]
     pub revision: u64,
+    #[prost(bool, tag = "11")]
+    pub at_door: bool,
+    #[prost(bool, tag = "12")]
+    pub from_incident: bool,
 }
 /// Nested message and enum types in `GetAlertResponse`.
 pub mod get_alert_response {
@@ -28722,6 +28745,8 @@ pub struct GetTransferResponse {
     pub in_doubt: bool,
     #[prost(uint64, tag = "17")]
     pub revision: u64,
+    #[prost(bool, tag = "18")]
+    pub resumed: bool,
 }
 #[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
 pub struct ReportTransferRequest {

@@ -30,6 +30,9 @@ pub(crate) fn message(view: &View, referral: &Referral) -> Option<v1::Coordinati
         calls: stored.calls.iter().map(|call| call_message(view, call)).collect(),
         texts: referral.current_texts().map(text_message).collect(),
         crew: referral.crew().map(|crew| crew_message(referral, crew)),
+        crew_unconfirmed: referral.awaits_crew_confirmation(),
+        ward_refusal_time: referral.refusal_time(CallParty::Destination).and_then(time::timestamp),
+        crew_refusal_time: referral.refusal_time(CallParty::Crew).and_then(time::timestamp),
     })
 }
 

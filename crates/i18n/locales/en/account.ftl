@@ -129,6 +129,6 @@ account-help-permission = A permission: booking, beds, clinical, referring, disp
 account-help-permission-reason = Why you need it: emergency, covering or new-duty
 account-help-defaults = Restore the default permissions
 account-help-set-job = Change an account's job, which sets its start page, tabs and permissions
-account-help-job = The job: nurse, ward-doctor, clinic-doctor, receptionist, pharmacist, laboratory, administrator, director or none
+account-help-job = The job: nurse, ward-doctor, clinic-doctor, receptionist, pharmacist, laboratory, administrator, director, regulator or none
 
 account-job-ignored = { $problem }; the cell was ignored, so a new account gets all permissions until you set its job

@@ -117,6 +117,6 @@ account-help-permission = Un permiso: booking, beds, clinical, referring, dispen
 account-help-permission-reason = El motivo: emergency, covering o new-duty
 account-help-defaults = Restablece los permisos predeterminados
 account-help-set-job = Cambia el puesto de una cuenta, que define su página de inicio, sus pestañas y sus permisos
-account-help-job = El puesto: nurse, ward-doctor, clinic-doctor, receptionist, pharmacist, laboratory, administrator, director o none
+account-help-job = El puesto: nurse, ward-doctor, clinic-doctor, receptionist, pharmacist, laboratory, administrator, director, regulator o none
 
 account-job-ignored = { $problem }; se ignoró la celda, así que una cuenta nueva tendrá todos los permisos hasta que le asignes un puesto

@@ -54,6 +54,12 @@ impl Ledger {
         self.state().due_text(id, now)
     }
 
+    /// Whether the hospital that has a patient's bed may be unable to receive them.
+    #[must_use]
+    pub fn is_destination_in_doubt(&self, id: ReferralId, referral: &Referral) -> bool {
+        self.state().is_destination_in_doubt(id, referral)
+    }
+
     /// Iterates over the unacknowledged patients that an alert about a referral's bed announces.
     pub fn alerted_patients<'a>(
         &'a self,

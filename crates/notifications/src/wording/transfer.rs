@@ -13,7 +13,7 @@ pub struct TransferNews<'a> {
     pub kind: TextKind,
     /// The referral's number.
     pub number: u64,
-    /// The patient's triage level.
+    /// The most urgent triage level among the patients.
     pub triage: Triage,
     /// How many patients an on-call text announces.
     pub patients: usize,
@@ -38,8 +38,17 @@ impl Writer<'_> {
             Triage::Blue => t!(language, "regulation-text-blue"),
         };
         let (headline, action) = match kind {
+            TextKind::StandDown => return self.stand_down(news),
+            TextKind::CrewInDoubt => (
+                t!(language, "regulation-text-crew-in-doubt", number),
+                t!(language, "regulation-text-crew-call", link),
+            ),
+            TextKind::CrewResumed => (
+                t!(language, "regulation-text-crew-resumed", number),
+                t!(language, "regulation-text-crew-open", link),
+            ),
             TextKind::OnCall if count > 1 => (
-                t!(language, "regulation-text-on-call-incident", number, count),
+                t!(language, "regulation-text-on-call-incident", number, count, triage),
                 t!(language, "regulation-text-confirm", link),
             ),
             TextKind::OnCall => (
@@ -75,6 +84,18 @@ impl Writer<'_> {
             sentences.push((priority, t!(language, "regulation-text-hospital", hospital)));
         }
         sentences.push((Priority::Required, action));
+        Wording { text: fit(&sentences, 1), template: WhatsAppTemplate::default() }
+    }
+
+    /// It names the hospital, because one phone may be on call at two.
+    fn stand_down(&self, news: TransferNews<'_>) -> Wording {
+        let number = news.number;
+        let news = match news.hospital.map(|name| shorten_middle(name, PLACE_CHARS_MAX)) {
+            Some(hospital) => t!(self.language, "regulation-text-stand-down-at", number, hospital),
+            None => t!(self.language, "regulation-text-stand-down", number),
+        };
+
+        let sentences = [(Priority::Required, format!("{}: {news}", self.sender))];
         Wording { text: fit(&sentences, 1), template: WhatsAppTemplate::default() }
     }
 }

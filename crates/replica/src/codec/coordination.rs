@@ -18,15 +18,15 @@ messages! {
     OnCallPhone { 1 one label, 2 one number, 3 maybe ward, 4 maybe pathway }
     RegulationCentre { 1 many notes }
     ShiftNote { 1 one id, 2 one author, 3 one written, 4 one text }
-    Coordination { 1 maybe assignment, 2 many calls, 3 many texts, 4 maybe crew }
+    Coordination { 1 maybe assignment, 2 many calls, 3 many texts, 4 maybe crew, 5 one rerouted }
     CaseAssignment { 1 one regulator, 2 one centre, 3 one since, 4 one accepted }
     BookedBed { 1 one booking, 2 one ward }
     CaseCall { 1 one author, 2 one recorded, 3 one party, 4 one result, 5 maybe bed }
-    TransferText { 1 one number, 2 one topic, 3 one started, 4 one status }
+    TransferText { 1 one number, 2 one topic, 3 one started, 4 one status, 5 one outdated }
     TextTopic { 1 one kind, 2 maybe bed, 3 one since, 4 maybe phone }
     Crew {
         1 one link, 2 one issued, 3 one unit, 4 one phone, 5 one known, 6 maybe confirmed,
-        7 maybe departed, 8 one delayed, 9 maybe at_door, 10 one called_off
+        7 maybe departed, 8 one delayed, 9 maybe at_door, 10 one called_off, 11 one resumed
     }
     SetRegulationCentre { 1 one facility, 2 one enabled }
     AddShiftNote { 1 one text }

@@ -19,6 +19,7 @@ use ledger::model::{
     Treatment, TreatmentTier, WardFit,
 };
 use ledger::operations::{InitialOffering, OfferMode, Offering, RequestReferral, Routes};
+use std::collections::BTreeSet;
 use std::sync::Arc;
 
 /// A ward that staff chose, and what they saw of it.
@@ -135,9 +136,10 @@ pub fn find_new_destination(
     others.find(|row| u64::from(seconds(row)) < booked_seconds)
 }
 
-/// Returns the recommended other ward for a referral, and its alternatives. It includes the wards
-/// that have declined, which staff may call again. A redirect books at once, so it leaves out those
-/// for which the patient would first have to consent.
+/// Returns the recommended other ward for a referral, its alternatives, and then every ward of the
+/// case's states that can treat the patient, even a slow one or the sender's own. It includes the
+/// wards that have declined, which staff may call again. A redirect books at once, so it leaves out
+/// those for which the patient would first have to consent.
 #[must_use]
 pub fn find_redirect_options(
     index: &ServiceIndex,
@@ -158,6 +160,20 @@ pub fn find_redirect_options(
 
     let found = search_with(index, view, &fresh, now, &without_consent);
     let mut options = found.map_or_else(Vec::new, |found| found.ranked);
+    if let Some(query) = staff_query(view, referral, now).map(without_consent) {
+        let states: BTreeSet<_> =
+            view.case_facilities(referral).map(|it| it.clues.state()).collect();
+        let facilities = states.into_iter().flat_map(|state| view.facilities_in_state(state));
+        let mut others: Vec<_> = facilities
+            .flat_map(|(_, facility)| facility.services.iter().map(|(_, service)| *service))
+            .filter(|ward| options.iter().all(|option| option.service != *ward))
+            .filter_map(|ward| evaluate_service(index, view, &query, ward, now))
+            .filter(|option| option.assessment.gives_care())
+            .collect();
+        others.sort_by_key(Candidate::sort_key);
+        options.append(&mut others);
+    }
+
     options.retain(|option| !fresh.skipped_services.contains(&option.service));
     options
 }

@@ -3,10 +3,9 @@
 use super::comparison::{Comparison, Hospital, SendForm, is_declared};
 use super::{onset, pathways, referral};
 use crate::components::{places, suspensions};
-use crate::referrals::ward_fit;
+use crate::referrals::{redirect_fields, ward_fit};
 use crate::request::calls::FacilityDirectory;
 use crate::request::context::RequestContext;
-use crate::request::fields::with;
 use crate::ui::{self, Button, Card, Item, Notice, Tag};
 use api::names::NameField;
 use api::v1::{self, BedAlert, ReferralStage as Stage};
@@ -25,7 +24,7 @@ pub fn render(
     chosen_tier: i32,
 ) -> Markup {
     let button = |ward: &str, tier: i32, label: &str| {
-        let fields = with("id", item.id).with("ward", ward).with("tier", tier);
+        let fields = redirect_fields(item, ward).with("tier", tier);
         Button::submit(label).post("referral", fields)
     };
     let advice = match item.alert() {
@@ -142,7 +141,7 @@ fn alternative_card(
     let form = SendForm {
         id: format!("divert-{}", ward.service_number),
         action: "referral",
-        fields: with("id", item.id).with("ward", &ward.service),
+        fields: redirect_fields(item, &ward.service),
         label: t!(context, "web-desk-divert-here"),
         is_recommended: true,
     };

@@ -1,5 +1,6 @@
 //! A referral's need and status, as lists and its own page show them.
 
+use crate::referrals::coordination;
 use crate::referrals::status::stage_label;
 use crate::request::calls::FacilityDirectory;
 use crate::request::context::RequestContext;
@@ -44,6 +45,11 @@ pub fn status(
 
     html! {
         @if item.alert != 0 { (Tag::warning(context.cell_title(labels::bed_alert(item.alert)))) }
+        @if let Some((text, _)) = coordination::refusal(item) {
+            (Tag::warning(context.translate(text)))
+        } @else if coordination::is_crew_unconfirmed(item) {
+            (Tag::warning(t!(context, "web-transfer-alert-unconfirmed")))
+        }
         @if item.offers.iter().any(awaits_consent) {
             (Tag::pending(t!(context, "web-desk-hospital-accepts")))
         } @else if item.acknowledgement.is_none() || item.stage() != Stage::Accepted {

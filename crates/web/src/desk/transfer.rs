@@ -5,7 +5,7 @@ use crate::components::page::Page;
 use crate::components::{booking, datetime, layout};
 use crate::referrals::next_step::Task;
 use crate::referrals::page::{PortalParts, ReferralView};
-use crate::referrals::{assignment, closing, status};
+use crate::referrals::{assignment, closing, coordination, status};
 use crate::regulation;
 use crate::request::calls::linearizable;
 use crate::request::context::RequestContext;
@@ -190,6 +190,7 @@ fn render_alerts(
 /// Whether an alert questions the destination, so that leaving is not the obvious next step.
 fn is_in_doubt(item: &v1::Referral) -> bool {
     !matches!(item.alert(), BedAlert::Unspecified | BedAlert::DestinationChanged)
+        || coordination::refusal(item).is_some()
 }
 
 fn next_task(context: &RequestContext<'_>, view: &ReferralView) -> Option<Task> {

@@ -6,9 +6,10 @@ use crate::request::context::RequestContext;
 use crate::request::fields::with;
 use crate::request::portal::Portal;
 use crate::ui::{self, Button, Card, Icon, Item, Notice, Tag};
+use api::convert::acknowledgement::awaited;
 use api::v1::transfer_text::{Kind, Status};
 use api::v1::{self, ReferralStage as Stage};
-use i18n::t;
+use i18n::{Message, t};
 use maud::{Markup, Render, html};
 use output::tables::labels;
 use prost_types::Timestamp;
@@ -26,6 +27,44 @@ pub fn crew_url(id: u64) -> String {
 /// Returns the crew that has a link to a referral.
 pub fn crew(referral: &v1::Referral) -> Option<&v1::Crew> {
     referral.coordination.as_ref()?.crew.as_ref()
+}
+
+/// Returns since when a patient's crew has been at the hospital's door.
+pub fn door_time(referral: &v1::Referral) -> Option<Timestamp> {
+    crew(referral)?.door_time
+}
+
+/// Returns who said that they are unable, and what to do about it.
+pub fn refusal(referral: &v1::Referral) -> Option<(Message, Message)> {
+    let coordination = referral.coordination.as_ref()?;
+    match (coordination.ward_refusal_time, coordination.crew_refusal_time) {
+        (Some(_), _) => {
+            Some((t!("web-transfer-ward-refused"), t!("web-transfer-ward-refused-advice")))
+        }
+        (_, Some(_)) => {
+            Some((t!("web-transfer-crew-refused"), t!("web-transfer-crew-refused-advice")))
+        }
+        (None, None) => None,
+    }
+}
+
+/// Whether the crew may not know where the patient is to go now.
+pub fn is_crew_unconfirmed(referral: &v1::Referral) -> bool {
+    referral.coordination.as_ref().is_some_and(|it| it.crew_unconfirmed)
+}
+
+/// Whether a text is for the crew.
+pub fn is_for_crew(text: &v1::TransferText) -> bool {
+    !matches!(text.kind(), Kind::OnCall | Kind::Regulator | Kind::StandDown)
+}
+
+/// Whether a ward has yet to acknowledge a patient of whom no on-call phone was told. An incident's
+/// text is recorded with only one of its patients.
+pub fn lacks_on_call_text(referral: &v1::Referral) -> bool {
+    let mut texts = referral.coordination.iter().flat_map(|it| &it.texts);
+    awaited(referral).is_some()
+        && referral.incident.is_empty()
+        && !texts.any(|it| it.kind() == Kind::OnCall)
 }
 
 pub fn crew_name(context: &RequestContext<'_>, crew: &v1::Crew) -> String {
@@ -118,8 +157,6 @@ pub fn alerts(context: &RequestContext<'_>, view: &ReferralView) -> Markup {
     }
 
     let texts = &coordination.texts;
-    let is_for_crew =
-        |text: &&v1::TransferText| !matches!(text.kind(), Kind::OnCall | Kind::Regulator);
     let is_retried = |text: &v1::TransferText| {
         texts
             .iter()
@@ -127,15 +164,22 @@ pub fn alerts(context: &RequestContext<'_>, view: &ReferralView) -> Markup {
     };
     let ward_failure =
         texts.iter().rfind(|it| !is_for_crew(it) && has_failed(it) && !is_retried(it));
-    let ward_failure =
-        ward_failure.filter(|_| api::convert::acknowledgement::awaited(item).is_some());
-    let is_crew_silent = |crew: &v1::Crew| crew.unconfirmed || crew.depart_time.is_none();
-    let crew_failure = texts.iter().rfind(is_for_crew).filter(|it| has_failed(it));
-    let crew_failure = crew_failure.filter(|_| crew(item).is_some_and(is_crew_silent));
+    let ward_failure = ward_failure.filter(|_| awaited(item).is_some());
+    let crew_failure = texts.iter().rfind(|it| is_for_crew(it)).filter(|it| has_failed(it));
+    // A crew that has used their link needs no text about it, nor about a confirmed change.
+    let is_needless = |text: &&v1::TransferText| {
+        matches!(text.kind(), Kind::CrewLink | Kind::CrewRedirect)
+            && crew(item).is_some_and(|it| !it.unconfirmed && it.depart_time.is_some())
+    };
+    let crew_failure = crew_failure.filter(|it| !is_needless(it));
     let call = || Button::link(t!(context, "web-transfer-record-call"), call_url(item.id));
 
     html! {
-        @if crew(item).is_some_and(|it| it.unconfirmed) {
+        @if let Some((text, advice)) = refusal(item) {
+            (Notice::error(context.translate(text)).advice(context.translate(advice))
+                .action(call()))
+        }
+        @if coordination.crew_unconfirmed {
             (Notice::warning(t!(context, "web-transfer-alert-unconfirmed"))
                 .advice(t!(context, "web-transfer-alert-unconfirmed-advice")).action(call()))
         }
@@ -174,9 +218,12 @@ pub fn card(context: &RequestContext<'_>, view: &ReferralView) -> Option<Card> {
         texts.chain(it.calls.iter().map(|call| describe_call(context, call, zone)))
     });
 
+    let untexted =
+        lacks_on_call_text(item).then(|| t!(context, "web-transfer-no-on-call-text").render());
+
     let card = Card::new(t!(context, "web-transfer-card"))
         .list(regulator.into_iter().chain(crew))
-        .list(log.map(|entry| html! { li { (entry) } }));
+        .list(log.chain(untexted).map(|entry| html! { li { (entry) } }));
     if !can_act {
         return Some(card);
     }

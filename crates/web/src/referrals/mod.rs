@@ -18,7 +18,7 @@ use crate::components::{layout, live, pathway};
 use crate::request::calls::linearizable;
 use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult, Required};
-use crate::request::fields::with;
+use crate::request::fields::{Fields, with};
 use crate::request::portal::Portal;
 use api::names::Name;
 use api::v1;
@@ -60,6 +60,11 @@ pub async fn fetch(context: &RequestContext<'_>, id: u64) -> Result<v1::Referral
     response.referral.required("referral")
 }
 
+/// Returns the fields of a form that calls [`redirect`], unless the patient's bed changes first.
+pub fn redirect_fields(referral: &v1::Referral, ward: &str) -> Fields {
+    with("id", referral.id).with("ward", ward).with("seen", format!(":{}", referral.commitment))
+}
+
 /// Books `ward` for a referral, in place of its current bed.
 pub async fn redirect(
     context: &RequestContext<'_>,
@@ -70,13 +75,16 @@ pub async fn redirect(
     let ward = ward.to_owned();
     let expected_tier = pathway::expected_tier(context)?;
     let overcapacity = context.fields.has("overcapacity");
+    // The form's `seen` field has a prefix, because an empty field is an absent one.
+    let expected_commitment = context.fields.text("seen").strip_prefix(':').map(str::to_owned);
     rpc_write!(
         context,
         Referrals.redirect_referral(RedirectReferralRequest {
             name,
             ward,
             expected_tier,
-            overcapacity
+            overcapacity,
+            expected_commitment
         })
     )
 }

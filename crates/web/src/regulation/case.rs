@@ -12,6 +12,7 @@ use crate::request::error::PageResult;
 use crate::request::fields::{Fields, with};
 use crate::transfers;
 use crate::ui::{self, Button, Facts, Icon};
+use api::convert::acknowledgement::awaited;
 use api::names::Name;
 use api::v1::regulated_case::Status;
 use api::v1::{self, ErrorReason};
@@ -22,10 +23,12 @@ use serde::Deserialize;
 
 const ASSIGN_PAGE: &str = "regulation-assign";
 
-/// Names a case by its patient's sex and age, or by its number if the user may not see those.
+/// Names a case by its patient's wristband, or their sex and age, or else by its number.
 pub fn title(context: &RequestContext<'_>, case: &Case, patients: &PatientsByCase) -> String {
     let is_known = |it: &&v1::CaseSummary| it.age_years.is_some() || it.sex != 0;
+    let wristband = &case.referral.wristband;
     match patients.summary(&case.referral.name).filter(is_known) {
+        _ if !wristband.is_empty() => format!("{} {wristband}", t!(context, "incident-wristband")),
         Some(summary) => headline(context, Some(summary)),
         None => t!(context, "web-desk-referral-id", id = case.referral.id),
     }
@@ -144,23 +147,35 @@ fn facts(context: &RequestContext<'_>, case: &Case) -> Facts {
 /// Says what the case is waiting for.
 fn situation(context: &RequestContext<'_>, case: &Case) -> Markup {
     let referral = &case.referral;
-    let asked = referral.acknowledgement.as_ref().and_then(|it| it.request_time);
+    let asked = awaited(referral).and_then(|it| it.request_time);
     let text = match (case.details.status(), asked) {
-        (Status::Unacknowledged, Some(time)) => {
+        (Status::Unacknowledged | Status::AtDoor, Some(time)) if case.is_overdue => {
             let time = context.format_short_time(time, &referral.time_zone);
             Some(t!(context, "web-regulation-silent-since", time))
         }
         (Status::DestinationInDoubt, _) if referral.alert != 0 => {
             Some(context.cell_title(labels::bed_alert(referral.alert)) + ".")
         }
-        (Status::DestinationInDoubt, _) => Some(t!(context, "web-regulation-unable").to_owned()),
+        (Status::DestinationInDoubt, _) => {
+            coordination::refusal(referral).map(|(text, _)| context.translate(text).to_owned())
+        }
+        (Status::CrewUnconfirmed, _) => {
+            Some(t!(context, "web-transfer-alert-unconfirmed").to_owned())
+        }
+        (Status::Unacknowledged, _) => Some(t!(context, "web-regulation-awaiting-ward").to_owned()),
         _ => None,
     };
 
     html! {
         @if let Some(text) = text { b { (text) } " " }
         (t!(context, "web-regulation-needs", need = context.need_label(referral.need.as_ref())))
+        @if let Some(kind) = case.details.ward_kind {
+            " " (t!(context, "web-regulation-booked-ward", ward = context.kind_label(Some(kind))))
+        }
         @if case.details.over_capacity { " " (t!(context, "web-regulation-over-capacity")) }
+        @if coordination::lacks_on_call_text(referral) {
+            " " (t!(context, "web-transfer-no-on-call-text"))
+        }
     }
 }
 
@@ -185,7 +200,8 @@ fn contacts(context: &RequestContext<'_>, case: &Case, crew_number: Option<&str>
             (entry(&coordination::crew_name(context, crew), number, &status))
         }
         @if let Some(it) = &case.details.origin {
-            (facility(t!(context, "web-transfer-origin"), it))
+            @if referral.incident.is_empty() { (facility(t!(context, "web-transfer-origin"), it)) }
+            @else { (facility(t!(context, "web-transfer-coordinator"), it)) }
         }
         @if let Some(call) = log.and_then(|it| it.calls.last()) {
             (entry(t!(context, "web-regulation-last-call"), html! {},

@@ -174,7 +174,14 @@ fn row(
         Some(facility) => facility.display_name.clone(),
         None => context.translate(otherwise).to_owned(),
     };
-    let (status, deadline) = describe(case.details.status());
+    let mut origin = place(&case.details.origin, t!("web-regulation-no-origin"));
+    if !referral.incident.is_empty() && case.details.origin.is_some() {
+        origin = t!(context, "web-regulation-incident-origin", name = origin);
+    }
+    let (status, mut deadline) = describe(case.details.status());
+    if case.details.status() == Status::InTransit && referral.announced_time.is_none() {
+        deadline = t!("web-regulation-due-estimate");
+    }
     let is_on_course =
         matches!(case.details.status(), Status::InTransit | Status::AwaitingDeparture);
 
@@ -186,7 +193,7 @@ fn row(
         }
         td { dl.trip {
             dt { (t!(context, "web-regulation-from")) } " "
-            dd { (place(&case.details.origin, t!("web-regulation-no-origin"))) } " "
+            dd { (origin) } " "
             dt { (t!(context, "web-regulation-to")) } " "
             dd { (place(&case.details.destination, t!("web-regulation-no-destination"))) }
         } }

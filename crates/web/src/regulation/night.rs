@@ -1,10 +1,10 @@
 //! What both views of the console read, and the heading that they share.
 
 use super::{BOARD_PAGE, CONSOLE_PAGE};
-use crate::components::datetime;
 use crate::components::page::Page;
+use crate::components::{datetime, live};
 use crate::incidents;
-use crate::referrals::assignment::assignment;
+use crate::referrals::assignment::{assignment, is_assigned_to_user};
 use crate::request::calls::allow_stale;
 use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult, Required};
@@ -96,12 +96,37 @@ impl Night {
                 @let figures = query.with("all", 1).to_url(HOME);
                 (Button::link(t!(context, "web-operator-all-figures"), figures).quiet())
             }
+            @if context.is_regulator() { (live::sound_button(context)) }
             (context.clock(zone.map_or("", |it| &it.time_zone)))
         };
 
         let title = t!(context, "web-operator-state-now", state = self.state_name);
         let page = Page::new(&title).layout("regulator dark").live("regulation-live");
-        page.actions(actions).render(context, body)
+        if !context.is_regulator() {
+            return page.actions(actions).render(context, body);
+        }
+
+        let body = html! { (body) div.sr id="sounds" data-live { (self.sounds(context)) } };
+        page.actions(actions).script("sound.js").render(context, body)
+    }
+
+    /// Renders the keys from which `sound.js` detects a case that has become overdue, or was handed
+    /// to the user. Its alarm repeats until someone takes each overdue red case.
+    fn sounds(&self, context: &RequestContext<'_>) -> Markup {
+        let is_own = |case: &Case| {
+            assignment(&case.referral).is_some_and(|it| is_assigned_to_user(context, it))
+        };
+        let needs_user = |case: &&Case| match (case.is_unattended(), is_own(case)) {
+            (true, true) => true,
+            (false, false) => false,
+            _ => case.is_overdue,
+        };
+        let keys = self.cases.iter().filter(needs_user);
+        let keys: Vec<_> =
+            keys.map(|it| format!("{}:{}", it.referral.id, it.details.status)).collect();
+        let has_alarm = self.cases.iter().any(|it| it.is_red_and_overdue() && it.is_unattended());
+
+        html! { span hidden data-background data-cases=(keys.join(" ")) data-alarm[has_alarm] {} }
     }
 
     fn views(&self, context: &RequestContext<'_>) -> Markup {

@@ -1,6 +1,7 @@
 //! The search for another destination, and the redirect to it.
 
 use crate::components::{datetime, layout, pathway};
+use crate::limits::ROWS_MAX;
 use crate::referrals::assignment::case_url;
 use crate::referrals::page::ReferralView;
 use crate::referrals::{self, ward_fit};
@@ -33,7 +34,7 @@ async fn render(context: &RequestContext<'_>, failure: Option<&PageError>) -> Pa
     let view = ReferralView::from_id_field(context).await?;
     let name = view.item.name.clone();
     let found = rpc!(context, Regulation.search_destinations(SearchDestinationsRequest { name }))?;
-    let rows = found.destinations.iter().enumerate();
+    let rows = found.destinations.iter().take(ROWS_MAX).enumerate();
     let rows = rows.map(|(index, it)| row(context, &view.item, it, index == 0));
 
     let title = t!(context, "web-regulation-redirect");
@@ -55,7 +56,11 @@ async fn render(context: &RequestContext<'_>, failure: Option<&PageError>) -> Pa
     }
 
     let body = html! {
-        @if let Some(error) = failure { (Notice::error(error.message(context))) }
+        @if failure.and_then(PageError::reason) == Some(v1::ErrorReason::ReferralMoved) {
+            (Notice::error(t!(context, "web-regulation-moved")))
+        } @else if let Some(error) = failure {
+            (Notice::error(error.message(context)))
+        }
         (card)
     };
     view.form_page(context, title, body)
@@ -89,8 +94,7 @@ fn row(
     } };
 
     let duration = datetime::format_duration(destination.travel_seconds.div_ceil(60));
-    let fields = with("id", referral.id)
-        .with("ward", &destination.ward)
+    let fields = referrals::redirect_fields(referral, &destination.ward)
         .with_some("tier", destination.treatment.as_ref().map(|it| it.tier))
         .with_some("overcapacity", destination.over_capacity.then_some(1));
     let label = html! {

@@ -2,13 +2,14 @@
 //! changes nothing, because phones open links to preview them.
 
 use super::ended_page;
-use crate::components::layout;
 use crate::components::page::Page;
+use crate::components::{layout, live};
 use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult, Required};
 use crate::request::fields::{Flag, with};
 use crate::request::portal::ROOT;
 use crate::ui::{self, Button, Card, Facts, Icon, Notice, Tag};
+use api::names::Name;
 use api::v1::get_alert_response::State;
 use api::v1::{self, ErrorReason};
 use i18n::t;
@@ -20,6 +21,7 @@ use serde::Deserialize;
 struct Query {
     /// Whether the alert got worse before the acknowledgement arrived.
     moved: Flag,
+    live: Flag,
 }
 
 /// What the page showed.
@@ -66,6 +68,10 @@ async fn acknowledge(context: &RequestContext<'_>, token: &str, path: &str) -> P
 async fn show(context: &RequestContext<'_>, token: &str, path: &str) -> PageResult {
     let query: Query = context.form()?;
     let alert = rpc!(context, Transfers.get_alert(GetAlertRequest { token: token.to_owned() }))?;
+    if query.live.is_set() {
+        return live::resource_stream(context, Name::Referral(alert.referral_id).to_string());
+    }
+
     let notice = match alert.state() {
         State::Unspecified => return Err(PageError::MissingField("state")),
         State::Pending => {
@@ -83,12 +89,15 @@ async fn show(context: &RequestContext<'_>, token: &str, path: &str) -> PageResu
     let fields = with("urgency", alert.urgency).with("patient_count", alert.patient_count);
     let origin = alert.origin.as_ref();
     let call =
-        origin.and_then(|it| Button::call_named(t!(context, "web-transfer-origin"), &it.telephone));
+        origin.and_then(|it| Button::call_named(origin_label(context, &alert), &it.telephone));
     let title = t!(context, "web-transfer-alert-title", id = alert.referral_id);
 
-    let body = html! { div.column.pad {
+    let body = html! { div.column.pad id="alert" data-live {
         h1 { (title) }
         (ui::optional(notice))
+        @if alert.at_door && alert.state() != State::Arrived {
+            (Notice::warning(t!(context, "web-transfer-ambulance-at-door")))
+        }
         @if alert.state() != State::NotComing { (details(context, &alert)?) }
         @if alert.state() == State::Pending {
             (Button::submit(t!(context, "web-transfer-acknowledge")).icon(Icon::Ok).main().giant()
@@ -97,7 +106,8 @@ async fn show(context: &RequestContext<'_>, token: &str, path: &str) -> PageResu
         }
         (ui::optional(call))
     } };
-    Page::new(&title).layout("crew").own_heading().render(context, body)
+    let stream = with("live", 1).to_url(path);
+    Page::new(&title).layout("crew").own_heading().live(&stream).render(context, body)
 }
 
 fn details(
@@ -110,10 +120,7 @@ fn details(
         .with(t!(context, "web-regulation-hospital"), &facility.display_name)
         .with(t!(context, "web-transfer-ward"), context.kind_label(alert.ward_kind))
         .with_some(t!(context, "web-regulation-arrives"), arrival)
-        .with_some(
-            t!(context, "web-transfer-origin"),
-            alert.origin.as_ref().map(|it| &it.display_name),
-        );
+        .with_some(origin_label(context, alert), alert.origin.as_ref().map(|it| &it.display_name));
 
     let heading = html! { div.pad.stack.tight {
         p.chips {
@@ -127,4 +134,12 @@ fn details(
         }
     } };
     Ok(html! { (Card::default().part(heading).part(facts.rows())) })
+}
+
+fn origin_label(context: &RequestContext<'_>, alert: &v1::GetAlertResponse) -> &'static str {
+    if alert.from_incident {
+        t!(context, "web-transfer-coordinator")
+    } else {
+        t!(context, "web-transfer-origin")
+    }
 }

@@ -104,7 +104,7 @@ async fn show(context: &RequestContext<'_>, token: &str) -> PageResult {
 
     let title = t!(context, "web-transfer-title", id = transfer.referral_id);
     let stream = with("live", 1).to_url(&screen.path);
-    let page = Page::new(&title).layout("crew").own_heading().live(&stream);
+    let page = Page::new(&title).layout("crew").own_heading().live(&stream).script("sound.js");
     page.render(context, html! { div id="transfer" data-live { (content) } })
 }
 
@@ -130,21 +130,31 @@ impl Screen<'_> {
         } }
     }
 
-    /// Renders a change of destination, which stays until the crew confirms it.
+    /// Renders a new or restored destination, which stays until the crew confirms it.
     fn redirected(&self, destination: &v1::FacilityContact) -> Markup {
         let context = self.context;
-        let confirm = Button::submit(t!(context, "web-transfer-confirm")).icon(Icon::Ok);
+        let id = self.transfer.referral_id;
+        let (title, caption, confirm) = if self.transfer.resumed {
+            let caption = t!(context, "web-transfer-title", id);
+            (t!("web-transfer-resumed"), caption, t!("web-transfer-confirm-resumed"))
+        } else {
+            let caption = t!(context, "web-transfer-new-destination", id);
+            (t!("web-transfer-redirected"), caption, t!("web-transfer-confirm"))
+        };
+        let confirm = Button::submit(context.translate(confirm)).icon(Icon::Ok);
 
         html! { div.column.dark data-alarm {
             div.takeover role="alert" {
-                h1.row { (Icon::Warning) (t!(context, "web-transfer-redirected")) }
+                h1.row { (Icon::Warning) (context.translate(title)) }
+                @if self.transfer.resumed {
+                    p { b { (t!(context, "web-transfer-resumed-advice")) } }
+                }
                 @if let Some(former) = &self.transfer.former_destination {
                     p { b { (t!(context, "web-transfer-not-there", name = &former.display_name)) } }
                 }
             }
             div.column.pad {
-                @let id = self.transfer.referral_id;
-                @let caption = t!(context, "web-transfer-new-destination", id);
+                (self.doubt())
                 (self.destination_card(destination, &caption))
                 (confirm.main().giant().post(&self.path, self.fields(Step::Confirmed)))
                 small.n { (t!(context, "web-transfer-cannot-go")) }
@@ -197,13 +207,17 @@ impl Screen<'_> {
             }
             (ui::steps(&steps, current))
             @if query.moved.is_set() { (Notice::warning(t!(context, "web-transfer-moved"))) }
-            @if transfer.in_doubt {
-                (Notice::error(t!(context, "web-transfer-in-doubt"))
-                    .advice(t!(context, "web-transfer-in-doubt-advice")))
-            }
+            (self.doubt())
             (self.destination_card(destination, &caption))
             (self.actions(crew, query.ask.and_then(|it| Step::try_from(it).ok())))
             (self.calls(false))
+        } }
+    }
+
+    fn doubt(&self) -> Markup {
+        html! { @if self.transfer.in_doubt {
+            (Notice::error(t!(self.context, "web-transfer-in-doubt"))
+                .advice(t!(self.context, "web-transfer-in-doubt-advice")))
         } }
     }
 

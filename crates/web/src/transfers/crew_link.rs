@@ -62,7 +62,7 @@ async fn render(context: &RequestContext<'_>, failure: Option<&PageError>) -> Pa
     let link = fetch_crew_link(context, &view.item.name).await?;
     let title = t!(context, "web-transfer-crew-link");
     let crew = coordination::crew(&view.item).filter(|_| !link.token.is_empty());
-    let form = form(context, view.item.id, &link, failure);
+    let form = form(context, &view.item, &link, failure);
 
     let body = match crew {
         None => {
@@ -104,35 +104,40 @@ fn link_card(
             p.n { a id="crew-url" href=(path) target="_blank" { code { (url) } } }
             @if link.number.is_empty() { (Notice::warning(t!(context, "web-transfer-no-number"))) }
             @else { p { (t!(context, "web-transfer-texted", number = &link.number)) } }
+            @let mut texts = referral.coordination.iter().flat_map(|it| &it.texts);
+            @if let Some(text) = texts.rfind(|it| coordination::is_for_crew(it)) {
+                p { (coordination::describe_text(context, text, &referral.time_zone)) }
+            }
         })
         .foot(html! { (Button::print(t!(context, "web-booking-print"))) (revoke) })
 }
 
 fn form(
     context: &RequestContext<'_>,
-    id: u64,
+    referral: &v1::Referral,
     link: &v1::GetCrewLinkResponse,
     failure: Option<&PageError>,
 ) -> Markup {
     let rejected = failure.and_then(PageError::rejected_field);
-    let field = |kind, name: &str, label: &str| {
+    let field = |kind, name: &str, label: &str, stored: &str| {
         let failure = failure.filter(|_| rejected.as_deref() == Some(name));
         Field::input(kind, name, label)
-            .value(context.fields.text(name))
+            .value(if context.is_post() { context.fields.text(name) } else { stored })
             .error(failure.map(|error| error.message_with_label(context, label)))
     };
 
+    let unit = coordination::crew(referral).map_or("", |crew| &crew.unit);
     let inputs = html! {
         @if let Some(error) = failure.filter(|_| rejected.is_none()) {
             (Notice::error(error.message(context)))
         }
-        (field("text", "unit", t!(context, "web-transfer-unit"))
+        (field("text", "unit", t!(context, "web-transfer-unit"), unit)
             .hint(t!(context, "web-transfer-unit-hint")).max_length(CREW_UNIT_BYTES_MAX))
         @if link.texts_enabled {
-            (field("tel", "number", t!(context, "web-transfer-number"))
+            (field("tel", "number", t!(context, "web-transfer-number"), &link.number)
                 .hint(t!(context, "web-transfer-number-hint")))
         }
         p { (Button::submit(t!(context, "web-transfer-issue")).main_if(link.token.is_empty())) }
     };
-    ui::form(PAGE, with("id", id), inputs)
+    ui::form(PAGE, with("id", referral.id), inputs)
 }

@@ -112,6 +112,7 @@ pub fn render_call(context: &RequestContext<'_>, cases: &Cases) -> Markup {
         requests.iter().map(|all| all[0].referral.clone()).chain(incoming).collect();
     // A patient who deteriorates gets a new key, and so sounds again.
     keys.extend(cases.unacknowledged().map(|it| format!("{}:{}", it.name, it.urgency)));
+    keys.extend(cases.at_door().map(|it| format!("{}:at-door", it.name)));
     keys.extend(cases.called_off.iter().map(|bed| format!("{}:called-off", bed.id)));
 
     let board = if context.page.is_empty() { String::new() } else { Tab::Beds.link(context).1 };

@@ -2,6 +2,7 @@
 
 use super::Bookings;
 use crate::components::datetime;
+use crate::referrals::coordination;
 use crate::request::context::RequestContext;
 use crate::request::error::PageError;
 use api::Order as _;
@@ -72,6 +73,11 @@ impl Cases {
     /// Iterates over the emergency patients whom no colleague has acknowledged.
     pub fn unacknowledged(&self) -> impl Iterator<Item = &v1::Referral> {
         self.referrals.iter().filter(|referral| acknowledgement::awaited(referral).is_some())
+    }
+
+    /// Iterates over the referrals whose ambulance is at the door.
+    pub fn at_door(&self) -> impl Iterator<Item = &v1::Referral> {
+        self.referrals.iter().filter(|referral| coordination::door_time(referral).is_some())
     }
 
     /// Iterates over the holds and bookings of beds.

@@ -4,6 +4,7 @@ use super::cases::Cases;
 use super::patient::{self, Patient};
 use super::record::{self, BookingAction};
 use crate::components::{acknowledgement, datetime};
+use crate::referrals::coordination;
 use crate::request::context::RequestContext;
 use crate::request::error::PageError;
 use crate::request::fields::with;
@@ -130,6 +131,16 @@ impl Incoming<'_> {
 
     /// Renders the countdown to the arrival time that the sender announced.
     pub fn arrival(&self, context: &RequestContext<'_>) -> Markup {
+        if let Some(time) = self.patient.referral.as_ref().and_then(coordination::door_time) {
+            return Countdown {
+                label: t!(context, "web-transfer-ambulance-at-door"),
+                duration: context.render_elapsed(str::to_owned, time),
+                clock: datetime::format_hour(time, &self.bed.time_zone),
+                is_late: true,
+            }
+            .render();
+        }
+
         if self.bed.status() == Status::Held {
             return Tag::pending(t!(context, "web-ward-not-confirmed-yet")).render();
         } else if self.bed.overdue {

@@ -39,7 +39,7 @@ fn console_lists_cases_by_triage_and_names_a_patient_only_to_their_regulator() {
 
     let text = sara.shows("Oaxaca, ahora").hides("Control").hides("Mario").text();
     assert!(text.find("Infarto").expect("listed") < text.find("Fractura").expect("listed"));
-    sara.open(&format!("regulation?id={red}")).shows("no responde").hides("Mario");
+    sara.open(&format!("regulation?id={red}")).shows("aún no confirma").hides("Mario");
     sara.click("Tomar el caso").shows("Mario Ejemplo Luna");
     sara.click("Ver notas e historial").shows("Un regulador tomó el caso");
 
@@ -83,8 +83,15 @@ fn regulator_records_a_call_and_redirects_and_the_crew_confirms() {
     let mut sara = world.regulator(71, "Dra. Sara Ejemplo");
     sara.click_in("cases", "Tomar").shows("Avisó de un retraso").click("Anotar llamada");
     sara.click_in("CALL_PARTY_DESTINATION", "Dijo que no puede").shows("Destino en duda");
+    desk.open(&format!("referral?id={id}")).shows("El destino dijo que no puede");
+    desk.open("./").shows("El destino dijo que no puede");
+    crew.open("").shows("quizá no pueda recibirlos");
+    let mut stale = sara.clone();
+    stale.click("Redirigir");
     sara.click("Redirigir").click("Enviar aquí Hospital Ajeno").shows("Cambio sin confirmar");
     desk.open(&format!("referral?id={id}")).shows("La ambulancia no ha confirmado");
+
+    stale.click("Enviar aquí Hospital de Muestra").shows("no se redirigió");
 
     // The crew's page still shows the first hospital.
     crew.click("Llegamos").shows("Cambio de destino").shows("Ya no vayan a Hospital Vecino");
@@ -94,6 +101,7 @@ fn regulator_records_a_call_and_redirects_and_the_crew_confirms() {
     sara.click("Anotar llamada").click_in("CALL_PARTY_DESTINATION", "Confirmó").shows("En camino");
     crew.click("Llegamos").click("Todavía no llegamos").click("Llegamos");
     sara.open("").shows("En la puerta");
+    world.staff(Role::Facility, FOREIGN).shows("Ambulancia en la puerta");
 
     let booking = world.referral(&id)["commitment"].as_str().expect("a bed").to_owned();
     world.post(&format!("{booking}:recordArrival"), &json!({}));

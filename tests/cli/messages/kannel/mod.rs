@@ -219,5 +219,6 @@ async fn on_call_phone_and_crew_are_texted_in_quiet_hours_and_once_across_a_fail
     let change = clinic.receivers.wait_for_sms(CREW_PHONE, |sms| sms.contains("CAMBIO")).await;
 
     assert_eq!(link_token(&change), link_token(&link));
-    assert_eq!(clinic.receivers.inbox(FIRST_PHONE), [alert]);
+    let stand_down = clinic.receivers.wait_for_sms(FIRST_PHONE, |sms| sms.contains("YA NO")).await;
+    assert_eq!(clinic.receivers.inbox(FIRST_PHONE), [alert, stand_down]);
 }

@@ -30,6 +30,7 @@ pub(super) async fn send(
         ward: args.ward.clone(),
         expected_tier: v1::TreatmentTier::Unspecified.into(),
         overcapacity: args.overcapacity,
+        expected_commitment: None,
         policy_version: None,
         author: context.session.author(),
         request_id,

@@ -111,6 +111,7 @@ fn compose(
         (Some(phone), TextKind::Regulator) => {
             (phone.number.to_string(), format!("desk/regulation?id={}", id.0))
         }
+        (Some(phone), TextKind::StandDown) => (phone.number.to_string(), String::new()),
         (Some(phone), _) => {
             (phone.number.to_string(), format!("{ALERT_PAGE}/{}", alert_token(&keys, id, number)))
         }
@@ -123,11 +124,13 @@ fn compose(
 
     let language = Language::default();
     let hospital = topic.bed.and_then(|bed| view.facility(view.service(bed.ward)?.facility));
+    let alerted = topic.bed.into_iter().flat_map(|bed| view.alerted_patients(id, referral, bed));
+    let levels: Vec<_> = alerted.filter_map(|(_, patient)| patient.urgency()).collect();
     let news = TransferNews {
         kind: topic.kind,
         number: id.0,
-        triage: referral.urgency()?,
-        patients: topic.bed.map_or(0, |bed| view.alerted_patients(id, referral, bed).count()),
+        triage: levels.iter().copied().chain(referral.urgency()).min()?,
+        patients: levels.len(),
         hospital: hospital.map(|hospital| &*hospital.profile.name),
         link: &messenger.page_link(&page, language),
     };

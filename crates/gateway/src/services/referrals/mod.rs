@@ -338,8 +338,14 @@ async fn redirect(
     let planned = view.referral(referral).map(plan).unwrap_or_default();
     let treatment = planned.0.as_ref().and_then(|offering| offering.decision.treatment.0);
     let is_worse = treatment.is_some_and(|it| it.tier > expected);
+    let booked = view.referral(referral).and_then(|record| record.commitment);
+    let has_moved = match input.expected_commitment.as_deref() {
+        None => false,
+        Some("") => booked.is_some(),
+        Some(name) => booked != Some(names::commitment("expected_commitment", name)?),
+    };
     // The ledger rejects a move without an offering, but first answers retries and checks access.
-    let initial_offering = if is_worse { InitialOffering::default() } else { planned };
+    let initial_offering = if is_worse || has_moved { InitialOffering::default() } else { planned };
     let operation = RedirectReferral { referral, ward, initial_offering };
     let build = |_: &View, _: &_| Ok(Operation::RedirectReferral(operation.clone()));
     let mut response = match gateway.change(call, input, build).await {

@@ -8,11 +8,12 @@ use crate::errors::ApiError;
 use crate::limits::PAGE_SIZE_MAX;
 use crate::pagination::{self, Page};
 use crate::state::GatewayState;
-use api::convert::{coordination, referral_message};
+use api::convert::{coordination, referral_message, service};
 use api::v1::regulated_case::Status;
 use api::{names, time, v1};
 use ledger::model::{
-    BedAlert, Commitment, Moment, Purpose, Referral, ReferralId, Role, Stage, TreatmentTier,
+    BedAlert, CallParty, Commitment, Moment, Purpose, Referral, ReferralId, Role, Stage,
+    TreatmentTier,
 };
 use ledger::{Rejection, View};
 use replica::Instant;
@@ -81,26 +82,29 @@ fn assess(view: &View, id: ReferralId, referral: &Referral) -> (Status, Moment) 
         _ => {}
     }
 
-    // Once the crew has confirmed a change of destination, only their new estimate is missing.
-    let alert = view
-        .referral_alert(id)
-        .filter(|alert| *alert != BedAlert::DestinationChanged || referral.crew().is_none());
-    let alerted = alert.map(|_| referral.escalated.unwrap_or(referral.since));
-    if let Some(since) = alerted.or_else(|| referral.refusal_time()) {
+    let is_unconfirmed = referral.awaits_crew_confirmation();
+    let alert = view.referral_alert(id);
+    let alert = alert.filter(|it| *it != BedAlert::DestinationChanged || !is_unconfirmed);
+    let doubted = alert
+        .map(|_| referral.escalated.unwrap_or(referral.since))
+        .or_else(|| referral.refusal_time(CallParty::Destination))
+        .or_else(|| referral.refusal_time(CallParty::Crew));
+    if let Some(since) = doubted {
         return (Status::DestinationInDoubt, since);
     }
-    if referral.awaits_crew_confirmation() {
+    if is_unconfirmed {
         return (Status::CrewUnconfirmed, referral.since.plus_seconds(CREW_CONFIRMATION_SECONDS));
-    }
-    if let Some(awaited) = referral.acknowledgement.0.filter(|it| it.receipt.is_none()) {
-        return (Status::Unacknowledged, awaited.due);
     }
 
     let crew = referral.crew();
-    if let Some(since) = crew.and_then(|crew| crew.at_door) {
-        return (Status::AtDoor, since.plus_seconds(HANDOVER_SECONDS));
+    let awaited = referral.acknowledgement.0.filter(|it| it.receipt.is_none());
+    match (crew.and_then(|crew| crew.at_door), awaited) {
+        (Some(since), Some(awaited)) => return (Status::AtDoor, since.min(awaited.due)),
+        (Some(since), None) => return (Status::AtDoor, since.plus_seconds(HANDOVER_SECONDS)),
+        (None, Some(awaited)) => return (Status::Unacknowledged, awaited.due),
+        (None, None) => {}
     }
-    if referral.stage < Stage::Departed && crew.is_none_or(|crew| crew.departed.is_none()) {
+    if !referral.has_left() {
         let seconds = DEPARTURE_SECONDS.seconds_for(referral.escalation_priority());
         return (Status::AwaitingDeparture, referral.since.plus_seconds(seconds));
     }
@@ -129,6 +133,9 @@ fn message(view: &View, id: ReferralId, referral: &Referral) -> v1::RegulatedCas
             .and_then(|id| coordination::facility_contact(view, id)),
         destination: bed.and_then(|bed| coordination::hospital_contact(view, bed.ward)),
         ward: bed.map_or_else(String::new, |bed| names::service_name(view, bed.ward)),
+        ward_kind: bed
+            .and_then(|bed| view.service(bed.ward))
+            .map(|it| service::kind_message(it.profile.kind)),
         over_capacity: booking.is_some_and(Commitment::is_overcapacity),
         treatment_limit_time: limit.and_then(time::timestamp),
         ..Default::default()

@@ -73,6 +73,9 @@ pub(super) async fn get(
         origin: shown.managing_facility().and_then(|id| coordination::facility_contact(&view, id)),
         announced_time: time::timestamp(shown.announced_arrival),
         patient_count: alert.awaited.len() as u32,
+        at_door: shown.crew().is_some_and(|crew| crew.at_door.is_some())
+            && !shown.awaits_crew_confirmation(),
+        from_incident: shown.incident().is_some(),
         ..response
     })
 }

@@ -15,7 +15,7 @@ use api::v1::report_transfer_request::Step;
 use api::validate::check_range;
 use api::{FieldError, Problem, names, time, v1};
 use i18n::{Language, t};
-use ledger::model::{Author, BedAlert, Commitment, FacilityId, Referral, Role, Stage, Text};
+use ledger::model::{Author, Commitment, FacilityId, Referral, Role, Text};
 use ledger::operations::{CrewStep, IssueCrewLink, ReportTransfer, RevokeCrewLink};
 use ledger::{Operation, View};
 use replica::Consistency;
@@ -106,7 +106,6 @@ pub(super) async fn get_transfer(
     let destination = ward.and_then(|ward| facility_contact(&view, ward.facility));
     let former = hospital_contact(&view, crew.known.ward)
         .filter(|former| Some(&former.name) != destination.as_ref().map(|it| &it.name));
-    let alert = view.referral_alert(id).filter(|alert| *alert != BedAlert::DestinationChanged);
     Ok(v1::GetTransferResponse {
         urgency: referral.urgency().map_or(0, |triage| triage as i32),
         pathway: referral.need.pathway.0.map_or(0, |pathway| pathway as i32),
@@ -120,8 +119,9 @@ pub(super) async fn get_transfer(
         former_destination: former,
         travel_seconds: referral.recorded_travel_seconds(),
         announced_time: time::timestamp(referral.announced_arrival),
-        departed: referral.stage == Stage::Departed || crew.departed.is_some(),
-        in_doubt: bed.is_some() && (alert.is_some() || referral.refusal_time().is_some()),
+        departed: referral.has_left(),
+        in_doubt: view.is_destination_in_doubt(id, referral),
+        resumed: crew.resumed && bed == Some(crew.known),
         ..response
     })
 }

@@ -23,6 +23,8 @@ pub struct Coordination {
     pub texts: Vec<TransferText>,
     /// The crew that has a link.
     pub crew: Option<Crew>,
+    /// Whether the bed changed after the patient left, and the crew is not known to have heard.
+    pub rerouted: bool,
 }
 
 /// A regulator's charge of a case.
@@ -103,6 +105,8 @@ pub struct TransferText {
     pub started: Moment,
     /// Its state.
     pub status: TextStatus,
+    /// For an on-call text: whether the patient has since lost the bed that it announced.
+    pub outdated: bool,
 }
 
 /// What a text says, and to whom.
@@ -134,15 +138,22 @@ pub enum TextKind {
     CrewNoBed = 5,
     /// It tells the crew that the transfer was called off.
     CrewCalledOff = 6,
+    /// It tells the crew that their destination may be unable to receive the patient.
+    CrewInDoubt = 7,
+    /// It tells the crew that the transfer goes on to the same bed after all.
+    CrewResumed = 8,
+    /// It tells an on-call phone that the patient is no longer coming.
+    StandDown = 9,
 }
 
-numbered!(TextKind: OnCall, Regulator, CrewLink, CrewRedirect, CrewNoBed, CrewCalledOff);
+numbered!(TextKind: OnCall, Regulator, CrewLink, CrewRedirect, CrewNoBed, CrewCalledOff,
+    CrewInDoubt, CrewResumed, StandDown);
 
 impl TextKind {
     /// Whether the text goes to the crew.
     #[must_use]
     pub const fn is_for_crew(self) -> bool {
-        !matches!(self, Self::OnCall | Self::Regulator)
+        !matches!(self, Self::OnCall | Self::Regulator | Self::StandDown)
     }
 }
 
@@ -205,6 +216,8 @@ pub struct Crew {
     pub at_door: Option<Moment>,
     /// Whether the referral was closed before the arrival.
     pub called_off: bool,
+    /// Whether that close was undone, and the crew has not confirmed it.
+    pub resumed: bool,
 }
 
 /// A change to a crew. Departures are stages of the referral, and have their own event.

@@ -273,30 +273,37 @@ impl Referral {
         self.coordination.0.as_ref()?.crew.as_ref()
     }
 
-    /// Whether the patient's bed has changed, and the crew has not confirmed the new one.
+    /// Whether the sender or the crew has recorded that the patient left, for any bed.
     #[must_use]
-    pub fn awaits_crew_confirmation(&self) -> bool {
-        self.crew().zip(self.expected_bed()).is_some_and(|(crew, bed)| crew.known != bed)
+    pub fn has_left(&self) -> bool {
+        self.stage == Stage::Departed
+            || self.coordination.0.as_ref().is_some_and(|it| it.rerouted)
+            || self.crew().is_some_and(|crew| crew.departed.is_some())
     }
 
-    /// Returns when the current ward or the crew said that they are unable, unless a later call to
-    /// the same party confirmed the bed.
+    /// Whether the crew, with or without a link, may not know where the patient is to go now.
     #[must_use]
-    pub fn refusal_time(&self) -> Option<Moment> {
-        let calls = &self.coordination.0.as_ref()?.calls;
-        let last_decision = |party| {
-            calls.iter().rfind(|call| {
-                call.party == party
-                    && call.bed == self.expected_bed()
-                    && matches!(call.result, CallResult::Confirmed | CallResult::Unable)
-            })
-        };
+    pub fn awaits_crew_confirmation(&self) -> bool {
+        self.coordination.0.as_ref().zip(self.expected_bed()).is_some_and(|(it, bed)| {
+            it.rerouted || it.crew.as_ref().is_some_and(|crew| crew.known != bed || crew.resumed)
+        })
+    }
 
-        [CallParty::Destination, CallParty::Crew]
-            .into_iter()
-            .filter_map(last_decision)
-            .find(|call| call.result == CallResult::Unable)
-            .map(|call| call.recorded)
+    /// Returns when the current ward or the crew said that they are unable, unless they have
+    /// confirmed the bed since.
+    #[must_use]
+    pub fn refusal_time(&self, party: CallParty) -> Option<Moment> {
+        let last_decision = self.coordination.0.as_ref()?.calls.iter().rfind(|call| {
+            call.party == party
+                && call.bed == self.expected_bed()
+                && matches!(call.result, CallResult::Confirmed | CallResult::Unable)
+        })?;
+        let confirmed =
+            self.crew().filter(|_| party == CallParty::Crew).and_then(|it| it.confirmed);
+
+        let stands =
+            last_decision.result == CallResult::Unable && confirmed < Some(last_decision.recorded);
+        stands.then_some(last_decision.recorded)
     }
 
     /// Whether a ward has said on the telephone that it cannot receive the patient.

@@ -5,6 +5,7 @@ use crate::limits::{CREW_UNIT_BYTES_MAX, PHONE_BYTES_MAX};
 use crate::model::{
     Author, BookedBed, CommitmentId, Crew, CrewChange, Referral, ReferralId, Revision, Stage, Text,
 };
+use crate::operations::referrals::redirect_referral::resume_transit;
 use crate::operations::{AdvanceReferral, Progress};
 use crate::state::ApplyContext;
 use crate::{Done, Rejection};
@@ -29,12 +30,8 @@ impl IssueCrewLink {
         let bed = referral.expected_bed().ok_or(Rejection::WrongStage { stage: referral.stage })?;
 
         // A new link for a crew that is on its way must not hide a change that they never saw.
-        let known = match referral.crew() {
-            Some(crew) if referral.stage == Stage::Departed || crew.departed.is_some() => {
-                crew.known
-            }
-            _ => bed,
-        };
+        let previous = referral.crew().filter(|_| referral.has_left());
+        let known = previous.map_or(bed, |crew| crew.known);
         let crew = Crew {
             link: context.revision,
             issued: context.moment,
@@ -46,6 +43,7 @@ impl IssueCrewLink {
             delayed: false,
             at_door: None,
             called_off: false,
+            resumed: previous.is_some_and(|crew| crew.resumed),
         };
         context.state.update_referral(self.referral, |it| it.coordination_mut().crew = Some(crew));
         context.emit_crew_change(self.referral, CrewChange::Issued);
@@ -122,11 +120,11 @@ impl ReportTransfer {
         let bed = referral
             .expected_bed()
             .filter(|bed| bed.booking == self.booking)
-            .filter(|bed| *bed == crew.known || self.step == CrewStep::Confirmed)
+            .filter(|_| !referral.awaits_crew_confirmation() || self.step == CrewStep::Confirmed)
             .ok_or(Rejection::ReferralMoved { round: referral.round })?;
 
         let now = context.moment;
-        let has_left = referral.stage == Stage::Departed || crew.departed.is_some();
+        let has_left = referral.has_left();
         match self.step {
             CrewStep::Confirmed => context.confirm_crew(id, bed),
             CrewStep::Departed { minutes } => {
@@ -182,11 +180,14 @@ impl ApplyContext<'_> {
         Ok((author, referral))
     }
 
-    /// Records that the crew, if there is one, knows of the patient's current bed.
+    /// Records that the crew knows of the patient's current bed, if they may not have.
     pub(super) fn confirm_crew(&mut self, id: ReferralId, bed: BookedBed) {
-        if !self.state.referrals.records.get(id.0).is_some_and(Referral::awaits_crew_confirmation) {
+        let is_awaited = |it: &&Referral| it.awaits_crew_confirmation() || it.lost_ward.0.is_some();
+        let Some(referral) = self.state.referrals.records.get(id.0).filter(is_awaited) else {
             return;
-        }
+        };
+        // Losing a bed takes a referral back to before its departure.
+        let must_resume = referral.has_left() && referral.stage < Stage::Departed;
 
         let now = self.moment;
         self.update_crew(id, |crew| {
@@ -194,8 +195,20 @@ impl ApplyContext<'_> {
             crew.confirmed = Some(now);
             crew.delayed = false;
             crew.at_door = None;
+            crew.resumed = false;
+        });
+        self.state.update_referral(id, |referral| {
+            referral.coordination_mut().rerouted = false;
+            if referral.lost_ward.0.take().is_some() {
+                referral.escalated = None;
+            }
         });
         self.emit_crew_change(id, CrewChange::Confirmed);
+
+        if must_resume {
+            resume_transit(self, id);
+        }
+        self.review_related_alerts(id);
     }
 
     fn update_crew(&mut self, id: ReferralId, change: impl FnOnce(&mut Crew)) {

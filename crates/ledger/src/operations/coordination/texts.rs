@@ -30,7 +30,13 @@ impl StartText {
 
         let status = TextStatus::Sending;
         let topic = self.topic.clone();
-        let text = TransferText { number: self.number, topic, started: context.moment, status };
+        let text = TransferText {
+            number: self.number,
+            topic,
+            started: context.moment,
+            status,
+            outdated: false,
+        };
         context.state.update_referral(id, |referral| {
             let texts = &mut referral.coordination_mut().texts;
             texts.push(text);

@@ -98,6 +98,13 @@ impl AdvanceReferral {
             referral.lost_ward = AddedField(None);
             referral.since = began;
             referral.escalated = None;
+            // The sender has the new estimate from the crew. One with a link confirms by itself.
+            if stage == Stage::Departed
+                && referral.crew().is_none()
+                && referral.coordination.0.is_some()
+            {
+                referral.coordination_mut().rerouted = false;
+            }
             referral.announced_arrival = announced.unwrap_or(referral.announced_arrival);
             referral.expected_arrival = bed_deadline.flatten().unwrap_or(referral.expected_arrival);
             referral.announced_arrival

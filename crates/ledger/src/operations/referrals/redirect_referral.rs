@@ -74,7 +74,7 @@ impl RedirectReferral {
 }
 
 /// Marks the patient as departed for the new bed, without an announced arrival time.
-fn resume_transit(context: &mut ApplyContext<'_>, id: ReferralId) {
+pub(crate) fn resume_transit(context: &mut ApplyContext<'_>, id: ReferralId) {
     let stage = Stage::Departed;
     let booking = context.state.update_referral(id, |referral| {
         referral.stage = stage;

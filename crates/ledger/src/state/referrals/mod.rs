@@ -3,6 +3,7 @@
 mod acknowledgements;
 mod ages;
 pub(crate) mod alerts;
+mod changes;
 pub(crate) mod duplicates;
 pub(crate) mod emergency_queues;
 mod incidents;
@@ -230,6 +231,7 @@ impl State {
         let can_reopen = !before.stage.is_open() && self.level.supports(Feature::DependentRecords);
         let person = before.person.filter(|_| can_reopen);
         let survivor = person.and_then(|id| Some(self.people.person(id).ok()?.0));
+        let is_coordinated = self.level.supports(Feature::Regulation);
         self.referrals.update_indexes(id, &before, false);
         self.deadlines.remove(&(before.deadline, Timer::Referral(id)));
         let changed = self.referrals.records.update(id.0, |referral| {
@@ -240,7 +242,9 @@ impl State {
             if let Some(rules) = &rules {
                 referral.acknowledgement.0 = rules.apply(&before, referral);
             }
-            texts::mark_called_off(&before, referral);
+            if is_coordinated {
+                changes::record(&before, referral);
+            }
             referral.deadline = referral.next_deadline(&timeouts);
             (result, referral.clone())
         });

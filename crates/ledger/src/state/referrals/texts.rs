@@ -4,11 +4,12 @@
 //! it sends it, which changes the answer, so no two leaders send the same one.
 
 use crate::limits::{
-    NO_BED_TEXT_DELAY_SECONDS, TEXT_ATTEMPTS_MAX, TEXT_RETRY_SECONDS, TEXT_WINDOW_SECONDS,
+    NO_BED_TEXT_DELAY_SECONDS, STAND_DOWN_WINDOW_SECONDS, TEXT_ATTEMPTS_MAX, TEXT_RETRY_SECONDS,
+    TEXT_WINDOW_SECONDS,
 };
 use crate::model::{
-    BookedBed, Crew, Facility, Moment, OnCallPhone, Referral, ReferralId, TextKind, TextStatus,
-    TextTopic, TransferText,
+    BedAlert, BookedBed, CallParty, Crew, Facility, Moment, OnCallPhone, Referral, ReferralId,
+    ServiceId, Stage, TextKind, TextStatus, TextTopic, TransferText,
 };
 use crate::state::State;
 use alloc::vec::Vec;
@@ -21,19 +22,28 @@ pub(super) fn may_need_text(referral: &Referral) -> bool {
 
     has_crew
         || referral.awaits_acknowledgement()
+        || owed_stand_downs(referral).next().is_some()
         || referral.texts().iter().any(|text| text.status == TextStatus::Sending)
 }
 
-/// Notes that a crew's transfer was closed before the arrival, or has been reopened.
-pub(super) fn mark_called_off(before: &Referral, after: &mut Referral) {
-    if before.stage.is_open() == after.stage.is_open() || after.crew().is_none() {
-        return;
-    }
+/// Iterates over the on-call texts that a stand-down has yet to correct, each with its attempts. An
+/// incident's text also announced other patients, so it stands.
+fn owed_stand_downs(referral: &Referral) -> impl Iterator<Item = (TextTopic, Vec<&TransferText>)> {
+    let outdated = referral.texts().iter().filter(|text| {
+        text.outdated && text.status != TextStatus::Failed && referral.incident().is_none()
+    });
 
-    let called_off = before.awaits_bed();
-    if let Some(crew) = &mut after.coordination_mut().crew {
-        crew.called_off = called_off;
-    }
+    outdated.filter_map(|text| {
+        let topic = TextTopic { kind: TextKind::StandDown, ..text.topic.clone() };
+        let number = topic.phone.as_ref().map(|phone| &phone.number);
+        let is_attempt = |it: &&TransferText| {
+            it.number > text.number
+                && (it.topic.kind, it.topic.bed) == (topic.kind, topic.bed)
+                && it.topic.phone.as_ref().map(|phone| &phone.number) == number
+        };
+        let attempts: Vec<_> = referral.texts().iter().filter(is_attempt).collect();
+        may_attempt(&attempts, Moment::MAX).then_some((topic, attempts))
+    })
 }
 
 /// Whether a text can be sent, given its earlier attempts. One whose result is unknown may have
@@ -50,8 +60,44 @@ impl State {
     /// Returns the next text about a referral, if one is due.
     pub fn due_text(&self, id: ReferralId, now: Moment) -> Option<TextTopic> {
         let referral = self.referrals.records.get(id.0)?;
-        let to_crew = referral.crew().and_then(|crew| due_crew_text(referral, crew, now));
-        to_crew.or_else(|| self.due_alert(id, referral, now))
+        let is_in_doubt = self.is_destination_in_doubt(id, referral);
+
+        referral
+            .crew()
+            .and_then(|crew| due_crew_text(referral, crew, is_in_doubt, now))
+            .or_else(|| self.due_alert(id, referral, now))
+            .or_else(|| self.due_stand_down(referral, now))
+    }
+
+    /// Whether the hospital that has a patient's bed may be unable to receive them.
+    pub fn is_destination_in_doubt(&self, id: ReferralId, referral: &Referral) -> bool {
+        use BedAlert::{LacksCapability, NoBed, OutOfService, OutsideHours, Suspended, Unsuitable};
+        let has_alert = || {
+            matches!(
+                self.referral_alert(id, referral),
+                Some(
+                    OutOfService | NoBed | Suspended | LacksCapability | OutsideHours | Unsuitable
+                )
+            )
+        };
+
+        referral.expected_bed().is_some()
+            && (referral.refusal_time(CallParty::Destination).is_some() || has_alert())
+    }
+
+    /// Returns the text for a phone that expects the patient at a hospital to which they no longer
+    /// go. Another ward of the same hospital is announced by its own alert.
+    fn due_stand_down(&self, referral: &Referral, now: Moment) -> Option<TextTopic> {
+        let hospital = |ward: ServiceId| Some(self.services.get(ward.0.into())?.facility);
+        let has_bed = referral.stage >= Stage::Accepted && referral.stage.is_open();
+        let current = referral.acceptance().filter(|_| has_bed).and_then(|it| hospital(it.service));
+
+        let (topic, _) = owed_stand_downs(referral).find(|(topic, attempts)| {
+            topic.bed.and_then(|bed| hospital(bed.ward)) != current
+                && now.seconds_since(topic.since) < STAND_DOWN_WINDOW_SECONDS
+                && may_attempt(attempts, now)
+        })?;
+        Some(topic)
     }
 
     /// Iterates over the unacknowledged patients that one alert announces: a referral's own, or
@@ -80,8 +126,10 @@ impl State {
             return None;
         }
 
-        let sent: Vec<_> =
-            referral.current_texts().filter(|text| !text.topic.kind.is_for_crew()).collect();
+        let sent: Vec<_> = referral
+            .current_texts()
+            .filter(|text| matches!(text.topic.kind, TextKind::OnCall | TextKind::Regulator))
+            .collect();
         let wait = self.referral_times().answer.seconds_for(referral.urgency()?);
         let is_awaited = |text: &&TransferText| {
             !matches!(text.status, TextStatus::Failed | TextStatus::Unknown)
@@ -150,14 +198,25 @@ impl Referral {
 }
 
 /// Returns what the crew has yet to be told.
-fn due_crew_text(referral: &Referral, crew: &Crew, now: Moment) -> Option<TextTopic> {
+fn due_crew_text(
+    referral: &Referral,
+    crew: &Crew,
+    is_in_doubt: bool,
+    now: Moment,
+) -> Option<TextTopic> {
     let sent: Vec<_> = referral.current_texts().filter(|it| it.topic.kind.is_for_crew()).collect();
     let is_first = sent.iter().all(|text| text.topic.kind == TextKind::CrewLink);
     let waited = now.seconds_since(referral.since);
 
     let bed = referral.expected_bed();
+    let has_heard_of_bed = sent.iter().any(|text| text.topic.bed == bed);
+    let was_stopped = sent.last().is_some_and(|text| {
+        !matches!(text.topic.kind, TextKind::CrewLink | TextKind::CrewRedirect)
+    });
     let kind = match bed {
         _ if crew.phone.is_empty() => return None,
+        Some(_) if has_heard_of_bed && is_in_doubt => TextKind::CrewInDoubt,
+        Some(_) if has_heard_of_bed && was_stopped => TextKind::CrewResumed,
         Some(bed) if bed == crew.known && is_first => TextKind::CrewLink,
         Some(_) => TextKind::CrewRedirect,
         // A crew that has handed the patient over has nothing to call off.
@@ -167,7 +226,9 @@ fn due_crew_text(referral: &Referral, crew: &Crew, now: Moment) -> Option<TextTo
     };
     let topic = TextTopic { kind, bed, since: crew.issued, phone: None };
 
-    let is_recent = now.seconds_since(referral.since.max(crew.issued)) < TEXT_WINDOW_SECONDS;
+    // A doubt can arise or end at any time of a long journey.
+    let is_recent = matches!(kind, TextKind::CrewInDoubt | TextKind::CrewResumed)
+        || now.seconds_since(referral.since.max(crew.issued)) < TEXT_WINDOW_SECONDS;
     let attempts: Vec<_> = sent.into_iter().rev().take_while(|text| text.topic == topic).collect();
     (is_recent && may_attempt(&attempts, now)).then_some(topic)
 }

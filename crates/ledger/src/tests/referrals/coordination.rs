@@ -1,6 +1,6 @@
 //! Regulators, on-call texts and crews.
 
-use super::alerts::BOOKED;
+use super::alerts::{BOOKED, assert_referral};
 use crate::model::{Moment, ReferralId, Stage, TextKind, TextStatus};
 use crate::operations::{RecordTextStatus, StartText};
 use crate::tests::check;
@@ -142,12 +142,12 @@ fn new_phone_is_not_woken_for_an_old_case() {
 }
 
 #[test]
-fn redirect_alerts_the_new_ward_at_once() {
+fn redirect_alerts_the_new_ward_and_stands_the_old_one_down() {
     let mut script =
         night("1 f1 on-call OCIMB000011 first second => ok\n1 f2 on-call OCIMS000015 other => ok");
     assert_texts(&mut script, &[(1, &["first"])]);
     script.line("10 d1 redirect 0 OCIMS000015/icu");
-    assert_texts(&mut script, &[(10, &["other"]), (61, &[]), (70, &["crum"])]);
+    assert_texts(&mut script, &[(10, &["other", "first"]), (61, &[]), (70, &["crum"])]);
 }
 
 #[test]
@@ -266,6 +266,81 @@ fn crew_is_told_of_a_lost_bed_and_of_a_closed_referral() {
     assert_texts(&mut script, &[(100, &["CrewCalledOff"]), (200, &[])]);
     let last = script.ledger.referral(CASE).unwrap().texts().last().unwrap();
     assert_eq!(last.topic.kind, TextKind::CrewCalledOff);
+}
+
+fn awaits_crew(script: &Script) -> bool {
+    script.ledger.referral(CASE).unwrap().awaits_crew_confirmation()
+}
+
+#[test]
+fn crew_without_a_link_must_hear_of_a_redirect_after_the_departure() {
+    for told in ["d1 case-call 0 crew confirmed bed=1", "d1 advance 0 departed expected=900"] {
+        let mut script = night("");
+        for line in ["2 d1 advance 0 departed expected=900", "3 d1 redirect 0 OCIMS000015/icu"] {
+            script.line(line);
+        }
+        script.lines("4 d1 crew-link 0 mobile => ok\n5 d1 crew-revoke 0 => ok");
+        assert!(awaits_crew(&script));
+
+        script.line(&format!("6 {told}"));
+        assert!(!awaits_crew(&script), "{told}");
+    }
+
+    let mut script = night("");
+    script.line("2 d1 redirect 0 OCIMS000015/icu");
+    assert!(!awaits_crew(&script));
+}
+
+#[test]
+fn confirmation_after_a_lost_bed_restores_the_departure() {
+    let mut script =
+        night("2 d1 crew-link 0 mobile => ok\n3 d0 crew 0 departed minutes=20 bed=0 => ok");
+    script.line("4 f1 cancel 0");
+    let round = script.ledger.referral(CASE).unwrap().round;
+    script.line(&format!("5 - notify 0 OCIMS000015/icu round={round}"));
+
+    script.lines("6 d0 crew 0 confirmed bed=1 => ok");
+    assert_referral(&script, 0, Stage::Departed, None);
+}
+
+#[test]
+fn crew_hears_of_a_doubt_and_of_its_end() {
+    let mut script = night("1 o1 on-call OCIMB000035 => ok\n2 d1 crew-link 0 mobile => ok");
+    assert_texts(&mut script, &[(2, &["CrewLink"])]);
+
+    script.lines("5000 d1 case-call 0 ward unable bed=0 => ok");
+    assert_texts(&mut script, &[(5000, &["CrewInDoubt"]), (5001, &[])]);
+    script.lines("5002 d1 case-call 0 ward confirmed bed=0 => ok");
+    assert_texts(&mut script, &[(5002, &["CrewResumed"]), (5003, &[])]);
+}
+
+#[test]
+fn undone_close_is_announced_again_and_needs_the_crews_confirmation() {
+    let mut script = night("1 f1 on-call OCIMB000011 first => ok\n1 d1 crew-link 0 mobile => ok");
+    assert_texts(&mut script, &[(1, &["CrewLink", "first"])]);
+    script.line("10 d1 exit 0 improved");
+    assert_texts(&mut script, &[(10, &["CrewCalledOff", "first"]), (11, &[])]);
+
+    script.line("20 d1 unexit 0");
+    assert_texts(&mut script, &[(20, &["CrewResumed", "first"]), (21, &[])]);
+    assert!(awaits_crew(&script));
+    script.lines("22 d0 crew 0 confirmed bed=0 => ok");
+    assert!(!awaits_crew(&script));
+}
+
+#[test]
+fn hospital_that_gets_the_patient_after_all_is_not_stood_down() {
+    let mut script = night("1 f1 on-call OCIMB000011 first => ok");
+    assert_texts(&mut script, &[(1, &["first"])]);
+    for line in ["2 d1 redirect 0 OCIMS000015/icu", "2 d1 redirect 0 OCIMB000011/icu"] {
+        script.line(line);
+    }
+    assert_texts(&mut script, &[(2, &["first"])]);
+
+    for (seconds, line) in [(3, "arrive"), (4, "discharge")] {
+        script.line(&format!("{seconds} f1 {line} 2"));
+        assert_texts(&mut script, &[(seconds, &[])]);
+    }
 }
 
 #[test]

@@ -38,10 +38,10 @@ pub fn operation(script: &Script, words: &[&str], options: &Options<'_>) -> Opti
         "case-call" => Operation::RecordCaseCall(RecordCaseCall {
             referral: referral(),
             party: if words[2] == "crew" { CallParty::Crew } else { CallParty::Destination },
-            result: if words[3] == "confirmed" {
-                CallResult::Confirmed
-            } else {
-                CallResult::NoAnswer
+            result: match words[3] {
+                "confirmed" => CallResult::Confirmed,
+                "unable" => CallResult::Unable,
+                _ => CallResult::NoAnswer,
             },
             booking: booking(),
             urgency: None,

@@ -8,6 +8,7 @@ use super::ward_call;
 use crate::components::datetime;
 use crate::components::page::Page;
 use crate::components::tabs::BOARD_URL;
+use crate::referrals::coordination;
 use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult, Required};
 use crate::ui::{self, Icon, Notice, TabLink};
@@ -49,7 +50,8 @@ impl Worklist {
 
     fn of(referral: &v1::Referral) -> Self {
         match referral.stage() {
-            _ if referral.alert != 0 => Self::Alerts,
+            _ if referral.alert != 0 || coordination::refusal(referral).is_some() => Self::Alerts,
+            _ if coordination::is_crew_unconfirmed(referral) => Self::Alerts,
             _ if ward_call::is_due(referral) => Self::Telephone,
             _ if referral.escalate_time.is_some() => Self::Overdue,
             _ if referral.question_open => Self::Questions,
