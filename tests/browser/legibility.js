@@ -38,7 +38,8 @@ export function findHiddenMainAction() {
     Array.from(document.querySelectorAll(`main :is(${selector})`)).find((item) =>
       item.checkVisibility(),
     );
-  const action = first(".btn.main, .btn.danger") ?? first(".btn, a.item");
+  // The outlined button of a row's own form is a rare action.
+  const action = first(".btn.main, .btn.danger") ?? first(".btn:not(li .actions *), a.item");
   if (!action) return "";
 
   const gap = 12;
