@@ -1,6 +1,6 @@
 //! Bookings stranded by a closure, a new schedule or a time zone change, and their rescheduling.
 
-use super::contacts::{Contacts, format_number};
+use super::contacts::Contacts;
 use super::period::{Clinic, continues};
 use super::schedule::url;
 use crate::components::layout;
@@ -151,7 +151,7 @@ fn render_outcomes(
     let context = contacts.clinic.context;
     let mut rows = Vec::new();
     for (id, outcome) in outcomes {
-        let old = format_number(context, id);
+        let old = format!("{} {id}", t!(context, "web-booking-number"));
         rows.push(match outcome {
             Ok(None) => Item::new(old).meta(&[&t!(context, "web-ward-keeps-slot-reopened")]),
             Ok(Some(new)) => {
