@@ -239,11 +239,12 @@ async function workThroughOutage(fixture) {
   const walkIns = commitments.filter(
     (/** @type {any} */ it) => it.service === service && it.walkIn,
   );
-  assert.equal(walkIns.length, 1);
+  // A new patient without a CURP is the institution's own, and needs no consent.
+  assert.equal(walkIns.length, 2);
   const after = (await demo.call("ward", `${facility}/capacities`)).capacities;
   assert.deepEqual([after[0].beds.free, after[1].beds.free ?? 0], [1, 0]);
   const problems = await conflictsOf(demo, "z-morning");
-  assert.deepEqual(problems, ["CANCELLED", "NO_LEGAL_BASIS", "NEWER_COUNT"]);
+  assert.deepEqual(problems, ["CANCELLED", "NEWER_COUNT"]);
 
   await waitForIndex(demo);
   const { role, principal } = (await demo.call("ward", "caller")).author;
@@ -255,7 +256,6 @@ async function workThroughOutage(fixture) {
   await colleague.open("/web/ward/day");
   await colleague.activate("Registros sin internet por revisar");
   await colleague.expectText(`${NAMES[1]}: Llegó`, "offline-conflicts");
-  await colleague.expectText("Tomás Inventado Ruiz, 1990-05-06");
   await colleague.activate("Marcar resuelto");
   await colleague.activate("Deshacer");
   for (const _ of problems) await colleague.activate("Marcar resuelto");
