@@ -167,7 +167,7 @@ export const incidentTasks = {
       assert.equal((await suspensions())[0].reason, "SUSPENSION_REASON_BUILDING");
       const id = operator.id();
       await expectAlerts(operator, facility);
-      await operator.activate("Evacuación", "#incidents");
+      await operator.open(`/web/operator/incident?id=${id}`);
 
       await operator.activate(`Registrar salida ${id}-001`, "#wristbands");
       assert.match(await operator.page.innerText("#wristbands li:has(:target)"), /En traslado/);

@@ -29,7 +29,7 @@ const HOSPITALS: [(&str, Level, [i32; 2]); 7] = [
 ];
 
 /// The free beds of their wards, in turn. Some are full.
-const FREE_BEDS: [u32; 8] = [9, 6, 4, 12, 0, 7, 3, 0];
+const FREE_BEDS: [u32; 9] = [14, 0, 6, 11, 5, 12, 0, 3, 8];
 
 /// The serial number of the regulation centre's CLUES. The hospitals' follow it.
 const CENTRE_SERIAL: u32 = 99_980;

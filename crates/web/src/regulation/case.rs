@@ -120,8 +120,21 @@ pub async fn drawer(
             }
             ul.list { (contacts(context, case, crew_number.as_deref())) }
         }
-        @if let Some(centre) = centre { div.foot.stack.tight { (actions(context, case, centre)) } }
+        @if let Some(centre) = centre {
+            div.foot.stack.tight { (actions(context, case, centre)) }
+        } @else if let Some(call) = operator_call(context, case) {
+            div.foot.stack { (call.main().large()) }
+        }
     } }
+}
+
+/// Returns the button that calls a case's destination or, without one, its sender.
+fn operator_call(context: &RequestContext<'_>, case: &Case) -> Option<Button> {
+    let (label, facility) = match &case.details.destination {
+        Some(destination) => (t!(context, "web-transfer-destination"), destination),
+        None => (t!(context, "web-transfer-origin"), case.details.origin.as_ref()?),
+    };
+    Button::call_named(label, &facility.telephone)
 }
 
 fn facts(context: &RequestContext<'_>, case: &Case) -> Facts {
