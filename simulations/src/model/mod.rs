@@ -34,7 +34,7 @@ pub use records::{Agenda, Commitment, Facility, Service, Ward, WardReport};
 pub use requests::{CachedRequest, RequestCache, Stream};
 
 use ledger::limits::REVOCATION_RETENTION_SECONDS;
-use ledger::model::{Account, AccountId, DisplayName, FileFormat, ReceiptStatus, StaffMember};
+use ledger::model::{Account, AccountId, DisplayName, FileFormat, Job, ReceiptStatus, StaffMember};
 use ledger::model::{
     AgendaId, Author, Calendar, CalendarOwner, CallerContext, Case, CaseSummary, Clues,
     CommitmentId, Consent, ConsentId, ConsentRequest, ConsentRequestId, Day, Envelope, ExportKind,
@@ -480,6 +480,8 @@ fn uses_level_twelve(operation: &Operation) -> bool {
     let is_used = match operation {
         Operation::RequestReferral(it) => it.need.traits.0.is_some(),
         Operation::ReopenReferral(_) => true,
+        Operation::InviteAccount(it) => it.profile.job.0 == Some(Job::Regulator),
+        Operation::SetAccountJob(it) => it.job == Some(Job::Regulator),
         Operation::Suspend(it) => it.reason == SuspensionReason::Full,
         Operation::AddIncidentPatients(it) => it.patients.iter().any(|it| it.deceased.0.is_some()),
         Operation::PutPolicy(it) => {

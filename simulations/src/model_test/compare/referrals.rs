@@ -4,8 +4,18 @@ use super::people::compare_table;
 use super::{Difference, expect_equal};
 use crate::model::Model;
 use ledger::Ledger;
-use ledger::model::{PersonId, Referral, ReferralId, ServiceId, Stage};
+use ledger::model::{AddedField, PersonId, Referral, ReferralId, ServiceId, Stage};
+use std::borrow::Cow;
 use std::collections::BTreeSet;
+
+/// Leaves out the regulator, the texts and the crew, which the model does not have. The ledger's
+/// own tests cover them.
+fn without_coordination(referral: &Referral) -> Cow<'_, Referral> {
+    match referral.coordination.0 {
+        Some(_) => Cow::Owned(Referral { coordination: AddedField(None), ..referral.clone() }),
+        None => Cow::Borrowed(referral),
+    }
+}
 
 /// Compares everything about referrals.
 ///
@@ -13,7 +23,11 @@ use std::collections::BTreeSet;
 /// Returns the first difference.
 pub fn compare_referrals(ledger: &Ledger, model: &Model) -> Result<(), Difference> {
     expect_equal("next referral", &ledger.meta().next_referral, &model.next_referral)?;
-    compare_table("referral", ledger.referrals_from(ReferralId(0)), &model.referrals)?;
+    let stored: Vec<_> = ledger
+        .referrals_from(ReferralId(0))
+        .map(|(id, it)| (id, without_coordination(it)))
+        .collect();
+    compare_table("referral", stored.iter().map(|(id, it)| (*id, &**it)), &model.referrals)?;
     let open = || model.referrals.iter().filter(|(_, referral)| referral.stage.is_open());
     let late = open().filter_map(|(id, referral)| {
         Some(((model.worklist_priority(referral), referral.escalated?), *id))
