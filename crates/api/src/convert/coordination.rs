@@ -60,14 +60,15 @@ fn text_message(text: &TransferText) -> v1::TransferText {
 #[must_use]
 pub fn crew_message(referral: &Referral, crew: &Crew) -> v1::Crew {
     let unconfirmed = referral.awaits_crew_confirmation();
+    let is_same_bed = referral.expected_bed().is_none_or(|bed| bed == crew.known);
     v1::Crew {
         unit: crew.unit.to_string(),
         issue_time: time::timestamp(crew.issued),
         unconfirmed,
         confirm_time: crew.confirmed.filter(|_| !unconfirmed).and_then(time::timestamp),
         depart_time: crew.departed.and_then(time::timestamp),
-        delayed: crew.delayed && !unconfirmed,
-        door_time: crew.at_door.filter(|_| !unconfirmed).and_then(time::timestamp),
+        delayed: crew.delayed && is_same_bed,
+        door_time: crew.at_door.filter(|_| is_same_bed).and_then(time::timestamp),
     }
 }
 

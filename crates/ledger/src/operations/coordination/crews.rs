@@ -191,10 +191,12 @@ impl ApplyContext<'_> {
 
         let now = self.moment;
         self.update_crew(id, |crew| {
+            if crew.known != bed {
+                crew.delayed = false;
+                crew.at_door = None;
+            }
             crew.known = bed;
             crew.confirmed = Some(now);
-            crew.delayed = false;
-            crew.at_door = None;
             crew.resumed = false;
         });
         self.state.update_referral(id, |referral| {

@@ -329,6 +329,17 @@ fn undone_close_is_announced_again_and_needs_the_crews_confirmation() {
 }
 
 #[test]
+fn undone_close_keeps_the_ambulance_at_the_door() {
+    let mut script = night("2 d1 crew-link 0 mobile => ok\n3 d0 crew 0 at-door bed=0 => ok");
+    for line in ["4 d1 exit 0 improved", "5 d1 unexit 0"] {
+        script.line(line);
+    }
+
+    script.lines("6 d0 crew 0 confirmed bed=0 => ok");
+    assert!(script.ledger.referral(CASE).unwrap().crew().unwrap().at_door.is_some());
+}
+
+#[test]
 fn hospital_that_gets_the_patient_after_all_is_not_stood_down() {
     let mut script = night("1 f1 on-call OCIMB000011 first => ok");
     assert_texts(&mut script, &[(1, &["first"])]);
