@@ -156,7 +156,7 @@ web-ward-overflow-done = { $count ->
     [one] Another bed is being sought for { $count } patient.
    *[other] Other beds are being sought for { $count } patients.
     }
-web-ward-overflow-suspend = For one hour, suspend the wards that cannot take them all, also for other emergencies
+web-ward-overflow-suspend = For one hour, suspend emergency, critical and general beds, also for other transfers
 web-ward-triage = Triage
 web-ward-coming = Coming
 web-ward-first-in = First in

@@ -152,7 +152,7 @@ web-ward-overflow-done = { $count ->
     [one] Se le busca otra cama a { $count } paciente.
    *[other] Se les busca otra cama a { $count } pacientes.
     }
-web-ward-overflow-suspend = Suspender una hora los servicios que no reciben a todos, también para otras urgencias
+web-ward-overflow-suspend = Suspender una hora urgencias, terapia y hospitalización, también para otros traslados
 web-ward-triage = Triage
 web-ward-coming = Vienen
 web-ward-first-in = Primero en

@@ -1,6 +1,6 @@
 //! Gives back the beds of an incident's patients whom the hospital cannot receive. Their referrals
-//! search again, and alert the coordinator. Unless the ward is suspended too, the incident's other
-//! patients would take those beds at once.
+//! search again, and alert the coordinator. Unless the hospital's wards are suspended too, the same
+//! or other patients would get a bed there again at once.
 
 use super::cases::{self, Cases};
 use crate::components::layout;
@@ -93,6 +93,16 @@ fn excess<'a>(context: &'a RequestContext<'_>) -> Result<Vec<(u64, &'a str)>, Pa
     Ok(all)
 }
 
+/// Whether a service is an open ward in which the search may place a casualty.
+fn takes_casualties(service: &v1::Service) -> bool {
+    use v1::BedArea::{Burns, Emergency, General, Intensive, Intermediate};
+    let Some(v1::service_kind::Kind::Bed(bed)) = service.kind.and_then(|it| it.kind) else {
+        return false;
+    };
+    service.status() == v1::ServiceStatus::Open
+        && matches!(bed.area(), Emergency | Intensive | Intermediate | General | Burns)
+}
+
 /// Suspends a ward, unless it is already suspended for another reason or for longer.
 async fn suspend(context: &RequestContext<'_>, ward: &str, step: u32) -> Result<(), PageError> {
     let result = rpc!(
@@ -116,7 +126,12 @@ pub async fn submit(context: &RequestContext<'_>) -> PageResult {
     let excess = excess(context)?;
     let mut steps = 0..;
     if context.fields.has("suspend") {
-        let wards: BTreeSet<_> = excess.iter().map(|(_, ward)| *ward).collect();
+        let facility = context.own_facility().await?;
+        let mut wards: BTreeSet<_> = excess.iter().map(|(_, ward)| *ward).collect();
+        if !wards.is_empty() {
+            let others = facility.services.iter().filter(|it| takes_casualties(it));
+            wards.extend(others.map(|it| it.name.code()));
+        }
         for (ward, step) in wards.into_iter().zip(&mut steps) {
             suspend(context, ward, step).await?;
         }

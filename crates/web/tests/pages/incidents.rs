@@ -97,3 +97,23 @@ fn hospital_gives_back_the_patients_that_it_cannot_take() {
     desk.fill("red", "9").fill("bed", "cama").click_in("add", "Agregar y asignar");
     assert_eq!(sent_to_neighbour(&world, &id), sent[..2]);
 }
+
+#[test]
+fn patients_who_are_given_back_do_not_get_another_ward_of_that_hospital() {
+    let world = World::start();
+    let bed = json!({ "area": "BED_AREA_GENERAL", "ageGroup": "AGE_GROUP_ADULT" });
+    let service = json!({ "code": "annex", "kind": { "bed": bed }, "beds": 8, "confirmed": true });
+    world.post(&format!("facilities/{NEIGHBOUR}/services"), &json!({ "service": service }));
+    let mut desk = world.staff(Role::Desk, OWN);
+    let id = open_incident(&mut desk, &[("red", "2")]);
+    assert!(!sent_to_neighbour(&world, &id).is_empty());
+    let name = format!("facilities/{NEIGHBOUR}/services/annex");
+    world
+        .post("capacities:report", &json!({ "counts": [{ "name": name, "beds": { "free": 8 } }] }));
+
+    let mut ward = world.staff(Role::Facility, NEIGHBOUR);
+    ward.click("No podemos recibir a todos").fill("keep-0", "0").click("Buscar otra cama");
+
+    desk.fill("red", "9").fill("bed", "cama").click_in("add", "Agregar y asignar");
+    assert_eq!(sent_to_neighbour(&world, &id), Vec::<String>::new());
+}
