@@ -141,3 +141,4 @@ incident-undo-identification = Undo the identification
 incident-undo-identification-effects = The patient keeps their wristband and their bed. If one of the two people has died, the death record of the other is undone.
 incident-help-unidentify = Undo a wrong identification; the patient keeps their bed
 incident-column-warning = warning
+incident-changed-hospital = Destination changed

@@ -153,3 +153,4 @@ incident-undo-identification = Anular la identificación
 incident-undo-identification-effects = El paciente conserva su pulsera y su cama. Si una de las dos personas falleció, se anula la defunción de la otra.
 incident-help-unidentify = Anula una identificación equivocada; el paciente conserva su cama
 incident-column-warning = aviso
+incident-changed-hospital = Cambió de destino

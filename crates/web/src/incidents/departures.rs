@@ -78,7 +78,10 @@ fn form(context: &RequestContext<'_>, patients: &[&IncidentPatient]) -> Markup {
     }
     let all = t!(context, "incident-depart-all", count = patients.len());
     let checkbox = |patient: &IncidentPatient| {
-        let label = html! { b { (patient.wristband) } " " (ui::triage(context, patient.triage)) };
+        let label = html! {
+            b { (patient.wristband) } " " (ui::triage(context, patient.triage))
+            @if patient.alert != 0 { (ui::Tag::warning(t!(context, "incident-changed-hospital"))) }
+        };
         ui::checkbox(&checkbox_name(patient.referral.id()), label, false)
     };
 

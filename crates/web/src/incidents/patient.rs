@@ -107,8 +107,14 @@ pub(super) fn warning(context: &RequestContext<'_>, patient: &IncidentPatient) -
 }
 
 pub(super) fn render_tags(context: &RequestContext<'_>, patient: &IncidentPatient) -> Markup {
+    let is_silent =
+        patient.acknowledgement.as_ref().is_some_and(|it| it.status() == Status::Overdue);
+
     html! {
         (ui::optional(warning(context, patient)))
+        @if patient.alert != 0 && is_silent {
+            (Tag::warning(t!(context, "incident-call-hospital")))
+        }
         @if patient.identified { (Tag::good(t!(context, "incident-identified"))) }
     }
 }

@@ -83,8 +83,7 @@ pub async fn render_home(context: &RequestContext<'_>, found: Markup) -> PageRes
 /// Returns the referrals of the chosen list, or of all: those that are pending, and those whose
 /// patients have arrived.
 fn select(lists: &Worklists, filter: Option<Worklist>) -> [Vec<&v1::Referral>; 2] {
-    let all =
-        lists.referrals.iter().filter(|it| filter.is_none_or(|list| Worklist::of(it) == list));
+    let all = lists.referrals.iter().filter(|it| filter.is_none_or(|list| list.contains(it)));
     all.partition(|it| Worklist::of(it) != Worklist::Arrived).into()
 }
 

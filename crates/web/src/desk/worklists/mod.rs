@@ -62,6 +62,11 @@ impl Worklist {
         }
     }
 
+    /// A silent ward must be called, whatever else is wrong with its referral.
+    fn contains(self, referral: &v1::Referral) -> bool {
+        self == Self::of(referral) || self == Self::Telephone && ward_call::is_due(referral)
+    }
+
     /// Returns the list's code, icon and title.
     fn definition(self) -> (&'static str, Icon, Message) {
         match self {
@@ -146,7 +151,7 @@ impl Worklists {
     }
 
     fn referrals_in(&self, list: Worklist) -> impl Iterator<Item = &v1::Referral> {
-        self.referrals.iter().filter(move |referral| Worklist::of(referral) == list)
+        self.referrals.iter().filter(move |referral| list.contains(referral))
     }
 
     fn count(&self, list: Worklist) -> usize {
