@@ -49,6 +49,8 @@ export const operatorTasks = {
     await operator.expectUpdate(new RegExp(`${overdue}.*Hospital`), "operations-wall-overdue");
     await operator.activate("con plazo vencido");
     await operator.activate("Aguascalientes", "#beds");
+    await operator.expectText(`Referencia ${desk.id()}`);
+    await operator.activate("Hospitales y cifras");
     const row = new RegExp(`Referencia ${desk.id()} .*Responsable del siguiente paso.*Hospital`);
     await operator.expectText(row, "operations-overdue");
     await operator.open("/web/operator/");

@@ -11,7 +11,7 @@ use crate::limits::ROWS_MAX;
 use crate::request::context::RequestContext;
 use crate::request::error::PageResult;
 use crate::ui::{self, Button, Card, Icon, Table, Tag};
-use api::names::{NameField, last_segment};
+use api::names::{Name, NameField, last_segment};
 use api::v1::{self, RegionOccupancy};
 use i18n::{Message, t};
 use maud::{Markup, html};
@@ -21,10 +21,9 @@ use output::tables::occupancy as tables;
 /// Renders a region's page.
 pub async fn page(context: &RequestContext<'_>, selection: RegionSelection) -> PageResult {
     let region = selection.load(context).await?;
-    // A state has its alerts on its own screen.
-    let alerts = match selection.region.as_str() {
-        "" => Some(Alerts::load(context, &region.current, ROWS_MAX).await?),
-        _ => None,
+    let alerts = match selection.region.resource() {
+        Some(Name::Facility(_)) => None,
+        _ => Some(Alerts::load(context, &region.current, ROWS_MAX).await?),
     };
 
     Page::new(&region.title(context))
