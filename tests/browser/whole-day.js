@@ -248,7 +248,9 @@ async function stayHiddenFromOthers({ outsider }, id) {
   await expectNone(outsider, NAME, AGE, REASON, HOSPITAL);
   await outsider.open("/web/desk/");
   await outsider.submit("Ramiro Prueba");
-  await outsider.expectText("Ningún paciente con un caso activo");
+  // The search may find one of the outsider's own patients with a similar name.
+  await outsider.expectText(/Ningún paciente con un caso activo|Pacientes con ese nombre/);
+  await expectNone(outsider, NAME, REASON);
   await outsider.open(`/web/desk/referral?id=${id}`);
   await expectNone(outsider, NAME, AGE, REASON, HOSPITAL);
 }
