@@ -73,7 +73,7 @@ impl<'a> Viewer<'a> {
         })
     }
 
-    /// Returns the `usual` basis or else the emergency, unless it rests on the caller's own word.
+    /// Returns the `usual` basis or else the emergency, unless the caller declared it.
     fn taken_case_basis(
         &self,
         id: ReferralId,
@@ -88,7 +88,7 @@ impl<'a> Viewer<'a> {
             if !self.view.emergency_opens_documents(referral, self.author) {
                 return None;
             }
-            // The bed may rest on a consent or on coverage, but the emergency opens the data.
+            // The bed's basis may be a consent or coverage, but the read's basis is the emergency.
             let as_emergency = |basis| Basis { kind: BasisKind::Emergency, reference: 0, ..basis };
             Some(self.hold_basis(person, case)?.map(as_emergency))
         };

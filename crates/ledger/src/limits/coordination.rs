@@ -35,9 +35,9 @@ pub const TEXT_RETRY_SECONDS: u64 = 30;
 /// when a hospital lists its first phone.
 pub const TEXT_WINDOW_SECONDS: u64 = 3_600;
 
-/// How long after an alert its phone is told that the patient is no longer coming: one shift.
+/// How long after an alert cupo still sends its phone a stand-down: one shift.
 pub const STAND_DOWN_WINDOW_SECONDS: u64 = 12 * 3_600;
 
-/// How long a crew's patient must be without a bed before the crew is told. The search usually
+/// How long a crew's patient must be without a bed before cupo texts the crew. The search usually
 /// finds another within a second, and one text is clearer than two.
 pub const NO_BED_TEXT_DELAY_SECONDS: u64 = 20;

@@ -58,8 +58,8 @@ pub fn is_for_crew(text: &v1::TransferText) -> bool {
     !matches!(text.kind(), Kind::OnCall | Kind::Regulator | Kind::StandDown)
 }
 
-/// Whether a ward has yet to acknowledge a patient of whom no on-call phone was told. An incident's
-/// text is recorded with only one of its patients.
+/// Whether a ward has yet to acknowledge a patient, and cupo has sent no on-call text. An
+/// incident's text is recorded with only one of its patients.
 pub fn lacks_on_call_text(referral: &v1::Referral) -> bool {
     let mut texts = referral.coordination.iter().flat_map(|it| &it.texts);
     awaited(referral).is_some()

@@ -35,14 +35,14 @@ pub struct OnCallPhone {
     pub label: Text<ON_CALL_LABEL_BYTES_MAX>,
     /// The number in E.164 form.
     pub number: Text<PHONE_BYTES_MAX>,
-    /// The only ward whose patients it is told of.
+    /// Limits its alerts to this ward.
     pub ward: Option<ServiceId>,
-    /// The only pathway whose patients it is told of.
+    /// Limits its alerts to this pathway.
     pub pathway: Option<Pathway>,
 }
 
 impl OnCallPhone {
-    /// Whether it is told of a patient for this ward and on this pathway.
+    /// Whether it receives the alerts for this ward and pathway.
     #[must_use]
     pub fn covers(&self, ward: ServiceId, pathway: Option<Pathway>) -> bool {
         self.ward.is_none_or(|own| own == ward)

@@ -6,7 +6,7 @@ use crate::state::ApplyContext;
 use crate::{Done, EventKind, Limit, Rejection, StaffEvent};
 use alloc::sync::Arc;
 
-/// Replaces a facility's on-call phones and ambulance entrance. A phone that it adds is told of the
+/// Replaces a facility's on-call phones and ambulance entrance. cupo texts a new phone about the
 /// patients who are still unacknowledged.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible, RequiredLevel)]
 pub struct PutOnCall {

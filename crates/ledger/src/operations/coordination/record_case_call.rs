@@ -18,7 +18,7 @@ pub struct RecordCaseCall {
     pub result: CallResult,
     /// The booking that a call to the destination or the crew was about.
     pub booking: Option<CommitmentId>,
-    /// The triage level that the ward was told; `None` for the current one.
+    /// The triage level that the caller gave the ward; `None` for the current one.
     pub urgency: Option<Triage>,
 }
 

@@ -1,4 +1,4 @@
-//! Records the changes to a transfer of which its crew and on-call staff must be told.
+//! Records the changes to a transfer that cupo must report to its crew and on-call staff.
 
 use crate::model::{Referral, Stage, TextKind};
 

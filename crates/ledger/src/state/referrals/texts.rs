@@ -197,7 +197,7 @@ impl Referral {
     }
 }
 
-/// Returns what the crew has yet to be told.
+/// Returns the text that is due for the crew.
 fn due_crew_text(
     referral: &Referral,
     crew: &Crew,
