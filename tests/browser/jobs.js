@@ -132,14 +132,19 @@ export const jobTasks = {
     const grid = { stepSeconds: 1800, lengthSeconds: 1800, columns: 4, rowSeconds: 86_400 };
     const shape = { ...grid, startTime: `${day}T08:00:00-06:00`, rows: 1, capacity: 1 };
     await demo.call("operator", `${facility}/services/piel/agendas`, { shape });
-    const rows = ["8:00,Ana", "8:10,Eva", "20:00,Luis"].map((row) => `${day},${row} Muestra`);
+    const visits = ["8:00,,Ana", "8:10,,Eva", "20:00,,Luis", "9:00,NC,Olga", "9:30,canceló,Raúl"];
+    const rows = visits.map((row) => `${day},${row} Muestra`);
 
     await clerk.open("/web/ward/import");
     assert.match(await clerk.download("Descargar la plantilla"), /CURP.*dermatología/is);
-    await preview(clerk, "Fecha,Hora,Paciente", ...rows);
-    await clerk.expectText(/2 citas nuevas.*Luis.*no tiene horario.*sobrecupo/, "import-visits");
-    await clerk.activate("Confirmar e importar");
-    await clerk.expectText("Se importaron 2 citas");
+    await preview(clerk, "Fecha,Hora,Estatus,Paciente", ...rows);
+    await clerk.expectText(/«NC».*Olga.*Luis.*no tiene horario.*sobrecupo/, "import-visits");
+    await clerk.page.getByLabel("No agendarlas").check();
+    await clerk.page.keyboard.press("Enter");
+    await clerk.expectText(/2\s+canceladas.*No falta ninguna respuesta/);
+    await clerk.activate("Agendar 2 citas");
+    await clerk.expectText("Se importaron 2 citas", "import-visits-result");
+    await clerk.activate("Más");
     assert.match(await clerk.download("Descargar el resultado"), /Ana Muestra.*cita nueva,\d/);
 
     await clerk.activate("Terminar");

@@ -10,6 +10,9 @@ pub const DEADLINE_MAX: Duration = Duration::from_secs(120);
 /// Maximum number of rows in one import of appointments. Ordinary rows then fill half a request.
 pub const IMPORTED_APPOINTMENTS_MAX: usize = 5_000;
 
+/// How far outside the hours an imported time may be. A time farther away is probably mistyped.
+pub const IMPORT_OFF_HOURS_MINUTES_MAX: u32 = 60;
+
 /// The timeout that clients give an import of appointments.
 pub const IMPORT_TIMEOUT: Duration = DEADLINE_MAX;
 

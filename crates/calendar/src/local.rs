@@ -67,7 +67,8 @@ impl LocalDate {
     }
 
     /// Returns the year, month and day of the month.
-    pub(crate) fn year_month_day(self) -> (i32, u32, u32) {
+    #[must_use]
+    pub fn year_month_day(self) -> (i32, u32, u32) {
         (self.0.year(), self.0.month(), self.0.day())
     }
 

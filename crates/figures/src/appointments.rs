@@ -68,11 +68,17 @@ impl Appointments {
                 booked: is_booked,
                 person,
                 transferred_from: None,
+                visit,
                 ..
             } => {
                 let patient = person.map(patient_key);
                 let slot = Slot { service: service.0, start: start.seconds(), patient };
-                if *is_booked {
+                if visit.0.as_ref().is_some_and(|flags| flags.import.is_some()) {
+                    // Nobody knows when the patient of an imported visit asked for it.
+                    if let Some(patient) = patient {
+                        self.leave(slot.service, patient);
+                    }
+                } else if *is_booked {
                     booked.push(self.book(commitment.0, slot, now));
                 } else {
                     self.holds.insert(commitment.0, slot);

@@ -3,6 +3,7 @@
 use crate::recorder::CHECKPOINT_REVISIONS;
 use crate::{Catalogue, Recorder, Scope, Share, Site, Totals, Wait, WaitSummary, day_file};
 use crate::{Measure, SampleHistory, SampleHospital};
+use ledger::model::VisitFlags;
 use ledger::model::*;
 use ledger::{Event, EventKind, ReferralEvent, ScheduleEvent};
 use std::sync::Arc;
@@ -428,6 +429,15 @@ fn slots_of_one_visit_count_once() {
         assert_eq!(period.wait(Wait::Appointment, None).count, visits, "{slots:?}");
         assert_eq!(period.no_shows(), Share { count: visits, total: visits }, "{slots:?}");
     }
+}
+
+#[test]
+fn imported_visit_has_no_wait() {
+    let mut journal = book(0, &[(1, 600)]);
+    if let (_, EventKind::Granted { visit, .. }) = &mut journal[0] {
+        *visit = VisitFlags { import: Some(1), ..VisitFlags::default() }.to_field();
+    }
+    assert_eq!(totals(&mut recorded(&journal), 0, 0).wait(Wait::Appointment, None).count, 0);
 }
 
 #[test]

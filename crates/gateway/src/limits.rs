@@ -155,9 +155,6 @@ pub(crate) const IMPORT_BATCH_ROWS: usize = 128;
 /// patients or slots outdates a plan.
 pub(crate) const IMPORT_ATTEMPTS_MAX: usize = 3;
 
-/// How far outside the hours an imported time may be. A time farther away is probably mistyped.
-pub(crate) const IMPORT_OFF_HOURS_SECONDS_MAX: u64 = 3_600;
-
 /// Maximum number of a facility's imports that are listed: a daily one for a usual horizon.
 pub(crate) const LISTED_IMPORTS_MAX: usize = 100;
 

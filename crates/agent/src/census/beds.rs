@@ -37,6 +37,7 @@ impl table::Column for Column {
     ];
     const RANKED: &'static [Self] = &[Self::Ward, Self::Counted];
     const REQUIRED: &'static [&'static [Self]] = &[&[Self::Ward], &[Self::Bed], &[Self::State]];
+    const READS_FIRST_SHEET: bool = true;
     const HEADING_STOP_WORDS: &'static [&'static str] = &["DE", "NO", "NUM", "NUMERO"];
 }
 

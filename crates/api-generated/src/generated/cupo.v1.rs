@@ -7991,6 +7991,8 @@ pub struct AppointmentRow {
     pub cancelled: bool,
     #[prost(enumeration = "VisitType", tag = "9")]
     pub visit_type: i32,
+    #[prost(message, optional, tag = "10")]
+    pub last_slot_time: ::core::option::Option<::prost_types::Timestamp>,
 }
 #[derive(Clone, PartialEq, ::prost::Message)]
 pub struct ImportAppointmentsResponse {
@@ -8009,6 +8011,8 @@ pub struct AppointmentRowResult {
     pub booking: ::prost::alloc::string::String,
     #[prost(string, repeated, tag = "3")]
     pub remarks: ::prost::alloc::vec::Vec<::prost::alloc::string::String>,
+    #[prost(uint32, tag = "4")]
+    pub practitioner: u32,
 }
 #[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
 pub struct GetAppointmentImportsRequest {

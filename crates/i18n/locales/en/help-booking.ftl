@@ -62,6 +62,7 @@ help-booking-import = Import the appointments that a facility has already given;
 help-booking-import-file = A CSV file or spreadsheet with a date, a time and a name in each row
 help-booking-import-dry-run = Show each row's verdict and book nothing
 help-booking-import-notify = Send confirmations and reminders to the patients
+help-booking-import-answer = Answer a question about the file; may be repeated. --dry-run shows the questions
 help-booking-imports = List the imports of appointments that can be undone
 help-booking-undo-import = Cancel an import's upcoming appointments
 help-booking-undo-import-number = The import's number

@@ -94,6 +94,12 @@ import-workbook-hidden-filtered = the workbook has hidden or filtered rows, whic
 
 import-line-detail = line { $line }: { $detail }
 import-columns-not-read = the columns { $columns } are not read; check their names
+import-workbook-styles-unknown = cupo sees struck-through rows only in .xlsx files; if this file has any, save it as .xlsx
+import-several-sheets = the sheets { $first } and { $second } both have the table, and cupo cannot tell which applies; put the rows in one sheet, or hide the others
+import-swapped-dates = the spreadsheet seems to have swapped day and month in the column { $column }: it stored { $stored }, which may have been typed as { $typed }; write all its dates as 2027-01-31
+import-too-many-lines = the file has more than { $max } rows or { $mib } MiB of cells; delete past months, or split it into several files
+import-row-struck = the row is struck through; delete it, or remove the strike if it still applies
+import-correct-file = Correct the file and run the command again.
 import-only-first-visible-sheet = only the first visible sheet with the table is read, { $chosen }; skipped sheets: { $others }
 # Ends a shortened list.
 import-omitted-more = and { $omitted } more
@@ -157,15 +163,10 @@ import-visit-verdict-conflict = conflict
 import-visit-verdict-rejected = rejected
 
 import-visit-too-many = a sheet can have at most { $max } appointments; split it by month or by service
-import-visit-afternoon-assumed = times from 1:00 to 5:59 were read as afternoon; add "a.m." if they are not
-import-visit-day-first-assumed = dates were read as day/month/year; if that is wrong, write them as 2027-01-31
-import-visit-month-first = some dates are valid only as month/day/year, and were read so; check the others
-import-visit-no-patient = The row has no patient.
 import-visit-marked-cancelled = The sheet marks it as cancelled.
 import-visit-other-facility = The CLUES is not this facility's current one.
 import-visit-two-times = The date has a time that differs from the time column. Keep only one.
 import-visit-unknown-service = The facility has no such service, or several. Use a name from the template.
-import-visit-unknown-practitioner = The facility has no such doctor, or several. Use a name from the template, or a staff number.
 import-visit-name-missing = The patient's name is missing.
 import-visit-invalid-curp = Correct the CURP or leave it empty: { $problem }
 import-visit-birth-date-dropped = The date of birth is invalid, and is left out.
@@ -173,6 +174,112 @@ import-visit-phone-dropped = The phone is left out, because it is not a valid nu
 import-visit-chart-number-dropped = The chart number is not valid, so it was left out.
 import-visit-nss-dropped = The NSS does not have eleven valid digits, so it was left out.
 import-visit-reason-dropped = The reason is left out: { $problem }.
+
+import-visit-patient = Patient
+import-visit-first-surname = First surname
+import-visit-second-surname = Second surname
+import-visit-chart-number = Chart number
+import-visit-nss = NSS
+import-visit-note = Note on the visit
+import-visit-status = Status
+import-visit-clues = CLUES
+import-visit-column-patients = This doctor's or day's patients
+import-visit-column-skip = Do not import
+import-visit-column-empty = Empty
+import-visit-sample = "{ $text }"
+import-visit-column-tab = tab
+import-visit-column-practitioner-name = practitioner's name
+import-visit-whole-file = The whole file
+import-visit-tab-rows =
+    { $count ->
+        [one] { $count } row
+       *[other] { $count } rows
+    }
+import-visit-tab-hidden =
+    { $count ->
+        [one] Hidden, with { $count } row
+       *[other] Hidden, with { $count } rows
+    }
+import-visit-tab-by-row = As each row or column says
+import-visit-any-practitioner = Any doctor
+import-visit-tab-skip = Not appointments
+import-visit-tab-skipped =
+    { $count ->
+        [one] the tab "{ $name }" ({ $count } row) is not imported, because it is hidden or has no appointments
+       *[other] the tab "{ $name }" ({ $count } rows) is not imported, because it is hidden or has no appointments
+    }
+import-visit-ask-tab = Whose appointments are in "{ $name }"?
+import-visit-ask-column = What does the column "{ $name }" hold?
+import-visit-ask-practitioner = Who is "{ $text }"?
+import-visit-unknown-practitioner = The facility has no doctor of that name, or several. If one is missing, add them to a schedule.
+import-visit-ask-empty-practitioner = Do rows without a doctor belong to the doctor above?
+import-visit-empty-practitioner-detail = The first is below "{ $above }".
+import-visit-same-as-above = Yes, the one above
+import-visit-ask-service = Which service is "{ $text }"?
+import-visit-service-detail = The facility has no service of that name, or several.
+import-visit-ask-practitioners-service = Which service are the visits of { $name } for?
+import-visit-ask-missing-service = Which service are the visits for that name none?
+import-visit-missing-service-detail = Several services work at that time.
+import-visit-ask-year = "{ $text }" has no year. Is it from the current book?
+import-visit-year-detail = The current book covers the past two months and the next ten.
+import-visit-year-current = Yes, it is current
+import-visit-year-past = No, it has passed
+import-visit-ask-order = Is "{ $text }" { $date }?
+import-visit-order-detail = These dates can be read in two ways.
+import-visit-yes-date = Yes, { $date }
+import-visit-no-date = No, { $date }
+import-visit-day-month = { $day } { $month }
+import-visit-ask-swap = The file says { $stored }. Did you mean { $typed }?
+import-visit-swap-detail = Excel seems to have swapped day and month.
+import-visit-ask-next-year = The file says { $date } { $year }. Is it in { $next }?
+import-visit-next-year-detail = Excel completes a date with the year in which it is typed.
+import-visit-yes-year = Yes, in { $year }
+import-visit-ask-empty-date = Are rows without a date on the day above?
+import-visit-empty-date-detail = Row { $line } would then be on { $date }.
+import-visit-date-is-missing = No, it is missing
+import-visit-ask-half = Is { $time } in the morning or in the afternoon?
+import-visit-ask-marked-half = The file says { $time } in the morning. Is that right?
+import-visit-shift-detail = { $name } works these hours: { $hours }.
+import-visit-clinic-shift-detail = The facility works these hours: { $hours }.
+import-visit-no-shift-detail = No schedule is published for that day.
+import-visit-morning = Morning
+import-visit-afternoon = Afternoon
+import-visit-afternoon-inferred =
+    { $count ->
+        [one] { $count } time without "p.m." was read as afternoon, by the clinic's hours
+       *[other] { $count } times without "p.m." were read as afternoon, by the clinic's hours
+    }
+import-visit-ask-remark = Should the rows that say "{ $text }" be booked?
+import-visit-ask-struck = Should the struck-through rows be booked?
+import-visit-ask-dead = Another row says that "{ $name }" has died. Should their visits be booked?
+import-visit-first-line = The first is row { $line }.
+import-visit-do-not-book = Do not book them
+import-visit-book = Book them
+import-visit-ask-patient = Is "{ $name }" a patient?
+import-visit-is-patient = Yes, book them
+import-visit-is-not-patient = Not a patient
+import-visit-needs-answer = This needs an answer: { $question }
+import-visit-too-complex = the file raises more than { $questions } questions, or has too many columns of patients (at most { $columns } in a table); split it by month, or use the template
+import-visit-heading = It is a title, a heading or a total.
+import-visit-in-skipped-tab = Its tab is not imported.
+import-visit-above-heading = It looks like a visit, but is above the headings. Move it below them.
+import-visit-no-name-column = No column holds the patient. Say which one does.
+import-visit-no-patient = The row has no patient. If that time must stay free, block it in the agenda.
+import-visit-shared-cell = The row has several patients, and a detail that could belong to any of them. Delete it, or put it in brackets after the name.
+import-visit-date-missing = The date is missing.
+import-visit-time-missing = The time is missing.
+import-visit-continues = It continues the visit of row { $line }.
+import-visit-marked-died = The sheet says that the patient has died. If they have a record, note it on their page.
+import-visit-note-dropped = The note is left out: { $problem }.
+import-visit-birth-date-day-first = The date of birth was read as day/month/year.
+import-visit-birth-date-swapped = The date of birth is left out, because Excel seems to have swapped day and month.
+import-visit-shortened = It takes one slot, because it does not start at a slot or too few follow it. Lengthen it in the agenda.
+import-visit-ends-before-start = The visit's last slot is before its start.
+import-visit-open-question = { $question } { $detail } Rows: { $rows }. Answer with one of these options:
+import-visit-inferred-question = { $question } cupo understood "{ $value }". To change that: --answer { $key }=VALUE
+import-visit-unknown-answer = the file does not raise the question { $key }; --dry-run shows those that it does
+import-visit-invalid-answer = the question { $key } takes only these answers: { $values }
+import-visit-answer-format = write QUESTION=ANSWER, as in dates=day-first
 
 import-visit-totals = New: { $booked }. Existing: { $existing }. Skipped: { $skipped }. Conflicts: { $conflicts }. Rejected: { $rejected }.
 import-visit-dry-run = Nothing was booked. To import, repeat the command without --dry-run.
@@ -210,5 +317,3 @@ import-visit-moved = It has since been moved in cupo, and stays so.
 import-visit-ended = It has since been cancelled or ended in cupo, and is not booked again.
 import-visit-similar-name = That time was given to a similar name. Check the booking and, if it is another person, add this appointment in the agenda.
 import-visit-still-booked = The sheet marks it as cancelled, but it is still booked. Cancel it in the agenda.
-import-visit-marked-moved = The sheet marks it as moved. Check that this is the new time.
-import-visit-one-word = The name has only one word. Check that it is a patient.

@@ -77,29 +77,84 @@ web-import-below-reserved =
        *[other] the { $reserved } reserved packs
     }, so at least one patient will lose their reservation. Check the count.
 web-import-appointments = Appointments
-web-import-appointments-hint = Use one row for each appointment, with its date, time and name. Add the service, doctor, CURP and phone if you have them. You can also upload your own sheet. Publish the hours first. Uploading it again duplicates nothing.
+web-import-appointments-hint = Upload your book as you keep it: as one list, with a tab for each doctor, or with a column for each. cupo asks about what it does not understand. Publish the hours first. Uploading it again duplicates no visit.
+web-import-notify = Notify the patients by SMS
+web-import-rows = Rows of the file
+web-import-unresolved =
+    { $count ->
+        [one] { $count } row is not booked. Answer here, or correct it and upload the file again: the others are not duplicated.
+       *[other] { $count } rows are not booked. Answer here, or correct them and upload the file again: the others are not duplicated.
+    }
+web-import-book =
+    { $count ->
+        [one] Book { $count } visit
+       *[other] Book { $count } visits
+    }
+web-import-nothing-booked = Nothing is booked yet
+web-import-other-file = Choose another file
+web-import-outdated = Nothing was booked, because the visits have changed since you reviewed them. Check them, and then book them.
+web-import-understood = How cupo read the file
+web-import-tabs =
+    { $count ->
+        [one] { $count } tab
+       *[other] { $count } tabs
+    }
+web-import-columns =
+    { $count ->
+        [one] { $count } column
+       *[other] { $count } columns
+    }
+web-import-tab-owner = Is the book of
+web-import-column-role = Is stored as
+web-import-choose = Choose one
+web-import-apply-answers = Apply changes
+web-import-all-answered = No answer is missing
+web-import-open-questions =
+    { $count ->
+        [one] { $count } of { $total } answers is missing
+       *[other] { $count } of { $total } answers are missing
+    }
+web-import-answers-hint = They apply to the whole file. Unanswered rows are not booked.
+web-import-affected =
+    { $count ->
+        [one] { $count } row.
+       *[other] { $count } rows.
+    }
+web-import-inferred = cupo inferred this from the rest of the file and the hours.
+web-import-total-all = in the file
+web-import-total-to-book = to book
+web-import-total-booked = booked
+web-import-total-repeated = repeated
+web-import-total-cancelled = cancelled
+web-import-total-open = need an answer
+web-import-total-invalid = to correct
+web-import-total-past = past
+web-import-total-other = not visits
+web-import-line = Row
+web-import-day = Day
+web-import-outcome = Result
+web-import-range = Rows { $first } to { $last } of { $total }
+web-import-previous = Show the previous ones
+web-import-next = Show the next ones
+web-import-booked-row = Booked
+web-import-to-book = To book
+web-import-existing = Already exists
+web-import-repeated = Repeated
+web-import-cancelled = Cancelled
+web-import-past = Past
+web-import-invalid = To correct
+web-import-other = Not a visit
+web-import-missing-answer = Needs answer { $number }
+web-import-missing-tab = Needs the tab's doctor
+web-import-missing-column = Needs the column's meaning
 web-import-result-title = Result of the import
-web-import-row-totals =
-    { $rows ->
-        [one] { $rows } row
-       *[other] { $rows } rows
-    }: { $booked } new, { $existing } existing, { $skipped } skipped and { $unresolved } to correct.
 web-import-booked =
     Imported { $count ->
         [one] { $count } appointment
        *[other] { $count } appointments
     }.
-web-import-unresolved =
-    { $count ->
-        [one] { $count } row is left unbooked. Correct it
-       *[other] { $count } rows are left unbooked. Correct them
-    } and upload the whole sheet again: the others are not duplicated.
-web-import-notify = Send these patients a confirmation and reminders by SMS
 web-import-finish = Finish
-web-import-rows = The sheet's rows
-web-import-row = Row { $line }
 web-import-folio = Booking { $folio }
-web-import-first-rows = Only { $max } rows are shown. Download the verdicts to see them all.
 web-import-verdicts-download = Download the verdicts
 web-import-verdicts-file = appointment-verdicts.csv
 web-import-earlier = Earlier imports

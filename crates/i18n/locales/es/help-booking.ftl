@@ -62,6 +62,7 @@ help-booking-import = Importa las citas que una unidad ya dio; se puede repetir 
 help-booking-import-file = Un CSV o una hoja de cálculo con fecha, hora y nombre
 help-booking-import-dry-run = Muestra el resultado de cada fila sin agendar nada
 help-booking-import-notify = Envía confirmaciones y recordatorios a los pacientes
+help-booking-import-answer = Responde una pregunta sobre el archivo; se puede repetir. Con --dry-run verás las preguntas
 help-booking-imports = Lista las importaciones de citas que se pueden deshacer
 help-booking-undo-import = Cancela las citas pendientes de una importación
 help-booking-undo-import-number = El número de la importación

@@ -86,6 +86,12 @@ import-workbook-hidden-filtered = el libro tiene filas ocultas o filtradas, que 
 
 import-line-detail = línea { $line }: { $detail }
 import-columns-not-read = no se leen las columnas { $columns }; revisa sus nombres
+import-workbook-styles-unknown = cupo solo distingue las filas tachadas en archivos .xlsx; si este tiene alguna, guárdalo como .xlsx
+import-several-sheets = las hojas { $first } y { $second } tienen la tabla, y cupo no sabe cuál vale; junta las filas en una hoja, u oculta las demás
+import-swapped-dates = parece que la hoja de cálculo invirtió el día y el mes en la columna { $column }: guardó { $stored }, y quizá se escribió { $typed }; escribe todas sus fechas como 2027-01-31
+import-too-many-lines = el archivo tiene más de { $max } filas o { $mib } MiB de celdas; borra los meses pasados o repártelo en varios archivos
+import-row-struck = la fila está tachada; bórrala, o quita el tachado si sigue vigente
+import-correct-file = Corrige el archivo y repite el comando.
 import-only-first-visible-sheet = solo se lee la primera hoja visible con la tabla, { $chosen }; hojas omitidas: { $others }
 import-omitted-more = y { $omitted } más
 import-shown-more = { $shown } y { $more } más
@@ -148,15 +154,10 @@ import-visit-verdict-conflict = en conflicto
 import-visit-verdict-rejected = rechazada
 
 import-visit-too-many = una hoja admite hasta { $max } citas; repártelas por mes o por servicio
-import-visit-afternoon-assumed = las horas de 1:00 a 5:59 se leyeron como de la tarde; si son de madrugada, agrega «a. m.»
-import-visit-day-first-assumed = las fechas se leyeron como día/mes/año; si no es así, escríbelas como 2027-01-31
-import-visit-month-first = algunas fechas solo son válidas como mes/día/año y así se leyeron; revisa las demás
-import-visit-no-patient = La fila no tiene paciente.
 import-visit-marked-cancelled = La hoja la marca como cancelada.
 import-visit-other-facility = La CLUES no es la vigente de esta unidad.
 import-visit-two-times = La fecha trae una hora distinta de la de su columna. Deja solo una.
 import-visit-unknown-service = El servicio no existe en la unidad, o hay varios con ese nombre. Usa uno de la plantilla.
-import-visit-unknown-practitioner = El médico no está registrado, o hay varios con ese nombre. Usa un nombre de la plantilla o su número.
 import-visit-name-missing = Falta el nombre del paciente.
 import-visit-invalid-curp = Corrige la CURP o déjala vacía: { $problem }
 import-visit-birth-date-dropped = La fecha de nacimiento no es válida y no se guarda.
@@ -164,6 +165,112 @@ import-visit-phone-dropped = El teléfono no se guarda porque no es un número v
 import-visit-chart-number-dropped = El número de expediente no es válido, así que no se usó.
 import-visit-nss-dropped = El NSS no tiene once dígitos válidos, así que no se usó.
 import-visit-reason-dropped = El motivo no se guarda: { $problem }.
+
+import-visit-patient = Paciente
+import-visit-first-surname = Primer apellido
+import-visit-second-surname = Segundo apellido
+import-visit-chart-number = Expediente
+import-visit-nss = NSS
+import-visit-note = Nota de la cita
+import-visit-status = Estatus
+import-visit-clues = CLUES
+import-visit-column-patients = Pacientes de este médico o día
+import-visit-column-skip = No importar
+import-visit-column-empty = Vacía
+import-visit-sample = «{ $text }»
+import-visit-column-tab = hoja
+import-visit-column-practitioner-name = nombre del profesional
+import-visit-whole-file = Todo el archivo
+import-visit-tab-rows =
+    { $count ->
+        [one] { $count } fila
+       *[other] { $count } filas
+    }
+import-visit-tab-hidden =
+    { $count ->
+        [one] Oculta, con { $count } fila
+       *[other] Oculta, con { $count } filas
+    }
+import-visit-tab-by-row = Según cada fila o columna
+import-visit-any-practitioner = Cualquier médico
+import-visit-tab-skip = No son citas
+import-visit-tab-skipped =
+    { $count ->
+        [one] no se importa la hoja «{ $name }» ({ $count } fila), porque está oculta o no tiene citas
+       *[other] no se importa la hoja «{ $name }» ({ $count } filas), porque está oculta o no tiene citas
+    }
+import-visit-ask-tab = ¿De quién es la agenda «{ $name }»?
+import-visit-ask-column = ¿Qué tiene la columna «{ $name }»?
+import-visit-ask-practitioner = ¿Quién es «{ $text }»?
+import-visit-unknown-practitioner = Ningún médico de la unidad se llama así, o hay varios. Si falta, regístralo en su horario.
+import-visit-ask-empty-practitioner = ¿Las filas sin médico son del médico de arriba?
+import-visit-empty-practitioner-detail = La primera está debajo de «{ $above }».
+import-visit-same-as-above = Sí, el de arriba
+import-visit-ask-service = ¿Qué servicio es «{ $text }»?
+import-visit-service-detail = Ningún servicio de la unidad se llama así, o hay varios.
+import-visit-ask-practitioners-service = ¿De qué servicio son las citas de { $name }?
+import-visit-ask-missing-service = ¿De qué servicio son las citas que no lo dicen?
+import-visit-missing-service-detail = Varios servicios atienden a esa hora.
+import-visit-ask-year = «{ $text }» no tiene año. ¿Es de la agenda actual?
+import-visit-year-detail = La agenda actual abarca los dos meses pasados y los diez siguientes.
+import-visit-year-current = Sí, es la actual
+import-visit-year-past = No, ya pasó
+import-visit-ask-order = ¿«{ $text }» es { $date }?
+import-visit-order-detail = Esas fechas se pueden leer de dos maneras.
+import-visit-yes-date = Sí, { $date }
+import-visit-no-date = No, { $date }
+import-visit-day-month = { $day } de { $month }
+import-visit-ask-swap = El archivo dice { $stored }. ¿Querías decir { $typed }?
+import-visit-swap-detail = Parece que Excel invirtió el día y el mes.
+import-visit-ask-next-year = El archivo dice { $date } de { $year }. ¿Es de { $next }?
+import-visit-next-year-detail = Excel completa las fechas con el año en que se escriben.
+import-visit-yes-year = Sí, de { $year }
+import-visit-ask-empty-date = ¿Las filas sin fecha son del día de arriba?
+import-visit-empty-date-detail = Así, la fila { $line } sería del { $date }.
+import-visit-date-is-missing = No, les falta
+import-visit-ask-half = ¿{ $time } es de la mañana o de la tarde?
+import-visit-ask-marked-half = El archivo dice { $time } de la mañana. ¿Lo es?
+import-visit-shift-detail = { $name } atiende en este horario: { $hours }.
+import-visit-clinic-shift-detail = La unidad atiende en este horario: { $hours }.
+import-visit-no-shift-detail = No hay un horario publicado para ese día.
+import-visit-morning = De la mañana
+import-visit-afternoon = De la tarde
+import-visit-afternoon-inferred =
+    { $count ->
+        [one] { $count } hora sin «p. m.» se leyó como de la tarde, por el horario de consulta
+       *[other] { $count } horas sin «p. m.» se leyeron como de la tarde, por el horario de consulta
+    }
+import-visit-ask-remark = ¿Se agendan las filas que dicen «{ $text }»?
+import-visit-ask-struck = ¿Se agendan las filas tachadas?
+import-visit-ask-dead = Otra fila dice que «{ $name }» falleció. ¿Se agendan sus citas?
+import-visit-first-line = La primera es la fila { $line }.
+import-visit-do-not-book = No agendarlas
+import-visit-book = Agendarlas
+import-visit-ask-patient = ¿«{ $name }» es un paciente?
+import-visit-is-patient = Sí, agendarlo
+import-visit-is-not-patient = No es un paciente
+import-visit-needs-answer = Falta responder: { $question }
+import-visit-too-complex = el archivo plantea más de { $questions } preguntas, o tiene demasiadas columnas de pacientes (hasta { $columns } por tabla); repártelo por mes, o usa la plantilla
+import-visit-heading = Es un título, un encabezado o un total.
+import-visit-in-skipped-tab = Su hoja no se importa.
+import-visit-above-heading = Parece una cita, pero está arriba de los encabezados. Pásala debajo de ellos.
+import-visit-no-name-column = Ninguna columna tiene al paciente. Indica cuál es.
+import-visit-no-patient = La fila no tiene paciente. Si ese horario no se debe dar, bloquéalo en la agenda.
+import-visit-shared-cell = La fila tiene varios pacientes y un dato que podría ser de cualquiera. Bórralo, o escríbelo entre paréntesis junto al nombre.
+import-visit-date-missing = Falta la fecha.
+import-visit-time-missing = Falta la hora.
+import-visit-continues = Continúa la cita de la fila { $line }.
+import-visit-marked-died = La hoja dice que el paciente falleció. Si tiene registro, anótalo en su página.
+import-visit-note-dropped = La nota no se guarda: { $problem }.
+import-visit-birth-date-day-first = La fecha de nacimiento se leyó como día/mes/año.
+import-visit-birth-date-swapped = La fecha de nacimiento no se guarda, porque parece que Excel invirtió el día y el mes.
+import-visit-shortened = Ocupa un solo horario, porque no empieza en uno o no hay suficientes seguidos. Alárgala en la agenda.
+import-visit-ends-before-start = El último horario de la cita es anterior a su inicio.
+import-visit-open-question = { $question } { $detail } Filas: { $rows }. Responde con una de estas opciones:
+import-visit-inferred-question = { $question } cupo entendió «{ $value }». Para cambiarlo: --answer { $key }=VALOR
+import-visit-unknown-answer = el archivo no plantea la pregunta { $key }; con --dry-run verás las que plantea
+import-visit-invalid-answer = la pregunta { $key } solo admite estas respuestas: { $values }
+import-visit-answer-format = escribe PREGUNTA=RESPUESTA, como dates=day-first
 
 import-visit-totals = Nuevas: { $booked }. Ya existían: { $existing }. Omitidas: { $skipped }. En conflicto: { $conflicts }. Rechazadas: { $rejected }.
 import-visit-dry-run = No se agendó nada. Para importar, repite el comando sin --dry-run.
@@ -201,5 +308,3 @@ import-visit-moved = Después se movió en cupo, y así se queda.
 import-visit-ended = Después se canceló o terminó en cupo, y no se agenda otra vez.
 import-visit-similar-name = Esa hora se dio a un nombre parecido. Revisa el folio y, si es otra persona, agrega esta cita en la agenda.
 import-visit-still-booked = La hoja la marca como cancelada, pero sigue agendada. Cancélala en la agenda.
-import-visit-marked-moved = La hoja la marca como reprogramada. Revisa que esta sea la fecha nueva.
-import-visit-one-word = El nombre tiene una sola palabra. Revisa que sea un paciente.

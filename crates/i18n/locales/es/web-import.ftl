@@ -80,38 +80,84 @@ web-import-below-reserved =
        *[other] los { $reserved } envases apartados
     }, así que al menos un paciente perderá su apartado. Revisa el conteo.
 web-import-appointments = Citas
-web-import-appointments-hint = Usa una fila por cita, con fecha, hora y nombre. Agrega el servicio, el médico, la CURP y el teléfono si los tienes. También puedes subir tu propia hoja. Antes publica los horarios. Subirla otra vez no duplica las citas.
+web-import-appointments-hint = Sube tu agenda tal como la llevas: en una lista, con una hoja por médico o con una columna por médico. cupo pregunta lo que no entienda. Antes publica los horarios. Subirla otra vez no duplica las citas.
+web-import-notify = Avisar a los pacientes por SMS
+web-import-rows = Filas del archivo
+web-import-unresolved =
+    { $count ->
+        [one] { $count } fila queda sin agendar. Responde aquí, o corrígela y sube otra vez el archivo: las demás no se duplican.
+       *[other] { $count } filas quedan sin agendar. Responde aquí, o corrígelas y sube otra vez el archivo: las demás no se duplican.
+    }
+web-import-book =
+    { $count ->
+        [one] Agendar { $count } cita
+       *[other] Agendar { $count } citas
+    }
+web-import-nothing-booked = Aún no se agenda nada
+web-import-other-file = Elegir otro archivo
+web-import-outdated = Aún no se agenda nada, porque las citas cambiaron desde que las revisaste. Mira cómo quedaron y agéndalas.
+web-import-understood = Así entendimos el archivo
+web-import-tabs =
+    { $count ->
+        [one] { $count } hoja
+       *[other] { $count } hojas
+    }
+web-import-columns =
+    { $count ->
+        [one] { $count } columna
+       *[other] { $count } columnas
+    }
+web-import-tab-owner = Es la agenda de
+web-import-column-role = Se guarda como
+web-import-choose = Elige una opción
+web-import-apply-answers = Aplicar cambios
+web-import-all-answered = No falta ninguna respuesta
+web-import-open-questions =
+    { $count ->
+        [one] Falta { $count } respuesta de { $total }
+       *[other] Faltan { $count } de { $total } respuestas
+    }
+web-import-answers-hint = Valen para todo el archivo. Lo que no respondas queda pendiente.
+web-import-affected =
+    { $count ->
+        [one] { $count } fila.
+       *[other] { $count } filas.
+    }
+web-import-inferred = cupo lo dedujo del resto del archivo y del horario.
+web-import-total-all = en el archivo
+web-import-total-to-book = por agendar
+web-import-total-booked = agendadas
+web-import-total-repeated = repetidas
+web-import-total-cancelled = canceladas
+web-import-total-open = necesitan respuesta
+web-import-total-invalid = por corregir
+web-import-total-past = ya pasaron
+web-import-total-other = no son citas
+web-import-line = Fila
+web-import-day = Día
+web-import-outcome = Resultado
+web-import-range = Filas { $first } a { $last } de { $total }
+web-import-previous = Ver las anteriores
+web-import-next = Ver las siguientes
+web-import-booked-row = Agendada
+web-import-to-book = Por agendar
+web-import-existing = Ya existía
+web-import-repeated = Repetida
+web-import-cancelled = Cancelada
+web-import-past = Ya pasó
+web-import-invalid = Por corregir
+web-import-other = No es una cita
+web-import-missing-answer = Falta la respuesta { $number }
+web-import-missing-tab = Falta el médico de la hoja
+web-import-missing-column = Falta indicar la columna
 web-import-result-title = Resultado de la importación
-web-import-row-totals =
-    { $rows ->
-        [one] { $rows } fila
-       *[other] { $rows } filas
-    }: { $booked ->
-        [one] { $booked } cita nueva
-       *[other] { $booked } citas nuevas
-    }, { $existing ->
-        [one] { $existing } ya existía
-       *[other] { $existing } ya existían
-    }, { $skipped ->
-        [one] { $skipped } omitida
-       *[other] { $skipped } omitidas
-    } y { $unresolved } por corregir.
 web-import-booked =
     { $count ->
         [one] Se importó { $count } cita
        *[other] Se importaron { $count } citas
     }.
-web-import-unresolved =
-    { $count ->
-        [one] { $count } fila queda sin agendar. Corrígela
-       *[other] { $count } filas quedan sin agendar. Corrígelas
-    } y sube otra vez la hoja completa: las demás no se duplican.
-web-import-notify = Enviar confirmación y recordatorios por SMS a estos pacientes
 web-import-finish = Terminar
-web-import-rows = Filas de la hoja
-web-import-row = Fila { $line }
 web-import-folio = Folio { $folio }
-web-import-first-rows = Solo se muestran { $max } filas. Descarga el resultado para ver todas.
 web-import-verdicts-download = Descargar el resultado
 web-import-verdicts-file = resultado-citas.csv
 web-import-earlier = Importaciones anteriores

@@ -1,25 +1,31 @@
 //! The services and practitioners that a sheet can name, and the template that lists them.
 
-use super::columns::{Column, Row};
+use super::hours::Hours;
+use super::questions::{Choice, verbatim};
 use crate::normalize::normalize;
 use crate::table::workbook::{SheetColumn, cell_text, write_rows};
 use crate::values;
+use api::Order as _;
 use api::names::last_segment;
 use api::v1::service_kind::Kind;
-use api::v1::{DisplayName, Facility, ServiceStatus};
+use api::v1::{DisplayName, Facility, Schedule, ServiceStatus};
 use api_columns::tables::labels;
 use calendar::Zone;
 use i18n::{Language, Texts, t};
 use std::io;
 
-/// Words that are ignored when names of services or practitioners are compared.
-const IGNORED_WORDS: [&str; 10] =
-    ["DR", "DRA", "DOCTOR", "DOCTORA", "LIC", "ENF", "DE", "DEL", "LA", "Y"];
+/// The titles that precede a practitioner's name.
+pub(super) const TITLES: [&str; 8] =
+    ["DR", "DRA", "DOCTOR", "DOCTORA", "LIC", "ENF", "PSIC", "MPSS"];
+
+/// Other words that are ignored when names of services or practitioners are compared.
+const IGNORED_WORDS: [&str; 4] = ["DE", "DEL", "LA", "Y"];
 
 /// The facility whose appointments a sheet lists.
 #[derive(Clone, Debug)]
 pub struct Clinic {
     pub(super) zone: Zone,
+    pub(super) hours: Hours,
     clues: String,
     services: Vec<Service>,
     practitioners: Vec<Practitioner>,
@@ -45,23 +51,29 @@ impl Clinic {
     pub fn new(
         facility: &Facility,
         names: impl IntoIterator<Item = (String, DisplayName)>,
+        mut schedules: Vec<Schedule>,
     ) -> Option<Self> {
         let open = facility.services.iter().filter(|it| it.status() == ServiceStatus::Open);
-        let services = open.filter_map(|service| {
+        let services = Vec::from_iter(open.filter_map(|service| {
             let Kind::Outpatient(specialty) = service.kind?.kind? else { return None };
             let code_words = words(last_segment(&service.name));
             Some(Service { name: service.name.clone(), code_words, specialty })
-        });
-        let practitioners = names.into_iter().filter_map(|(resource, shown)| {
-            let number = last_segment(&resource).parse().ok()?;
-            Some(Practitioner { number, words: words(&shown.text), name: shown.text })
-        });
+        }));
+        schedules.retain(|schedule| services.iter().any(|it| it.name == schedule.service));
+
+        let mut practitioners =
+            Vec::from_iter(names.into_iter().filter_map(|(resource, shown)| {
+                let number = last_segment(&resource).parse().ok()?;
+                Some(Practitioner { number, words: words(&shown.text), name: shown.text })
+            }));
+        practitioners.order_by_key(|it| it.number);
 
         Some(Self {
             zone: Zone::parse(&facility.time_zone).ok()?,
+            hours: Hours::new(schedules),
             clues: last_segment(&facility.name).to_owned(),
-            services: services.collect(),
-            practitioners: practitioners.collect(),
+            services,
+            practitioners,
         })
     }
 
@@ -111,15 +123,9 @@ impl Clinic {
         !clues.is_empty() && !clues.eq_ignore_ascii_case(&self.clues)
     }
 
-    /// Returns the resource name of a row's service; empty if the row names none.
-    pub(super) fn service(&self, row: &Row<'_>) -> Result<String, Texts<String>> {
-        let text = row.get(Column::Service);
-        if text.is_empty() {
-            return Ok(String::new());
-        }
-
-        let found = self.find_service(text).map(|service| service.name.clone());
-        found.ok_or_else(|| t!("import-visit-unknown-service").into())
+    /// Returns the resource name of the one service that a text names.
+    pub(super) fn service(&self, text: &str) -> Option<&str> {
+        self.find_service(text).map(|service| service.name.as_str())
     }
 
     fn find_service(&self, text: &str) -> Option<&Service> {
@@ -132,21 +138,46 @@ impl Clinic {
         })
     }
 
-    /// Returns the staff number of a row's practitioner; 0 if the row names none.
-    pub(super) fn practitioner(&self, row: &Row<'_>) -> Result<u32, Texts<String>> {
-        let text = row.get(Column::Practitioner);
-        if let Ok(number) = text.parse() {
-            return Ok(number);
-        }
-        let typed = words(text);
-        if typed.is_empty() {
-            return Ok(0);
-        }
+    /// Returns a choice for each service that `is_offered`, whose value is its code.
+    pub(super) fn service_choices(&self, is_offered: impl Fn(&str) -> bool) -> Vec<Choice> {
+        let offered = self.services.iter().filter(|it| is_offered(&it.name));
+        let choice = |it: &Service| {
+            Choice::new(last_segment(&it.name), Texts::from_fn(|language| self.label(it, language)))
+        };
+        offered.map(choice).collect()
+    }
 
-        let all = || self.practitioners.iter();
+    /// Returns the resource name of the service with this code.
+    pub(super) fn service_name(&self, code: &str) -> String {
+        format!("{}/services/{code}", api::names::Name::Facility(&self.clues))
+    }
+
+    /// Returns the staff number of the one practitioner whose name has all the words of a text.
+    pub(super) fn practitioner(&self, text: &str) -> Option<u32> {
+        let typed = words(text);
+        let all = || self.practitioners.iter().filter(|_| !typed.is_empty());
         let found = only(all().filter(|it| it.words == typed))
             .or_else(|| only(all().filter(|it| typed.iter().all(|word| it.has_word(word)))));
-        found.map(|it| it.number).ok_or_else(|| t!("import-visit-unknown-practitioner").into())
+        found.map(|it| it.number)
+    }
+
+    /// Whether a normalised word is part of a practitioner's name.
+    pub(super) fn is_practitioners_word(&self, word: &str) -> bool {
+        self.practitioners.iter().any(|it| it.words.iter().any(|own| own == word))
+    }
+
+    pub(super) fn practitioner_name(&self, number: u32) -> Option<&str> {
+        self.practitioners.iter().find(|it| it.number == number).map(|it| it.name.as_str())
+    }
+
+    /// Whether a visit could go to the wrong practitioner.
+    pub(super) fn has_several_practitioners(&self) -> bool {
+        self.practitioners.len() > 1
+    }
+
+    /// Returns a choice for each practitioner, whose value is their staff number.
+    pub(super) fn practitioner_choices(&self) -> impl Iterator<Item = Choice> {
+        self.practitioners.iter().map(|it| Choice::new(it.number, verbatim(&it.name)))
     }
 }
 
@@ -157,14 +188,14 @@ impl Practitioner {
     }
 }
 
-fn words(text: &str) -> Vec<String> {
-    let text = normalize(text);
-    let significant = text.split_whitespace().filter(|word| !IGNORED_WORDS.contains(word));
-    significant.map(str::to_owned).collect()
+/// Returns the words that identify a service or practitioner.
+pub(super) fn words(text: &str) -> Vec<String> {
+    let is_significant = |word: &&str| !TITLES.contains(word) && !IGNORED_WORDS.contains(word);
+    normalize(text).split_whitespace().filter(is_significant).map(str::to_owned).collect()
 }
 
 /// Returns the item of an iterator that has exactly one.
-fn only<T>(mut items: impl Iterator<Item = T>) -> Option<T> {
+pub(super) fn only<T>(mut items: impl Iterator<Item = T>) -> Option<T> {
     let first = items.next()?;
     items.next().is_none().then_some(first)
 }

@@ -1,215 +1,253 @@
-//! Reads a sheet of a clinic's existing appointments.
+//! Reads a clinic's appointment book, as its clerks keep it.
 //!
-//! Invariant: every row gets a verdict. An unreadable row does not stop the others.
+//! The reader finds each tab's tables (`layout`), makes an entry of each patient (`entries`), and
+//! then decides the entries' days (`dates`), practitioners (`owners`), times (`times`) and
+//! `status`. Each step sees the whole file and the clinic's `hours`.
+//!
+//! Invariants: every line of every tab gets an [`Outcome`]. What the evidence leaves ambiguous is a
+//! [`Question`], and its rows are not booked until it has an answer.
 
+mod caption;
 mod clinic;
 mod columns;
+mod dates;
+mod entries;
+mod hours;
+mod layout;
+mod limits;
+mod marks;
+mod owners;
 mod patient;
-mod start;
+mod questions;
+mod review;
+mod status;
 #[cfg(test)]
 mod tests;
+mod times;
+mod visits;
 
 pub use clinic::Clinic;
+pub use questions::{Answers, Choice, Question, Topic};
+pub use review::{Outcome, ReviewedRow};
+pub use visits::split_visit_type;
 
-use crate::normalize::normalize;
-use crate::shifts::parse_bool;
-use crate::table::{self, LineErrors, TableError, Warnings};
-use crate::values::date::DateOrder;
-use api::convert::details::validate_summary;
+use crate::table::cell::excerpt;
+use crate::table::grid::{Tab, load_tabs};
+use crate::table::workbook::spellings;
+use crate::table::{self, LineErrors, TableError, TableLine, Warnings};
+use api::Order as _;
 use api::limits::IMPORTED_APPOINTMENTS_MAX;
-use api::v1::{AppointmentRow, AppointmentRowResult, CaseSummary, RowVerdict, VisitType};
-use api_columns::tables::imports::RowReport;
-use columns::{Column, Row};
+use api::v1::{AppointmentRow, AppointmentRowResult};
+use caption::Caption;
+use columns::Column;
+use entries::{Entry, Walk, own_texts};
 use i18n::{Language, Texts, t};
+use layout::{Layout, Table, find_tables};
 use ledger::model::Moment;
+use limits::{PATIENT_COLUMNS_MAX, too_complex};
+use owners::{TabFacts, TabOwner};
+use patient::BirthDates;
+use questions::Questions;
+use review::Line;
+use std::collections::BTreeMap;
+use visits::Visits;
 
-/// The starts of the words that mark an appointment as cancelled.
-const CANCELLED_PREFIXES: [&str; 2] = ["CANCEL", "ANULAD"];
-
-/// The same for a moved one. Such a row may have the old time or the new one.
-const MOVED_PREFIXES: [&str; 4] = ["REPROGRAM", "REAGEND", "DIFERID", "RESCHEDUL"];
-
-/// The rows of a sheet. It has no `Debug`, so that it cannot be logged.
+/// The rows of a file, and the questions about them. It has no `Debug`, so that it cannot be
+/// logged.
 pub struct AppointmentSheet {
-    rows: Vec<SheetRow>,
+    tabs: Vec<String>,
+    lines: Vec<Line>,
+    /// The questions, including those that the file or an answer has settled.
+    pub questions: Vec<Question>,
 }
 
-struct SheetRow {
-    line: u64,
-    name: String,
-    /// The appointment, or the verdict on a row that is not sent to the cluster.
-    appointment: Result<AppointmentRow, RowVerdict>,
-    remarks: Vec<Texts<String>>,
+/// A tab whose tables have been found.
+struct ReadTab<'a> {
+    lines: &'a [TableLine<'a>],
+    /// The name and the titles.
+    captions: Vec<Caption>,
+    /// Empty if the tab is left out.
+    tables: Vec<(Table<'a>, Layout)>,
 }
 
 impl AppointmentSheet {
-    /// Reads a table.
+    /// Reads a file. An answer that fits none of its questions is ignored.
     ///
     /// # Errors
-    /// Fails if the file is not a table of appointments, or has no rows or too many.
+    /// Fails if the file has no table of appointments, or exceeds a limit.
     pub fn read(
         bytes: &[u8],
         clinic: &Clinic,
+        answers: &Answers,
         now: Moment,
         warnings: &mut Warnings,
     ) -> Result<Self, TableError> {
-        let order = survey(bytes)?;
-        let today = clinic.zone.to_local(now).date.day_number().into();
-        let mut reader = RowReader { clinic, order, today, warnings };
+        let has_table = |tab: &Tab| !find_tables(&tab.lines()).is_empty();
+        let tabs = load_tabs(bytes, has_table, warnings)?;
+        let has_rows = |tab: &Tab| find_tables(&tab.lines()).iter().any(|it| !it.lines.is_empty());
+        if !tabs.iter().any(has_rows) {
+            // The general reader explains which column is missing, if one is.
+            return Err(table::read::<Column>(bytes, |_, _| ()).err().unwrap_or(TableError::Empty));
+        }
 
-        let mut rows = Vec::new();
-        let of_table = table::read(bytes, |line, row| {
-            rows.push(match row {
-                Ok(row) => reader.read(line.number, &row),
-                Err(error) => SheetRow {
-                    line: line.number,
-                    name: String::new(),
-                    appointment: Err(RowVerdict::Rejected),
-                    remarks: vec![error.texts()],
-                },
-            });
-        })?;
-        warnings.prepend(of_table);
+        let all_lines = Vec::from_iter(tabs.iter().map(Tab::lines));
+        let mut reader = Reader::new(clinic, answers, warnings);
+        let mut read = Vec::new();
+        for (tab, lines) in tabs.iter().zip(&all_lines) {
+            read.push(reader.read_tab(tab, lines)?);
+        }
 
-        if rows.is_empty() { Err(TableError::Empty) } else { Ok(Self { rows }) }
+        let mut lines = reader.read_rows(&read, now);
+        lines.order_by_key(|line| (line.tab, line.number, line.block));
+        if reader.questions.has_overflowed {
+            return Err(line_error(1, too_complex()));
+        }
+        let mut sent = lines.iter().filter(|line| line.appointment.is_some());
+        if let Some(line) = sent.nth(IMPORTED_APPOINTMENTS_MAX) {
+            let problem = t!("import-visit-too-many", max = IMPORTED_APPOINTMENTS_MAX);
+            return Err(line_error(line.number, problem));
+        }
+
+        let tabs = tabs.iter().map(|tab| excerpt(&tab.name)).collect();
+        Ok(Self { tabs, lines, questions: reader.questions.all })
     }
 
     /// Returns the rows to send to the cluster.
     #[must_use]
     pub fn appointments(&self) -> Vec<AppointmentRow> {
-        self.rows.iter().filter_map(|row| row.appointment.clone().ok()).collect()
+        self.lines.iter().filter_map(|line| line.appointment.clone()).collect()
     }
 
-    /// Returns the verdict on every row, given the results for [`Self::appointments`]. Returns
-    /// `None` if a result is missing.
+    /// Returns the verdict on every row, given the results for [`Self::appointments`], and the
+    /// questions. Returns `None` if a result is missing.
     #[must_use]
-    pub fn into_report(
+    pub fn review(
         self,
         results: Vec<AppointmentRowResult>,
+        clinic: &Clinic,
         language: Language,
-    ) -> Option<Vec<RowReport>> {
+    ) -> Option<Review> {
         let mut results = results.into_iter();
-        let report = |row: SheetRow| {
-            let mut result = match row.appointment {
-                Ok(_) => results.next()?,
-                Err(it) => AppointmentRowResult { verdict: it.into(), ..Default::default() },
-            };
-            if row.appointment.is_err() || result.verdict() == RowVerdict::Booked {
-                result.remarks.extend(row.remarks.into_iter().map(|it| it.into_language(language)));
+        let mut rows = Vec::new();
+        for line in self.lines {
+            let result = if line.appointment.is_some() { Some(results.next()?) } else { None };
+            let tab = &self.tabs[line.tab];
+            let mut row = line.review(result, tab, language);
+            if let Some(name) = clinic.practitioner_name(row.report.result.practitioner) {
+                name.clone_into(&mut row.report.practitioner_name);
             }
-
-            let appointment = row.appointment.ok();
-            Some(RowReport { line: row.line, name: row.name, appointment, result })
-        };
-        self.rows.into_iter().map(report).collect()
+            rows.push(row);
+        }
+        Some(Review { rows, questions: self.questions })
     }
 }
 
-/// Checks the number of rows, and learns whether dates have the day or the month first.
-fn survey(bytes: &[u8]) -> Result<DateOrder, TableError> {
-    let mut order = DateOrder::default();
-    let mut count = 0;
+/// What an import did with a file, or would do. It has no `Debug`, so that it cannot be logged.
+pub struct Review {
+    /// Every line of every tab, in order. A line with several patients has a row for each.
+    pub rows: Vec<ReviewedRow>,
+    /// The questions that [`Outcome::NeedsAnswer`] refers to.
+    pub questions: Vec<Question>,
+}
+
+fn line_error(line: u64, problem: Texts<String>) -> TableError {
     let mut errors = LineErrors::default();
-    drop(table::read::<Column>(bytes, |line, row| {
-        if count == IMPORTED_APPOINTMENTS_MAX {
-            errors.add(line.number, t!("import-visit-too-many", max = IMPORTED_APPOINTMENTS_MAX));
-        }
-        count += 1;
-
-        if let Ok(row) = row {
-            order.learn(start::date_readings(row.get(Column::Date)));
-        }
-    })?);
-    errors.into_result(order)
+    errors.add(line, problem);
+    TableError::InvalidLines(errors)
 }
 
-fn has_status(row: &Row<'_>, prefixes: &[&str]) -> bool {
-    let status = normalize(row.get(Column::Status));
-    prefixes.iter().any(|prefix| status.trim_start_matches("CITA ").starts_with(prefix))
+struct Reader<'r> {
+    clinic: &'r Clinic,
+    questions: Questions<'r>,
+    warnings: &'r mut Warnings,
+    /// The owner of each tab so far.
+    owners: Vec<TabOwner>,
+    patient_columns: usize,
 }
 
-struct RowReader<'a> {
-    clinic: &'a Clinic,
-    order: DateOrder,
-    today: identity::Day,
-    warnings: &'a mut Warnings,
-}
+impl<'r> Reader<'r> {
+    fn new(clinic: &'r Clinic, answers: &'r Answers, warnings: &'r mut Warnings) -> Self {
+        let questions = Questions::new(answers);
+        Self { clinic, questions, warnings, owners: Vec::new(), patient_columns: 0 }
+    }
 
-impl RowReader<'_> {
-    fn read(&mut self, line: u64, row: &Row<'_>) -> SheetRow {
-        let name = patient::full_name(row);
-        let mut remarks = Vec::new();
-        let parsed = match self.reason_to_skip(row, &name) {
-            Some(reason) => Err((RowVerdict::Skipped, reason)),
-            None => self.parse(row, &mut remarks).map_err(|it| (RowVerdict::Rejected, it)),
+    /// Asks whose a tab is and, unless it is left out, what its columns hold.
+    fn read_tab<'a>(
+        &mut self,
+        tab: &Tab,
+        lines: &'a [TableLine<'a>],
+    ) -> Result<ReadTab<'a>, TableError> {
+        let tables = find_tables(lines);
+        let titles = tables.first().map_or(&[][..], Table::titles);
+        let mut captions = vec![Caption::new(&tab.name)];
+        captions.extend(titles.iter().map(|line| Caption::new(&own_texts(line).join(" "))));
+
+        let number = self.owners.len() + 1;
+        let facts = TabFacts {
+            number,
+            name: &tab.name,
+            is_visible: tab.is_visible,
+            lines: lines.len(),
+            has_table: !tables.is_empty(),
+            names_practitioners: tables.iter().all(|table| table.names_practitioners(self.clinic)),
+            titles: &captions[1..],
         };
+        let owner = TabOwner::ask(&facts, self.clinic, &mut self.questions);
+        let is_skipped = matches!(owner.practitioner, Ok(None));
+        let is_answered = owner.asked.iter().any(|it| self.questions.all[*it].answer.is_some());
+        self.owners.push(owner);
 
-        match parsed {
-            Ok(appointment) => SheetRow { line, name, appointment: Ok(appointment), remarks },
-            Err((verdict, reason)) => {
-                SheetRow { line, name, appointment: Err(verdict), remarks: vec![reason] }
+        let is_template_lists =
+            spellings(t!("setup-template-choices")).contains(&tab.name.as_str());
+        let mut read = ReadTab { lines, captions, tables: Vec::new() };
+        if is_skipped {
+            if !is_answered && !is_template_lists && !lines.is_empty() {
+                let name = excerpt(&tab.name);
+                self.warnings.add(t!("import-visit-tab-skipped", name, count = lines.len()));
+            }
+            return Ok(read);
+        }
+
+        for table in tables {
+            let layout = table.layout(number, self.clinic, &mut self.questions);
+            let layout = layout.filter(|_| self.patient_columns <= PATIENT_COLUMNS_MAX);
+            let layout = layout.ok_or_else(|| line_error(table.first_line(), too_complex()))?;
+
+            self.patient_columns += layout.blocks.len().max(1);
+            self.warnings.add_unread_columns(&layout.unread);
+            layout.blocks.iter().for_each(|block| block.heading.warn_of_choices(self.warnings));
+            read.tables.push((table, layout));
+        }
+        Ok(read)
+    }
+
+    fn read_rows<'a>(&mut self, tabs: &'a [ReadTab<'a>], now: Moment) -> Vec<Line> {
+        let Self { clinic, questions, warnings, owners, .. } = self;
+        let mut entries: Vec<Entry<'a>> = Vec::new();
+        let mut lines = Vec::new();
+        for (index, tab) in tabs.iter().enumerate() {
+            let mut walk = Walk::new(clinic, index, &tab.captions, &mut entries, &mut lines);
+            tab.tables.iter().for_each(|(table, layout)| walk.add_table(table, layout));
+            if tab.tables.is_empty() {
+                walk.skip_tab(tab.lines);
             }
         }
+
+        let today = clinic.zone.to_local(now).date;
+        let order = dates::resolve(&mut entries, clinic, today, questions);
+        let births = BirthDates::survey(&entries, order, today.day_number().into());
+        let dead = status::dead_patients(&entries);
+
+        // The days that have passed raise no more questions.
+        let is_past = |entry: &Entry<'_>| entry.date.as_ref().is_ok_and(|date| *date < today);
+        let (past, mut entries): (Vec<_>, Vec<_>) = entries.into_iter().partition(is_past);
+        owners::resolve(&mut entries, owners, clinic, questions);
+        times::resolve(&mut entries, clinic, questions, warnings);
+        entries.iter_mut().for_each(|entry| owners::infer_service(entry, clinic, questions));
+
+        let latest = BTreeMap::new();
+        let mut visits = Visits { clinic, now, births, dead, questions, lines: &mut lines, latest };
+        past.into_iter().chain(entries).for_each(|entry| visits.add(entry));
+        lines
     }
-
-    fn reason_to_skip(&self, row: &Row<'_>, name: &str) -> Option<Texts<String>> {
-        let message = if patient::is_absent(row, name) {
-            t!("import-visit-no-patient")
-        } else if self.clinic.is_other_facility(row.get(Column::Clues)) {
-            t!("import-visit-other-facility")
-        } else {
-            return None;
-        };
-        Some(message.into())
-    }
-
-    fn parse(
-        &mut self,
-        row: &Row<'_>,
-        remarks: &mut Vec<Texts<String>>,
-    ) -> Result<AppointmentRow, Texts<String>> {
-        let start = start::parse(row, self.order, self.clinic.zone, self.warnings)?;
-        let service = self.clinic.service(row)?;
-        let practitioner = self.clinic.practitioner(row)?;
-        let curp = patient::curp(row)?;
-        let details = patient::details(row, &curp, self.order, self.today, remarks)?;
-        let consented = row.parse(Column::Consent, parse_bool)?;
-        if has_status(row, &MOVED_PREFIXES) {
-            remarks.push(t!("import-visit-marked-moved").into());
-        }
-
-        let mut reason = row.get(Column::Reason).to_owned();
-        let summary = CaseSummary { reason: reason.clone(), ..Default::default() };
-        if let Err(error) = validate_summary(&summary) {
-            remarks.push(t!("import-visit-reason-dropped", problem = error.problem.texts()));
-            reason.clear();
-        }
-
-        let (visit_type, reason) = split_visit_type(&reason);
-
-        Ok(AppointmentRow {
-            start_time: api::time::timestamp(start),
-            service,
-            practitioner,
-            curp,
-            details: Some(details),
-            reason: reason.to_owned(),
-            visit_type: visit_type.into(),
-            consented,
-            cancelled: has_status(row, &CANCELLED_PREFIXES),
-        })
-    }
-}
-
-/// Separates the type of visit that a text states, alone or before a colon, from its reason.
-#[must_use]
-pub fn split_visit_type(text: &str) -> (VisitType, &str) {
-    let (stated, reason) = text.split_once(':').unwrap_or((text, ""));
-    let visit_type = match normalize(stated).as_str() {
-        "PRIMERA VEZ" | "FIRST VISIT" => VisitType::FirstVisit,
-        "SEGUIMIENTO" | "SUBSECUENTE" | "FOLLOW UP" => VisitType::FollowUp,
-        "RESULTADOS" | "RESULTS" => VisitType::Results,
-        _ => return (VisitType::Unspecified, text),
-    };
-    (visit_type, reason.trim())
 }

@@ -87,6 +87,7 @@ impl table::Column for Column {
         &[Self::Free, Self::Available, Self::Total],
         &[Self::Occupied, Self::Free, Self::Available],
     ];
+    const READS_FIRST_SHEET: bool = true;
     const HEADING_STOP_WORDS: &'static [&'static str] = &["CAMAS", "BEDS", "DE", "NUM", "NUMERO"];
 
     fn output_columns() -> Vec<&'static str> {

@@ -320,6 +320,7 @@ impl RowRejection {
             Problem::MalformedLine(RowError::UndecodableCell { .. }) => "damaged",
             Problem::MalformedLine(RowError::FailedFormula { .. }) => "formula-error",
             Problem::MalformedLine(RowError::AmbiguousColumns { .. }) => "ambiguous-columns",
+            Problem::MalformedLine(RowError::StruckThrough) => "struck-through",
             Problem::MissingValue => "missing",
             Problem::BadClues(_) => "bad-clues",
             Problem::NotANumber { .. } => "not-a-number",

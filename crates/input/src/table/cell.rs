@@ -21,7 +21,7 @@ pub(super) fn is_formula_error(cell: &str) -> bool {
 
 /// Returns the start of a cell, to quote in a message. A cell with a CURP (national ID) is masked:
 /// in a file without headings, an error would quote the first person's row as the heading.
-pub(super) fn excerpt(cell: &str) -> String {
+pub(crate) fn excerpt(cell: &str) -> String {
     let text: String = cell.trim().chars().take(EXCERPT_CHARACTERS_MAX).collect();
     let is_curp = |word: &str| {
         word.len() == CURP_CHARACTERS && word.as_bytes()[4..10].iter().all(u8::is_ascii_digit)

@@ -1,8 +1,9 @@
 //! Errors from reading a table.
 
-use super::limits::EXPANSION_RATIO_MAX;
+use super::limits::{EXPANSION_RATIO_MAX, GRID_BYTES_MAX, GRID_LINES_MAX};
 use crate::table;
 use api::Order as _;
+use calendar::LocalDate;
 use errors::{Exit, Explain, Explanation};
 use i18n::{Texts, t};
 use std::{fmt, io};
@@ -49,6 +50,20 @@ pub enum TableError {
         /// The sheet's name.
         sheet: String,
     },
+    /// Several visible sheets have the table, and nothing tells which is meant.
+    SeveralSheets {
+        /// The names of the first two.
+        sheets: [String; 2],
+    },
+    /// The spreadsheet seems to have read a column's dates with the day and month swapped.
+    SwappedDates {
+        /// The column, as the file names it.
+        column: String,
+        /// One of its dates, as it is stored and as it may have been typed.
+        dates: [LocalDate; 2],
+    },
+    /// A file that is loaded whole has too many lines, or too much text.
+    TooManyLines,
     /// The file is compressed.
     NeedsDecompression {
         /// The command that decompresses it.
@@ -101,6 +116,16 @@ impl TableError {
             Self::HiddenSheet { sheet } => {
                 t!("import-only-hidden-sheet-table", sheet = format!("{sheet:?}"))
             }
+            Self::SeveralSheets { sheets } => {
+                let [first, second] = sheets.each_ref().map(|sheet| format!("{sheet:?}"));
+                t!("import-several-sheets", first, second)
+            }
+            Self::SwappedDates { column, dates: [stored, typed] } => {
+                t!("import-swapped-dates", column, stored, typed)
+            }
+            Self::TooManyLines => {
+                t!("import-too-many-lines", max = GRID_LINES_MAX, mib = GRID_BYTES_MAX >> 20)
+            }
             Self::NeedsDecompression { .. } => t!("import-file-compressed").into(),
             Self::UnreadableWorkbook { problem } => t!("import-workbook-cannot-opened", problem),
             Self::ColumnMissing { column, headings } => {
@@ -127,6 +152,9 @@ impl TableError {
             Self::HiddenSheet { .. } => t!("import-right-sheet-unhide-save").into(),
             Self::NeedsDecompression { command } => {
                 t!("import-unpack-first", with = command)
+            }
+            Self::SeveralSheets { .. } | Self::SwappedDates { .. } | Self::TooManyLines => {
+                t!("import-correct-file").into()
             }
             Self::InvalidLines(_) => t!("import-correct-lines-run-command").into(),
             _ => t!("import-provide-whole-table-header").into(),
@@ -159,6 +187,8 @@ pub enum RowError {
         /// The line with the opening quotation mark.
         line: u64,
     },
+    /// A cell is struck through, which may or may not withdraw its row.
+    StruckThrough,
     /// A cell contains undecodable bytes.
     UndecodableCell {
         /// The heading of its column.
@@ -191,6 +221,7 @@ impl RowError {
                 t!("import-fields-but-header", found, expected)
             }
             Self::UnclosedQuote { line } => t!("import-line-quotation-mark-opened", line),
+            Self::StruckThrough => t!("import-row-struck").into(),
             Self::UndecodableCell { column, text } => t!("import-corrupt-characters", column, text),
             Self::AmbiguousColumns { column, headings: [read, other] } => {
                 t!("import-columns-disagree", read, other, column)

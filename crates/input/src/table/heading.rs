@@ -2,6 +2,7 @@
 
 use super::cell::{clean, excerpt, is_formula_error};
 use super::error::{RowError, column_error};
+use super::format::CellFormat;
 use super::{TableLine, Warnings};
 use crate::normalize::normalize;
 use crate::values::error::ValueError;
@@ -36,6 +37,11 @@ pub trait Column: Copy + Eq + 'static {
     const IGNORES_HEADING_SPACES: bool = false;
     /// Whether a formula error such as `#REF!` counts as an empty cell instead of failing its line.
     const IGNORES_FORMULA_ERRORS: bool = false;
+    /// Whether the first of several sheets with the table is read, with a warning. It suits a file
+    /// that a program sends unattended. Otherwise such a workbook is rejected.
+    const READS_FIRST_SHEET: bool = false;
+    /// Whether the caller decides what a struck-through row means. Otherwise it is an error.
+    const ACCEPTS_STRUCK_ROWS: bool = false;
 
     /// Returns the heading that messages use for this column.
     #[must_use]
@@ -65,7 +71,7 @@ pub trait Column: Copy + Eq + 'static {
 
 /// Normalises a heading for comparison. `%` is kept as a word, so that `% OCUPADAS` does not match
 /// `OCUPADAS`.
-fn normalize_heading<C: Column>(heading: &str) -> String {
+pub(crate) fn normalize_heading<C: Column>(heading: &str) -> String {
     let plain = normalize(&heading.replace('%', " percent "));
     // Drop "No. de" ("number of"), but keep a plain "No", which is a negation, as in "No
     // disponibles".
@@ -80,15 +86,21 @@ fn normalize_heading<C: Column>(heading: &str) -> String {
 }
 
 /// A column's name in a spreadsheet: `A` for index 0, `AA` for 26.
-pub(super) fn column_letters(index: usize) -> String {
+pub(crate) fn column_letters(index: usize) -> String {
     let last = ('A'..='Z').nth(index % 26).unwrap_or_default();
     let first = (index / 26).checked_sub(1).map(column_letters).unwrap_or_default();
     format!("{first}{last}")
 }
 
+/// Returns the number of cells up to the last that has a heading.
+pub(crate) fn heading_width(cells: &StringRecord) -> usize {
+    let has_text = |cell: &str| cell.contains('%') || !normalize(cell).is_empty();
+    (0..cells.len()).rfind(|index| has_text(&cells[*index])).map_or(0, |last| last + 1)
+}
+
 /// The heading row of a table, with the position of each known column.
 #[derive(Clone, Debug)]
-pub(super) struct Heading<C> {
+pub(crate) struct Heading<C> {
     /// The text of each heading.
     pub cells: StringRecord,
     /// The first line above the heading; empty if there is none.
@@ -142,7 +154,7 @@ impl<C: Column> Heading<C> {
                 must_agree: !is_preferred || keys[read] == keys[other],
             }));
         }
-        let width = keys.iter().rposition(|key| !key.is_empty()).map_or(0, |last| last + 1);
+        let width = heading_width(&cells);
         Self { cells, title: String::new(), positions, rivals, width }
     }
 
@@ -163,7 +175,7 @@ impl<C: Column> Heading<C> {
     }
 
     /// Returns a column's heading and its letter, which tells equal headings apart.
-    fn describe(&self, index: usize) -> String {
+    pub fn describe(&self, index: usize) -> String {
         format!("{:?} ({})", excerpt(&clean(&self.cells[index])), column_letters(index))
     }
 
@@ -205,16 +217,20 @@ impl<C: Column> Heading<C> {
         unread.map(|(_, name)| name.into_owned()).collect()
     }
 
-    fn has(&self, column: C) -> bool {
-        self.positions.iter().any(|(candidate, _)| *candidate == column)
+    /// Returns the position of a column's cell within a row.
+    pub fn index_of(&self, column: C) -> Option<usize> {
+        self.positions.iter().find(|(candidate, _)| *candidate == column).map(|(_, index)| *index)
+    }
+
+    pub fn has(&self, column: C) -> bool {
+        self.index_of(column).is_some()
     }
 
     /// Whether a line has the right number of cells.
     pub fn has_same_width(&self, line: &TableLine<'_>) -> bool {
-        // Accept every workbook row (its `raw` text is empty), because workbook cells have fixed
-        // positions. In a text file, an extra separator would shift all later cells, so check their
-        // number.
-        line.raw.is_empty() || (self.width..=self.cells.len()).contains(&line.cells.len())
+        // A workbook's cells have fixed positions. In a text file, an extra separator would shift
+        // all later cells.
+        line.is_from_workbook() || (self.width..=self.cells.len()).contains(&line.cells.len())
     }
 
     pub fn parse_row<'a>(&'a self, line: &TableLine<'a>) -> Result<Row<'a, C>, RowError> {
@@ -225,6 +241,11 @@ impl<C: Column> Heading<C> {
             });
         }
         self.check_rivals(line)?;
+        let is_struck = |index| line.format(index).is_struck;
+        if !C::ACCEPTS_STRUCK_ROWS && self.indexes().any(is_struck) {
+            return Err(RowError::StruckThrough);
+        }
+
         let cells = self.positions.iter().map(|(column, index)| {
             let cell = line.cells.get(*index).unwrap_or_default();
             if is_formula_error(cell) {
@@ -246,12 +267,7 @@ impl<C: Column> Heading<C> {
             }
             Ok(text)
         });
-        Ok(Row {
-            heading: self,
-            cells: cells.collect::<Result<_, _>>()?,
-            raw_cells: line.cells,
-            merged_indexes: line.merged_indexes,
-        })
+        Ok(Row { heading: self, cells: cells.collect::<Result<_, _>>()?, line: *line })
     }
 }
 
@@ -260,8 +276,7 @@ impl<C: Column> Heading<C> {
 pub struct Row<'a, C> {
     heading: &'a Heading<C>,
     cells: Vec<Cow<'a, str>>,
-    raw_cells: &'a StringRecord,
-    merged_indexes: &'a [usize],
+    line: TableLine<'a>,
 }
 
 impl<C: Column> Row<'_, C> {
@@ -282,7 +297,7 @@ impl<C: Column> Row<'_, C> {
     #[must_use]
     pub fn ignored_formula_error(&self) -> Option<(C, RowError)> {
         self.heading.positions.iter().find_map(|(column, index)| {
-            let cell = self.raw_cells.get(*index).filter(|cell| is_formula_error(cell))?;
+            let cell = self.line.cells.get(*index).filter(|cell| is_formula_error(cell))?;
             Some((
                 *column,
                 RowError::FailedFormula { column: column.heading(), text: excerpt(cell) },
@@ -299,10 +314,12 @@ impl<C: Column> Row<'_, C> {
     /// Whether this column's value comes from a cell that is merged with a row above.
     #[must_use]
     pub fn is_merged(&self, column: C) -> bool {
-        self.heading
-            .positions
-            .iter()
-            .any(|(candidate, index)| *candidate == column && self.merged_indexes.contains(index))
+        self.format(column).is_merged
+    }
+
+    /// Returns the format of a column's cell; plain if the column is absent.
+    pub(crate) fn format(&self, column: C) -> CellFormat {
+        self.heading.index_of(column).map_or(CellFormat::PLAIN, |index| self.line.format(index))
     }
 
     /// Returns the trimmed text of a column, or an empty string if the cell is empty or the column

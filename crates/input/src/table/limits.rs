@@ -17,6 +17,12 @@ pub(super) const WORKBOOK_BYTES_MAX: usize = 512 << 20;
 /// values. These formats are loaded whole. The national catalogue has about four million cells.
 pub(super) const LOADED_CELLS_MAX: usize = 8_000_000;
 
+/// Maximum number of lines of a file that is loaded whole: a year of a clinic with six doctors.
+pub(super) const GRID_LINES_MAX: usize = 50_000;
+
+/// Maximum memory for the lines of such a file, in bytes.
+pub(super) const GRID_BYTES_MAX: usize = 32 << 20;
+
 /// The largest accepted compression ratio. Real tables shrink by a factor of 5 to 30.
 pub(super) const EXPANSION_RATIO_MAX: usize = 100;
 

@@ -50,9 +50,7 @@ pub(super) fn for_each_line(
         let (empty, start) = skip_empty_lines(text, from);
         number += 1 + empty;
         let raw = text.get(start..offset(reader.position().byte())).unwrap_or_default();
-        if on_line(&TableLine { number, cells: &cells, raw, separator, merged_indexes: &[] })
-            .is_break()
-        {
+        if on_line(&TableLine { number, cells: &cells, raw, separator, formats: &[] }).is_break() {
             return Ok(());
         }
     }

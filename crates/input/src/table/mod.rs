@@ -5,18 +5,20 @@
 //! table's columns; the caller interprets the cells.
 //!
 //! Invariants: line numbers match those that a spreadsheet shows. An ambiguous cell is reported
-//! with its line and column, never guessed. Every unused column and sheet is listed in the
-//! [`Warnings`].
+//! with its line and column, never guessed. Every unused column is listed in the [`Warnings`], and
+//! so is every unused sheet that has the table's columns.
 
 mod archive;
-mod cell;
+pub(crate) mod cell;
 pub mod encoding;
 pub(crate) mod error;
-mod heading;
+pub(crate) mod format;
+pub(crate) mod grid;
+pub(crate) mod heading;
 mod limits;
 mod lines;
 mod load;
-mod search;
+pub(crate) mod search;
 pub(crate) mod sheet;
 mod sheet_value;
 mod warnings;
@@ -33,9 +35,10 @@ pub use warnings::Warnings;
 
 use crate::table::encoding::decode;
 use csv::StringRecord;
-use i18n::t;
+use format::CellFormat;
 use search::HeadingSearch;
 use sheet::Workbook;
+use std::borrow::Cow;
 use std::ops::ControlFlow;
 
 /// The magic bytes of gzip and zstd files, and the command that decompresses each.
@@ -53,8 +56,29 @@ pub struct TableLine<'a> {
     raw: &'a str,
     /// The field separator.
     separator: u8,
-    /// Indexes of the cells that continue a merged cell from a row above.
-    merged_indexes: &'a [usize],
+    /// The formats of the cells, for workbooks.
+    formats: &'a [CellFormat],
+}
+
+impl<'a> TableLine<'a> {
+    /// Returns the cleaned text of a cell; empty past the end of the line.
+    pub(crate) fn text(&self, index: usize) -> Cow<'a, str> {
+        self.cells.get(index).map_or(Cow::Borrowed(""), cell::clean)
+    }
+
+    /// Returns the format of a cell. A cell of a text file is plain.
+    pub(crate) fn format(&self, index: usize) -> CellFormat {
+        self.formats.get(index).copied().unwrap_or(CellFormat::PLAIN)
+    }
+
+    pub(crate) fn is_from_workbook(&self) -> bool {
+        self.raw.is_empty()
+    }
+
+    /// Whether the line has no values, or is the Markdown fence of a pasted table.
+    fn is_blank(&self) -> bool {
+        self.cells.iter().all(|cell| cell.trim().is_empty()) || self.raw.starts_with("```")
+    }
 }
 
 /// Reads a table. For every non-empty line below the heading, calls `on_row` with the parsed row or
@@ -63,17 +87,13 @@ pub struct TableLine<'a> {
 /// Returns the warnings that the caller must show to the user.
 ///
 /// # Errors
-/// Fails if no sheet or text has the required columns, without calling `on_row`. A corrupt workbook
-/// can also fail after some rows were read.
+/// Fails if no sheet or text has the required columns, without calling `on_row`. A workbook can also
+/// fail after some rows were read, if it is corrupt or ambiguous.
 pub fn read<C: Column>(
     bytes: &[u8],
     mut on_row: impl FnMut(&TableLine<'_>, Result<Row<'_, C>, RowError>),
 ) -> Result<Warnings, TableError> {
-    if let Some((_, command)) =
-        COMPRESSED_FORMATS.iter().find(|(magic, _)| bytes.starts_with(magic))
-    {
-        return Err(TableError::NeedsDecompression { command });
-    }
+    check_uncompressed(bytes)?;
     if sheet::is_workbook(bytes) {
         return read_workbook(bytes, on_row);
     }
@@ -90,45 +110,56 @@ pub fn read<C: Column>(
     search.finish()
 }
 
-/// Reads the first visible sheet that has the required columns, and warns about every other sheet
-/// that also has them.
+fn check_uncompressed(bytes: &[u8]) -> Result<(), TableError> {
+    match COMPRESSED_FORMATS.iter().find(|(magic, _)| bytes.starts_with(magic)) {
+        Some((_, command)) => Err(TableError::NeedsDecompression { command }),
+        None => Ok(()),
+    }
+}
+
+/// Reads the visible sheet that has the table, and warns about the hidden ones that also have it.
 fn read_workbook<C: Column>(
     bytes: &[u8],
     mut on_row: impl FnMut(&TableLine<'_>, Result<Row<'_, C>, RowError>),
 ) -> Result<Warnings, TableError> {
     let mut book = Workbook::open(bytes)?;
     let mut search = HeadingSearch::default();
-    let mut chosen = None;
+    let mut chosen: Option<String> = None;
     let mut skipped = Vec::new();
     for (name, is_visible) in book.sheets() {
         if is_visible && chosen.is_none() {
             search.restart();
             book.for_each_row(&name, |line| search.process_line(line, &mut on_row))?;
             chosen = search.is_found().then_some(name);
-        } else if has_columns::<C>(&mut book, &name) {
+        } else if has_rows::<C>(&mut book, &name) {
+            if let Some(first) = chosen.as_ref().filter(|_| is_visible && !C::READS_FIRST_SHEET) {
+                let sheets = [first, &name].map(|it| cell::excerpt(it));
+                return Err(TableError::SeveralSheets { sheets });
+            }
             skipped.push(name);
         }
     }
+
     let Some(chosen) = chosen else {
         return match skipped.first() {
             Some(sheet) => Err(TableError::HiddenSheet { sheet: cell::excerpt(sheet) }),
             None => search.finish(),
         };
     };
+
     let mut warnings = search.finish()?;
     warnings.add_skipped_sheets(&chosen, &skipped);
-    if book.has_hidden_rows() {
-        warnings.add(t!("import-workbook-hidden-filtered"));
-    }
+    book.warn_of_hidden_rows(&mut warnings);
     Ok(warnings)
 }
 
-/// Returns whether a sheet has the required columns; `false` if it is corrupt.
-fn has_columns<C: Column>(book: &mut Workbook<'_>, name: &str) -> bool {
+/// Returns whether a sheet has a row under the required columns; `false` if it is corrupt.
+fn has_rows<C: Column>(book: &mut Workbook<'_>, name: &str) -> bool {
     let mut search = HeadingSearch::<C>::default();
+    let mut has_row = false;
     let read = book.for_each_row(name, |line| {
-        search.process_line(line, &mut |_, _| ())?;
-        if search.is_found() { ControlFlow::Break(()) } else { ControlFlow::Continue(()) }
+        search.process_line(line, &mut |_, _| has_row = true)?;
+        if has_row { ControlFlow::Break(()) } else { ControlFlow::Continue(()) }
     });
-    read.is_ok() && search.is_found()
+    read.is_ok() && has_row
 }

@@ -5,8 +5,9 @@ use super::error::{RowError, TableError};
 use super::heading::{Column, Heading, Row, column_letters};
 use super::{LINE_BYTES_MAX, TableLine, Warnings};
 use crate::normalize::normalize;
+use crate::values::date_column::DateColumn;
 use csv::StringRecord;
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::ops::ControlFlow;
 
 /// Maximum number of title rows (titles, dates, authors) above the heading.
@@ -38,6 +39,8 @@ pub(super) struct HeadingSearch<C> {
     closest_match: Option<(usize, &'static str, String)>,
     /// Indexes of the columns that have values but no heading.
     unnamed_columns: BTreeSet<usize>,
+    /// What the dates of a workbook's columns show, by index.
+    dates: BTreeMap<usize, DateColumn>,
 }
 
 impl<C> Default for HeadingSearch<C> {
@@ -49,6 +52,7 @@ impl<C> Default for HeadingSearch<C> {
             previous_row: None,
             closest_match: None,
             unnamed_columns: BTreeSet::new(),
+            dates: BTreeMap::new(),
         }
     }
 }
@@ -66,7 +70,7 @@ impl<C: Column> HeadingSearch<C> {
             if self.heading.is_none() {
                 return ControlFlow::Break(());
             }
-        } else if is_blank(line) || self.try_record_heading(line) {
+        } else if line.is_blank() || self.try_record_heading(line) {
             return ControlFlow::Continue(());
         }
         let Some(heading) = &self.heading else { return self.record_title(line) };
@@ -87,6 +91,10 @@ impl<C: Column> HeadingSearch<C> {
             let values = line.cells.iter().enumerate().filter(|(_, cell)| !cell.is_empty());
             let unnamed = values.filter(|(at, cell)| has_no_heading(*at) && !is_empty(cell));
             self.unnamed_columns.extend(unnamed.map(|(at, _)| at));
+        }
+        for index in heading.indexes().filter(|index| *index < line.formats.len()) {
+            let is_date = line.format(index).is_date;
+            self.dates.entry(index).or_default().learn(&line.cells[index], is_date);
         }
         on_row(line, row);
         ControlFlow::Continue(())
@@ -155,10 +163,18 @@ impl<C: Column> HeadingSearch<C> {
         *self = Self { closest_match: self.closest_match.take(), ..Self::default() };
     }
 
-    /// Returns warnings for unused columns, or an error if no heading was found.
+    /// Returns warnings for unused columns, or an error if no heading was found or the
+    /// spreadsheet seems to have swapped days and months.
     pub(super) fn finish(self) -> Result<Warnings, TableError> {
         match (self.heading, self.closest_match) {
             (Some(heading), _) => {
+                for (index, dates) in &self.dates {
+                    if let Some(dates) = dates.swapped_example() {
+                        let column = heading.describe(*index);
+                        return Err(TableError::SwappedDates { column, dates });
+                    }
+                }
+
                 let mut unread = heading.ignored_headings();
                 unread.extend(
                     self.unnamed_columns.into_iter().map(|at| format!("({})", column_letters(at))),
@@ -180,14 +196,9 @@ fn is_empty(cell: &str) -> bool {
     cell.trim().is_empty()
 }
 
-/// Whether a line has no values, or is the Markdown fence of a pasted table.
-fn is_blank(line: &TableLine<'_>) -> bool {
-    line.cells.iter().all(is_empty) || line.raw.starts_with("```")
-}
-
 /// Merges a two-row heading into one row. Each column takes the lower cell, or the upper cell if
 /// the lower one is empty.
-fn merge_heading_rows(upper: &StringRecord, lower: &StringRecord) -> StringRecord {
+pub(crate) fn merge_heading_rows(upper: &StringRecord, lower: &StringRecord) -> StringRecord {
     let cell = |at| lower.get(at).filter(|cell| !is_empty(cell)).or_else(|| upper.get(at));
     (0..upper.len().max(lower.len())).map(|at| cell(at).unwrap_or_default()).collect()
 }
@@ -195,15 +206,14 @@ fn merge_heading_rows(upper: &StringRecord, lower: &StringRecord) -> StringRecor
 /// Returns whether a line adds no data: all its values in the columns being read come from merged
 /// cells that start in a row above.
 fn is_merged_continuation<C: Column>(heading: &Heading<C>, line: &TableLine<'_>) -> bool {
-    let is_new =
-        |at| !line.merged_indexes.contains(&at) && !line.cells.get(at).is_none_or(is_empty);
-    !line.merged_indexes.is_empty() && !heading.indexes().any(is_new)
+    let is_new = |at| !line.format(at).is_merged && !line.cells.get(at).is_none_or(is_empty);
+    line.formats.iter().any(|format| format.is_merged) && !heading.indexes().any(is_new)
 }
 
 /// Returns whether a line is a totals row. A label that starts in lower case, such as `total`, does
 /// not count, because it may be a service code.
-fn is_total(line: &TableLine<'_>) -> bool {
-    let own = line.cells.iter().enumerate().filter(|(at, _)| !line.merged_indexes.contains(at));
+pub(crate) fn is_total(line: &TableLine<'_>) -> bool {
+    let own = line.cells.iter().enumerate().filter(|(at, _)| !line.format(*at).is_merged);
     let mut cells = own.map(|(_, cell)| cell.trim()).filter(|cell| !cell.is_empty());
     let is_numeric = |cell| is_formula_error(cell) || !clean(cell).contains(char::is_alphabetic);
     cells.next().is_some_and(|label| {
@@ -214,7 +224,7 @@ fn is_total(line: &TableLine<'_>) -> bool {
 /// Returns whether an unclosed quotation mark has merged several lines into this row, and if so
 /// reports an error for each merged line. Such a row contains a later line with enough separators
 /// to be a row of its own.
-fn report_open_quote<C: Column>(
+pub(crate) fn report_open_quote<C: Column>(
     heading: &Heading<C>,
     line: &TableLine<'_>,
     on_row: &mut impl FnMut(&TableLine<'_>, Result<Row<'_, C>, RowError>),

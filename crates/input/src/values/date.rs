@@ -24,14 +24,24 @@ pub(crate) struct DateOrder([bool; 2]);
 impl DateOrder {
     /// Updates the evidence with one date's day-first and month-first interpretations, as returned
     /// by [`interpretations`].
-    pub fn learn(&mut self, [day_first, month_first]: [Option<LocalDate>; 2]) {
-        self.0[0] |= month_first.is_none() && day_first.is_some();
-        self.0[1] |= day_first.is_none() && month_first.is_some();
+    pub fn learn(&mut self, readings: [Option<LocalDate>; 2]) {
+        self.learn_validity(readings.map(|date| date.is_some()));
+    }
+
+    /// Like [`Self::learn`], given only whether each interpretation is valid.
+    pub fn learn_validity(&mut self, [day_first, month_first]: [bool; 2]) {
+        self.0[0] |= day_first && !month_first;
+        self.0[1] |= month_first && !day_first;
     }
 
     /// Whether no date has shown an order.
     pub fn is_unknown(self) -> bool {
         self.0 == [false, false]
+    }
+
+    /// Whether all dates that show an order have the day first.
+    pub fn is_day_first(self) -> bool {
+        self.0 == [true, false]
     }
 
     /// Whether all dates that show an order have the month first.

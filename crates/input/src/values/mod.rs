@@ -3,6 +3,7 @@
 pub mod capabilities;
 pub mod choices;
 pub(crate) mod date;
+pub(crate) mod date_column;
 pub(crate) mod date_list;
 pub(crate) mod error;
 pub mod hours;

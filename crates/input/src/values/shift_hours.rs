@@ -6,8 +6,8 @@
 use crate::values::error::{ValueError, invalid};
 use i18n::t;
 
-const NOON_MINUTE: u32 = 12 * 60;
-const DAY_MINUTES: u32 = 2 * NOON_MINUTE;
+pub(crate) const NOON_MINUTE: u32 = 12 * 60;
+pub(crate) const DAY_MINUTES: u32 = 2 * NOON_MINUTE;
 
 /// A shift that starts at this minute or later is a night shift and ends in the morning.
 const NIGHT_START_MINUTE: u32 = 18 * 60;
@@ -46,13 +46,23 @@ enum TimeNotation {
 impl ParsedTime {
     /// Returns whether the time is from 1:00 to 5:59 and was typed without a leading zero, a.m. or
     /// p.m. Such a time more likely means the afternoon.
-    pub(crate) fn is_likely_afternoon(self) -> bool {
+    fn is_likely_afternoon(self) -> bool {
         self.form == TimeNotation::Bare && self.minute_of_day < 6 * 60
     }
 
-    /// Returns the minutes since midnight, in the afternoon if that is more likely.
-    pub(crate) fn daytime_minute(self) -> u32 {
-        self.minute_of_day + if self.is_likely_afternoon() { NOON_MINUTE } else { 0 }
+    /// Returns the minutes since midnight, as the time was typed.
+    pub(crate) fn minute_of_day(self) -> u32 {
+        self.minute_of_day
+    }
+
+    /// Whether it is from 1:00 to 11:59, and was typed without a leading zero, a.m. or p.m.
+    pub(crate) fn is_bare(self) -> bool {
+        self.form == TimeNotation::Bare
+    }
+
+    /// Whether it was typed with p.m.
+    pub(crate) fn has_pm(self) -> bool {
+        self.form == TimeNotation::Afternoon
     }
 }
 

@@ -79,7 +79,10 @@ async fn parse(content_type: &str, body: Bytes) -> Result<(Fields, Bytes), multe
     let mut file = Bytes::new();
     while let Some(part) = parts.next_field().await? {
         match part.name().unwrap_or_default().to_owned().as_str() {
-            "file" => file = part.bytes().await?,
+            "file" => {
+                fields = fields.with_some("file_name", part.file_name());
+                file = part.bytes().await?;
+            }
             name => fields = fields.with(name, part.text().await?),
         }
     }

@@ -35,6 +35,7 @@ impl Assets {
             asset!("style/charts.css"),
             asset!("style/layouts.css"),
             asset!("style/transfers.css"),
+            asset!("style/import.css"),
             asset!("style/offline.css"),
         ]);
 

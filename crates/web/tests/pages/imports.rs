@@ -69,12 +69,39 @@ fn appointments_are_imported_with_their_type_and_undone() {
     let row = format!("{date},8:00,Ana Muestra,Primera vez: dolor");
 
     preview(&mut clerk, "appointments", &["Fecha,Hora,Paciente,Motivo", &row]);
-    clerk.click("Confirmar e importar");
+    clerk.click("Agendar 1 cita");
     clerk.open(&format!("day?date={date}")).shows("Ana Muestra Primera vez").hides("dolor");
 
     clerk.open("import?sheet=appointments").click("Deshacer la importación");
     clerk.click("Deshacer la importación").shows("Se deshizo la importación");
     clerk.open(&format!("day?date={date}")).hides("Ana Muestra");
+}
+
+#[test]
+fn rows_are_booked_only_as_their_last_review_showed_them() {
+    let world = World::start();
+    let mut clerk = world.staff(Role::Facility, OWN);
+    let date = clerk.open("day").click("Día siguiente").query("date");
+    let rows = ["8:00,Ana Muestra,", "9:00,Eva Muestra,NC", "10:00,Luis Muestra,SE CANCELÓ"];
+    let rows = rows.map(|row| format!("{date},{row}")).join("\n");
+
+    preview(&mut clerk, "appointments", &["Fecha,Hora,Paciente,Estatus", &rows]);
+    clerk.shows("4 en el archivo 1 por agendar 1 canceladas 1 necesitan respuesta 1 no son citas");
+    clerk.click("canceladas").shows("Luis Muestra").hides("Eva Muestra");
+
+    clerk
+        .fill("answer:note:nc", "book")
+        .click("Agendar 1 cita")
+        .shows("Aún no se agenda nada, porque");
+    clerk.fill("answer:note:nc", "").click("Aplicar cambios").click("Agendar 1 cita");
+    clerk.shows("Se importó 1 cita. 1 fila queda sin agendar");
+
+    clerk
+        .fill("answer:note:nc", "book")
+        .click("Aplicar cambios")
+        .shows("1 por agendar 1 repetidas");
+    clerk.click("Agendar 1 cita").shows("Se importó 1 cita.").hides("sin agendar");
+    clerk.open(&format!("day?date={date}")).shows("Ana Muestra").shows("Eva Muestra").hides("Luis");
 }
 
 #[test]

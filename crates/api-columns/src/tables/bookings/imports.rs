@@ -11,10 +11,14 @@ use i18n::t;
 
 /// One row of a sheet with its verdict. It has no `Debug`, so that it cannot be logged.
 pub struct RowReport {
+    /// The name of the workbook's tab; empty for a text file.
+    pub tab: String,
     /// The line number, as a spreadsheet shows it.
     pub line: u64,
     /// The patient's name in the sheet.
     pub name: String,
+    /// The name of the practitioner in the result; empty if there is none.
+    pub practitioner_name: String,
     /// The appointment, unless the reader skipped or rejected the row.
     pub appointment: Option<v1::AppointmentRow>,
     /// The verdict.
@@ -27,12 +31,6 @@ impl RowReport {
     pub fn is_unresolved(&self) -> bool {
         matches!(self.result.verdict(), v1::RowVerdict::Conflict | v1::RowVerdict::Rejected)
     }
-}
-
-/// Returns the number of rows with a verdict.
-#[must_use]
-pub fn count(report: &[RowReport], verdict: v1::RowVerdict) -> usize {
-    report.iter().filter(|row| row.result.verdict() == verdict).count()
 }
 
 enum_labels! {
@@ -58,11 +56,14 @@ sheet! {
         "service" t!("import-visit-column-service") =>
             given.map_or(Cell::Empty, |it| Cell::text(last_segment(&it.service)));
         "practitioner" t!("import-visit-column-practitioner") =>
-            given.map_or(Cell::Empty, |it| nonzero_cell(it.practitioner.into()));
+            nonzero_cell(row.result.practitioner.into());
         "verdict" t!("import-visit-column-verdict") => verdict(row.result.verdict);
         "booking" t!("import-visit-column-booking") =>
             last_segment(&row.result.booking).parse().map_or(Cell::Empty, Cell::Number);
         "explanation" t!("column-remark-explanation") => Cell::text(row.result.remarks.join(" "));
+        "tab" t!("import-visit-column-tab") => Cell::text(&row.tab);
+        "practitioner_name" t!("import-visit-column-practitioner-name") =>
+            Cell::text(&row.practitioner_name);
     }
 }
 

@@ -5,18 +5,20 @@ use crate::commands::{CommandError, Context};
 use api::limits::IMPORT_TIMEOUT;
 use api::names::Name;
 use api::v1::booking_service_client::BookingServiceClient;
+use api::v1::capacity_service_client::CapacityServiceClient;
 use api::v1::catalogue_service_client::CatalogueServiceClient;
 use api::v1::staff_service_client::StaffServiceClient;
 use api::v1::{self, RowVerdict};
 use clap::{Args, Subcommand};
 use client::{CallKind, LATEST};
 use errors::{Exit, LocalError};
-use i18n::{localize, t};
-use input::appointments::{AppointmentSheet, Clinic};
-use input::{files, values};
+use i18n::{Texts, localize, t};
+use input::appointments::{Answers, AppointmentSheet, Clinic, Outcome, Question, Review, Topic};
+use input::files;
+use input::values::{self, ValueError};
 use ledger::model::Clues;
 use output::Format;
-use output::tables::imports::{self, RowReport, count};
+use output::tables::imports::{self, RowReport};
 use output::tables::now;
 use std::path::{Path, PathBuf};
 
@@ -68,6 +70,16 @@ pub struct ImportArgs {
     dry_run: bool,
     #[arg(long, help = localize(t!("help-booking-import-notify")))]
     notify: bool,
+    #[arg(long = "answer", value_name = "QUESTION=ANSWER", value_parser = parse_answer,
+        help = localize(t!("help-booking-import-answer")))]
+    answers: Vec<(String, String)>,
+}
+
+fn parse_answer(text: &str) -> Result<(String, String), ValueError> {
+    match text.rsplit_once('=') {
+        Some((key, value)) => Ok((key.to_owned(), value.to_owned())),
+        None => Err(ValueError::FormattedMessage(t!("import-visit-answer-format").into())),
+    }
 }
 
 pub(super) async fn run(context: &Context, command: ImportCommand) -> Result<Exit, CommandError> {
@@ -86,7 +98,12 @@ async fn fetch_clinic(context: &Context, facility: &FacilityArg) -> Result<Clini
     let request = v1::GetDisplayNamesRequest { names: vec![facility.name()], consistency: LATEST };
     let names = request!(context, read, StaffServiceClient::get_display_names, request)?;
 
-    found.and_then(|it| Clinic::new(&it, names.display_names)).ok_or_else(incomplete_response)
+    let request = v1::GetSchedulesRequest { parent: facility.name(), consistency: LATEST };
+    let hours = request!(context, read, CapacityServiceClient::get_schedules, request)?;
+
+    found
+        .and_then(|it| Clinic::new(&it, names.display_names, hours.schedules))
+        .ok_or_else(incomplete_response)
 }
 
 fn incomplete_response() -> CommandError {
@@ -116,9 +133,11 @@ async fn import(context: &Context, args: &ImportArgs) -> Result<Exit, CommandErr
     let in_file = |error| with_file_name(&args.file, error);
     let bytes = read_table(&args.file).map_err(in_file)?;
     let clinic = fetch_clinic(context, &args.facility).await?;
+    let answers = Answers::from_iter(args.answers.iter().cloned());
     let sheet = context
-        .with_warnings(|it| AppointmentSheet::read(&bytes, &clinic, now(), it))
+        .with_warnings(|it| AppointmentSheet::read(&bytes, &clinic, &answers, now(), it))
         .map_err(in_file)?;
+    check_answers(&answers, &sheet.questions)?;
 
     let (author, request_id) = context.author_and_request_id();
     let request = &v1::ImportAppointmentsRequest {
@@ -133,10 +152,13 @@ async fn import(context: &Context, args: &ImportArgs) -> Result<Exit, CommandErr
     let session = context.session.with_min_timeout(IMPORT_TIMEOUT);
     let call = client::call!(BookingServiceClient::import_appointments, request);
     let response = session.send_with_kind(CallKind::SlowChange, call).await?;
-    let report =
-        sheet.into_report(response.results, context.language).ok_or_else(incomplete_response)?;
+    let review = sheet.review(response.results, &clinic, context.language);
+    let Review { rows, questions } = review.ok_or_else(incomplete_response)?;
+    let rows = rows.into_iter().filter(|row| row.outcome != Outcome::Heading);
+    let report = Vec::from_iter(rows.map(|row| row.report));
 
     print_report(context, &report, clinic.time_zone())?;
+    print_questions(context, &questions, args.dry_run);
     if args.dry_run {
         context.print_notice(t!("import-visit-dry-run").into());
     } else if count(&report, RowVerdict::Booked) > 0 {
@@ -144,6 +166,58 @@ async fn import(context: &Context, args: &ImportArgs) -> Result<Exit, CommandErr
         context.print_notice(t!("import-visit-how-to-undo", clues = args.facility.clues, number));
     }
     Ok(if report.iter().any(RowReport::is_unresolved) { Exit::Other } else { Exit::Success })
+}
+
+/// Rejects an answer that would have no effect, because it is probably mistyped.
+fn check_answers(answers: &Answers, questions: &[Question]) -> Result<(), LocalError> {
+    for (key, value) in answers {
+        let Some(question) = questions.iter().find(|question| question.key == *key) else {
+            return Err(LocalError::impossible(t!("import-visit-unknown-answer", key)));
+        };
+        if !question.offers(value) {
+            let values = Vec::from_iter(question.choices.iter().map(|it| &*it.value)).join(", ");
+            return Err(LocalError::impossible(t!("import-visit-invalid-answer", key, values)));
+        }
+    }
+    Ok(())
+}
+
+/// Prints the open questions with the options that answer them and, in a preview, what cupo
+/// understood by itself.
+fn print_questions(context: &Context, questions: &[Question], is_preview: bool) {
+    for question in questions.iter().filter(|it| is_preview && it.answer.is_none()) {
+        let inferred = question.choices.iter().find(|it| Some(&*it.value) == question.value());
+        if let Some(choice) =
+            inferred.filter(|_| question.topic != Topic::Rows || question.rows > 0)
+        {
+            context.print_notice(t!(
+                "import-visit-inferred-question",
+                question = question.text(),
+                value = &choice.label,
+                key = question.key,
+            ));
+        }
+    }
+
+    for question in questions.iter().filter(|question| question.needs_answer()) {
+        let Question { key, detail, rows, choices, .. } = question;
+        context.print_notice(t!(
+            "import-visit-open-question",
+            question = question.text(),
+            detail,
+            rows
+        ));
+        for choice in choices {
+            let line = |language| {
+                format!("  --answer {key}={}  {}", choice.value, choice.label.get(language))
+            };
+            context.print_notice(Texts::from_fn(line));
+        }
+    }
+}
+
+fn count(report: &[RowReport], verdict: RowVerdict) -> usize {
+    report.iter().filter(|row| row.result.verdict() == verdict).count()
 }
 
 /// Prints every row or, in a table, those with a remark.

@@ -1,10 +1,11 @@
 //! Recognises a facility's own patients, whom its staff see on every ward board and day list.
 //!
 //! A booking that the reader made counts only once the patient has arrived, so that booking
-//! strangers does not hide reading about them.
+//! strangers does not hide reading about them. An imported visit of a patient whom the institution
+//! covers counts until its importer cancels it, and also explains the previews of the week before.
 
 use crate::limits::{OWN_PATIENT_BOOKINGS_MAX, OWN_PATIENT_LOOKUPS_MAX, OWN_PATIENT_SECONDS};
-use ledger::model::{Day, FacilityId, FindingId, PersonId, Status};
+use ledger::model::{Day, Ending, FacilityId, FindingId, Moment, PersonId, Status};
 use ledger::{Event, EventKind, View};
 use replica::Replica;
 use replica::history::{HistoryQuery, HistorySubject};
@@ -27,9 +28,13 @@ impl<'a> OwnPatients<'a> {
         let view = self.view;
         let mut live = view.live_commitments_of_person(person).filter_map(|id| view.commitment(id));
         let is_booked = live.any(|booking| {
+            let is_imported = booking.visit_flags().import.is_some() && booking.basis().is_none();
+            let is_credible = booking.author != Some(finding.login)
+                || booking.status == Status::Arrived
+                || is_imported;
             view.service_of(booking.place).is_some_and(|(_, it)| it.facility == facility)
-                && Day::from_moment(booking.granted) <= finding.day
-                && (booking.author != Some(finding.login) || booking.status == Status::Arrived)
+                && first_explained_day(booking.granted, is_imported) <= finding.day
+                && is_credible
         });
         if is_booked || self.lookups_left == 0 {
             return is_booked;
@@ -49,35 +54,44 @@ impl<'a> OwnPatients<'a> {
     }
 }
 
+fn first_explained_day(granted: Moment, is_imported: bool) -> Day {
+    let lead = if is_imported { OWN_PATIENT_SECONDS } else { 0 };
+    Day::from_moment(Moment::from_seconds(granted.seconds().saturating_sub(lead)))
+}
+
 /// Whether the booking with these events made its person the facility's patient on that day.
 fn explains_read(events: &[Event], finding: FindingId, facility: FacilityId) -> bool {
     let mut was_booked = false;
     let mut is_credible = false;
+    let mut is_imported = false;
     let mut is_over = false;
     for event in events {
-        match event.kind {
-            EventKind::Granted { .. } => {
+        match &event.kind {
+            EventKind::Granted { visit, basis, .. } => {
+                is_imported =
+                    visit.0.as_ref().is_some_and(|it| it.import.is_some()) && basis.is_none();
                 was_booked = event.facility == Some(facility)
-                    && Day::from_moment(event.moment) <= finding.day;
+                    && first_explained_day(event.moment, is_imported) <= finding.day;
                 is_credible = event.author != Some(finding.login);
             }
             EventKind::Arrived { .. } => is_credible = true,
-            EventKind::Ended { .. } => {
+            EventKind::Ended { ending, .. } => {
+                is_imported &= *ending != Ending::Cancelled || event.author != Some(finding.login);
                 is_over = event.moment.plus_seconds(OWN_PATIENT_SECONDS) < finding.day.start();
             }
             EventKind::Corrected { ended: Some(_), .. } => is_over = false,
             _ => {}
         }
     }
-    was_booked && is_credible && !is_over
+    was_booked && (is_credible || is_imported) && !is_over
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
     use ledger::model::{
-        AddedField, Author, CommitmentId, Ending, FindingRule, GroupPosition, Moment, Place,
-        Revision, Role, ServiceId,
+        AddedField, Author, CommitmentId, FindingRule, GroupPosition, Place, Revision, Role,
+        ServiceId, VisitFlags,
     };
 
     const NURSE: Author = Author { principal: 1, role: Role::Facility };
@@ -132,7 +146,7 @@ mod tests {
             let finding = FindingId { day: Day(day), login: NURSE, rule: FindingRule::ManyPeople };
             explains_read(events, finding, FacilityId(facility))
         };
-        let stay = [event(9_000, CLERK, granted.clone()), event(9_002, NURSE, ended)];
+        let stay = [event(9_000, CLERK, granted.clone()), event(9_002, NURSE, ended.clone())];
         let by_day = [8_999, 9_000, 9_009, 9_010].map(|day| explains(&stay, day, 0));
         assert_eq!(by_day, [false, true, true, false]);
         assert!(!explains(&stay, 9_000, 1), "another facility");
@@ -140,8 +154,20 @@ mod tests {
         let lacks_capability = AddedField(None);
         let time = AddedField(None);
         let arrived = EventKind::Arrived { commitment, crossing: None, lacks_capability, time };
-        let own = [event(9_000, NURSE, granted), event(9_000, NURSE, arrived)];
+        let own = [event(9_000, NURSE, granted.clone()), event(9_000, NURSE, arrived)];
         assert!(!explains(&own[..1], 9_000, 0), "the reader made the booking");
         assert!(explains(&own, 9_000, 0));
+
+        let (mut imported, mut cancelled) = (granted, ended);
+        if let (EventKind::Granted { visit, .. }, EventKind::Ended { ending, .. }) =
+            (&mut imported, &mut cancelled)
+        {
+            *visit = VisitFlags { import: Some(1), ..VisitFlags::default() }.to_field();
+            *ending = Ending::Cancelled;
+        }
+        let undone = [event(9_000, NURSE, imported), event(9_000, NURSE, cancelled)];
+        let by_day = [8_992, 8_993, 9_000].map(|day| explains(&undone[..1], day, 0));
+        assert_eq!(by_day, [false, true, true], "an import explains its previews");
+        assert!(!explains(&undone, 9_000, 0), "the reader undid the import");
     }
 }

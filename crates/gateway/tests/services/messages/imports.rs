@@ -358,3 +358,27 @@ async fn oversized_sheet_is_rejected() {
     let response = clinic.world.booking().await.import_appointments(request(&rows)).await;
     assert_eq!(reason(&response.expect_err("too many rows")), "BATCH_TOO_LARGE");
 }
+
+#[tokio::test]
+async fn long_visit_takes_its_slots_and_is_repeated_and_undone_as_one() {
+    let clinic = start("IMB").await;
+    let until = |row: AppointmentRow, time| AppointmentRow {
+        last_slot_time: on("02-12", time, "").start_time,
+        ..row
+    };
+    let rows = [
+        until(row("08:00", "Ana Muestra"), "09:00"),
+        until(row("10:30", "Eva Muestra"), "11:00"),
+        until(row("12:00", "Luis Muestra"), "11:00"),
+    ];
+
+    let first = import(&clinic, &rows, &[Booked, Booked, Rejected]).await;
+
+    let slots = [0, 1].map(|index| booking(&clinic, &first.results[index]).group.count);
+    assert_eq!(slots, [2, 1]);
+    assert_eq!([0, 1].map(|index| first.results[index].remarks.len()), [0, 2]);
+
+    import(&clinic, &rows, &[Existing, Existing, Rejected]).await;
+    assert_eq!(undo(&clinic, first.import_number).await, 2);
+    assert_eq!(counts(&clinic).1, 0);
+}

@@ -87,6 +87,7 @@ impl table::Column for Column {
         Total(IragVentilator), Total(IragIcu), Available(IragGeneral), Available(IragVentilator),
         Available(IragIcu), Self::Percentage,
     ]];
+    const READS_FIRST_SHEET: bool = true;
     const RANKED: &'static [Self] = &[Self::Service, Self::Date, Self::Time];
     const HEADING_STOP_WORDS: &'static [&'static str] = &["CAMAS", "DE"];
     const IGNORES_HEADING_SPACES: bool = true;

@@ -1,14 +1,16 @@
 //! Rows of the sheets of a workbook.
 
-use super::TableLine;
 use super::archive::{self, WorkbookLayout};
 use super::error::TableError;
+use super::format::CellFormat;
 use super::limits::{LINE_BYTES_MAX, LOADED_CELLS_MAX};
 use super::sheet_value::to_text;
+use super::{TableLine, Warnings};
 use calamine::{
     DataType, Dimensions, Reader, SheetVisible, Sheets, Xls, XlsError, XlsOptions,
     open_workbook_auto_from_rs,
 };
+use i18n::t;
 use std::collections::BTreeMap;
 use std::io::Cursor;
 use std::ops::ControlFlow;
@@ -60,9 +62,16 @@ impl<'a> Workbook<'a> {
         sheets.map(|sheet| (sheet.name.clone(), sheet.visible == SheetVisible::Visible)).collect()
     }
 
-    /// Whether any sheet of an `.xlsx` or `.ods` workbook has a hidden row.
-    pub fn has_hidden_rows(&self) -> bool {
-        self.layout.has_hidden_rows
+    /// Warns if any sheet of an `.xlsx` or `.ods` workbook has a hidden row.
+    pub fn warn_of_hidden_rows(&self, warnings: &mut Warnings) {
+        if self.layout.has_hidden_rows {
+            warnings.add(t!("import-workbook-hidden-filtered"));
+        }
+    }
+
+    /// Whether the formats of its cells include their styles.
+    pub fn reports_styles(&self) -> bool {
+        matches!(self.book, Sheets::Xlsx(_))
     }
 
     /// Passes the non-empty rows of the sheet `name` to `on_line`, until `on_line` returns `Break`.
@@ -76,8 +85,12 @@ impl<'a> Workbook<'a> {
             Sheets::Xlsx(book) => {
                 // A sheet that holds only a chart has no cells, so treat it as empty.
                 let Ok(mut cells) = book.worksheet_cells_reader(name) else { return Ok(()) };
-                while let Some(cell) = cells.next_cell().map_err(TableError::unreadable_workbook)? {
-                    if rows.add(cell.get_position(), cell.get_value())?.is_break() {
+                let styles: Vec<_> = cells.styles().iter().map(CellFormat::from_style).collect();
+                while let Some((cell, style)) =
+                    cells.next_cell_with_style_id().map_err(TableError::unreadable_workbook)?
+                {
+                    let style = styles.get(style).copied().unwrap_or(CellFormat::PLAIN);
+                    if rows.add(cell.get_position(), cell.get_value(), style)?.is_break() {
                         return Ok(());
                     }
                 }
@@ -85,7 +98,10 @@ impl<'a> Workbook<'a> {
             Sheets::Xlsb(book) => {
                 let Ok(mut cells) = book.worksheet_cells_reader(name) else { return Ok(()) };
                 while let Some(cell) = cells.next_cell().map_err(TableError::unreadable_workbook)? {
-                    if rows.add(cell.get_position(), cell.get_value())?.is_break() {
+                    if rows
+                        .add(cell.get_position(), cell.get_value(), CellFormat::PLAIN)?
+                        .is_break()
+                    {
                         return Ok(());
                     }
                 }
@@ -97,7 +113,7 @@ impl<'a> Workbook<'a> {
                     let down = u32::try_from(down).unwrap_or(u32::MAX);
                     let right = u32::try_from(right).unwrap_or(u32::MAX);
                     let position = (top.saturating_add(down), left.saturating_add(right));
-                    if rows.add(position, value)?.is_break() {
+                    if rows.add(position, value, CellFormat::PLAIN)?.is_break() {
                         return Ok(());
                     }
                 }
@@ -135,14 +151,15 @@ fn open_error(bytes: &[u8]) -> TableError {
 /// the cell spans, in its leftmost column.
 struct RowAssembler<F> {
     cells: Vec<String>,
+    formats: Vec<CellFormat>,
     /// The length of the text in `cells`.
     row_bytes: usize,
     /// The 0-based index of the current row.
     row: u32,
     /// Maps the first row and column of each vertically merged cell to its last row.
     merges: BTreeMap<(u32, u32), u32>,
-    /// For each column inside a vertically merged cell, that cell's last row and value.
-    open_merges: BTreeMap<usize, (u32, String)>,
+    /// For each column inside a vertically merged cell, that cell's last row, value and format.
+    open_merges: BTreeMap<usize, (u32, String, CellFormat)>,
     on_line: F,
 }
 
@@ -152,6 +169,7 @@ impl<F: FnMut(&TableLine<'_>) -> ControlFlow<()>> RowAssembler<F> {
         let merges = vertical.map(|merge| (merge.start, merge.end.0)).collect();
         Self {
             cells: Vec::new(),
+            formats: Vec::new(),
             row_bytes: 0,
             row: 0,
             merges,
@@ -164,6 +182,7 @@ impl<F: FnMut(&TableLine<'_>) -> ControlFlow<()>> RowAssembler<F> {
         &mut self,
         (row, column): (u32, u32),
         value: &impl DataType,
+        style: CellFormat,
     ) -> Result<ControlFlow<()>, TableError> {
         if row != self.row {
             if self.finish_row()?.is_break() {
@@ -173,15 +192,17 @@ impl<F: FnMut(&TableLine<'_>) -> ControlFlow<()>> RowAssembler<F> {
         }
         if column < COLUMNS_MAX && !value.is_empty() {
             let text = to_text(value);
+            let is_date = value.is_datetime() || value.is_datetime_iso();
+            let format = CellFormat { is_date, ..style };
             if let Some(last) = self.merges.get(&(row, column)) {
-                self.open_merges.insert(column as usize, (*last, text.clone()));
+                self.open_merges.insert(column as usize, (*last, text.clone(), format));
             }
-            self.set(column as usize, text)?;
+            self.set(column as usize, text, format)?;
         }
         Ok(ControlFlow::Continue(()))
     }
 
-    fn set(&mut self, column: usize, text: String) -> Result<(), TableError> {
+    fn set(&mut self, column: usize, text: String, format: CellFormat) -> Result<(), TableError> {
         self.row_bytes += text.len();
         if self.row_bytes > LINE_BYTES_MAX {
             let line = self.row as usize + 1;
@@ -189,6 +210,8 @@ impl<F: FnMut(&TableLine<'_>) -> ControlFlow<()>> RowAssembler<F> {
         }
         self.cells.resize(self.cells.len().max(column + 1), String::new());
         self.cells[column] = text;
+        self.formats.resize(self.cells.len(), CellFormat::PLAIN);
+        self.formats[column] = format;
         Ok(())
     }
 
@@ -199,17 +222,16 @@ impl<F: FnMut(&TableLine<'_>) -> ControlFlow<()>> RowAssembler<F> {
             return Ok(ControlFlow::Continue(()));
         }
         let row = self.row;
-        let mut merged = Vec::new();
-        self.open_merges.retain(|_, (last, _)| *last >= row);
-        for (column, (_, text)) in self.open_merges.clone() {
+        self.open_merges.retain(|_, (last, ..)| *last >= row);
+        for (column, (_, text, format)) in self.open_merges.clone() {
             let begins_here =
                 u32::try_from(column).is_ok_and(|at| self.merges.contains_key(&(row, at)));
             if !begins_here {
-                self.set(column, text)?;
-                merged.push(column);
+                self.set(column, text, CellFormat { is_merged: true, ..format })?;
             }
         }
         let cells = self.cells.drain(..).collect();
+        let formats = std::mem::take(&mut self.formats);
         self.row_bytes = 0;
         let number = u64::from(row) + 1;
         Ok((self.on_line)(&TableLine {
@@ -217,7 +239,7 @@ impl<F: FnMut(&TableLine<'_>) -> ControlFlow<()>> RowAssembler<F> {
             cells: &cells,
             raw: "",
             separator: b'\t',
-            merged_indexes: &merged,
+            formats: &formats,
         }))
     }
 }

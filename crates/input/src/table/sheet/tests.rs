@@ -27,6 +27,11 @@ fn workbook(rows: &str) -> Vec<u8> {
 /// Builds a workbook with two sheets. The first has the visibility `state` and the rows `first`;
 /// the second has `rows` and the merged cells `merges`.
 fn two_sheets((state, first): (&str, &str), rows: &str, merges: &str) -> Vec<u8> {
+    sheets(&[["Portada", state, first, ""], ["Unidades", "visible", rows, merges]])
+}
+
+/// Builds a workbook from each sheet's name, visibility, rows and merged cells.
+fn sheets(all: &[[&str; 4]]) -> Vec<u8> {
     let relation = |at: u8, kind: &str, to: &str| {
         format!(
             "<Relationship Id=\"r{at}\" Type=\"http://schemas.openxmlformats.org/officeDocument/\
@@ -40,39 +45,48 @@ fn two_sheets((state, first): (&str, &str), rows: &str, merges: &str) -> Vec<u8>
     let sheet = |rows: &str, merges: &str| {
         format!("<worksheet {XLSX_NAMESPACES}><sheetData>{rows}</sheetData>{merges}</worksheet>")
     };
-    let sheets = [
-        relation(1, "worksheet", "worksheets/sheet1.xml"),
-        relation(2, "worksheet", "worksheets/sheet2.xml"),
-        relation(3, "styles", "styles.xml"),
-        relation(4, "sharedStrings", "sharedStrings.xml"),
-    ];
-    let book = format!(
-        "<workbook {XLSX_NAMESPACES}><sheets><sheet name=\"Portada\" sheetId=\"1\" r:id=\"r1\" \
-         state=\"{state}\"/>\
-         <sheet name=\"Unidades\" sheetId=\"2\" r:id=\"r2\"/></sheets></workbook>"
-    );
-    // Style 1 is a date, 2 is `h:mm` and 3 is `[h]:mm:ss`.
+    let mut parts = Vec::new();
+    let mut links = relation(1, "styles", "styles.xml");
+    links += &relation(2, "sharedStrings", "sharedStrings.xml");
+    let mut book = String::new();
+    for (id, [name, state, rows, merges]) in (3..).zip(all) {
+        links += &relation(id, "worksheet", &format!("worksheets/sheet{id}.xml"));
+        book +=
+            &format!("<sheet name=\"{name}\" sheetId=\"{id}\" r:id=\"r{id}\" state=\"{state}\"/>");
+        parts.push((format!("xl/worksheets/sheet{id}.xml"), sheet(rows, merges)));
+    }
+    let book = format!("<workbook {XLSX_NAMESPACES}><sheets>{book}</sheets></workbook>");
+    // Style 1 is a date, 2 is `h:mm`, 3 is `[h]:mm:ss`, 4 is `h:mm AM/PM` and 5 is struck through.
     let styles = format!(
-        "<styleSheet {XLSX_NAMESPACES}><cellXfs><xf numFmtId=\"0\"/><xf numFmtId=\"14\"/>\
-         <xf numFmtId=\"20\"/><xf numFmtId=\"46\"/></cellXfs></styleSheet>"
+        "<styleSheet {XLSX_NAMESPACES}><fonts><font><b/></font><font><strike/></font></fonts>\
+         <cellXfs><xf numFmtId=\"0\"/><xf numFmtId=\"14\"/><xf numFmtId=\"20\"/>\
+         <xf numFmtId=\"46\"/><xf numFmtId=\"18\"/><xf numFmtId=\"0\" fontId=\"1\"/>\
+         </cellXfs></styleSheet>"
     );
     let shared = format!("<sst {XLSX_NAMESPACES}><si><t>Clínica del Niño</t></si></sst>");
-    archive(&[
+    let root = relations(&relation(1, "officeDocument", "xl/workbook.xml"));
+    let links = relations(&links);
+    let mut files = vec![
         ("[Content_Types].xml", "<Types/>"),
-        ("_rels/.rels", &relations(&relation(1, "officeDocument", "xl/workbook.xml"))),
+        ("_rels/.rels", &root),
         ("xl/workbook.xml", &book),
-        ("xl/_rels/workbook.xml.rels", &relations(&sheets.concat())),
+        ("xl/_rels/workbook.xml.rels", &links),
         ("xl/styles.xml", &styles),
         ("xl/sharedStrings.xml", &shared),
-        ("xl/worksheets/sheet1.xml", &sheet(first, "")),
-        ("xl/worksheets/sheet2.xml", &sheet(rows, merges)),
-    ])
+    ];
+    files.extend(parts.iter().map(|(name, xml)| (name.as_str(), xml.as_str())));
+    archive(&files)
 }
 
 /// The value of a cell in a test workbook. Times and durations are in days.
 #[derive(Clone, Copy)]
 pub(crate) enum Value<'a> {
     Text(&'a str),
+    Struck(&'a str),
+    /// A date, in days since 30 December 1899.
+    Date(u32),
+    /// A time that is shown with AM or PM.
+    TwelveHour(f64),
     Time(f64),
     Duration(f64),
     Error(&'a str),
@@ -86,6 +100,9 @@ fn rows_xml(rows: &[&[Value<'_>]]) -> String {
             let rest = match value {
                 Value::Text("") => ">".to_owned(),
                 Value::Text(text) => format!("t=\"inlineStr\"><is><t>{text}</t></is>"),
+                Value::Struck(text) => format!("s=\"5\" t=\"inlineStr\"><is><t>{text}</t></is>"),
+                Value::Date(days) => format!("s=\"1\"><v>{days}</v>"),
+                Value::TwelveHour(days) => format!("s=\"4\"><v>{days}</v>"),
                 Value::Time(days) => format!("s=\"2\"><v>{days}</v>"),
                 Value::Duration(days) => format!("s=\"3\"><v>{days}</v>"),
                 Value::Error(text) => format!("t=\"e\"><v>{text}</v>"),
@@ -103,15 +120,26 @@ pub(crate) fn xlsx(rows: &[&[Value<'_>]], merges: &[&str]) -> Vec<u8> {
     two_sheets(("visible", ""), &rows_xml(rows), &format!("<mergeCells>{merges}</mergeCells>"))
 }
 
+/// An `.xlsx` workbook from each tab's name, rows and merged ranges. A name in brackets is hidden.
+pub(crate) fn xlsx_tabs(tabs: &[(&str, Vec<Vec<Value<'_>>>, &[&str])]) -> Vec<u8> {
+    let xml = Vec::from_iter(tabs.iter().map(|(name, rows, merges)| {
+        let merges: String = merges.iter().map(|at| format!("<mergeCell ref=\"{at}\"/>")).collect();
+        let rows = rows_xml(&Vec::from_iter(rows.iter().map(Vec::as_slice)));
+        (*name, rows, format!("<mergeCells>{merges}</mergeCells>"))
+    }));
+    sheets(&Vec::from_iter(xml.iter().map(|(name, rows, merges)| {
+        [*name, if name.starts_with('(') { "hidden" } else { "visible" }, rows, merges]
+    })))
+}
+
 const HEADING: [Value<'_>; 3] = [Value::Text("clave"), Value::Text("nombre"), Value::Text("camas")];
 
 #[test]
-fn reads_first_visible_sheet_and_warns_of_others() {
+fn reads_the_only_visible_sheet_and_warns_of_hidden_ones() {
     let table = |name| rows_xml(&[&HEADING, &["1", name].map(Value::Text)]);
     for (state, expected, warning) in [
         ("hidden", "2 1/Nueva/", r#""Unidades"; skipped sheets: ["Portada"]"#),
         ("veryHidden", "2 1/Nueva/", r#""Unidades"; skipped sheets: ["Portada"]"#),
-        ("visible", "2 1/Vieja/", r#""Portada"; skipped sheets: ["Unidades"]"#),
     ] {
         let book = two_sheets((state, &table("Vieja")), &table("Nueva"), "");
         check(&book, &[expected]);
@@ -122,6 +150,37 @@ fn reads_first_visible_sheet_and_warns_of_others() {
     assert_eq!(warnings(&workbook(&table("Nueva"))), "");
     let filtered = table("Nueva").replace("<row r=\"2\"", "<row r=\"2\" hidden=\"1\"");
     assert!(warnings(&workbook(&filtered)).contains("hidden or filtered rows"));
+}
+
+#[test]
+fn two_visible_sheets_with_rows_are_rejected() {
+    let table = |name| rows_xml(&[&HEADING, &["1", name].map(Value::Text)]);
+
+    let both = read_rows(&two_sheets(("visible", &table("Vieja")), &table("Nueva"), ""));
+    assert!(matches!(both, Err(TableError::SeveralSheets { sheets }) if sheets[1] == "Unidades"));
+    check(&two_sheets(("visible", &table("Vieja")), &rows_xml(&[&HEADING]), ""), &["2 1/Vieja/"]);
+}
+
+#[test]
+fn struck_through_row_is_an_error() {
+    let book = xlsx(&[&HEADING, &[Value::Text("1"), Value::Struck("Uno")]], &[]);
+
+    check(
+        &book,
+        &["2 the row is struck through; delete it, or remove the strike if it still applies"],
+    );
+}
+
+#[test]
+fn column_whose_dates_were_swapped_is_rejected() {
+    let second_of_march = [Value::Text("1"), Value::Date(46_448)];
+    let book = xlsx(&[&HEADING, &second_of_march, &["2", "15/02/2027"].map(Value::Text)], &[]);
+
+    let error = read_rows(&book).expect_err("the dates are doubtful").to_string();
+    assert!(
+        error.contains("stored 2027-03-02, which may have been typed as 2027-02-03"),
+        "{error}"
+    );
 }
 
 #[test]

@@ -26,8 +26,8 @@ pub(super) struct Visit {
     pub start: Moment,
     pub import: Option<u32>,
     pub state: VisitState,
+    pub practitioner: Option<u32>,
     service: ServiceId,
-    practitioner: Option<u32>,
     /// The patient, if the caller may see them.
     patient: Option<Patient>,
     is_paired: bool,
@@ -193,7 +193,9 @@ impl Existing {
 impl Visit {
     fn live(view: &View, id: CommitmentId) -> Option<Self> {
         let booking = view.commitment(id)?;
-        if booking.status == Status::Held || matches!(booking.place, Place::Bed(_)) {
+        let is_later_part = booking.group.index > 0 && booking.visit_flags().import.is_some();
+        if booking.status == Status::Held || matches!(booking.place, Place::Bed(_)) || is_later_part
+        {
             return None;
         }
         Some(Self {

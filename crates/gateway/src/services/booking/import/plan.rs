@@ -12,10 +12,10 @@ use api::v1::RowVerdict;
 use api::{names, v1};
 use i18n::t;
 use ledger::model::{
-    AddedField, Channel, CommitmentId, Feature, Moment, PersonId, Place, Revision, VisitFlags,
-    VisitOptions,
+    AddedField, Channel, Commitment, CommitmentId, Feature, Moment, PersonId, Place, Revision,
+    VisitFlags, VisitOptions,
 };
-use ledger::operations::{GrantConsent, Hold, HoldOrBook, RegisterOwnPatient};
+use ledger::operations::{GrantConsent, Hold, HoldItem, HoldOrBook, RegisterOwnPatient};
 use ledger::{Command, Done, Ledger, Operation, Outcome, Rejection, View};
 use matching::{Agreement, compare};
 use std::collections::BTreeMap;
@@ -218,19 +218,25 @@ impl Planner<'_> {
         let Import { gateway, call, input, .. } = self.import;
         let v1::AppointmentRow { reason, visit_type, .. } = input.rows[row.index].clone();
         let summary = v1::CaseSummary { reason, visit_type, ..Default::default() };
+        let long =
+            row.last_slot.and_then(|it| slots::long_visit(&self.ledger, &places, row.start, it));
         let flags = VisitFlags {
             silent: !input.notify,
             walk_in: false,
-            promised: Some(row.start),
+            promised: long.is_none().then_some(row.start),
             import: Some(self.import.number()),
         };
         let options = VisitOptions { flags, overbook: true, reject_second_visit: false };
 
-        Ok(Hold {
+        let mut hold = Hold {
             summary: initial_summary(gateway, call, input, Some(&summary))?,
             visit: AddedField(Some(Arc::new(options))),
             ..Hold::with_defaults(places, HoldOrBook::Book, Some(person))
-        })
+        };
+        if let Some(slots) = long {
+            hold.items = slots.into_iter().map(|slot| HoldItem::new([slot])).collect();
+        }
+        Ok(hold)
     }
 
     fn booked_result(
@@ -249,6 +255,9 @@ impl Planner<'_> {
         if booking.visit_flags().promised.is_some() {
             remarks.push(t!(language, "import-visit-off-grid").to_owned());
         }
+        if booking.group.count == 1 && row.last_slot.is_some_and(|it| self.is_after(booking, it)) {
+            remarks.push(t!(language, "import-visit-shortened").to_owned());
+        }
         if row.dropped_curp.is_some() {
             remarks.push(t!(language, "import-visit-curp-dropped").to_owned());
         }
@@ -261,8 +270,18 @@ impl Planner<'_> {
         }
         remarks.extend(self.details_remark(row, person)?);
 
-        let verdict = RowVerdict::Booked.into();
-        Ok(v1::AppointmentRowResult { verdict, booking: String::new(), remarks })
+        Ok(v1::AppointmentRowResult {
+            verdict: RowVerdict::Booked.into(),
+            booking: String::new(),
+            remarks,
+            practitioner: staff_number(self.ledger.practitioner(booking.place)),
+        })
+    }
+
+    /// Whether a time is after the end of a booking's slot.
+    fn is_after(&self, booking: &Commitment, time: Moment) -> bool {
+        let Place::Slot(slot) = booking.place else { return false };
+        self.ledger.agenda(slot.agenda).is_some_and(|it| it.shape.slot_end(slot.index) <= time)
     }
 
     fn paired_result(
@@ -296,7 +315,8 @@ impl Planner<'_> {
             Relation::Rescheduled | Relation::OtherPatient => RowVerdict::Conflict,
         };
         let remarks = Vec::from_iter(remark);
-        Ok(v1::AppointmentRowResult { verdict: verdict.into(), booking, remarks })
+        let practitioner = staff_number(visit.practitioner);
+        Ok(v1::AppointmentRowResult { verdict: verdict.into(), booking, remarks, practitioner })
     }
 
     /// Returns a remark if the row has a detail that the patient's record does not.
@@ -329,4 +349,9 @@ impl Planner<'_> {
         let minute = local.time.second_of_day() / 60;
         format!("{} {:02}:{:02}", local.date, minute / 60, minute % 60)
     }
+}
+
+/// Returns a practitioner as the API has them, with 0 for none.
+fn staff_number(practitioner: Option<u32>) -> u32 {
+    practitioner.unwrap_or(0)
 }

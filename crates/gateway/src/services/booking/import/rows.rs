@@ -17,6 +17,8 @@ pub(super) struct Row {
     /// The row's position in the request.
     pub index: usize,
     pub start: Moment,
+    /// A time within the last slot of a long visit.
+    pub last_slot: Option<Moment>,
     pub service: ServiceId,
     pub practitioner: Option<u32>,
     pub patient: NewPatient,
@@ -66,11 +68,8 @@ impl RowError {
                 _ => error.text(language),
             },
         };
-        v1::AppointmentRowResult {
-            verdict: verdict.into(),
-            booking: String::new(),
-            remarks: vec![remark],
-        }
+        let remarks = vec![remark];
+        v1::AppointmentRowResult { verdict: verdict.into(), remarks, ..Default::default() }
     }
 }
 
@@ -116,6 +115,12 @@ fn parse_row(
         return Err(RowError::Skipped(t!("import-visit-past")));
     }
 
+    let last_slot = input.last_slot_time.as_ref().map(|it| time::moment("last_slot_time", it));
+    let last_slot = last_slot.transpose()?;
+    if last_slot.is_some_and(|last| last < start) {
+        return Err(RowError::Rejected(t!("import-visit-ends-before-start")));
+    }
+
     let practitioner = Some(input.practitioner).filter(|number| *number != 0);
     let service = if input.service.is_empty() {
         match Vec::from_iter(services.get(&practitioner).into_iter().flatten())[..] {
@@ -143,6 +148,7 @@ fn parse_row(
     Ok(Row {
         index,
         start,
+        last_slot: last_slot.filter(|last| *last > start),
         service,
         practitioner,
         entry: patient.describe(viewer.view),

@@ -17,12 +17,13 @@ use replica::Consistency;
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
-/// Returns the bookings that undoing each import would cancel.
+/// Returns the visits that undoing each import would cancel, each by its first booking.
 fn pending(view: &View, facility: FacilityId, now: Moment) -> BTreeMap<u32, Vec<CommitmentId>> {
     let mut imports = BTreeMap::<u32, Vec<CommitmentId>>::new();
     for id in live_commitments(view, facility) {
         if let Some(booking) = view.commitment(id)
             && let Some(number) = booking.visit_flags().import
+            && booking.group.index == 0
             && booking.status == Status::Booked
             && view.visit_start(booking) > now
         {
