@@ -421,7 +421,7 @@ fn scopes(ledger: &Ledger) -> Vec<(Scope, BTreeSet<FacilityId>)> {
 fn figures_match_a_recount_of_the_journal() {
     let mut seen = Vec::new();
     for (seed, (ledger, journal)) in support::map_seeds(SEEDS, |seed| (seed, simulate(seed))) {
-        let mut recorder = Recorder::open(None).expect("open");
+        let mut recorder = Recorder::open(None, |_, _| None).expect("open");
         for batch in journal.chunk_by(|a, b| a.revision == b.revision) {
             recorder.record(&ledger, batch[0].revision, &[], batch).expect("record");
         }

@@ -81,7 +81,7 @@ fn main() -> std::io::Result<()> {
     let is_measured = std::env::args().any(|argument| argument == "--bench");
     let daily = if is_measured { BOOKINGS_PER_DAY } else { 10 };
     let directory = tempfile::tempdir()?;
-    let mut recorder = Recorder::open(Some(directory.path().into()))?;
+    let mut recorder = Recorder::open(Some(directory.path().into()), |_, _| None)?;
     let mut bookings = 0;
     let started = Instant::now();
     for day in (FIRST.0..=LAST.0).map(Day) {
@@ -120,6 +120,7 @@ fn provided_visit(moment: Moment, number: u64) -> Event {
         provider,
         insurer: code(number + 1),
         start: moment,
+        zone: AddedField(None),
     };
     let kind = EventKind::Ended {
         commitment: CommitmentId(number),
@@ -129,13 +130,14 @@ fn provided_visit(moment: Moment, number: u64) -> Event {
         person: None,
         start: moment,
         provided: AddedField(Some(care)),
+        time: AddedField(None),
     };
     Event { moment, kind, ..booking(FIRST, number) }
 }
 
 fn time_statements(daily: u64) -> std::io::Result<()> {
     let directory = tempfile::tempdir()?;
-    let mut recorder = Recorder::open(Some(directory.path().into()))?;
+    let mut recorder = Recorder::open(Some(directory.path().into()), |_, _| None)?;
     let month = FIRST..=Day(FIRST.0 + 29);
     let visits = 30 * daily;
     for number in 0..visits {

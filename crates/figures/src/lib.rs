@@ -27,7 +27,9 @@ pub use comparison::Comparison;
 pub use counts::{Measure, Wait};
 pub use recorder::Recorder;
 pub use sample::{SampleHistory, SampleHospital, SampleSelection};
-pub use statements::{CareKind, CareTotal, Line, LineKey, Parties, STATEMENT_DELAY_SECONDS};
+pub use statements::{
+    CareKind, CareTotal, Line, LineKey, LocalDay, Parties, STATEMENT_DELAY_SECONDS,
+};
 pub use totals::{Share, Totals, WaitSummary};
 
 #[cfg(test)]

@@ -4,7 +4,7 @@ use crate::catalogue::{Catalogue, Scope};
 use crate::comparison::Comparison;
 use crate::counts::{Counts, Key};
 use crate::day_file;
-use crate::statements::{CareTotal, Line, LineKey, Parties};
+use crate::statements::{CareTotal, Line, LineKey, LocalDay, Parties};
 use crate::storage::{Storage, corrupt};
 use crate::totals::Totals;
 use crate::tracker::Tracker;
@@ -46,6 +46,7 @@ pub struct Recorder {
     state: Checkpoint,
     today: Counts,
     saved_revision: u64,
+    local_day: LocalDay,
 }
 
 impl Recorder {
@@ -53,7 +54,7 @@ impl Recorder {
     ///
     /// # Errors
     /// Fails if the disk cannot be read.
-    pub fn open(directory: Option<PathBuf>) -> io::Result<Self> {
+    pub fn open(directory: Option<PathBuf>, local_day: LocalDay) -> io::Result<Self> {
         let storage = directory.map_or(Storage::Memory(BTreeMap::new()), Storage::Directory);
         let state = storage
             .read(CHECKPOINT_NAME, 0)?
@@ -61,7 +62,7 @@ impl Recorder {
         let today =
             storage.read(CHECKPOINT_NAME, 1)?.and_then(|bytes| day_file::decode_unfinished(&bytes));
         let (state, today) = state.zip(today).unwrap_or_default();
-        Ok(Self { storage, saved_revision: state.revision, state, today })
+        Ok(Self { storage, saved_revision: state.revision, state, today, local_day })
     }
 
     /// Returns the last recorded revision.
@@ -143,7 +144,7 @@ impl Recorder {
             self.state.tracker.statements.archive.flush(&mut self.storage, event.moment)?;
             self.advance_to(catalogue, Day::from_moment(event.moment))?;
             let day = self.open_day();
-            self.state.tracker.apply(catalogue, day, events, &mut self.today);
+            self.state.tracker.apply(catalogue, day, events, &mut self.today, self.local_day);
         }
         self.state.revision = last.0;
         head.clone_into(&mut self.state.head);

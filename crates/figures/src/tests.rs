@@ -43,6 +43,12 @@ impl Catalogue for Country {
     }
 }
 
+/// Knows one time zone, which is two hours behind Mexico City.
+pub fn local_day(zone: &str, time: Moment) -> Option<Day> {
+    let local = Moment::from_seconds(time.seconds() - 2 * 3_600);
+    (zone == "America/Tijuana").then(|| Day::from_moment(local))
+}
+
 pub fn at(minute: u64) -> Moment {
     Day(FIRST).start().plus_seconds(minute * 60)
 }
@@ -129,7 +135,7 @@ pub fn feed(recorder: &mut Recorder, journal: &[(u64, EventKind)]) {
 }
 
 pub fn recorded(journal: &[(u64, EventKind)]) -> Recorder {
-    let mut recorder = Recorder::open(None).expect("open");
+    let mut recorder = Recorder::open(None, local_day).expect("open");
     feed(&mut recorder, journal);
     recorder
 }
@@ -167,7 +173,7 @@ fn waiting_patient_counts_once_and_corrections_cross_midnight() {
 #[test]
 fn restart_replays_only_the_open_day() {
     let directory = tempfile::tempdir().expect("create a directory");
-    let open = || Recorder::open(Some(directory.path().into())).expect("open");
+    let open = || Recorder::open(Some(directory.path().into()), local_day).expect("open");
     feed(&mut open(), &night());
     let mut restarted = open();
     assert_eq!(restarted.revision(), Revision(DAY_MINUTES - 9));
@@ -178,7 +184,7 @@ fn restart_replays_only_the_open_day() {
 #[test]
 fn restart_resumes_within_a_busy_day() {
     let directory = tempfile::tempdir().expect("create a directory");
-    let open = || Recorder::open(Some(directory.path().into())).expect("open");
+    let open = || Recorder::open(Some(directory.path().into()), local_day).expect("open");
     let mut recorder = open();
     feed(&mut recorder, &night());
     let saved = recorder.revision().0 + CHECKPOINT_REVISIONS;
@@ -193,7 +199,7 @@ fn restart_resumes_within_a_busy_day() {
 #[test]
 fn day_is_deleted_once_the_journal_has_none_of_it() {
     let directory = tempfile::tempdir().expect("create a directory");
-    let open = || Recorder::open(Some(directory.path().into())).expect("open");
+    let open = || Recorder::open(Some(directory.path().into()), local_day).expect("open");
     let exists = |day| directory.path().join(day_file::name(Day(day))).exists();
     let mut recorder = open();
     feed(&mut recorder, &night());
@@ -210,7 +216,7 @@ fn day_is_deleted_once_the_journal_has_none_of_it() {
 #[test]
 fn damaged_day_fails_the_report_and_is_recounted() {
     let directory = tempfile::tempdir().expect("create a directory");
-    let mut recorder = Recorder::open(Some(directory.path().into())).expect("open");
+    let mut recorder = Recorder::open(Some(directory.path().into()), local_day).expect("open");
     feed(&mut recorder, &night());
     for content in [Vec::new(), vec![0_u8; 8_000]] {
         std::fs::write(directory.path().join(day_file::name(Day(FIRST))), content).expect("write");
@@ -225,7 +231,7 @@ fn damaged_day_fails_the_report_and_is_recounted() {
 fn checkpoint_does_not_grow_with_history() {
     let size_after = |days: u64| {
         let directory = tempfile::tempdir().expect("create a directory");
-        let mut recorder = Recorder::open(Some(directory.path().into())).expect("open");
+        let mut recorder = Recorder::open(Some(directory.path().into()), local_day).expect("open");
         for id in 0..days * 144 {
             let closed = referral(id, ReferralEvent::Closed { reason: CloseReason::Improved });
             feed(&mut recorder, &[(id * 10, request(id)), (id * 10 + 1, closed)]);
@@ -371,6 +377,7 @@ fn end(id: u64, ending: Ending) -> EventKind {
         person: None,
         start: at(0),
         provided: AddedField(None),
+        time: AddedField(None),
     }
 }
 

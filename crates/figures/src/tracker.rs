@@ -5,7 +5,7 @@ use crate::catalogue::Catalogue;
 use crate::counts::{Counts, Key, Measure};
 use crate::diversion::Diversion;
 use crate::referrals::Progress;
-use crate::statements::Statements;
+use crate::statements::{LocalDay, Statements};
 use crate::visits::Visits;
 use ledger::model::{Day, Moment, OfferAnswer};
 use ledger::{Event, EventKind, ReferralEvent};
@@ -38,12 +38,13 @@ impl Tracker {
         day: Day,
         events: &[Event],
         counts: &mut Counts,
+        local_day: LocalDay,
     ) {
         let mut booked = Vec::new();
         for command in events.chunk_by(|a, b| a.revision == b.revision) {
             for event in command {
                 self.visits.apply(catalogue, event, counts);
-                self.statements.apply(day, command, event, &mut self.visits);
+                self.statements.apply(day, command, event, &mut self.visits, local_day);
                 self.appointments.apply(catalogue, command, event, &mut booked, counts);
                 self.follow_referral(catalogue, command, event, &mut booked, counts);
                 self.follow_diversion(day, event, counts);

@@ -2,9 +2,10 @@
 
 use crate::blocking::run_blocking;
 use crate::limits::{FIGURES_POLL_INTERVAL, FIGURES_SLEEP_RATIO, FIGURES_STEP};
+use calendar::Zone;
 use figures::Recorder;
 use ledger::View;
-use ledger::model::Revision;
+use ledger::model::{Day, Moment, Revision};
 use replica::Replica;
 use std::io;
 use std::path::{Path, PathBuf};
@@ -35,7 +36,8 @@ impl FigureFeed {
         let replica = replica.clone();
         let view = replica.view();
         run_blocking(move || -> io::Result<T> {
-            let mut recorder = slot.take().map_or_else(|| Recorder::open(directory), Ok)?;
+            let mut recorder =
+                slot.take().map_or_else(|| Recorder::open(directory, local_day), Ok)?;
             let recorded = record_batches(&mut recorder, &replica, &view);
             let result = recorded.and_then(|()| read(&mut recorder, &view));
             *slot = Some(recorder);
@@ -92,4 +94,8 @@ fn record_batches(recorder: &mut Recorder, replica: &Replica, view: &View) -> io
         }
     }
     recorder.prune(replica.first_retained())
+}
+
+fn local_day(zone: &str, time: Moment) -> Option<Day> {
+    Some(Zone::parse(zone).ok()?.to_local(time).date.day_number())
 }

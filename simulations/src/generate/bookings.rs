@@ -135,7 +135,12 @@ impl CommandDraft<'_> {
     pub fn discharge(&mut self) -> Operation {
         let in_bed = |place| matches!(place, Place::Bed(_));
         let commitment = self.pick_commitment(|c| has_arrived(c) && in_bed(c.place));
-        Operation::Discharge(Discharge { commitment })
+        let mut discharge = Discharge::now(commitment);
+        if self.model.level.0 >= 12 && self.rng.once_in(4) {
+            let ago = self.rng.one_of([1, 200, 4_000, 400_000]);
+            discharge.time.0 = Some(Moment::from_seconds(self.now.seconds().saturating_sub(ago)));
+        }
+        Operation::Discharge(discharge)
     }
 
     pub fn fulfil(&mut self) -> Operation {

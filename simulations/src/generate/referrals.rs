@@ -520,7 +520,7 @@ impl CommandDraft<'_> {
         let place = self.model.commitments.get(&commitment).map(|booking| booking.place);
         let done = match place {
             Some(Place::Slot(_)) => Operation::Fulfil(Fulfil { commitment }),
-            _ => Operation::Discharge(Discharge { commitment }),
+            _ => Operation::Discharge(Discharge::now(commitment)),
         };
         match (referral.stage, self.rng.below(3)) {
             _ if self.rng.once_in(40) => (Role::Operator, self.close_referral()),

@@ -136,7 +136,7 @@ fn offer(referral: ReferralId, mode: OfferMode, place: Place) -> Command {
 fn arrive_and_discharge(commitment: CommitmentId) -> [Command; 2] {
     let operations = [
         Operation::Arrive(Arrive::now(commitment)),
-        Operation::Discharge(Discharge { commitment }),
+        Operation::Discharge(Discharge::now(commitment)),
     ];
     operations.map(|operation| command_as(Role::Facility, operation))
 }

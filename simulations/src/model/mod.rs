@@ -480,6 +480,7 @@ fn uses_level_twelve(operation: &Operation) -> bool {
     let is_used = match operation {
         Operation::RequestReferral(it) => it.need.traits.0.is_some(),
         Operation::ReopenReferral(_) => true,
+        Operation::Discharge(it) => it.time.0.is_some(),
         Operation::InviteAccount(it) => it.profile.job.0 == Some(Job::Regulator),
         Operation::SetAccountJob(it) => it.job == Some(Job::Regulator),
         Operation::Suspend(it) => it.reason == SuspensionReason::Full,

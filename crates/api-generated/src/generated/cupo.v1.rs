@@ -2432,6 +2432,7 @@ pub enum ErrorReason {
     AlreadyEnded = 89,
     NotBooked = 90,
     NotArrived = 91,
+    DischargeTimeOutOfRange = 885,
     SlotNotBegun = 92,
     TooManyCommitments = 93,
     ReasonMissing = 94,
@@ -2697,6 +2698,7 @@ impl ErrorReason {
             Self::AlreadyEnded => "ERROR_REASON_ALREADY_ENDED",
             Self::NotBooked => "ERROR_REASON_NOT_BOOKED",
             Self::NotArrived => "ERROR_REASON_NOT_ARRIVED",
+            Self::DischargeTimeOutOfRange => "ERROR_REASON_DISCHARGE_TIME_OUT_OF_RANGE",
             Self::SlotNotBegun => "ERROR_REASON_SLOT_NOT_BEGUN",
             Self::TooManyCommitments => "ERROR_REASON_TOO_MANY_COMMITMENTS",
             Self::ReasonMissing => "ERROR_REASON_REASON_MISSING",
@@ -2959,6 +2961,9 @@ impl ErrorReason {
             "ERROR_REASON_ALREADY_ENDED" => Some(Self::AlreadyEnded),
             "ERROR_REASON_NOT_BOOKED" => Some(Self::NotBooked),
             "ERROR_REASON_NOT_ARRIVED" => Some(Self::NotArrived),
+            "ERROR_REASON_DISCHARGE_TIME_OUT_OF_RANGE" => {
+                Some(Self::DischargeTimeOutOfRange)
+            }
             "ERROR_REASON_SLOT_NOT_BEGUN" => Some(Self::SlotNotBegun),
             "ERROR_REASON_TOO_MANY_COMMITMENTS" => Some(Self::TooManyCommitments),
             "ERROR_REASON_REASON_MISSING" => Some(Self::ReasonMissing),
@@ -13036,6 +13041,8 @@ pub struct RecordArrivalRequest {
 pub struct RecordDischargeRequest {
     #[prost(string, tag = "1")]
     pub name: ::prost::alloc::string::String,
+    #[prost(message, optional, tag = "2")]
+    pub discharge_time: ::core::option::Option<::prost_types::Timestamp>,
     #[prost(uint32, optional, tag = "13")]
     pub policy_version: ::core::option::Option<u32>,
     #[prost(message, optional, tag = "14")]

@@ -46,7 +46,7 @@ pub fn operation(operation: &v1::Operation) -> Result<Operation, FieldError> {
         }),
         Asked::Cancel(id) => Operation::Cancel(Cancel { commitment: commitment(id) }),
         Asked::Arrive(id) => Operation::Arrive(Arrive::now(commitment(id))),
-        Asked::Discharge(id) => Operation::Discharge(Discharge { commitment: commitment(id) }),
+        Asked::Discharge(id) => Operation::Discharge(Discharge::now(commitment(id))),
         Asked::Fulfil(id) => Operation::Fulfil(Fulfil { commitment: commitment(id) }),
         Asked::NoShow(id) => Operation::NoShow(NoShow { commitment: commitment(id) }),
         Asked::Transfer(transfer) => Operation::Transfer(Transfer {

@@ -61,6 +61,12 @@ pub struct Line {
     pub(crate) end: u64,
     #[prost(uint64, tag = "6")]
     pub(crate) revision: u64,
+    /// The facility's dates of the start and of the actual end. `end` is when that was recorded.
+    /// Lines that an older release stored lack them.
+    #[prost(uint32, optional, tag = "7")]
+    pub(crate) local_start: Option<u32>,
+    #[prost(uint32, optional, tag = "8")]
+    pub(crate) local_end: Option<u32>,
 }
 
 impl Line {
@@ -79,13 +85,13 @@ impl Line {
     /// Returns the day of the visit or of the arrival.
     #[must_use]
     pub fn first_day(&self) -> Day {
-        Day::from_moment(Moment::from_seconds(self.start))
+        stored_day(self.local_start, self.start)
     }
 
-    /// Returns the day on which its end was recorded.
+    /// Returns the day on which the care ended.
     #[must_use]
     pub fn last_day(&self) -> Day {
-        Day::from_moment(Moment::from_seconds(self.end))
+        stored_day(self.local_end, self.end)
     }
 
     /// Returns the midnights that the patient spent in the bed.
@@ -96,6 +102,11 @@ impl Line {
         }
         self.last_day().0.saturating_sub(self.first_day().0)
     }
+}
+
+/// Returns a line's local date or, if it has none, the date of `time` in Mexico City.
+fn stored_day(local: Option<u32>, time: u64) -> Day {
+    local.map_or_else(|| Day::from_moment(Moment::from_seconds(time)), |day| Day(day as u16))
 }
 
 /// The sum of some lines.

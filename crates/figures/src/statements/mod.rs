@@ -11,10 +11,14 @@ pub use line::{CareKind, CareTotal, Line, LineKey, Parties};
 use crate::visits::Visits;
 use archive::Archive;
 use gaps::Gaps;
-use ledger::model::{CommitmentId, Day, Ending, Place};
+use ledger::model::{AddedField, CommitmentId, Day, Ending, Moment, Place};
 use ledger::{Event, EventKind, ProvidedCare};
 use prost::Message;
 use std::collections::BTreeMap;
+
+/// Returns the date of a moment in the time zone with an IANA name, or `None` if that is unknown.
+/// The caller supplies it, because this crate has no time zone database.
+pub type LocalDay = fn(&str, Moment) -> Option<Day>;
 
 /// What preceded a moved patient's current bed. Times are Unix seconds.
 #[derive(Clone, Copy, PartialEq, Message)]
@@ -35,7 +39,7 @@ struct Move {
 }
 
 impl Move {
-    fn new(event: &Event, former: Option<ProvidedCare>) -> Self {
+    fn new(event: &Event, former: Option<&ProvidedCare>) -> Self {
         Self {
             time: event.moment.seconds(),
             facility: former.map_or(0, |care| care.facility.0),
@@ -59,26 +63,40 @@ pub struct Statements {
 
 impl Statements {
     /// Applies one event of a command.
-    pub fn apply(&mut self, day: Day, command: &[Event], event: &Event, visits: &mut Visits) {
+    pub fn apply(
+        &mut self,
+        day: Day,
+        command: &[Event],
+        event: &Event,
+        visits: &mut Visits,
+        local_day: LocalDay,
+    ) {
         self.gaps.apply(day, event);
 
-        match event.kind {
+        match &event.kind {
             EventKind::Ended { commitment, place: Place::Slot(_), provided, .. } => {
-                if let Some(care) = provided.0
+                if let Some(care) = &provided.0
                     && let Some(folio) = visits.set_provided(commitment.0, true)
                 {
-                    self.archive.add(new_line(folio, CareKind::Visit, event, care));
+                    self.archive.add(new_line(
+                        folio,
+                        CareKind::Visit,
+                        care.start,
+                        event,
+                        care,
+                        local_day,
+                    ));
                 }
             }
             EventKind::Ended { commitment, provided, .. } => {
-                self.end_bed(commitment, command, event, provided.0);
+                self.end_bed(*commitment, command, event, provided.0.as_ref(), local_day);
             }
             EventKind::Exchanged { commitment, provided, .. } => {
-                self.add_stay(commitment, event, provided.0);
-                self.moves.insert(commitment.0, Move::new(event, provided.0));
+                self.add_stay(*commitment, event, provided.0.as_ref(), local_day);
+                self.moves.insert(commitment.0, Move::new(event, provided.0.as_ref()));
             }
             EventKind::Corrected { commitment, ended: Some(ending), .. } => {
-                let mut may_have_line = ending == Ending::Fulfilled;
+                let mut may_have_line = *ending == Ending::Fulfilled;
                 if let Some(earlier) = self.moves.get_mut(&commitment.0) {
                     earlier.ended = None;
                     may_have_line = earlier.has_line;
@@ -96,9 +114,10 @@ impl Statements {
         bed: CommitmentId,
         command: &[Event],
         event: &Event,
-        care: Option<ProvidedCare>,
+        care: Option<&ProvidedCare>,
+        local_day: LocalDay,
     ) {
-        self.add_stay(bed, event, care);
+        self.add_stay(bed, event, care, local_day);
 
         // A patient who is moved again before they arrive continues from the bed before this one.
         let next = match care {
@@ -117,16 +136,21 @@ impl Statements {
         }
     }
 
-    fn add_stay(&mut self, bed: CommitmentId, event: &Event, care: Option<ProvidedCare>) {
+    fn add_stay(
+        &mut self,
+        bed: CommitmentId,
+        event: &Event,
+        care: Option<&ProvidedCare>,
+        local_day: LocalDay,
+    ) {
         let Some(care) = care else { return };
-        let mut line = new_line(bed.0, CareKind::Stay, event, care);
-        if let Some(earlier) = self.moves.get(&bed.0) {
-            line.start = earlier.time;
-            if earlier.facility == care.facility.0 && earlier.parties == line.parties {
-                line.set_kind(CareKind::ContinuedStay);
-            }
-        }
-        self.archive.add(line);
+        let earlier = self.moves.get(&bed.0);
+        let start = earlier.map_or(care.start, |it| Moment::from_seconds(it.time));
+        let continues = earlier
+            .is_some_and(|it| (it.facility, it.parties) == (care.facility.0, parties_of(care)));
+
+        let kind = if continues { CareKind::ContinuedStay } else { CareKind::Stay };
+        self.archive.add(new_line(bed.0, kind, start, event, care, local_day));
     }
 
     /// Forgets the moves whose bookings can no longer be corrected.
@@ -135,18 +159,37 @@ impl Statements {
     }
 }
 
-fn parties_of(care: ProvidedCare) -> u64 {
+fn parties_of(care: &ProvidedCare) -> u64 {
     Parties { provider: care.provider, insurer: care.insurer }.pack()
 }
 
-fn new_line(booking: u64, kind: CareKind, event: &Event, care: ProvidedCare) -> Line {
+fn new_line(
+    booking: u64,
+    kind: CareKind,
+    start: Moment,
+    event: &Event,
+    care: &ProvidedCare,
+    local_day: LocalDay,
+) -> Line {
+    let end = match event.kind {
+        EventKind::Ended { time: AddedField(Some(stated)), .. } => stated,
+        _ => event.moment,
+    };
+    // Below feature level 12, the journal has no zone, and the dates are Mexico City's.
+    let date = |time| {
+        let local = care.zone.0.as_ref().and_then(|zone| local_day(zone, time));
+        Some(local.unwrap_or(Day::from_moment(time)).0.into())
+    };
+
     Line {
         booking,
         kind: kind.into(),
         parties: parties_of(care),
-        start: care.start.seconds(),
+        start: start.seconds(),
         end: event.moment.seconds(),
         revision: event.revision.0,
+        local_start: date(start),
+        local_end: date(end),
     }
 }
 

@@ -3,7 +3,7 @@
 use super::CareKind::{self, ContinuedStay, Stay, Visit};
 use super::{Line, Parties};
 use crate::Recorder;
-use crate::tests::{DAY_MINUTES, FIRST, SLOT, UNDONE_MINUTE, at, book, feed, recorded};
+use crate::tests::{DAY_MINUTES, FIRST, SLOT, UNDONE_MINUTE, at, book, feed, local_day, recorded};
 use ledger::model::*;
 use ledger::{EventKind, ProvidedCare};
 
@@ -16,12 +16,22 @@ fn care(facility: u32, insurer: &str) -> AddedField<ProvidedCare> {
         provider: InstitutionCode::parse("IMS").expect("a code"),
         insurer: InstitutionCode::parse(insurer),
         start: at(0),
+        zone: AddedField(None),
     }))
 }
 
 fn end(id: u64, place: Place, ending: Ending, provided: AddedField<ProvidedCare>) -> EventKind {
     let commitment = CommitmentId(id);
-    EventKind::Ended { commitment, place, number: 0, ending, person: None, start: at(0), provided }
+    EventKind::Ended {
+        commitment,
+        place,
+        number: 0,
+        ending,
+        person: None,
+        start: at(0),
+        provided,
+        time: AddedField(None),
+    }
 }
 
 fn fulfil(id: u64, place: Place) -> EventKind {
@@ -80,6 +90,31 @@ fn long_visit_has_one_line_until_all_its_slots_are_undone() {
 }
 
 #[test]
+fn nights_end_at_the_stated_time_and_follow_the_hospitals_zone() {
+    const HOUR: u64 = 60;
+    let tijuana = Some("America/Tijuana");
+    // Minutes are Mexico City's. Each discharge is recorded on day 4, which lists its line.
+    for (zone, arrived, left, nights) in [
+        (None, 12 * HOUR, None, 4),
+        (None, 12 * HOUR, Some(36 * HOUR), 1),
+        (None, 12 * HOUR, Some(13 * HOUR), 0),
+        (tijuana, 12 * HOUR, Some(25 * HOUR), 0),
+        (tijuana, 25 * HOUR, Some(36 * HOUR), 1),
+        (tijuana, 25 * HOUR, None, 4),
+    ] {
+        let mut discharge = fulfil(1, BED);
+        if let EventKind::Ended { provided: AddedField(Some(care)), time, .. } = &mut discharge {
+            care.start = at(arrived);
+            care.zone.0 = zone.map(|name| Text::new(name).expect("a short name"));
+            time.0 = left.map(at);
+        }
+
+        let mut recorder = recorded(&[(4 * DAY_MINUTES + 12 * HOUR, discharge)]);
+        assert_eq!(lines(&mut recorder, 4), [(1, Stay, nights)], "{zone:?} {arrived} {left:?}");
+    }
+}
+
+#[test]
 fn change_of_ward_adds_nights_but_no_stay() {
     let last = DAY_MINUTES + 1;
     let mut journal = transfer(DAY_MINUTES, 1, care(1, "IST"));
@@ -134,7 +169,7 @@ fn pages_are_the_same_in_memory_on_disk_and_after_a_recount() {
     assert_eq!(list(&mut recorded(&journal)), expected);
 
     let directory = tempfile::tempdir().expect("create a directory");
-    let open = || Recorder::open(Some(directory.path().into())).expect("open");
+    let open = || Recorder::open(Some(directory.path().into()), local_day).expect("open");
     journal.push((DAY_MINUTES, UNRELATED));
     feed(&mut open(), &journal);
     let mut restarted = open();

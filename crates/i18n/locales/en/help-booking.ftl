@@ -25,6 +25,7 @@ help-booking-exchange-with = The number of the other booking
 help-booking-arrive = Record the patient's arrival
 help-booking-arrive-at = When the patient arrived at a bed, in the hospital's local time, if you enter it afterwards
 help-booking-discharge = Record the patient's discharge
+help-booking-discharge-at = When the patient left the bed, in the hospital's local time, if you enter it afterwards
 help-booking-fulfil = Record that the appointment took place
 help-booking-no-show = Record that the patient did not show up
 help-booking-correct = Undo an outcome recorded by mistake, such as a no-show, and restore the booking

@@ -247,6 +247,8 @@ web-ward-emergency = Emergency
 web-ward-arrived = Arrived
 web-ward-earlier-arrival = The arrival was earlier
 web-ward-arrival-time = Time of arrival
+web-ward-earlier-discharge = The discharge was earlier
+web-ward-discharge-time = Time of discharge
 web-ward-record-with-time = Record with this time
 web-ward-no-show = No-show
 # Says that the patient had their consultation.

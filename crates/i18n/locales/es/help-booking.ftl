@@ -25,6 +25,7 @@ help-booking-exchange-with = Número de la otra reserva
 help-booking-arrive = Registra la llegada del paciente
 help-booking-arrive-at = Cuándo llegó el paciente a la cama, en hora local del hospital, si lo capturas después
 help-booking-discharge = Registra el egreso del paciente
+help-booking-discharge-at = Cuándo dejó el paciente la cama, en hora local del hospital, si lo capturas después
 help-booking-fulfil = Registra que se atendió la consulta
 help-booking-no-show = Registra que el paciente no se presentó
 help-booking-correct = Deshace un desenlace registrado por error, como una inasistencia, y restaura la reserva

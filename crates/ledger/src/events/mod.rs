@@ -14,9 +14,10 @@ pub(crate) mod staff;
 mod subject;
 
 pub use crate::events::kind::EventKind;
+use crate::limits::ZONE_BYTES_MAX;
 use crate::model::{
     AddedField, Author, Basis, FacilityId, InstitutionCode, Moment, PersonId, PolicyVersion,
-    Revision,
+    Revision, Text,
 };
 
 /// A journal event. A rejected command has an outcome but no event, except that an attempt without
@@ -51,7 +52,7 @@ pub struct Crossing {
 
 /// Care that an institution provided to a patient whom it does not cover. The journal records it
 /// when the care ends, so that later changes to people or facilities cannot alter a statement.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Digestible)]
+#[derive(Clone, Debug, PartialEq, Eq, Digestible)]
 pub struct ProvidedCare {
     /// The facility that provided the care.
     pub facility: FacilityId,
@@ -61,6 +62,8 @@ pub struct ProvidedCare {
     pub insurer: Option<InstitutionCode>,
     /// The slot's start, or the patient's arrival at the bed.
     pub start: Moment,
+    /// The facility's time zone, in which nights are counted.
+    pub zone: AddedField<Text<ZONE_BYTES_MAX>>,
 }
 
 impl Event {

@@ -253,6 +253,8 @@ pub enum EventKind {
         6 one start: Moment,
         /// Set if the patient received care outside their own institution.
         10 added provided: AddedField<ProvidedCare>,
+        /// When the patient left the bed, if staff recorded that afterwards.
+        11 added time: AddedField<Moment>,
     },
     /// A booking status that was entered by mistake was undone.
     38 Corrected {

@@ -423,7 +423,7 @@ impl ApplyContext<'_> {
                 self.assign_bed(id, *place, *number);
             }
             EventKind::Undecided { deadline, .. } => self.await_patient_decision(id, *deadline),
-            EventKind::Ended { ending, .. } => self.end_commitment(id, *ending),
+            EventKind::Ended { ending, time, .. } => self.end_commitment_at(id, *ending, time.0),
             _ => return false,
         }
         true

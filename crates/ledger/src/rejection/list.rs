@@ -220,6 +220,8 @@ pub enum Rejection {
     90 NotBooked,
     /// The patient has not arrived.
     91 NotArrived,
+    /// A discharge's stated time is before the arrival, or in the future.
+    885 DischargeTimeOutOfRange,
     /// The slot has not begun.
     92 SlotNotBegun,
     /// The ledger's limit on commitments was reached.

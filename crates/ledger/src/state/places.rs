@@ -315,6 +315,12 @@ impl ApplyContext<'_> {
     /// bed is no longer subtracted from the reported free beds. If the report includes it, the bed
     /// becomes free only with the ward's next report or acknowledgement.
     pub fn end_commitment(&mut self, id: CommitmentId, ending: Ending) {
+        self.end_commitment_at(id, ending, None);
+    }
+
+    /// Like [`Self::end_commitment`], and journals the earlier `time` that staff stated. The place
+    /// is vacated now, and the time for corrections starts now.
+    pub fn end_commitment_at(&mut self, id: CommitmentId, ending: Ending, time: Option<Moment>) {
         let provided = AddedField(self.provided_care(id, ending));
         self.track_cancellation(id, ending);
         self.state.set_deadline(id, Moment::MAX);
@@ -357,8 +363,16 @@ impl ApplyContext<'_> {
         self.state.next_ended += 1;
         self.state.details.touch(person, moment);
         self.register_past_patient(person, facility, ending);
-        let ended =
-            EventKind::Ended { commitment: id, place, number, ending, person, start, provided };
+        let ended = EventKind::Ended {
+            commitment: id,
+            place,
+            number,
+            ending,
+            person,
+            start,
+            provided,
+            time: AddedField(time),
+        };
         self.emit(Some(facility), ended);
         if ending == Ending::Fulfilled {
             self.on_visit_fulfilled(id, person);

@@ -57,7 +57,7 @@ messages! {
     CancelImported { 1 one commitment }
     CancelVisit { 1 one commitment }
     Arrive { 1 one commitment, 10 added time }
-    Discharge { 1 one commitment }
+    Discharge { 1 one commitment, 10 added time }
     Fulfil { 1 one commitment }
     NoShow { 1 one commitment }
     Transfer {

@@ -108,7 +108,7 @@ messages! {
     Rule { 1 one basis, 2 one actions, 3 one purposes, 4 one from, 5 one until }
     Cohort { 1 one born_from, 2 one born_through, 3 one opens }
     Crossing { 1 one person, 2 one basis }
-    ProvidedCare { 1 one facility, 2 one provider, 3 maybe insurer, 4 one start }
+    ProvidedCare { 1 one facility, 2 one provider, 3 maybe insurer, 4 one start, 10 added zone }
     Envelope { 1 one hash, 2 one sealed, 3 one attached, 4 one releases }
 }
 

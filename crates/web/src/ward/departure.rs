@@ -115,6 +115,7 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
         detail: html! { @if stay.has_transfer() { (t!(context, "web-ward-transfer-stays-open")) } },
         action: button.post("record", BookingAction::Discharge.fields(stay.bed.id, back)),
     };
+    let earlier = record::earlier_discharge_form(context, stay.bed.id, back);
     let others = [
         (t!("web-ward-transfer"), Icon::Ambulance, "transfer"),
         (t!("web-ward-death"), Icon::Document, "death"),
@@ -127,10 +128,12 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
         @if has_died {
             (Notice::success(t!(context, "web-ward-death-recorded")))
             (discharge)
+            (earlier)
             (undo_death_form(context, &stay))
         } @else {
             (closing::render_undone(context))
             (discharge)
+            (earlier)
             // An anonymous booking has no person to refer, or whose death to record.
             @if !stay.bed.person.is_empty() {
                 (Card::new(t!(context, "web-ward-before-discharge")).list(others))

@@ -109,28 +109,63 @@ pub fn main_button(
     Button::submit(label).main().post("record", step.fields(booking, back))
 }
 
-/// Renders the form that records an earlier arrival at a bed, and returns to the page `back`.
-pub fn earlier_arrival_form(context: &RequestContext<'_>, booking: &str, back: &str) -> Markup {
-    let field = Field::input("datetime-local", "arrived", t!(context, "web-ward-arrival-time"))
-        .required()
-        .button(Button::submit(t!(context, "web-ward-record-with-time")));
-    let form = ui::form("record", BookingAction::Arrival.fields(booking, back), field);
-    ui::disclosure("earlier-arrival", t!(context, "web-ward-earlier-arrival"), false, form)
+/// The field in which staff state when an action took place.
+struct TimeField {
+    action: BookingAction,
+    name: &'static str,
+    label: Message,
+    /// The text that opens the field's form.
+    summary: Message,
 }
 
-/// Returns the time in that form, or `None` for any other form.
-fn arrival_time(
-    context: &RequestContext<'_>,
-    booking: &v1::Commitment,
-) -> Result<Option<Timestamp>, PageError> {
-    if !context.fields.has("arrived") {
-        return Ok(None);
+const ARRIVAL_TIME: TimeField = TimeField {
+    action: BookingAction::Arrival,
+    name: "arrived",
+    label: t!("web-ward-arrival-time"),
+    summary: t!("web-ward-earlier-arrival"),
+};
+
+const DISCHARGE_TIME: TimeField = TimeField {
+    action: BookingAction::Discharge,
+    name: "discharged",
+    label: t!("web-ward-discharge-time"),
+    summary: t!("web-ward-earlier-discharge"),
+};
+
+impl TimeField {
+    fn form(&self, context: &RequestContext<'_>, booking: impl Display, back: &str) -> Markup {
+        let field = Field::input("datetime-local", self.name, context.translate(self.label))
+            .required()
+            .button(Button::submit(t!(context, "web-ward-record-with-time")));
+        let form = ui::form("record", self.action.fields(booking, back), field);
+        ui::disclosure("earlier", context.translate(self.summary), false, form)
     }
 
-    let time = parse_time(context.fields.text("arrived"))
-        .and_then(|time| time.resolve_in(datetime::zone(&booking.time_zone)))
-        .map_err(|error| context.invalid_field(t!(context, "web-ward-arrival-time"), &error))?;
-    Ok(api::time::timestamp(time))
+    /// Returns the submitted time, or `None` if the form lacks this field.
+    fn parse(
+        &self,
+        context: &RequestContext<'_>,
+        booking: &v1::Commitment,
+    ) -> Result<Option<Timestamp>, PageError> {
+        if !context.fields.has(self.name) {
+            return Ok(None);
+        }
+
+        let time = parse_time(context.fields.text(self.name))
+            .and_then(|time| time.resolve_in(datetime::zone(&booking.time_zone)))
+            .map_err(|error| context.invalid_field(context.translate(self.label), &error))?;
+        Ok(api::time::timestamp(time))
+    }
+}
+
+/// Renders the form that records an earlier arrival at a bed, and returns to the page `back`.
+pub fn earlier_arrival_form(context: &RequestContext<'_>, booking: &str, back: &str) -> Markup {
+    ARRIVAL_TIME.form(context, booking, back)
+}
+
+/// Renders the form that records an earlier discharge, and returns to the page `back`.
+pub fn earlier_discharge_form(context: &RequestContext<'_>, booking: u64, back: &str) -> Markup {
+    DISCHARGE_TIME.form(context, booking, back)
 }
 
 /// Renders the button that undoes an admitted patient's arrival.
@@ -274,7 +309,7 @@ async fn write(
             )
         }
         BookingAction::Arrival => {
-            let arrive_time = arrival_time(context, booking)?;
+            let arrive_time = ARRIVAL_TIME.parse(context, booking)?;
             rpc_write!(context, Bookings.record_arrival(RecordArrivalRequest { name, arrive_time }))
         }
         BookingAction::NoShow => {
@@ -284,7 +319,11 @@ async fn write(
             rpc_write!(context, Bookings.record_fulfilment(RecordFulfilmentRequest { name }))
         }
         BookingAction::Discharge => {
-            rpc_write!(context, Bookings.record_discharge(RecordDischargeRequest { name }))
+            let discharge_time = DISCHARGE_TIME.parse(context, booking)?;
+            rpc_write!(
+                context,
+                Bookings.record_discharge(RecordDischargeRequest { name, discharge_time })
+            )
         }
         BookingAction::Withdrawal => {
             rpc_write!(
@@ -331,7 +370,15 @@ async fn prepare_discharge(
     context: &RequestContext<'_>,
     booking: &v1::Commitment,
 ) -> Result<Option<BedCounts>, PageError> {
+    let left = DISCHARGE_TIME.parse(context, booking)?;
     let ward = beds::fetch_ward(context, &booking.service).await?;
+    // A count that was taken after the patient left already has the true state of their bed. The
+    // form gives the time to the minute.
+    let times = left.zip(ward.capacity.counted_time);
+    if times.is_some_and(|(left, counted)| left.seconds + 60 <= counted.seconds) {
+        return Ok(None);
+    }
+
     // If the ward has stopped reporting, send no bed count, because that would make its old numbers
     // look up to date.
     let should_report = booking.status() == Status::Arrived && ward.is_reporting();

@@ -2,8 +2,10 @@
 
 use crate::desk::send_emergency;
 use crate::support::{FOREIGN, NEIGHBOUR, OWN, WARD, World};
-use ledger::model::Role;
+use calendar::Zone;
+use ledger::model::{Moment, Role};
 use serde_json::json;
+use std::time::UNIX_EPOCH;
 
 /// Returns a hospital's available, occupied and dirty beds.
 fn reported_beds(world: &World, clues: &str) -> [u64; 3] {
@@ -26,6 +28,25 @@ fn ward_admits_discharges_and_undoes_the_discharge() {
     ward.open("patients").click("Registrar egreso").click("Egresó");
     ward.clone().open("/web/ward/").shows("Ocupadas 2 Reservadas 0 Limpieza 1");
     ward.click("Deshacer").open("/web/ward/").shows("Ocupadas 3 Reservadas 0 Limpieza 0");
+}
+
+#[test]
+fn ward_dates_a_discharge() {
+    let world = World::start();
+    send_emergency(&mut world.staff(Role::Desk, OWN));
+    let mut ward = world.staff(Role::Facility, NEIGHBOUR);
+    ward.click("Llegó").open("patients").click("Registrar egreso").shows("El egreso fue antes");
+
+    for impossible in ["2020-01-01T10:00", "2120-01-01T10:00"] {
+        ward.enter("discharged", impossible).shows("entre la llegada del paciente");
+        ward.open("patients").click("Registrar egreso");
+    }
+
+    let now = Moment::from_seconds(UNIX_EPOCH.elapsed().expect("the time").as_secs());
+    let now = Zone::MEXICO_CITY.to_local(now);
+    let minute = now.time.second_of_day() / 60;
+    ward.enter("discharged", &format!("{}T{:02}:{:02}", now.date, minute / 60, minute % 60));
+    ward.shows("Deshacer").open("/web/ward/").shows("Ocupadas 2 Reservadas 0 Limpieza 1");
 }
 
 #[test]

@@ -242,7 +242,7 @@ impl World<'_> {
             return;
         };
         let ending = match patient.need {
-            PatientNeed::Bed { .. } => Operation::Discharge(Discharge { commitment }),
+            PatientNeed::Bed { .. } => Operation::Discharge(Discharge::now(commitment)),
             PatientNeed::Visit(_) => Operation::Fulfil(Fulfil { commitment }),
         };
         self.execute(now, Role::Facility, ending);

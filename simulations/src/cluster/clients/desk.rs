@@ -187,7 +187,9 @@ impl Desk {
                 (Operation::Arrive(Arrive::now(commitment)), Some(CommitmentStage::Arrived))
             }
             (CommitmentStage::Booked, _) => (Operation::Cancel(Cancel { commitment }), None),
-            (CommitmentStage::Arrived, _) => (Operation::Discharge(Discharge { commitment }), None),
+            (CommitmentStage::Arrived, _) => {
+                (Operation::Discharge(Discharge::now(commitment)), None)
+            }
         };
         match self.send(principal, operation).await {
             Some(Applied { outcome: Outcome::Done(_), .. }) if next_stage.is_some() => {
@@ -220,7 +222,7 @@ impl Desk {
             1 => Operation::Confirm(Confirm { commitment, fencing }),
             2 => Operation::Arrive(Arrive::now(commitment)),
             3 => Operation::Cancel(Cancel { commitment }),
-            _ => Operation::Discharge(Discharge { commitment }),
+            _ => Operation::Discharge(Discharge::now(commitment)),
         };
         self.send(principal, operation).await;
     }

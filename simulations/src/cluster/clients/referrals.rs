@@ -186,7 +186,7 @@ fn next_operation(
             let progress = Progress::Admitted;
             Operation::AdvanceReferral(AdvanceReferral { referral: id, progress })
         }
-        Stage::Admitted => Operation::Discharge(Discharge { commitment: referral.commitment? }),
+        Stage::Admitted => Operation::Discharge(Discharge::now(referral.commitment?)),
         Stage::ReturnOwed => Operation::ReturnReferral(counter_referral(rng, id, referral)?),
         Stage::Returned | Stage::Closed(_) => return None,
     })

@@ -162,17 +162,19 @@ impl Model {
     }
 
     pub(crate) fn discharge(&mut self, operation: &Discharge) -> Result<Done, Rejection> {
-        self.complete_booking(operation.commitment, |place| matches!(place, Place::Bed(_)))
+        let is_bed = |place| matches!(place, Place::Bed(_));
+        self.complete_booking(operation.commitment, is_bed, operation.time.0)
     }
 
     pub(crate) fn fulfil(&mut self, operation: &Fulfil) -> Result<Done, Rejection> {
-        self.complete_booking(operation.commitment, |place| matches!(place, Place::Slot(_)))
+        self.complete_booking(operation.commitment, |place| matches!(place, Place::Slot(_)), None)
     }
 
     fn complete_booking(
         &mut self,
         id: CommitmentId,
         is_right_kind: fn(Place) -> bool,
+        time: Option<Moment>,
     ) -> Result<Done, Rejection> {
         let commitment = self.authorised_commitment(id)?;
         if commitment.status == Status::Ended(Ending::Fulfilled) && is_right_kind(commitment.place)
@@ -186,6 +188,12 @@ impl Model {
         self.check_not_too_early(booking.place)?;
         if booking.status != Status::Arrived {
             return Err(Rejection::NotArrived);
+        }
+        if let Some(time) = time {
+            let arrived = booking.extras.arrived.0.unwrap_or(booking.granted_at);
+            if time.micros().abs_diff(time.clamp(arrived, self.moment).micros()) > 300_000_000 {
+                return Err(Rejection::DischargeTimeOutOfRange);
+            }
         }
         self.end_commitment(id, Ending::Fulfilled);
         Ok(Done::Empty)

@@ -56,7 +56,14 @@ pub enum BookingChange {
         at: Option<TimeInput>,
     },
     #[command(about = localize(t!("help-booking-discharge")))]
-    Discharge(BookingArg),
+    Discharge {
+        /// The booking.
+        #[command(flatten)]
+        booking: BookingArg,
+        #[arg(long, value_parser = values::time::parse_past_time, value_name = "TIME",
+            help = localize(t!("help-booking-discharge-at")))]
+        at: Option<TimeInput>,
+    },
     #[command(about = localize(t!("help-booking-fulfil")))]
     Fulfil(BookingArg),
     #[command(about = localize(t!("help-booking-no-show")))]
@@ -171,11 +178,14 @@ pub async fn run(context: &Context, change: &BookingChange) -> Result<Exit, Comm
             exchange(context, name(args), *with).await
         }
         BookingChange::Arrive { booking: args, at } => {
-            let time = arrival_time(context, name(args), *at).await?;
+            let time = hospital_time(context, name(args), *at).await?;
             change!(context, record_arrival, RecordArrivalRequest { name(args), arrive_time: time })
         }
-        BookingChange::Discharge(args) => {
-            change!(context, record_discharge, RecordDischargeRequest { name(args) })
+        BookingChange::Discharge { booking: args, at } => {
+            let time = hospital_time(context, name(args), *at).await?;
+            change!(context, record_discharge, RecordDischargeRequest {
+                name(args), discharge_time: time
+            })
         }
         BookingChange::Fulfil(args) => {
             change!(context, record_fulfilment, RecordFulfilmentRequest { name(args) })
@@ -196,7 +206,7 @@ pub async fn run(context: &Context, change: &BookingChange) -> Result<Exit, Comm
 }
 
 /// Resolves a typed time in the zone of the booking's hospital.
-async fn arrival_time(
+async fn hospital_time(
     context: &Context,
     name: String,
     typed: Option<TimeInput>,

@@ -118,7 +118,7 @@ rows! {
     68 WOULD_STRAND: FailedPrecondition, Conflict,
         t!("reason-would-strand"),
         t!("reason-would-strand-hint"),
-        "cupo booking transfer BOOKING";
+        "--preview, cupo booking transfer BOOKING, --strand";
     69 NO_SCHEDULE: NotFound, NotFound,
         t!("reason-no-schedule"),
         t!("reason-no-schedule-hint"), "cupo schedule publish";
@@ -212,6 +212,9 @@ rows! {
     91 NOT_ARRIVED: FailedPrecondition, Conflict,
         t!("reason-not-arrived"),
         t!("reason-not-arrived-hint"), "cupo booking arrive BOOKING";
+    885 DISCHARGE_TIME_OUT_OF_RANGE: FailedPrecondition, Conflict,
+        t!("reason-discharge-time"),
+        t!("reason-discharge-time-hint");
     92 SLOT_NOT_BEGUN: FailedPrecondition, Conflict,
         t!("reason-slot-not-begun"),
         t!("reason-slot-not-begun-hint");

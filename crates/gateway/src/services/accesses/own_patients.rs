@@ -141,6 +141,7 @@ mod tests {
             person: None,
             start,
             provided: AddedField(None),
+            time: AddedField(None),
         };
         let explains = |events: &[Event], day, facility| {
             let finding = FindingId { day: Day(day), login: NURSE, rule: FindingRule::ManyPeople };

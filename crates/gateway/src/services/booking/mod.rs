@@ -115,7 +115,8 @@ impl BookingService for BookingHandler {
     ) -> Result<Response<v1::ChangeResponse>, Status> {
         let operation = |_: &View, input: &v1::RecordDischargeRequest| {
             let commitment = names::commitment("name", &input.name)?;
-            Ok(Operation::Discharge(Discharge { commitment }))
+            let time = input.discharge_time.map(|it| time::moment("discharge_time", &it));
+            Ok(Operation::Discharge(Discharge { commitment, time: AddedField(time.transpose()?) }))
         };
         self.0.handle_change(request, operation).await
     }

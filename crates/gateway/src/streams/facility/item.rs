@@ -67,9 +67,11 @@ impl StreamClient {
             Item::Arrived(id) => {
                 Operation::Arrive(Arrive::now(self.checked_commitment(view, "arrived", *id)?))
             }
-            Item::Discharged(id) => Operation::Discharge(Discharge {
-                commitment: self.checked_commitment(view, "discharged", *id)?,
-            }),
+            Item::Discharged(id) => Operation::Discharge(Discharge::now(self.checked_commitment(
+                view,
+                "discharged",
+                *id,
+            )?)),
             Item::Fulfilled(id) => Operation::Fulfil(Fulfil {
                 commitment: self.checked_commitment(view, "fulfilled", *id)?,
             }),

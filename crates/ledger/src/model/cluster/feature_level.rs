@@ -323,6 +323,9 @@ features! {
     FullSuspensions = 12,
     /// Nobody reviews a permission that they took themselves.
     PermissionReview = 12,
+    /// A discharge can be recorded afterwards, with its time. For statements, the journal records
+    /// the time zone of the facility that provided the care.
+    DischargeTimes = 12,
     /// A request without a legal basis is denied before it learns of a death.
     DeathPrivacy = 12,
     /// Regulators take a state's cases, on-call phones are texted, and a crew has a link.

@@ -1,6 +1,7 @@
 //! Discharge a patient.
 
-use crate::model::{CommitmentId, Place};
+use crate::limits::REQUEST_SKEW_SECONDS_MAX;
+use crate::model::{AddedField, Commitment, CommitmentId, Ending, Moment, Place};
 use crate::outcome::Done;
 use crate::rejection::Rejection;
 use crate::state::ApplyContext;
@@ -10,12 +11,39 @@ use crate::state::ApplyContext;
 pub struct Discharge {
     /// The booking.
     pub commitment: CommitmentId,
+    /// When the patient left, if staff record it afterwards.
+    #[level(DischargeTimes)]
+    pub time: AddedField<Moment>,
 }
 
 impl Discharge {
+    /// Creates the discharge of a patient who has just left.
+    #[must_use]
+    pub const fn now(commitment: CommitmentId) -> Self {
+        Self { commitment, time: AddedField(None) }
+    }
+
     /// Rejections, in order: those of [`ApplyContext::active_booking`], [`Rejection::WrongKind`],
-    /// [`Rejection::NotArrived`]. Idempotent.
+    /// [`Rejection::NotArrived`], [`Rejection::DischargeTimeOutOfRange`]. Idempotent.
     pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
-        context.fulfil(self.commitment, |place| matches!(place, Place::Bed(_)))
+        let is_bed = |place| matches!(place, Place::Bed(_));
+        if let Some(booking) = context.booking_to_fulfil(self.commitment, is_bed)? {
+            let time = self.checked_time(&booking, context.moment)?;
+            context.end_commitment_at(self.commitment, Ending::Fulfilled, time);
+        }
+        Ok(Done::Empty)
+    }
+
+    /// Returns the stated time, which must be between the arrival and `now`. A clerk's clock may
+    /// be a little off.
+    fn checked_time(&self, booking: &Commitment, now: Moment) -> Result<Option<Moment>, Rejection> {
+        let Some(time) = self.time.0 else { return Ok(None) };
+        let arrived = booking.arrived().unwrap_or(booking.granted);
+        if time.plus_seconds(REQUEST_SKEW_SECONDS_MAX) < arrived
+            || time > now.plus_seconds(REQUEST_SKEW_SECONDS_MAX)
+        {
+            return Err(Rejection::DischargeTimeOutOfRange);
+        }
+        Ok(Some(time.max(arrived).min(now)))
     }
 }

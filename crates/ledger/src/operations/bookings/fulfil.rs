@@ -1,6 +1,6 @@
 //! Complete a visit.
 
-use crate::model::{CommitmentId, Ending, Place, Status};
+use crate::model::{Commitment, CommitmentId, Ending, Place, Status};
 use crate::outcome::Done;
 use crate::rejection::Rejection;
 use crate::state::ApplyContext;
@@ -16,19 +16,24 @@ impl Fulfil {
     /// Rejections, in order: those of [`ApplyContext::active_booking`], [`Rejection::WrongKind`],
     /// [`Rejection::TooEarly`], [`Rejection::NotArrived`]. Idempotent.
     pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
-        context.fulfil(self.commitment, |place| matches!(place, Place::Slot(_)))
+        let is_slot = |place| matches!(place, Place::Slot(_));
+        if context.booking_to_fulfil(self.commitment, is_slot)?.is_some() {
+            context.end_commitment(self.commitment, Ending::Fulfilled);
+        }
+        Ok(Done::Empty)
     }
 }
 
 impl ApplyContext<'_> {
-    /// Ends an arrived patient's booking as fulfilled, if its place matches `is_right_kind`.
-    pub(crate) fn fulfil(
-        &mut self,
+    /// Returns an arrived patient's booking, whose place must match `is_right_kind`, or `None` if
+    /// it is already fulfilled.
+    pub(super) fn booking_to_fulfil(
+        &self,
         id: CommitmentId,
         is_right_kind: impl Fn(Place) -> bool,
-    ) -> Result<Done, Rejection> {
+    ) -> Result<Option<Commitment>, Rejection> {
         if self.already_ended_as(id, Ending::Fulfilled).is_some_and(&is_right_kind) {
-            return Ok(Done::Empty);
+            return Ok(None);
         }
         let booking = self.active_booking(id)?;
         if !is_right_kind(booking.place) {
@@ -38,8 +43,6 @@ impl ApplyContext<'_> {
         if booking.status != Status::Arrived {
             return Err(Rejection::NotArrived);
         }
-
-        self.end_commitment(id, Ending::Fulfilled);
-        Ok(Done::Empty)
+        Ok(Some(booking))
     }
 }

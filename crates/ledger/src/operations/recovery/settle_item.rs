@@ -120,7 +120,15 @@ fn store_as_cancelled(
 
     let start = visit.start;
     let provided = AddedField(None);
-    let ended =
-        EventKind::Ended { commitment: id, place, number: 0, ending, person, start, provided };
+    let ended = EventKind::Ended {
+        commitment: id,
+        place,
+        number: 0,
+        ending,
+        person,
+        start,
+        provided,
+        time: AddedField(None),
+    };
     context.emit(context.facility_of_service(visit.service), ended);
 }

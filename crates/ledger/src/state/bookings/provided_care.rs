@@ -2,7 +2,8 @@
 
 use crate::events::ProvidedCare;
 use crate::model::{
-    Commitment, CommitmentId, Day, Ending, Feature, InstitutionCode, Moment, Person, Place, Status,
+    AddedField, Commitment, CommitmentId, Day, Ending, Feature, InstitutionCode, Moment, Person,
+    Place, Status,
 };
 use crate::state::ApplyContext;
 use core::cmp::Reverse;
@@ -44,7 +45,13 @@ impl ApplyContext<'_> {
 
         let insurer = self.insurer_of(booking, provider, start);
         let is_outsider = insurer.map_or(booking.basis().is_some(), |code| code != provider);
-        is_outsider.then_some(ProvidedCare { facility, provider, insurer, start })
+        if !is_outsider {
+            return None;
+        }
+
+        let zone = &self.state.facilities.get(facility.0.into())?.profile.zone;
+        let zone = self.state.level.supports(Feature::DischargeTimes).then(|| zone.clone());
+        Some(ProvidedCare { facility, provider, insurer, start, zone: AddedField(zone) })
     }
 
     /// Returns the institution that covered a booking's patient when their care started.

@@ -212,7 +212,7 @@ impl Scenario {
             2 => Operation::Cancel(Cancel { commitment }),
             3 => Operation::NoShow(NoShow { commitment }),
             4 => Operation::Arrive(Arrive::now(commitment)),
-            5 => Operation::Discharge(Discharge { commitment }),
+            5 => Operation::Discharge(Discharge::now(commitment)),
             _ => Operation::Extend(Extend { commitment, fencing, seconds: 90 }),
         };
         self.apply(operation);

@@ -1,8 +1,9 @@
 //! For which institution the journal says that a visit or a stay was provided.
 
-use crate::EventKind;
 use crate::model::InstitutionCode;
 use crate::tests::check;
+use crate::tests::script::{START_SECONDS, Script};
+use crate::{EventKind, ProvidedCare};
 use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
@@ -16,9 +17,8 @@ const ADMISSION: &str = "
 ";
 const DISCHARGE: &str = "200000 f2 discharge 0 => ok";
 
-/// Runs the steps, and describes the care that the journal records.
-fn recorded_at(level: u8, default: &str, steps: &[&str]) -> String {
-    let script = check(&format!(
+fn run_at(level: u8, default: &str, steps: &[&str]) -> Script {
+    check(&format!(
         "
         0 o1 institution IST => ok
         0 o1 policy {POLICY} {default} => policy 1
@@ -29,13 +29,22 @@ fn recorded_at(level: u8, default: &str, steps: &[&str]) -> String {
         {}
         ",
         steps.join("\n")
-    ));
+    ))
+}
 
-    let all = script.events.iter().filter_map(|event| match event.kind {
-        EventKind::Ended { provided, .. } | EventKind::Exchanged { provided, .. } => provided.0,
+fn care_of(script: &Script) -> impl Iterator<Item = &ProvidedCare> {
+    script.events.iter().filter_map(|event| match &event.kind {
+        EventKind::Ended { provided, .. } | EventKind::Exchanged { provided, .. } => {
+            provided.0.as_ref()
+        }
         _ => None,
-    });
-    let texts = all.map(|care| {
+    })
+}
+
+/// Runs the steps, and describes the care that the journal records.
+fn recorded_at(level: u8, default: &str, steps: &[&str]) -> String {
+    let script = run_at(level, default, steps);
+    let texts = care_of(&script).map(|care| {
         let insurer = care.insurer.as_ref().map_or("unknown", InstitutionCode::as_str);
         format!("{} for {insurer}", care.provider)
     });
@@ -131,4 +140,37 @@ fn each_hospital_of_a_transferred_patient_provides_its_own_part() {
 #[test]
 fn level_ten_records_no_provided_care() {
     assert_eq!(recorded_at(10, "", &[AT_IST, ADMISSION, DISCHARGE]), "");
+}
+
+#[test]
+fn discharge_is_dated_between_the_arrival_and_now() {
+    // A time that is off by less than the permitted skew moves to the nearest possible one.
+    for (stated, journalled) in [(5_000, 5_000), (990, 1_000), (9_060, 9_000)] {
+        let script = check(&format!(
+            "0 o1 level 11 => ok
+            1 d1 book OCIMB000011/icu => granted 0 at 0
+            1000 f1 arrive 0 => ok
+            9000 f1 discharge 0 at=5000 => UpgradeUnfinished
+            9000 o1 level 12 => ok
+            9000 f1 discharge 0 at=600 => DischargeTimeOutOfRange
+            9000 f1 discharge 0 at=9400 => DischargeTimeOutOfRange
+            9000 f1 discharge 0 at={stated} => ok
+            9001 f1 discharge 0 at=2000 => ok"
+        ));
+
+        let times = script.events.iter().filter_map(|event| match event.kind {
+            EventKind::Ended { time, .. } => Some(time.0?.seconds() - START_SECONDS),
+            _ => None,
+        });
+        assert_eq!(times.collect::<Vec<_>>(), [journalled]);
+    }
+}
+
+#[test]
+fn care_has_its_facilitys_zone_from_level_twelve() {
+    for (level, expected) in [(11, None), (12, Some("America/Mexico_City"))] {
+        let script = run_at(level, "unaffiliated=IMB", &[AT_IST, ADMISSION, DISCHARGE]);
+        let care = care_of(&script).next().unwrap();
+        assert_eq!(care.zone.0.as_deref(), expected);
+    }
 }

@@ -305,7 +305,10 @@ impl Script {
             "arrive" => {
                 Operation::Arrive(Arrive { commitment: commitment(), time: AddedField(time("at")) })
             }
-            "discharge" => Operation::Discharge(Discharge { commitment: commitment() }),
+            "discharge" => Operation::Discharge(Discharge {
+                commitment: commitment(),
+                time: AddedField(time("at")),
+            }),
             "fulfil" => Operation::Fulfil(Fulfil { commitment: commitment() }),
             "noshow" => Operation::NoShow(NoShow { commitment: commitment() }),
             "transfer" => Operation::Transfer(Transfer {

@@ -151,7 +151,7 @@ fn advance_to_stage(country: &mut SyntheticCountry, number: u64) {
         advance(country, number, Progress::Admitted);
     }
     if stage >= Stage::ReturnOwed {
-        apply_ok(country, Operation::Discharge(Discharge { commitment }));
+        apply_ok(country, Operation::Discharge(Discharge::now(commitment)));
     }
     if stage >= Stage::Returned {
         let candidates = vec![Place::Slot(SlotId { agenda: ORIGIN_AGENDA, index: 7 })];
