@@ -20,7 +20,7 @@ const FLUENT_SOURCES: &[(&str, Texts<&str>)] = areas! {
     "account" "agent" "api" "attachment"
     "auth" "backup" "care" "change" "cli" "client" "column" "config" "debug"
     "demo" "details" "diversion"
-    "document" "fact" "fhir" "field" "health" "help" "help-agent" "help-bench"
+    "document" "fact" "feed" "fhir" "field" "health" "help" "help-agent" "help-bench"
     "help-booking" "help-consent" "help-credential" "help-facility" "help-place" "help-referral"
     "help-schedule" "icalendar" "identity" "import" "incident" "input" "member" "message" "node"
     "note" "notice" "occupancy" "offline"

@@ -14,6 +14,7 @@ use i18n::{localize, t};
 use input::import::read_feed;
 use input::values::choices;
 use ledger::limits::FEED_LINES_MAX;
+use ledger::model::Day;
 use output::{Cell, progress, sheet, tables};
 use std::path::PathBuf;
 use uuid::Uuid;
@@ -94,7 +95,8 @@ pub(super) async fn run(
 /// Sends a feed file. The whole file is validated and previewed before anything is sent.
 async fn feed(context: &Context, args: &FeedArgs) -> Result<Exit, CommandError> {
     let bytes = read_table(&args.file).map_err(|error| with_file_name(&args.file, error))?;
-    let lines = context.with_warnings(|warnings| read_feed(&bytes, warnings))?;
+    let today = Day::from_moment(tables::now());
+    let lines = context.with_warnings(|warnings| read_feed(&bytes, today, warnings))?;
     drop(bytes);
     let newest = get_feeds(context)
         .await?

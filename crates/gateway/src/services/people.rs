@@ -14,12 +14,13 @@ use api::convert::{person, request};
 use api::v1::ErrorReason;
 use api::{FieldError, InputError, MutatingRequest, Problem, time, v1};
 use ledger::limits::FEED_LINES_MAX;
-use ledger::model::{AddedField, Day, Feature, PersonId, Purpose};
+use ledger::model::{AddedField, CoveragePeriod, Day, Feature, Moment, PersonId, Purpose};
 use ledger::operations::{
     AffiliationLine, ChangeCredential, CredentialChange, ErasePerson, FeedAffiliations, LinkPerson,
     MergePersons, RecordDeath, RegisterPerson, UnlinkPerson,
 };
 use ledger::{Done, Operation, Rejection, View};
+use std::collections::BTreeMap;
 use std::sync::Arc;
 use tonic::{Request, Response, Status};
 use v1::change_credential_request::Change;
@@ -290,7 +291,7 @@ async fn apply_feed(
             .zip(0_u32..)
             .map(|(line, row)| line.to_affiliation(view, request::row_uuid(request, row)));
         let sequence = input.sequence;
-        let lines = lines.collect();
+        let lines = combine_periods(view, lines.collect(), gateway.now(view));
         Ok(Operation::FeedAffiliations(FeedAffiliations { institution, sequence, lines }))
     };
     let changed = gateway.change_registry(call, input, operation).await?;
@@ -347,7 +348,42 @@ pub(super) fn next_feed_operation(
         }
         lines.push(line.to_affiliation(view, request::row_uuid(request, row)));
     }
+
+    let lines = combine_periods(view, lines, gateway.now(view));
     Ok(Operation::FeedAffiliations(FeedAffiliations { institution, sequence, lines }))
+}
+
+/// Gives all lines about one person the same period, because each line replaces the one before.
+fn combine_periods(
+    view: &View,
+    mut lines: Vec<AffiliationLine>,
+    now: Moment,
+) -> Vec<AffiliationLine> {
+    let mut by_person = BTreeMap::<_, Vec<_>>::new();
+    // The ledger rejects a line that ends before it starts.
+    for line in lines.iter_mut().filter(|line| line.from <= line.until) {
+        // A person who is not registered yet is known only by their token.
+        let person =
+            line.link.map_or(Ok(line.person), |link| view.find_person(&link).ok_or(link.token));
+        by_person.entry(person).or_default().push(line);
+    }
+
+    for own in by_person.into_values() {
+        let periods = own.iter().map(|line| CoveragePeriod {
+            coverage: line.coverage,
+            from: line.from,
+            until: line.until,
+        });
+        let Some(combined) = CoveragePeriod::combine(periods, Day::from_moment(now)) else {
+            continue;
+        };
+        for line in own {
+            line.coverage = combined.period.coverage;
+            line.from = combined.period.from;
+            line.until = combined.period.until;
+        }
+    }
+    lines
 }
 
 /// One person's line in an affiliation feed (an institution's list of the people it covers), with

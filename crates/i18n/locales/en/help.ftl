@@ -71,7 +71,7 @@ help-version = Show only the version
 
 help-affiliation-feed = Send an institution's affiliations, in numbered parts
 help-affiliation-list = Show the number and time of each institution's latest affiliation upload
-help-affiliation-feed-file = Table (.xlsx or CSV) with curp or number, coverage, from, until and optional details; - for stdin
+help-affiliation-feed-file = Table (.xlsx or CSV) with curp or number, coverage, from, until or last_day, and optional details; - for stdin
 help-affiliation-feed-institution = The sending institution, which may send only its own affiliations
 help-affiliation-feed-from-part = Number of the file's first part [default: the next one]
 

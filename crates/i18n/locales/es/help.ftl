@@ -71,7 +71,7 @@ help-version = Muestra solo la versión
 
 help-affiliation-feed = Envía las afiliaciones de una institución, en partes numeradas
 help-affiliation-list = Muestra el número y la fecha del último envío de afiliaciones de cada institución
-help-affiliation-feed-file = Tabla (.xlsx o CSV) con curp o number, coverage, from, until y datos opcionales; - para stdin
+help-affiliation-feed-file = Tabla (.xlsx o CSV) con curp o number, coverage, from, until o last_day, y datos opcionales; - para stdin
 help-affiliation-feed-institution = Institución que hace el envío; solo puede enviar sus propias afiliaciones
 help-affiliation-feed-from-part = Número de la primera parte del archivo [predeterminado: la siguiente]
 

@@ -2,14 +2,15 @@
 //! dates, and optionally the person's details.
 
 use super::feed_details::parse_details;
+use super::feed_periods::{FeedLine, combine_periods};
 use crate::table::error::column_error;
 use crate::table::{self, LineErrors, RowError, TableError, Warnings};
 use crate::values::date::{self, interpretations};
 use crate::values::{self, choices};
-use api::v1::{AffiliationLine, PersonReference, person_reference};
+use api::v1::{self, AffiliationLine, PersonReference, person_reference};
 use calendar::LocalDate;
-use i18n::{Texts, t};
-use ledger::model::Day;
+use i18n::{Message, Texts, t};
+use ledger::model::{Coverage, CoveragePeriod, Day};
 
 /// The columns of an affiliation feed. Each line identifies a person by CURP or by person number.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -18,7 +19,10 @@ pub(super) enum Column {
     Number,
     Coverage,
     From,
+    /// The first day without coverage.
     Until,
+    /// The last day with coverage.
+    LastDay,
     FullName,
     FirstSurname,
     SecondSurname,
@@ -50,19 +54,17 @@ impl table::Column for Column {
                 "fecha de alta",
             ],
         ),
+        (Self::Until, &["until", "hasta", "until_date", "fecha de baja"]),
         (
-            Self::Until,
+            Self::LastDay,
             &[
-                "until",
-                "hasta",
-                "until_date",
-                "fin",
-                "fecha de fin",
-                "fin de vigencia",
+                "last_day",
                 "vigente hasta",
                 "vigencia hasta",
+                "fin de vigencia",
+                "fin",
+                "fecha de fin",
                 "fecha de término",
-                "fecha de baja",
             ],
         ),
         (Self::FullName, &["full_name", "nombre", "nombres", "nombre completo"]),
@@ -79,14 +81,18 @@ impl table::Column for Column {
     const RANKED: &'static [Self] = &[Self::From, Self::FullName, Self::Phone];
     const REQUIRED: &'static [&'static [Self]] =
         &[&[Self::Curp, Self::Number], &[Self::Coverage], &[Self::From]];
+    const ASSUMPTIONS: &'static [(&'static str, Message)] =
+        &[("hasta", t!("feed-end-excluded")), ("fecha de baja", t!("feed-end-excluded"))];
     const HEADING_STOP_WORDS: &'static [&'static str] = &["DE"];
 }
 
 pub(super) type Row<'a> = table::Row<'a, Column>;
 
 /// Parses a feed table with the columns `curp` or `number` (or both, with one set per line),
-/// `coverage` (active or suspended), and the dates `from` and `until` (absent or `9999-12-31` for
+/// `coverage` (active or suspended), `from`, and `until` or `last_day` (absent or `9999-12-31` for
 /// no end). A date before 2000, the earliest that cupo stores, is read as 2000-01-01.
+///
+/// All lines about one person get the period that covers them `today`, or else the next one.
 ///
 /// An ambiguous date like `05/01/2027` is read in the order, day first or month first, that the
 /// file's other dates require.
@@ -96,67 +102,72 @@ pub(super) type Row<'a> = table::Row<'a, Column>;
 /// person.
 pub fn read_feed(
     bytes: &[u8],
+    today: Day,
     warnings: &mut Warnings,
 ) -> Result<Vec<AffiliationLine>, TableError> {
     let mut feed = FeedParser::default();
     let skipped = table::read(bytes, |line, row| {
         let row = row.map_err(|broken| redacted_error(&broken));
         let parse = |row: Row<'_>| {
-            let affiliation = feed.parse_line(&row)?;
-            let details = parse_details(&row, |problem| warnings.add_at(line.number, problem));
-            Ok(AffiliationLine { details, ..affiliation })
+            let mut parsed = feed.parse_line(line.number, &row)?;
+            parsed.affiliation.details =
+                parse_details(&row, |problem| warnings.add_at(line.number, problem));
+            Ok(parsed)
         };
         match row.and_then(parse) {
-            Ok(read) => feed.lines.push((line.number, read)),
+            Ok(read) => feed.lines.push(read),
             Err(problem) => feed.errors.add(line.number, problem),
         }
     })?;
     warnings.prepend(skipped);
-    feed.finish()
+    Ok(combine_periods(feed.finish()?, today, warnings))
 }
 
 /// A feed that is being parsed.
 #[derive(Default)]
 struct FeedParser {
-    /// The parsed lines, each with its line number.
-    lines: Vec<(u64, AffiliationLine)>,
+    lines: Vec<ParsedLine>,
     errors: LineErrors,
-    /// The ambiguous dates, each with its index in `lines` and its column.
-    ambiguous_dates: Vec<(usize, Column, [LocalDate; 2])>,
     date_order: date::DateOrder,
 }
 
+/// The day-first and month-first interpretations of a date, which are equal if it is unambiguous.
+type Interpretations = [LocalDate; 2];
+
+/// A line whose dates may still be ambiguous.
+struct ParsedLine {
+    number: u64,
+    /// The line without its dates.
+    affiliation: AffiliationLine,
+    from: Interpretations,
+    until: Option<Interpretations>,
+    last_day: Option<Interpretations>,
+}
+
 impl FeedParser {
-    fn parse_line(&mut self, row: &Row<'_>) -> Result<AffiliationLine, Texts<String>> {
+    fn parse_line(&mut self, number: u64, row: &Row<'_>) -> Result<ParsedLine, Texts<String>> {
         let person = Some(parse_person(row)?);
         let coverage = row.parse(Column::Coverage, choices::coverage)?;
-        let from = self.date_interpretations(row, Column::From)?;
-        let until = if date::is_open_ended(row.get(Column::Until)) {
-            None
-        } else {
-            Some(self.date_interpretations(row, Column::Until)?)
+        let from = self.parse_date(row, Column::From)?;
+        let mut end = |column| {
+            let has_end = !date::is_open_ended(row.get(column));
+            has_end.then(|| self.parse_date(row, column)).transpose()
         };
-        for (column, days) in [(Column::From, Some(from)), (Column::Until, until)] {
-            match days {
-                Some([day, other]) if day != other => {
-                    self.ambiguous_dates.push((self.lines.len(), column, [day, other]));
-                }
-                _ => {}
-            }
-        }
-        let until_date = until.map_or(String::new(), |[day, _]| day.to_string());
-        let from_date = from[0].to_string();
-        let details = None;
-        Ok(AffiliationLine { person, coverage, from_date, until_date, details })
+
+        Ok(ParsedLine {
+            number,
+            affiliation: AffiliationLine { person, coverage, ..Default::default() },
+            from,
+            until: end(Column::Until)?,
+            last_day: end(Column::LastDay)?,
+        })
     }
 
-    /// Returns the day-first and month-first interpretations of a date, which are equal if the date
-    /// is unambiguous.
-    fn date_interpretations(
+    fn parse_date(
         &mut self,
         row: &Row<'_>,
         column: Column,
-    ) -> Result<[LocalDate; 2], Texts<String>> {
+    ) -> Result<Interpretations, Texts<String>> {
         let text = row.get(column);
         let readings = interpretations(text);
         let [day_first, month_first] = readings;
@@ -170,22 +181,47 @@ impl FeedParser {
         Ok(readings.map(|reading| LocalDate::from_day(reading.unwrap_or(day).day_number())))
     }
 
-    /// Resolves the ambiguous dates, and checks that no line ends before it starts.
-    fn finish(mut self) -> Result<Vec<AffiliationLine>, TableError> {
-        for (index, column, days) in self.ambiguous_dates {
-            let (number, line) = &mut self.lines[index];
-            match self.date_order.resolve(days) {
-                Ok(day) if column == Column::From => line.from_date = day.to_string(),
-                Ok(day) => line.until_date = day.to_string(),
-                Err(error) => self.errors.add(*number, column_error(column, &error)),
+    /// Resolves a line's dates. Of two end dates, the earlier one applies.
+    fn period(&self, line: &ParsedLine) -> Result<CoveragePeriod, Texts<String>> {
+        let resolve = |column, days: Interpretations| match days {
+            [day, other] if day == other => Ok(day.day_number()),
+            _ => match self.date_order.resolve(days) {
+                Ok(day) => Ok(day.day_number()),
+                Err(error) => Err(column_error(column, &error)),
+            },
+        };
+        let from = resolve(Column::From, line.from)?;
+
+        let mut until = Day::MAX;
+        for (column, days) in [(Column::Until, line.until), (Column::LastDay, line.last_day)] {
+            let Some(days) = days else { continue };
+            let end = resolve(column, days)?;
+            if end < from {
+                return Err(column_error(column, t!("import-before")));
+            }
+            until = until.min(Day(end.0.saturating_add((column == Column::LastDay).into())));
+        }
+
+        let is_active = line.affiliation.coverage() == v1::Coverage::Active;
+        let coverage = if is_active { Coverage::Active } else { Coverage::Suspended };
+        Ok(CoveragePeriod { coverage, from, until })
+    }
+
+    fn finish(mut self) -> Result<Vec<FeedLine>, TableError> {
+        let mut lines = Vec::with_capacity(self.lines.len());
+        for line in std::mem::take(&mut self.lines) {
+            match self.period(&line) {
+                Ok(period) => {
+                    lines.push(FeedLine {
+                        number: line.number,
+                        affiliation: line.affiliation,
+                        period,
+                    });
+                }
+                Err(problem) => self.errors.add(line.number, problem),
             }
         }
-        for (number, line) in &self.lines {
-            if !line.until_date.is_empty() && line.until_date < line.from_date {
-                self.errors.add(*number, column_error(Column::Until, t!("import-before")));
-            }
-        }
-        self.errors.into_result(self.lines.into_iter().map(|(_, line)| line).collect())
+        self.errors.into_result(lines)
     }
 }
 
@@ -219,7 +255,7 @@ mod tests {
     const NUMBER: &str = "0b7e5c1e-6f5e-4a39-8d1c-2f0e6b1a9c11";
 
     fn read_feed(bytes: &[u8]) -> Result<Vec<AffiliationLine>, TableError> {
-        super::read_feed(bytes, &mut Warnings::default())
+        super::read_feed(bytes, Day(0), &mut Warnings::default())
     }
 
     #[test]
@@ -228,6 +264,27 @@ mod tests {
         {
             let text = format!("curp,coverage,from,until\n{CURP},active,2026-01-01,{until}\n");
             assert_eq!(read_feed(text.as_bytes()).expect(until)[0].until_date, "", "{until}");
+        }
+    }
+
+    #[test]
+    fn heading_decides_whether_the_end_date_is_covered() {
+        for (headings, cells, until, is_assumed) in [
+            ("until", "2026-12-31", "2026-12-31", false),
+            ("Hasta", "2026-12-31", "2026-12-31", true),
+            ("Fecha de baja", "2026-12-31", "2026-12-31", true),
+            ("Vigente hasta", "31/12/2026", "2027-01-01", false),
+            ("Fin de vigencia", "2026-01-01", "2026-01-02", false),
+            ("last_day", "9999-12-31", "", false),
+            ("Vigente hasta,Fecha de baja", "2026-12-31,2026-06-15", "2026-06-15", true),
+            ("Vigente hasta,Fecha de baja", "2026-12-31,", "2027-01-01", true),
+        ] {
+            let text = format!("curp,coverage,from,{headings}\n{CURP},active,2026-01-01,{cells}");
+            let mut warnings = Warnings::default();
+            let lines = super::read_feed(text.as_bytes(), Day(0), &mut warnings).expect(headings);
+
+            assert_eq!(lines[0].until_date, until, "{headings}");
+            assert_eq!(warnings.to_english_text().contains("without coverage"), is_assumed);
         }
     }
 
@@ -248,7 +305,7 @@ mod tests {
             "CURP,Estatus,Fecha de alta,Hasat\n{CURP},Vigente,1 DE MARZO DE 2026,2027-01-01\n"
         );
         let mut warnings = Warnings::default();
-        let lines = super::read_feed(text.as_bytes(), &mut warnings).expect("a valid feed");
+        let lines = super::read_feed(text.as_bytes(), Day(0), &mut warnings).expect("a valid feed");
         assert_eq!((lines[0].coverage(), &*lines[0].from_date), (Coverage::Active, "2026-03-01"));
         assert_eq!(
             warnings.to_english_text(),
@@ -320,8 +377,9 @@ mod tests {
     #[test]
     fn ambiguous_date_follows_other_dates_or_fails() {
         let feed = |days: &[&str]| {
-            let lines: String = days.iter().map(|day| format!("{CURP},active,{day}\n")).collect();
-            let lines = read_feed(format!("curp,coverage,from\n{lines}").as_bytes())?;
+            let line = |(index, day)| format!("{}{index},active,{day}\n", &NUMBER[..35]);
+            let lines: String = days.iter().enumerate().map(line).collect();
+            let lines = read_feed(format!("number,coverage,from\n{lines}").as_bytes())?;
             Ok(lines.into_iter().map(|line| line.from_date).collect::<Vec<_>>())
         };
         let message =

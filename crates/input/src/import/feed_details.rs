@@ -95,7 +95,8 @@ mod tests {
                     HEGG560427MVZRRL04,active,2026-01-01,Ana,Ejemplo,27/4/1956,M,12345,6700\n\
                     HEGG560427MVZRRL04,active,2026-01-01,,,,,,\n";
         let mut warnings = Warnings::default();
-        let lines = read_feed(text.as_bytes(), &mut warnings).expect("a valid feed");
+        let lines =
+            read_feed(text.as_bytes(), ledger::model::Day(0), &mut warnings).expect("a valid feed");
         let expected = PersonDetails {
             full_name: "Ana Ejemplo".into(),
             birth_date: "1956-04-27".into(),

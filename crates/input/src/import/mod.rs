@@ -14,6 +14,7 @@ mod diagnostic;
 mod existing;
 mod feed;
 mod feed_details;
+mod feed_periods;
 pub(crate) mod position;
 mod row;
 mod service_sheet;

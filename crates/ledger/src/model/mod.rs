@@ -97,6 +97,7 @@ pub use messages::{
 };
 pub use moment::{Moment, Revision};
 pub use offline::{OfflineDevice, OfflineEntry, OfflineKind, OfflineProblem, OfflineRecord};
+pub use people::coverage_period::{CombinedPeriods, CoveragePeriod};
 pub use people::death::{
     DeathEffects, EndedBooking, EndedLine, EndedReferral, EndedWait, UndoneDeath,
 };

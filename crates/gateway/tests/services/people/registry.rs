@@ -278,6 +278,23 @@ async fn feed_parts_are_applied_in_sequence() {
     );
 }
 
+#[tokio::test]
+async fn renewal_in_the_same_request_extends_the_coverage() {
+    let world = World::with_settings(1, keys(1)).await;
+    let mut people = world.people().await;
+    let ana = curp("XEXA400413MOCXXXA");
+    let current = v1::AffiliationLine { until_date: "2100-01-01".into(), ..affiliation_line(&ana) };
+    let renewal = v1::AffiliationLine { from_date: "2100-01-01".into(), ..affiliation_line(&ana) };
+
+    let request = v1::FeedAffiliationsRequest { lines: vec![current, renewal], ..feed(1) };
+    let applied = people.feed_affiliations(request).await.expect("feed").into_inner();
+    assert_eq!((applied.changed, applied.unknown), (1, 0));
+
+    let found = people.get_person(get_request(by_curp(&ana))).await.expect("get").into_inner();
+    let stored = &found.person.expect("the person").affiliations[0];
+    assert_eq!([&*stored.from_date, &*stored.until_date], ["2020-01-01", ""]);
+}
+
 /// When looked up by CURP, an erased person is indistinguishable from one who was never registered.
 /// A lookup by their old person ID reports the erasure.
 #[tokio::test]

@@ -1,5 +1,6 @@
 //! Types for people, their details, their credentials and their envelopes.
 
+pub(crate) mod coverage_period;
 pub(crate) mod death;
 pub(crate) mod details;
 pub(crate) mod envelope;
