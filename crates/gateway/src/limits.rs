@@ -348,6 +348,9 @@ pub const RECENT_READS_MAX: usize = 1 << 18;
 /// The most entries of the offline worklist in a response. Each may disclose a patient.
 pub(crate) const OFFLINE_CONFLICTS_LISTED_MAX: usize = 50;
 
+/// How many of a walk-in's newest bookings are searched for a visit that another counter recorded.
+pub(crate) const OFFLINE_RECENT_BOOKINGS_MAX: usize = 100;
+
 /// Maximum visits in a patient's profile: four years of monthly ones.
 pub const PROFILE_VISITS_MAX: usize = 50;
 

@@ -317,6 +317,30 @@ fn slot_rows(
     Ok(rows)
 }
 
+/// Returns whether the clinic is closed at `time`, or the practitioner is absent.
+///
+/// # Errors
+/// Fails if the time is outside the supported years.
+pub fn is_closed_at(
+    schedule: &Schedule,
+    zone: Zone,
+    practitioner: Option<u32>,
+    time: Moment,
+) -> Result<bool, PatternError> {
+    let today = zone.to_local(time).date.day_number();
+    for day in [Day(today.0.saturating_sub(1)), today] {
+        let absences = practitioner.into_iter().flat_map(|it| closures(schedule, day, Some(it)));
+        for closure in closures(schedule, day, None).chain(absences) {
+            let from = moment_at_minute(zone, day, closure.from_minute)?;
+            let end = end_minute(closure.from_minute, closure.until_minute);
+            if (from..moment_at_minute(zone, day, end)?).contains(&time) {
+                return Ok(true);
+            }
+        }
+    }
+    Ok(false)
+}
+
 /// Returns a day's closures: the given practitioner's absences, or the clinic-wide closures for
 /// `None`.
 fn closures(

@@ -2,7 +2,7 @@
 
 use crate::schedule::{
     Calendar, SlotLayout, expand_schedule, find_overlap, find_practitioner_overlap, has_slots,
-    roll_horizon,
+    is_closed_at, moment_at_minute, roll_horizon,
 };
 use crate::{LocalDate, LocalTime, MEXICAN_ZONES, Zone, official_holiday_on};
 use ledger::model::{
@@ -250,4 +250,27 @@ fn extra_session_inside_a_part_day_closure_has_no_slots() {
         has_slots(extra, &[closure], tijuana()).unwrap()
     };
     assert_eq!([540, 541, 720].map(opens), [true, false, false]);
+}
+
+#[test]
+fn closure_applies_to_its_hours_and_its_practitioner() {
+    let day = Day(9_000);
+    for (minutes, absent, minute, expected) in [
+        ([0, 0], Some(7), 600, true),
+        ([0, 0], Some(8), 600, false),
+        ([0, 0], None, 600, true),
+        ([0, 0], Some(7), 1_440, false),
+        ([600, 720], Some(7), 599, false),
+        ([600, 720], Some(7), 720, false),
+        ([1_320, 120], Some(7), 1_500, true),
+    ] {
+        let [from_minute, until_minute] = minutes;
+        let practitioner = AddedField(absent);
+        let closure = Closure { first: day, last: day, from_minute, until_minute, practitioner };
+        let schedule = Schedule { closures: vec![closure], ..Schedule::default() };
+        let time = moment_at_minute(Zone::MEXICO_CITY, day, minute).unwrap();
+
+        let is_closed = is_closed_at(&schedule, Zone::MEXICO_CITY, Some(7), time);
+        assert_eq!(is_closed, Ok(expected), "{closure:?} at {minute}");
+    }
 }

@@ -1,12 +1,13 @@
 //! Receives an entry: finds its time, its patient and a walk-in's slots, and proposes it.
 
+use super::earlier_visit::was_seen_since;
 use super::{counts_beds, own_facility, required_number};
 use crate::access::Viewer;
 use crate::admission::CallContext;
 use crate::errors::ApiError;
 use crate::search::slots::{listed_slots_between, service_zone};
 use crate::services::details::patients::{
-    NewPatient, consent_to_visit, patient_of_booking, register_with_seed,
+    NewPatient, consent_to_visit, patient_of_booking, register_with_seed, resembles_another,
 };
 use crate::state::GatewayState;
 use api::Order as _;
@@ -15,7 +16,7 @@ use api::v1::ErrorReason;
 use api::v1::patient_comparison::Verdict;
 use api::{FieldError, Problem, free_text, names, time, v1};
 use calendar::DAY_MINUTES;
-use calendar::schedule::moment_at_minute;
+use calendar::schedule::{is_closed_at, moment_at_minute};
 use ledger::limits::{CANDIDATES_MAX, REASON_BYTES_MAX};
 use ledger::model::{
     Day, Feature, Moment, OfflineEntry, OfflineKind, OfflineProblem, PersonId, Place, ServiceId,
@@ -149,6 +150,13 @@ fn walk_in_slots(
             }
         }
     }
+    // A closure leaves open the slots that had begun when staff entered it.
+    if let Some(timetable) = &service.timetable.0 {
+        slots.retain(|(start, _, place)| {
+            let practitioner = view.practitioner(*place);
+            is_closed_at(&timetable.schedule, zone, practitioner, time.max(*start)) == Ok(false)
+        });
+    }
     slots.order_by_key(|(start, ..)| *start);
 
     let first =
@@ -180,6 +188,11 @@ async fn add_patient(
             Ok(person) => operation.person = Some(person),
             Err(problem) => operation.problem = Some(problem),
         }
+    }
+    if let Some(person) = operation.person
+        && was_seen_since(gateway, view, person, &operation.entry).await?
+    {
+        operation.problem = Some(OfflineProblem::OtherVisit);
     }
     // Without identity keys, the note would be stored in clear.
     if operation.person.is_none() && gateway.settings.identity_keys.get().is_some() {
@@ -230,6 +243,12 @@ async fn identify(
     let Some(person) = request::parse_person_id("person", &patient.person)? else {
         return Ok(Err(OfflineProblem::PatientUnclear));
     };
+
+    // Another device may have registered the same patient at the same time. Each looks again after
+    // its own write, so at least one of them finds the other's record.
+    if response.duplicates.is_empty() && resembles_another(gateway, call, details, person).await? {
+        return Ok(Err(OfflineProblem::PatientUnclear));
+    }
 
     // If the consent is rejected, the booking is too, and the entry goes on the worklist.
     if input.consented

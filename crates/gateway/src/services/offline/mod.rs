@@ -1,6 +1,7 @@
 //! The offline service: the devices that may work without a connection, and the worklist of the
 //! entries that could not be applied.
 
+mod earlier_visit;
 mod entry;
 
 use super::details::patients::disclose;

@@ -103,11 +103,8 @@ async fn conflict_names_its_patient_to_their_facility_until_erasure() {
     assert_eq!(conflicts(&reception, PATIENT_HOSPITAL).await[0].patient, None);
 }
 
-#[tokio::test]
-async fn walk_in_is_registered_and_booked_once() {
-    let scenario = Scenario::with_name().await;
-    let reception = scenario.staff(30, Role::Facility, HOSPITAL);
-    let colleague = scenario.staff(31, Role::Facility, HOSPITAL);
+/// Publishes a slot, and enables the device.
+async fn open_reception(reception: &Connection) {
     // A walk-in needs a slot on the entry's own day, at any hour at which the test runs.
     let shape = v1::AgendaShape {
         start_time: Some(from_now(5)),
@@ -126,6 +123,14 @@ async fn walk_in_is_registered_and_booked_once() {
     };
     Capacities::new(reception.clone()).publish_agenda(request).await.expect("publish a slot");
     Offline::new(reception.clone()).put_offline_device(enabling(HOSPITAL)).await.expect("enable");
+}
+
+#[tokio::test]
+async fn walk_in_is_registered_and_booked_once() {
+    let scenario = Scenario::with_name().await;
+    let reception = scenario.staff(30, Role::Facility, HOSPITAL);
+    let colleague = scenario.staff(31, Role::Facility, HOSPITAL);
+    open_reception(&reception).await;
 
     let first = walk_in(1, "Olga Prueba Salas", "1990-05-06");
     for caller in [&reception, &colleague] {
@@ -139,12 +144,48 @@ async fn walk_in_is_registered_and_booked_once() {
         assert_eq!(send(&reception, &entry).await, expected, "{}", entry.entry);
     }
 
-    let parent = format!("facilities/{HOSPITAL}");
-    let request = v1::ListBookingsRequest { parent, ..Default::default() };
-    let listed = Bookings::new(reception).list_bookings(request).await.expect("list").into_inner();
-    assert_eq!(listed.commitments.len(), 1);
+    assert_eq!(active_bookings(&reception).await.len(), 1);
     let mut typed: Vec<_> =
         conflicts(&colleague, HOSPITAL).await.into_iter().map(|it| it.typed_details).collect();
     typed.sort();
     assert_eq!(typed, ["", "Noé Modelo, 1990-13-45", "Olga Prueba, 1990-05-06"]);
+}
+
+async fn active_bookings(reception: &Connection) -> Vec<v1::Commitment> {
+    let parent = format!("facilities/{HOSPITAL}");
+    let request = v1::ListBookingsRequest { parent, ..Default::default() };
+    let listed = Bookings::new(reception.clone()).list_bookings(request).await;
+    listed.expect("list").into_inner().commitments
+}
+
+#[tokio::test]
+async fn walk_in_who_was_seen_meanwhile_is_not_booked_again() {
+    let scenario = Scenario::with_name().await;
+    let reception = scenario.staff(30, Role::Facility, HOSPITAL);
+    open_reception(&reception).await;
+    let [first, second] = [1, 2].map(|number| walk_in(number, "Olga Prueba Salas", "1990-05-06"));
+    assert_eq!(send(&reception, &first).await, Problem::Unspecified);
+
+    let name = active_bookings(&reception).await.remove(0).name;
+    let seen = v1::RecordFulfilmentRequest { name, request_id: request_id(), ..Default::default() };
+    Bookings::new(reception.clone()).record_fulfilment(seen).await.expect("finish the visit");
+
+    assert_eq!(send(&reception, &second).await, Problem::OtherVisit);
+    assert_eq!(active_bookings(&reception).await, []);
+}
+
+#[tokio::test]
+async fn walk_in_that_two_counters_send_at_once_is_booked_at_most_once() {
+    let scenario = Scenario::with_name().await;
+    let reception = scenario.staff(30, Role::Facility, HOSPITAL);
+    let colleague = scenario.staff(31, Role::Facility, HOSPITAL);
+    open_reception(&reception).await;
+
+    // The counters spell the name differently, so they register two IDs.
+    let first = walk_in(1, "Olga Prueba Salas", "1990-05-06");
+    let second = walk_in(2, "Olga Prueba", "1990-05-06");
+    let problems: [_; 2] = tokio::join!(send(&reception, &first), send(&colleague, &second)).into();
+
+    assert!(problems.contains(&Problem::PatientUnclear), "{problems:?}");
+    assert!(active_bookings(&reception).await.len() <= 1);
 }

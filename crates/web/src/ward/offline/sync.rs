@@ -6,7 +6,7 @@ use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult};
 use crate::request::fields::Flag;
 use crate::ward::beds::{fetch_ward, typed_count};
-use crate::ward::clinic::agenda::join_long_visits;
+use crate::ward::clinic::agenda::{ClosedHours, join_long_visits};
 use crate::ward::clinic::contacts::format_number;
 use crate::ward::clinic::period::{Appointment, Clinic, add_days, is_ward};
 use crate::ward::count::BedState;
@@ -74,6 +74,7 @@ pub async fn lists(context: &RequestContext<'_>) -> PageResult {
     let visits = Box::pin(describe_visits(&clinic, &visits, after)).await?;
     let slots = clinic.services().map(|service| &service.name).collect();
     let slots = clinic.slots(slots, &(days[0]..=days[1])).await?;
+    let schedules = clinic.schedules().await?;
     let wards = clinic
         .facility
         .services
@@ -85,7 +86,7 @@ pub async fn lists(context: &RequestContext<'_>) -> PageResult {
 
     respond(&json!({
         "zone": clinic.zone.name(),
-        "days": days.map(|date| describe_day(&clinic, date, &slots)),
+        "days": days.map(|date| describe_day(&clinic, date, &slots, &schedules)),
         "visits": visits,
         "wards": wards.collect::<Vec<_>>(),
     }))
@@ -156,9 +157,17 @@ async fn describe_visits(
 }
 
 /// Describes a day, with the practitioners and services that can take a walk-in.
-fn describe_day(clinic: &Clinic<'_>, date: LocalDate, slots: &[v1::Slot]) -> Value {
+fn describe_day(
+    clinic: &Clinic<'_>,
+    date: LocalDate,
+    slots: &[v1::Slot],
+    schedules: &[v1::Schedule],
+) -> Value {
+    let closed = ClosedHours::on(clinic, schedules, date);
     let open = slots.iter().filter(|slot| {
-        !slot.blocked && slot.start_time.is_some_and(|start| clinic.date_of(start) == date)
+        !slot.blocked
+            && !closed.is_unattended(slot.practitioner, &slot.service, slot.start_time)
+            && slot.start_time.is_some_and(|start| clinic.date_of(start) == date)
     });
     let hosts: BTreeSet<_> = open.map(|slot| (&slot.service, slot.practitioner)).collect();
     let is_one_service = hosts.first().map(|it| it.0) == hosts.last().map(|it| it.0);

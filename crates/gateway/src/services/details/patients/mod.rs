@@ -23,7 +23,9 @@ pub(in crate::services) use enrolment::{Enrolment, check_supported, has_basis, p
 pub(in crate::services) use entry::{NewPatient, holder_name};
 pub(super) use profile::profile;
 pub(super) use register::register;
-pub(in crate::services) use register::{consent_to_visit, disclose, register_with_seed};
+pub(in crate::services) use register::{
+    consent_to_visit, disclose, register_with_seed, resembles_another,
+};
 pub(in crate::services) use search::patient_of_booking;
 pub(super) use search::search;
 pub(super) use update::update;

@@ -21,6 +21,7 @@ use ledger::model::{Channel, DetailField, PersonId, RequestId};
 use ledger::operations::MarkDifferent;
 use ledger::{Command, Operation, Outcome, Rejection, View};
 use matching::{Comparison, Depth, NameQuery, Verdict, compare, normalize_chart_number};
+use replica::Consistency;
 use std::cmp::Reverse;
 use std::sync::Arc;
 
@@ -166,14 +167,28 @@ pub(super) fn parse_consent(input: i32) -> Result<Option<Channel>, FieldError> {
     }
 }
 
-/// Returns the facility's patients who may be the new one, the likeliest first.
-async fn duplicates(
+/// Returns whether the facility has a patient other than `person` who may have these details.
+pub(in crate::services) async fn resembles_another(
     gateway: &GatewayState,
     call: &CallContext,
+    details: &v1::PersonDetails,
+    person: PersonId,
+) -> Result<bool, ApiError> {
+    let view = gateway.replica.read(Consistency::Linearizable, call.deadline).await?;
+    let viewer = Viewer::new(&call.caller, None, &view, gateway.now(&view))?;
+    let patient = NewPatient::parse(gateway, "", details)?;
+
+    let found = similar_patients(gateway, &view, &viewer, &patient).await?;
+    Ok(found.iter().any(|(id, _)| *id != person))
+}
+
+/// Returns the facility's patients who may be the new one, the likeliest first.
+async fn similar_patients(
+    gateway: &GatewayState,
     view: &Arc<View>,
     viewer: &Viewer<'_>,
     new: &NewPatient,
-) -> Result<Vec<v1::PatientMatch>, ApiError> {
+) -> Result<Vec<(PersonId, Comparison)>, ApiError> {
     let v1::PersonDetails { full_name, birth_date, phone, .. } = &new.details;
     let mut probes = vec![Probe::Name(NameQuery::new(full_name))];
     probes.extend((!birth_date.is_empty()).then(|| Probe::BirthDate(birth_date.clone())));
@@ -193,7 +208,18 @@ async fn duplicates(
         .collect();
     found.order_by_key(|(_, comparison)| Reverse((comparison.verdict, comparison.bits)));
     found.truncate(PATIENT_MATCHES_MAX);
+    Ok(found)
+}
 
+/// Discloses the [`similar_patients`].
+async fn duplicates(
+    gateway: &GatewayState,
+    call: &CallContext,
+    view: &Arc<View>,
+    viewer: &Viewer<'_>,
+    new: &NewPatient,
+) -> Result<Vec<v1::PatientMatch>, ApiError> {
+    let found = similar_patients(gateway, view, viewer, new).await?;
     let people: Vec<_> = found.iter().map(|(id, _)| *id).collect();
     let mut patients = disclose(gateway, call, Arc::clone(view), &people).await?;
     for patient in &mut patients {

@@ -7,9 +7,10 @@ use crate::request::error::PageError;
 use crate::request::fields::{Fields, Flag};
 use crate::ui::{self, Button, Card, Facts, Field, Icon, Item, Notice};
 use crate::ward::clinic::contacts::Contacts;
+use crate::ward::clinic::period::Clinic;
 use crate::ward::clinic::{practitioners, stranded, timetable};
 use api::v1;
-use calendar::DAY_MINUTES;
+use calendar::{DAY_MINUTES, LocalDate};
 use i18n::t;
 use input::shifts::parse_minute_of_day;
 use maud::{Markup, html};
@@ -44,21 +45,28 @@ fn minutes(from: u32, until: u32) -> Range<u32> {
 
 /// The closed parts of the day's shifts. The ledger may leave a slot open that had begun, or whose
 /// patient had arrived, when its hours were closed.
-pub(super) struct ClosedHours<'a> {
+pub struct ClosedHours<'a> {
     /// Each part with its practitioner and service.
     pub spans: Vec<(u32, &'a str, Span)>,
     now: i64,
 }
 
 impl<'a> ClosedHours<'a> {
-    pub fn new(agenda: &'a Agenda<'_>) -> Self {
+    /// Returns the closed hours that pass the agenda's filters.
+    pub(super) fn new(agenda: &'a Agenda<'_>) -> Self {
+        let mut closed = Self::on(&agenda.clinic, &agenda.schedules, agenda.date);
+        closed.spans.retain(|(practitioner, service, _)| agenda.includes(*practitioner, service));
+        closed
+    }
+
+    pub fn on(clinic: &Clinic<'_>, schedules: &'a [v1::Schedule], date: LocalDate) -> Self {
         let mut spans = Vec::new();
-        for schedule in &agenda.schedules {
-            for (practitioner, span) in closed_spans(agenda, schedule) {
+        for schedule in schedules {
+            for (practitioner, span) in closed_spans(clinic, schedule, date) {
                 spans.push((practitioner, schedule.service.as_str(), span));
             }
         }
-        Self { spans, now: agenda.context.now.seconds() as i64 }
+        Self { spans, now: clinic.context.now.seconds() as i64 }
     }
 
     /// Returns whether the practitioner is away when a slot starts or, if it has begun, now.
@@ -74,12 +82,11 @@ impl<'a> ClosedHours<'a> {
     }
 }
 
-fn closed_spans(agenda: &Agenda<'_>, schedule: &v1::Schedule) -> Vec<(u32, Span)> {
-    let day = agenda.date.to_string();
-    let time = |minute| agenda.clinic.time_at(agenda.date, minute).map(|time| time.seconds);
+fn closed_spans(clinic: &Clinic<'_>, schedule: &v1::Schedule, date: LocalDate) -> Vec<(u32, Span)> {
+    let day = date.to_string();
+    let time = |minute| clinic.time_at(date, minute).map(|time| time.seconds);
     let shifts = schedule.shifts.iter().filter(|shift| {
-        agenda.includes(shift.practitioner, &schedule.service)
-            && shift.weekdays.contains(&(agenda.date.weekday() as i32 + 1))
+        shift.weekdays.contains(&(date.weekday() as i32 + 1))
             && shift.first_date <= day
             && (shift.last_date.is_empty() || day <= shift.last_date)
     });

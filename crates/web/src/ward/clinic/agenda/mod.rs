@@ -14,6 +14,7 @@ mod toolbar;
 pub mod visit;
 pub mod visits;
 
+pub use absence::ClosedHours;
 pub use columns::join_long_visits;
 pub use query::search_fields;
 pub use toolbar::view_switch;
@@ -110,7 +111,7 @@ impl<'a> Agenda<'a> {
 
         let mut slots = agenda.clinic.slots(agenda.services(), &(date..=date)).await?;
         slots.retain(|slot| agenda.includes(slot.practitioner, &slot.service));
-        let closed = absence::ClosedHours::new(&agenda);
+        let closed = ClosedHours::new(&agenda);
         slots.retain(|it| {
             !it.blocked && !closed.is_unattended(it.practitioner, &it.service, it.start_time)
         });
