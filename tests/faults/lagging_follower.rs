@@ -55,7 +55,7 @@ fn add_holiday(address: &str, token: &str, day: usize) {
     let request = request_id();
     let form = format!("request={request}&of=IMB&date=2030-08-{day:02}&name=Sample&source=Sample");
     let browser = Caller::new(address)
-        .with("sec-fetch-site", "same-origin")
+        .with("origin", &format!("http://{address}"))
         .with("cookie", &format!("cupo_login={token}"));
 
     let response =

@@ -49,6 +49,10 @@ worker.addEventListener("activate", (/** @type {any} */ event) =>
 worker.addEventListener("fetch", (/** @type {any} */ event) => {
   /** @type {Request} */
   const request = event.request;
+  // Firefox would report another site's form as same-origin if this worker repeated it.
+  const isOwnPage = request.referrer.startsWith(`${location.origin}/`);
+  if (request.method !== "GET" && !isOwnPage) return;
+
   if (request.mode === "navigate") event.respondWith(navigate(request));
   else if (/^\/web\/[\w-]+\.(css|js|svg)$/.test(new URL(request.url).pathname))
     event.respondWith(caches.match(request).then((saved) => saved ?? fetch(request)));

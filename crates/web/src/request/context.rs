@@ -129,13 +129,7 @@ impl<'a> RequestContext<'a> {
             Method::POST => {}
             _ => return Err(PageError::NotFound),
         }
-        let is_same_origin = match self.header("sec-fetch-site") {
-            "" => {
-                self.header("origin").split_once("://").is_some_and(|(_, part)| part == self.host())
-            }
-            site => site == "same-origin",
-        };
-        if !is_same_origin {
+        if self.header("origin").is_empty() || self.is_cross_site() {
             return Err(PageError::CrossSite);
         }
         if self.is_upload() {
@@ -154,6 +148,24 @@ impl<'a> RequestContext<'a> {
         };
         self.fields = Fields::read(&form.to_bytes());
         Ok(())
+    }
+
+    /// Whether any header shows that another site caused the request. No single one suffices: if
+    /// a service worker repeats a navigation, Firefox reports it as same-origin, and may replace
+    /// its `Origin`. Only `Referer` then tells, so such a request must have one.
+    pub fn is_cross_site(&self) -> bool {
+        let is_foreign = |name| {
+            let url = self.header(name);
+            let host = url.split('/').nth(2).filter(|host| !host.is_empty());
+            let own = [self.host(), self.header("x-forwarded-host")];
+            !url.is_empty() && !host.is_some_and(|host| own.contains(&host))
+        };
+        let is_repeated = self.header("sec-fetch-mode") == "same-origin";
+
+        !matches!(self.header("sec-fetch-site"), "" | "none" | "same-origin")
+            || is_foreign("origin")
+            || is_foreign("referer")
+            || (is_repeated && self.header("referer").is_empty())
     }
 
     /// Whether the user regulates a state.

@@ -25,11 +25,16 @@ fn form_from_another_site_is_rejected() {
 
     for (name, value, status) in [
         ("origin", "http://elsewhere.example", 403),
+        ("origin", "null", 403),
         ("origin", "", 403),
+        ("referer", "http://elsewhere.example/", 403),
+        ("sec-fetch-mode", "same-origin", 403),
         ("sec-fetch-site", "same-site", 403),
         ("sec-fetch-site", "same-origin", 200),
     ] {
         let mut user = ward.clone();
+        // Firefox sends this with every form that a service worker repeats.
+        user.headers.insert("sec-fetch-site", "same-origin".to_owned());
         user.headers.insert(name, value.to_owned());
         assert_eq!(user.click("Todo sigue igual").status, status, "{name}: {value}");
     }

@@ -23,7 +23,7 @@ fn requested_name(context: &RequestContext<'_>) -> Result<String, PageError> {
 /// Serves a file.
 pub async fn open(context: &RequestContext<'_>) -> PageResult {
     // Opening a result marks it as received, so another site must not be able to cause it.
-    if !matches!(context.header("sec-fetch-site"), "" | "none" | "same-origin") {
+    if context.is_cross_site() {
         return Err(PageError::CrossSite);
     }
     let name = requested_name(context)?;
