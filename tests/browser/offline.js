@@ -5,7 +5,7 @@ import { once } from "node:events";
 import { createServer, request as forward } from "node:http";
 import { setTimeout as sleep } from "node:timers/promises";
 import { waitForIndex } from "./demo.js";
-import { registerMember } from "./patients.js";
+import { affiliate, newCurp, registerMember } from "./patients.js";
 import { book, openSlotsNow } from "./reception.js";
 import { addService, getBooking } from "./steps.js";
 import { createVisitor } from "./visitor.js";
@@ -17,7 +17,21 @@ import { createVisitor } from "./visitor.js";
  */
 
 const HOUR_MS = 3_600_000;
+const OUTSIDER = "Ximena Modelo Quiroga";
 const NAMES = ["Delia Prueba Mar", "José Ejemplo Nava", "Luz Muestra Peña", "Noé Modelo Campos"];
+
+/** Opening a file marks it as received, so a link from another site must not do that. */
+const FILE = "/web/ward/attachment?id=1";
+/** The path at which the link serves a worker that repeats every request. */
+const OLDER_WORKER = "/web/older-worker.js";
+
+/** Starts a server on loopback, and returns its address. @param {import("node:http").Server} server */
+async function listen(server) {
+  server.on("connection", (socket) => socket.unref());
+  await once(server.listen(0, "127.0.0.1").unref(), "listening");
+  const { port } = /** @type {import("node:net").AddressInfo} */ (server.address());
+  return `http://127.0.0.1:${port}`;
+}
 
 /** @param {Demo} demo */
 export async function startLink(demo) {
@@ -28,6 +42,10 @@ export async function startLink(demo) {
   const server = createServer((request, response) => {
     if (state === "hangs") return;
     if (state === "refuses") return request.socket.destroy();
+    if (request.url === OLDER_WORKER) {
+      response.writeHead(200, { "content-type": "text/javascript" });
+      return response.end("skipWaiting(); onfetch = (it) => it.respondWith(fetch(it.request));");
+    }
 
     const { method, headers, url } = request;
     let body = "";
@@ -43,12 +61,9 @@ export async function startLink(demo) {
     request.pipe(onward).on("error", () => response.destroy());
     response.on("close", () => onward.destroy());
   });
-  server.on("connection", (socket) => socket.unref());
-  await once(server.listen(0, "127.0.0.1").unref(), "listening");
 
-  const { port } = /** @type {import("node:net").AddressInfo} */ (server.address());
   return {
-    address: `http://127.0.0.1:${port}`,
+    address: await listen(server),
     delivered,
     /** @param {LinkState} next */
     set(next) {
@@ -91,11 +106,33 @@ const dumpStorage = ({ page }) =>
   });
 
 /**
- * Opens a clinic with a booking for each name, and a browser that its manager has enabled. That
- * browser's clock is three hours slow.
+ * Enables a new browser, whose clock is three hours slow.
+ * @param {Fixture} fixture @param {string} name @param {() => void} [prepare] runs in each page
+ */
+async function enableDevice({ demo, ward }, name, prepare) {
+  const link = await startLink(demo);
+  const browser = ward.page.context().browser() ?? assert.fail();
+  const clerk = await createVisitor(browser, link.address, { token: demo.token("ward") });
+  await clerk.page.context().addInitScript((slow) => {
+    const now = Date.now;
+    if (location.port) Date.now = () => now() - slow + Number(localStorage.getItem("ahead"));
+  }, 3 * HOUR_MS);
+  if (prepare) await clerk.page.context().addInitScript(prepare);
+
+  await clerk.open("/web/ward/menu");
+  await clerk.activate("Equipos que trabajan sin internet");
+  await clerk.page.getByLabel("Nombre del equipo").fill(name);
+  await clerk.submit();
+  await clerk.expectText("Este equipo", "offline-devices");
+  return { clerk, link };
+}
+
+/**
+ * Opens a clinic with a booking for each name, and a browser that its manager has enabled.
  * @param {Fixture} fixture @param {string} code @param {number} specialty @param {string[]} names
  */
-async function openReception({ demo, ward }, code, specialty, names) {
+async function openReception(fixture, code, specialty, names) {
+  const { demo } = fixture;
   const service = await addService(demo, code, specialty);
   const people = [];
   for (const fullName of names)
@@ -104,18 +141,7 @@ async function openReception({ demo, ward }, code, specialty, names) {
   const ids = [];
   for (const { number } of people) ids.push(await book(demo, slots[0], number));
 
-  const link = await startLink(demo);
-  const browser = ward.page.context().browser() ?? assert.fail();
-  const clerk = await createVisitor(browser, link.address, { token: demo.token("ward") });
-  await clerk.page.context().addInitScript((slow) => {
-    const now = Date.now;
-    Date.now = () => now() - slow + Number(localStorage.getItem("ahead"));
-  }, 3 * HOUR_MS);
-  await clerk.open("/web/ward/menu");
-  await clerk.activate("Equipos que trabajan sin internet");
-  await clerk.page.getByLabel("Nombre del equipo").fill(code);
-  await clerk.submit();
-  await clerk.expectText("Este equipo", "offline-devices");
+  const { clerk, link } = await enableDevice(fixture, code);
   await waitUntil(async () => (await readStore(clerk)).lists, "the lists are saved");
   await clerk.page.evaluate(async () => void (await navigator.serviceWorker.ready));
 
@@ -156,6 +182,10 @@ async function countBeds({ page }, ward, free, occupied) {
   await page.locator("#counts li", { hasText: `libres: ${free}` }).waitFor();
 }
 
+/** @param {Visitor} clerk @param {{address: string}} link @param {string} value */
+const setLogin = ({ page }, link, value) =>
+  page.context().addCookies([{ name: "cupo_login", value, url: link.address }]);
+
 /** @param {Visitor} clerk */
 async function pressSignOut({ page }) {
   await page.locator(".account summary").click();
@@ -171,10 +201,30 @@ async function conflictsOf(demo, device) {
   return own.map((it) => it.problem.replace("OFFLINE_PROBLEM_", ""));
 }
 
+/**
+ * Registers a patient whom the facility's institution does not cover, and whose consent ended with
+ * their last visit.
+ * @param {Demo} demo @param {string} fullName @param {any} slot
+ */
+async function registerOutsider(demo, fullName, slot) {
+  const birthDate = "1990-05-06";
+  const curp = newCurp(birthDate);
+  await affiliate(demo, curp, "IST");
+  const { patient } = await demo.call("ward", "patients:register", {
+    curp,
+    confirmCurp: true,
+    details: { fullName, birthDate },
+    consent: "CHANNEL_COUNTER",
+  });
+  const id = await book(demo, slot, patient.person);
+  for (const step of ["recordArrival", "recordFulfilment"])
+    await demo.call("ward", `bookings/${id}:${step}`, {});
+}
+
 /** @param {Fixture} fixture */
 async function workThroughOutage(fixture) {
   const { demo, ward: colleague } = fixture;
-  const { clerk, link, service, ids } = await openReception(
+  const { clerk, link, service, slots, ids } = await openReception(
     { ...fixture, ward: colleague },
     "z-morning",
     47,
@@ -184,6 +234,7 @@ async function workThroughOutage(fixture) {
   const { facility } = await demo.call("ward", "caller");
   const { capacities } = await demo.call("ward", `${facility}/capacities`);
   const [counted, recounted] = capacities;
+  await registerOutsider(demo, OUTSIDER, slots[1]);
 
   link.set("hangs");
   await page.reload();
@@ -201,12 +252,13 @@ async function workThroughOutage(fixture) {
   await press(page, NAMES[3], "Deshacer");
   await addWalkIn(clerk, service, "Olga Ficticia Salas");
   await addWalkIn(clerk, service, "Tomás Inventado Ruiz", false);
+  await addWalkIn(clerk, service, OUTSIDER, false);
   await countBeds(clerk, counted.name, 1, counted.registered - 1);
   await countBeds(clerk, recounted.name, 2, recounted.registered - 2);
 
   link.set("refuses");
   await page.reload();
-  await expectBanner(page, "7 por enviar");
+  await expectBanner(page, "8 por enviar");
   await clerk.expectText("Pendiente de enviar", "offline");
   assert.match(await rowOf(page, NAMES[0]).innerText(), /\d+ años/);
   assert.doesNotMatch(await dumpStorage(clerk), /Delia|Olga|1990-05-06/);
@@ -227,8 +279,8 @@ async function workThroughOutage(fixture) {
   link.set("works");
   await Promise.all([page.reload(), tab.reload()]);
   await page.getByText("Todo está enviado").waitFor();
-  assert.equal(new Set(link.delivered).size, 7);
-  assert.ok(link.delivered.length > 7, "the entry without a response was sent again");
+  assert.equal(new Set(link.delivered).size, 8);
+  assert.ok(link.delivered.length > 8, "the entry without a response was sent again");
 
   const bookings = await Promise.all(ids.map((id) => getBooking(demo, id)));
   const statuses = bookings.map(({ status }) => status.replace("COMMITMENT_STATUS_", ""));
@@ -244,18 +296,19 @@ async function workThroughOutage(fixture) {
   const after = (await demo.call("ward", `${facility}/capacities`)).capacities;
   assert.deepEqual([after[0].beds.free, after[1].beds.free ?? 0], [1, 0]);
   const problems = await conflictsOf(demo, "z-morning");
-  assert.deepEqual(problems, ["CANCELLED", "NEWER_COUNT"]);
+  assert.deepEqual(problems, ["CANCELLED", "NO_LEGAL_BASIS", "NEWER_COUNT"]);
 
   await waitForIndex(demo);
   const { role, principal } = (await demo.call("ward", "caller")).author;
   const query = `staff.role=${role}&staff.principal=${principal}&pageSize=100`;
   const { events } = await demo.call("auditor", `events:search?${query}`);
   const kinds = JSON.stringify(events).match(/KIND_OFFLINE_(ENTRY_APPLIED|CONFLICT_OPENED)/g);
-  assert.equal(kinds?.length, 7);
+  assert.equal(kinds?.length, 8);
 
   await colleague.open("/web/ward/day");
   await colleague.activate("Registros sin internet por revisar");
   await colleague.expectText(`${NAMES[1]}: Llegó`, "offline-conflicts");
+  await colleague.expectText("Falta la autorización del paciente");
   await colleague.activate("Marcar resuelto");
   await colleague.activate("Deshacer");
   for (const _ of problems) await colleague.activate("Marcar resuelto");
@@ -268,6 +321,54 @@ async function workThroughOutage(fixture) {
   await clerk.close();
 }
 
+/** Another port is another origin, but gets the same cookies. @param {Fixture} fixture */
+async function rejectForeignForms(fixture) {
+  const { clerk, link } = await openReception(fixture, "z-foreign", 42, ["Leo Prueba Paz"]);
+  const { page } = clerk;
+  const form = `<form method="post" action="${link.address}/web/ward/offline-devices">
+    <input name="device" value="41"><input name="name" value="Ajeno"><button>Send</button></form>`;
+  const site = createServer((request, response) => {
+    const headers = { "content-type": "text/html", "referrer-policy": request.url?.slice(1) };
+    response.writeHead(200, headers).end(`${form}<a href="${link.address}${FILE}">Open</a>`);
+  });
+  const address = await listen(site);
+
+  /** @param {string} control */
+  async function expectRejection(control) {
+    for (const policy of ["origin", "same-origin", "no-referrer"]) {
+      await page.goto(`${address}/${policy}`);
+      await page.click(control);
+      await clerk.expectText("otro sitio");
+    }
+  }
+  await expectRejection("button");
+  await expectRejection("a");
+
+  // Without a link, the worker would answer with the saved page if it handled the form.
+  const tab = await page.context().newPage();
+  await tab.goto(`${address}/origin`);
+  link.set("refuses");
+  const failed = tab.waitForEvent("requestfailed", (request) => request.method() === "POST");
+  await tab.click("button", { noWaitAfter: true });
+  await failed;
+  assert.doesNotMatch(tab.url(), /interrupted/);
+  await tab.close();
+  link.set("works");
+
+  // An older release's worker repeats every form.
+  await clerk.open("/web/ward/day");
+  await page.evaluate(async (path) => {
+    const changed = new Promise((done) => (navigator.serviceWorker.oncontrollerchange = done));
+    await navigator.serviceWorker.register(path, { scope: "/web/ward/" });
+    await changed;
+  }, OLDER_WORKER);
+  await expectRejection("button");
+
+  await clerk.open("/web/ward/offline-devices");
+  assert.doesNotMatch(await page.innerText("main"), /Ajeno/);
+  await clerk.close();
+}
+
 /** @type {Record<string, (fixture: Fixture) => Promise<void>>} */
 export const offlineTasks = {
   "a morning's entries arrive exactly once": workThroughOutage,
@@ -276,22 +377,19 @@ export const offlineTasks = {
     const { demo } = fixture;
     const { clerk, link, ids } = await openReception(fixture, "z-expired", 46, ["Ian Relevo Vega"]);
     const { page } = clerk;
-    /** @param {string} value */
-    const setLogin = (value) =>
-      page.context().addCookies([{ name: "cupo_login", value, url: link.address }]);
 
     link.set("refuses");
     await page.reload();
     await press(page, "Ian Relevo", "Llegó");
     await expectBanner(page, "1 por enviar");
-    await setLogin("expired");
+    await setLogin(clerk, link, "expired");
     link.set("works");
     await page.reload();
     await expectBanner(page, "Tu sesión terminó");
     assert.equal((await readStore(clerk)).lists, undefined);
 
     const { facility } = await demo.call("ward", "caller");
-    await setLogin(await demo.issueToken("facility:9001", facility.split("/")[1]));
+    await setLogin(clerk, link, await demo.issueToken("facility:9001", facility.split("/")[1]));
     await clerk.open("/web/ward/day");
     const hasArrived = async () => (await getBooking(demo, ids[0])).status.endsWith("ARRIVED");
     await waitUntil(hasArrived, "the arrival is sent");
@@ -324,25 +422,80 @@ export const offlineTasks = {
     await clerk.close();
   },
 
-  async "a device forgets after two days, and when it is disabled"(fixture) {
-    const { demo, ward: manager } = fixture;
-    const prepared = { ...fixture, ward: manager };
-    const { clerk, link } = await openReception(prepared, "z-forgets", 44, ["Ada Olvido Sol"]);
+  async "a weekend deletes the lists on any page, but no entry"(fixture) {
+    const { demo } = fixture;
+    const { clerk, link, service, ids } = await openReception(fixture, "z-weekend", 43, [
+      "Ada Muestra Sol",
+    ]);
     const { page } = clerk;
-
     link.set("refuses");
     await page.reload();
-    await press(page, "Ada Olvido", "Llegó");
-    await expectBanner(page, "1 por enviar");
-    await page.evaluate((ahead) => localStorage.setItem("ahead", `${ahead}`), 49 * HOUR_MS);
-    await page.reload();
-    await page.getByText("Registros borrados sin enviar: 1").waitFor();
-    assert.doesNotMatch(JSON.stringify(await readStore(clerk)), /Ada|booking/);
+    await rowOf(page, "Ada Muestra").waitFor();
+    await addWalkIn(clerk, service, "Ulises Modelo Viernes");
+    await press(page, "Ada Muestra", "Llegó");
+    await expectBanner(page, "2 por enviar");
 
+    await page.goto("about:blank");
+    await setLogin(clerk, link, "expired");
     link.set("works");
+    await page.goto("/web/");
+    assert.ok((await readStore(clerk)).lists);
+    await page.evaluate((ahead) => localStorage.setItem("ahead", `${ahead}`), 62 * HOUR_MS);
     await page.reload();
-    await rowOf(page, "Ada Olvido").waitFor();
-    assert.deepEqual(await conflictsOf(demo, "z-forgets"), ["DISCARDED"]);
+    await waitUntil(async () => !(await readStore(clerk)).lists, "the lists are deleted");
+    assert.doesNotMatch(JSON.stringify(await readStore(clerk)), /Ada/);
+    await page.goto("/web/ward/day");
+    await expectBanner(page, "2 por enviar");
+
+    await setLogin(clerk, link, demo.token("ward"));
+    await page.goto("/web/ward/offline");
+    await page.getByText("Todo está enviado").waitFor();
+    await rowOf(page, "Ulises Modelo").waitFor();
+    assert.equal((await getBooking(demo, ids[0])).status, "COMMITMENT_STATUS_ARRIVED");
+    assert.deepEqual(await conflictsOf(demo, "z-weekend"), []);
+    await clerk.close();
+  },
+
+  async "a device says what its browser refused"(fixture) {
+    /** @type {[string, () => void][]} */
+    const browsers = [
+      [
+        "no funcionará sin internet",
+        () => {
+          const refusal = new DOMException("blocked", "SecurityError");
+          if (isSecureContext) navigator.serviceWorker.register = () => Promise.reject(refusal);
+        },
+      ],
+      [
+        "podría borrar los registros",
+        () => {
+          if (isSecureContext) navigator.storage.persisted = async () => false;
+        },
+      ],
+      [
+        "Activado",
+        () => {
+          if (isSecureContext) navigator.storage.persisted = async () => true;
+        },
+      ],
+    ];
+
+    for (const [index, [text, prepare]] of browsers.entries()) {
+      const { clerk } = await enableDevice(fixture, `z-browser-${index}`, prepare);
+      await clerk.page.locator("#readiness .notice:visible", { hasText: text }).waitFor();
+      assert.equal(/Activado/.test(await clerk.page.innerText("main")), text === "Activado");
+      await clerk.expectText(text, `offline-readiness-${index}`);
+      await clerk.close();
+    }
+  },
+
+  "another site's form is rejected on an enabled device": rejectForeignForms,
+
+  async "a device forgets when it is disabled"(fixture) {
+    const { ward: manager } = fixture;
+    const prepared = { ...fixture, ward: manager };
+    const { clerk } = await openReception(prepared, "z-forgets", 44, ["Ada Olvido Sol"]);
+    const { page } = clerk;
 
     await manager.open("/web/ward/offline-devices");
     await manager.activate("Desactivar: z-forgets");

@@ -20,6 +20,19 @@ export function newCurp(birthDate = "1961-01-02", sex = "M") {
   return `${code}${(10 - (sum % 10)) % 10}`;
 }
 
+/** @param {Demo} demo @param {string} curp @param {string} institutionCode */
+export async function affiliate(demo, curp, institutionCode) {
+  const { feeds = [] } = await demo.call(
+    "operator",
+    "affiliationFeeds?consistency.linearizable=true",
+  );
+  const feed = feeds.find((/** @type {any} */ item) => item.institutionCode === institutionCode);
+  await demo.call("operator", `institutions/${institutionCode}/affiliations:feed`, {
+    sequence: Number(feed?.sequence ?? 0) + 1,
+    lines: [{ person: { curp }, coverage: "COVERAGE_ACTIVE", fromDate: "2020-01-01" }],
+  });
+}
+
 /**
  * Registers a patient whom the institution of the demo's staff covers.
  * @param {Demo} demo @param {object} [details]
@@ -28,15 +41,7 @@ export async function registerMember(demo, details, curp = newCurp()) {
   const person = { curp };
   const { number } = await demo.call("ward", "people", { person });
   const { institutionCode } = await demo.call("ward", "caller");
-  const { feeds = [] } = await demo.call(
-    "operator",
-    "affiliationFeeds?consistency.linearizable=true",
-  );
-  const feed = feeds.find((/** @type {any} */ item) => item.institutionCode === institutionCode);
-  await demo.call("operator", `institutions/${institutionCode}/affiliations:feed`, {
-    sequence: Number(feed?.sequence ?? 0) + 1,
-    lines: [{ person, coverage: "COVERAGE_ACTIVE", fromDate: "2020-01-01" }],
-  });
+  await affiliate(demo, curp, institutionCode);
   if (details) await demo.call("ward", "people:putDetails", { person, details });
   return { curp, number };
 }

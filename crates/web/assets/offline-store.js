@@ -134,24 +134,28 @@ export const undo = (id) =>
     state.entries = state.entries.filter((it) => it.id !== id || it.progress !== "pending");
   });
 
-/**
- * Deletes entries. The number of the unsent ones is kept, and goes on the facility's worklist.
- * @param {State} state @param {(entry: Entry) => boolean} isDeleted
- */
-function discard(state, isDeleted) {
-  const number = waiting(state).filter(isDeleted).length;
-  state.entries = state.entries.filter((entry) => entry.kind === "DISCARDED" || !isDeleted(entry));
-  if (number) append(state, "DISCARDED", { number: String(number) });
-}
-
 /** Whether something of this time must no longer be kept. @param {State} state @param {number} time */
 export const isExpired = (state, time) => now(state) - time > RETENTION_MS;
+
+/** Deletes old lists and old sent entries. An unsent entry stays until the cluster has it. */
+export const deleteExpired = () =>
+  update((state) => {
+    if (state.lists && isExpired(state, state.lists.fetched)) state.lists = undefined;
+    state.entries = state.entries.filter((it) => isUnsent(it) || !isExpired(state, timeOf(it)));
+  });
+
+/** Returns whether this browser could work without internet now, and keep its entries. */
+export async function readiness() {
+  const worker = await navigator.serviceWorker?.getRegistration(HOME);
+  if (!worker || !(await caches.match(PAGE)) || !(await read())?.lists) return "refused";
+  return (await navigator.storage.persisted()) ? "ready" : "evictable";
+}
 
 /** Deletes everything, including the saved page and the service worker. */
 async function wipe() {
   await navigator.locks.request(NAME, () => transact((store) => store.clear()));
   await Promise.all([NAME, SIGNED_OUT].map((name) => caches.delete(name)));
-  await (await navigator.serviceWorker.getRegistration(HOME))?.unregister();
+  await (await navigator.serviceWorker?.getRegistration(HOME))?.unregister();
   announce();
 }
 
@@ -216,8 +220,9 @@ async function savePage() {
     if (!kept.has(old.url) && !old.url.endsWith(PAGE)) await cache.delete(old);
 
   await navigator.serviceWorker.register("/web/offline-worker.js", { scope: HOME });
-  // Asks the browser not to evict unsent entries when its disk is nearly full.
-  navigator.storage.persist();
+  // Asks the browser not to evict unsent entries when its disk is nearly full. Firefox asks the
+  // user, who may never answer.
+  navigator.storage.persist().then(announce);
 }
 
 /** @param {State} state @param {string} reader @param {number} revision @returns {Promise<void>} */
@@ -303,10 +308,7 @@ export function synchronize({ hasChanged = false, ifIdle = false } = {}) {
       isAnswered = !(error instanceof TypeError || error.name === "TimeoutError");
       return setLink(error instanceof SessionEnded ? "session" : "lost");
     });
-    await update((state) => {
-      if (state.lists && isExpired(state, state.lists.fetched)) state.lists = undefined;
-      discard(state, (entry) => isExpired(state, timeOf(entry)));
-    });
+    await deleteExpired();
 
     // The number of deleted entries must be sent before the session ends.
     if (!isAnswered || !(await isSignedOut())) return;
@@ -321,8 +323,11 @@ export function synchronize({ hasChanged = false, ifIdle = false } = {}) {
 export async function signOut() {
   await caches.open(SIGNED_OUT);
   await update((state) => {
+    const number = waiting(state).length;
     state.lists = undefined;
-    discard(state, () => true);
+    state.entries = state.entries.filter((entry) => entry.kind === "DISCARDED");
+    // The facility's worklist gets the number of lost entries.
+    if (number) append(state, "DISCARDED", { number: String(number) });
   });
   await synchronize();
 }

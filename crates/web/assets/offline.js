@@ -63,11 +63,29 @@ banner.addEventListener("click", ({ target }) => {
   if (/** @type {Element} */ (target).closest("[name=retry]")) store.synchronize({ ifIdle: true });
 });
 
+/** Tells the manager what this browser has granted. @param {HTMLElement} notices */
+function watchReadiness(notices) {
+  const show = async () =>
+    fill(notices, { [await store.readiness().catch(() => "refused")]: true });
+  store.changes.addEventListener("change", show);
+  notices.addEventListener("click", ({ target }) => {
+    if (/** @type {Element} */ (target).closest("button")) navigator.storage.persist().then(show);
+  });
+  show();
+}
+
 if (isWard) {
   store.changes.addEventListener("change", render);
   addEventListener("online", () => store.synchronize());
   setInterval(() => store.synchronize({ ifIdle: true }), INTERVAL_MS);
   render();
   // The agenda names the booking that the user has just changed.
-  store.synchronize({ hasChanged: /[?&](changed|id)=/.test(location.search) });
+  const hasChanged = /[?&](changed|id)=/.test(location.search);
+  const notices = document.getElementById("readiness");
+  // A browser that blocks storage throws at once.
+  (async () => store.synchronize({ hasChanged }))().finally(
+    () => notices && watchReadiness(notices),
+  );
+} else {
+  store.deleteExpired();
 }

@@ -13,5 +13,5 @@ pub const OFFLINE_ENTRIES_PER_FACILITY_MAX: usize = 10_000;
 pub const OFFLINE_ENTRIES_MAX: usize = 2_000_000;
 
 /// How long an applied or settled entry is retained, in seconds. An entry that happened longer ago
-/// is never applied, so a repetition cannot outlast its record. Devices keep entries for two days.
+/// is never applied, so a repetition cannot outlast its record.
 pub const OFFLINE_ENTRY_RETENTION_SECONDS: u64 = 7 * 86_400;

@@ -26,9 +26,9 @@ pub fn with_values(text: &str, names: &[&str]) -> Markup {
     } }
 }
 
-/// Returns whether a page needs `offline.js`. Signing out of any portal deletes unsent entries.
+/// Returns whether a page needs `offline.js`. Every page of a device deletes old lists.
 pub fn is_active(context: &RequestContext<'_>) -> bool {
-    context.portal.is_some() && (device(context).is_some() || context.page == PAGE)
+    device(context).is_some() || (context.portal.is_some() && context.page == PAGE)
 }
 
 /// Renders the banner, of which `offline.js` shows the part for the connection's state.

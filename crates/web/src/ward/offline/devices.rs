@@ -5,7 +5,7 @@ use crate::components::{layout, offline};
 use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult, Required};
 use crate::request::fields::{Fields, Flag, with};
-use crate::ui::{self, Button, Card, Field, Icon, Item, Tag};
+use crate::ui::{self, Button, Card, Field, Icon, Item, Notice, Tag};
 use api::Order as _;
 use api::v1;
 use i18n::t;
@@ -86,13 +86,31 @@ async fn render(
 
     let body = html! {
         (notice)
+        @if is_enabled { (readiness(context)) }
         @if rows.is_empty() {
             (ui::panel(ui::empty_state(Icon::Offline, t!(context, "web-offline-devices-none"), "")))
         } @else { (Card::default().list(rows)) }
         @if !is_enabled { (enable_form(context, failure.as_ref())) }
-        @else if let Some(failure) = &failure { (ui::Notice::error(failure.message(context))) }
+        @else if let Some(failure) = &failure { (Notice::error(failure.message(context))) }
     };
     context.page(t!(context, "web-offline-devices"), body)
+}
+
+/// Renders what this browser may have granted. Only `offline.js` can tell which notice is true.
+fn readiness(context: &RequestContext<'_>) -> Markup {
+    let retry = Button::submit(t!(context, "web-offline-retry")).value("persist", 1);
+    let refused = Notice::error(t!(context, "web-offline-refused"))
+        .advice(t!(context, "web-offline-refused-advice"));
+    let evictable = Notice::warning(t!(context, "web-offline-evictable"))
+        .advice(t!(context, "web-offline-evictable-advice"))
+        .action(retry);
+
+    html! { div id="readiness" {
+        div data-if="checking" { (Notice::warning(t!(context, "web-offline-checking"))) }
+        div data-if="refused" hidden { (refused) }
+        div data-if="evictable" hidden { (evictable) }
+        div data-if="ready" hidden { (Notice::success(t!(context, "web-offline-ready"))) }
+    } }
 }
 
 fn row(
@@ -104,7 +122,7 @@ fn row(
     let date =
         context.format_date(device.enable_time.required("enable_time")?, &facility.time_zone);
     let is_own = Some(device.device) == offline::device(context);
-    let own = is_own.then(|| Tag::good(t!(context, "web-offline-this-device")));
+    let own = is_own.then(|| Tag::plain(t!(context, "web-offline-this-device")));
     let disable = html! { (t!(context, "web-offline-disable")) span.sr { ": " (name) } };
     let fields = with("device", device.device).with("name", name).with("disable", 1);
 
