@@ -153,7 +153,25 @@ export async function startStaffedDemo() {
   return { ...demo, stop };
 }
 
+/** Starts Firefox, which Playwright drives over WebDriver BiDi. */
+async function startFirefox() {
+  // Later versions of Playwright send a command that Firefox does not have yet.
+  const { firefox } = await import("playwright-for-firefox");
+  const findFirefox = () =>
+    execFileSync("sh", ["-c", "command -v firefox-esr || command -v firefox"], {
+      encoding: "utf8",
+    }).trim();
+  /** @type {unknown} */
+  const browser = await firefox.launch({
+    channel: "moz-firefox",
+    executablePath: process.env.FIREFOX ?? findFirefox(),
+  });
+  return /** @type {import("playwright-core").Browser} */ (browser);
+}
+
 export function startBrowser() {
+  if (process.env.ENGINE === "firefox") return startFirefox();
+
   const findChromium = () =>
     execFileSync("sh", ["-c", "command -v chromium-headless-shell || command -v chromium"], {
       encoding: "utf8",

@@ -1,4 +1,4 @@
-//! Tests the web UI in a real browser by running `browser/pages.test.js` in Chromium.
+//! Tests the web UI in a real browser by running `browser/pages.test.js`.
 
 use crate::support::machine::reserve_all_cores;
 use crate::support::program::{CommandOutput, cupo, isolated_command, root};
@@ -7,29 +7,36 @@ use std::path::Path;
 #[tokio::test]
 #[ignore = "suite: browser"]
 async fn every_job_completes_its_main_journey_in_a_browser() {
-    run_tasks("on", "").await;
+    run_tasks("chromium", "on", "").await;
 }
 
 #[tokio::test]
 #[ignore = "suite: journeys"]
 async fn every_role_completes_its_tasks_in_a_browser() {
-    run_tasks("on", ".").await;
+    run_tasks("chromium", "on", ".").await;
 }
 
 #[tokio::test]
 #[ignore = "suite: no-javascript"]
 async fn every_role_completes_its_tasks_without_javascript() {
-    run_tasks("off", ".").await;
+    run_tasks("chromium", "off", ".").await;
+}
+
+#[tokio::test]
+#[ignore = "suite: firefox"]
+async fn reception_works_without_internet_in_firefox() {
+    run_tasks("firefox", "on", "^without internet").await;
 }
 
 /// Runs the tasks that match a pattern, or the main journeys if it is empty.
-async fn run_tasks(javascript: &str, tasks: &str) {
+async fn run_tasks(engine: &str, javascript: &str, tasks: &str) {
     let folder = root().join("tests/browser");
     assert!(folder.join("node_modules").exists(), "run tests/browser/install.sh first");
     let _permit = reserve_all_cores().await;
     let mut node = isolated_command(Path::new("node"));
     node.args(["--test-reporter=spec", "pages.test.js"])
         .current_dir(folder)
+        .env("ENGINE", engine)
         .env("JAVASCRIPT", javascript)
         .env("TASKS", tasks);
     let output =

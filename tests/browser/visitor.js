@@ -42,7 +42,9 @@ export async function createVisitor(browser, address, options = {}) {
   });
   if (token) await context.addCookies([{ name: "cupo_login", value: token, url: address }]);
   const page = await context.newPage();
-  const devtools = await context.newCDPSession(page);
+  // Firefox has no DevTools protocol, so only Chromium audits pages.
+  const isChromium = browser.browserType().name() === "chromium";
+  const devtools = isChromium ? await context.newCDPSession(page) : undefined;
   page.setDefaultTimeout(TIMEOUT_MS);
   /** @type {import("playwright-core").Response | undefined} */
   let navigation;
@@ -84,7 +86,8 @@ export async function createVisitor(browser, address, options = {}) {
       const keys = await target.evaluateAll(tabsTo);
       if (keys === 0) return;
       assert.ok(tries < 20, `${label} is not reachable by keyboard`);
-      if (keys) await pressTab(devtools, keys);
+      if (keys && devtools) await pressTab(devtools, keys);
+      else if (keys) await target.focus();
       else await target.waitFor().catch(() => failWithContent(label));
     }
   }
@@ -98,6 +101,8 @@ export async function createVisitor(browser, address, options = {}) {
     page,
     /** @param {string} path */
     async open(path) {
+      // Firefox sends keys only to the window in front.
+      if (!isChromium) await page.bringToFront();
       await page.goto(path);
       await waitForAutofocus();
     },
@@ -154,7 +159,7 @@ export async function createVisitor(browser, address, options = {}) {
       // `isPresent` fails if the page navigates meanwhile, whereas `waitFor` tries again.
       if (!(await isPresent(found).catch(() => false)))
         await found.waitFor().catch(() => failWithContent(text));
-      if (!name || !script || audited.has(name)) return;
+      if (!name || !script || !devtools || audited.has(name)) return;
       audited.set(name, (await navigation?.text()) ?? "");
       assert.match(navigation?.headers()["content-security-policy"] ?? "", /^default-src 'none'/);
       problems.push(
