@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { setTimeout as sleep } from "node:timers/promises";
 import { openClinic } from "./jobs.js";
-import { newCurp } from "./patients.js";
+import { newCurp, registerMember } from "./patients.js";
 import { addService, getBooking } from "./steps.js";
 
 /** @typedef {import("./steps.js").Visitor} Visitor @typedef {import("./steps.js").Fixture} Fixture */
@@ -30,6 +30,45 @@ async function publishMornings(demo) {
   const schedule = { shifts, horizonDays: 14 };
   await demo.call("operator", `${FACILITY}/services/piel/schedule:publish`, schedule);
   await demo.call("operator", `${FACILITY}?consistency.linearizable=true`);
+}
+
+/**
+ * Checks a crowded day on a laptop's screen and on paper.
+ * @param {Fixture} fixture
+ */
+export async function viewShortSlots({ demo, ward }) {
+  const firstDate = new Date(Date.now() + 3 * 864e5).toISOString().slice(0, 10);
+  const person = await registerMember(demo, { fullName: "Irene Modelo Paz", phone: "5550000177" });
+  let slot;
+  for (const slotMinutes of [10, 15]) {
+    const service = await addService(demo, `z-short-${slotMinutes}`, 20 + slotMinutes);
+    const hours = { firstDate, lastDate: firstDate, fromMinute: 480, untilMinute: 840 };
+    const shifts = [{ ...EVERY_DAY, ...hours, slotMinutes, practitioner: 4900 + slotMinutes }];
+    await demo.call("ward", `${service}/schedule:publish`, { shifts, horizonDays: 14 });
+    [slot] = (await demo.call("ward", `${service}/slots?consistency.linearizable=true`)).slots;
+  }
+  const legs = [{ candidates: [{ name: slot.name }] }];
+  const summary = { reason: "Dolor de rodilla" };
+  await demo.call("ward", "bookings", { legs, person: person.number, summary });
+
+  const { page } = ward;
+  await ward.open(`/web/ward/day?date=${firstDate}`);
+  await ward.expectText("Irene Modelo Paz", "agenda-short-slots");
+  const room = await page.locator("#day .scroll").evaluate((grid) => {
+    const rows = Array.from(grid.querySelectorAll("tbody tr"));
+    /** @param {string} time */
+    const topOf = (time) =>
+      rows.find((row) => row.textContent?.startsWith(time))?.getBoundingClientRect().top ?? NaN;
+    const bottom = Math.min(grid.getBoundingClientRect().bottom, innerHeight);
+    const top = grid.querySelector("thead th")?.getBoundingClientRect().bottom ?? NaN;
+    return { has: bottom - top, needs: topOf("11:00") - topOf("08:00") };
+  });
+  assert.ok(room.has >= room.needs, `three hours do not fit: ${JSON.stringify(room)}`);
+
+  await ward.open(`/web/ward/day?view=list&date=${firstDate}&service=z-short-15`);
+  assert.doesNotMatch(await page.innerText("main"), /5550000177|rodilla/);
+  await page.emulateMedia({ media: "print" });
+  assert.match(await page.innerText("main"), /Irene Modelo Paz.*5550000177.*Dolor de rodilla/s);
 }
 
 /** Registers a patient in the open panel. @param {Visitor} user @param {string} name */

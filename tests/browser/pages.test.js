@@ -6,6 +6,7 @@ import assert from "node:assert/strict";
 import { after, describe, test } from "node:test";
 import { absenceTasks } from "./absences.js";
 import { accountTasks } from "./accounts.js";
+import { viewShortSlots } from "./agenda.js";
 import { auditorTasks } from "./auditor.js";
 import { bedBoardTasks } from "./bed-board.js";
 import { bookingRuleTasks } from "./booking-rules.js";
@@ -144,6 +145,9 @@ describe("tasks", { concurrency: 2 }, () => {
   if (!script) return;
 
   group("without internet", Object.entries(offlineTasks), startQuietDemo, { script });
+  // Other tasks' services would add columns and notices.
+  const shortSlots = Object.entries({ "three hours fit, and paper has phones": viewShortSlots });
+  group("a crowded agenda", shortSlots, startQuietDemo, { script });
   // A screen that another task has left silent would keep the hospital offline.
   group("a ward without internet", Object.entries(presenceTasks), startQuietDemo, { script });
 

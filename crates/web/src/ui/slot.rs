@@ -71,9 +71,10 @@ impl Render for Slot {
     }
 }
 
-/// Renders the grid from its `th` headings and `tr` rows. They stay in view while it scrolls.
-pub fn day_grid(label: &str, headings: Markup, rows: Markup) -> Markup {
+/// Renders the grid from its `th` headings and `tr` rows. They stay in view while it scrolls. On a
+/// desk's screen, a dense grid gives each slot one line.
+pub fn day_grid(label: &str, is_dense: bool, headings: Markup, rows: Markup) -> Markup {
     html! { div.scroll role="group" tabindex="0" aria-label=(label) {
-        table.daygrid { thead { tr { (headings) } } tbody { (rows) } }
+        table.daygrid.dense[is_dense] { thead { tr { (headings) } } tbody { (rows) } }
     } }
 }

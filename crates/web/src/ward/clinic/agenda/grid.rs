@@ -21,6 +21,9 @@ use std::collections::{BTreeMap, BTreeSet};
 /// How long before and after their hours a practitioner counts as on duty.
 const DUTY_MARGIN_SECONDS: i64 = 3_600;
 
+/// A day with a slot or visit that is shorter than this shows each on one line.
+const DENSE_BELOW_SECONDS: i64 = 20 * 60;
+
 type Columns<'a> = BTreeMap<RowKey, Column<'a>>;
 
 struct Grid<'a> {
@@ -146,7 +149,10 @@ impl Grid<'_> {
                 @if let Some(cell) = cells.get(row) { (self.cell(column, cell, &time)) }
             }
         } } };
-        ui::day_grid(t!(context, "web-agenda-grid"), headings, body)
+        let mut entries = columns.iter().flat_map(|(_, column)| &column.entries);
+        let is_dense =
+            entries.any(|(span, _)| (1..DENSE_BELOW_SECONDS).contains(&(span.end - span.start)));
+        ui::day_grid(t!(context, "web-agenda-grid"), is_dense, headings, body)
     }
 
     /// Renders a column's heading, which is a link to that column alone.

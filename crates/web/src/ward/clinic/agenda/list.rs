@@ -4,6 +4,7 @@ use super::Agenda;
 use super::visits::Visits;
 use crate::limits::ROWS_MAX;
 use crate::ui::{self, Button, Icon};
+use crate::ward::clinic::contacts::Contacts;
 use crate::ward::clinic::period::Appointment;
 use api::Order as _;
 use api::v1::CommitmentStatus as Status;
@@ -36,7 +37,9 @@ pub(super) async fn render(agenda: &Agenda<'_>, all: &[Appointment]) -> Markup {
     let (of_day, earlier) = shown.split_at(shown.partition_point(is_of_day));
     let rows = |all: &[&Appointment]| {
         html! { ul.list { @for visit in all {
-            (visits.row(visit, visit.date != *date).id(format!("visit-{}", visit.booking.id)))
+            @let printed = printed_details(&visits.contacts, &visit.booking.name);
+            @let row = visits.row(visit, visit.date != *date).detail(printed);
+            (row.id(format!("visit-{}", visit.booking.id)))
         } } }
     };
 
@@ -52,6 +55,13 @@ pub(super) async fn render(agenda: &Agenda<'_>, all: &[Appointment]) -> Markup {
         }
         @if matching.len() > ROWS_MAX { (pager(agenda, skip, matching.len())) }
     }
+}
+
+/// Renders a patient's phone and reason for paper only, because other patients may see the screen.
+fn printed_details(contacts: &Contacts<'_>, booking: &str) -> Markup {
+    let summary = contacts.patients.summary(booking);
+    let reason = ui::optional(summary.map(|it| contacts.clinic.context.reason_for_care(it)));
+    html! { div.printed { (ui::meta(&[&contacts.phone(booking), &reason])) } }
 }
 
 /// Summarises a day as `24 citas, 9 atendidas, 2 en sala`.
