@@ -2,7 +2,16 @@
 
 /** Returns the words that are split across lines, and leaked internal codes. Runs in the page. */
 export function findIllegibleText() {
-  const code = /\b(desk|facility|operator|auditor):\d+|«(red|orange|yellow|green|blue)»|\{ ?\$\w+/;
+  const leaks = [
+    /\b(desk|facility|operator|auditor):\d+|«(red|orange|yellow|green|blue)»|\{ ?\$\w+/,
+    /\bweb(-[a-z]+){2,}/,
+    // An option of the API or the command line.
+    /best[-_ ]effort|(?<![\w-])--[a-z][a-z-]+|`\w+`/i,
+    // A time zone's IANA name.
+    /\bAmerica\/[A-Z]\w+/,
+    // A list as a program prints it.
+    /\[\s*(["“«]|[^\]]*,)[^\]]*\]/,
+  ];
   const found = new Set();
   const texts = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT);
   const range = document.createRange();
@@ -10,7 +19,7 @@ export function findIllegibleText() {
     const parent = node.parentElement;
     if (!parent?.checkVisibility() || parent.closest("pre, code, textarea, .sr")) continue;
     const text = node.textContent ?? "";
-    const leaked = text.match(code) ?? text.match(/\bweb(-[a-z]+){2,}/);
+    const leaked = leaks.map((pattern) => text.match(pattern)).find(Boolean);
     if (leaked) found.add(`internal code: ${leaked[0]}`);
     // Keys and URLs may break anywhere, so only plain words count.
     for (const word of text.matchAll(/(?<=^|[\s(¿«])\p{L}\p{Ll}{2,19}(?=$|[\s,.:;)?»])/gu)) {

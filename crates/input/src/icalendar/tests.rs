@@ -128,7 +128,7 @@ fn embedded_daylight_saving_rule_is_ignored() {
     let text = calendar(event).replace("BEGIN:VEVENT", &format!("{zone}BEGIN:VEVENT"));
     let (absences, warnings) = read(&text).expect("a valid calendar");
     assert_eq!(absences, "07-07 9:00-10:00");
-    assert!(warnings.contains("is read as America/Mexico_City"), "{warnings}");
+    assert!(warnings.contains("is read as Mexico City time"), "{warnings}");
 }
 
 /// Reads a calendar that has `header` before its events.
@@ -329,5 +329,5 @@ fn published_examples_are_read_in_their_zones() {
     assert_eq!(read("ics-windows-zone.ics", "2024-10-01").0, "10-28 15:00-16:00");
     let (absences, warnings) = read("ics-mexico-general.ics", "2014-08-01");
     assert_eq!(absences, "08-29 7:00-10:00, 09-13 4:00-6:00");
-    assert!(warnings.contains("\"Mexico/General\" is read as America/Mexico_City"), "{warnings}");
+    assert!(warnings.contains("\"Mexico/General\" is read as Mexico City time"), "{warnings}");
 }

@@ -46,6 +46,7 @@ impl<'a> Zones<'a> {
         }
         let zone = if let Some(zone) = known_zone(name) {
             if zone.name() != name {
+                let zone = api::time::zone_label(zone.name());
                 warnings.add(t!("icalendar-zone-read-as", name = printable(name), zone));
             }
             TimeZone::Known(zone)

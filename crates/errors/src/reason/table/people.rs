@@ -201,7 +201,8 @@ rows! {
         t!("reason-nothing-to-correct-hint");
     480 DEATH_UNCONFIRMED: FailedPrecondition, Conflict,
         t!("reason-death-unconfirmed"),
-        t!("reason-death-unconfirmed-hint");
+        t!("reason-death-unconfirmed-hint"),
+        "--confirm-death";
     485 COLLEAGUE_NEEDED: FailedPrecondition, Conflict,
         t!("reason-colleague-needed"),
         t!("reason-colleague-needed-hint");
