@@ -36,7 +36,7 @@ async function openClinic(pilot) {
 
 /** @param {Pilot} pilot @param {Visitor} desk @param {Visitor} doctor @param {string} curp */
 export async function answerInInbox(pilot, desk, doctor, curp) {
-  await register(doctor, await openClinic(pilot), "day");
+  await register(doctor, await openClinic(pilot), "consultations");
   await desk.open("/web/desk/");
   await desk.submit(curp);
   await desk.submit(`urología verde motivo: ${REASON}`);

@@ -16,7 +16,13 @@ const tabs = (user) => user.page.locator("header .sections a").allInnerTexts();
  * @param {Fixture["demo"]} demo @param {Visitor} manager @param {string} clues
  * @param {{job?: string, manager?: boolean}} duties
  */
-export async function openClinic(demo, manager, clues, duties = { manager: true }) {
+export async function openClinic(
+  demo,
+  manager,
+  clues,
+  duties = { manager: true },
+  startPage = duties.manager ? "hospital" : "day",
+) {
   const position = { latitude: 28.63, longitude: -106.08 };
   const location = { position, municipality: 8019, timeZone: "America/Chihuahua" };
   const record = { clues, institutionCode: "IMB", displayName: "Clínica de Ejemplo" };
@@ -25,7 +31,7 @@ export async function openClinic(demo, manager, clues, duties = { manager: true 
   const { accounts } = await demo.call("operator", "accounts:invite", {
     accounts: [{ ...account, facility: `facilities/${clues}`, ...duties }],
   });
-  await register(manager, accounts[0].invitationLink, duties.manager ? "hospital" : "day");
+  await register(manager, accounts[0].invitationLink, startPage);
 }
 
 /** @param {Visitor} user @param {string[]} lines */

@@ -16,6 +16,7 @@ import { citizenTasks } from "./citizen.js";
 import { runClinicDay } from "./clinic-day.js";
 import { clinicTasks } from "./clinics.js";
 import { consentTasks } from "./consents.js";
+import { consultingTasks } from "./consulting.js";
 import { DEFAULT_FACILITIES, decisionTasks } from "./decision.js";
 import { startBrowser, startDemo, startQuietDemo, startStaffedDemo } from "./demo.js";
 import { deskTasks } from "./desk.js";
@@ -49,7 +50,8 @@ const MAIN_JOURNEYS = {
   nurse: "roles: a referred patient arrives and the bed is not offered twice",
   nightNurse: "a busy night: a ward's cards stay readable",
   wardDoctor: "roles: a ward requests a transfer, and records a death",
-  clinicDoctor: "roles: a patient and a doctor reach the same video room",
+  clinicDoctor: "roles: a doctor finishes a walk-in's visit, and reception closes the day",
+  videoDoctor: "roles: a patient and a doctor reach the same video room",
   receptionist: "roles: two receptionists book, move and cancel in the agenda",
   administrator: "roles: a manager follows the checklist, and keeps the beds true",
   operator: "roles: the wall fits one screen and is legible",
@@ -79,6 +81,7 @@ const roleTasks = Object.entries({
   ...absenceTasks,
   ...clinicTasks,
   ...consentTasks,
+  ...consultingTasks,
   ...messageTasks,
   ...serviceTasks,
   ...jobTasks,

@@ -13,7 +13,7 @@ const BUSY_PAGES = [
   ["Mesa de referencia", "desk/", SAMPLE_NAME, 2],
   ["Enfermería", "ward/", "\\d años", 3],
   ["Médico de hospitalización", "ward/", "\\d años", 3],
-  ["Médico de consulta", "ward/day", SAMPLE_NAME, 8],
+  ["Médico de consulta", "ward/consultations", SAMPLE_NAME, 8],
   ["Recepción", "ward/day", SAMPLE_NAME, 8],
   ["Farmacia", "ward/medicines", "Insulina", 6],
   ["Laboratorio", "ward/studies", SAMPLE_NAME, 6],

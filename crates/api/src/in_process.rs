@@ -8,6 +8,7 @@ pub use crate::v1::booking_service_client::BookingServiceClient as Bookings;
 pub use crate::v1::capacity_service_client::CapacityServiceClient as Capacities;
 pub use crate::v1::catalogue_service_client::CatalogueServiceClient as Catalogue;
 pub use crate::v1::change_service_client::ChangeServiceClient as Changes;
+pub use crate::v1::clinic_service_client::ClinicServiceClient as Clinics;
 pub use crate::v1::cluster_service_client::ClusterServiceClient as Cluster;
 pub use crate::v1::consent_service_client::ConsentServiceClient as Consents;
 pub use crate::v1::details_service_client::DetailsServiceClient as Details;

@@ -21,9 +21,9 @@ use crate::monitoring::requests::MetricsLayer;
 use crate::read_audit::ReadAudit;
 use crate::services::{
     AccessHandler, AccountHandler, AuditHandler, BackupHandler, BookingHandler, Callbacks,
-    CapacityHandler, CareHandler, CatalogueHandler, ChangeHandler, ClusterHandler, ConsentHandler,
-    DebugHandler, DetailsHandler, DuplicateHandler, HealthHandler, IncidentHandler, Messages,
-    OccupancyHandler, OfflineHandler, PeopleHandler, PolicyHandler, ReferralHandler,
+    CapacityHandler, CareHandler, CatalogueHandler, ChangeHandler, ClinicHandler, ClusterHandler,
+    ConsentHandler, DebugHandler, DetailsHandler, DuplicateHandler, HealthHandler, IncidentHandler,
+    Messages, OccupancyHandler, OfflineHandler, PeopleHandler, PolicyHandler, ReferralHandler,
     RegulationHandler, ReportHandler, SettingsHandler, StaffHandler, TransferHandler,
 };
 use crate::settings::Settings;
@@ -38,6 +38,7 @@ use api::v1::booking_service_server::BookingServiceServer;
 use api::v1::capacity_service_server::CapacityServiceServer;
 use api::v1::catalogue_service_server::CatalogueServiceServer;
 use api::v1::change_service_server::ChangeServiceServer;
+use api::v1::clinic_service_server::ClinicServiceServer;
 use api::v1::cluster_service_server::ClusterServiceServer;
 use api::v1::consent_service_server::ConsentServiceServer;
 use api::v1::debug_service_server::DebugServiceServer;
@@ -228,6 +229,7 @@ impl Gateway {
             .add_service(admitted!(TransferServiceServer(TransferHandler), REFERRAL_BYTES_MAX))
             .add_service(admitted!(SettingsServiceServer(SettingsHandler), CLUSTER_BYTES_MAX))
             .add_service(admitted!(AccountServiceServer(AccountHandler), ACCOUNT_BYTES_MAX))
+            .add_service(admitted!(ClinicServiceServer(ClinicHandler), PEOPLE_BYTES_MAX))
             .add_service(admitted!(StaffServiceServer(StaffHandler), PEOPLE_BYTES_MAX))
             .add_service(admitted!(DuplicateServiceServer(DuplicateHandler), PEOPLE_BYTES_MAX))
             .add_service(admitted!(OfflineServiceServer(OfflineHandler), PEOPLE_BYTES_MAX))

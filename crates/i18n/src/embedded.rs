@@ -18,7 +18,7 @@ macro_rules! areas {
 /// if several names are prefixes of a message id, the last of them is the longest.
 const FLUENT_SOURCES: &[(&str, Texts<&str>)] = areas! {
     "account" "agent" "api" "attachment"
-    "auth" "backup" "care" "change" "cli" "client" "column" "config" "debug"
+    "auth" "backup" "care" "change" "cli" "client" "clinic" "column" "config" "debug"
     "demo" "details" "diversion"
     "document" "fact" "feed" "fhir" "field" "health" "help" "help-agent" "help-bench"
     "help-booking" "help-consent" "help-credential" "help-facility" "help-place" "help-referral"
@@ -27,9 +27,11 @@ const FLUENT_SOURCES: &[(&str, Texts<&str>)] = areas! {
     "output" "pathway" "presence" "problem" "reason" "recovery" "regulation" "reminder"
     "report" "roads" "settings" "setup" "staff" "system" "toml"
     "triage" "usage" "web" "web-account" "web-agenda" "web-auditor" "web-booking" "web-care"
-    "web-citizen" "web-clinic" "web-decision" "web-desk" "web-duplicates" "web-front" "web-hospital"
-    "web-import" "web-inbox" "web-message" "web-offline" "web-operator" "web-patient" "web-referral"
-    "web-regulation" "web-report" "web-transfer" "web-unavailable" "web-ward" "word"
+    "web-citizen" "web-clinic" "web-close-day" "web-consulting" "web-decision" "web-desk"
+    "web-duplicates" "web-front" "web-hospital"
+    "web-import" "web-inbox" "web-message" "web-messages" "web-offline" "web-operator" "web-patient"
+    "web-referral" "web-regulation" "web-report" "web-series"
+    "web-transfer" "web-unavailable" "web-ward" "word"
 };
 
 static BUNDLES: [Texts<OnceLock<Bundle>>; FLUENT_SOURCES.len()] =

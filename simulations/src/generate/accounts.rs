@@ -80,7 +80,11 @@ impl CommandDraft<'_> {
                 job,
             },
         };
-        let name = DisplayName { text: self.reason(), room: Text::default() };
+        let name = DisplayName {
+            text: self.reason(),
+            room: Text::default(),
+            practitioner: Default::default(),
+        };
         Operation::InviteAccount(InviteAccount { account, profile, name })
     }
 

@@ -280,6 +280,7 @@ impl CommandDraft<'_> {
                     visit: visit.unwrap_or_else(|| self.slot_of(CLINIC)),
                     result_seconds: self.rng.one_of([0, 0, 0, 0, 60, 60, 600, u32::MAX]),
                     replaces: (kind < 7).then_some(id),
+                    without_visit: Default::default(),
                     order: AddedField(self.study_order()),
                 })
             }

@@ -291,6 +291,7 @@ impl CommandDraft<'_> {
             person: self.rng.once_in(2).then(|| self.pick_returning_patient(service)),
             starts: vec![first, first.plus_seconds(86_400)],
             best_effort: true,
+            options: Default::default(),
             practitioner: AddedField(None),
         })
     }

@@ -135,7 +135,14 @@ impl CommandDraft<'_> {
         let best_effort = self.rng.once_in(2);
         let prefers = self.model.level.supports(Feature::PractitionerResources) && best_effort;
         let practitioner = AddedField(prefers.then(|| self.rng.between(1, 2)));
-        Operation::BookSeries(BookSeries { service, person, starts, best_effort, practitioner })
+        Operation::BookSeries(BookSeries {
+            service,
+            person,
+            starts,
+            best_effort,
+            practitioner,
+            options: AddedField(None),
+        })
     }
 
     pub fn set_modality(&mut self) -> Operation {

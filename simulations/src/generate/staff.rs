@@ -13,7 +13,11 @@ impl CommandDraft<'_> {
         } else {
             StaffMember::Practitioner { facility: self.pick_facility(), number: self.rng.below(3) }
         };
-        let name = DisplayName { text: self.reason(), room: self.reason() };
+        let name = DisplayName {
+            text: self.reason(),
+            room: self.reason(),
+            practitioner: Default::default(),
+        };
         let name = if self.rng.once_in(4) { None } else { Some(name) };
         let keep_existing = self.rng.once_in(4);
         Operation::PutDisplayName(PutDisplayName { member, name, keep_existing })

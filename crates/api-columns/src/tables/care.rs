@@ -68,11 +68,12 @@ sheet! {
     pub STUDY_OPTION study_option(it: &v1::StudyOption) {
         let study = it.study.clone().unwrap_or_default();
         let visit = it.visit.clone().unwrap_or_default();
+        let zone = if it.visit.is_some() { &visit.time_zone } else { &study.time_zone };
         "study_place" t!("care-column-study-place") => Cell::text(&study.place);
         "study_time" t!("care-column-study-time") =>
             times::time(study.start_time.as_ref(), &study.time_zone);
         "keeps_study" t!("care-column-keeps-study") => Cell::Flag(it.keeps_study);
-        "ready_time" t!("care-column-due") => times::time(it.ready_time.as_ref(), &visit.time_zone);
+        "ready_time" t!("care-column-due") => times::time(it.ready_time.as_ref(), zone);
         "visit_place" t!("care-column-visit-place") => Cell::text(&visit.place);
         "visit_time" t!("care-column-visit-time") =>
             times::time(visit.start_time.as_ref(), &visit.time_zone);

@@ -272,6 +272,11 @@ enum_labels! {
         Called: "called", t!("message-event-called");
         CallUnanswered: "call_unanswered", t!("message-event-call-unanswered");
         LinkAnswered: "link_answered", t!("message-event-link-answered");
+        SeriesContinued: "series_continued", t!("clinic-event-series-continued");
+        CalledIn: "called_in", t!("clinic-event-called-in");
+        SentBack: "sent_back", t!("clinic-event-sent-back");
+        MessagesEnabled: "messages_enabled", t!("clinic-event-messages-enabled");
+        MessagesDisabled: "messages_disabled", t!("clinic-event-messages-disabled");
         ModalitySet: "modality_set", t!("word-commitment-change-modality-set");
         Replaced: "replaced", t!("word-commitment-change-replaced");
         Offered: "offered", t!("word-commitment-change-offered");

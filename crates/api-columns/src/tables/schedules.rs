@@ -26,6 +26,7 @@ enum_labels! {
         QuotasSet: "quotas_set", t!("word-agenda-change-quotas-set");
         KeptClosed: "kept_closed", t!("word-agenda-change-kept-closed");
         PractitionersSet: "practitioners_set", t!("word-agenda-change-practitioners-set");
+        SeriesPending: "series_pending", t!("clinic-event-series-pending");
         SeriesBooked: "series_booked", t!("word-agenda-change-series-booked");
     }
 
@@ -40,6 +41,7 @@ enum_labels! {
         Full: "full", t!("word-visit-problem-full");
         OtherQuota: "other_quota", t!("word-visit-problem-other-quota");
         PractitionerBusy: "practitioner_busy", t!("word-visit-problem-practitioner-busy");
+        NotBooked: "not_booked", t!("clinic-problem-not-booked");
         PatientBusy: "patient_busy", t!("word-visit-problem-patient-busy");
         TooManyVisits: "too_many_visits", t!("word-visit-problem-too-many-visits");
     }
@@ -280,6 +282,20 @@ sheet! {
         "booked" t!("column-visit-booked") => Cell::Flag(!entry.booking.is_empty());
         "name" t!("column-visit-name") => Cell::text(&entry.booking);
         "problem" t!("column-visit-problem") => optional_label(entry.problem, visit_problem);
+        "pending" t!("clinic-column-pending") => Cell::Flag(entry.pending);
+    }
+}
+
+sheet! {
+    /// A visit of a series that has no slot.
+    pub PENDING_VISIT pending_visit(series: &v1::PendingSeries, entry: &v1::Visit) {
+        "series" t!("clinic-column-series") => Cell::text(&series.series);
+        "start_time" t!("column-visit-start-time") =>
+            times::time(entry.start_time.as_ref(), &series.time_zone);
+        "pending" t!("clinic-column-pending") => Cell::Flag(entry.pending);
+        "problem" t!("column-visit-problem") => optional_label(entry.problem, visit_problem);
+        "service" t!("clinic-column-service") => Cell::text(&series.service);
+        "person" t!("care-column-person") => bookings::person(&series.person);
     }
 }
 

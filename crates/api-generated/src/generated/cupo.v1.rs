@@ -1632,6 +1632,10 @@ pub struct Commitment {
     pub import_number: u32,
     #[prost(bool, tag = "77")]
     pub unreceived: bool,
+    #[prost(message, optional, tag = "87")]
+    pub consultation_time: ::core::option::Option<::prost_types::Timestamp>,
+    #[prost(message, optional, tag = "88")]
+    pub consultation_author: ::core::option::Option<Author>,
 }
 #[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
 pub struct Grant {
@@ -2417,6 +2421,8 @@ pub enum ErrorReason {
     SecondVisit = 104,
     OrderRequired = 109,
     NotInSeries = 77,
+    NoPendingVisit = 870,
+    AlreadyCalled = 871,
     NotOnWorklist = 31,
     CannotReplace = 78,
     Rebooked = 79,
@@ -2683,6 +2689,8 @@ impl ErrorReason {
             Self::SecondVisit => "ERROR_REASON_SECOND_VISIT",
             Self::OrderRequired => "ERROR_REASON_ORDER_REQUIRED",
             Self::NotInSeries => "ERROR_REASON_NOT_IN_SERIES",
+            Self::NoPendingVisit => "ERROR_REASON_NO_PENDING_VISIT",
+            Self::AlreadyCalled => "ERROR_REASON_ALREADY_CALLED",
             Self::NotOnWorklist => "ERROR_REASON_NOT_ON_WORKLIST",
             Self::CannotReplace => "ERROR_REASON_CANNOT_REPLACE",
             Self::Rebooked => "ERROR_REASON_REBOOKED",
@@ -2946,6 +2954,8 @@ impl ErrorReason {
             "ERROR_REASON_SECOND_VISIT" => Some(Self::SecondVisit),
             "ERROR_REASON_ORDER_REQUIRED" => Some(Self::OrderRequired),
             "ERROR_REASON_NOT_IN_SERIES" => Some(Self::NotInSeries),
+            "ERROR_REASON_NO_PENDING_VISIT" => Some(Self::NoPendingVisit),
+            "ERROR_REASON_ALREADY_CALLED" => Some(Self::AlreadyCalled),
             "ERROR_REASON_NOT_ON_WORKLIST" => Some(Self::NotOnWorklist),
             "ERROR_REASON_CANNOT_REPLACE" => Some(Self::CannotReplace),
             "ERROR_REASON_REBOOKED" => Some(Self::Rebooked),
@@ -5509,6 +5519,10 @@ pub struct BookSeriesRequest {
     pub every_weeks: u32,
     #[prost(bool, tag = "6")]
     pub best_effort: bool,
+    #[prost(bool, tag = "7")]
+    pub book_later: bool,
+    #[prost(bool, tag = "8")]
+    pub silent: bool,
     #[prost(uint32, optional, tag = "13")]
     pub policy_version: ::core::option::Option<u32>,
     #[prost(message, optional, tag = "14")]
@@ -5533,6 +5547,8 @@ pub struct Visit {
     pub booking: ::prost::alloc::string::String,
     #[prost(enumeration = "VisitProblem", tag = "3")]
     pub problem: i32,
+    #[prost(bool, tag = "4")]
+    pub pending: bool,
 }
 #[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
 pub struct CancelSeriesRequest {
@@ -5646,6 +5662,7 @@ pub enum VisitProblem {
     PractitionerBusy = 8,
     PatientBusy = 9,
     TooManyVisits = 10,
+    NotBooked = 11,
 }
 impl VisitProblem {
     /// String value of the enum field names used in the ProtoBuf definition.
@@ -5665,6 +5682,7 @@ impl VisitProblem {
             Self::PractitionerBusy => "VISIT_PROBLEM_PRACTITIONER_BUSY",
             Self::PatientBusy => "VISIT_PROBLEM_PATIENT_BUSY",
             Self::TooManyVisits => "VISIT_PROBLEM_TOO_MANY_VISITS",
+            Self::NotBooked => "VISIT_PROBLEM_NOT_BOOKED",
         }
     }
     /// Creates an enum from field names used in the ProtoBuf definition.
@@ -5681,6 +5699,7 @@ impl VisitProblem {
             "VISIT_PROBLEM_PRACTITIONER_BUSY" => Some(Self::PractitionerBusy),
             "VISIT_PROBLEM_PATIENT_BUSY" => Some(Self::PatientBusy),
             "VISIT_PROBLEM_TOO_MANY_VISITS" => Some(Self::TooManyVisits),
+            "VISIT_PROBLEM_NOT_BOOKED" => Some(Self::NotBooked),
             _ => None,
         }
     }
@@ -10658,6 +10677,7 @@ pub mod agenda_change {
         KeptClosed = 10,
         PractitionersSet = 11,
         SeriesBooked = 12,
+        SeriesPending = 170,
     }
     impl Kind {
         /// String value of the enum field names used in the ProtoBuf definition.
@@ -10679,6 +10699,7 @@ pub mod agenda_change {
                 Self::KeptClosed => "KIND_KEPT_CLOSED",
                 Self::PractitionersSet => "KIND_PRACTITIONERS_SET",
                 Self::SeriesBooked => "KIND_SERIES_BOOKED",
+                Self::SeriesPending => "KIND_SERIES_PENDING",
             }
         }
         /// Creates an enum from field names used in the ProtoBuf definition.
@@ -10697,6 +10718,7 @@ pub mod agenda_change {
                 "KIND_KEPT_CLOSED" => Some(Self::KeptClosed),
                 "KIND_PRACTITIONERS_SET" => Some(Self::PractitionersSet),
                 "KIND_SERIES_BOOKED" => Some(Self::SeriesBooked),
+                "KIND_SERIES_PENDING" => Some(Self::SeriesPending),
                 _ => None,
             }
         }
@@ -10781,6 +10803,11 @@ pub mod commitment_change {
         Called = 150,
         CallUnanswered = 151,
         LinkAnswered = 152,
+        SeriesContinued = 170,
+        CalledIn = 171,
+        SentBack = 172,
+        MessagesEnabled = 173,
+        MessagesDisabled = 174,
     }
     impl Kind {
         /// String value of the enum field names used in the ProtoBuf definition.
@@ -10808,6 +10835,11 @@ pub mod commitment_change {
                 Self::Called => "KIND_CALLED",
                 Self::CallUnanswered => "KIND_CALL_UNANSWERED",
                 Self::LinkAnswered => "KIND_LINK_ANSWERED",
+                Self::SeriesContinued => "KIND_SERIES_CONTINUED",
+                Self::CalledIn => "KIND_CALLED_IN",
+                Self::SentBack => "KIND_SENT_BACK",
+                Self::MessagesEnabled => "KIND_MESSAGES_ENABLED",
+                Self::MessagesDisabled => "KIND_MESSAGES_DISABLED",
             }
         }
         /// Creates an enum from field names used in the ProtoBuf definition.
@@ -10832,6 +10864,11 @@ pub mod commitment_change {
                 "KIND_CALLED" => Some(Self::Called),
                 "KIND_CALL_UNANSWERED" => Some(Self::CallUnanswered),
                 "KIND_LINK_ANSWERED" => Some(Self::LinkAnswered),
+                "KIND_SERIES_CONTINUED" => Some(Self::SeriesContinued),
+                "KIND_CALLED_IN" => Some(Self::CalledIn),
+                "KIND_SENT_BACK" => Some(Self::SentBack),
+                "KIND_MESSAGES_ENABLED" => Some(Self::MessagesEnabled),
+                "KIND_MESSAGES_DISABLED" => Some(Self::MessagesDisabled),
                 _ => None,
             }
         }
@@ -18081,6 +18118,478 @@ pub mod change_service_server {
     /// Generated gRPC service name
     pub const SERVICE_NAME: &str = "cupo.v1.ChangeService";
     impl<T> tonic::server::NamedService for ChangeServiceServer<T> {
+        const NAME: &'static str = SERVICE_NAME;
+    }
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct SetConsultationRequest {
+    #[prost(string, tag = "1")]
+    pub name: ::prost::alloc::string::String,
+    #[prost(enumeration = "ConsultationStep", tag = "2")]
+    pub step: i32,
+    #[prost(uint32, optional, tag = "13")]
+    pub policy_version: ::core::option::Option<u32>,
+    #[prost(message, optional, tag = "14")]
+    pub author: ::core::option::Option<Author>,
+    #[prost(string, tag = "15")]
+    pub request_id: ::prost::alloc::string::String,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct CloseDayRequest {
+    #[prost(string, tag = "1")]
+    pub parent: ::prost::alloc::string::String,
+    #[prost(string, repeated, tag = "2")]
+    pub attended: ::prost::alloc::vec::Vec<::prost::alloc::string::String>,
+    #[prost(string, repeated, tag = "3")]
+    pub missed: ::prost::alloc::vec::Vec<::prost::alloc::string::String>,
+    #[prost(bool, tag = "4")]
+    pub undo: bool,
+    #[prost(uint32, optional, tag = "13")]
+    pub policy_version: ::core::option::Option<u32>,
+    #[prost(message, optional, tag = "14")]
+    pub author: ::core::option::Option<Author>,
+    #[prost(string, tag = "15")]
+    pub request_id: ::prost::alloc::string::String,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct CloseDayResponse {
+    #[prost(string, repeated, tag = "1")]
+    pub skipped: ::prost::alloc::vec::Vec<::prost::alloc::string::String>,
+    #[prost(uint64, tag = "2")]
+    pub revision: u64,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct SetVisitMessagesRequest {
+    #[prost(string, tag = "1")]
+    pub parent: ::prost::alloc::string::String,
+    #[prost(string, repeated, tag = "2")]
+    pub bookings: ::prost::alloc::vec::Vec<::prost::alloc::string::String>,
+    #[prost(uint32, tag = "3")]
+    pub import_number: u32,
+    #[prost(bool, optional, tag = "4")]
+    pub enabled: ::core::option::Option<bool>,
+    #[prost(uint32, optional, tag = "13")]
+    pub policy_version: ::core::option::Option<u32>,
+    #[prost(message, optional, tag = "14")]
+    pub author: ::core::option::Option<Author>,
+    #[prost(string, tag = "15")]
+    pub request_id: ::prost::alloc::string::String,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct ListPendingSeriesRequest {
+    #[prost(string, tag = "1")]
+    pub parent: ::prost::alloc::string::String,
+    #[prost(bytes = "bytes", tag = "2")]
+    pub person: ::prost::bytes::Bytes,
+    #[prost(bool, tag = "3")]
+    pub unbooked_only: bool,
+    #[prost(int32, tag = "4")]
+    pub page_size: i32,
+    #[prost(string, tag = "5")]
+    pub page_token: ::prost::alloc::string::String,
+    #[prost(message, optional, tag = "6")]
+    pub consistency: ::core::option::Option<Consistency>,
+}
+#[derive(Clone, PartialEq, ::prost::Message)]
+pub struct ListPendingSeriesResponse {
+    #[prost(message, repeated, tag = "1")]
+    pub series: ::prost::alloc::vec::Vec<PendingSeries>,
+    #[prost(string, tag = "2")]
+    pub next_page_token: ::prost::alloc::string::String,
+    #[prost(uint64, tag = "3")]
+    pub revision: u64,
+}
+#[derive(Clone, PartialEq, ::prost::Message)]
+pub struct PendingSeries {
+    #[prost(string, tag = "1")]
+    pub series: ::prost::alloc::string::String,
+    #[prost(bytes = "bytes", tag = "2")]
+    pub person: ::prost::bytes::Bytes,
+    #[prost(string, tag = "3")]
+    pub service: ::prost::alloc::string::String,
+    #[prost(uint32, tag = "4")]
+    pub practitioner: u32,
+    #[prost(message, repeated, tag = "5")]
+    pub visits: ::prost::alloc::vec::Vec<Visit>,
+    #[prost(string, tag = "6")]
+    pub time_zone: ::prost::alloc::string::String,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct CancelPendingVisitsRequest {
+    #[prost(string, tag = "1")]
+    pub series: ::prost::alloc::string::String,
+    #[prost(message, optional, tag = "2")]
+    pub start_time: ::core::option::Option<::prost_types::Timestamp>,
+    #[prost(uint32, optional, tag = "13")]
+    pub policy_version: ::core::option::Option<u32>,
+    #[prost(message, optional, tag = "14")]
+    pub author: ::core::option::Option<Author>,
+    #[prost(string, tag = "15")]
+    pub request_id: ::prost::alloc::string::String,
+}
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, PartialOrd, Ord, ::prost::Enumeration)]
+#[repr(i32)]
+pub enum ConsultationStep {
+    Unspecified = 0,
+    Call = 1,
+    TakeOver = 2,
+    SendBack = 3,
+}
+impl ConsultationStep {
+    /// String value of the enum field names used in the ProtoBuf definition.
+    ///
+    /// The values are not transformed in any way and thus are considered stable
+    /// (if the ProtoBuf definition does not change) and safe for programmatic use.
+    pub fn as_str_name(&self) -> &'static str {
+        match self {
+            Self::Unspecified => "CONSULTATION_STEP_UNSPECIFIED",
+            Self::Call => "CONSULTATION_STEP_CALL",
+            Self::TakeOver => "CONSULTATION_STEP_TAKE_OVER",
+            Self::SendBack => "CONSULTATION_STEP_SEND_BACK",
+        }
+    }
+    /// Creates an enum from field names used in the ProtoBuf definition.
+    pub fn from_str_name(value: &str) -> ::core::option::Option<Self> {
+        match value {
+            "CONSULTATION_STEP_UNSPECIFIED" => Some(Self::Unspecified),
+            "CONSULTATION_STEP_CALL" => Some(Self::Call),
+            "CONSULTATION_STEP_TAKE_OVER" => Some(Self::TakeOver),
+            "CONSULTATION_STEP_SEND_BACK" => Some(Self::SendBack),
+            _ => None,
+        }
+    }
+}
+/// Generated client implementations.
+pub mod clinic_service_client {
+    #![allow(
+        unused_variables,
+        dead_code,
+        missing_docs,
+        clippy::wildcard_imports,
+        clippy::let_unit_value,
+    )]
+    use tonic::codegen::*;
+    use tonic::codegen::http::Uri;
+    #[derive(Debug, Clone)]
+    pub struct ClinicServiceClient<T> {
+        inner: tonic::client::Grpc<T>,
+    }
+    impl ClinicServiceClient<tonic::transport::Channel> {
+        /// Attempt to create a new client by connecting to a given endpoint.
+        pub async fn connect<D>(dst: D) -> Result<Self, tonic::transport::Error>
+        where
+            D: TryInto<tonic::transport::Endpoint>,
+            D::Error: Into<StdError>,
+        {
+            let conn = tonic::transport::Endpoint::new(dst)?.connect().await?;
+            Ok(Self::new(conn))
+        }
+    }
+    impl<T> ClinicServiceClient<T>
+    where
+        T: tonic::client::GrpcService<tonic::body::Body>,
+        T::Error: Into<StdError>,
+        T::ResponseBody: Body<Data = Bytes> + std::marker::Send + 'static,
+        <T::ResponseBody as Body>::Error: Into<StdError> + std::marker::Send,
+    {
+        pub fn new(inner: T) -> Self {
+            let inner = tonic::client::Grpc::new(inner);
+            Self { inner }
+        }
+        pub fn with_origin(inner: T, origin: Uri) -> Self {
+            let inner = tonic::client::Grpc::with_origin(inner, origin);
+            Self { inner }
+        }
+        pub fn with_interceptor<F>(
+            inner: T,
+            interceptor: F,
+        ) -> ClinicServiceClient<InterceptedService<T, F>>
+        where
+            F: tonic::service::Interceptor,
+            T::ResponseBody: Default,
+            T: tonic::codegen::Service<
+                http::Request<tonic::body::Body>,
+                Response = http::Response<
+                    <T as tonic::client::GrpcService<tonic::body::Body>>::ResponseBody,
+                >,
+            >,
+            <T as tonic::codegen::Service<
+                http::Request<tonic::body::Body>,
+            >>::Error: Into<StdError> + std::marker::Send + std::marker::Sync,
+        {
+            ClinicServiceClient::new(InterceptedService::new(inner, interceptor))
+        }
+        /// Compress requests with the given encoding.
+        ///
+        /// This requires the server to support it otherwise it might respond with an
+        /// error.
+        #[must_use]
+        pub fn send_compressed(mut self, encoding: CompressionEncoding) -> Self {
+            self.inner = self.inner.send_compressed(encoding);
+            self
+        }
+        /// Enable decompressing responses.
+        #[must_use]
+        pub fn accept_compressed(mut self, encoding: CompressionEncoding) -> Self {
+            self.inner = self.inner.accept_compressed(encoding);
+            self
+        }
+        /// Limits the maximum size of a decoded message.
+        ///
+        /// Default: `4MB`
+        #[must_use]
+        pub fn max_decoding_message_size(mut self, limit: usize) -> Self {
+            self.inner = self.inner.max_decoding_message_size(limit);
+            self
+        }
+        /// Limits the maximum size of an encoded message.
+        ///
+        /// Default: `usize::MAX`
+        #[must_use]
+        pub fn max_encoding_message_size(mut self, limit: usize) -> Self {
+            self.inner = self.inner.max_encoding_message_size(limit);
+            self
+        }
+        pub async fn set_consultation(
+            &mut self,
+            request: impl tonic::IntoRequest<super::SetConsultationRequest>,
+        ) -> std::result::Result<tonic::Response<super::ChangeResponse>, tonic::Status> {
+            let request = crate::unary::encode_request(request.into_request());
+            let path = "/cupo.v1.ClinicService/SetConsultation";
+            crate::unary::decode_response(crate::unary::send(&mut self.inner, path, request).await)
+        }
+        pub async fn close_day(
+            &mut self,
+            request: impl tonic::IntoRequest<super::CloseDayRequest>,
+        ) -> std::result::Result<
+            tonic::Response<super::CloseDayResponse>,
+            tonic::Status,
+        > {
+            let request = crate::unary::encode_request(request.into_request());
+            let path = "/cupo.v1.ClinicService/CloseDay";
+            crate::unary::decode_response(crate::unary::send(&mut self.inner, path, request).await)
+        }
+        pub async fn set_visit_messages(
+            &mut self,
+            request: impl tonic::IntoRequest<super::SetVisitMessagesRequest>,
+        ) -> std::result::Result<tonic::Response<super::ChangeResponse>, tonic::Status> {
+            let request = crate::unary::encode_request(request.into_request());
+            let path = "/cupo.v1.ClinicService/SetVisitMessages";
+            crate::unary::decode_response(crate::unary::send(&mut self.inner, path, request).await)
+        }
+        pub async fn list_pending_series(
+            &mut self,
+            request: impl tonic::IntoRequest<super::ListPendingSeriesRequest>,
+        ) -> std::result::Result<
+            tonic::Response<super::ListPendingSeriesResponse>,
+            tonic::Status,
+        > {
+            let request = crate::unary::encode_request(request.into_request());
+            let path = "/cupo.v1.ClinicService/ListPendingSeries";
+            crate::unary::decode_response(crate::unary::send(&mut self.inner, path, request).await)
+        }
+        pub async fn cancel_pending_visits(
+            &mut self,
+            request: impl tonic::IntoRequest<super::CancelPendingVisitsRequest>,
+        ) -> std::result::Result<tonic::Response<super::ChangeResponse>, tonic::Status> {
+            let request = crate::unary::encode_request(request.into_request());
+            let path = "/cupo.v1.ClinicService/CancelPendingVisits";
+            crate::unary::decode_response(crate::unary::send(&mut self.inner, path, request).await)
+        }
+    }
+}
+/// Generated server implementations.
+pub mod clinic_service_server {
+    #![allow(
+        unused_variables,
+        dead_code,
+        missing_docs,
+        clippy::wildcard_imports,
+        clippy::let_unit_value,
+    )]
+    use tonic::codegen::*;
+    /// Generated trait containing gRPC methods that should be implemented for use with ClinicServiceServer.
+    pub trait ClinicService: std::marker::Send + std::marker::Sync + 'static {
+        fn set_consultation(
+            &self,
+            request: tonic::Request<super::SetConsultationRequest>,
+        ) -> impl Future<Output = std::result::Result<tonic::Response<super::ChangeResponse>, tonic::Status>> + Send;
+        fn close_day(
+            &self,
+            request: tonic::Request<super::CloseDayRequest>,
+        ) -> impl Future<Output = std::result::Result<
+            tonic::Response<super::CloseDayResponse>,
+            tonic::Status,
+        >> + Send;
+        fn set_visit_messages(
+            &self,
+            request: tonic::Request<super::SetVisitMessagesRequest>,
+        ) -> impl Future<Output = std::result::Result<tonic::Response<super::ChangeResponse>, tonic::Status>> + Send;
+        fn list_pending_series(
+            &self,
+            request: tonic::Request<super::ListPendingSeriesRequest>,
+        ) -> impl Future<Output = std::result::Result<
+            tonic::Response<super::ListPendingSeriesResponse>,
+            tonic::Status,
+        >> + Send;
+        fn cancel_pending_visits(
+            &self,
+            request: tonic::Request<super::CancelPendingVisitsRequest>,
+        ) -> impl Future<Output = std::result::Result<tonic::Response<super::ChangeResponse>, tonic::Status>> + Send;
+    }
+    #[derive(Debug)]
+    pub struct ClinicServiceServer<T> {
+        inner: Arc<T>,
+        accept_compression_encodings: EnabledCompressionEncodings,
+        send_compression_encodings: EnabledCompressionEncodings,
+        max_decoding_message_size: Option<usize>,
+        max_encoding_message_size: Option<usize>,
+    }
+    impl<T> ClinicServiceServer<T> {
+        pub fn new(inner: T) -> Self {
+            Self::from_arc(Arc::new(inner))
+        }
+        pub fn from_arc(inner: Arc<T>) -> Self {
+            Self {
+                inner,
+                accept_compression_encodings: Default::default(),
+                send_compression_encodings: Default::default(),
+                max_decoding_message_size: None,
+                max_encoding_message_size: None,
+            }
+        }
+        pub fn with_interceptor<F>(
+            inner: T,
+            interceptor: F,
+        ) -> InterceptedService<Self, F>
+        where
+            F: tonic::service::Interceptor,
+        {
+            InterceptedService::new(Self::new(inner), interceptor)
+        }
+        /// Enable decompressing requests with the given encoding.
+        #[must_use]
+        pub fn accept_compressed(mut self, encoding: CompressionEncoding) -> Self {
+            self.accept_compression_encodings.enable(encoding);
+            self
+        }
+        /// Compress responses with the given encoding, if the client supports it.
+        #[must_use]
+        pub fn send_compressed(mut self, encoding: CompressionEncoding) -> Self {
+            self.send_compression_encodings.enable(encoding);
+            self
+        }
+        /// Limits the maximum size of a decoded message.
+        ///
+        /// Default: `4MB`
+        #[must_use]
+        pub fn max_decoding_message_size(mut self, limit: usize) -> Self {
+            self.max_decoding_message_size = Some(limit);
+            self
+        }
+        /// Limits the maximum size of an encoded message.
+        ///
+        /// Default: `usize::MAX`
+        #[must_use]
+        pub fn max_encoding_message_size(mut self, limit: usize) -> Self {
+            self.max_encoding_message_size = Some(limit);
+            self
+        }
+    }
+    impl<T, B> tonic::codegen::Service<http::Request<B>> for ClinicServiceServer<T>
+    where
+        T: ClinicService,
+        B: Body + std::marker::Send + 'static,
+        B::Error: Into<StdError> + std::marker::Send + 'static,
+    {
+        type Response = http::Response<tonic::body::Body>;
+        type Error = std::convert::Infallible;
+        type Future = BoxFuture<Self::Response, Self::Error>;
+        fn poll_ready(
+            &mut self,
+            _cx: &mut Context<'_>,
+        ) -> Poll<std::result::Result<(), Self::Error>> {
+            Poll::Ready(Ok(()))
+        }
+        fn call(&mut self, req: http::Request<B>) -> Self::Future {
+            match req.uri().path() {
+                "/cupo.v1.ClinicService/SetConsultation" => {
+                    let inner = Arc::clone(&self.inner);
+                    let limits = (self.max_decoding_message_size, self.max_encoding_message_size);
+                    crate::unary::serve(req, limits, Box::new(|request| Box::pin(async move {
+                        let request = crate::unary::decode_request(request)?;
+                        crate::unary::encode_response(T::set_consultation(&inner, request).await)
+                    })))
+                }
+                "/cupo.v1.ClinicService/CloseDay" => {
+                    let inner = Arc::clone(&self.inner);
+                    let limits = (self.max_decoding_message_size, self.max_encoding_message_size);
+                    crate::unary::serve(req, limits, Box::new(|request| Box::pin(async move {
+                        let request = crate::unary::decode_request(request)?;
+                        crate::unary::encode_response(T::close_day(&inner, request).await)
+                    })))
+                }
+                "/cupo.v1.ClinicService/SetVisitMessages" => {
+                    let inner = Arc::clone(&self.inner);
+                    let limits = (self.max_decoding_message_size, self.max_encoding_message_size);
+                    crate::unary::serve(req, limits, Box::new(|request| Box::pin(async move {
+                        let request = crate::unary::decode_request(request)?;
+                        crate::unary::encode_response(T::set_visit_messages(&inner, request).await)
+                    })))
+                }
+                "/cupo.v1.ClinicService/ListPendingSeries" => {
+                    let inner = Arc::clone(&self.inner);
+                    let limits = (self.max_decoding_message_size, self.max_encoding_message_size);
+                    crate::unary::serve(req, limits, Box::new(|request| Box::pin(async move {
+                        let request = crate::unary::decode_request(request)?;
+                        crate::unary::encode_response(T::list_pending_series(&inner, request).await)
+                    })))
+                }
+                "/cupo.v1.ClinicService/CancelPendingVisits" => {
+                    let inner = Arc::clone(&self.inner);
+                    let limits = (self.max_decoding_message_size, self.max_encoding_message_size);
+                    crate::unary::serve(req, limits, Box::new(|request| Box::pin(async move {
+                        let request = crate::unary::decode_request(request)?;
+                        crate::unary::encode_response(T::cancel_pending_visits(&inner, request).await)
+                    })))
+                }
+                _ => {
+                    Box::pin(async move {
+                        let mut response = http::Response::new(
+                            tonic::body::Body::default(),
+                        );
+                        let headers = response.headers_mut();
+                        headers
+                            .insert(
+                                tonic::Status::GRPC_STATUS,
+                                (tonic::Code::Unimplemented as i32).into(),
+                            );
+                        headers
+                            .insert(
+                                http::header::CONTENT_TYPE,
+                                tonic::metadata::GRPC_CONTENT_TYPE,
+                            );
+                        Ok(response)
+                    })
+                }
+            }
+        }
+    }
+    impl<T> Clone for ClinicServiceServer<T> {
+        fn clone(&self) -> Self {
+            let inner = self.inner.clone();
+            Self {
+                inner,
+                accept_compression_encodings: self.accept_compression_encodings,
+                send_compression_encodings: self.send_compression_encodings,
+                max_decoding_message_size: self.max_decoding_message_size,
+                max_encoding_message_size: self.max_encoding_message_size,
+            }
+        }
+    }
+    /// Generated gRPC service name
+    pub const SERVICE_NAME: &str = "cupo.v1.ClinicService";
+    impl<T> tonic::server::NamedService for ClinicServiceServer<T> {
         const NAME: &'static str = SERVICE_NAME;
     }
 }
@@ -27674,6 +28183,8 @@ pub struct DisplayName {
     pub text: ::prost::alloc::string::String,
     #[prost(string, tag = "2")]
     pub room: ::prost::alloc::string::String,
+    #[prost(uint32, optional, tag = "3")]
+    pub practitioner: ::core::option::Option<u32>,
 }
 #[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
 pub struct PutDisplayNameRequest {
@@ -28009,6 +28520,10 @@ pub struct Study {
     pub order: ::core::option::Option<StudyOrder>,
     #[prost(bool, tag = "17")]
     pub has_order: bool,
+    #[prost(bool, tag = "18")]
+    pub without_visit: bool,
+    #[prost(uint32, tag = "19")]
+    pub practitioner: u32,
 }
 #[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
 pub struct StudyOrder {
@@ -28037,6 +28552,8 @@ pub struct SearchStudySlotsRequest {
     pub consistency: ::core::option::Option<Consistency>,
     #[prost(message, optional, tag = "9")]
     pub earliest_time: ::core::option::Option<::prost_types::Timestamp>,
+    #[prost(bool, tag = "10")]
+    pub without_visit: bool,
     #[prost(message, optional, tag = "14")]
     pub author: ::core::option::Option<Author>,
 }
@@ -28078,6 +28595,8 @@ pub struct BookStudyRequest {
     pub replaces: ::prost::alloc::string::String,
     #[prost(message, optional, tag = "6")]
     pub order: ::core::option::Option<StudyOrder>,
+    #[prost(bool, tag = "7")]
+    pub without_visit: bool,
     #[prost(uint32, optional, tag = "13")]
     pub policy_version: ::core::option::Option<u32>,
     #[prost(message, optional, tag = "14")]

@@ -182,6 +182,13 @@ calls! {
         list_changes(ListChangesRequest) -> ListChangesResponse = "/cupo.v1.ChangeService/ListChanges";
         undo_change(UndoChangeRequest) -> UndoChangeResponse = "/cupo.v1.ChangeService/UndoChange";
     }
+    clinic_service_client::ClinicServiceClient {
+        set_consultation(SetConsultationRequest) -> ChangeResponse = "/cupo.v1.ClinicService/SetConsultation";
+        close_day(CloseDayRequest) -> CloseDayResponse = "/cupo.v1.ClinicService/CloseDay";
+        set_visit_messages(SetVisitMessagesRequest) -> ChangeResponse = "/cupo.v1.ClinicService/SetVisitMessages";
+        list_pending_series(ListPendingSeriesRequest) -> ListPendingSeriesResponse = "/cupo.v1.ClinicService/ListPendingSeries";
+        cancel_pending_visits(CancelPendingVisitsRequest) -> ChangeResponse = "/cupo.v1.ClinicService/CancelPendingVisits";
+    }
     cluster_service_client::ClusterServiceClient {
         get_status(GetStatusRequest) -> GetStatusResponse = "/cupo.v1.ClusterService/GetStatus";
         list_members(ListMembersRequest) -> ListMembersResponse = "/cupo.v1.ClusterService/ListMembers";
@@ -379,6 +386,7 @@ wire! {
     CancelBookingRequest,
     CancelIncidentRequest,
     CancelLineRequest,
+    CancelPendingVisitsRequest,
     CancelSeriesRequest,
     CancelStudyRequest,
     CancelUploadRequest,
@@ -389,6 +397,8 @@ wire! {
     ChangeSharedSettingsResponse,
     ChangeShiftNotesRequest,
     CloseConsentDisputeRequest,
+    CloseDayRequest,
+    CloseDayResponse,
     CloseDocumentRequestRequest,
     CloseFacilityRequest,
     CloseFacilityServiceRequest,
@@ -621,6 +631,8 @@ wire! {
     ListOffersResponse,
     ListOrdersRequest,
     ListOrdersResponse,
+    ListPendingSeriesRequest,
+    ListPendingSeriesResponse,
     ListRecoveryItemsRequest,
     ListRecoveryItemsResponse,
     ListReferralHistoryRequest,
@@ -753,6 +765,7 @@ wire! {
     SetAccountJobRequest,
     SetAccountPermissionsRequest,
     SetBedsRequest,
+    SetConsultationRequest,
     SetEmergencyRateRequest,
     SetIntakeRequest,
     SetLogLevelRequest,
@@ -760,6 +773,7 @@ wire! {
     SetReferralPathwayRequest,
     SetRegulationCentreRequest,
     SetServicePreparationRequest,
+    SetVisitMessagesRequest,
     SettleOfflineConflictRequest,
     SettleRecoveryItemRequest,
     ShareCalendarRequest,
@@ -833,6 +847,7 @@ page_requests! {
     ListMergesRequest,
     ListOffersRequest,
     ListOrdersRequest,
+    ListPendingSeriesRequest,
     ListRecoveryItemsRequest,
     ListReferralHistoryRequest,
     ListReferralsRequest,
@@ -870,6 +885,7 @@ page_responses! {
     ListMergesResponse,
     ListOffersResponse,
     ListOrdersResponse,
+    ListPendingSeriesResponse,
     ListRecoveryItemsResponse,
     ListReferralHistoryResponse,
     ListReferralsResponse,

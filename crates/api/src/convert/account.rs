@@ -39,7 +39,7 @@ pub fn parse_username(field: &str, input: &str) -> Result<Username, FieldError> 
 pub fn parse_holder_name(field: &str, input: &str) -> Result<DisplayName, FieldError> {
     match staff::parse_visible_text(field, input)? {
         text if text.is_empty() => Err(FieldError::new(field, Problem::Missing)),
-        text => Ok(DisplayName { text, room: Text::default() }),
+        text => Ok(DisplayName { text, room: Text::default(), practitioner: Default::default() }),
     }
 }
 

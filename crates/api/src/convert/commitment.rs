@@ -91,6 +91,8 @@ pub fn message(
         overdue: commitment.overdue,
         silent: flags.silent,
         walk_in: flags.walk_in,
+        consultation_time: commitment.consultation().and_then(|it| time::timestamp(it.since)),
+        consultation_author: commitment.consultation().map(|it| request::author_message(it.by)),
         off_grid: flags.promised.is_some(),
         import_number: flags.import.unwrap_or(0),
         referral: commitment.referral().map(names::referral_name).unwrap_or_default(),

@@ -85,18 +85,41 @@ fn schedule_payload(
         | ScheduleEvent::QuotasSet { .. }
         | ScheduleEvent::KeptClosed { .. }
         | ScheduleEvent::PractitionersSet { .. }
+        | ScheduleEvent::SeriesPending { .. }
         | ScheduleEvent::SeriesBooked { .. } => {
             to_agenda_change(view, event).map(EventPayload::Agenda)
         }
         ScheduleEvent::Attending { .. }
         | ScheduleEvent::PlaceOffered { .. }
         | ScheduleEvent::ModalitySet { .. }
+        | ScheduleEvent::SeriesContinued { .. }
+        | ScheduleEvent::ConsultationSet { .. }
+        | ScheduleEvent::MessagesSet { .. }
         | ScheduleEvent::Replaced { .. }
         | ScheduleEvent::Called { .. }
         | ScheduleEvent::LinkAnswered { .. } => {
             Some(EventPayload::Commitment(commitment_change(decryptor, view, event)))
         }
     }
+}
+
+/// Returns the kind and the booking of a scheduling event that leaves the booking's status alone.
+const fn annotation(change: &ScheduleEvent) -> Option<(commitment_change::Kind, CommitmentId)> {
+    use commitment_change::Kind;
+    Some(match *change {
+        ScheduleEvent::Called { commitment, reached } => {
+            (if reached { Kind::Called } else { Kind::CallUnanswered }, commitment)
+        }
+        ScheduleEvent::LinkAnswered { commitment, .. } => (Kind::LinkAnswered, commitment),
+        ScheduleEvent::SeriesContinued { commitment, .. } => (Kind::SeriesContinued, commitment),
+        ScheduleEvent::ConsultationSet { commitment, started } => {
+            (if started { Kind::CalledIn } else { Kind::SentBack }, commitment)
+        }
+        ScheduleEvent::MessagesSet { commitment, enabled } => {
+            (if enabled { Kind::MessagesEnabled } else { Kind::MessagesDisabled }, commitment)
+        }
+        _ => return None,
+    })
 }
 
 fn to_cluster_change(
@@ -281,6 +304,11 @@ fn to_agenda_change(view: &View, event: &EventKind) -> Option<v1::AgendaChange> 
         EventKind::Schedule(ScheduleEvent::SeriesBooked { service, count, .. }) => {
             v1::AgendaChange { count: *count, ..service_change(Kind::SeriesBooked, service) }
         }
+        EventKind::Schedule(ScheduleEvent::SeriesPending { series }) => {
+            let left = series.starts.len() + series.unbooked.len();
+            let count = if series.cancelled.is_some() { 0 } else { left as u32 };
+            v1::AgendaChange { count, ..service_change(Kind::SeriesPending, &series.service) }
+        }
         EventKind::Schedule(ScheduleEvent::KeptClosed { agenda, slots }) => {
             let count = u32::try_from(slots.len()).unwrap_or(u32::MAX);
             v1::AgendaChange { count, ..agenda_change(Kind::KeptClosed, agenda) }
@@ -358,12 +386,8 @@ fn commitment_change(
             let reason = reason.as_ref().map(|reason| reason_text(commitment, reason));
             dispute_change(view, *commitment, reason.as_deref())
         }
-        EventKind::Schedule(ScheduleEvent::Called { commitment, reached }) => {
-            let kind = if *reached { Kind::Called } else { Kind::CallUnanswered };
-            non_status_change(view, kind, *commitment)
-        }
-        EventKind::Schedule(ScheduleEvent::LinkAnswered { commitment, .. }) => {
-            non_status_change(view, Kind::LinkAnswered, *commitment)
+        EventKind::Schedule(change) if let Some((kind, commitment)) = annotation(change) => {
+            non_status_change(view, kind, commitment)
         }
         EventKind::Corrected { commitment, ended, number, deadline, reason } => {
             let corrected = correction_change(view, *commitment, *ended, *deadline);

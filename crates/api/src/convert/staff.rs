@@ -6,7 +6,8 @@ use crate::input::{FieldError, InputError, Problem};
 use crate::{free_text, names, time, v1};
 use i18n::t;
 use ledger::model::{
-    AccountChange, Author, Day, DisplayName, FindingId, FindingRule, Role, StaffMember, Text,
+    AccountChange, AddedField, Author, Day, DisplayName, FindingId, FindingRule, Role, StaffMember,
+    Text,
 };
 use ledger::{StaffEvent, View};
 use v1::cluster_change::Kind;
@@ -48,13 +49,14 @@ pub fn parse_member(view: &View, field: &str, name: &str) -> Result<StaffMember,
 /// Parses the display name of `member`; `None` if it is empty.
 ///
 /// # Errors
-/// Fails if a text is invalid, if a login is given a room, or if the login is a citizen's.
+/// Fails if a text is invalid, if a field does not suit the member, or if the login is a citizen's.
 pub fn display_name(
     member: StaffMember,
     input: &v1::DisplayName,
 ) -> Result<Option<DisplayName>, FieldError> {
     let text = parse_visible_text("display_name.text", &input.text)?;
     let room = parse_visible_text("display_name.room", &input.room)?;
+    let practitioner = AddedField(input.practitioner.filter(|number| *number > 0));
     let inconsistent = |field, texts| Err(FieldError::new(field, Problem::Inconsistent(texts)));
     match member {
         StaffMember::Login { author } if author.role == Role::Citizen => {
@@ -63,8 +65,14 @@ pub fn display_name(
         StaffMember::Login { .. } if !room.is_empty() => {
             inconsistent("display_name.room", t!("staff-login-has-no-room").into())
         }
+        StaffMember::Practitioner { .. } if practitioner.0.is_some() => {
+            inconsistent("display_name.practitioner", t!("staff-practitioner-needs-login").into())
+        }
+        _ if text.is_empty() && practitioner.0.is_some() => {
+            Err(FieldError::new("display_name.text", Problem::Missing))
+        }
         _ if text.is_empty() && room.is_empty() => Ok(None),
-        _ => Ok(Some(DisplayName { text, room })),
+        _ => Ok(Some(DisplayName { text, room, practitioner })),
     }
 }
 
@@ -92,7 +100,11 @@ pub fn parse_visible_text<const MAX: usize>(
 /// Converts a display name to a message.
 #[must_use]
 pub fn display_name_message(name: &DisplayName) -> v1::DisplayName {
-    v1::DisplayName { text: name.text.to_string(), room: name.room.to_string() }
+    v1::DisplayName {
+        text: name.text.to_string(),
+        room: name.room.to_string(),
+        practitioner: name.practitioner.0,
+    }
 }
 
 const fn rule_code(rule: FindingRule) -> &'static str {
@@ -136,8 +148,10 @@ pub(super) fn cluster_change(
     event: &StaffEvent,
 ) -> Option<v1::ClusterChange> {
     let (kind, name, text) = match event {
-        StaffEvent::NamePut { member, name: Some(DisplayName { text, room }) } => {
-            let parts = [&**text, &**room].into_iter().filter(|part| !part.is_empty());
+        StaffEvent::NamePut { member, name: Some(DisplayName { text, room, practitioner }) } => {
+            let number = practitioner.0.map(|number| format!("practitioners/{number}"));
+            let parts = [&**text, &**room].into_iter().chain(number.as_deref());
+            let parts = parts.filter(|part| !part.is_empty());
             (Kind::DisplayNamePut, member_name(view, *member), Vec::from_iter(parts).join(", "))
         }
         StaffEvent::NamePut { member, name: None } => {

@@ -16,7 +16,7 @@ fn pool() -> DescriptorPool {
 
 fn methods() -> Vec<MethodDescriptor> {
     let services: Vec<_> = pool().services().collect();
-    assert_eq!(services.len(), 29);
+    assert_eq!(services.len(), 30);
     services.iter().flat_map(|service| service.methods().collect::<Vec<_>>()).collect()
 }
 
@@ -70,7 +70,7 @@ fn mutating_requests_have_request_id_and_author() {
         // Its next call replaces it.
         .filter(|m| m.name() != "ReportPresence")
         .collect();
-    assert_eq!(mutating.len(), 156);
+    assert_eq!(mutating.len(), 160);
     for method in mutating {
         let request = method.input();
         let field = request
@@ -99,7 +99,7 @@ fn every_method_has_an_http_path() {
 #[test]
 fn every_list_method_is_paginated() {
     let lists: Vec<_> = methods().into_iter().filter(|m| m.name().starts_with("List")).collect();
-    assert_eq!(lists.len(), 33);
+    assert_eq!(lists.len(), 34);
     for list in lists {
         let kind = |message: &MessageDescriptor, field: &str| {
             message.get_field_by_name(field).map(|field| field.kind())
@@ -119,7 +119,7 @@ fn every_list_method_is_paginated() {
 fn every_read_response_has_a_revision() {
     let reads: Vec<_> =
         methods().into_iter().filter(|m| is_read(m) && !is_stateless_method(m)).collect();
-    assert_eq!(reads.len(), 109);
+    assert_eq!(reads.len(), 110);
     for read in reads {
         let revision = read.output().get_field_by_name("revision").map(|field| field.kind());
         assert_eq!(revision, Some(Kind::Uint64), "{}", read.full_name());

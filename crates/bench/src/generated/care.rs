@@ -139,6 +139,7 @@ impl GeneratedCountry {
             visit: Place::Slot(visit.id),
             result_seconds: 3_600,
             replaces: None,
+            without_visit: Default::default(),
             order: AddedField(Some(Arc::new(order))),
         }))
     }

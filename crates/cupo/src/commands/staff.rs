@@ -127,7 +127,8 @@ async fn put(
     if text.is_some() && room.is_none() && member.practitioner.is_some() {
         room = get(context, vec![name.clone()]).await?.pop().map(|(_, current)| current.room);
     }
-    let display_name = text.map(|text| DisplayName { text, room: room.unwrap_or_default() });
+    let display_name =
+        text.map(|text| DisplayName { text, room: room.unwrap_or_default(), practitioner: None });
     let (author, request_id) = context.author_and_request_id();
     let request =
         v1::PutDisplayNameRequest { name, display_name, author, request_id, policy_version: None };

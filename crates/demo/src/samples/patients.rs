@@ -114,7 +114,7 @@ pub(super) async fn put_display_name(
 ) -> Result<(), ClientError> {
     let request = v1::PutDisplayNameRequest {
         name,
-        display_name: Some(v1::DisplayName { text: text.to_owned(), room }),
+        display_name: Some(v1::DisplayName { text: text.to_owned(), room, practitioner: None }),
         author: Some(OPERATOR),
         request_id: request_id(),
         ..Default::default()

@@ -43,7 +43,8 @@ pub(super) fn accessed_resources(view: &View, op: &Operation) -> Result<Vec<Reso
         Operation::BookStudy(op) => return booked_resources(view, op),
         Operation::CancelStudy(op) => {
             let study = view.studies().get(op.study).ok_or(Rejection::UnknownStudy)?;
-            let visit = if op.with_visit { view.commitment(study.visit) } else { None };
+            let visit =
+                study.consultation().filter(|_| op.with_visit).and_then(|id| view.commitment(id));
             let visit = visit.map(|it| Resource::CareParties(CareParties::for_booking(view, it)));
             return Ok([study_parties(study)].into_iter().chain(visit).collect());
         }
@@ -81,17 +82,19 @@ pub(super) fn accessed_resources(view: &View, op: &Operation) -> Result<Vec<Reso
     Ok(vec![Resource::Facility(facility)])
 }
 
-/// Returns the patient, the replaced study, the slots that are newly booked, and the bookings that
-/// are moved or adopted.
+/// Returns the patient, the replaced study, the bookings that are moved or adopted, and a
+/// consultation's new slot. Any staff member may take the study's slot, because most clinics have
+/// no laboratory.
 fn booked_resources(view: &View, op: &BookStudy) -> Result<Vec<Resource>, Rejection> {
     let old =
         op.replaces.map(|id| view.studies().get(id).ok_or(Rejection::UnknownStudy)).transpose()?;
     let mut resources = vec![Resource::Patient(op.person)];
     resources.extend(old.map(study_parties));
     let study = op.study.map(|slot| (slot, old.map(|it| it.booking)));
-    for (slot, previous) in study.into_iter().chain([(op.visit, old.map(|it| it.visit))]) {
+    let visit = op.has_visit().then(|| (op.visit, old.and_then(Study::consultation)));
+    for (slot, previous) in study.into_iter().chain(visit) {
         let existing = view.booking_at(op.person, slot);
-        if existing.is_none() {
+        if existing.is_none() && op.study != Some(slot) {
             let (_, service) = view.service_of(slot).ok_or(Rejection::UnknownAgenda)?;
             resources.push(Resource::Place(service.facility));
         }

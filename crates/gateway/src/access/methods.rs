@@ -226,6 +226,12 @@ pub(super) const ACCESS_TABLE: &[(&str, &[Row])] = &[
         ]),
         (STAFF_READS.needing(ADMINISTRATION), &["ListChanges"]),
     ]),
+    ("ClinicService", &[
+        (row([N, N, O, N, N, N]).needing(BOOKING), &["SetConsultation"]),
+        (FACILITY_REPORTS.needing(BOOKING), &["CloseDay", "SetVisitMessages"]),
+        (STAFF_READS.needing(BOOKING), &["ListPendingSeries"]),
+        (STAFF_ACTIONS.needing(BOOKING), &["CancelPendingVisits"]),
+    ]),
     ("ClusterService", &[
         (AUTHENTICATED, &["GetStatus", "ListMembers"]),
         (

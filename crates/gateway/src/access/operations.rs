@@ -9,8 +9,9 @@ use ledger::model::{
     Place, ReferralId, Revision, ServiceId, StaffMember, Stage,
 };
 use ledger::operations::{
-    ChangeCredential, CloseReferral, DecideBooking, Disclose, EarlyCloseReason, ErasePerson, Hold,
-    IdentifyPatient, IncidentTarget, LinkPerson, PatientIdentity, Transfer, UnlinkPerson,
+    BookSeries, ChangeCredential, CloseReferral, DecideBooking, Disclose, EarlyCloseReason,
+    ErasePerson, Hold, IdentifyPatient, IncidentTarget, LinkPerson, PatientIdentity, Transfer,
+    UnlinkPerson,
 };
 use ledger::{Operation, Rejection, View};
 
@@ -93,6 +94,9 @@ pub(crate) fn accessed_resources(view: &View, op: &Operation) -> Result<Vec<Reso
         booking commitment: AttachEnvelope ShredEnvelope Attend SetModality;
         // Only the facility that hosts a visit may record its progress, even if it did not book it.
         visit commitment: Arrive Discharge Fulfil NoShow Dispute ReleaseEnvelope CancelImported;
+        visit commitment: SetConsultation;
+        facility facility: CloseDay SetVisitMessages;
+        pending_series series: CancelPendingVisits;
         referral referral: TriageReferral AdvanceReferral ReturnReferral SetPathway ReopenReferral;
         regulated_referral referral: RedirectReferral;
         sent_referral referral: RecordCaseCall IssueCrewLink RevokeCrewLink;
@@ -133,7 +137,7 @@ pub(crate) fn accessed_resources(view: &View, op: &Operation) -> Result<Vec<Reso
         Operation::IdentifyPatient(op) => read.identification(op)?,
         Operation::UndoIdentification(op) => read.undone_identification(op.referral)?,
         Operation::UndoReferralDeath(op) => read.undone_death(op.referral)?,
-        Operation::BookSeries(op) => read.service_place(op.service, op.person)?,
+        Operation::BookSeries(op) => read.new_series(op)?,
         Operation::JoinWaiting(op) => read.service_place(op.service, Some(op.person))?,
         Operation::DecideBooking(op) => read.decision(op)?,
         Operation::CloseReferral(op) => read.close_referral(op)?,
@@ -304,6 +308,20 @@ impl ResourceResolver<'_> {
     fn series(&self, id: CommitmentId) -> Result<Vec<Resource>, Rejection> {
         let following = self.0.this_and_later_visits(id).into_iter().skip(1);
         std::iter::once(id).chain(following).map(|visit| self.booking(visit)).collect()
+    }
+
+    /// Only the clinic itself may withhold a series' messages.
+    fn new_series(&self, op: &BookSeries) -> Result<Vec<Resource>, Rejection> {
+        let mut resources = self.service_place(op.service, op.person)?;
+        if op.options.0.is_some_and(|options| options.silent) {
+            resources.push(self.service(op.service)?);
+        }
+        Ok(resources)
+    }
+
+    fn pending_series(&self, series: CommitmentId) -> Result<Resource, Rejection> {
+        let record = self.0.pending_series().get(series.0).ok_or(Rejection::NoPendingVisit)?;
+        self.service(record.service)
     }
 
     fn agenda(&self, id: AgendaId) -> Result<Resource, Rejection> {

@@ -72,6 +72,7 @@ pub(crate) use accounts::AccountHandler;
 pub(crate) use audit::AuditHandler;
 pub(crate) use backups::BackupHandler;
 pub(crate) use booking::BookingHandler;
+pub(crate) use booking::clinic::ClinicHandler;
 pub(crate) use capacity::CapacityHandler;
 pub(crate) use care::CareHandler;
 pub(crate) use catalogue::CatalogueHandler;

@@ -5,6 +5,7 @@
 # Follows the name of the invalid field.
 staff-citizen-has-no-name = refers to a citizen, and citizens have no display name; give a staff login, such as staff/desk:17
 # Follows the name of the invalid field.
+staff-practitioner-needs-login = only a login can name the practitioner who uses it
 staff-login-has-no-room = is only for practitioners; leave it empty
 # Follows the name of the invalid field.
 staff-invisible-character = contains an invisible character; type the text instead of pasting it

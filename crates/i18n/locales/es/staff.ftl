@@ -3,6 +3,7 @@
 ## Errors and notices.
 
 staff-citizen-has-no-name = corresponde a un ciudadano, y los ciudadanos no tienen nombre visible; indica una cuenta del personal, como staff/desk:17
+staff-practitioner-needs-login = solo un usuario puede indicar qué profesional lo usa
 staff-login-has-no-room = es solo para profesionales; déjalo vacío
 staff-invisible-character = contiene un carácter invisible; escribe el texto en vez de pegarlo
 staff-specify-member = Inicia sesión, o indica de quién es el nombre con --login, o con --facility y --practitioner.

@@ -2,8 +2,8 @@
 
 use super::subject::Subject;
 use crate::model::{
-    AddedField, AgendaId, Assignment, CommitmentId, HandledReply, Horizon, Modality, PersonId,
-    ServiceId, Sessions, Timetable, WaitingEntry,
+    AddedField, AgendaId, Assignment, CommitmentId, HandledReply, Horizon, Modality, PendingSeries,
+    PersonId, ServiceId, Sessions, Timetable, WaitingEntry,
 };
 use alloc::sync::Arc;
 use alloc::vec::Vec;
@@ -138,6 +138,32 @@ pub enum ScheduleEvent {
         /// `true` if the building closed, `false` if it reopened.
         suspended: bool,
     },
+    /// The visits of a series that have no slot changed.
+    SeriesPending {
+        /// All such visits; none if the record was removed.
+        series: Arc<PendingSeries>,
+    },
+    /// A pending visit of a series was booked.
+    SeriesContinued {
+        /// The new booking.
+        commitment: CommitmentId,
+        /// The series.
+        series: CommitmentId,
+    },
+    /// The event's author called a patient in, or returned them to the waiting room.
+    ConsultationSet {
+        /// The appointment.
+        commitment: CommitmentId,
+        /// Whether the patient was called in.
+        started: bool,
+    },
+    /// The messages about an appointment were turned on or off.
+    MessagesSet {
+        /// The appointment.
+        commitment: CommitmentId,
+        /// Whether the patient gets messages.
+        enabled: bool,
+    },
 }
 
 impl Subject for ScheduleEvent {
@@ -147,6 +173,9 @@ impl Subject for ScheduleEvent {
             | Self::Called { commitment, .. }
             | Self::LinkAnswered { commitment, .. }
             | Self::ModalitySet { commitment, .. }
+            | Self::SeriesContinued { commitment, .. }
+            | Self::ConsultationSet { commitment, .. }
+            | Self::MessagesSet { commitment, .. }
             | Self::Replaced { commitment, .. } => Some(*commitment),
             Self::PlaceOffered { entry, .. } => entry.hold,
             Self::Put { .. }
@@ -158,6 +187,7 @@ impl Subject for ScheduleEvent {
             | Self::QuotasSet { .. }
             | Self::KeptClosed { .. }
             | Self::PractitionersSet { .. }
+            | Self::SeriesPending { .. }
             | Self::SeriesBooked { .. } => None,
         }
     }
@@ -166,6 +196,7 @@ impl Subject for ScheduleEvent {
         match self {
             Self::Waiting { entry, .. } | Self::PlaceOffered { entry, .. } => Some(entry.person),
             Self::Left { person, .. } => Some(*person),
+            Self::SeriesPending { series } => Some(series.person),
             Self::Put { .. }
             | Self::Rolled { .. }
             | Self::SlotsDropped { .. }
@@ -176,6 +207,9 @@ impl Subject for ScheduleEvent {
             | Self::QuotasSet { .. }
             | Self::KeptClosed { .. }
             | Self::ModalitySet { .. }
+            | Self::SeriesContinued { .. }
+            | Self::ConsultationSet { .. }
+            | Self::MessagesSet { .. }
             | Self::PractitionersSet { .. }
             | Self::SeriesBooked { .. }
             | Self::Replaced { .. } => None,

@@ -16,8 +16,11 @@ pub(super) fn check(state: &State) -> Option<Violation> {
             return Some(Violation::StockOvercommitted(id));
         }
     }
-    (!are_lines_indexed(care) || !are_pharmacies_indexed(care) || !are_documents_linked(care))
-        .then_some(Violation::CareIndexMismatch)
+    (!care.pending_series.is_consistent()
+        || !are_lines_indexed(care)
+        || !are_pharmacies_indexed(care)
+        || !are_documents_linked(care))
+    .then_some(Violation::CareIndexMismatch)
 }
 
 fn is_consistent(line: &PrescriptionLine) -> bool {

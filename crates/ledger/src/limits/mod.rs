@@ -3,6 +3,7 @@
 mod beds;
 mod care;
 mod changes;
+mod clinic;
 mod coordination;
 mod diversion;
 mod exchange;
@@ -17,6 +18,7 @@ mod staff;
 
 pub use beds::*;
 pub use changes::*;
+pub use clinic::*;
 pub use coordination::*;
 pub use notes::*;
 pub use offline::*;

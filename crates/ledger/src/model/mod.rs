@@ -152,8 +152,9 @@ pub use schedules::quota::{Booker, Quota, Quotas, Session, Sessions, Weekly};
 pub use schedules::schedule::{
     AbsenceImport, AbsenceImports, Closure, Horizon, Offset, Schedule, Shift, Timetable,
 };
+pub use schedules::series::{PendingSeries, SeriesOptions};
 pub use schedules::staffing::{Assignment, Practitioners, Staffing};
-pub use schedules::visit::{BookedSlot, MoveOptions, VisitFlags, VisitOptions};
+pub use schedules::visit::{BookedSlot, Consultation, MoveOptions, VisitFlags, VisitOptions};
 pub use schedules::waiting::{WaitingEntry, WaitingHours, WaitingList};
 pub use sign_in_code::SignInCode;
 pub use staff::{DisplayName, FindingId, FindingRule, StaffMember};

@@ -300,6 +300,14 @@ macro_rules! each_operation {
     118 CancelSeries: ANY, LinkedSeries;
     /// Move a visit and the following visits of its series.
     119 TransferSeries: ANY, LinkedSeries;
+    /// Give up visits of a series that have no slot yet.
+    870 CancelPendingVisits: STAFF, PendingVisits;
+    /// Call a patient in from the waiting room, or send them back.
+    871 SetConsultation: FACILITY, Consultations;
+    /// Record the outcomes of a day's visits, or undo them.
+    872 CloseDay: FACILITIES_AND_OPERATORS, Consultations;
+    /// Turn the messages about visits on or off.
+    873 SetVisitMessages: FACILITIES_AND_OPERATORS, VisitMessages;
     /// Book a study together with the consultation that needs its result, or rebook both.
     170 BookStudy: STAFF_AND_PATIENTS, Care;
     /// Cancel a study.

@@ -3,8 +3,8 @@
 use crate::model::{
     Action, Attachment, AttachmentId, AttachmentParent, Basis, CareRecord, Clave, CommitmentId,
     Document, DocumentRequest, DocumentRequestId, EnvelopeKey, FacilityId, InstitutionCode, LineId,
-    Medicine, MedicineId, Moment, PersonId, Pharmacy, Place, Position, PrescriptionLine, Purpose,
-    ResultWindow, ServiceId, Study, StudyId, StudyStatus, WaitingEntry,
+    Medicine, MedicineId, Moment, PendingSeries, PersonId, Pharmacy, Place, Position,
+    PrescriptionLine, Purpose, ResultWindow, ServiceId, Study, StudyId, StudyStatus, WaitingEntry,
 };
 use crate::{Ledger, Rejection, Row, Shortage, Table};
 use alloc::vec::Vec;
@@ -98,7 +98,7 @@ impl Ledger {
     /// Returns the service of a study's consultation, if it is known.
     #[must_use]
     pub fn visit_service_of(&self, study: &Study) -> Option<ServiceId> {
-        let booked = || Some(self.service_of(self.commitment(study.visit)?.place)?.0);
+        let booked = || Some(self.service_of(self.commitment(study.consultation()?)?.place)?.0);
         study.visit_service.0.or_else(booked)
     }
 
@@ -112,6 +112,18 @@ impl Ledger {
     #[must_use]
     pub fn result_ready_at(&self, place: Place, result_seconds: u32) -> Moment {
         self.state().result_ready_at(place, result_seconds)
+    }
+
+    /// Returns the visits of series that have no slot yet, by the number of their series.
+    #[must_use]
+    pub fn pending_series(&self) -> &Table<PendingSeries> {
+        &self.state().care.pending_series
+    }
+
+    /// Whether a series' pending visits are still wanted.
+    #[must_use]
+    pub fn is_pending_series_active(&self, series: &PendingSeries) -> bool {
+        self.state().is_pending_series_active(series)
     }
 
     /// Returns a medicine.

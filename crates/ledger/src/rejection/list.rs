@@ -185,6 +185,10 @@ pub enum Rejection {
     109 OrderRequired,
     /// The booking is not part of a series.
     77 NotInSeries,
+    /// The series has no such visit without a slot.
+    870 NoPendingVisit,
+    /// A colleague has already called the patient in.
+    871 AlreadyCalled,
     /// The offered slot would replace a visit that the caller may not change.
     78 CannotReplace,
     /// The cancellation cannot be undone, because the patient has since booked the same care.

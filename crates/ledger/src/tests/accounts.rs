@@ -40,7 +40,11 @@ fn invitation(id: u64, role: Role, facility: u32, manager: bool) -> Operation {
         manager,
         job: AddedField(None),
     };
-    let name = DisplayName { text: Text::new("Muestra").unwrap(), room: Text::default() };
+    let name = DisplayName {
+        text: Text::new("Muestra").unwrap(),
+        room: Text::default(),
+        practitioner: Default::default(),
+    };
     Operation::InviteAccount(InviteAccount { account: AccountId(id), profile, name })
 }
 

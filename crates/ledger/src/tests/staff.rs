@@ -26,8 +26,11 @@ fn script_with_all_features() -> Script {
 fn put_name(facility: u32, number: usize, text: Option<&str>) -> Operation {
     let member =
         StaffMember::Practitioner { facility: FacilityId(facility), number: number as u32 };
-    let name =
-        text.map(|text| DisplayName { text: Text::new(text).unwrap(), room: Text::default() });
+    let name = text.map(|text| DisplayName {
+        text: Text::new(text).unwrap(),
+        room: Text::default(),
+        practitioner: Default::default(),
+    });
     Operation::PutDisplayName(PutDisplayName { member, name, keep_existing: false })
 }
 

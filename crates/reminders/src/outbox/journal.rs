@@ -179,6 +179,16 @@ impl Outbox {
             (Kind::Granted, _) if !is_stored => self.apply_grant(change, origins, now),
             (Kind::Granted | Kind::Attending | Kind::Extended | Kind::Disputed, _) => {}
             (Kind::Called | Kind::CallUnanswered | Kind::LinkAnswered, _) => {}
+            (Kind::SeriesContinued | Kind::CalledIn | Kind::SentBack, _) => {}
+            (Kind::MessagesEnabled | Kind::MessagesDisabled, Some(id)) => {
+                self.update(&[id], |entry| entry.mark_changed(event.revision));
+            }
+            // The outbox ignored the booking while it was silent.
+            (Kind::MessagesEnabled, None) if details.status() == Status::Booked => {
+                if let Some(new) = new_appointment(change).filter(|it| it.start > now.seconds()) {
+                    self.insert(details.id, Appointment { dirty: true, news: true, ..new });
+                }
+            }
             (Kind::ModalitySet, Some(id)) => self.update(&[id], |entry| {
                 entry.mark_changed(event.revision);
                 entry.news |= is_notifiable;

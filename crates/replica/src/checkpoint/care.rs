@@ -29,6 +29,7 @@ pub(super) const fn table_name(record: &CareRecord) -> &'static str {
         CareRecord::Document { .. } => "documents",
         CareRecord::DocumentRequest { .. } => "transfers",
         CareRecord::LastAttachmentId { .. } | CareRecord::AttachmentRow { .. } => "attachments",
+        CareRecord::LastSeriesId { .. } | CareRecord::SeriesRow { .. } => "series",
     }
 }
 
@@ -37,6 +38,8 @@ pub(super) fn key(record: &CareRecord) -> u64 {
     match record {
         CareRecord::LastIds { .. } | CareRecord::LastAttachmentId { .. } => 0,
         CareRecord::AttachmentRow { id, .. } => id.0,
+        CareRecord::LastSeriesId { .. } => 0,
+        CareRecord::SeriesRow { id, .. } => *id,
         CareRecord::Medicine { id, .. } => id.0.into(),
         CareRecord::Pharmacy { id, .. } => id.0.into(),
         CareRecord::OfferDue { pharmacy, medicine } => {

@@ -21,7 +21,7 @@ use ledger::{CareChange, CareEvent};
 messages! {
     BookStudy {
         1 one person, 2 maybe study, 3 one visit, 4 one result_seconds, 5 maybe replaces,
-        10 added order
+        10 added order, 11 added without_visit
     }
     StudyOrder { 1 one examination, 2 one reason, 3 maybe facility }
     CancelStudy { 1 one study, 2 one with_visit }
@@ -127,6 +127,8 @@ choices! {
         8 DocumentRequest { 1 one id, 2 one request },
         20 LastAttachmentId { 1 one id },
         21 AttachmentRow { 1 one id, 2 one attachment },
+        30 LastSeriesId { 1 one id },
+        31 SeriesRow { 1 one id, 2 one series },
     }
 }
 

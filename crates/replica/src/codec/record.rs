@@ -247,7 +247,7 @@ messages! {
         11 added attendance_confirmed_at,
         12 added modality, 13 added series, 14 added successor, 150 added delivery,
         151 added called, 152 added cancelled_visit, 20 added sender, 21 added agreed,
-        153 added restored, 22 added corrected_age, 23 added visit
+        153 added restored, 22 added corrected_age, 23 added visit, 24 added consultation
     }
 }
 

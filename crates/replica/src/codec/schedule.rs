@@ -4,13 +4,15 @@ use super::message::{choice_messages, choices, messages};
 use super::value::enum_values;
 use ledger::ScheduleEvent;
 use ledger::model::{
-    AbsenceImport, AbsenceImports, Assignment, Attendance, Closure, Contact, DroppedSlots, Horizon,
-    Modality, Offset, Practitioners, Quotas, Schedule, Session, Sessions, Shift, SlotList,
-    Staffing, Timetable, WaitingEntry, WaitingHours, WaitingList, Weekly,
+    AbsenceImport, AbsenceImports, Assignment, Attendance, Closure, Consultation, Contact,
+    DroppedSlots, Horizon, Modality, Offset, PendingSeries, Practitioners, Quotas, Schedule,
+    SeriesOptions, Session, Sessions, Shift, SlotList, Staffing, Timetable, WaitingEntry,
+    WaitingHours, WaitingList, Weekly,
 };
 use ledger::operations::{
-    Attend, BookSeries, CancelSeries, JoinWaiting, LeaveWaiting, OfferPlace, PutSchedule,
-    RollSchedule, SetModality, TransferSeries,
+    Attend, BookSeries, CancelPendingVisits, CancelSeries, CloseDay, ConsultationStep, JoinWaiting,
+    LeaveWaiting, OfferPlace, PutSchedule, RollSchedule, SetConsultation, SetModality,
+    SetVisitMessages, TransferSeries,
 };
 
 messages! {
@@ -52,8 +54,20 @@ messages! {
     LeaveWaiting { 1 one service, 2 one person }
     OfferPlace { 1 one place, 2 one person }
     BookSeries {
-        1 one service, 2 maybe person, 3 many starts, 4 one best_effort, 5 added practitioner
+        1 one service, 2 maybe person, 3 many starts, 4 one best_effort, 5 added practitioner,
+        10 added options
     }
+    SeriesOptions { 1 one book_later, 2 one silent }
+    PendingSeries {
+        1 one person, 2 one series, 3 one service, 4 one facility, 5 maybe practitioner,
+        6 one author, 7 maybe origin, 8 one silent, 9 many starts, 10 many unbooked,
+        11 maybe cancelled
+    }
+    CancelPendingVisits { 1 one series, 2 maybe start }
+    Consultation { 1 one by, 2 one since }
+    SetConsultation { 1 one commitment, 2 one step }
+    CloseDay { 1 one facility, 2 many attended, 3 many missed, 4 one undo }
+    SetVisitMessages { 1 one facility, 2 many commitments, 3 maybe import, 4 one enabled }
     CancelSeries { 1 one commitment }
     TransferSeries { 1 one commitment, 2 one place }
     Practitioners { 1 many numbers }
@@ -90,8 +104,12 @@ choices! {
         150 Called { 1 one commitment, 2 one reached },
         151 LinkAnswered { 1 one commitment, 10 added reply },
         160 SlotsSuspended { 1 one agenda, 2 one first, 3 one count, 4 one suspended },
+        170 SeriesPending { 1 one series },
+        171 SeriesContinued { 1 one commitment, 2 one series },
+        172 ConsultationSet { 1 one commitment, 2 one started },
+        173 MessagesSet { 1 one commitment, 2 one enabled },
     }
 }
 
 choice_messages!(ScheduleEvent);
-enum_values!(Modality);
+enum_values!(Modality, ConsultationStep);

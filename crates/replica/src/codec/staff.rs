@@ -15,7 +15,7 @@ use ledger::operations::{
 };
 
 messages! {
-    DisplayName { 1 one text, 2 one room }
+    DisplayName { 1 one text, 2 one room, 10 added practitioner }
     FindingId { 1 one day, 2 one login, 3 one rule }
     PutDisplayName { 1 one member, 2 maybe name, 3 one keep_existing }
     AddService { 1 one facility, 2 one service }

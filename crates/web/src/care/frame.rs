@@ -107,7 +107,11 @@ impl<'a> Frame<'a> {
             let patient = context.fetch_patient(&case.person()).await;
             let patient = context.optional(t!("web-unavailable-details"), patient).flatten();
             let end = html! { div.row.screen {
-                (Button::link(t!(context, "web-patient-page"), case.query().to_url("patient")))
+                @if let Some(url) = case.consultation_url() {
+                    (Button::link(t!(context, "web-consulting-return"), url))
+                } @else {
+                    (Button::link(t!(context, "web-patient-page"), case.query().to_url("patient")))
+                }
                 (Button::link(t!(context, "web-care-other-patient"), section).quiet())
             } };
             let banner = patients::banner(context, &case, patient.as_ref());

@@ -6,6 +6,7 @@ use crate::components::layout;
 use crate::request::calls::{linearizable, reference_by_id};
 use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult, Required};
+use crate::request::fields::Fields;
 use crate::request::portal::Portal;
 use crate::ui::{self, Button, Card, Field, Icon, NextStep, Notice};
 use api::Order as _;
@@ -95,15 +96,20 @@ impl MedicineForm {
         field.required().error(self.error_at(context, "packs"))
     }
 
-    fn entry_card(&self, context: &RequestContext<'_>) -> Card {
-        let fields = html! {
+    fn line_fields(&self, context: &RequestContext<'_>, packs_label: &str) -> Markup {
+        html! {
             (Field::text("folio", t!(context, "web-care-folio")).value(&self.folio).required()
                 .error(self.error_at(context, "folio")))
             (self.medicine_field(context))
-            (self.packs_field(context, t!(context, "web-care-packs-owed")).min(1)
-                .max(LINE_PACKS_MAX))
+            (self.packs_field(context, packs_label).min(1).max(LINE_PACKS_MAX))
             (Field::input("date", "last", t!(context, "web-care-last-date")).value(&self.last)
                 .error(self.error_at(context, "last")))
+        }
+    }
+
+    fn entry_card(&self, context: &RequestContext<'_>) -> Card {
+        let fields = html! {
+            (self.line_fields(context, t!(context, "web-care-packs-owed")))
             small { (t!(context, "web-care-enter-hint")) }
             (ui::action_bar(Button::submit(t!(context, "web-care-enter-button")).main()))
         };
@@ -111,8 +117,12 @@ impl MedicineForm {
         Card::new(t!(context, "web-care-enter")).body(form)
     }
 
-    /// Enters the line, and redirects to it.
-    async fn enter(&mut self, context: &RequestContext<'_>, person: &Bytes) -> PageResult {
+    /// Enters the line, and returns it.
+    async fn enter(
+        &mut self,
+        context: &RequestContext<'_>,
+        person: &Bytes,
+    ) -> Result<v1::Line, PageError> {
         let v1::StockCount { clave, packs } = self.resolve(context).await?;
         let person = reference_by_id(person);
         let folio = self.folio.clone();
@@ -122,9 +132,44 @@ impl MedicineForm {
             context,
             Medicines.enter_line(EnterLineRequest { person, folio, clave, packs, last_date })
         )?;
-        let name = entered.line.required("line")?.name;
-        layout::redirect(&frame::query_for(context, &name).to_url("line"))
+        entered.line.required("line")
     }
+}
+
+/// Renders a doctor's form, which posts `fields` to the current page. A POST enters one medicine,
+/// and keeps the folio for the prescription's next one.
+pub async fn prescribe(
+    context: &RequestContext<'_>,
+    person: &Bytes,
+    fields: Fields,
+) -> Result<Markup, PageError> {
+    let mut form: MedicineForm = context.form()?;
+    let mut entered = None;
+    if context.is_post() {
+        match form.enter(context, person).await {
+            Err(error) if !error.is_retryable() => form.error = Some(error),
+            line => {
+                entered = Some(line?);
+                form = MedicineForm { folio: form.folio, last: form.last, ..Default::default() };
+            }
+        }
+    }
+
+    let content = html! {
+        @if let Some(line) = entered {
+            @let url = frame::query_for(context, &line.name).to_url("line");
+            @let medicine = line.medicine.required("medicine")?.description;
+            (Notice::success(t!(context, "web-consulting-prescribed", medicine))
+                .action(Button::link(t!(context, "web-consulting-choose-pharmacy"), url)))
+        }
+        @if form.error.as_ref().is_some_and(parts::is_denial) {
+            @let url = frame::query(context).to_url("medicines");
+            (Button::link(t!(context, "web-care-consent"), url))
+        }
+        (form.line_fields(context, t!(context, "care-column-packs")))
+        (ui::action_bar(Button::submit(t!(context, "web-consulting-add-medicine")).main()))
+    };
+    Ok(ui::form(&context.page, fields, content))
 }
 
 /// Shows the counter, or the chosen patient's lines. A POST enters one more line.
@@ -134,7 +179,9 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
     if context.is_post() {
         match form.enter(context, &person).await {
             Err(error) if !error.is_retryable() => form.error = Some(error),
-            result => return result,
+            line => {
+                return layout::redirect(&frame::query_for(context, &line?.name).to_url("line"));
+            }
         }
     }
 

@@ -18,8 +18,10 @@ mod study_search;
 
 pub use stock::count_time;
 
+pub use medicines::prescribe;
 pub use overview::Overview;
-pub use studies::move_warning;
+pub use studies::{move_warning, new_results};
+pub use study_search::order_form;
 
 use crate::components::attachments;
 use crate::request::context::RequestContext;

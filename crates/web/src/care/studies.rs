@@ -4,6 +4,7 @@ use super::frame::{self, Frame};
 use super::{confirm, consent, parts, requests, study_order, study_search};
 use crate::components::{attachments, booking, datetime, layout};
 use crate::request::calls::{linearizable, reference_by_id};
+use crate::request::cases::Case;
 use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult, Required, none_if_forbidden};
 use crate::request::fields::with;
@@ -97,6 +98,38 @@ pub fn row(context: &RequestContext<'_>, study: &Study, patient: Option<&str>) -
         ])
         .detail(warnings(context, study))
         .status(status(context, study))
+}
+
+/// Renders the unread results that a practitioner awaits, or that nobody in particular does.
+pub async fn new_results(
+    context: &RequestContext<'_>,
+    practitioner: Option<u32>,
+) -> Result<Markup, PageError> {
+    let fetch = async {
+        let statuses = [StudyStatus::ResultReady.into()];
+        Ok(rpc_list!(
+            context,
+            Studies.list_studies(ListStudiesRequest { statuses: statuses.to_vec() }).studies
+        ))
+    };
+    let Some(mut all) = none_if_forbidden(fetch.await)? else { return Ok(html! {}) };
+    all.retain(|it| parts::is_own(context, &it.orderer));
+    let is_others =
+        |it: &mut Study| practitioner.is_some_and(|own| ![0, own].contains(&it.practitioner));
+    let others = all.extract_if(.., is_others).count();
+
+    let patients = context.fetch_patients(all.iter().flat_map(records).collect()).await;
+    let name = |study| records(study).into_iter().find_map(|record| patients.name(record));
+    let rows = all.iter().map(|it| Ok(row(context, it, name(it))));
+    let card =
+        parts::list(context, t!("web-consulting-results"), t!("web-consulting-no-results"), rows)?;
+    Ok(match others {
+        0 => card,
+        count => card.foot(
+            html! { a href="studies" { (t!(context, "web-consulting-other-results", count)) } },
+        ),
+    }
+    .render())
 }
 
 pub async fn list(context: &RequestContext<'_>) -> PageResult {
@@ -208,7 +241,9 @@ fn actions(context: &RequestContext<'_>, study: &Study) -> Markup {
         }
         @if study.result.is_empty() && !is_cancelled || awaits_repetition(study) {
             (cancel("cancel", t!(context, "web-care-cancel-study")))
-            (cancel("cancel-both", t!(context, "web-care-cancel-both")))
+            @if !study.without_visit {
+                (cancel("cancel-both", t!(context, "web-care-cancel-both")))
+            }
         }
     };
     ui::action_menu(context, "actions", actions)
@@ -268,6 +303,7 @@ pub async fn change(context: &RequestContext<'_>) -> PageResult {
 
     match r#do.as_str() {
         "book" => {
+            let without_visit = visit == study_search::NO_VISIT;
             let (study, visit) = pair.split_once(',').unwrap_or((&study, &visit));
             let booked = rpc_write!(
                 context,
@@ -276,6 +312,7 @@ pub async fn change(context: &RequestContext<'_>) -> PageResult {
                     study_place: study.to_owned(),
                     visit_place: visit.to_owned(),
                     replaces: name,
+                    without_visit,
                     order: study_order::submitted(context),
                 })
             );
@@ -289,7 +326,9 @@ pub async fn change(context: &RequestContext<'_>) -> PageResult {
                 }
                 booked => booked?.study.required("study")?.name,
             };
-            layout::redirect(&frame::query_for(context, &name).to_url("study"))
+            let consultation = Case::from_request(context).and_then(|it| it.consultation_url());
+            let own_page = || frame::query_for(context, &name).to_url("study");
+            layout::redirect(&consultation.filter(|_| id.is_none()).unwrap_or_else(own_page))
         }
         action @ ("cancel" | "cancel-both") => {
             let with_visit = action == "cancel-both";

@@ -23,13 +23,16 @@ use output::tables::labels;
 use prost::bytes::Bytes;
 use prost_types::Timestamp;
 
+/// The value of the `visit` field for a study that no consultation needs.
+pub const NO_VISIT: &str = "none";
+
 #[derive(Default, serde::Deserialize)]
 #[serde(default)]
 struct Search {
     /// The study to rebook; absent for a new one.
     id: Option<u64>,
     kind: i32,
-    /// A specialty's number, or the name of a booked consultation.
+    /// A specialty's number, the name of a booked consultation, or [`NO_VISIT`].
     visit: String,
     date: String,
     time: String,
@@ -42,11 +45,28 @@ pub async fn form(
     person: &Bytes,
     is_open: bool,
 ) -> Result<Markup, PageError> {
-    let visits = booked_visits(context, person, None).await?;
-    let kind = parts::select(context, "kind", t!("care-column-study"), kinds(context, is_study));
-    let inputs = html! { (kind) (visit_field(context, visits)) };
-    let form = search_form(context, &frame::query(context), inputs, true);
+    let form = new_study_form(context, person, "").await?;
     Ok(ui::disclosure("book", t!(context, "web-care-book-study"), is_open, form))
+}
+
+/// Renders that form for a doctor, who usually needs no consultation for the result.
+pub async fn order_form(context: &RequestContext<'_>, person: &Bytes) -> Result<Markup, PageError> {
+    new_study_form(context, person, NO_VISIT).await
+}
+
+async fn new_study_form(
+    context: &RequestContext<'_>,
+    person: &Bytes,
+    visit: &str,
+) -> Result<Markup, PageError> {
+    let mut visits = booked_visits(context, person, None).await?;
+    if !frame::is_citizen(context) {
+        visits.push((NO_VISIT.to_owned(), t!(context, "web-consulting-no-visit").to_owned()));
+    }
+
+    let kind = parts::select(context, "kind", t!("care-column-study"), kinds(context, is_study));
+    let inputs = html! { (kind) (visit_field(context, visits).value(visit)) };
+    Ok(search_form(context, &frame::query(context), inputs, true))
 }
 
 /// Returns the names and labels of a patient's consultations, or of those in one specialty.
@@ -174,7 +194,8 @@ pub async fn search(
         Err(error) if error.is_retryable() => return Err(error),
         Err(error) => Notice::error(error.message(context)).render(),
         Ok(found) => {
-            let first = found.options.first().and_then(|it| it.visit.as_ref());
+            let first =
+                found.options.first().and_then(|it| it.visit.as_ref().or(it.study.as_ref()));
             search.zone = first.map_or(search.zone, |it| it.time_zone.clone());
             let consent = Box::pin(consent_form(context, &found)).await?;
             html! {
@@ -218,12 +239,14 @@ impl Search {
             visit_need = Some(v1::Need { kind: Some(kind), near, ..Default::default() });
         }
 
-        let is_booked = visit_need.is_none() && self.id.is_none();
+        let without_visit = self.visit == NO_VISIT;
+        let is_booked = visit_need.is_none() && self.id.is_none() && !without_visit;
         rpc!(
             context,
             Studies.search_study_slots(SearchStudySlotsRequest {
                 specialty: self.kind,
                 visit_need,
+                without_visit,
                 visit: if is_booked { self.visit.clone() } else { String::new() },
                 study: self.id.map_or_else(String::new, |id| Name::Study(id).to_string()),
                 person: frame::patient(context)?.as_ref().and_then(reference_by_id),
@@ -270,23 +293,35 @@ fn options(
 ) -> Result<Markup, PageError> {
     let rows =
         found.options.iter().take(parts::options_max(context)).enumerate().map(|(index, it)| {
-            let visit = it.visit.as_ref().required("visit")?;
-            let pair = format!("{},{}", it.study.as_ref().map_or("", |it| &it.place), visit.place);
-            let book = Button::submit(t!(context, "web-care-book-pair")).main_if(index == 0);
+            let pair =
+                [&it.study, &it.visit].map(|it| it.as_ref().map_or("", |it| &it.place)).join(",");
+            let label = if it.visit.is_some() {
+                t!("web-care-book-pair")
+            } else {
+                t!("web-consulting-book-study")
+            };
+            let book = Button::submit(context.translate(label)).main_if(index == 0);
             let slots = html! {
                 @if let Some(study) = &it.study { (slot(context, study, it.keeps_study)?) }
-                (slot(context, visit, it.keeps_visit)?)
+                @if let Some(visit) = &it.visit { (slot(context, visit, it.keeps_visit)?) }
             };
             let item = Item::default().detail(ui::field_grid(slots)).selected(index == 0);
             Ok(item.status(book.value("pair", pair)))
         });
     let asks_order =
         found.accepts_order && !frame::is_citizen(context) && !context.fields.has("id");
+    let is_alone = context.fields.text("visit") == NO_VISIT
+        || found.options.iter().any(|it| it.visit.is_none());
+    let [title, empty] = if is_alone {
+        [t!("web-consulting-study-slots"), t!("web-consulting-no-study-slots")]
+    } else {
+        [t!("web-care-pairs"), t!("web-care-no-pairs")]
+    };
     let pairs = html! {
         @if asks_order && !found.options.is_empty() || rejection.is_some() {
             (study_order::inputs(context, None, rejection))
         }
-        (parts::list(context, t!("web-care-pairs"), t!("web-care-no-pairs"), rows)?)
+        (parts::list(context, title, empty, rows)?)
     };
     let kept = context.fields.only(&["case", "id", "kind", "visit", "date", "time", "zone"]);
 

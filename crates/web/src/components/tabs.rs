@@ -73,6 +73,8 @@ pub enum Tab {
     Find,
     Duplicates,
     Referrals,
+    /// A doctor's own patients of the day.
+    Consultations,
     Day,
     Week,
     Calls,
@@ -120,7 +122,11 @@ impl Tab {
                 t!("web-referral-all"),
                 &["referrals", "referral", "referral-note", "referral-return", "referral-print"],
             ),
-            Self::Day => (t!("web-agenda-title"), &["day", "check-in", "booking", "exchange"]),
+            Self::Consultations => (t!("web-consulting-title"), &["consultations", "consultation"]),
+            Self::Day => (
+                t!("web-agenda-title"),
+                &["day", "check-in", "booking", "exchange", "close-day", "series-visits"],
+            ),
             Self::Week => (t!("web-ward-tab-week"), &["week"]),
             Self::Calls => (t!("web-ward-tab-calls"), &["calls"]),
             Self::Hospital => (
@@ -165,6 +171,7 @@ impl Tab {
             Self::Status | Self::Regulation => Icon::Live,
             Self::Patients | Self::Day | Self::Duplicates => Icon::People,
             Self::Referrals | Self::Inbox => Icon::Swap,
+            Self::Consultations => Icon::User,
             Self::Find => Icon::Find,
             Self::Week => Icon::Calendar,
             Self::Calls | Self::OnCall => Icon::Phone,
@@ -236,7 +243,9 @@ fn ward_tabs(job: Job, is_manager: bool, has_beds: bool) -> Vec<Tab> {
         }
         Job::Nurse => vec![Beds, Patients, Status, Day],
         Job::WardDoctor => vec![Beds, Patients, Referrals, Status, Studies, Documents],
-        Job::ClinicDoctor => vec![Day, Find, Inbox, Week, Requests, Referrals, Studies, Documents],
+        Job::ClinicDoctor => {
+            vec![Consultations, Day, Find, Inbox, Week, Requests, Referrals, Studies, Documents]
+        }
         Job::Receptionist => vec![Day, Find, Week, Calls, Requests, Duplicates],
         Job::Pharmacist => vec![Medicines, Stock],
         Job::Laboratory => vec![Studies, Day, Documents, Find],
@@ -260,8 +269,25 @@ fn ward_tabs(job: Job, is_manager: bool, has_beds: bool) -> Vec<Tab> {
 pub fn ward_sections(has_beds: bool) -> Vec<Tab> {
     use Tab::*;
     let tabs = vec![
-        Beds, Patients, Referrals, Inbox, Status, Day, Find, Duplicates, Week, Calls, Hospital,
-        OnCall, Medicines, Stock, Studies, Documents, Report, Import,
+        Beds,
+        Patients,
+        Referrals,
+        Inbox,
+        Status,
+        Consultations,
+        Day,
+        Find,
+        Duplicates,
+        Week,
+        Calls,
+        Hospital,
+        OnCall,
+        Medicines,
+        Stock,
+        Studies,
+        Documents,
+        Report,
+        Import,
     ];
     if has_beds { tabs } else { without_beds(tabs) }
 }

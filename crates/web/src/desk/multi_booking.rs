@@ -2,24 +2,19 @@
 //! telemedicine station at the desk's facility, or a series of visits.
 
 use super::{case, consents, patient, series_consent};
+use crate::components::booking::series;
 use crate::components::page::Page;
 use crate::components::{booking, datetime, hours, layout, places};
 use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult, Required};
 use crate::request::portal::HOME;
-use crate::translation::capitalize;
-use crate::ui::{self, Button, Card, Field, Item, Notice, Tag};
+use crate::ui::{self, Button, Card, Field, Notice};
 use crate::ward::is_ward;
-use api::convert::schedule::YEAR_WEEKS;
-use api::names::NameField;
 use api::time::timestamp;
 use api::v1::{self, ErrorReason};
 use i18n::t;
-use input::shifts;
-use ledger::limits::SERIES_VISITS_MAX;
 use ledger::model::Moment;
 use maud::html;
-use output::tables;
 
 /// The slot of the local consulting room or telemedicine station may start up to this many seconds
 /// before the teleconsultation.
@@ -70,17 +65,9 @@ async fn render(context: &RequestContext<'_>, failure: Option<&PageError>) -> Pa
 
 fn series_card(context: &RequestContext<'_>, slot: &v1::Slot, is_main: bool) -> Card {
     let query = context.fields.only(&["case", "need", "service", "start", "by"]);
-    let field =
-        |kind, name, label| Field::input(kind, name, label).value(context.fields.text(name));
     let content = html! {
         p.soft { (t!(context, "web-desk-enter-only-number-visits")) }
-        (ui::field_grid(html! {
-            (field("number", "count", t!(context, "web-desk-number-visits"))
-                .min(1).max(SERIES_VISITS_MAX).required())
-            (field("text", "days", t!(context, "web-desk-days-mon-thu")))
-            (field("number", "weeks", t!(context, "web-desk-interval-weeks"))
-                .min(1).max(YEAR_WEEKS))
-        }))
+        (series::inputs(context, true))
         div.chips {
             (Button::submit(t!(context, "web-desk-book-all-none")).main_if(is_main))
             (Button::submit(t!(context, "web-desk-book-available")).value("some", 1))
@@ -162,22 +149,9 @@ pub async fn submit_series(context: &RequestContext<'_>) -> PageResult {
     };
     let facility = context.facility(context.fields.text("place")).await?;
 
-    let mut rows = Vec::new();
-    for visit in &response.visits {
-        let when = context.date_time(visit.start_time.required("start_time")?, &response.time_zone);
-        let problem = tables::schedules::visit_problem(visit.problem);
-        rows.push(match visit.booking.id() {
-            "" => Item::new(capitalize(&when)).end(Tag::warning(context.cell_title(problem))),
-            id => Item::link(capitalize(&when), booking::url(id)).end(Tag::good(t!(
-                context,
-                "web-desk-booking-id",
-                id
-            ))),
-        });
-    }
-
-    let booked = response.visits.iter().filter(|item| !item.booking.is_empty()).count();
-    let title = t!(context, "web-desk-visits-booked", booked, visits_count = rows.len());
+    let rows = response.visits.iter().map(|it| series::row(context, it, &response.time_zone));
+    let rows = rows.collect::<Result<Vec<_>, _>>()?;
+    let title = series::title(context, &response.visits);
     let slip = booking::slip_lines(context, &facility, context.fields.text("service"), None);
     let actions = ui::action_bar(html! {
         (Button::link(t!(context, "web-desk-next-patient"), HOME).main())
@@ -187,22 +161,6 @@ pub async fn submit_series(context: &RequestContext<'_>) -> PageResult {
 }
 
 async fn book(context: &RequestContext<'_>) -> Result<v1::BookSeriesResponse, PageError> {
-    let fields = &context.fields;
-    let invalid = |error| context.invalid_input(&error);
-    let weekdays = match fields.text("days") {
-        "" => Vec::new(),
-        days => shifts::parse_days(days).map_err(invalid)?,
-    };
-
-    rpc_write!(
-        context,
-        Bookings.book_series(BookSeriesRequest {
-            place: context.required_field("place")?,
-            person: case::require_case(context)?.person(),
-            count: shifts::parse_number::<1>(fields.text("count")).map_err(invalid)?,
-            weekdays,
-            every_weeks: shifts::parse_number::<1>(fields.text("weeks")).map_err(invalid)?,
-            best_effort: fields.has("some"),
-        })
-    )
+    let person = case::require_case(context)?.person();
+    series::book(context, context.required_field("place")?, person, false).await
 }

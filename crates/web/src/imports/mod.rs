@@ -7,6 +7,7 @@
 mod appointments;
 mod form;
 mod hours;
+mod messages;
 mod preview;
 mod scope;
 mod services;
@@ -27,6 +28,7 @@ routes! {
     GET "import-template" => template;
     GET "import-undo" => undo::confirm;
     POST "import-undo" => undo::apply;
+    POST "import-messages" => messages::submit;
 }
 
 /// Whether the request is for one of these pages.

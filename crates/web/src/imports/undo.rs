@@ -40,6 +40,7 @@ pub(super) async fn card(context: &RequestContext<'_>) -> Result<Markup, PageErr
             "web-import-pending",
             count = import.appointments
         ));
+        let item = item.end(super::messages::button(context, &import));
         items.push(item.status(Button::link(t!(context, "web-import-undo"), url).icon(Icon::Undo)));
     }
 

@@ -1,5 +1,6 @@
 //! The cards of a patient's page, other than those that `care` provides.
 
+use crate::components::booking::series;
 use crate::components::booking::{self, BookingView, waiting};
 use crate::components::{consent, datetime, hours, patients, places, representatives};
 use crate::referrals;
@@ -45,6 +46,33 @@ pub async fn visits(
             (ui::disclosure("past", title, coming.is_empty(), history))
         }
     })
+}
+
+/// Renders the visits of the patient's series at this facility that have no slot yet.
+pub async fn pending_visits(
+    context: &RequestContext<'_>,
+    case: &Case,
+) -> Result<Markup, PageError> {
+    let all = none_if_rejected(series::fetch_pending(context, Some(&case.person())).await)?;
+
+    let mut cards = Vec::new();
+    for pending in all.iter().flatten() {
+        let facility = context.facility(&pending.service).await?;
+        let service = context.service_label(&facility, &pending.service);
+        let rows = pending.visits.iter().map(|it| series::row(context, it, &pending.time_zone));
+        let mut card = Card::new(t!(context, "web-series-without-slot", service))
+            .list(rows.collect::<Result<Vec<_>, _>>()?);
+
+        if context.portal == Some(Portal::Ward) {
+            let id = pending.series.id();
+            let cancel = Button::submit(t!(context, "web-series-cancel-pending"))
+                .danger()
+                .post("series-visits", case.query().with("series", id));
+            card = card.aside(ui::action_menu(context, &format!("series-{id}"), cancel));
+        }
+        cards.push(card);
+    }
+    Ok(html! { @for card in cards { (card) } })
 }
 
 fn is_live(visit: &v1::Commitment) -> bool {

@@ -9,6 +9,7 @@ mod picker;
 mod registration;
 mod waiting_list;
 
+pub use page::{PageParts, render_with};
 pub use picker::PatientPicker;
 
 use crate::request::cases::Case;
@@ -67,7 +68,7 @@ fn open_case(context: &RequestContext<'_>, person: &[u8], mark: &str) -> Case {
 }
 
 /// Returns the request's case, and marks its patient as present.
-fn require_case(context: &RequestContext<'_>) -> Result<Case, PageError> {
+pub fn require_case(context: &RequestContext<'_>) -> Result<Case, PageError> {
     let closed = || context.input_error(i18n::t!("web-desk-patient-record-no-longer"));
     let case = Case::from_request(context).ok_or_else(closed)?;
     context.mark_present(&case.person());

@@ -23,7 +23,26 @@ pub async fn render(context: &RequestContext<'_>) -> PageResult {
         return open_booking(context, booking).await;
     }
 
-    let case = require_case(context)?;
+    Box::pin(render_with(context, &require_case(context)?, None)).await
+}
+
+/// What another page that shows the patient puts in place of the usual parts.
+pub struct PageParts {
+    pub title: &'static str,
+    /// The banner's buttons.
+    pub actions: Markup,
+    /// What comes before the records.
+    pub lead: Markup,
+    /// A panel in place of the contact details.
+    pub side: Option<Markup>,
+}
+
+/// Renders the page of a case's patient.
+pub async fn render_with(
+    context: &RequestContext<'_>,
+    case: &Case,
+    parts: Option<PageParts>,
+) -> PageResult {
     let id = case.person();
     let profile = context.fetch_profile(&id, true).await?;
     let patient = profile.as_ref().and_then(|it| it.patient.as_ref());
@@ -40,14 +59,20 @@ pub async fn render(context: &RequestContext<'_>) -> PageResult {
     let care = care?;
 
     let visits = Box::pin(cards::visits(context, profile.as_ref())).await?;
+    let pending = Box::pin(cards::pending_visits(context, case)).await?;
     let lists = permissions.as_ref().filter(|_| is_covered);
-    let waiting = Box::pin(cards::waiting_lists(context, &case, lists)).await?;
+    let waiting = Box::pin(cards::waiting_lists(context, case, lists)).await?;
 
     let is_alive = !patient.is_some_and(|it| it.deceased);
     let next_step = care.next_step.filter(|_| is_alive);
-    let end = ui::optional(is_alive.then(|| actions(context, &case, next_step.is_none())));
+    let PageParts { title, actions: end, lead, side } = parts.unwrap_or_else(|| PageParts {
+        title: t!(context, "web-patient-page"),
+        actions: ui::optional(is_alive.then(|| actions(context, case, next_step.is_none()))),
+        lead: ui::optional(next_step),
+        side: None,
+    });
     let body = html! {
-        (PatientBanner { end, ..banner(context, &case, patient, person.as_ref()) })
+        (PatientBanner { end, ..banner(context, case, patient, person.as_ref()) })
         @if context.fields.has("saved") {
             (Notice::success(t!(context, "web-clinic-details-saved")))
         }
@@ -57,20 +82,20 @@ pub async fn render(context: &RequestContext<'_>) -> PageResult {
         @if patient.is_some_and(|it| it.has_identity_request) { (requests::sent_notice(context)) }
         div.split {
             div.column {
-                (ui::optional(next_step))
+                (lead)
                 div.tiles {
-                    div.column { (visits) (waiting) (referrals?) }
+                    div.column { (visits) (pending) (waiting) (referrals?) }
                     div.column { (ui::optional(care.studies)) (ui::optional(care.medicines)) }
                 }
             }
-            div.column {
-                (cards::contact(context, &case, patient, person.as_ref()))
+            @if let Some(side) = side { (side) } @else { div.column {
+                (cards::contact(context, case, patient, person.as_ref()))
                 (ui::optional(permissions.and_then(|it| cards::consents(context, &it.consents))))
                 (ui::optional(care.documents))
-            }
+            } }
         }
     };
-    Page::new(t!(context, "web-patient-page")).layout("person").own_heading().render(context, body)
+    Page::new(title).layout("person").own_heading().render(context, body)
 }
 
 async fn open_booking(context: &RequestContext<'_>, id: u64) -> PageResult {
@@ -118,6 +143,9 @@ fn actions(context: &RequestContext<'_>, case: &Case, is_main: bool) -> Markup {
     };
 
     let more = html! {
+        @if context.portal == Some(Portal::Ward) {
+            (Button::link(t!(context, "web-consulting-open"), case.query().to_url("consultation")))
+        }
         (Button::link(t!(context, "web-patient-wait-join"), case.query().to_url("waiting-list")))
         @let merge_url = case.query().to_url(search::PAGE);
         (Button::link(t!(context, "web-duplicates-merge-action"), merge_url))

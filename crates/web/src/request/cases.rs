@@ -78,6 +78,11 @@ impl Case {
         }
     }
 
+    /// Returns the URL of the consultation in which a doctor is seeing the patient, if any.
+    pub fn consultation_url(&self) -> Option<String> {
+        self.0.has("visit").then(|| self.query().to_url("consultation"))
+    }
+
     /// Returns a copy whose searches start at a location, or at the desk's facility if it is empty.
     pub fn with_start(&self, start: &str) -> Self {
         let start: String = start.trim().chars().take(NEED_CHARACTERS_MAX).collect();

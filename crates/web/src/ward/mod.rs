@@ -77,6 +77,7 @@ routes! {
     POST "disputes" => disputes::resolve;
     POST "record" => record::submit;
     GET "referral" => referral::page;
+    POST "referral" => referral::withdraw;
     GET "booking" => clinic::appointments::page;
     POST "answer" => clinic::agenda::visit::answer_consent;
     POST "confirm" => clinic::agenda::visit::confirm_hold;
@@ -113,6 +114,16 @@ routes! {
     GET "practitioner" => clinic::agenda::redirect;
     POST "visit" => clinic::agenda::visits::record;
     POST "book-again" => clinic::agenda::visit::book_again;
+    POST "visit-messages" => clinic::messages::submit;
+    GET "series-visits" => clinic::unbooked::page;
+    POST "series-visits" => clinic::unbooked::cancel;
+    GET "close-day" => clinic::close_day::page;
+    POST "close-day" => clinic::close_day::submit;
+    GET "consultations" => clinic::consulting::list;
+    POST "consultations" => clinic::consulting::choose_practitioner;
+    GET "consultation" => clinic::consulting::visit;
+    POST "consultation" => clinic::consulting::visit;
+    POST "consult" => clinic::consulting::record;
     GET "check-in" => clinic::agenda::page;
     POST "check-in" => clinic::agenda::page;
     GET "calls" => clinic::calls::page;

@@ -2,17 +2,18 @@
 
 use super::record::{self, BookingAction};
 use super::{inbox, incoming, offers};
+use crate::components::layout;
 use crate::components::page::Page;
-use crate::referrals;
 use crate::referrals::next_step::Task;
 use crate::referrals::page::{PortalParts, ReferralView};
+use crate::referrals::{self, closing};
 use crate::request::context::RequestContext;
 use crate::request::error::PageResult;
 use crate::request::fields::with;
 use crate::ui::{self, Button, Notice};
 use api::convert::acknowledgement::awaited;
-use api::names::NameField;
-use api::v1::{OfferAnswer, ReferralStage as Stage};
+use api::names::{Name, NameField};
+use api::v1::{CloseReason, OfferAnswer, ReferralStage as Stage};
 use i18n::t;
 use maud::html;
 use output::tables::labels;
@@ -29,9 +30,20 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
     let back = with("number", id).to_url("referral");
     let is_coming =
         view.is_due() && view.is_for_bed() && view.receiver() == context.caller.facility;
+    let is_sender = item.origin == context.caller.facility;
     let parts = PortalParts {
-        alerts: html! { @if item.alert != 0 {
-            (Notice::error(context.cell_title(labels::bed_alert(item.alert))))
+        alerts: html! {
+            @if item.alert != 0 {
+                (Notice::error(context.cell_title(labels::bed_alert(item.alert))))
+            }
+            @if is_sender {
+                (closing::render_reopen(context, item.close_reason, item.reopen_deadline_time,
+                    "referral", with("id", id)))
+            }
+        },
+        menu: html! { @if is_sender && item.stage() < Stage::Departed {
+            (Button::submit(t!(context, "web-consulting-withdraw-referral")).danger()
+                .post("referral", with("id", id)))
         } },
         task: next_task(context, &view, &back),
         cards: html! { @if is_coming {
@@ -44,6 +56,18 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
     let stream = with("id", id).to_url("referral-live");
     let page = Page::new(&title).layout("case").own_heading().live(&stream);
     page.render(context, view.render(context, parts))
+}
+
+/// Withdraws a referral that this facility sent, or undoes that.
+pub async fn withdraw(context: &RequestContext<'_>) -> PageResult {
+    let name = Name::Referral(context.required_field("id")?).to_string();
+    let changed = if context.fields.has("reopen") {
+        closing::reopen(context, name).await?
+    } else {
+        let reason = CloseReason::Withdrawn.into();
+        rpc_write!(context, Referrals.close_referral(CloseReferralRequest { name, reason }))?
+    };
+    layout::redirect(&referrals::url(changed.id))
 }
 
 fn next_task(context: &RequestContext<'_>, view: &ReferralView, back: &str) -> Option<Task> {

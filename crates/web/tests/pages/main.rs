@@ -4,6 +4,7 @@
 mod access;
 mod agenda;
 mod citizen;
+mod clinic_day;
 mod desk;
 mod duplicates;
 mod imports;

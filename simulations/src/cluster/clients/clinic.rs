@@ -121,6 +121,7 @@ fn random_series(rng: &mut ChaCha8Rng, weeks: u64) -> Operation {
         person,
         starts,
         best_effort,
+        options: Default::default(),
         practitioner: AddedField(None),
     })
 }

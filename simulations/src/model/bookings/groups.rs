@@ -79,14 +79,17 @@ impl Model {
         let new = tried[choice].clone()?;
 
         let first = CommitmentId(self.next_commitment);
-        let freed: Vec<_> = all.iter().map(|id| self.commitments[id].place).collect();
+        let freed: Vec<_> = all
+            .iter()
+            .map(|id| (self.commitments[id].person, self.commitments[id].place))
+            .collect();
         all.iter().for_each(|id| self.end_commitment(*id, Ending::Transferred));
         for (id, new) in all.iter().zip(new) {
             let new = self.insert_commitment(new);
             self.on_transferred(*id, new);
             self.link_successor(*id, new);
         }
-        freed.into_iter().for_each(|place| self.offer_freed_slot(place));
+        freed.into_iter().for_each(|(person, place)| self.offer_vacated_slot(person, place));
         let choices =
             std::array::from_fn(|position| if position < all.len() { choice as u8 } else { 0 });
         Ok(Done::Granted(Granted {

@@ -421,7 +421,7 @@ impl Model {
         if booking.extras.series.0.is_none() {
             self.on_direct_booking(granted.first);
         }
-        self.offer_freed_slot(booking.place);
+        self.offer_vacated_slot(booking.person, booking.place);
         Ok(Done::Granted(granted))
     }
 

@@ -44,7 +44,8 @@ impl Model {
     pub(crate) fn cancel_series(&mut self, operation: &CancelSeries) -> Result<Done, Rejection> {
         let visits = self.changeable_visits(operation.commitment)?;
         visits.iter().for_each(|(id, _)| self.end_commitment(*id, Ending::Cancelled));
-        visits.iter().for_each(|(_, place)| self.offer_freed_slot(*place));
+        let person = self.commitments[&operation.commitment].person;
+        visits.iter().for_each(|(_, place)| self.offer_vacated_slot(person, *place));
         Ok(Done::Empty)
     }
 
@@ -99,7 +100,8 @@ impl Model {
                 }
             })?;
         }
-        visits.iter().for_each(|(_, place)| after.offer_freed_slot(*place));
+        let person = self.commitments[&operation.commitment].person;
+        visits.iter().for_each(|(_, place)| after.offer_vacated_slot(person, *place));
         let first = CommitmentId(self.next_commitment);
         *self = after;
         Ok(Done::Series { first, booked: u64::MAX >> (64 - visits.len()) })

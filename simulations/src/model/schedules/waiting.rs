@@ -212,6 +212,27 @@ impl Model {
         }
     }
 
+    pub(crate) fn offer_vacated_slot(&mut self, person: Option<PersonId>, place: Place) {
+        if self.level.0 >= 12
+            && matches!(place, Place::Slot(_))
+            && !self.is_blocked(place)
+            && let Some(service) = self.service_of(place)
+            && let Some(position) = person.and_then(|id| self.waiting_position(service, id))
+        {
+            let entry = &self.services[&service].waiting_list[position];
+            let start = self.start_time(place);
+            let is_wanted = entry.suits(start) && start < self.offer_start_limit(service, entry);
+            let offered = &mut self.waiting_list_mut(service)[position].offered;
+            if is_wanted && !offered.contains(&place) {
+                offered.push(place);
+                if offered.len() >= WAITING_OFFERS_MAX {
+                    offered.remove(0);
+                }
+            }
+        }
+        self.offer_freed_slot(place);
+    }
+
     fn remove_waiting_entry(&mut self, service: ServiceId, entry: &WaitingEntry) {
         if let Some(hold) = self.offered_hold(entry) {
             self.end_commitment(hold, Ending::Released);

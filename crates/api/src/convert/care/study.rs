@@ -10,7 +10,8 @@ use i18n::t;
 use ledger::View;
 use ledger::limits::RESULT_SECONDS_MAX;
 use ledger::model::{
-    DocumentRequest, FacilityId, Moment, ResultWindow, Specialty, Study, StudyId, StudyOrder, Text,
+    DocumentRequest, FacilityId, Moment, ResultWindow, Specialty, StaffMember, Study, StudyId,
+    StudyOrder, Text,
 };
 use ledger::operations::SetPreparation;
 
@@ -87,7 +88,7 @@ pub fn message(
 ) -> v1::Study {
     let status = view.study_status(study, now);
     let booking = view.commitment(study.booking);
-    let visit = view.commitment(study.visit);
+    let visit = study.consultation().and_then(|id| view.commitment(id));
     let planned = booking
         .filter(|booking| booking.status.is_live())
         .map(|booking| view.result_ready_at(booking.place, study.result_seconds));
@@ -111,7 +112,18 @@ pub fn message(
         preparation: view.preparation(study.booking).to_owned(),
         order: None,
         has_order: study.order.0.is_some(),
+        without_visit: study.consultation().is_none(),
+        practitioner: awaiting_practitioner(view, study).unwrap_or(0),
     }
+}
+
+/// Returns the staff number of the practitioner who awaits a study's result.
+fn awaiting_practitioner(view: &View, study: &Study) -> Option<u32> {
+    let visit = study.consultation().and_then(|id| view.commitment(id));
+    visit.and_then(|visit| view.practitioner(visit.place)).or_else(|| {
+        let author = study.author.filter(|_| study.origin == Some(study.orderer))?;
+        view.display_name(StaffMember::Login { author })?.practitioner.0
+    })
 }
 
 /// Returns the times between which a booking can move without making a result late.

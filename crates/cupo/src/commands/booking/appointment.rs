@@ -110,6 +110,8 @@ pub struct SeriesArgs {
     #[arg(long,
         help = localize(t!("help-booking-series-best-effort")))]
     best_effort: bool,
+    #[arg(long, requires = "person", help = localize(t!("clinic-help-book-later")))]
+    book_later: bool,
 }
 
 /// Runs an appointment subcommand.
@@ -211,6 +213,8 @@ async fn book_series(context: &Context, args: SeriesArgs) -> Result<Exit, Comman
         weekdays: args.days.unwrap_or_default(),
         every_weeks: args.every_weeks.unwrap_or_default(),
         best_effort: args.best_effort,
+        book_later: args.book_later,
+        silent: false,
         policy_version: None,
         author,
         request_id,

@@ -2,6 +2,7 @@
 
 pub(crate) mod appointment;
 pub(crate) mod change;
+mod clinic;
 pub(crate) mod compare;
 pub(crate) mod get;
 pub(crate) mod history;
@@ -71,6 +72,9 @@ pub enum BookingCommand {
     /// Subcommands for managing appointments.
     #[command(flatten)]
     Keep(AppointmentCommand),
+    /// Subcommands for a facility's own appointments.
+    #[command(flatten)]
+    Clinic(clinic::ClinicCommand),
     /// Subcommands for importing appointments.
     #[command(flatten)]
     Import(ImportCommand),
@@ -83,6 +87,7 @@ pub enum BookingCommand {
 pub async fn run(context: &Context, command: BookingCommand) -> Result<Exit, CommandError> {
     match command {
         BookingCommand::Keep(command) => appointment::run(context, command).await,
+        BookingCommand::Clinic(command) => clinic::run(context, command).await,
         BookingCommand::Import(command) => import::run(context, command).await,
         BookingCommand::Create(args) => take::book(context, &args).await,
         BookingCommand::Transfer(to) => take::transfer(context, &to).await,

@@ -85,12 +85,14 @@ pub struct StudyTerms {
     #[arg(long, value_parser = values::parse_result_time, value_name = "48h|5d",
         help = localize(t!("care-help-result-within")))]
     result_within: Option<Duration>,
+    #[arg(long, help = localize(t!("clinic-help-without-visit")))]
+    without_visit: bool,
 }
 
 /// Arguments of `cupo study find`.
 #[derive(Debug, Args)]
 #[command(group = ArgGroup::new("of").required(true).multiple(true)
-    .args(["specialty", "visit", "replaces"]))]
+    .args(["specialty", "visit", "replaces", "without_visit"]))]
 pub struct SearchArgs {
     #[arg(long, value_parser = values::specialty, value_name = "laboratory|x-ray|ct|…",
         required_unless_present = "replaces", help = localize(t!("care-help-study-kind")))]
@@ -149,10 +151,16 @@ pub async fn run(context: &Context, command: StudyCommand) -> Result<Exit, Comma
     let response = match command {
         StudyCommand::Find(args) => return search(context, args).await,
         StudyCommand::Book(BookArgs { study_place, visit_place, terms, order }) => {
+            // A single slot is the consultation's, unless there is no consultation.
+            let (study_place, visit_place) = match study_place {
+                None if terms.without_visit => (visit_place, String::new()),
+                study_place => (study_place.unwrap_or_default(), visit_place),
+            };
             let request = v1::BookStudyRequest {
                 person: optional_person(&terms.person)?,
-                study_place: study_place.unwrap_or_default(),
+                study_place,
                 visit_place,
+                without_visit: terms.without_visit,
                 result_duration: terms.result_within.and_then(|it| it.try_into().ok()),
                 replaces: terms.replaces.unwrap_or_default(),
                 order: order.into_message(),
@@ -209,6 +217,7 @@ async fn search(context: &Context, args: SearchArgs) -> Result<Exit, CommandErro
     });
     let request = v1::SearchStudySlotsRequest {
         specialty: args.study.unwrap_or_default(),
+        without_visit: args.terms.without_visit,
         visit_need,
         visit: args.visit.map(|id| Name::Booking(id).to_string()).unwrap_or_default(),
         study: args.terms.replaces.clone().unwrap_or_default(),
@@ -249,6 +258,9 @@ fn book_command(option: &v1::StudyOption, terms: &StudyTerms) -> String {
     }
     if let Some(study) = &terms.replaces {
         words.push(format!("--replaces {study}"));
+    }
+    if option.study.is_some() && option.visit.is_none() {
+        words.push("--without-visit".to_owned());
     }
     if let Some(duration) = terms.result_within {
         words.push(format!("--result-within {}m", duration.as_secs() / 60));

@@ -162,6 +162,13 @@ rows! {
         t!("reason-not-in-series"),
         t!("reason-not-in-series-hint"),
         "cupo booking cancel BOOKING";
+    870 NO_PENDING_VISIT: NotFound, NotFound,
+        t!("reason-no-pending-visit"),
+        t!("reason-no-pending-visit-hint"),
+        "cupo booking pending CLUES";
+    871 ALREADY_CALLED: FailedPrecondition, Conflict,
+        t!("reason-already-called"),
+        t!("reason-already-called-hint");
     78 CANNOT_REPLACE: FailedPrecondition, Conflict,
         t!("reason-cannot-replace"),
         t!("reason-cannot-replace-hint"),

@@ -1,10 +1,12 @@
 //! The booking service: searching, holding and booking places.
 
+pub(crate) mod clinic;
 pub(crate) mod history;
 mod import;
 pub(crate) mod list;
 mod moves;
 pub(super) mod past_appointments;
+mod pending_series;
 pub(super) mod recent;
 mod requests;
 mod series;

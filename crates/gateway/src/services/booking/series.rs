@@ -12,7 +12,9 @@ use api::convert::schedule::{YEAR_WEEKS, numbers_to_bits};
 use api::validate::check_range;
 use api::{FieldError, Problem, names, time, v1};
 use ledger::limits::SERIES_VISITS_MAX;
-use ledger::model::{AddedField, CommitmentId, Ending, Place, Status};
+use ledger::model::{
+    AddedField, CommitmentId, Ending, Feature, PersonId, Place, SeriesOptions, Status,
+};
 use ledger::operations::{BookSeries, CancelSeries, TransferSeries};
 use ledger::{Done, Operation, Rejection, View};
 use prost::bytes::Bytes;
@@ -38,7 +40,8 @@ pub(super) async fn book(
         .collect();
     let best_effort = input.best_effort;
     let practitioner = AddedField(view.practitioner(place));
-    let operation = BookSeries { service, person, starts, best_effort, practitioner };
+    let options = AddedField(parse_options(&view, input, person)?);
+    let operation = BookSeries { service, person, starts, best_effort, practitioner, options };
     let booker = booker_for_caller(&view, call, call.caller.resolve_author(input.author.as_ref())?);
     let now = gateway.now(&view);
     let series = RequestedVisits {
@@ -59,17 +62,38 @@ pub(super) async fn book(
     let Done::Series { first, booked } = changed.done else {
         return Err(Rejection::Internal.into());
     };
+    let mut waiting = None;
+    if input.book_later {
+        let after = gateway.replica.read(Consistency::AtLeast(changed.revision), call.deadline);
+        waiting = after.await?.pending_series().get(first.0).cloned();
+    }
     let mut names = (first.0..).map(CommitmentId).map(names::booking_name);
     let visits = operation.starts.iter().enumerate().map(|(index, start)| {
         let is_booked = booked >> index & 1 == 1;
+        let pending = waiting.as_ref().is_some_and(|it| it.starts.contains(start));
         v1::Visit {
+            pending,
             start_time: time::timestamp(*start),
             booking: is_booked.then(|| names.next()).flatten().unwrap_or_default(),
-            problem: if is_booked { 0 } else { series.problem(*start).into() },
+            problem: if is_booked || pending { 0 } else { series.problem(*start).into() },
         }
     });
     let time_zone = zone.name().to_owned();
     Ok(v1::BookSeriesResponse { visits: visits.collect(), time_zone, revision: changed.revision.0 })
+}
+
+fn parse_options(
+    view: &View,
+    input: &v1::BookSeriesRequest,
+    person: Option<PersonId>,
+) -> Result<Option<SeriesOptions>, FieldError> {
+    if input.book_later && person.is_none() {
+        return Err(FieldError::new("person", Problem::Missing));
+    }
+
+    let book_later = input.book_later && view.level().supports(Feature::PendingVisits);
+    let options = SeriesOptions { book_later, silent: input.silent };
+    Ok(Some(options).filter(|options| *options != SeriesOptions::default()))
 }
 
 /// Cancels a visit and the later ones in its series.

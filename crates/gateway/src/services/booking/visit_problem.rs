@@ -43,6 +43,15 @@ impl RequestedVisits<'_> {
     /// other bookings are checked last, as in the ledger. Such a conflict is therefore revealed
     /// only after the ledger has checked the caller's legal basis.
     pub fn problem(&self, start: Moment) -> VisitProblem {
+        match self.cause(start) {
+            // Another request took the slot after this view was read.
+            VisitProblem::NotBooked => VisitProblem::Full,
+            problem => problem,
+        }
+    }
+
+    /// Like [`Self::problem`], but returns [`VisitProblem::NotBooked`] if the view shows none.
+    pub fn cause(&self, start: Moment) -> VisitProblem {
         let agendas = self.service.agendas.iter().filter_map(|id| self.view.agenda(*id));
         let slots = agendas.filter_map(|agenda| {
             let index = agenda.slots_between(start, Moment::MAX).next()?;
@@ -89,9 +98,11 @@ impl RequestedVisits<'_> {
             let is_close = time.start.seconds().abs_diff(slot.start.seconds()) < SAME_DAY_SECONDS;
             same_day += usize::from(is_close && other_agenda.service == agenda.service);
         }
-        // If no check found a problem, another request took the slot after this view was read, so
-        // report it as full.
-        if same_day >= DAILY_VISITS_MAX { VisitProblem::TooManyVisits } else { VisitProblem::Full }
+        if same_day >= DAILY_VISITS_MAX {
+            VisitProblem::TooManyVisits
+        } else {
+            VisitProblem::NotBooked
+        }
     }
 }
 

@@ -25,6 +25,10 @@ pub(super) async fn book(
         .filter(|name| !name.is_empty())
         .map(|name| names::numbered("replaces", name))
         .transpose()?;
+    if input.without_visit && !input.visit_place.is_empty() {
+        let problem = Problem::MutuallyExclusive { other: "without_visit" };
+        return Err(FieldError::new("visit_place", problem).into());
+    }
     let mut order = AddedField(None);
     if let Some(input) = &input.order {
         let view = gateway.replica.view();
@@ -54,10 +58,23 @@ pub(super) async fn book(
         };
 
         let order = order.clone();
-        let visit = slot("visit_place", &input.visit_place, corrected.map(|it| it.visit))?;
+        let visit = || slot("visit_place", &input.visit_place, corrected.map(|it| it.visit));
+        let is_alone = input.without_visit
+            || input.visit_place.is_empty() && old.is_some_and(|it| it.consultation().is_none());
+        let visit = (!is_alone).then(visit).transpose()?;
+        let without_visit = AddedField(is_alone.then_some(true));
         if let Some(old) = old.filter(|it| it.result.is_some() && input.study_place.is_empty()) {
+            let visit = visit.ok_or_else(|| FieldError::new("visit_place", Problem::Missing))?;
             let result_seconds = old.result_seconds;
-            let book = BookStudy { person, study: None, visit, result_seconds, replaces, order };
+            let book = BookStudy {
+                person,
+                study: None,
+                visit,
+                result_seconds,
+                replaces,
+                order,
+                without_visit,
+            };
             return Ok(Operation::BookStudy(book));
         }
         let study = slot("study_place", &input.study_place, corrected.map(|it| it.booking))?;
@@ -71,11 +88,11 @@ pub(super) async fn book(
         };
         let result_seconds =
             result_seconds.or(old.map(|old| old.result_seconds)).or(usual).unwrap_or_default();
-        let study = Some(study);
         Ok(Operation::BookStudy(BookStudy {
             person,
-            study,
-            visit,
+            study: Some(study),
+            visit: visit.unwrap_or(study),
+            without_visit,
             result_seconds,
             replaces,
             order,

@@ -1,6 +1,6 @@
 //! Finds pairs of slots: a study, and a consultation after its result is ready.
 
-use super::{person_or_self, studies, study_orders};
+use super::{facility_or_own, person_or_self, studies, study_orders};
 use crate::access::{CareParties, Resource};
 use crate::admission::{CallContext, SearchKind};
 use crate::errors::ApiError;
@@ -12,8 +12,8 @@ use api::convert::{need, place, request};
 use api::{FieldError, Problem, names, time, v1};
 use i18n::t;
 use ledger::model::{
-    Booker, CommitmentId, Moment, NeedKind, PersonId, Place, Service, ServiceKind, Specialty,
-    Status, Study,
+    Booker, CommitmentId, FacilityId, Moment, NeedKind, PersonId, Place, Service, ServiceKind,
+    Specialty, Status, Study,
 };
 use ledger::{Rejection, View};
 use std::sync::Arc;
@@ -24,7 +24,8 @@ struct Wanted {
     person: Option<PersonId>,
     specialty: Specialty,
     result_seconds: u32,
-    /// The consultation. Its position, radius and institutions also apply to the study.
+    /// The consultation. Its position, radius and institutions also apply to the study. It has no
+    /// kind for a study without a consultation.
     visit_need: v1::Need,
     study_slot: Option<Place>,
     visit_slot: Option<Place>,
@@ -91,7 +92,16 @@ fn parse_wanted(
             _ => return Err(not_a_consultation("visit_need").into()),
         }
     }
-    match (&input.visit_need, &input.visit[..], &input.study[..]) {
+    if input.without_visit && (input.visit_need.is_some() || !input.visit.is_empty()) {
+        let other = if input.visit_need.is_some() { "visit_need" } else { "visit" };
+        return Err(FieldError::new("without_visit", Problem::MutuallyExclusive { other }).into());
+    }
+    let mut visit_need = input.visit_need.clone();
+    if input.without_visit && input.study.is_empty() {
+        visit_need = Some(need_near(view, facility_or_own(view, call, "")?));
+    }
+
+    match (&visit_need, &input.visit[..], &input.study[..]) {
         (Some(visit_need), "", "") => {
             let person = person_or_self(gateway, call, input.person.as_ref())?
                 .map(|it| it.find("person", view))
@@ -117,8 +127,12 @@ fn parse_wanted(
                 Some(id) if !view.is_study_repeatable(record) => view.document_requests().get(id),
                 _ => None,
             };
+            let visit = record.consultation();
             let visit_need = match visit_need {
                 Some(need) => need.clone(),
+                None if result.is_none() && (input.without_visit || visit.is_none()) => {
+                    need_near(view, record.orderer)
+                }
                 None => previous_need(view, record)?,
             };
             Ok(Wanted {
@@ -127,11 +141,11 @@ fn parse_wanted(
                 result_seconds: record.result_seconds,
                 visit_need,
                 study_slot: usable(record.booking),
-                visit_slot: usable(record.visit),
+                visit_slot: visit.and_then(usable),
                 study_booking: Some(record.booking),
-                visit_booking: Some(record.visit),
+                visit_booking: visit,
                 is_study_ordered: is_ordered(record.booking),
-                is_visit_ordered: input.visit_need.is_none() && is_ordered(record.visit),
+                is_visit_ordered: input.visit_need.is_none() && visit.is_some_and(is_ordered),
                 is_visit_fixed: false,
                 result_ready: result.map(|it| if it.is_owed() { it.due.max(now) } else { now }),
             })
@@ -164,9 +178,13 @@ fn need_like(view: &View, service: &Service) -> Result<v1::Need, ApiError> {
         ServiceKind::Teleconsultation(it) => Kind::Teleconsultation(slot(it)),
         _ => return Err(not_a_consultation("visit").into()),
     };
-    let near =
-        view.facility(service.facility).map(|it| place::position_message(it.profile.position));
-    Ok(v1::Need { kind: Some(kind), near, ..Default::default() })
+    Ok(v1::Need { kind: Some(kind), ..need_near(view, service.facility) })
+}
+
+/// Returns a need that only says where to search.
+fn need_near(view: &View, facility: FacilityId) -> v1::Need {
+    let near = view.facility(facility).map(|it| place::position_message(it.profile.position));
+    v1::Need { near, ..Default::default() }
 }
 
 struct PairSearch<'a> {
@@ -190,7 +208,12 @@ impl PairSearch<'_> {
         let mut options = Vec::new();
         let mut exclusions = Vec::new();
         let kept = |place| Some(place_candidate(self.view, place));
-        if let Some(slot) = self.wanted.visit_slot {
+        let has_visit = self.wanted.visit_need.kind.is_some();
+        if !has_visit {
+            let found = self.studies(None).await?;
+            exclusions = found.exclusions;
+            options.extend(found.candidates.into_iter().map(|study| self.option(study).1));
+        } else if let Some(slot) = self.wanted.visit_slot {
             let start = self.view.slot_start_of(slot);
             let found = self.studies(Some(start)).await?;
             exclusions = found.exclusions;
@@ -203,7 +226,7 @@ impl PairSearch<'_> {
             }));
         }
         // Leave room for pairs of the next kinds, whose study may be much nearer.
-        if !self.wanted.is_visit_fixed {
+        if has_visit && !self.wanted.is_visit_fixed {
             options.truncate(self.limit.div_ceil(2));
             let found = self.studies(None).await?;
             exclusions = found.exclusions;

@@ -28,7 +28,7 @@ pub(crate) fn caller_name(
     // Admission control has already verified this token, so its claims need no second check.
     let Authentication::Token(caller) = call.caller.authentication else { return None };
     let claims = UnverifiedClaims::read(authorization?.split_once(' ')?.1.trim())?;
-    let claimed = v1::DisplayName { text: claims.text("name")?.to_owned(), room: String::new() };
+    let claimed = v1::DisplayName { text: claims.text("name")?.to_owned(), ..Default::default() };
     let name = staff::display_name(member, &claimed).ok()??;
     let text = name.text.to_string();
     // Try to store the name at most once per interval, so that a failing write is not repeated on

@@ -37,7 +37,13 @@ async fn put(
 ) -> Result<v1::ChangeResponse, ApiError> {
     let operation = |view: &View, input: &v1::PutDisplayNameRequest| {
         let member = staff::parse_member(view, "name", &input.name)?;
-        let name = staff::display_name(member, &input.display_name.clone().unwrap_or_default())?;
+        let requested = input.display_name.clone().unwrap_or_default();
+        let mut name = staff::display_name(member, &requested)?;
+        if let (Some(name), Some(old)) = (&mut name, view.display_name(member))
+            && requested.practitioner.is_none()
+        {
+            name.practitioner = old.practitioner;
+        }
         Ok(Operation::PutDisplayName(PutDisplayName { member, name, keep_existing: false }))
     };
     gateway.change_without_result(call, input, operation).await

@@ -5,8 +5,8 @@ use super::dependents::call_list;
 use super::{clinic_with_patient, close_slot};
 use api::v1;
 use ledger::Operation;
-use ledger::model::{AddedField, CommitmentId, PersonId, VisitFlags, VisitOptions};
-use ledger::operations::{CancelImported, Hold, HoldOrBook, Transfer};
+use ledger::model::{AddedField, CommitmentId, FacilityId, PersonId, VisitFlags, VisitOptions};
+use ledger::operations::{CancelImported, Hold, HoldOrBook, SetVisitMessages, Transfer};
 use std::sync::Arc;
 
 async fn book(clinic: &Clinic, patient: PersonId, flags: VisitFlags) -> CommitmentId {
@@ -31,6 +31,24 @@ async fn silent_visit_gets_no_message_but_a_call_if_closed() {
         assert_eq!(call_list(&clinic).await.len(), calls);
     }
     assert!(clinic.inbox().is_empty(), "{:?}", clinic.inbox());
+}
+
+#[tokio::test]
+async fn turning_messages_on_replaces_the_call_about_a_closure() {
+    let (clinic, patient) = clinic_with_patient().await;
+    clinic.messenger.send_replace(Some(messenger(&clinic.gateway_url, "none", &[100])));
+    let flags = VisitFlags { silent: true, import: Some(1), ..VisitFlags::default() };
+    book(&clinic, patient, flags).await;
+    clinic.apply(close_slot(1)).await;
+    clinic.wait_until_all_sent().await;
+    assert_eq!((call_list(&clinic).await.len(), clinic.inbox().len()), (1, 0));
+
+    let facility = FacilityId(0);
+    let set =
+        SetVisitMessages { facility, commitments: Vec::new(), import: Some(1), enabled: true };
+    clinic.apply(Operation::SetVisitMessages(set)).await;
+    clinic.wait_until_all_sent().await;
+    assert_eq!((call_list(&clinic).await.len(), clinic.inbox().len()), (0, 1));
 }
 
 #[tokio::test]

@@ -46,6 +46,7 @@ pub(super) async fn complete_study(clinic: &Clinic, person: PersonId) {
         visit: slot(1),
         result_seconds: 60,
         replaces: None,
+        without_visit: Default::default(),
         order: Default::default(),
     };
     clinic.apply(Operation::BookStudy(book)).await;

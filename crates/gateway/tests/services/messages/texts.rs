@@ -27,6 +27,7 @@ async fn book_series(clinic: &Clinic, person: PersonId) -> CommitmentId {
         person: Some(person),
         starts: (0..6).map(|day| start.plus_seconds(day * 86_400)).collect(),
         best_effort: false,
+        options: Default::default(),
         practitioner: AddedField(None),
     };
     let Done::Series { first, .. } = clinic.apply(Operation::BookSeries(series)).await else {

@@ -16,7 +16,8 @@ use tonic::{Code, Request, Status};
 const DOCTOR: &str = "facilities/OCIMB000010/practitioners/7";
 
 fn request(name: &str, text: &str, room: &str) -> v1::PutDisplayNameRequest {
-    let display_name = Some(v1::DisplayName { text: text.into(), room: room.into() });
+    let display_name =
+        Some(v1::DisplayName { text: text.into(), room: room.into(), practitioner: None });
     let name = name.into();
     let request_id = request_id();
     v1::PutDisplayNameRequest { name, display_name, request_id, ..Default::default() }

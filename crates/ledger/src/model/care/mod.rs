@@ -10,6 +10,7 @@ pub(crate) mod study;
 use super::ids::{
     AttachmentId, DocumentId, DocumentRequestId, FacilityId, LineId, MedicineId, StudyId,
 };
+use super::schedules::series::PendingSeries;
 
 /// One checkpoint record of studies, medicines or documents.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
@@ -58,5 +59,13 @@ pub enum CareRecord {
     AttachmentRow {
         id: AttachmentId,
         attachment: attachment::Attachment,
+    },
+    /// The highest ID of a pending series that was assigned.
+    LastSeriesId {
+        id: u64,
+    },
+    SeriesRow {
+        id: u64,
+        series: PendingSeries,
     },
 }

@@ -57,9 +57,9 @@ pub struct Study {
     pub booking: CommitmentId,
     /// The facility that performs the study.
     pub performer: FacilityId,
-    /// The consultation's booking.
+    /// The consultation's booking or, for a study without a consultation, the study's again.
     pub visit: CommitmentId,
-    /// The consultation's facility, which receives the result.
+    /// The facility that receives the result: the consultation's, if there is one.
     pub orderer: FacilityId,
     /// The time that the result takes, from the end of the study.
     pub result_seconds: u32,
@@ -77,6 +77,14 @@ pub struct Study {
     pub cancelled: AddedField<Moment>,
     /// What to examine and why.
     pub order: AddedField<Arc<StudyOrder>>,
+}
+
+impl Study {
+    /// Returns the booking of the consultation that needs the result, if one does.
+    #[must_use]
+    pub fn consultation(&self) -> Option<CommitmentId> {
+        (self.visit != self.booking).then_some(self.visit)
+    }
 }
 
 /// What a study must examine, and why. The gateway encrypts both texts.

@@ -328,6 +328,17 @@ features! {
     DischargeTimes = 12,
     /// A request without a legal basis is denied before it learns of a death.
     DeathPrivacy = 12,
+    /// A waiting patient is not offered the slot that they moved away from.
+    VacatedSlots = 12,
+    /// A series' visits beyond the horizon are booked when their days open.
+    PendingVisits = 12,
+    /// A login names its practitioner, a visit records who is seeing the patient, and one command
+    /// records a day's outcomes.
+    Consultations = 12,
+    /// A study can be booked without a consultation.
+    StudiesWithoutVisit = 12,
+    /// A visit's messages can be turned on or off after it was booked.
+    VisitMessages = 12,
     /// Regulators take a state's cases, on-call phones are texted, and a crew has a link.
     Regulation = 12,
 }

@@ -15,7 +15,7 @@ use super::messages::{CancelledVisit, Delivery};
 use super::moment::{Moment, Revision};
 use super::numbered::numbered;
 use super::people::person::PersonId;
-use super::schedules::visit::VisitFlags;
+use super::schedules::visit::{Consultation, VisitFlags};
 use super::text::Text;
 use crate::limits::REASON_BYTES_MAX;
 use alloc::borrow::Cow;
@@ -176,6 +176,8 @@ pub struct CommitmentExtras {
     pub restored: AddedField<Moment>,
     /// What the facility recorded when it booked the visit.
     pub visit: AddedField<Arc<VisitFlags>>,
+    /// Who last called the patient in.
+    pub consultation: AddedField<Consultation>,
 }
 
 impl Commitment {
@@ -279,6 +281,13 @@ impl Commitment {
     #[must_use]
     pub fn arrived(&self) -> Option<Moment> {
         self.rare()?.arrived.0
+    }
+
+    /// Returns who is seeing the patient. A call from before an undone arrival does not count.
+    #[must_use]
+    pub fn consultation(&self) -> Option<Consultation> {
+        let call = self.rare()?.consultation.0?;
+        self.had_arrived_by(call.since).then_some(call)
     }
 
     /// Whether the patient is known to have arrived by `moment`.

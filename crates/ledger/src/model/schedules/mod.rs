@@ -8,6 +8,7 @@ pub(crate) mod occupancy;
 pub(crate) mod opening;
 pub(crate) mod quota;
 pub(crate) mod schedule;
+pub(crate) mod series;
 pub(crate) mod staffing;
 pub(crate) mod visit;
 pub(crate) mod waiting;

@@ -1,6 +1,6 @@
 //! The definition of a visit: the slots, booked together, that a patient attends in one sitting.
 
-use crate::model::{AddedField, CommitmentId, Moment, ServiceId};
+use crate::model::{AddedField, Author, CommitmentId, Moment, ServiceId};
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 
@@ -43,6 +43,15 @@ pub struct MoveOptions {
     pub overbook: bool,
     /// Whether a patient who has arrived at this facility stays arrived.
     pub keep_arrival: bool,
+}
+
+/// The fact that a staff member has called a patient in from the waiting room.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Digestible)]
+pub struct Consultation {
+    /// The staff member.
+    pub by: Author,
+    /// When they called the patient.
+    pub since: Moment,
 }
 
 /// The slot of one booking of a group.

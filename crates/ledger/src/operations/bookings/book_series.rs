@@ -1,12 +1,14 @@
 //! Book a series of visits: dialysis, prenatal care, rehabilitation.
 
-use crate::limits::{CANDIDATES_MAX, SERIES_VISITS_MAX};
+use crate::limits::{CANDIDATES_MAX, PENDING_VISIT_SECONDS_MAX, SERIES_VISITS_MAX};
 use crate::model::{
-    AddedField, Booker, CommitmentId, Feature, Moment, PersonId, Place, Service, ServiceId, SlotId,
+    AddedField, Booker, CommitmentId, Feature, Moment, PendingSeries, PersonId, Place, Role,
+    SeriesOptions, Service, ServiceId, SlotId, VisitFlags, VisitOptions,
 };
 use crate::operations::{Hold, HoldOrBook};
 use crate::state::{ApplyContext, State};
 use crate::{Done, Limit, Rejection, ScheduleEvent};
+use alloc::sync::Arc;
 use alloc::vec::Vec;
 
 /// Books several visits at one service in one commit. Each visit is a separate booking, which can
@@ -25,15 +27,22 @@ pub struct BookSeries {
     /// the time of a visit.
     #[level(PractitionerResources)]
     pub practitioner: AddedField<u32>,
+    /// The options of staff.
+    #[level(PendingVisits)]
+    pub options: AddedField<SeriesOptions>,
 }
 
 impl BookSeries {
     /// Rejections, in order: those of [`State::require_open_clinic`],
+    /// [`Rejection::RoleMissing`] for options without a staff login,
     /// [`Rejection::OrderRequired`], [`Rejection::OutOfBounds`];
     /// then, for the first failing visit, [`Rejection::SeriesBroken`] if it has no free slot or
     /// conflicts with another booking, or any other rejection of a [`Hold`].
     pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
         let service = context.state.require_open_clinic(self.service)?;
+        if self.options.0.is_some() && context.author.is_none_or(|it| it.role == Role::Citizen) {
+            return Err(Rejection::RoleMissing);
+        }
         if service.intake.needs_order_from(context.booker()) {
             return Err(Rejection::OrderRequired);
         }
@@ -48,20 +57,24 @@ impl BookSeries {
     fn book(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
         let first = CommitmentId(context.state.next_commitment);
         let mut booked = 0_u64;
+        let mut pending = self.empty_pending_series(context, first)?;
         for (index, &starts) in self.starts.iter().enumerate() {
-            let booker = Booker { is_follow_up: index > 0, ..context.booker() };
-            let service = context.state.require_open_clinic(self.service)?;
-            let mut candidates = free_slots_at(context.state, service, starts, self.practitioner.0);
-            candidates.retain(|at| {
-                context.state.check_capacity_for(booker, *at, context.moment, 0, false).is_ok()
-            });
-            let granted = if candidates.is_empty() || starts <= context.moment {
-                Err(Rejection::Taken)
-            } else {
-                Hold::with_defaults(candidates, HoldOrBook::Book, self.person)
-                    .grant_with_booker(booker, context, None)
+            if let Some(pending) = &mut pending
+                && context.state.is_beyond_horizon(self.service, starts)
+                && starts <= context.moment.plus_seconds(PENDING_VISIT_SECONDS_MAX)
+            {
+                pending.starts.push(starts);
+                continue;
+            }
+
+            let visit = SeriesVisit {
+                service: self.service,
+                person: self.person,
+                practitioner: self.practitioner.0,
+                is_follow_up: index > 0,
+                silent: self.options.0.is_some_and(|options| options.silent),
             };
-            match granted {
+            match visit.book(context, starts) {
                 Ok(_) => booked |= 1 << index,
                 Err(rejection) if is_unavailable(&rejection) => {
                     if !self.best_effort {
@@ -84,7 +97,82 @@ impl BookSeries {
             let visits = (first.0..first.0 + u64::from(count)).map(CommitmentId);
             visits.for_each(|visit| context.on_direct_booking(visit));
         }
+        if let Some(pending) = pending.filter(|it| !it.starts.is_empty()) {
+            context.store_pending_series(pending);
+        }
         Ok(Done::Series { first, booked })
+    }
+
+    /// Returns the record for the visits beyond the horizon, unless they cannot be left pending.
+    fn empty_pending_series(
+        &self,
+        context: &ApplyContext<'_>,
+        series: CommitmentId,
+    ) -> Result<Option<PendingSeries>, Rejection> {
+        let (Some(options), Some(person), Some(author)) =
+            (self.options.0, self.person, context.author)
+        else {
+            return Ok(None);
+        };
+        if !options.book_later || !context.state.has_room_for_pending_series(person) {
+            return Ok(None);
+        }
+
+        Ok(Some(PendingSeries {
+            person,
+            series,
+            service: self.service,
+            facility: context.state.require_open_clinic(self.service)?.facility,
+            practitioner: self.practitioner.0,
+            author,
+            origin: context.caller.facility.0,
+            silent: options.silent,
+            starts: Vec::new(),
+            unbooked: Vec::new(),
+            cancelled: None,
+        }))
+    }
+}
+
+/// What one visit of a series needs, apart from its time.
+pub(super) struct SeriesVisit {
+    pub service: ServiceId,
+    pub person: Option<PersonId>,
+    pub practitioner: Option<u32>,
+    pub is_follow_up: bool,
+    pub silent: bool,
+}
+
+impl SeriesVisit {
+    /// Books the visit at `start`.
+    pub fn book(
+        &self,
+        context: &mut ApplyContext<'_>,
+        start: Moment,
+    ) -> Result<CommitmentId, Rejection> {
+        let booker = Booker { is_follow_up: self.is_follow_up, ..context.booker() };
+        let service = context.state.require_open_clinic(self.service)?;
+        let mut candidates = free_slots_at(context.state, service, start, self.practitioner);
+        candidates.retain(|at| {
+            context.state.check_capacity_for(booker, *at, context.moment, 0, false).is_ok()
+        });
+        if candidates.is_empty() || start <= context.moment {
+            return Err(Rejection::Taken);
+        }
+
+        let flags = VisitFlags { silent: self.silent, ..VisitFlags::default() };
+        let visit =
+            AddedField(self.silent.then(|| Arc::new(VisitOptions { flags, ..Default::default() })));
+        let hold = Hold { visit, ..Hold::with_defaults(candidates, HoldOrBook::Book, self.person) };
+        Ok(hold.grant_with_booker(booker, context, None)?.first)
+    }
+}
+
+impl State {
+    /// Whether a service's schedule has yet to open the slots at this time.
+    pub(super) fn is_beyond_horizon(&self, service: ServiceId, start: Moment) -> bool {
+        let timetable = self.services.get(service.0.into()).and_then(|it| it.timetable.0.as_ref());
+        timetable.is_some_and(|timetable| start >= timetable.horizon.until)
     }
 }
 

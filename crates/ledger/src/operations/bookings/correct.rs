@@ -58,6 +58,7 @@ impl Correct {
         let group: Vec<_> = booking.group_ids(self.commitment).filter(cancelled_with_it).collect();
         let mut following = context.state.this_and_later_visits(self.commitment);
         following.retain(cancelled_with_it);
+        let cancelled_at = booking.deadline;
         let correction_for = |commitment| Self { commitment, ..self.clone() };
         context.atomically(|context| {
             self.restore(context)?;
@@ -67,6 +68,7 @@ impl Correct {
             // If this visit cannot be restored, it stays cancelled.
             correction_for(id).restore(context).ok();
         }
+        context.restore_pending_visits(self.commitment, cancelled_at);
         Ok(Done::Empty)
     }
 

@@ -39,7 +39,9 @@ impl ApplyContext<'_> {
             self.on_booking_moved(*id, new);
             self.record_replacement(*id, new);
         }
-        participants.iter().for_each(|(_, vacated, _)| self.offer_to_waiting_list(*vacated));
+        for (_, vacated, new) in &participants {
+            self.offer_vacated_slot(new.person, *vacated);
+        }
         let mut choices = [0; HOLD_ITEMS_MAX];
         choices[..participants.len()].fill(choice);
         Ok(Done::Granted(Granted { first, fencing: self.revision, items, choices }))

@@ -6,7 +6,7 @@ use super::transfer::Transfer;
 use crate::limit_kind::Limit;
 use crate::limits::{PROMISE_OFFSET_SECONDS_MAX, REASON_BYTES_MAX, SAME_DAY_SECONDS};
 use crate::model::{
-    Booker, Commitment, CommitmentId, MoveOptions, Place, Role, Status, Text, VisitFlags,
+    Booker, Commitment, CommitmentId, Feature, MoveOptions, Place, Role, Status, Text, VisitFlags,
     VisitOptions,
 };
 use crate::outcome::Granted;
@@ -97,12 +97,15 @@ impl Transfer {
 }
 
 impl ApplyContext<'_> {
-    /// Returns a booking's flags after a move to `place`. Moving it back restores its old ones.
+    /// Returns a booking's flags after a move to `place`. Moving it back restores its old ones,
+    /// except for a later choice about its messages.
     pub(super) fn flags_after_move(&self, booking: &Commitment, place: Place) -> VisitFlags {
         let previous =
             booking.extras().transferred_from.and_then(|id| self.state.commitments.get(id.0));
         if let Some(previous) = previous.filter(|previous| previous.place == place) {
-            return previous.visit_flags();
+            let source =
+                if self.state.level.supports(Feature::VisitMessages) { booking } else { previous };
+            return VisitFlags { silent: source.visit_flags().silent, ..previous.visit_flags() };
         }
 
         let flags = booking.visit_flags();

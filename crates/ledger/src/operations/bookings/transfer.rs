@@ -78,6 +78,7 @@ impl Transfer {
             return Err(Rejection::AlreadyArrived);
         }
         let vacated = booking.place;
+        let person = booking.person;
         let is_single = booking.series().is_none();
         let granted = match self.options.0 {
             Some(options) => self.move_visit(context, &booking, options)?,
@@ -86,7 +87,7 @@ impl Transfer {
         if is_single {
             context.on_direct_booking(granted.first);
         }
-        context.offer_to_waiting_list(vacated);
+        context.offer_vacated_slot(person, vacated);
         Ok(Done::Granted(granted))
     }
 

@@ -1,7 +1,7 @@
 //! Move a visit and the later visits of its series.
 
 use super::book_series::{free_slots_at, is_unavailable};
-use crate::model::{AddedField, Booker, CommitmentId, Horizon, Moment, Place};
+use crate::model::{AddedField, Booker, CommitmentId, Horizon, Moment, PendingSeries, Place};
 use crate::operations::Transfer;
 use crate::state::{ApplyContext, State};
 use crate::{Done, Rejection};
@@ -10,6 +10,7 @@ use alloc::vec::Vec;
 
 /// Moves a visit to a new slot. The following booked visits of its series move to that slot's
 /// service and shift by the same amount of local time. Either all visits move or none does.
+/// Its pending visits shift too.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible, RequiredLevel)]
 pub struct TransferSeries {
     /// The first visit to move.
@@ -42,6 +43,8 @@ impl TransferSeries {
             order.reverse();
         }
 
+        let person = context.state.find_commitment(self.commitment)?.person;
+        let pending = context.state.pending_series_of(self.commitment);
         let first = CommitmentId(context.state.next_commitment);
         context.atomically(|context| {
             for index in order {
@@ -72,7 +75,19 @@ impl TransferSeries {
             }
             Ok(())
         })?;
-        places.into_iter().for_each(|place| context.offer_to_waiting_list(place));
+        if let Some(old) = pending.filter(|it| it.cancelled.is_none()) {
+            let shifted = |start: &Moment| clock.to_moment(clock.to_local_micros(*start) + shift);
+            let series = PendingSeries {
+                service,
+                facility: context.locate_place(to).1,
+                practitioner: context.state.practitioner(to),
+                starts: old.starts.iter().map(shifted).collect(),
+                ..old
+            };
+            context.store_pending_series(series);
+            context.book_pending_visits(service);
+        }
+        places.into_iter().for_each(|place| context.offer_vacated_slot(person, place));
         let booked = (0..visits.len()).fold(0, |bits, _| bits << 1 | 1);
         Ok(Done::Series { first, booked })
     }

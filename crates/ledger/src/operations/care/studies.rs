@@ -21,7 +21,7 @@ pub struct BookStudy {
     pub person: PersonId,
     /// The study's slot, or `None` to move only the consultation of a completed study.
     pub study: Option<Place>,
-    /// The consultation's slot.
+    /// The consultation's slot; ignored with `without_visit`.
     pub visit: Place,
     /// The time that the result takes, from the end of the study.
     pub result_seconds: u32,
@@ -31,10 +31,15 @@ pub struct BookStudy {
     /// What to examine and why; unset to keep the replaced study's order.
     #[level(StudyOrders)]
     pub order: AddedField<Arc<StudyOrder>>,
+    /// Set if no consultation needs the result, which then goes to the caller's facility, or to the
+    /// replaced study's. That study's consultation stays booked.
+    #[level(StudiesWithoutVisit)]
+    pub without_visit: AddedField<bool>,
 }
 
 impl BookStudy {
     /// Rejections, in order: [`Rejection::RoleMissing`] for a citizen's order,
+    /// or for a study without a consultation that no facility ordered,
     /// [`Rejection::OutOfBounds`], [`Rejection::UnknownPerson`],
     /// [`Rejection::PersonErased`], [`Rejection::UnknownStudy`], [`Rejection::OtherPerson`],
     /// [`Rejection::StudyCompleted`], [`Rejection::CareLimitReached`], an unknown place,
@@ -54,7 +59,7 @@ impl BookStudy {
         let (place, repeated) = match (self.study, completed) {
             (Some(place), None) => (place, None),
             (Some(place), Some((id, old))) if state.is_study_repeatable(&old) => (place, Some(id)),
-            (None, Some((id, old))) if self.order.0.is_none() => {
+            (None, Some((id, old))) if self.order.0.is_none() && self.has_visit() => {
                 return self.move_visit(context, person, id, old);
             }
             (_, Some(_)) => return Err(Rejection::StudyCompleted),
@@ -69,7 +74,7 @@ impl BookStudy {
         if needs_room && evicted.is_none() {
             return Err(Rejection::CareLimitReached { bound: Limit::Studies });
         }
-        let (specialty, [performer, orderer]) = self.check_places(state, place)?;
+        let (specialty, [performer, orderer]) = self.check_places(context, place, old.as_ref())?;
         let booked = state.booking_at(person, place);
         if others.iter().any(|(id, it)| Some(it.booking) == booked && Some(*id) != self.replaces) {
             return Err(Rejection::SlotTwice { booking: booked.into_iter().collect() });
@@ -78,11 +83,17 @@ impl BookStudy {
         // The doctor may ask for the repetition during the consultation, which then stays.
         let has_begun =
             |id| state.live_commitment(id).is_some_and(|it| it.status == Status::Arrived);
-        let moved_visit =
-            old.as_ref().map(|it| it.visit).filter(|id| repeated.is_none() || !has_begun(*id));
+        let moved_visit = old
+            .as_ref()
+            .and_then(Study::consultation)
+            .filter(|id| repeated.is_none() || !has_begun(*id));
         let (visit, booking) = context.atomically(|context| {
-            let visit = context.secure_slot(person, self.visit, moved_visit)?;
-            Ok((visit, context.secure_slot(person, place, old.as_ref().map(|it| it.booking))?))
+            let visit = self
+                .has_visit()
+                .then(|| context.secure_slot(person, self.visit, moved_visit))
+                .transpose()?;
+            let booking = context.secure_slot(person, place, old.as_ref().map(|it| it.booking))?;
+            Ok((visit.unwrap_or(booking), booking))
         })?;
         if let Some(id) = repeated {
             context.mark_study_cancelled(id);
@@ -106,7 +117,9 @@ impl BookStudy {
             origin,
             result: None,
             deadline: context.moment.plus_seconds(STUDY_REVIEW_SECONDS),
-            visit_service: context.state.visit_service(self.visit),
+            visit_service: AddedField(
+                context.state.visit_service(self.visit).0.filter(|_| self.has_visit()),
+            ),
             cancelled: AddedField(None),
             order,
         };
@@ -115,14 +128,27 @@ impl BookStudy {
         Ok(Done::Recorded { id: id.0 })
     }
 
-    /// Returns the kind of study, and the facilities of the study and the consultation.
+    /// Whether a consultation needs the result.
+    #[must_use]
+    pub fn has_visit(&self) -> bool {
+        self.without_visit.0 != Some(true)
+    }
+
+    /// Returns the kind of study, its facility, and the facility that receives its result.
     fn check_places(
         &self,
-        state: &State,
+        context: &ApplyContext<'_>,
         place: Place,
+        old: Option<&Study>,
     ) -> Result<(Specialty, [FacilityId; 2]), Rejection> {
+        let state = &*context.state;
         let service = state.service_of(place)?.1;
-        let orderer = self.check_visit(state)?;
+        let is_staff = context.author.is_some_and(|it| it.role != Role::Citizen);
+        let orderer = match old {
+            _ if self.has_visit() => self.check_visit(state)?,
+            Some(old) if is_staff || old.consultation().is_none() => old.orderer,
+            _ => context.caller.facility.0.filter(|_| is_staff).ok_or(Rejection::RoleMissing)?,
+        };
         let specialty = match (service.profile.kind, place) {
             (ServiceKind::Outpatient(specialty), Place::Slot(_)) if specialty.is_study() => {
                 specialty
@@ -143,7 +169,7 @@ impl BookStudy {
     }
 
     fn check_ready(&self, state: &State, ready: Moment) -> Result<(), Rejection> {
-        let is_late = ready > state.slot_start_of(self.visit);
+        let is_late = self.has_visit() && ready > state.slot_start_of(self.visit);
         if is_late { Err(Rejection::StudyTooLate { ready }) } else { Ok(()) }
     }
 
@@ -161,7 +187,7 @@ impl BookStudy {
             self.check_ready(context.state, result.due)?;
         }
 
-        let visit = context.secure_slot(person, self.visit, Some(old.visit))?;
+        let visit = context.secure_slot(person, self.visit, old.consultation())?;
         context.store_moved_visit(id, Study { visit, orderer, ..old }, self.visit);
         context.emit_care(Some(orderer), CareEvent::new(CareChange::StudyBooked, id, Some(person)));
         Ok(Done::Recorded { id: id.0 })
@@ -195,7 +221,7 @@ impl CancelStudy {
         }
         context.atomically(|context| {
             for commitment in
-                [study.booking].into_iter().chain(self.with_visit.then_some(study.visit))
+                [study.booking].into_iter().chain(study.consultation().filter(|_| self.with_visit))
             {
                 if context.state.live_commitment(commitment).is_some() {
                     CancelVisit { commitment }.apply(context)?;

@@ -76,6 +76,7 @@ impl PutSchedule {
         plan.apply_changes(context);
         context.set_sessions(service, None, self.sessions.0.as_ref());
         context.retry_lost_bookings(service);
+        context.book_pending_visits(service);
         Ok(Done::Empty)
     }
 

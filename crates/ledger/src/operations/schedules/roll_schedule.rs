@@ -67,6 +67,7 @@ impl RollSchedule {
         plan.apply_changes(context);
         context.set_sessions(service, Some(first), self.sessions.0.as_ref());
         context.retry_lost_bookings(service);
+        context.book_pending_visits(service);
         Ok(Done::Empty)
     }
 }

@@ -10,6 +10,7 @@ pub(crate) mod exchanges;
 pub(crate) mod groups;
 pub(crate) mod participants;
 pub(crate) mod patient_conflicts;
+pub(crate) mod pending_series;
 pub(crate) mod person_index;
 pub(crate) mod provided_care;
 pub(crate) mod series;

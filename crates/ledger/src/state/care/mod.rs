@@ -14,8 +14,8 @@ use crate::events::EventKind;
 use crate::limits::EXPIRIES_PER_ENTRY_MAX;
 use crate::model::{
     Attachment, CareRecord, Clave, Document, DocumentRequest, FacilityId, FacilityStatus,
-    InstitutionCode, LineId, Medicine, MedicineId, Moment, PersonId, Pharmacy, Position,
-    PrescriptionLine, Study,
+    InstitutionCode, LineId, Medicine, MedicineId, Moment, PendingSeries, PersonId, Pharmacy,
+    Position, PrescriptionLine, Study,
 };
 use crate::state::{ApplyContext, State};
 use crate::{CareEvent, Rejection};
@@ -34,6 +34,7 @@ pub(crate) struct Care {
     /// Changed only by [`Care::put_request`].
     pub requests: Table<DocumentRequest>,
     pub attachments: Table<Attachment>,
+    pub pending_series: Table<PendingSeries>,
     pub medicines: PersistentArray<Medicine>,
     /// Pharmacies by facility ID.
     pub pharmacies: PersistentArray<Pharmacy, 1>,
@@ -81,8 +82,9 @@ impl Care {
             self.requests.digest(recompute),
         ];
         let attachments = self.attachments.digest(recompute);
+        let pending_series = self.pending_series.digest(recompute);
         let used = (1..)
-            .zip(tables.into_iter().chain(stock).chain([attachments]))
+            .zip(tables.into_iter().chain(stock).chain([attachments, pending_series]))
             .filter(|(_, digest)| *digest != Digest::default());
         let offers = self.offers_due.iter().map(|offer| record_hash(0, offer));
         let hashes = used.map(|(number, digest)| record_hash(number, &digest)).chain(offers);
@@ -117,6 +119,9 @@ impl Care {
         let last = self.attachments.last_id;
         let attachment =
             |(id, row): (_, &Attachment)| CareRecord::AttachmentRow { id, attachment: row.clone() };
+        let last_series = self.pending_series.last_id;
+        let series =
+            |(id, row): (_, &PendingSeries)| CareRecord::SeriesRow { id, series: row.clone() };
         (ids.into_iter().chain(medicines).chain(pharmacies))
             .chain(self.offers_due.iter().map(offer))
             .chain(self.lines.iter().map(line))
@@ -125,6 +130,8 @@ impl Care {
             .chain(self.requests.iter().map(request))
             .chain((last > 0).then_some(CareRecord::LastAttachmentId { id: last }))
             .chain(self.attachments.iter().map(attachment))
+            .chain((last_series > 0).then_some(CareRecord::LastSeriesId { id: last_series }))
+            .chain(self.pending_series.iter().map(series))
     }
 
     /// Loads a record of a checkpoint. A duplicate replaces the earlier record, and then the
@@ -146,6 +153,8 @@ impl Care {
             CareRecord::Study { id, study } => drop(self.studies.put(id, Some(study))),
             CareRecord::Document { id, document } => drop(self.documents.put(id, Some(document))),
             CareRecord::DocumentRequest { id, request } => self.put_request(id, Some(request)),
+            CareRecord::LastSeriesId { id } => self.pending_series.last_id = id,
+            CareRecord::SeriesRow { id, series } => drop(self.pending_series.put(id, Some(series))),
             CareRecord::LastAttachmentId { id } => self.attachments.last_id = id,
             CareRecord::AttachmentRow { id, attachment } => {
                 self.attachments.put(id, Some(attachment));
@@ -236,6 +245,7 @@ impl State {
             documents.next_deadline(),
             requests.next_deadline(),
             self.care.attachments.next_deadline(),
+            self.care.pending_series.next_deadline(),
         ];
         deadlines.into_iter().flatten().min()
     }
@@ -262,6 +272,8 @@ impl ApplyContext<'_> {
                 self.remove_document(id);
             } else if let Some((id, attachment)) = care.attachments.first_due(now) {
                 self.on_attachment_timer(id, attachment);
+            } else if let Some((id, _)) = care.pending_series.first_due(now) {
+                self.state.care_mut().pending_series.put(id, None);
             } else {
                 break;
             }
@@ -269,9 +281,13 @@ impl ApplyContext<'_> {
         self.offer_due_stock();
     }
 
-    /// Destroys a person's studies, lines, pointers, document requests and attachments.
+    /// Destroys a person's studies, lines, pointers, document requests, attachments and pending
+    /// visits.
     pub fn erase_care_of(&mut self, person: PersonId) {
         self.cancel_lines_of(person);
+        for (id, _) in self.state.rows_of(&self.state.care.pending_series, person) {
+            self.state.care_mut().pending_series.put(id, None);
+        }
         for (id, _) in self.state.rows_of(&self.state.care.attachments, person) {
             self.state.care_mut().attachments.put(id, None);
         }

@@ -57,6 +57,7 @@ impl State {
                 None if result.declined => StudyStatus::ResultDeclined,
                 None if result.history().closed => StudyStatus::ResultClosed,
                 None if result.due <= now => StudyStatus::ResultOverdue,
+                None if study.consultation().is_none() => StudyStatus::ResultOwed,
                 None => match self.live_commitment(study.visit) {
                     None => StudyStatus::VisitMissing,
                     Some(_) if self.is_stranded(study.visit) => StudyStatus::SlotClosed,
@@ -75,7 +76,8 @@ impl State {
             }
             [Some(booking), Some(visit)] => {
                 let ready = self.result_ready_at(booking.place, study.result_seconds);
-                let is_late = ready > self.slot_start_of(visit.place);
+                let is_late =
+                    study.consultation().is_some() && ready > self.slot_start_of(visit.place);
                 if is_late { StudyStatus::TooLate } else { StudyStatus::Booked }
             }
         }
@@ -95,10 +97,10 @@ impl State {
         let mut window = ResultWindow::default();
         let Some(person) = self.live_commitment(id).and_then(|it| it.person) else { return window };
         for (_, study) in self.rows_of(&self.care.studies, person) {
-            if study.visit == id {
+            if study.consultation() == Some(id) {
                 window.earliest_start = window.earliest_start.max(self.pending_result_due(&study));
             } else if study.booking == id
-                && let Some(visit) = self.live_commitment(study.visit)
+                && let Some(visit) = study.consultation().and_then(|id| self.live_commitment(id))
             {
                 let start = self.slot_start_of(visit.place).seconds();
                 let end = start.saturating_sub(study.result_seconds.into());
@@ -168,9 +170,10 @@ impl ApplyContext<'_> {
             let is_same_study = kind == ServiceKind::Outpatient(study.specialty);
             if study.booking == old && (is_same_study || accepts_any) {
                 let cancelled = AddedField(None);
-                let moved = Study { booking: new, performer: facility, cancelled, ..study };
+                let visit = study.consultation().unwrap_or(new);
+                let moved = Study { booking: new, visit, performer: facility, cancelled, ..study };
                 self.state.care_mut().studies.put(id, Some(moved));
-            } else if study.visit == old && (kind.is_consultation() || accepts_any) {
+            } else if study.consultation() == Some(old) && (kind.is_consultation() || accepts_any) {
                 self.store_moved_visit(id, Study { visit: new, orderer: facility, ..study }, place);
             }
         }

@@ -2,7 +2,8 @@
 //! replay share this code.
 
 use crate::model::{
-    Agenda, AgendaId, CommitmentId, FacilityId, Service, ServiceId, SlotList, WaitingEntry,
+    Agenda, AgendaId, CommitmentId, Consultation, FacilityId, Service, ServiceId, SlotList,
+    VisitFlags, WaitingEntry,
 };
 use crate::state::{ApplyContext, State};
 use crate::{EventKind, Rejection, ScheduleEvent};
@@ -103,6 +104,20 @@ impl ApplyContext<'_> {
                 visits.for_each(|visit| self.state.join_series(visit, *first));
                 self.facility_of(*first)
             }
+            ScheduleEvent::SeriesPending { series } => {
+                self.state.put_pending_series(series);
+                Some(series.facility)
+            }
+            ScheduleEvent::SeriesContinued { commitment, series } => {
+                self.state.join_series(*commitment, *series);
+                self.facility_of(*commitment)
+            }
+            ScheduleEvent::ConsultationSet { commitment, started } => {
+                self.set_consultation(*commitment, *started)
+            }
+            ScheduleEvent::MessagesSet { commitment, enabled } => {
+                self.set_messages(*commitment, *enabled)
+            }
             ScheduleEvent::Replaced { commitment, successor } => {
                 self.state.link_successor(*commitment, *successor);
                 self.move_studies(*commitment, *successor);
@@ -112,6 +127,21 @@ impl ApplyContext<'_> {
         self.index_waiting_entry(&event);
         self.emit(facility, EventKind::Schedule(event));
         facility.is_some()
+    }
+
+    fn set_consultation(&mut self, id: CommitmentId, started: bool) -> Option<FacilityId> {
+        let since = self.moment;
+        let call = self.author.filter(|_| started).map(|by| Consultation { by, since });
+        self.state.commitments.update(id.0, |item| item.extras_mut().consultation.0 = call);
+        self.facility_of(id)
+    }
+
+    fn set_messages(&mut self, id: CommitmentId, enabled: bool) -> Option<FacilityId> {
+        self.state.commitments.update(id.0, |item| {
+            let flags = VisitFlags { silent: !enabled, ..item.visit_flags() };
+            item.extras_mut().visit = flags.to_field();
+        });
+        self.facility_of(id)
     }
 
     fn index_waiting_entry(&mut self, event: &ScheduleEvent) {

@@ -69,6 +69,30 @@ impl ApplyContext<'_> {
         }
     }
 
+    /// Offers the slot that a patient's visit has left to the other waiting patients. For this
+    /// patient it counts as a declined offer, which replaces their oldest one rather than end their
+    /// entry.
+    pub fn offer_vacated_slot(&mut self, person: Option<PersonId>, place: Place) {
+        let start = self.state.slot_start_of(place);
+        if self.state.level.supports(Feature::VacatedSlots)
+            && let Place::Slot(slot) = place
+            && self.state.agenda_of(slot).is_ok_and(|agenda| !agenda.is_blocked(slot.index))
+            && let Ok((service, list)) = self.state.service_of(place)
+            && let Some(entry) = person.and_then(|person| self.state.waiting_entry(list, person))
+            && entry.suits(start)
+            && start < self.state.latest_offer_start(service, entry)
+            && !entry.offered.contains(&place)
+        {
+            let mut entry = entry.clone();
+            entry.offered.push(place);
+            if entry.offered.len() >= WAITING_OFFERS_MAX {
+                entry.offered.remove(0);
+            }
+            self.store_waiting_entry(service, entry);
+        }
+        self.offer_to_waiting_list(place);
+    }
+
     pub fn remove_waiting_entry(&mut self, service: ServiceId, entry: &WaitingEntry) {
         if let Some(hold) = self.state.offered_hold(entry, self.moment) {
             self.end_commitment(hold, Ending::Released);

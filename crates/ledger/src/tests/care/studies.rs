@@ -302,3 +302,44 @@ fn cancelled_study_spares_a_consultation_of_its_group() {
         assert_eq!(script.ledger.commitment(CommitmentId(0)).unwrap().status.is_live(), stands);
     }
 }
+
+/// Study 2 has booking 2, and no consultation.
+const ALONE: &str = "
+    2 f1 study 1-1 => RoleMissing
+    2 c1 study 1-1 named=1 => RoleMissing
+    2 f1 study 1-1 office=OCIMB000035 => recorded 2
+";
+
+fn status_of_second(script: &Script) -> StudyStatus {
+    let study = script.ledger.studies().get(StudyId(2)).unwrap();
+    assert_eq!((study.consultation(), study.orderer), (None, FacilityId(3)));
+    script.ledger.study_status(study, script.ledger.moment())
+}
+
+#[test]
+fn study_without_a_consultation_never_asks_for_one() {
+    check(11, "2 f1 study 1-1 office=OCIMB000035 => UpgradeUnfinished");
+
+    let mut script = check(12, ALONE);
+    for (line, expected) in [
+        ("3 - tick => ok", StudyStatus::Booked),
+        ("4 o1 transfer 2 1-2 => granted 3 at 0", StudyStatus::Booked),
+        ("5 o1 block 1 2 1 => ok", StudyStatus::SlotClosed),
+        ("6 o1 study 1-1 replaces=2 => recorded 2", StudyStatus::Booked),
+        ("7 o1 cancel 4 => ok", StudyStatus::Cancelled),
+        ("8 o1 correct 4 cancel => ok", StudyStatus::Booked),
+        ("1200 o1 arrive 4 => ok", StudyStatus::Booked),
+        ("1201 o1 fulfil 4 => ok", StudyStatus::ResultOwed),
+        ("1202 f1 send-document 1 => ok", StudyStatus::ResultReady),
+    ] {
+        script.lines(line);
+        assert_eq!(status_of_second(&script), expected, "{line}");
+    }
+}
+
+#[test]
+fn consultation_can_be_added_to_a_study_later() {
+    let script = check(12, &format!("{ALONE}3 o1 study 1-1 2-1 replaces=2 => recorded 2"));
+    let study = script.ledger.studies().get(StudyId(2)).unwrap();
+    assert_eq!((study.booking, study.consultation()), (CommitmentId(2), Some(CommitmentId(3))));
+}

@@ -74,6 +74,8 @@ columns!(State {
 
 columns!(Care {
     studies => [Study],
+    // The tests of pending visits cover this.
+    pending_series => [],
     lines reserved waiting shortages => [Line],
     medicines claves pharmacies positions offers_due => [Stock],
     documents requests attachments envelope_bytes => [Document, StudyResult],

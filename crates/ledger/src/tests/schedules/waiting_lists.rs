@@ -225,3 +225,32 @@ fn journal_records_that_a_waiting_patient_has_a_visit() {
         assert_eq!(recorded, Some(expected), "person {person} at level {level}");
     }
 }
+
+#[test]
+fn postponed_slot_goes_to_the_next_patient_from_level_twelve() {
+    for (level, offered_to) in [(11, 1), (12, 2)] {
+        let script = check(&format!(
+            "0 o1 level {level} => ok
+            1 f3 hours CARD 10 34 until=99 => ok
+            2 d1 book 1-0 person=1 => granted 0 at 0
+            3 d1 join-list CARD person=1 until=99 => ok
+            4 d1 join-list CARD person=2 until=99 => ok
+            5 d1 transfer 0 2-0 => granted 1 at 0"
+        ));
+        let offer = script.ledger.commitment(CommitmentId(2)).unwrap();
+        assert_eq!(offer.person.map(|person| person.key()), Some(offered_to));
+    }
+}
+
+#[test]
+fn postponed_slot_is_not_offered_later_but_others_are() {
+    check(
+        "0 o1 level 12 => ok
+        1 f3 hours CARD 10 11 34 until=99 => ok
+        2 d1 book 1-0 person=1 => granted 0 at 0
+        3 d1 join-list CARD person=1 until=99 => ok
+        5 d1 transfer 0 2-0 => granted 1 at 0
+        9000 - offer-place 1-0 person=1 => NotWaiting
+        9000 - offer-place 1-1 person=1 => granted 2 at 0",
+    );
+}

@@ -58,7 +58,8 @@ pub fn operation(script: &Script, words: &[&str], options: &Options<'_>) -> Opti
         "study" => Operation::BookStudy(BookStudy {
             person,
             study: Some(script.place(words[1])),
-            visit: script.place(words[2]),
+            visit: script.place(words.get(2).unwrap_or(&words[1])),
+            without_visit: AddedField((words.len() == 2).then_some(true)),
             result_seconds: u32::try_from(option("result").unwrap_or(3_600)).unwrap(),
             replaces: option("replaces").map(StudyId),
             order: Default::default(),

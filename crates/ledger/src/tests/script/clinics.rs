@@ -19,6 +19,11 @@ pub fn operation(
     options: &BTreeMap<&str, &str>,
 ) -> Option<Operation> {
     let person = options.get("person").map(|text| super::people::person(text));
+    let facility = || Some(script.ledger.service(script.service(words[1]))?.facility);
+    let bookings = |name: &str| {
+        let ids = options.get(name).into_iter().flat_map(|list| list.split(','));
+        ids.map(|id| CommitmentId(number(id))).collect()
+    };
     match words[0] {
         "attend" => {
             return Some(Operation::Attend(Attend { commitment: CommitmentId(number(words[1])) }));
@@ -37,6 +42,33 @@ pub fn operation(
             let place = script.place(words[2]);
             let commitment = CommitmentId(number(words[1]));
             return Some(Operation::TransferSeries(TransferSeries { commitment, place }));
+        }
+        "cancel-pending" => {
+            let series = CommitmentId(number(words[1]));
+            let start = words.get(2).map(|word| hour(number(word)));
+            return Some(Operation::CancelPendingVisits(CancelPendingVisits { series, start }));
+        }
+        "consult" => {
+            let named = |step: &ConsultationStep| alloc::format!("{step:?}") == words[2];
+            let step = ConsultationStep::ALL.into_iter().find(named)?;
+            let commitment = CommitmentId(number(words[1]));
+            return Some(Operation::SetConsultation(SetConsultation { commitment, step }));
+        }
+        "close-day" => {
+            return Some(Operation::CloseDay(CloseDay {
+                facility: facility()?,
+                attended: bookings("came"),
+                missed: bookings("missed"),
+                undo: options.contains_key("undo"),
+            }));
+        }
+        "messages" => {
+            return Some(Operation::SetVisitMessages(SetVisitMessages {
+                facility: facility()?,
+                commitments: bookings("of"),
+                import: options.get("import").map(|text| number(text) as u32),
+                enabled: !options.contains_key("off"),
+            }));
         }
         "offer-place" => {
             return Some(Operation::OfferPlace(OfferPlace {
@@ -127,6 +159,10 @@ fn service_operation(
             person,
             starts: starts.collect(),
             best_effort: options.contains_key("some"),
+            options: AddedField(options.contains_key("later").then(|| SeriesOptions {
+                book_later: true,
+                silent: options.contains_key("silent"),
+            })),
             practitioner: AddedField(staff.first().copied()),
         }),
         _ => return None,

@@ -1,6 +1,7 @@
 //! The page of one hold or booking, shared by the patient and staff portals.
 
 mod changes;
+pub mod series;
 mod slip;
 pub mod waiting;
 

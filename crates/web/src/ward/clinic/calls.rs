@@ -1,8 +1,8 @@
 //! The call list: the patients whom no message reached.
 
 use super::contacts::{Contacts, Subject, fetch_deliveries};
-use super::details;
 use super::period::Clinic;
+use super::{details, messages};
 use crate::components::page::Page;
 use crate::components::recovery::{self, Part};
 use crate::components::{datetime, layout};
@@ -54,6 +54,7 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
     let (restored, has_lost) = Box::pin(recovery::render(context, Part::Calls)).await;
 
     let body = html! { (restored) div.column id="calls" data-live {
+        (messages::offer(&contacts, visits.iter().flat_map(|it| &it.booking), with("calls", 1)))
         @if care.is_empty() && visits.is_empty() && !has_lost {
             (ui::panel(ui::empty_state(Icon::Ok, t!(context, "web-clinic-calls-empty"), "")))
         }

@@ -157,6 +157,22 @@ impl<'a> Clinic<'a> {
         fetch_active_bookings(self.context, self.context.read_consistency()).await
     }
 
+    /// Fetches a day's holds and bookings, and those of other days that need attention.
+    pub async fn bookings_on(&self, date: LocalDate) -> Result<Vec<v1::Commitment>, PageError> {
+        Ok(rpc_list!(
+            self.context,
+            Bookings
+                .list_bookings(ListBookingsRequest {
+                    parent: self.facility.name.clone(),
+                    consistency: self.context.read_consistency(),
+                    earliest_time: self.time_at(date, 0),
+                    latest_time: self.time_at(add_days(date, 1), 0),
+                    include_unresolved: true,
+                })
+                .commitments
+        ))
+    }
+
     /// Returns the appointments among these bookings.
     pub fn appointments(&self, bookings: impl IntoIterator<Item = v1::Commitment>) -> Appointments {
         let dated = bookings.into_iter().filter_map(|booking| {

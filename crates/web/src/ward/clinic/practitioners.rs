@@ -47,8 +47,11 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
     let mut failure = None;
     if let Some(number) = practitioner.filter(|_| context.is_post()) {
         let name = practitioner_resource(&context.caller.facility, number);
-        let display_name =
-            Some(v1::DisplayName { text: text.trim().into(), room: room.trim().into() });
+        let display_name = Some(v1::DisplayName {
+            text: text.trim().into(),
+            room: room.trim().into(),
+            practitioner: None,
+        });
         match rpc_write!(
             context,
             Staff.put_display_name(PutDisplayNameRequest { name, display_name })

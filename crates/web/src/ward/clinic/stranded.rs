@@ -1,6 +1,7 @@
 //! Bookings stranded by a closure, a new schedule or a time zone change, and their rescheduling.
 
 use super::contacts::Contacts;
+use super::messages;
 use super::period::{Clinic, continues};
 use super::schedule::url;
 use crate::components::layout;
@@ -100,11 +101,13 @@ fn card(
         rows.push(item.end(Button::link(t!(context, "web-agenda-other-time"), agenda).quiet()));
     }
 
+    let stranded = all.bookings.iter().flat_map(|it| &it.booking);
     let count = local_moves.iter().count() - fields.iter().count();
     let move_all = Button::submit(t!(context, "web-ward-reschedule-slot-facility", count))
         .post(action, local_moves);
     Ok(Card::new(t!(context, "web-ward-appointments-reschedule"))
         .aside(html! { small { (t!(context, "web-ward-remaining-total", total)) } })
+        .part(messages::offer(contacts, stranded, messages::to_stranded(context)))
         .list(rows)
         .foot(html! {
             @if count > 1 { (move_all) }
@@ -165,7 +168,8 @@ fn render_outcomes(
             Err(failure) => Item::new(old).detail(Notice::error(failure.message(context))),
         });
     }
-    Ok(Card::default().list(rows))
+    let moved = outcomes.iter().filter_map(|(_, one)| one.as_ref().ok()?.as_ref());
+    Ok(Card::default().part(messages::offer(contacts, moved, with("calls", 1))).list(rows))
 }
 
 async fn move_booking(context: &RequestContext<'_>, id: &str, to: &str, step: u32) -> MoveResult {

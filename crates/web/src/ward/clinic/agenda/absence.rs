@@ -278,7 +278,7 @@ pub(super) async fn stranded_panel(agenda: &Agenda<'_>) -> Result<Panel, PageErr
 async fn unattended_visits(agenda: &Agenda<'_>) -> Result<Option<Card>, PageError> {
     let Agenda { context, clinic, .. } = agenda;
     let closed = ClosedHours::new(agenda);
-    let mut all = clinic.appointments(agenda.active_bookings().await?).all;
+    let mut all = clinic.appointments(clinic.bookings_on(agenda.date).await?).all;
     all.retain(|it| {
         let v1::Commitment { practitioner, service, stranded, .. } = &it.booking;
         it.date == agenda.date

@@ -1,10 +1,11 @@
 //! Booking a slot, and taking in a patient who has no appointment.
 
-use super::{Agenda, Panel, panel_form};
+use super::{Agenda, Panel, panel_form, series};
 use crate::components::datetime;
 use crate::limits::{OTHER_SLOTS_SHOWN, VISIT_SLOTS_MAX};
 use crate::patient::PatientPicker;
 use crate::request::calls::{linearizable, single_candidate};
+use crate::request::cases::Case;
 use crate::request::error::{PageError, Required};
 use crate::request::fields::{Fields, Flag};
 use crate::ui::{self, Button, Choices, Facts, Field, Icon, Notice};
@@ -22,7 +23,8 @@ const VISIT_TYPES: [VisitType; 3] =
     [VisitType::FirstVisit, VisitType::FollowUp, VisitType::Results];
 
 /// The fields that wait, hidden, while the user registers a patient.
-const KEPT_FIELDS: [&str; 6] = ["visit_type", "note", "sms", "length", "instead", "host"];
+const KEPT_FIELDS: [&str; 9] =
+    ["visit_type", "note", "sms", "length", "instead", "host", "count", "days", "weeks"];
 
 #[derive(Deserialize)]
 struct BookingForm {
@@ -41,6 +43,14 @@ struct BookingForm {
     second: Flag,
 }
 
+impl BookingForm {
+    fn summary(&self) -> Option<v1::CaseSummary> {
+        let reason = self.note.trim().to_owned();
+        let summary = v1::CaseSummary { reason, visit_type: self.visit_type, ..Default::default() };
+        Some(summary).filter(|summary| *summary != v1::CaseSummary::default())
+    }
+}
+
 /// The parts in which the panels of a slot and of a walk-in differ.
 struct Layout {
     title: &'static str,
@@ -50,6 +60,8 @@ struct Layout {
     place: Markup,
     /// A field beside the note.
     length: Markup,
+    /// The fields of a series.
+    repeat: Markup,
     has_message: bool,
     confirm: &'static str,
 }
@@ -89,6 +101,7 @@ pub(super) async fn slot_panel(agenda: &Agenda<'_>) -> Result<Panel, PageError> 
         fields: agenda.fields().with("slot", slot.number),
         place: ui::optional((slot.available == 0).then(|| alternatives(agenda, slot))),
         length: length_field(agenda, slot)?,
+        repeat: series::fold(agenda),
         has_message: true,
         confirm: t!(context, "web-agenda-confirm"),
     };
@@ -153,6 +166,12 @@ async fn book_slot(agenda: &Agenda<'_>, slot: &v1::Slot) -> Result<Panel, PageEr
     let first = agenda.slots.iter().find(|slot| slot.number == number).ok_or_else(gone)?;
     let slots = consecutive(agenda, first);
     let slots = slots.get(..form.length.unwrap_or(1)).ok_or_else(gone)?;
+    if series::is_requested(agenda) {
+        if slots.len() > 1 {
+            return Err(context.input_error(t!("web-series-single-slot")));
+        }
+        return Box::pin(series::book(agenda, first, form.summary(), !form.sms.is_set())).await;
+    }
 
     let legs = slots.iter().map(|it| v1::Leg { candidates: single_candidate(&it.name) }).collect();
     let visit = v1::VisitOptions { silent: !form.sms.is_set(), ..Default::default() };
@@ -169,9 +188,7 @@ async fn book(
 ) -> Result<v1::Grant, PageError> {
     let context = agenda.context;
     let person = PatientPicker::chosen(context)?;
-    let reason = form.note.trim().to_owned();
-    let summary = v1::CaseSummary { reason, visit_type: form.visit_type, ..Default::default() };
-    let summary = Some(summary).filter(|summary| *summary != v1::CaseSummary::default());
+    let summary = form.summary();
     let excess = if overbook { t!(context, "web-agenda-overbook-reason") } else { "" };
 
     let response = rpc!(
@@ -204,8 +221,13 @@ fn awaits_consent(grant: &v1::Grant) -> bool {
 }
 
 fn show_grant(agenda: &Agenda<'_>, grant: &v1::Grant) -> Panel {
+    let context = agenda.context;
+    let case = Case::from_request(context)
+        .filter(|case| PatientPicker::chosen(context).is_ok_and(|it| it == case.person()));
     let fields = if awaits_consent(grant) {
         agenda.filters().with("visit", grant.id)
+    } else if let Some(url) = case.and_then(|case| case.consultation_url()) {
+        return Panel::Redirect(url);
     } else {
         agenda.filters().with("changed", grant.id).with("done", "booked")
     };
@@ -248,6 +270,7 @@ pub(super) async fn walk_in_panel(agenda: &Agenda<'_>) -> Result<Panel, PageErro
         fields: agenda.fields().with("panel", "walk-in"),
         place: host_field(agenda, &hosts),
         length: html! {},
+        repeat: html! {},
         has_message: false,
         confirm: t!(context, "web-agenda-admit"),
     };
@@ -358,6 +381,8 @@ async fn render(
         notice = Some(explain(agenda, failure).await?);
         if failure.reason() == Some(ErrorReason::SecondVisit) {
             confirm = Button::submit(t!(context, "web-agenda-book-anyway")).value("second", 1);
+        } else if failure.reason() == Some(ErrorReason::SeriesBroken) {
+            confirm = Button::submit(t!(context, "web-desk-book-available")).value("some", 1);
         }
     }
 
@@ -378,6 +403,7 @@ async fn render(
         @else {
             (types.value(typed.text("visit_type")))
             (ui::field_grid(html! { (note) (layout.length) }))
+            (layout.repeat)
             (ui::action_bar(html! {
                 @if layout.has_message { (message) }
                 (confirm.main().large())

@@ -186,7 +186,7 @@ fn choose(
 }
 
 /// Fetches a booking, which must be one of this facility's appointments.
-pub(super) async fn find_by_number(
+pub async fn find_by_number(
     clinic: &Clinic<'_>,
     id: u64,
     consistency: Option<v1::Consistency>,

@@ -4,12 +4,13 @@
 
 mod absence;
 mod book;
-mod check_in;
+pub mod check_in;
 mod columns;
 mod grid;
 mod list;
 mod moving;
 mod query;
+mod series;
 mod toolbar;
 pub mod visit;
 pub mod visits;
@@ -116,23 +117,6 @@ impl<'a> Agenda<'a> {
             !it.blocked && !closed.is_unattended(it.practitioner, &it.service, it.start_time)
         });
         Ok(Self { slots, ..agenda })
-    }
-
-    /// Fetches the day's holds and bookings, and those of other days that need attention.
-    async fn active_bookings(&self) -> Result<Vec<v1::Commitment>, PageError> {
-        let Self { context, clinic, date, .. } = self;
-        Ok(rpc_list!(
-            context,
-            Bookings
-                .list_bookings(ListBookingsRequest {
-                    parent: clinic.facility.name.clone(),
-                    consistency: context.read_consistency(),
-                    earliest_time: clinic.time_at(*date, 0),
-                    latest_time: clinic.time_at(add_days(*date, 1), 0),
-                    include_unresolved: true,
-                })
-                .commitments
-        ))
     }
 
     /// Returns the names of the open services to show.
@@ -251,7 +235,7 @@ impl<'a> Agenda<'a> {
 
     async fn render(&self, panel: &Panel) -> PageResult {
         let Self { context, clinic, query, date, .. } = self;
-        let active = self.active_bookings().await?;
+        let active = clinic.bookings_on(*date).await?;
         let disputes = disputes::render_alert(context, &active);
         let mut found = clinic.with_ended(active, *date..=*date).await?;
         found.all.retain(|it| self.includes(it.booking.practitioner, &it.booking.service));
@@ -260,6 +244,7 @@ impl<'a> Agenda<'a> {
         let requests = Box::pin(offers::render_appointment_alert(context, &clinic.facility)).await;
         let follow_ups = Box::pin(worklist::render_links(context)).await;
         let conflicts = Box::pin(offline::conflicts::render_alert(context)).await;
+        let unbooked = Box::pin(super::unbooked::render_alert(context)).await;
         let notice = Box::pin(visits::notice(self, &found)).await?;
         let search = Box::pin(moving::search_bar(self)).await?;
         let day = if query.is_list() {
@@ -271,7 +256,7 @@ impl<'a> Agenda<'a> {
         let card = Card::default().id("agenda").part(toolbar::render(self, panel, &found.all));
         let body = html! {
             (toolbar::heading(self, &capitalize(&context.format_day(*date)), &found.all))
-            div.reminders.screen { (disputes) (requests) (follow_ups) (conflicts) }
+            div.reminders.screen { (disputes) (requests) (follow_ups) (conflicts) (unbooked) }
             (notice)
             (search)
             div.split {

@@ -3,6 +3,7 @@
 use super::{Agenda, Panel, panel_form};
 use crate::patient::PatientPicker;
 use crate::request::calls::single_candidate;
+use crate::request::cases::Case;
 use crate::request::error::{PageError, Required};
 use crate::request::fields::{Fields, Flag, with};
 use crate::translation::capitalize;
@@ -38,7 +39,12 @@ pub(super) async fn search_bar(agenda: &Agenda<'_>) -> Result<Markup, PageError>
         _ => None,
     };
 
-    let stop = Button::link(t!(context, "web-ward-change-nothing"), agenda.filters().to_url("day"));
+    let stop = match Case::from_request(context).and_then(|case| case.consultation_url()) {
+        Some(url) => Button::link(t!(context, "web-consulting-return"), url),
+        None => {
+            Button::link(t!(context, "web-ward-change-nothing"), agenda.filters().to_url("day"))
+        }
+    };
     Ok(html! { @if let Some(text) = text { div.undo.dark {
         (Icon::Calendar) p.grow role="status" { (text) } (stop.quiet())
     } } })

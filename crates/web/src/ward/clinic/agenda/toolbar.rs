@@ -6,7 +6,7 @@ use crate::request::context::RequestContext;
 use crate::request::fields::Fields;
 use crate::ui::{self, Button, Facts, Field, Icon, TabLink};
 use crate::ward::clinic::period::{Appointment, add_days};
-use crate::ward::clinic::practitioners;
+use crate::ward::clinic::{close_day, practitioners};
 use api::names::NameField;
 use api::v1::CommitmentStatus as Status;
 use i18n::{Message, t};
@@ -34,7 +34,11 @@ pub(super) fn heading(agenda: &Agenda<'_>, title: &str, all: &[Appointment]) -> 
     let arrow = |label, by| Button::link(html! { span.sr { (label) } }, url(add_days(*date, by)));
     let walk_in = fields.only(&["practitioner", "service", "case"]).with("panel", "walk-in");
 
-    let is_waiting = |it: &&Appointment| it.date == *date && it.booking.status() == Status::Arrived;
+    let is_waiting = |it: &&Appointment| {
+        it.date == *date
+            && it.booking.status() == Status::Arrived
+            && it.booking.consultation_time.is_none()
+    };
     let count = all.iter().filter(is_waiting).count();
     let waiting = agenda.filters().with("skip", "").with("status", "waiting").to_url("day");
     let waiting = Button::link(html! { b { (t!(context, "web-agenda-waiting", count)) } }, waiting);
@@ -51,6 +55,9 @@ pub(super) fn heading(agenda: &Agenda<'_>, title: &str, all: &[Appointment]) -> 
         }
         div.end id="waiting" data-live { @if count > 0 { (waiting.icon(Icon::People).quiet()) } }
         (Button::link(t!(context, "web-agenda-walk-in"), walk_in.to_url("day")).icon(Icon::Plus))
+        @if *date <= clinic.today {
+            (Button::link(t!(context, "web-close-day-title"), close_day::url(&fields)))
+        }
         (menu(agenda))
     } }
 }

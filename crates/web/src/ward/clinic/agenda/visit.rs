@@ -13,8 +13,8 @@ use crate::request::fields::with;
 use crate::translation::capitalize;
 use crate::ui::{self, Button, Facts, Icon, Notice};
 use crate::ward::cases::case_link;
-use crate::ward::clinic::details;
 use crate::ward::clinic::period::Appointment;
+use crate::ward::clinic::{details, messages};
 use api::names::NameField;
 use api::v1::{self, CommitmentStatus as Status};
 use i18n::t;
@@ -114,6 +114,9 @@ fn commands(agenda: &Agenda<'_>, booking: &v1::Commitment) -> Markup {
         @if context.caller.details_enabled && details::is_editable(booking) {
             (details::edit_link(context, booking).icon(Icon::Pen).quiet())
         }
+        @if booking.status() == Status::Booked && !booking.person.is_empty() {
+            (messages::toggle(context, booking, agenda.filters()))
+        }
         @if agenda.visit.is_some() {
             (link(t!(context, "web-agenda-slip"), booking::url(booking.id), Icon::Print))
         }
@@ -156,7 +159,8 @@ fn cancellation(agenda: &Agenda<'_>, booking: &v1::Commitment) -> Markup {
 pub async fn book_again(context: &RequestContext<'_>) -> PageResult {
     let case = Case::new(context, &PatientPicker::chosen(context)?);
     case.save(context);
-    layout::redirect(&case.query().to_url("day"))
+    let fields = context.fields.only(&["date", "service"]).with("case", case.query().text("case"));
+    layout::redirect(&fields.to_url("day"))
 }
 
 /// Records the patient's answer to a hold's consent request.

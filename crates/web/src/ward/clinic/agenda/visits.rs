@@ -56,12 +56,15 @@ pub(super) fn needs_attention(context: &RequestContext<'_>, visit: &Appointment)
 }
 
 /// Describes a visit's status, with how long the patient has been late or waiting.
-pub(super) fn describe_status(context: &RequestContext<'_>, visit: &Appointment) -> Markup {
+pub fn describe_status(context: &RequestContext<'_>, visit: &Appointment) -> Markup {
     let booking = &visit.booking;
     match booking.arrive_time.filter(|_| booking.status() == Arrived) {
         _ if booking.stranded => t!(context, "web-clinic-status-stranded").render(),
         _ if booking.status() == Status::Held && !booking.referral.is_empty() => {
             t!(context, "web-agenda-held-for-referral").render()
+        }
+        _ if let Some(time) = booking.consultation_time => {
+            context.render_elapsed(|age| t!(context, "web-consulting-inside-for", age), time)
         }
         _ if booking.patient_waiting => t!(context, "web-video-patient-waiting").render(),
         _ if needs_attention(context, visit) => {
@@ -276,7 +279,7 @@ async fn cancel(context: &RequestContext<'_>, name: String) -> Result<(), PageEr
 }
 
 /// Records a step for a booking and, in a long visit, for the slots that follow it.
-pub(super) async fn record_step(
+pub async fn record_step(
     context: &RequestContext<'_>,
     id: u64,
     step: &str,

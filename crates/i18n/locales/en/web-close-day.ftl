@@ -1,0 +1,11 @@
+web-close-day-title = Close the day
+web-close-day-came = Came
+web-close-day-missed = Did not come
+web-close-day-leave-open = Leave open
+web-close-day-nothing = No visit is left to close
+web-close-day-done = Recorded. Attended: { $came }. Did not come: { $missed }.
+web-close-day-skipped = Visits that were not closed, because they changed meanwhile or cannot take that outcome: { $count }.
+web-close-day-not-undone = Visits that can no longer be reopened: { $count }.
+web-close-day-later = Visits that have not begun, and stay open: { $count }.
+web-close-day-stranded = Patients who lost their slot, and do not count as absent: { $count }.
+web-close-day-slot-closed = Their slot was closed

@@ -1,0 +1,57 @@
+web-consulting-title = Consultations
+web-consulting-everyone = The whole facility
+web-consulting-which = Which list is yours?
+web-consulting-other-list = See another list
+web-consulting-mine = This is my list
+web-consulting-view-only = Only show it
+web-consulting-next = Next patient
+web-consulting-current = You are seeing
+web-consulting-call-next = Call the next patient
+web-consulting-call = Call in
+web-consulting-continue = Continue the visit
+web-consulting-nobody = Nobody is waiting
+web-consulting-nobody-hint = Patients appear here when reception records their arrival.
+web-consulting-waiting = In the waiting room
+web-consulting-inside = Being seen
+web-consulting-inside-for = Being seen, { $age }
+web-consulting-expected = Still to come
+web-consulting-done = Finished today
+web-consulting-results = New results
+web-consulting-no-results = There are no unread results.
+web-consulting-other-results = Colleagues' unread results: { $count }
+web-consulting-finished = You finished the visit of { $name }.
+web-consulting-visit-at = Visit at { $hour }
+web-consulting-no-patient = This booking names no patient, so nothing can be ordered from it.
+web-consulting-open = Refer, order or prescribe
+web-consulting-back-to-list = List of patients
+web-consulting-return = Back to the visit
+web-consulting-send-back = Return to the waiting room
+web-consulting-take-over = Take over the visit
+web-consulting-finish = Finish the visit
+web-consulting-refer = Refer
+web-consulting-refer-to = Refer to
+web-consulting-emergency-room = Emergency room (a bed)
+web-consulting-emergency-needs-triage = For an emergency room, choose red, orange or yellow.
+web-consulting-refer-hint = cupo asks the nearby facilities that can see the patient, and the referral shows their answer.
+web-consulting-send-referral = Send the referral
+web-consulting-referred = Referral { $id } was sent. Open it to write its note or print it.
+web-consulting-referred-before = The patient already has an open referral to this specialty.
+web-consulting-refer-again = Send another anyway
+web-consulting-withdraw-referral = Withdraw the referral
+web-consulting-order-study = Order a study
+web-consulting-no-visit = None: the result comes to this facility
+web-consulting-study-slots = Times for the study
+web-consulting-no-study-slots = No facility has a free time for this study.
+web-consulting-book-study = Book the study
+web-consulting-prescribe = Prescribe
+web-consulting-add-medicine = Add the medicine
+web-consulting-prescribed = Prescribed: { $medicine }
+web-consulting-choose-pharmacy = Choose the pharmacy
+web-consulting-follow-up = Next visit or series
+web-consulting-in-weeks =
+    { $weeks ->
+        [one] In one week
+       *[other] In { $weeks } weeks
+    }
+web-consulting-other-day = Another day
+web-consulting-series-hint = For a series, choose the time of its first visit and open “Repeat the visit”.

@@ -1,0 +1,11 @@
+web-close-day-title = Cerrar el día
+web-close-day-came = Vinieron
+web-close-day-missed = No vinieron
+web-close-day-leave-open = Dejar pendiente
+web-close-day-nothing = No quedan citas por cerrar
+web-close-day-done = Quedó registrado. Atendidas: { $came }. No vinieron: { $missed }.
+web-close-day-skipped = Citas que no se cerraron, porque cambiaron mientras tanto o no admiten ese resultado: { $count }.
+web-close-day-not-undone = Citas que ya no se pueden reabrir: { $count }.
+web-close-day-later = Citas que aún no empiezan y siguen abiertas: { $count }.
+web-close-day-stranded = Pacientes que perdieron su horario y no cuentan como inasistencia: { $count }.
+web-close-day-slot-closed = Se cerró su horario

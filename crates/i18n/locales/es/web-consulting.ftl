@@ -1,0 +1,57 @@
+web-consulting-title = Consulta
+web-consulting-everyone = Toda la unidad
+web-consulting-which = ¿Cuál es tu lista?
+web-consulting-other-list = Ver otra lista
+web-consulting-mine = Esta es mi lista
+web-consulting-view-only = Solo verla
+web-consulting-next = Siguiente paciente
+web-consulting-current = Estás atendiendo a
+web-consulting-call-next = Llamar al siguiente
+web-consulting-call = Pasar a consulta
+web-consulting-continue = Continuar la consulta
+web-consulting-nobody = Nadie está esperando
+web-consulting-nobody-hint = Los pacientes aparecen aquí cuando recepción registra su llegada.
+web-consulting-waiting = En la sala de espera
+web-consulting-inside = En consulta
+web-consulting-inside-for = En consulta, { $age }
+web-consulting-expected = Por llegar
+web-consulting-done = Terminadas hoy
+web-consulting-results = Resultados nuevos
+web-consulting-no-results = No hay resultados sin leer.
+web-consulting-other-results = Resultados sin leer de colegas: { $count }
+web-consulting-finished = Terminaste la consulta de { $name }.
+web-consulting-visit-at = Consulta de las { $hour }
+web-consulting-no-patient = Esta cita no tiene paciente registrado, así que no se puede indicar nada desde ella.
+web-consulting-open = Referir, pedir estudio o recetar
+web-consulting-back-to-list = Lista de pacientes
+web-consulting-return = Volver a la consulta
+web-consulting-send-back = Regresar a la sala
+web-consulting-take-over = Tomar la consulta
+web-consulting-finish = Terminar consulta
+web-consulting-refer = Referir
+web-consulting-refer-to = Referir a
+web-consulting-emergency-room = Urgencias (cama)
+web-consulting-emergency-needs-triage = Para urgencias, elige el nivel rojo, naranja o amarillo.
+web-consulting-refer-hint = cupo pregunta a las unidades cercanas que pueden atender al paciente, y la referencia muestra su respuesta.
+web-consulting-send-referral = Enviar referencia
+web-consulting-referred = Se envió la referencia { $id }. Ábrela para escribir su nota o imprimirla.
+web-consulting-referred-before = El paciente ya tiene una referencia abierta a esta especialidad.
+web-consulting-refer-again = Enviar otra de todos modos
+web-consulting-withdraw-referral = Retirar la referencia
+web-consulting-order-study = Pedir estudio
+web-consulting-no-visit = Ninguna: el resultado llega a esta unidad
+web-consulting-study-slots = Horarios para el estudio
+web-consulting-no-study-slots = Ninguna unidad tiene horario libre para este estudio.
+web-consulting-book-study = Agendar el estudio
+web-consulting-prescribe = Recetar
+web-consulting-add-medicine = Agregar medicamento
+web-consulting-prescribed = Se recetó: { $medicine }
+web-consulting-choose-pharmacy = Elegir farmacia
+web-consulting-follow-up = Próxima cita o serie
+web-consulting-in-weeks =
+    { $weeks ->
+        [one] En una semana
+       *[other] En { $weeks } semanas
+    }
+web-consulting-other-day = Otro día
+web-consulting-series-hint = Para una serie, elige la hora de su primera cita y abre «Repetir la cita».
