@@ -32,7 +32,7 @@ async fn check_blocked_beds_not_bookable(cluster: &Cluster) {
     let heading = "Área,Total,Ocupadas,Disponibles,Camas bloqueadas,Fuera de servicio";
     let census = format!("{heading},Enfermera\nHospitalización,12,5,7,3,1,Ejemplo\n");
     let response = run_with_file(cluster, &report, &census).await;
-    assert!(response.err.contains(r#"warning: the columns ["Enfermera"]"#), "{}", response.err);
+    assert!(response.err.contains(r#"warning: the columns "Enfermera""#), "{}", response.err);
     assert_eq!(response.json()[0]["bookable"], 3);
 
     let old = format!("{heading},Fecha,Hora de corte\nHospitalización,12,0,12,,,2020-01-15,7:00\n");
@@ -51,7 +51,7 @@ async fn check_service_aliases_share_timetable(cluster: &Cluster) {
                      general-practice;2;Sábados;9:00-12:00;30\n";
     let response =
         run_with_file(cluster, &["schedule", "publish", CLINIC_CLUES, "--file"], timetable).await;
-    for warning in [r#"["Consultorio"] are not read"#, "is read as the service general-practice"] {
+    for warning in [r#""Consultorio" are not read"#, "is read as the service general-practice"] {
         assert!(response.err.contains(warning), "{}", response.err);
     }
     response.expect_success();

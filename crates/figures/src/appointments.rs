@@ -96,6 +96,9 @@ impl Appointments {
                 // The later visits are planned, not waited for.
                 booked.retain(|appointment| appointment.booking <= first.0);
             }
+            EventKind::Schedule(ScheduleEvent::SeriesContinued { commitment, .. }) => {
+                booked.retain(|appointment| appointment.booking != commitment.0);
+            }
             EventKind::Schedule(ScheduleEvent::Replaced { successor, .. }) => {
                 // An accepted offer of an earlier date moves a visit that was already counted.
                 booked.retain(|appointment| appointment.booking != successor.0);

@@ -399,7 +399,7 @@ mod tests {
         let mut warnings = Warnings::default();
         read_shifts(text.as_bytes(), Clues::parse("BCSSA000015").ok(), &mut warnings)
             .expect("a valid table");
-        assert!(warnings.to_english_text().contains(r#"["capcity"]"#), "{warnings:?}");
+        assert!(warnings.to_english_text().contains(r#""capcity""#), "{warnings:?}");
     }
 
     fn read(text: &str) -> Result<Vec<Shift>, TableError> {

@@ -236,5 +236,6 @@ fn ask(
 
 /// Formats a minute of the day as `6:05`.
 fn label(minute: u32) -> String {
-    format!("{}:{:02}", minute % DAY_MINUTES / 60, minute % 60)
+    let minute = if minute > DAY_MINUTES { minute - DAY_MINUTES } else { minute };
+    format!("{}:{:02}", minute / 60, minute % 60)
 }

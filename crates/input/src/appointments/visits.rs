@@ -54,10 +54,11 @@ impl Visits<'_, '_> {
 
         let column = (line.tab, line.block);
         if entry.is_continuation
-            && let Some(first) = self.extend_latest(&mut entry)
+            && let Some((first, outcome)) = self.extend_latest(&mut entry)
         {
+            let outcome = if outcome == Outcome::Past { outcome } else { Outcome::Repeated };
             let why = t!("import-visit-continues", line = first);
-            return self.lines.push(entry.line.decided(Outcome::Repeated, why));
+            return self.lines.push(entry.line.decided(outcome, why));
         }
 
         let minute = entry.minute.as_ref().ok().copied();
@@ -66,9 +67,9 @@ impl Visits<'_, '_> {
         self.lines.push(line);
     }
 
-    /// Adds an entry to the visit above it, and returns that visit's line. If it is at another time
-    /// or day, it is another visit of the same patient.
-    fn extend_latest(&mut self, entry: &mut Entry<'_>) -> Option<u64> {
+    /// Adds an entry to the visit above it, and returns that visit's line and outcome. If it is at
+    /// another time or day, it is another visit of the same patient.
+    fn extend_latest(&mut self, entry: &mut Entry<'_>) -> Option<(u64, Outcome)> {
         let latest = self.latest.get_mut(&(entry.line.tab, entry.line.block))?;
         let first = &mut self.lines[latest.index];
         entry.line.name.clone_from(&first.name);
@@ -86,7 +87,7 @@ impl Visits<'_, '_> {
                 appointment.last_slot_time = api::time::timestamp(last);
             }
         }
-        Some(first.number)
+        Some((first.number, first.outcome))
     }
 
     fn decide(&mut self, mut entry: Entry<'_>) -> Line {

@@ -483,7 +483,7 @@ mod tests {
     fn census_needs_two_of_free_occupied_and_total() {
         let text = "CENSO,,,,\nÁREA,CAMAS CENSABLES,% OCUPADAS,OCUPADAS,DISPONIBLES\n\
                     Urgencias,12,75%,9 camas,3\nTOTAL GENERAL,12,75%,9,3\n";
-        let unread = r#"the columns ["% OCUPADAS"] are not read; check their names"#;
+        let unread = r#"the columns "% OCUPADAS" are not read; check their names"#;
         assert_eq!(parse_census(text), ([3, 0, 0, 3], unread.to_owned()));
         assert_eq!(parse_census("servicio,camas,ocupadas\nicu,12,9").0, [3, 0, 0, 3]);
         assert_eq!(parse_census("servicio,camas,No. de camas libres\nicu,12,3").0, [3, 0, 0, 3]);

@@ -309,7 +309,7 @@ mod tests {
         assert_eq!((lines[0].coverage(), &*lines[0].from_date), (Coverage::Active, "2026-03-01"));
         assert_eq!(
             warnings.to_english_text(),
-            r#"the columns ["Hasat"] are not read; check their names"#
+            r#"the columns "Hasat" are not read; check their names"#
         );
     }
 

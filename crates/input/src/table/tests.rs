@@ -99,7 +99,7 @@ fn unused_and_unnamed_columns_are_reported() {
     assert_eq!(warnings(PLAIN_CSV.as_bytes()), "");
     assert_eq!(warnings(b"clave,nombre,,\n1,Uno,,\n"), "");
     let text = b"clave,% camas,nombre,Nombre,,piso\x1b\n1,50,Uno,Uno,x,2\n";
-    let expected = r#"["% camas", "piso\u{1b}", "(E)"] are not read"#;
+    let expected = r#""% camas", "piso\u{1b}", "(E)" are not read"#;
     assert!(warnings(text).contains(expected), "{}", warnings(text));
     let wide = format!("clave,nombre{}\n", ",otra".repeat(20));
     assert!(warnings(wide.as_bytes()).contains("and 4 more are not read"));

@@ -80,10 +80,12 @@ impl Warnings {
 /// Formats `names` as a quoted list, with control characters escaped. Returns `None` if there are
 /// no names.
 fn quoted_list(names: &[String]) -> Option<Texts<String>> {
-    let shown: Vec<_> = names.iter().take(LISTED_NAMES_MAX).map(|name| excerpt(name)).collect();
-    match names.len() - shown.len() {
+    let quoted = names.iter().take(LISTED_NAMES_MAX).map(|name| format!("{:?}", excerpt(name)));
+    let shown = Vec::from_iter(quoted).join(", ");
+
+    match names.len().saturating_sub(LISTED_NAMES_MAX) {
         _ if names.is_empty() => None,
-        0 => Some(Texts::from_fn(|_| format!("{shown:?}"))),
-        more => Some(t!("import-shown-more", shown = format!("{shown:?}"), more)),
+        0 => Some(Texts::from_fn(|_| shown.clone())),
+        more => Some(t!("import-shown-more", shown, more)),
     }
 }

@@ -66,7 +66,7 @@ fn appointments_are_imported_with_their_type_and_undone() {
     let world = World::start();
     let mut clerk = world.staff(Role::Facility, OWN);
     let date = clerk.open("day").click("Día siguiente").query("date");
-    let row = format!("{date},8:00,Ana Muestra,Primera vez: dolor");
+    let row = format!("{date},08:00,Ana Muestra,Primera vez: dolor");
 
     preview(&mut clerk, "appointments", &["Fecha,Hora,Paciente,Motivo", &row]);
     clerk.click("Agendar 1 cita");
@@ -82,7 +82,7 @@ fn rows_are_booked_only_as_their_last_review_showed_them() {
     let world = World::start();
     let mut clerk = world.staff(Role::Facility, OWN);
     let date = clerk.open("day").click("Día siguiente").query("date");
-    let rows = ["8:00,Ana Muestra,", "9:00,Eva Muestra,NC", "10:00,Luis Muestra,SE CANCELÓ"];
+    let rows = ["08:00,Ana Muestra,", "09:00,Eva Muestra,NC", "13:00,Luis Muestra,SE CANCELÓ"];
     let rows = rows.map(|row| format!("{date},{row}")).join("\n");
 
     preview(&mut clerk, "appointments", &["Fecha,Hora,Paciente,Estatus", &rows]);

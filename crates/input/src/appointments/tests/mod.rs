@@ -110,7 +110,10 @@ fn local(time: Option<prost_types::Timestamp>) -> String {
 /// `~` strikes a cell through, and `@5` is 5:00 in a cell that shows AM or PM.
 fn cells(text: &str) -> Vec<Vec<Value<'_>>> {
     let value = |text| match (LocalDate::parse(text), str::split_at_checked(text, 1)) {
-        (Ok(date), _) => Value::Date(u32::from(date.day_number().0) + 25_569),
+        (Ok(_), _) => {
+            let midnight = rfc3339::parse(&format!("{text}T00:00:00Z")).expect("a time");
+            Value::Date((midnight.seconds() / 86_400) as u32 + 25_569)
+        }
         (_, Some(("~", text))) => Value::Struck(text),
         (_, Some(("@", hour))) => Value::TwelveHour(hour.parse::<f64>().expect("an hour") / 24.0),
         _ => Value::Text(text),

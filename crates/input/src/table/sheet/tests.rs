@@ -138,8 +138,8 @@ const HEADING: [Value<'_>; 3] = [Value::Text("clave"), Value::Text("nombre"), Va
 fn reads_the_only_visible_sheet_and_warns_of_hidden_ones() {
     let table = |name| rows_xml(&[&HEADING, &["1", name].map(Value::Text)]);
     for (state, expected, warning) in [
-        ("hidden", "2 1/Nueva/", r#""Unidades"; skipped sheets: ["Portada"]"#),
-        ("veryHidden", "2 1/Nueva/", r#""Unidades"; skipped sheets: ["Portada"]"#),
+        ("hidden", "2 1/Nueva/", r#""Unidades"; skipped sheets: "Portada""#),
+        ("veryHidden", "2 1/Nueva/", r#""Unidades"; skipped sheets: "Portada""#),
     ] {
         let book = two_sheets((state, &table("Vieja")), &table("Nueva"), "");
         check(&book, &[expected]);
