@@ -1,13 +1,14 @@
 //! The FHIR names of the fields and options that the services' errors mention.
 
 /// The options in the texts of error reasons.
-const OPTIONS: [(&str, &str); 9] = [
+const OPTIONS: [(&str, &str); 10] = [
     ("otro request_id u otra", "otra"),
     ("request_id or Idempotency-Key", "Idempotency-Key"),
     ("request_id o Idempotency-Key", "Idempotency-Key"),
     ("request_id", "Idempotency-Key"),
     ("ask_person", "ask-consent"),
-    ("`another`", "allow-conflict"),
+    ("mark it as an additional one", "set the allow-conflict option"),
+    ("indica que es adicional", "usa la opción allow-conflict"),
     ("counted_time", "period.start"),
     ("identify that patient", "identify that patient (x-cupo-person)"),
     ("identifica a ese paciente", "identifica a ese paciente (x-cupo-person)"),
