@@ -211,6 +211,7 @@ fn recount_appointments(ledger: &Ledger, journal: &[Event], now: Moment, facts: 
     let mut served = BTreeMap::<u64, (ServiceId, Moment, Moment)>::new();
     for event in journal {
         let mut booking = None;
+        let mut is_imported = false;
         match &event.kind {
             EventKind::Granted {
                 commitment,
@@ -220,17 +221,22 @@ fn recount_appointments(ledger: &Ledger, journal: &[Event], now: Moment, facts: 
                 person,
                 booked,
                 transferred_from: None,
+                visit,
                 ..
             } => {
                 slots.insert(*commitment, (*service, *start, *person));
                 booking = booked.then_some(*commitment);
+                is_imported = visit.0.as_ref().is_some_and(|flags| flags.import.is_some());
             }
             EventKind::Booked { commitment, .. } => booking = Some(*commitment),
             EventKind::Schedule(ScheduleEvent::SeriesBooked { first, count, .. }) => {
                 served.retain(|id, _| !(first.0 + 1..first.0 + u64::from(*count)).contains(id));
             }
-            EventKind::Schedule(ScheduleEvent::Replaced { successor, .. }) => {
-                served.remove(&successor.0);
+            EventKind::Schedule(
+                ScheduleEvent::Replaced { successor: later, .. }
+                | ScheduleEvent::SeriesContinued { commitment: later, .. },
+            ) => {
+                served.remove(&later.0);
             }
             EventKind::Schedule(ScheduleEvent::Waiting { service, entry, has_visit }) => {
                 match has_visit.0 {
@@ -264,7 +270,9 @@ fn recount_appointments(ledger: &Ledger, journal: &[Event], now: Moment, facts: 
             let entry = person.and_then(|person| listed.remove(&(service, person)));
             let earlier = [entry.map(|(_, since)| since), referred.get(&id).copied()];
             let since = earlier.into_iter().flatten().min().unwrap_or(event.moment);
-            served.insert(id.0, (service, since, start));
+            if !is_imported {
+                served.insert(id.0, (service, since, start));
+            }
         }
     }
     let visits = list_visits(ledger, journal);

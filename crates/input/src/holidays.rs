@@ -190,7 +190,7 @@ mod tests {
         assert_eq!(dates, ["2028-04-13", "2028-04-14", "2028-11-01", "2028-11-02"]);
         assert!(days.iter().all(|day| day.source == "Días inhábiles 2028"));
         let warnings = warnings.to_english_text();
-        assert!(warnings.contains(r#"["Mes"] are not read"#), "{warnings}");
+        assert!(warnings.contains(r#""Mes" are not read"#), "{warnings}");
         assert!(warnings.contains("is recorded as the source"), "{warnings}");
     }
 

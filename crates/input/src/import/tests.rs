@@ -277,7 +277,7 @@ fn unread_columns_warn_and_formula_errors_keep_row() {
     let catalogue =
         Catalogue::read(text.as_bytes(), ALIASES_VALID_SINCE).expect("a valid catalogue");
     assert_eq!(catalogue.accepted_count(), 1);
-    assert!(catalogue.warnings.to_english_text().contains(r#"["camas_totales"]"#), "{catalogue:?}");
+    assert!(catalogue.warnings.to_english_text().contains(r#""camas_totales""#), "{catalogue:?}");
 }
 
 #[test]

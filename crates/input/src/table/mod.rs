@@ -87,8 +87,8 @@ impl<'a> TableLine<'a> {
 /// Returns the warnings that the caller must show to the user.
 ///
 /// # Errors
-/// Fails if no sheet or text has the required columns, without calling `on_row`. A workbook can also
-/// fail after some rows were read, if it is corrupt or ambiguous.
+/// Fails if no sheet or text has the required columns, without calling `on_row`. A workbook can
+/// also fail after some rows were read, if it is corrupt or ambiguous.
 pub fn read<C: Column>(
     bytes: &[u8],
     mut on_row: impl FnMut(&TableLine<'_>, Result<Row<'_, C>, RowError>),

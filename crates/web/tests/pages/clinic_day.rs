@@ -26,8 +26,8 @@ fn messages_are_turned_on_for_an_import_and_off_for_a_visit() {
     let mut clerk = world.staff(Role::Facility, OWN);
     let date = clerk.open("day").click("Día siguiente").query("date");
     clerk.open("import?sheet=appointments");
-    clerk.attach(&format!("Fecha,Hora,Paciente,Teléfono\n{date},8:00,Ana Muestra,2220000141"));
-    clerk.click("Revisar los cambios").click("Confirmar e importar");
+    clerk.attach(&format!("Fecha,Hora,Paciente,Teléfono\n{date},08:00,Ana Muestra,2220000141"));
+    clerk.click("Revisar los cambios").click("Agendar 1 cita");
 
     clerk.open("import?sheet=appointments").click("Activar mensajes").shows("Desactivar mensajes");
     clerk.open(&format!("day?date={date}")).click_in("day", "Ana Muestra");

@@ -282,7 +282,7 @@ mod tests {
         ] {
             let mut warnings = Warnings::default();
             super::read(text.as_bytes(), &mut warnings).expect("a valid list");
-            assert!(warnings.texts()[0].en.contains(r#"["stauts"]"#), "{warnings:?}");
+            assert!(warnings.texts()[0].en.contains(r#""stauts" are not read"#), "{warnings:?}");
         }
     }
 

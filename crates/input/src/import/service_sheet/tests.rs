@@ -106,7 +106,7 @@ fn catalogue_without_bed_types_warns_of_service_columns() {
     let text = format!("CLUES,UNIDAD,ESPECIALIDAD,CAMAS\n{CLUES},Hospital,Pediatría,9\n");
     let catalogue = Catalogue::read(text.as_bytes(), Moment::ZERO).expect("a table");
     assert_eq!(services(&catalogue), [("bed-general", None)]);
-    assert!(catalogue.warnings.to_english_text().contains(r#"["CAMAS", "ESPECIALIDAD"]"#));
+    assert!(catalogue.warnings.to_english_text().contains(r#""CAMAS", "ESPECIALIDAD""#));
 }
 
 #[test]

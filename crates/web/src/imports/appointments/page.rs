@@ -71,10 +71,12 @@ impl ReviewPage<'_> {
             (download.icon(Icon::Save).value("download", 1))
             (Button::link(t!(context, "web-import-other-file"), &back).icon(Icon::Document))
         };
+        let file_name = ui::optional(self.form.file_name.as_ref());
+        let notify = t!(context, "web-import-notify");
         html! { div.heading {
-            div.grow { h1 { (title) } (ui::meta(&[&ui::optional(self.form.file_name.as_ref()), &state])) }
+            div.grow { h1 { (title) } (ui::meta(&[&file_name, &state])) }
             @if count > 0 {
-                (ui::checkbox("notify", t!(context, "web-import-notify"), self.form.notify.is_set()))
+                (ui::checkbox("notify", notify, self.form.notify.is_set()))
                 (Button::submit(t!(context, "web-import-book", count))
                     .icon(Icon::Calendar).main().large().value("confirm", 1))
             } @else {
