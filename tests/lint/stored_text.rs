@@ -12,7 +12,7 @@ const ENCRYPTED: &str = "
     StudyOrder.examination StudyOrder.reason
     RecordOfflineEntry.note OfflineRecord.note
     AddShiftNote.text ShiftNote.text IssueCrewLink.phone Crew.phone
-    ReviewFinding.note FindingReviewed.note";
+    SessionGrant.device ReviewFinding.note FindingReviewed.note";
 
 /// Text about the catalogue, the policy, staff and incidents. An offer's reason is the policy's.
 const IMPERSONAL: &str = "

@@ -5,10 +5,10 @@ use crate::support::program::{cupo, isolated_command, root, run};
 
 #[tokio::test]
 #[ignore = "suite: integrations"]
-async fn example_apps_book_once_through_a_failover() {
+async fn example_apps_book_once_and_stay_signed_in() {
     let _permit = reserve_core().await;
     let mut command = isolated_command(&root().join("tests/interop/examples/check.py"));
     command.env("CUPO", cupo(&[]).get_program());
     let output = run(command).expect_success();
-    assert_eq!(output.lines().filter(|line| line.starts_with("ok: ")).count(), 4, "{output}");
+    assert_eq!(output.lines().filter(|line| line.starts_with("ok: ")).count(), 6, "{output}");
 }

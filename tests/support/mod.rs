@@ -8,6 +8,7 @@ pub mod client;
 pub mod cluster;
 pub mod country;
 pub mod desk;
+pub mod device_key;
 pub mod http2;
 pub mod machine;
 pub mod mail;

@@ -1,7 +1,7 @@
 //! The identity that a certificate or token establishes.
 
 use crate::session::SessionOrigin;
-use ledger::model::{Author, Clues, InstitutionCode, PersonId};
+use ledger::model::{Author, Clues, InstitutionCode, PersonId, SessionId};
 use sha2::{Digest, Sha256};
 
 /// An authenticated caller.
@@ -23,6 +23,8 @@ pub struct Caller {
     pub vouched_by: Option<InstitutionCode>,
     /// How the session began.
     pub origin: SessionOrigin,
+    /// The renewable session that the token belongs to. The token is valid only while it lasts.
+    pub session: Option<SessionId>,
     /// Whether the token was issued to a staff account. Such a token is valid only while the
     /// account exists.
     pub is_staff_account: bool,

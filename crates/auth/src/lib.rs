@@ -33,7 +33,7 @@ pub use tls::subject::{Certificate, Subject};
 pub use tls::{EXPIRY_WARNING_DAYS, Tls};
 pub use tokens::accounts;
 pub use tokens::authenticator::{AuthError, Authenticator};
-pub use tokens::citizens::CitizenSignIn;
+pub use tokens::citizens::{CitizenLogin, CitizenSignIn};
 pub use tokens::dpop::{Binding, RequestTarget};
 pub use tokens::issuer::{BuiltInIssuer, IssuerError, TokenClaims};
 pub use tokens::unverified::{UnverifiedClaims, binding_from_certificate_or_jwk};

@@ -1,6 +1,6 @@
 //! How a session began, and the claim in which a token says so.
 
-use ledger::model::{Author, Clues, PersonId};
+use ledger::model::{Author, Clues, PersonId, SessionGrant, SessionPhone};
 
 /// The proof with which a session began.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -30,6 +30,28 @@ pub enum SessionOrigin {
 impl SessionOrigin {
     /// The name of the claim. A token without it comes from a provider.
     pub(crate) const CLAIM: &str = "cupo_origin";
+
+    /// Returns how a renewable session began.
+    #[must_use]
+    pub const fn of_grant(grant: &SessionGrant) -> Self {
+        match grant.phone {
+            Some(SessionPhone { code, fingerprint, owner }) => {
+                Self::Phone { code, fingerprint, owner }
+            }
+            None => Self::Provider,
+        }
+    }
+
+    /// Returns the phone with which the session began, if any.
+    #[must_use]
+    pub const fn phone(self) -> Option<SessionPhone> {
+        match self {
+            Self::Phone { code, fingerprint, owner } => {
+                Some(SessionPhone { code, fingerprint, owner })
+            }
+            Self::Provider | Self::Counter { .. } => None,
+        }
+    }
 
     pub(crate) fn to_claim(self) -> Option<String> {
         match self {

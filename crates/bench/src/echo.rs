@@ -138,6 +138,7 @@ async fn book(request: Request<BookRequest>) -> Result<Response<GrantResponse>, 
         revision: 1_234_567,
         expire_time: None,
         in_the_way: Vec::new(),
+        bookings: Vec::new(),
         summary_omitted: false,
     }))
 }

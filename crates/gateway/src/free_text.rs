@@ -83,6 +83,10 @@ fn fields(operation: &mut Operation) -> Option<(Subject, Vec<&mut dyn Field>)> {
         Operation::AddShiftNote(it) => (Subject::Nobody, vec![&mut it.text]),
         // The crew's own number is needed only for this transfer, and the log outlives that.
         Operation::IssueCrewLink(it) => (Subject::Nobody, vec![&mut it.phone]),
+        // People name their phones after themselves.
+        Operation::StartSession(it) => {
+            (Subject::Person(it.grant.person), vec![&mut it.grant.device])
+        }
         _ => return None,
     })
 }

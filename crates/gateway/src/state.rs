@@ -1,8 +1,8 @@
 //! The state shared by all gRPC services, and the methods with which they propose commands and read
 //! the ledger.
 
-use crate::access::{CallerIdentity, Resource, decide, operations, permissions};
-use crate::admission::{Admission, Admitted, CallContext, Quotas};
+use crate::access::{Authentication, CallerIdentity, Resource, decide, operations, permissions};
+use crate::admission::{Admission, Admitted, CallContext, InvalidCredentials, Quotas};
 use crate::bed_monitor::BedMonitor;
 use crate::control::NodeControl;
 use crate::errors::ApiError;
@@ -78,6 +78,17 @@ impl GatewayState {
         Ok((self.call_context(request.metadata(), request.extensions())?, request.into_inner()))
     }
 
+    /// Like `begin`, for a call that signs a citizen in. It ignores the call's credentials, which
+    /// an app may still send after they have expired or were revoked.
+    pub fn begin_anonymously<T>(&self, request: Request<T>) -> Result<(CallContext, T), Status> {
+        let delay = Admitted::from_extensions(request.extensions()).delay;
+        let call =
+            CallContext::begin(request.metadata(), delay, &self.settings, self.clock.as_ref())?;
+        let caller =
+            CallerIdentity { authentication: Authentication::Anonymous, ..Default::default() };
+        Ok((call.with_caller(caller), request.into_inner()))
+    }
+
     /// Runs `work` while the current identity key cannot change. Any code that may link a
     /// pseudonymous token to a person must derive and propose the token inside `work`.
     pub async fn while_key_is_stable<T>(
@@ -97,6 +108,10 @@ impl GatewayState {
         let admitted = Admitted::from_extensions(extensions);
         let call =
             CallContext::begin(metadata, admitted.delay, &self.settings, self.clock.as_ref())?;
+        if let Some(InvalidCredentials(error)) = extensions.get() {
+            return Err(error.status(call.language));
+        }
+
         let caller = CallerIdentity::read(metadata, admitted.authentication, admitted.rule)
             .and_then(|caller| self.check_credentials(&caller).map(|()| caller));
         Ok(call.with_caller(caller.map_err(|error| error.status(call.language))?))

@@ -122,6 +122,8 @@ pub enum Limit {
     Codes = 150,
     /// The number of callers whose tokens were revoked within a day.
     LoginsEnded = 50,
+    /// The number of citizens' renewable sessions.
+    Sessions = 189,
     /// The number of display names, in total or at one facility.
     DisplayNames = 160,
     /// The number of staff accounts, in total or at one facility.
@@ -171,4 +173,4 @@ numbered!(Limit:
     Weights, ReferralTimes, Need, Referrals, Decision, Invitations, JournalDays, ReportSequence,
     LoginsEnded, Schedule, Waiters, WaitingTime, Visits, Details, DetailsDays, Notes,
     Studies, Medicines, Lines, LineTerms, Documents, DocumentRequests, Attachments, OnCallPhones,
-    ShiftNotes);
+    ShiftNotes, Sessions);

@@ -1,12 +1,12 @@
 """Signs a citizen in and books an appointment. The arguments are the URLs of the nodes."""
 
 import sys
-from datetime import UTC, datetime, timedelta
+from datetime import timedelta
 from zoneinfo import ZoneInfo
 
 import grpc
-from uuid6 import uuid7
 
+from clock import ServerClock
 from cluster import Cluster
 from cupo.v1.access_service_pb2 import EnteredCode, SendSignInCodeRequest, SignInRequest
 from cupo.v1.booking_service_pb2 import (
@@ -24,52 +24,54 @@ OAXACA = Position(latitude=17.06, longitude=-96.72)
 MAX_SEARCHES = 5
 
 
-def sign_in(cluster: Cluster) -> bytes:
+def sign_in(cluster: Cluster, clock: ServerClock) -> bytes:
     """Returns the citizen's person ID."""
     person = PersonReference(curp=input("CURP: "))
     cluster.call(lambda node: node.access.SendSignInCode, SendSignInCodeRequest(person=person))
     code = EnteredCode(person=person, code=input("Code: "))
-    request = SignInRequest(one_time_code=code, request_id=str(uuid7()))
+    request = SignInRequest(one_time_code=code, request_id=clock.request_id())
     session = cluster.call(lambda node: node.access.SignIn, request)
     cluster.token = session.token
     return session.person
 
 
-def search(cluster: Cluster, person: bytes) -> list[Candidate]:
+def search(cluster: Cluster, clock: ServerClock, person: bytes) -> list[Candidate]:
     """Returns free slots that the person may use, best first."""
     slot = SlotNeed(specialty=SPECIALTY_FAMILY_MEDICINE)
-    slot.earliest_time.FromDatetime(datetime.now(UTC) + timedelta(days=1))
+    slot.earliest_time.FromDatetime(clock.now() + timedelta(days=1))
     request = SearchPlacesRequest(need=Need(outpatient=slot, near=OAXACA), person=person, limit=5)
     found = cluster.call(lambda node: node.bookings.SearchPlaces, request)
     return list(found.candidates)
 
 
-def book(cluster: Cluster, person: bytes, slots: list[Candidate]) -> None:
+def book(cluster: Cluster, clock: ServerClock, person: bytes, slots: list[Candidate]) -> None:
     """Holds the first slot that is still free, and books it if the citizen agrees."""
     leg = Leg(candidates=[Place(name=slot.place) for slot in slots])
-    hold = CreateHoldRequest(legs=[leg], person=person, hold_seconds=300, request_id=str(uuid7()))
+    hold = CreateHoldRequest(legs=[leg], person=person, hold_seconds=300, request_id=clock.request_id())
     held = cluster.call(lambda node: node.bookings.CreateHold, hold)
     grant = held.grants[0]
     print(f"Holding {describe(slots[grant.choice])}")
 
-    if input("Book it? [y/n] ") == "y":
-        confirm = ConfirmHoldRequest(name=grant.name, fencing=held.fencing, request_id=str(uuid7()))
-        cluster.call(lambda node: node.bookings.ConfirmHold, confirm)
-        print(f"Booked bookings/{grant.id}")
+    answer = input("Book it? [y/n] ")
+    request_id = clock.request_id()
+    if answer == "y":
+        confirm = ConfirmHoldRequest(name=grant.name, fencing=held.fencing, request_id=request_id)
+        confirmed = cluster.call(lambda node: node.bookings.ConfirmHold, confirm)
+        print("Booked", *(booking.name for booking in confirmed.bookings))
     else:
-        release = ReleaseHoldRequest(name=grant.name, fencing=held.fencing, request_id=str(uuid7()))
+        release = ReleaseHoldRequest(name=grant.name, fencing=held.fencing, request_id=request_id)
         cluster.call(lambda node: node.bookings.ReleaseHold, release)
         print("Released")
 
 
-def search_and_book(cluster: Cluster, person: bytes) -> None:
+def search_and_book(cluster: Cluster, clock: ServerClock, person: bytes) -> None:
     """Searches again if others took all the slots first."""
     for _ in range(MAX_SEARCHES):
-        slots = search(cluster, person)
+        slots = search(cluster, clock, person)
         if not slots:
             break
         try:
-            book(cluster, person, slots)
+            book(cluster, clock, person, slots)
             return
         except grpc.RpcError as error:
             if error.code() != grpc.StatusCode.ABORTED:
@@ -89,8 +91,9 @@ def main() -> None:
         sys.exit("usage: python book.py URL...")
     cluster = Cluster(urls)
     try:
-        person = sign_in(cluster)
-        search_and_book(cluster, person)
+        clock = ServerClock(cluster)
+        person = sign_in(cluster, clock)
+        search_and_book(cluster, clock, person)
     except grpc.RpcError as error:
         sys.exit(f"{error.code().name}: {error.details()}")
 

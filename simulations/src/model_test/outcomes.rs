@@ -542,7 +542,7 @@ const RARE_OUTCOMES: &[(&str, &str)] = &[
     ("Correct", "HasAnother PersonDied UnknownSlot Rebooked"),
     ("CancelSeries", RARE_BOOKING_ERRORS),
     ("Hold", "SecondVisit TooEarly OutOfBounds:AgendaTime"),
-    ("Transfer", "TooEarly"),
+    ("Transfer", "TooEarly SameSlot"),
     ("CancelImported", "Empty WrongKind UnknownCommitment NotYours"),
     ("CancelImported", RARE_BOOKING_ERRORS),
     ("CancelVisit", RARE_BOOKING_ERRORS),

@@ -1,6 +1,7 @@
 #!/usr/bin/env python3
 """Follows proto/examples/README.md in a copy of proto/, lints both apps, and kills the leader while
-each books. Needs venv, Node.js 20, a package index, and the binary's path in CUPO."""
+each books. Then keeps the TypeScript app signed in while the cluster's clocks advance a month.
+Needs venv, Node.js 20, libfaketime, a package index, and the binary's path in CUPO."""
 
 import json
 import os
@@ -19,13 +20,19 @@ import urllib.request
 from collections.abc import Callable, Iterator
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import contextmanager, suppress
+from datetime import datetime
+from email.utils import parsedate_to_datetime
 from pathlib import Path
 from typing import Any, TypeVar
 
 HERE = Path(__file__).resolve()
 PROTO = HERE.parents[3] / "proto"
 CURP = "XEXA880314HDFBBB02"
+DEVICE = Path("proto/examples/typescript/device.json")
 TIMEOUT_SECONDS = 120
+DAY_SECONDS = 86_400
+# Twice the skew that a request ID may have, and ten times that of a DPoP proof.
+PHONE_AHEAD_SECONDS = 600
 LINT = {
     "TypeScript": "npm run lint",
     "Python": f"cp '{HERE}' .; ruff format --diff *.py; ruff check *.py; mypy --strict *.py",
@@ -89,6 +96,26 @@ def start(script: str, log: str) -> Iterator[Process]:
         print(process.log.read_text())
 
 
+def shift_clocks(seconds: int) -> None:
+    """Sets how far the clocks of the demo and the CLI are ahead of those of the apps."""
+    Path("offset.new").write_text(f"{seconds:+}\n")
+    Path("offset.new").replace("offset")
+
+
+def shifted_clock() -> str:
+    """Returns a shell command after which programs follow `shift_clocks`."""
+    probe = ["faketime", "-m", "-f", "+0", "printenv", "LD_PRELOAD"]
+    library = subprocess.check_output(probe, text=True).strip()
+    return (
+        f"unset FAKETIME; export LD_PRELOAD='{library}' FAKETIME_DONT_FAKE_MONOTONIC=1 "
+        f"FAKETIME_TIMESTAMP_FILE='{Path('offset').resolve()}' FAKETIME_CACHE_DURATION=1"
+    )
+
+
+def operate(command: str) -> None:
+    shell(shifted_clock(), "export CUPO_CLUSTER=demo/cluster.toml CUPO_AUTHOR=operator:1", command)
+
+
 class Demo:
     def __init__(self, process: Process) -> None:
         self.process = process
@@ -99,11 +126,11 @@ class Demo:
         self.used_codes: set[str] = set()
 
     def call(self, node: int, path: str, body: object = None) -> Any:
-        token = Path("demo/logins/operator.token").read_text().strip()
+        # The demo trusts its own machine. Its tokens would expire after a day.
         request = urllib.request.Request(
             f"http://127.0.0.1:{self.ports[node]}/v1/{path}",
             None if body is None else json.dumps(body).encode(),
-            {"authorization": f"Bearer {token}"},
+            {"x-cupo-author": "operator:1"},
         )
         return json.load(urllib.request.urlopen(request, timeout=TIMEOUT_SECONDS))
 
@@ -117,6 +144,25 @@ class Demo:
         restarts = re.findall(rf"node {node} restarted, pid (\d+)", self.process.log.read_text())
         pid = restarts[-1] if restarts else self.first_pids[node - 1]
         os.kill(int(pid), signal.SIGKILL)
+
+    def system_time(self, node: int) -> datetime:
+        page = urllib.request.urlopen(f"http://127.0.0.1:{self.ports[node]}/livez")
+        return parsedate_to_datetime(page.headers["date"])
+
+    def cluster_time(self, node: int) -> datetime:
+        return datetime.fromisoformat(self.call(node, "caller")["serverTime"])
+
+    def go_to_day(self, day: int) -> None:
+        """Sets the clocks to this many days after the start, and confirms the time."""
+        start = self.system_time(1).timestamp() + DAY_SECONDS / 2
+
+        def have_jumped(clock: Callable[[int], datetime]) -> bool:
+            return all(clock(node).timestamp() > start for node in self.ports)
+
+        shift_clocks(day * DAY_SECONDS - PHONE_AHEAD_SECONDS)
+        wait_for("the clocks", lambda: have_jumped(self.system_time))
+        operate(f"cupo cluster confirm-time --now {self.system_time(1).isoformat()}")
+        wait_for("the cluster's time", lambda: have_jumped(self.cluster_time))
 
     def next_code(self) -> str:
         def unused() -> set[str]:
@@ -136,13 +182,16 @@ class Demo:
 
 
 class Relay:
-    """Forwards connections to a node, and can drop its responses."""
+    """Forwards connections to a node, and can drop its responses: from now on, or from the request
+    that contains `drop_after`."""
 
     def __init__(self, target_port: int) -> None:
         self.target = ("127.0.0.1", target_port)
         self.listener = socket.create_server(("127.0.0.1", 0))
         self.port: int = self.listener.getsockname()[1]
         self.drop_responses = False
+        self.drop_after: bytes | None = None
+        self.has_dropped = False
         threading.Thread(target=self.accept, daemon=True).start()
 
     def accept(self) -> None:
@@ -158,8 +207,12 @@ class Relay:
                 if not data:
                     return
                 if source is app:
+                    if self.drop_after and self.drop_after in data:
+                        self.drop_responses = True
                     node.sendall(data)
-                elif not self.drop_responses:
+                elif self.drop_responses:
+                    self.has_dropped = True
+                else:
                     app.sendall(data)
 
 
@@ -172,8 +225,26 @@ def install(language: str) -> None:
 def verify_phone(demo: Demo) -> None:
     export, send, confirm = commands("Prepare the demo")
     export = export.replace("/tmp/demo", "demo")
-    shell(export, send)
-    shell(export, confirm.replace("123456", demo.next_code()))
+    shell(shifted_clock(), export, send)
+    shell(shifted_clock(), export, confirm.replace("123456", demo.next_code()))
+
+
+def app_command(demo: Demo, language: str, program: str, leader: int, relay: Relay) -> str:
+    """Returns the README's command for a program, which first tries the relay to the leader."""
+    ports = iter([relay.port, *(port for node, port in demo.ports.items() if node != leader)])
+    change_directory, *_, run = commands(language)
+    run = re.sub(r"740\d", lambda _: str(next(ports)), run).replace("book.", f"{program}.")
+    if language == "Python":
+        # Under libfaketime, time.sleep works only if the monotonic clock is shifted too.
+        run = f"env FAKETIME_DONT_FAKE_MONOTONIC=0 .venv/bin/{run}"
+    return f"{change_directory}; exec {run}"
+
+
+def sign_in(demo: Demo, app: Process) -> None:
+    app.expect("CURP: ")
+    app.enter(CURP)
+    app.expect("Code: ")
+    app.enter(demo.next_code())
 
 
 def book_through_failover(demo: Demo, language: str, lose_response: bool) -> None:
@@ -182,17 +253,9 @@ def book_through_failover(demo: Demo, language: str, lose_response: bool) -> Non
     leader = wait_for("a leader", demo.leader)
     followers = [node for node in demo.ports if node != leader]
     relay = Relay(demo.ports[leader])
-    ports = iter([relay.port, *(demo.ports[node] for node in followers)])
-    change_directory, *_, run = commands(language)
-    run = re.sub(r"740\d", lambda _: str(next(ports)), run)
-    if language == "Python":
-        # Under libfaketime, time.sleep works only if the monotonic clock is shifted too.
-        run = f"env FAKETIME_DONT_FAKE_MONOTONIC=0 .venv/bin/{run}"
-    with start(f"{change_directory}; exec {run}", "app.log") as app:
-        app.expect("CURP: ")
-        app.enter(CURP)
-        app.expect("Code: ")
-        app.enter(demo.next_code())
+    DEVICE.unlink(missing_ok=True)
+    with start(app_command(demo, language, "book", leader, relay), "app.log") as app:
+        sign_in(demo, app)
         app.expect("Book it")
         [hold] = demo.places(leader)
         booking = hold.replace("holds/", "bookings/")
@@ -209,8 +272,56 @@ def book_through_failover(demo: Demo, language: str, lose_response: bool) -> Non
         assert app.child.returncode == 0
     places = demo.places(followers[0])
     assert places == [booking], places
-    shell(f"cupo --cluster demo/cluster.toml --author operator:1 booking cancel {booking}")
+    operate(f"cupo booking cancel {booking}")
     print(f"ok: {language} booked once with {lose_response=}")
+
+
+def stay_signed_in_for_a_month(demo: Demo) -> None:
+    """The app is open for a month, and renews its expired token each day. Its clock starts ten
+    minutes fast, and ends a month slow."""
+    leader = wait_for("a leader", demo.leader)
+    relay = Relay(demo.ports[leader])
+    appointments, book = (
+        app_command(demo, "TypeScript", program, leader, relay)
+        for program in ("appointments", "book")
+    )
+    DEVICE.unlink(missing_ok=True)
+
+    with start(appointments, "app.log") as app:
+        sign_in(demo, app)
+        app.expect("Refresh")
+        for day in range(1, 32):
+            demo.go_to_day(day)
+            if day == 10:
+                relay.drop_after = b"/RenewSession"
+            app.enter("y")
+            if day == 10:
+                wait_for("the lost response", lambda: relay.has_dropped)
+                demo.kill(wait_for("a leader", demo.leader))
+            app.expect(rf"(?s)(Refresh.*?){{{day + 1}}}")
+            wait_for("a leader", demo.leader)
+        app.expect(f":{relay.port} is unavailable")
+        relay.drop_after = None
+        relay.drop_responses = False
+
+        with start(book, "book.log") as second_launch:
+            second_launch.expect("Book it")
+            second_launch.enter("y")
+            booking = second_launch.expect(r"Booked (bookings/\d+)\n")[1]
+        app.enter("y")
+        app.expect(f"{booking}: ")
+        print("ok: TypeScript stayed signed in for a month")
+
+        replace = {"person": {"curp": CURP}, "details": {"phone": "+525500000002"}}
+        demo.call(1, "people:putDetails", replace)
+        for node in demo.ports:
+            demo.call(node, "institutions?consistency.linearizable=true")
+        app.enter("y")
+        app.expect("Signed out")
+
+    with start(appointments, "app.log") as app:
+        app.expect("CURP: ")
+    print("ok: TypeScript was signed out when its phone was replaced")
 
 
 def main() -> None:
@@ -218,12 +329,13 @@ def main() -> None:
     os.environ["PATH"] = f"{Path(os.environ['CUPO']).resolve().parent}:{os.environ['PATH']}"
     with tempfile.TemporaryDirectory() as work:
         os.chdir(work)
-        built = shutil.ignore_patterns(".venv", "node_modules", "generated", "dist", "*_pb2*")
+        built = shutil.ignore_patterns(".venv", "node_modules", "generated", "dist", "*_pb2*", DEVICE.name)
         shutil.copytree(PROTO, "proto", ignore=built)
         with ThreadPoolExecutor() as pool:
             list(pool.map(install, LINT))
+        shift_clocks(-PHONE_AHEAD_SECONDS)
         script = "exec cupo --lang en demo --facilities 64 --rate 1 --for 900s --data demo"
-        with start(script, "demo.log") as process:
+        with start(f"{shifted_clock()}; {script}", "demo.log") as process:
             demo = Demo(process)
             wait_for(
                 "the citizen's coverage", lambda: demo.call(1, "affiliationFeeds").get("feeds")
@@ -232,7 +344,7 @@ def main() -> None:
             for language in LINT:
                 book_through_failover(demo, language, lose_response=False)
                 book_through_failover(demo, language, lose_response=True)
-            wait_for("the last killed node", demo.leader)
+            stay_signed_in_for_a_month(demo)
 
 
 if __name__ == "__main__":

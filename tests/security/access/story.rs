@@ -6,7 +6,10 @@ use super::requests::Pool;
 use super::rpcs::{self, Reply};
 use super::server::Server;
 use super::two_worlds::Observation;
+use crate::support::device_key::DeviceKey;
 use crate::support::tokens::{staff_claims, token};
+use base64::Engine;
+use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use prost_reflect::MethodDescriptor;
 use rand::Rng;
 use rand::rngs::StdRng;
@@ -16,6 +19,9 @@ use uuid::Uuid;
 
 /// How long the access log may lag behind the reads.
 const LOG_TIMEOUT: Duration = Duration::from_secs(10);
+
+/// The key of every app. Its thumbprint is `$device_key`.
+const DEVICE_KEY: DeviceKey = DeviceKey::new(1);
 
 /// The number of random calls in a sweep.
 #[derive(Clone, Copy)]
@@ -86,6 +92,13 @@ pub fn person_uuid(escaped: &str) -> String {
     Uuid::parse_str(&escaped.replace("\\x", "")).expect("a person's ID").to_string()
 }
 
+/// Returns whether a token is bound to a key.
+fn is_bound(token: &str) -> bool {
+    let claims = token.split('.').nth(1).and_then(|claims| URL_SAFE_NO_PAD.decode(claims).ok());
+    let claims = claims.and_then(|json| serde_json::from_slice::<serde_json::Value>(&json).ok());
+    claims.is_some_and(|claims| claims.get("cnf").is_some())
+}
+
 impl<'a> Story<'a> {
     pub fn new(
         name: String,
@@ -101,7 +114,7 @@ impl<'a> Story<'a> {
             rng,
             effort,
             is_traced: super::selected_story().is_some(),
-            variables: Table::new(),
+            variables: Table::from([("device_key".into(), DEVICE_KEY.thumbprint())]),
             logins: BTreeMap::new(),
             markers: Vec::new(),
             controls: Vec::new(),
@@ -128,7 +141,7 @@ impl<'a> Story<'a> {
 
         let mut headers = vec![("x-forwarded-for", format!("192.0.2.{}", self.variables["story"]))];
         headers.push(("accept-language", "en".into()));
-        headers.extend(login.token.iter().map(|it| ("authorization", format!("Bearer {it}"))));
+        headers.extend(self.credentials(login.token.as_deref(), call.rpc));
         headers.extend(call.person.iter().map(|it| ("x-cupo-person", person_uuid(it))));
         let reply =
             rpcs::call(self.server.channel.clone(), call.rpc, &headers, &call.request).await;
@@ -146,6 +159,25 @@ impl<'a> Story<'a> {
         let request = format!("request {{ {} }}, x-cupo-person {header:?}", call.request);
         self.check_reply(caller, call.rpc.name(), &request, &reply);
         reply
+    }
+
+    /// Returns the headers with a token, and with a proof if the token or the rpc needs one.
+    fn credentials(
+        &self,
+        token: Option<&str>,
+        rpc: &MethodDescriptor,
+    ) -> Vec<(&'static str, String)> {
+        let address = &self.server.cluster.nodes[0].address;
+        let url = format!("http://{address}/{}/{}", rpc.parent_service().full_name(), rpc.name());
+        match token {
+            _ if rpc.name() == "RenewSession" => vec![("dpop", DEVICE_KEY.proof(&url, None))],
+            Some(token) if is_bound(token) => vec![
+                ("authorization", format!("DPoP {token}")),
+                ("dpop", DEVICE_KEY.proof(&url, Some(token))),
+            ],
+            Some(token) => vec![("authorization", format!("Bearer {token}"))],
+            None => Vec::new(),
+        }
     }
 
     pub fn check_reply(&mut self, caller: &str, source: &str, request: &str, reply: &Reply) {

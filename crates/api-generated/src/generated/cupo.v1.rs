@@ -2423,6 +2423,7 @@ pub enum ErrorReason {
     NotInSeries = 77,
     NoPendingVisit = 870,
     AlreadyCalled = 871,
+    SameSlot = 891,
     NotOnWorklist = 31,
     CannotReplace = 78,
     Rebooked = 79,
@@ -2575,6 +2576,7 @@ pub enum ErrorReason {
     OriginRefused = 241,
     LoginMissing = 250,
     LoginUnproven = 251,
+    UnknownSession = 890,
     OtherRole = 252,
     OtherAuthor = 253,
     NotYourFacility = 254,
@@ -2691,6 +2693,7 @@ impl ErrorReason {
             Self::NotInSeries => "ERROR_REASON_NOT_IN_SERIES",
             Self::NoPendingVisit => "ERROR_REASON_NO_PENDING_VISIT",
             Self::AlreadyCalled => "ERROR_REASON_ALREADY_CALLED",
+            Self::SameSlot => "ERROR_REASON_SAME_SLOT",
             Self::NotOnWorklist => "ERROR_REASON_NOT_ON_WORKLIST",
             Self::CannotReplace => "ERROR_REASON_CANNOT_REPLACE",
             Self::Rebooked => "ERROR_REASON_REBOOKED",
@@ -2843,6 +2846,7 @@ impl ErrorReason {
             Self::OriginRefused => "ERROR_REASON_ORIGIN_REFUSED",
             Self::LoginMissing => "ERROR_REASON_LOGIN_MISSING",
             Self::LoginUnproven => "ERROR_REASON_LOGIN_UNPROVEN",
+            Self::UnknownSession => "ERROR_REASON_UNKNOWN_SESSION",
             Self::OtherRole => "ERROR_REASON_OTHER_ROLE",
             Self::OtherAuthor => "ERROR_REASON_OTHER_AUTHOR",
             Self::NotYourFacility => "ERROR_REASON_NOT_YOUR_FACILITY",
@@ -2956,6 +2960,7 @@ impl ErrorReason {
             "ERROR_REASON_NOT_IN_SERIES" => Some(Self::NotInSeries),
             "ERROR_REASON_NO_PENDING_VISIT" => Some(Self::NoPendingVisit),
             "ERROR_REASON_ALREADY_CALLED" => Some(Self::AlreadyCalled),
+            "ERROR_REASON_SAME_SLOT" => Some(Self::SameSlot),
             "ERROR_REASON_NOT_ON_WORKLIST" => Some(Self::NotOnWorklist),
             "ERROR_REASON_CANNOT_REPLACE" => Some(Self::CannotReplace),
             "ERROR_REASON_REBOOKED" => Some(Self::Rebooked),
@@ -3110,6 +3115,7 @@ impl ErrorReason {
             "ERROR_REASON_ORIGIN_REFUSED" => Some(Self::OriginRefused),
             "ERROR_REASON_LOGIN_MISSING" => Some(Self::LoginMissing),
             "ERROR_REASON_LOGIN_UNPROVEN" => Some(Self::LoginUnproven),
+            "ERROR_REASON_UNKNOWN_SESSION" => Some(Self::UnknownSession),
             "ERROR_REASON_OTHER_ROLE" => Some(Self::OtherRole),
             "ERROR_REASON_OTHER_AUTHOR" => Some(Self::OtherAuthor),
             "ERROR_REASON_NOT_YOUR_FACILITY" => Some(Self::NotYourFacility),
@@ -3226,6 +3232,8 @@ pub struct ChangeResponse {
     pub exchanged: ::prost::alloc::vec::Vec<Commitment>,
     #[prost(string, repeated, tag = "5")]
     pub still_cancelled: ::prost::alloc::vec::Vec<::prost::alloc::string::String>,
+    #[prost(message, repeated, tag = "6")]
+    pub bookings: ::prost::alloc::vec::Vec<Commitment>,
 }
 #[derive(Clone, PartialEq, ::prost::Message)]
 pub struct ImportFacilitiesRequest {
@@ -4738,6 +4746,104 @@ impl JustificationReason {
     }
 }
 #[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct Session {
+    #[prost(string, tag = "1")]
+    pub name: ::prost::alloc::string::String,
+    #[prost(string, tag = "2")]
+    pub device_display_name: ::prost::alloc::string::String,
+    #[prost(message, optional, tag = "3")]
+    pub create_time: ::core::option::Option<::prost_types::Timestamp>,
+    #[prost(message, optional, tag = "4")]
+    pub renew_time: ::core::option::Option<::prost_types::Timestamp>,
+    #[prost(message, optional, tag = "5")]
+    pub expire_time: ::core::option::Option<::prost_types::Timestamp>,
+    #[prost(enumeration = "SignInMethod", tag = "6")]
+    pub sign_in_method: i32,
+    #[prost(bool, tag = "7")]
+    pub verified: bool,
+    #[prost(bool, tag = "8")]
+    pub current: bool,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct RenewSessionRequest {
+    #[prost(string, tag = "1")]
+    pub refresh_token: ::prost::alloc::string::String,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct RenewSessionResponse {
+    #[prost(string, tag = "1")]
+    pub token: ::prost::alloc::string::String,
+    #[prost(message, optional, tag = "2")]
+    pub expire_time: ::core::option::Option<::prost_types::Timestamp>,
+    #[prost(message, optional, tag = "3")]
+    pub session: ::core::option::Option<Session>,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct ListSessionsRequest {
+    #[prost(int32, tag = "1")]
+    pub page_size: i32,
+    #[prost(string, tag = "2")]
+    pub page_token: ::prost::alloc::string::String,
+}
+#[derive(Clone, PartialEq, ::prost::Message)]
+pub struct ListSessionsResponse {
+    #[prost(message, repeated, tag = "1")]
+    pub sessions: ::prost::alloc::vec::Vec<Session>,
+    #[prost(string, tag = "2")]
+    pub next_page_token: ::prost::alloc::string::String,
+    #[prost(uint64, tag = "3")]
+    pub revision: u64,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct RevokeSessionRequest {
+    #[prost(string, tag = "1")]
+    pub name: ::prost::alloc::string::String,
+    #[prost(uint32, optional, tag = "13")]
+    pub policy_version: ::core::option::Option<u32>,
+    #[prost(message, optional, tag = "14")]
+    pub author: ::core::option::Option<Author>,
+    #[prost(string, tag = "15")]
+    pub request_id: ::prost::alloc::string::String,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct RevokeAllSessionsRequest {
+    #[prost(uint32, optional, tag = "13")]
+    pub policy_version: ::core::option::Option<u32>,
+    #[prost(message, optional, tag = "14")]
+    pub author: ::core::option::Option<Author>,
+    #[prost(string, tag = "15")]
+    pub request_id: ::prost::alloc::string::String,
+}
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, PartialOrd, Ord, ::prost::Enumeration)]
+#[repr(i32)]
+pub enum SignInMethod {
+    Unspecified = 0,
+    Code = 1,
+    LlaveMx = 2,
+}
+impl SignInMethod {
+    /// String value of the enum field names used in the ProtoBuf definition.
+    ///
+    /// The values are not transformed in any way and thus are considered stable
+    /// (if the ProtoBuf definition does not change) and safe for programmatic use.
+    pub fn as_str_name(&self) -> &'static str {
+        match self {
+            Self::Unspecified => "SIGN_IN_METHOD_UNSPECIFIED",
+            Self::Code => "SIGN_IN_METHOD_CODE",
+            Self::LlaveMx => "SIGN_IN_METHOD_LLAVE_MX",
+        }
+    }
+    /// Creates an enum from field names used in the ProtoBuf definition.
+    pub fn from_str_name(value: &str) -> ::core::option::Option<Self> {
+        match value {
+            "SIGN_IN_METHOD_UNSPECIFIED" => Some(Self::Unspecified),
+            "SIGN_IN_METHOD_CODE" => Some(Self::Code),
+            "SIGN_IN_METHOD_LLAVE_MX" => Some(Self::LlaveMx),
+            _ => None,
+        }
+    }
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
 pub struct GetSignInPageRequest {
     #[prost(string, tag = "1")]
     pub state: ::prost::alloc::string::String,
@@ -4771,6 +4877,8 @@ pub struct EnteredCode {
 pub struct SignInRequest {
     #[prost(string, tag = "40")]
     pub dpop_jkt: ::prost::alloc::string::String,
+    #[prost(string, tag = "41")]
+    pub device_display_name: ::prost::alloc::string::String,
     #[prost(uint32, optional, tag = "13")]
     pub policy_version: ::core::option::Option<u32>,
     #[prost(message, optional, tag = "14")]
@@ -4811,6 +4919,10 @@ pub struct SignInResponse {
     pub person: ::prost::bytes::Bytes,
     #[prost(bool, tag = "4")]
     pub verified: bool,
+    #[prost(string, tag = "5")]
+    pub refresh_token: ::prost::alloc::string::String,
+    #[prost(message, optional, tag = "6")]
+    pub session: ::core::option::Option<Session>,
 }
 #[derive(Clone, Copy, PartialEq, Eq, Hash, ::prost::Message)]
 pub struct GetCallerRequest {}
@@ -4854,6 +4966,8 @@ pub struct GetCallerResponse {
     pub codes_enabled: bool,
     #[prost(string, tag = "47")]
     pub regulated_state: ::prost::alloc::string::String,
+    #[prost(message, optional, tag = "48")]
+    pub server_time: ::core::option::Option<::prost_types::Timestamp>,
 }
 #[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
 pub struct EndLoginsRequest {
@@ -5115,6 +5229,44 @@ pub mod access_service_client {
             let path = "/cupo.v1.AccessService/SignIn";
             crate::unary::decode_response(crate::unary::send(&mut self.inner, path, request).await)
         }
+        pub async fn renew_session(
+            &mut self,
+            request: impl tonic::IntoRequest<super::RenewSessionRequest>,
+        ) -> std::result::Result<
+            tonic::Response<super::RenewSessionResponse>,
+            tonic::Status,
+        > {
+            let request = crate::unary::encode_request(request.into_request());
+            let path = "/cupo.v1.AccessService/RenewSession";
+            crate::unary::decode_response(crate::unary::send(&mut self.inner, path, request).await)
+        }
+        pub async fn list_sessions(
+            &mut self,
+            request: impl tonic::IntoRequest<super::ListSessionsRequest>,
+        ) -> std::result::Result<
+            tonic::Response<super::ListSessionsResponse>,
+            tonic::Status,
+        > {
+            let request = crate::unary::encode_request(request.into_request());
+            let path = "/cupo.v1.AccessService/ListSessions";
+            crate::unary::decode_response(crate::unary::send(&mut self.inner, path, request).await)
+        }
+        pub async fn revoke_session(
+            &mut self,
+            request: impl tonic::IntoRequest<super::RevokeSessionRequest>,
+        ) -> std::result::Result<tonic::Response<super::ChangeResponse>, tonic::Status> {
+            let request = crate::unary::encode_request(request.into_request());
+            let path = "/cupo.v1.AccessService/RevokeSession";
+            crate::unary::decode_response(crate::unary::send(&mut self.inner, path, request).await)
+        }
+        pub async fn revoke_all_sessions(
+            &mut self,
+            request: impl tonic::IntoRequest<super::RevokeAllSessionsRequest>,
+        ) -> std::result::Result<tonic::Response<super::ChangeResponse>, tonic::Status> {
+            let request = crate::unary::encode_request(request.into_request());
+            let path = "/cupo.v1.AccessService/RevokeAllSessions";
+            crate::unary::decode_response(crate::unary::send(&mut self.inner, path, request).await)
+        }
         pub async fn end_logins(
             &mut self,
             request: impl tonic::IntoRequest<super::EndLoginsRequest>,
@@ -5203,6 +5355,28 @@ pub mod access_service_server {
             &self,
             request: tonic::Request<super::SignInRequest>,
         ) -> impl Future<Output = std::result::Result<tonic::Response<super::SignInResponse>, tonic::Status>> + Send;
+        fn renew_session(
+            &self,
+            request: tonic::Request<super::RenewSessionRequest>,
+        ) -> impl Future<Output = std::result::Result<
+            tonic::Response<super::RenewSessionResponse>,
+            tonic::Status,
+        >> + Send;
+        fn list_sessions(
+            &self,
+            request: tonic::Request<super::ListSessionsRequest>,
+        ) -> impl Future<Output = std::result::Result<
+            tonic::Response<super::ListSessionsResponse>,
+            tonic::Status,
+        >> + Send;
+        fn revoke_session(
+            &self,
+            request: tonic::Request<super::RevokeSessionRequest>,
+        ) -> impl Future<Output = std::result::Result<tonic::Response<super::ChangeResponse>, tonic::Status>> + Send;
+        fn revoke_all_sessions(
+            &self,
+            request: tonic::Request<super::RevokeAllSessionsRequest>,
+        ) -> impl Future<Output = std::result::Result<tonic::Response<super::ChangeResponse>, tonic::Status>> + Send;
         fn end_logins(
             &self,
             request: tonic::Request<super::EndLoginsRequest>,
@@ -5339,6 +5513,38 @@ pub mod access_service_server {
                     crate::unary::serve(req, limits, Box::new(|request| Box::pin(async move {
                         let request = crate::unary::decode_request(request)?;
                         crate::unary::encode_response(T::sign_in(&inner, request).await)
+                    })))
+                }
+                "/cupo.v1.AccessService/RenewSession" => {
+                    let inner = Arc::clone(&self.inner);
+                    let limits = (self.max_decoding_message_size, self.max_encoding_message_size);
+                    crate::unary::serve(req, limits, Box::new(|request| Box::pin(async move {
+                        let request = crate::unary::decode_request(request)?;
+                        crate::unary::encode_response(T::renew_session(&inner, request).await)
+                    })))
+                }
+                "/cupo.v1.AccessService/ListSessions" => {
+                    let inner = Arc::clone(&self.inner);
+                    let limits = (self.max_decoding_message_size, self.max_encoding_message_size);
+                    crate::unary::serve(req, limits, Box::new(|request| Box::pin(async move {
+                        let request = crate::unary::decode_request(request)?;
+                        crate::unary::encode_response(T::list_sessions(&inner, request).await)
+                    })))
+                }
+                "/cupo.v1.AccessService/RevokeSession" => {
+                    let inner = Arc::clone(&self.inner);
+                    let limits = (self.max_decoding_message_size, self.max_encoding_message_size);
+                    crate::unary::serve(req, limits, Box::new(|request| Box::pin(async move {
+                        let request = crate::unary::decode_request(request)?;
+                        crate::unary::encode_response(T::revoke_session(&inner, request).await)
+                    })))
+                }
+                "/cupo.v1.AccessService/RevokeAllSessions" => {
+                    let inner = Arc::clone(&self.inner);
+                    let limits = (self.max_decoding_message_size, self.max_encoding_message_size);
+                    crate::unary::serve(req, limits, Box::new(|request| Box::pin(async move {
+                        let request = crate::unary::decode_request(request)?;
+                        crate::unary::encode_response(T::revoke_all_sessions(&inner, request).await)
                     })))
                 }
                 "/cupo.v1.AccessService/EndLogins" => {
@@ -12830,6 +13036,358 @@ pub mod backup_service_server {
         const NAME: &'static str = SERVICE_NAME;
     }
 }
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct DisplayName {
+    #[prost(string, tag = "1")]
+    pub text: ::prost::alloc::string::String,
+    #[prost(string, tag = "2")]
+    pub room: ::prost::alloc::string::String,
+    #[prost(uint32, optional, tag = "3")]
+    pub practitioner: ::core::option::Option<u32>,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct PutDisplayNameRequest {
+    #[prost(string, tag = "1")]
+    pub name: ::prost::alloc::string::String,
+    #[prost(message, optional, tag = "2")]
+    pub display_name: ::core::option::Option<DisplayName>,
+    #[prost(uint32, optional, tag = "13")]
+    pub policy_version: ::core::option::Option<u32>,
+    #[prost(message, optional, tag = "14")]
+    pub author: ::core::option::Option<Author>,
+    #[prost(string, tag = "15")]
+    pub request_id: ::prost::alloc::string::String,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct GetDisplayNamesRequest {
+    #[prost(string, repeated, tag = "1")]
+    pub names: ::prost::alloc::vec::Vec<::prost::alloc::string::String>,
+    #[prost(message, optional, tag = "2")]
+    pub consistency: ::core::option::Option<Consistency>,
+}
+#[derive(Clone, PartialEq, ::prost::Message)]
+pub struct GetDisplayNamesResponse {
+    #[prost(btree_map = "string, message", tag = "1")]
+    pub display_names: ::prost::alloc::collections::BTreeMap<
+        ::prost::alloc::string::String,
+        DisplayName,
+    >,
+    #[prost(uint64, tag = "2")]
+    pub revision: u64,
+}
+/// Generated client implementations.
+pub mod staff_service_client {
+    #![allow(
+        unused_variables,
+        dead_code,
+        missing_docs,
+        clippy::wildcard_imports,
+        clippy::let_unit_value,
+    )]
+    use tonic::codegen::*;
+    use tonic::codegen::http::Uri;
+    #[derive(Debug, Clone)]
+    pub struct StaffServiceClient<T> {
+        inner: tonic::client::Grpc<T>,
+    }
+    impl StaffServiceClient<tonic::transport::Channel> {
+        /// Attempt to create a new client by connecting to a given endpoint.
+        pub async fn connect<D>(dst: D) -> Result<Self, tonic::transport::Error>
+        where
+            D: TryInto<tonic::transport::Endpoint>,
+            D::Error: Into<StdError>,
+        {
+            let conn = tonic::transport::Endpoint::new(dst)?.connect().await?;
+            Ok(Self::new(conn))
+        }
+    }
+    impl<T> StaffServiceClient<T>
+    where
+        T: tonic::client::GrpcService<tonic::body::Body>,
+        T::Error: Into<StdError>,
+        T::ResponseBody: Body<Data = Bytes> + std::marker::Send + 'static,
+        <T::ResponseBody as Body>::Error: Into<StdError> + std::marker::Send,
+    {
+        pub fn new(inner: T) -> Self {
+            let inner = tonic::client::Grpc::new(inner);
+            Self { inner }
+        }
+        pub fn with_origin(inner: T, origin: Uri) -> Self {
+            let inner = tonic::client::Grpc::with_origin(inner, origin);
+            Self { inner }
+        }
+        pub fn with_interceptor<F>(
+            inner: T,
+            interceptor: F,
+        ) -> StaffServiceClient<InterceptedService<T, F>>
+        where
+            F: tonic::service::Interceptor,
+            T::ResponseBody: Default,
+            T: tonic::codegen::Service<
+                http::Request<tonic::body::Body>,
+                Response = http::Response<
+                    <T as tonic::client::GrpcService<tonic::body::Body>>::ResponseBody,
+                >,
+            >,
+            <T as tonic::codegen::Service<
+                http::Request<tonic::body::Body>,
+            >>::Error: Into<StdError> + std::marker::Send + std::marker::Sync,
+        {
+            StaffServiceClient::new(InterceptedService::new(inner, interceptor))
+        }
+        /// Compress requests with the given encoding.
+        ///
+        /// This requires the server to support it otherwise it might respond with an
+        /// error.
+        #[must_use]
+        pub fn send_compressed(mut self, encoding: CompressionEncoding) -> Self {
+            self.inner = self.inner.send_compressed(encoding);
+            self
+        }
+        /// Enable decompressing responses.
+        #[must_use]
+        pub fn accept_compressed(mut self, encoding: CompressionEncoding) -> Self {
+            self.inner = self.inner.accept_compressed(encoding);
+            self
+        }
+        /// Limits the maximum size of a decoded message.
+        ///
+        /// Default: `4MB`
+        #[must_use]
+        pub fn max_decoding_message_size(mut self, limit: usize) -> Self {
+            self.inner = self.inner.max_decoding_message_size(limit);
+            self
+        }
+        /// Limits the maximum size of an encoded message.
+        ///
+        /// Default: `usize::MAX`
+        #[must_use]
+        pub fn max_encoding_message_size(mut self, limit: usize) -> Self {
+            self.inner = self.inner.max_encoding_message_size(limit);
+            self
+        }
+        pub async fn put_display_name(
+            &mut self,
+            request: impl tonic::IntoRequest<super::PutDisplayNameRequest>,
+        ) -> std::result::Result<tonic::Response<super::ChangeResponse>, tonic::Status> {
+            let request = crate::unary::encode_request(request.into_request());
+            let path = "/cupo.v1.StaffService/PutDisplayName";
+            crate::unary::decode_response(crate::unary::send(&mut self.inner, path, request).await)
+        }
+        pub async fn get_display_names(
+            &mut self,
+            request: impl tonic::IntoRequest<super::GetDisplayNamesRequest>,
+        ) -> std::result::Result<
+            tonic::Response<super::GetDisplayNamesResponse>,
+            tonic::Status,
+        > {
+            let request = crate::unary::encode_request(request.into_request());
+            let path = "/cupo.v1.StaffService/GetDisplayNames";
+            crate::unary::decode_response(crate::unary::send(&mut self.inner, path, request).await)
+        }
+    }
+}
+/// Generated server implementations.
+pub mod staff_service_server {
+    #![allow(
+        unused_variables,
+        dead_code,
+        missing_docs,
+        clippy::wildcard_imports,
+        clippy::let_unit_value,
+    )]
+    use tonic::codegen::*;
+    /// Generated trait containing gRPC methods that should be implemented for use with StaffServiceServer.
+    pub trait StaffService: std::marker::Send + std::marker::Sync + 'static {
+        fn put_display_name(
+            &self,
+            request: tonic::Request<super::PutDisplayNameRequest>,
+        ) -> impl Future<Output = std::result::Result<tonic::Response<super::ChangeResponse>, tonic::Status>> + Send;
+        fn get_display_names(
+            &self,
+            request: tonic::Request<super::GetDisplayNamesRequest>,
+        ) -> impl Future<Output = std::result::Result<
+            tonic::Response<super::GetDisplayNamesResponse>,
+            tonic::Status,
+        >> + Send;
+    }
+    #[derive(Debug)]
+    pub struct StaffServiceServer<T> {
+        inner: Arc<T>,
+        accept_compression_encodings: EnabledCompressionEncodings,
+        send_compression_encodings: EnabledCompressionEncodings,
+        max_decoding_message_size: Option<usize>,
+        max_encoding_message_size: Option<usize>,
+    }
+    impl<T> StaffServiceServer<T> {
+        pub fn new(inner: T) -> Self {
+            Self::from_arc(Arc::new(inner))
+        }
+        pub fn from_arc(inner: Arc<T>) -> Self {
+            Self {
+                inner,
+                accept_compression_encodings: Default::default(),
+                send_compression_encodings: Default::default(),
+                max_decoding_message_size: None,
+                max_encoding_message_size: None,
+            }
+        }
+        pub fn with_interceptor<F>(
+            inner: T,
+            interceptor: F,
+        ) -> InterceptedService<Self, F>
+        where
+            F: tonic::service::Interceptor,
+        {
+            InterceptedService::new(Self::new(inner), interceptor)
+        }
+        /// Enable decompressing requests with the given encoding.
+        #[must_use]
+        pub fn accept_compressed(mut self, encoding: CompressionEncoding) -> Self {
+            self.accept_compression_encodings.enable(encoding);
+            self
+        }
+        /// Compress responses with the given encoding, if the client supports it.
+        #[must_use]
+        pub fn send_compressed(mut self, encoding: CompressionEncoding) -> Self {
+            self.send_compression_encodings.enable(encoding);
+            self
+        }
+        /// Limits the maximum size of a decoded message.
+        ///
+        /// Default: `4MB`
+        #[must_use]
+        pub fn max_decoding_message_size(mut self, limit: usize) -> Self {
+            self.max_decoding_message_size = Some(limit);
+            self
+        }
+        /// Limits the maximum size of an encoded message.
+        ///
+        /// Default: `usize::MAX`
+        #[must_use]
+        pub fn max_encoding_message_size(mut self, limit: usize) -> Self {
+            self.max_encoding_message_size = Some(limit);
+            self
+        }
+    }
+    impl<T, B> tonic::codegen::Service<http::Request<B>> for StaffServiceServer<T>
+    where
+        T: StaffService,
+        B: Body + std::marker::Send + 'static,
+        B::Error: Into<StdError> + std::marker::Send + 'static,
+    {
+        type Response = http::Response<tonic::body::Body>;
+        type Error = std::convert::Infallible;
+        type Future = BoxFuture<Self::Response, Self::Error>;
+        fn poll_ready(
+            &mut self,
+            _cx: &mut Context<'_>,
+        ) -> Poll<std::result::Result<(), Self::Error>> {
+            Poll::Ready(Ok(()))
+        }
+        fn call(&mut self, req: http::Request<B>) -> Self::Future {
+            match req.uri().path() {
+                "/cupo.v1.StaffService/PutDisplayName" => {
+                    let inner = Arc::clone(&self.inner);
+                    let limits = (self.max_decoding_message_size, self.max_encoding_message_size);
+                    crate::unary::serve(req, limits, Box::new(|request| Box::pin(async move {
+                        let request = crate::unary::decode_request(request)?;
+                        crate::unary::encode_response(T::put_display_name(&inner, request).await)
+                    })))
+                }
+                "/cupo.v1.StaffService/GetDisplayNames" => {
+                    let inner = Arc::clone(&self.inner);
+                    let limits = (self.max_decoding_message_size, self.max_encoding_message_size);
+                    crate::unary::serve(req, limits, Box::new(|request| Box::pin(async move {
+                        let request = crate::unary::decode_request(request)?;
+                        crate::unary::encode_response(T::get_display_names(&inner, request).await)
+                    })))
+                }
+                _ => {
+                    Box::pin(async move {
+                        let mut response = http::Response::new(
+                            tonic::body::Body::default(),
+                        );
+                        let headers = response.headers_mut();
+                        headers
+                            .insert(
+                                tonic::Status::GRPC_STATUS,
+                                (tonic::Code::Unimplemented as i32).into(),
+                            );
+                        headers
+                            .insert(
+                                http::header::CONTENT_TYPE,
+                                tonic::metadata::GRPC_CONTENT_TYPE,
+                            );
+                        Ok(response)
+                    })
+                }
+            }
+        }
+    }
+    impl<T> Clone for StaffServiceServer<T> {
+        fn clone(&self) -> Self {
+            let inner = self.inner.clone();
+            Self {
+                inner,
+                accept_compression_encodings: self.accept_compression_encodings,
+                send_compression_encodings: self.send_compression_encodings,
+                max_decoding_message_size: self.max_decoding_message_size,
+                max_encoding_message_size: self.max_encoding_message_size,
+            }
+        }
+    }
+    /// Generated gRPC service name
+    pub const SERVICE_NAME: &str = "cupo.v1.StaffService";
+    impl<T> tonic::server::NamedService for StaffServiceServer<T> {
+        const NAME: &'static str = SERVICE_NAME;
+    }
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct ListMyBookingsRequest {
+    #[prost(int32, tag = "1")]
+    pub page_size: i32,
+    #[prost(string, tag = "2")]
+    pub page_token: ::prost::alloc::string::String,
+    #[prost(message, optional, tag = "3")]
+    pub consistency: ::core::option::Option<Consistency>,
+}
+#[derive(Clone, PartialEq, ::prost::Message)]
+pub struct ListMyBookingsResponse {
+    #[prost(message, repeated, tag = "1")]
+    pub bookings: ::prost::alloc::vec::Vec<MyBooking>,
+    #[prost(string, tag = "2")]
+    pub next_page_token: ::prost::alloc::string::String,
+    #[prost(uint64, tag = "3")]
+    pub revision: u64,
+}
+#[derive(Clone, PartialEq, ::prost::Message)]
+pub struct MyBooking {
+    #[prost(message, optional, tag = "1")]
+    pub booking: ::core::option::Option<Commitment>,
+    #[prost(bytes = "bytes", tag = "2")]
+    pub person: ::prost::bytes::Bytes,
+    #[prost(string, tag = "3")]
+    pub relative_display_name: ::prost::alloc::string::String,
+    #[prost(message, optional, tag = "4")]
+    pub start_time: ::core::option::Option<::prost_types::Timestamp>,
+    #[prost(message, optional, tag = "5")]
+    pub end_time: ::core::option::Option<::prost_types::Timestamp>,
+    #[prost(string, tag = "6")]
+    pub time_zone: ::prost::alloc::string::String,
+    #[prost(message, optional, tag = "7")]
+    pub facility: ::core::option::Option<FacilityContact>,
+    #[prost(message, optional, tag = "8")]
+    pub service_kind: ::core::option::Option<ServiceKind>,
+    #[prost(message, optional, tag = "9")]
+    pub practitioner: ::core::option::Option<DisplayName>,
+    #[prost(string, tag = "10")]
+    pub preparation: ::prost::alloc::string::String,
+    #[prost(bool, tag = "11")]
+    pub from_home: bool,
+    #[prost(message, optional, tag = "12")]
+    pub teleconsultation: ::core::option::Option<Teleconsultation>,
+}
 #[derive(Clone, PartialEq, ::prost::Message)]
 pub struct SearchPlacesRequest {
     #[prost(message, optional, tag = "1")]
@@ -12965,6 +13523,8 @@ pub struct GrantResponse {
     pub in_the_way: ::prost::alloc::vec::Vec<::prost::alloc::string::String>,
     #[prost(bool, tag = "60")]
     pub summary_omitted: bool,
+    #[prost(message, repeated, tag = "61")]
+    pub bookings: ::prost::alloc::vec::Vec<Commitment>,
 }
 #[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
 pub struct ConfirmHoldRequest {
@@ -13644,6 +14204,17 @@ pub mod booking_service_client {
             let path = "/cupo.v1.BookingService/UndoAppointmentImport";
             crate::unary::decode_response(crate::unary::send(&mut self.inner, path, request).await)
         }
+        pub async fn list_my_bookings(
+            &mut self,
+            request: impl tonic::IntoRequest<super::ListMyBookingsRequest>,
+        ) -> std::result::Result<
+            tonic::Response<super::ListMyBookingsResponse>,
+            tonic::Status,
+        > {
+            let request = crate::unary::encode_request(request.into_request());
+            let path = "/cupo.v1.BookingService/ListMyBookings";
+            crate::unary::decode_response(crate::unary::send(&mut self.inner, path, request).await)
+        }
         pub async fn get_practitioner_day(
             &mut self,
             request: impl tonic::IntoRequest<super::GetPractitionerDayRequest>,
@@ -13988,6 +14559,13 @@ pub mod booking_service_server {
             tonic::Response<super::UndoAppointmentImportResponse>,
             tonic::Status,
         >> + Send;
+        fn list_my_bookings(
+            &self,
+            request: tonic::Request<super::ListMyBookingsRequest>,
+        ) -> impl Future<Output = std::result::Result<
+            tonic::Response<super::ListMyBookingsResponse>,
+            tonic::Status,
+        >> + Send;
         fn get_practitioner_day(
             &self,
             request: tonic::Request<super::GetPractitionerDayRequest>,
@@ -14306,6 +14884,14 @@ pub mod booking_service_server {
                     crate::unary::serve(req, limits, Box::new(|request| Box::pin(async move {
                         let request = crate::unary::decode_request(request)?;
                         crate::unary::encode_response(T::undo_appointment_import(&inner, request).await)
+                    })))
+                }
+                "/cupo.v1.BookingService/ListMyBookings" => {
+                    let inner = Arc::clone(&self.inner);
+                    let limits = (self.max_decoding_message_size, self.max_encoding_message_size);
+                    crate::unary::serve(req, limits, Box::new(|request| Box::pin(async move {
+                        let request = crate::unary::decode_request(request)?;
+                        crate::unary::encode_response(T::list_my_bookings(&inner, request).await)
                     })))
                 }
                 "/cupo.v1.BookingService/GetPractitionerDay" => {
@@ -28174,313 +28760,6 @@ pub mod settings_service_server {
     /// Generated gRPC service name
     pub const SERVICE_NAME: &str = "cupo.v1.SettingsService";
     impl<T> tonic::server::NamedService for SettingsServiceServer<T> {
-        const NAME: &'static str = SERVICE_NAME;
-    }
-}
-#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
-pub struct DisplayName {
-    #[prost(string, tag = "1")]
-    pub text: ::prost::alloc::string::String,
-    #[prost(string, tag = "2")]
-    pub room: ::prost::alloc::string::String,
-    #[prost(uint32, optional, tag = "3")]
-    pub practitioner: ::core::option::Option<u32>,
-}
-#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
-pub struct PutDisplayNameRequest {
-    #[prost(string, tag = "1")]
-    pub name: ::prost::alloc::string::String,
-    #[prost(message, optional, tag = "2")]
-    pub display_name: ::core::option::Option<DisplayName>,
-    #[prost(uint32, optional, tag = "13")]
-    pub policy_version: ::core::option::Option<u32>,
-    #[prost(message, optional, tag = "14")]
-    pub author: ::core::option::Option<Author>,
-    #[prost(string, tag = "15")]
-    pub request_id: ::prost::alloc::string::String,
-}
-#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
-pub struct GetDisplayNamesRequest {
-    #[prost(string, repeated, tag = "1")]
-    pub names: ::prost::alloc::vec::Vec<::prost::alloc::string::String>,
-    #[prost(message, optional, tag = "2")]
-    pub consistency: ::core::option::Option<Consistency>,
-}
-#[derive(Clone, PartialEq, ::prost::Message)]
-pub struct GetDisplayNamesResponse {
-    #[prost(btree_map = "string, message", tag = "1")]
-    pub display_names: ::prost::alloc::collections::BTreeMap<
-        ::prost::alloc::string::String,
-        DisplayName,
-    >,
-    #[prost(uint64, tag = "2")]
-    pub revision: u64,
-}
-/// Generated client implementations.
-pub mod staff_service_client {
-    #![allow(
-        unused_variables,
-        dead_code,
-        missing_docs,
-        clippy::wildcard_imports,
-        clippy::let_unit_value,
-    )]
-    use tonic::codegen::*;
-    use tonic::codegen::http::Uri;
-    #[derive(Debug, Clone)]
-    pub struct StaffServiceClient<T> {
-        inner: tonic::client::Grpc<T>,
-    }
-    impl StaffServiceClient<tonic::transport::Channel> {
-        /// Attempt to create a new client by connecting to a given endpoint.
-        pub async fn connect<D>(dst: D) -> Result<Self, tonic::transport::Error>
-        where
-            D: TryInto<tonic::transport::Endpoint>,
-            D::Error: Into<StdError>,
-        {
-            let conn = tonic::transport::Endpoint::new(dst)?.connect().await?;
-            Ok(Self::new(conn))
-        }
-    }
-    impl<T> StaffServiceClient<T>
-    where
-        T: tonic::client::GrpcService<tonic::body::Body>,
-        T::Error: Into<StdError>,
-        T::ResponseBody: Body<Data = Bytes> + std::marker::Send + 'static,
-        <T::ResponseBody as Body>::Error: Into<StdError> + std::marker::Send,
-    {
-        pub fn new(inner: T) -> Self {
-            let inner = tonic::client::Grpc::new(inner);
-            Self { inner }
-        }
-        pub fn with_origin(inner: T, origin: Uri) -> Self {
-            let inner = tonic::client::Grpc::with_origin(inner, origin);
-            Self { inner }
-        }
-        pub fn with_interceptor<F>(
-            inner: T,
-            interceptor: F,
-        ) -> StaffServiceClient<InterceptedService<T, F>>
-        where
-            F: tonic::service::Interceptor,
-            T::ResponseBody: Default,
-            T: tonic::codegen::Service<
-                http::Request<tonic::body::Body>,
-                Response = http::Response<
-                    <T as tonic::client::GrpcService<tonic::body::Body>>::ResponseBody,
-                >,
-            >,
-            <T as tonic::codegen::Service<
-                http::Request<tonic::body::Body>,
-            >>::Error: Into<StdError> + std::marker::Send + std::marker::Sync,
-        {
-            StaffServiceClient::new(InterceptedService::new(inner, interceptor))
-        }
-        /// Compress requests with the given encoding.
-        ///
-        /// This requires the server to support it otherwise it might respond with an
-        /// error.
-        #[must_use]
-        pub fn send_compressed(mut self, encoding: CompressionEncoding) -> Self {
-            self.inner = self.inner.send_compressed(encoding);
-            self
-        }
-        /// Enable decompressing responses.
-        #[must_use]
-        pub fn accept_compressed(mut self, encoding: CompressionEncoding) -> Self {
-            self.inner = self.inner.accept_compressed(encoding);
-            self
-        }
-        /// Limits the maximum size of a decoded message.
-        ///
-        /// Default: `4MB`
-        #[must_use]
-        pub fn max_decoding_message_size(mut self, limit: usize) -> Self {
-            self.inner = self.inner.max_decoding_message_size(limit);
-            self
-        }
-        /// Limits the maximum size of an encoded message.
-        ///
-        /// Default: `usize::MAX`
-        #[must_use]
-        pub fn max_encoding_message_size(mut self, limit: usize) -> Self {
-            self.inner = self.inner.max_encoding_message_size(limit);
-            self
-        }
-        pub async fn put_display_name(
-            &mut self,
-            request: impl tonic::IntoRequest<super::PutDisplayNameRequest>,
-        ) -> std::result::Result<tonic::Response<super::ChangeResponse>, tonic::Status> {
-            let request = crate::unary::encode_request(request.into_request());
-            let path = "/cupo.v1.StaffService/PutDisplayName";
-            crate::unary::decode_response(crate::unary::send(&mut self.inner, path, request).await)
-        }
-        pub async fn get_display_names(
-            &mut self,
-            request: impl tonic::IntoRequest<super::GetDisplayNamesRequest>,
-        ) -> std::result::Result<
-            tonic::Response<super::GetDisplayNamesResponse>,
-            tonic::Status,
-        > {
-            let request = crate::unary::encode_request(request.into_request());
-            let path = "/cupo.v1.StaffService/GetDisplayNames";
-            crate::unary::decode_response(crate::unary::send(&mut self.inner, path, request).await)
-        }
-    }
-}
-/// Generated server implementations.
-pub mod staff_service_server {
-    #![allow(
-        unused_variables,
-        dead_code,
-        missing_docs,
-        clippy::wildcard_imports,
-        clippy::let_unit_value,
-    )]
-    use tonic::codegen::*;
-    /// Generated trait containing gRPC methods that should be implemented for use with StaffServiceServer.
-    pub trait StaffService: std::marker::Send + std::marker::Sync + 'static {
-        fn put_display_name(
-            &self,
-            request: tonic::Request<super::PutDisplayNameRequest>,
-        ) -> impl Future<Output = std::result::Result<tonic::Response<super::ChangeResponse>, tonic::Status>> + Send;
-        fn get_display_names(
-            &self,
-            request: tonic::Request<super::GetDisplayNamesRequest>,
-        ) -> impl Future<Output = std::result::Result<
-            tonic::Response<super::GetDisplayNamesResponse>,
-            tonic::Status,
-        >> + Send;
-    }
-    #[derive(Debug)]
-    pub struct StaffServiceServer<T> {
-        inner: Arc<T>,
-        accept_compression_encodings: EnabledCompressionEncodings,
-        send_compression_encodings: EnabledCompressionEncodings,
-        max_decoding_message_size: Option<usize>,
-        max_encoding_message_size: Option<usize>,
-    }
-    impl<T> StaffServiceServer<T> {
-        pub fn new(inner: T) -> Self {
-            Self::from_arc(Arc::new(inner))
-        }
-        pub fn from_arc(inner: Arc<T>) -> Self {
-            Self {
-                inner,
-                accept_compression_encodings: Default::default(),
-                send_compression_encodings: Default::default(),
-                max_decoding_message_size: None,
-                max_encoding_message_size: None,
-            }
-        }
-        pub fn with_interceptor<F>(
-            inner: T,
-            interceptor: F,
-        ) -> InterceptedService<Self, F>
-        where
-            F: tonic::service::Interceptor,
-        {
-            InterceptedService::new(Self::new(inner), interceptor)
-        }
-        /// Enable decompressing requests with the given encoding.
-        #[must_use]
-        pub fn accept_compressed(mut self, encoding: CompressionEncoding) -> Self {
-            self.accept_compression_encodings.enable(encoding);
-            self
-        }
-        /// Compress responses with the given encoding, if the client supports it.
-        #[must_use]
-        pub fn send_compressed(mut self, encoding: CompressionEncoding) -> Self {
-            self.send_compression_encodings.enable(encoding);
-            self
-        }
-        /// Limits the maximum size of a decoded message.
-        ///
-        /// Default: `4MB`
-        #[must_use]
-        pub fn max_decoding_message_size(mut self, limit: usize) -> Self {
-            self.max_decoding_message_size = Some(limit);
-            self
-        }
-        /// Limits the maximum size of an encoded message.
-        ///
-        /// Default: `usize::MAX`
-        #[must_use]
-        pub fn max_encoding_message_size(mut self, limit: usize) -> Self {
-            self.max_encoding_message_size = Some(limit);
-            self
-        }
-    }
-    impl<T, B> tonic::codegen::Service<http::Request<B>> for StaffServiceServer<T>
-    where
-        T: StaffService,
-        B: Body + std::marker::Send + 'static,
-        B::Error: Into<StdError> + std::marker::Send + 'static,
-    {
-        type Response = http::Response<tonic::body::Body>;
-        type Error = std::convert::Infallible;
-        type Future = BoxFuture<Self::Response, Self::Error>;
-        fn poll_ready(
-            &mut self,
-            _cx: &mut Context<'_>,
-        ) -> Poll<std::result::Result<(), Self::Error>> {
-            Poll::Ready(Ok(()))
-        }
-        fn call(&mut self, req: http::Request<B>) -> Self::Future {
-            match req.uri().path() {
-                "/cupo.v1.StaffService/PutDisplayName" => {
-                    let inner = Arc::clone(&self.inner);
-                    let limits = (self.max_decoding_message_size, self.max_encoding_message_size);
-                    crate::unary::serve(req, limits, Box::new(|request| Box::pin(async move {
-                        let request = crate::unary::decode_request(request)?;
-                        crate::unary::encode_response(T::put_display_name(&inner, request).await)
-                    })))
-                }
-                "/cupo.v1.StaffService/GetDisplayNames" => {
-                    let inner = Arc::clone(&self.inner);
-                    let limits = (self.max_decoding_message_size, self.max_encoding_message_size);
-                    crate::unary::serve(req, limits, Box::new(|request| Box::pin(async move {
-                        let request = crate::unary::decode_request(request)?;
-                        crate::unary::encode_response(T::get_display_names(&inner, request).await)
-                    })))
-                }
-                _ => {
-                    Box::pin(async move {
-                        let mut response = http::Response::new(
-                            tonic::body::Body::default(),
-                        );
-                        let headers = response.headers_mut();
-                        headers
-                            .insert(
-                                tonic::Status::GRPC_STATUS,
-                                (tonic::Code::Unimplemented as i32).into(),
-                            );
-                        headers
-                            .insert(
-                                http::header::CONTENT_TYPE,
-                                tonic::metadata::GRPC_CONTENT_TYPE,
-                            );
-                        Ok(response)
-                    })
-                }
-            }
-        }
-    }
-    impl<T> Clone for StaffServiceServer<T> {
-        fn clone(&self) -> Self {
-            let inner = self.inner.clone();
-            Self {
-                inner,
-                accept_compression_encodings: self.accept_compression_encodings,
-                send_compression_encodings: self.send_compression_encodings,
-                max_decoding_message_size: self.max_decoding_message_size,
-                max_encoding_message_size: self.max_encoding_message_size,
-            }
-        }
-    }
-    /// Generated gRPC service name
-    pub const SERVICE_NAME: &str = "cupo.v1.StaffService";
-    impl<T> tonic::server::NamedService for StaffServiceServer<T> {
         const NAME: &'static str = SERVICE_NAME;
     }
 }

@@ -39,6 +39,10 @@ calls! {
         get_sign_in_page(GetSignInPageRequest) -> GetSignInPageResponse = "/cupo.v1.AccessService/GetSignInPage";
         send_sign_in_code(SendSignInCodeRequest) -> SendSignInCodeResponse = "/cupo.v1.AccessService/SendSignInCode";
         sign_in(SignInRequest) -> SignInResponse = "/cupo.v1.AccessService/SignIn";
+        renew_session(RenewSessionRequest) -> RenewSessionResponse = "/cupo.v1.AccessService/RenewSession";
+        list_sessions(ListSessionsRequest) -> ListSessionsResponse = "/cupo.v1.AccessService/ListSessions";
+        revoke_session(RevokeSessionRequest) -> ChangeResponse = "/cupo.v1.AccessService/RevokeSession";
+        revoke_all_sessions(RevokeAllSessionsRequest) -> ChangeResponse = "/cupo.v1.AccessService/RevokeAllSessions";
         end_logins(EndLoginsRequest) -> ChangeResponse = "/cupo.v1.AccessService/EndLogins";
         share_calendar(ShareCalendarRequest) -> ShareCalendarResponse = "/cupo.v1.AccessService/ShareCalendar";
         end_calendar(EndCalendarRequest) -> ChangeResponse = "/cupo.v1.AccessService/EndCalendar";
@@ -94,6 +98,10 @@ calls! {
         settle_recovery_item(SettleRecoveryItemRequest) -> ChangeResponse = "/cupo.v1.BackupService/SettleRecoveryItem";
         report_lost_booking(ReportLostBookingRequest) -> ReportLostBookingResponse = "/cupo.v1.BackupService/ReportLostBooking";
     }
+    staff_service_client::StaffServiceClient {
+        put_display_name(PutDisplayNameRequest) -> ChangeResponse = "/cupo.v1.StaffService/PutDisplayName";
+        get_display_names(GetDisplayNamesRequest) -> GetDisplayNamesResponse = "/cupo.v1.StaffService/GetDisplayNames";
+    }
     booking_service_client::BookingServiceClient {
         search_places(SearchPlacesRequest) -> SearchPlacesResponse = "/cupo.v1.BookingService/SearchPlaces";
         create_hold(CreateHoldRequest) -> GrantResponse = "/cupo.v1.BookingService/CreateHold";
@@ -107,6 +115,7 @@ calls! {
         import_appointments(ImportAppointmentsRequest) -> ImportAppointmentsResponse = "/cupo.v1.BookingService/ImportAppointments";
         get_appointment_imports(GetAppointmentImportsRequest) -> GetAppointmentImportsResponse = "/cupo.v1.BookingService/GetAppointmentImports";
         undo_appointment_import(UndoAppointmentImportRequest) -> UndoAppointmentImportResponse = "/cupo.v1.BookingService/UndoAppointmentImport";
+        list_my_bookings(ListMyBookingsRequest) -> ListMyBookingsResponse = "/cupo.v1.BookingService/ListMyBookings";
         get_practitioner_day(GetPractitionerDayRequest) -> GetPractitionerDayResponse = "/cupo.v1.BookingService/GetPractitionerDay";
         confirm_attendance(ConfirmAttendanceRequest) -> ChangeResponse = "/cupo.v1.BookingService/ConfirmAttendance";
         set_modality(SetModalityRequest) -> ChangeResponse = "/cupo.v1.BookingService/SetModality";
@@ -335,10 +344,6 @@ calls! {
         change_shared_settings(ChangeSharedSettingsRequest) -> ChangeSharedSettingsResponse = "/cupo.v1.SettingsService/ChangeSharedSettings";
         get_identity_keys(GetIdentityKeysRequest) -> GetIdentityKeysResponse = "/cupo.v1.SettingsService/GetIdentityKeys";
         put_identity_keys(PutIdentityKeysRequest) -> PutIdentityKeysResponse = "/cupo.v1.SettingsService/PutIdentityKeys";
-    }
-    staff_service_client::StaffServiceClient {
-        put_display_name(PutDisplayNameRequest) -> ChangeResponse = "/cupo.v1.StaffService/PutDisplayName";
-        get_display_names(GetDisplayNamesRequest) -> GetDisplayNamesResponse = "/cupo.v1.StaffService/GetDisplayNames";
     }
     study_service_client::StudyServiceClient {
         search_study_slots(SearchStudySlotsRequest) -> SearchStudySlotsResponse = "/cupo.v1.StudyService/SearchStudySlots";
@@ -627,6 +632,8 @@ wire! {
     ListMembersResponse,
     ListMergesRequest,
     ListMergesResponse,
+    ListMyBookingsRequest,
+    ListMyBookingsResponse,
     ListOffersRequest,
     ListOffersResponse,
     ListOrdersRequest,
@@ -641,6 +648,8 @@ wire! {
     ListReferralsResponse,
     ListReturnsRequest,
     ListReturnsResponse,
+    ListSessionsRequest,
+    ListSessionsResponse,
     ListSlotsRequest,
     ListSlotsResponse,
     ListStatementLinesRequest,
@@ -714,6 +723,8 @@ wire! {
     RemoveDocumentRequest,
     RemoveRepresentativeRequest,
     RemoveRequest,
+    RenewSessionRequest,
+    RenewSessionResponse,
     ReopenFacilityRequest,
     ReopenFacilityServiceRequest,
     ReopenReferralRequest,
@@ -734,7 +745,9 @@ wire! {
     ReturnReferralRequest,
     ReviewFindingRequest,
     RevokeAccountRequest,
+    RevokeAllSessionsRequest,
     RevokeConsentRequest,
+    RevokeSessionRequest,
     SaveSnapshotRequest,
     SaveSnapshotResponse,
     ScheduleResponse,
@@ -845,6 +858,7 @@ page_requests! {
     ListMedicinesRequest,
     ListMembersRequest,
     ListMergesRequest,
+    ListMyBookingsRequest,
     ListOffersRequest,
     ListOrdersRequest,
     ListPendingSeriesRequest,
@@ -852,6 +866,7 @@ page_requests! {
     ListReferralHistoryRequest,
     ListReferralsRequest,
     ListReturnsRequest,
+    ListSessionsRequest,
     ListSlotsRequest,
     ListStatementLinesRequest,
     ListStockRequest,
@@ -883,6 +898,7 @@ page_responses! {
     ListMedicinesResponse,
     ListMembersResponse,
     ListMergesResponse,
+    ListMyBookingsResponse,
     ListOffersResponse,
     ListOrdersResponse,
     ListPendingSeriesResponse,
@@ -890,6 +906,7 @@ page_responses! {
     ListReferralHistoryResponse,
     ListReferralsResponse,
     ListReturnsResponse,
+    ListSessionsResponse,
     ListSlotsResponse,
     ListStatementLinesResponse,
     ListStockResponse,

@@ -20,8 +20,8 @@ pub use name::{Name, NameField};
 use crate::input::{FieldError, InputError, Problem};
 use ledger::model::{
     AgendaId, AttachmentId, Clues, CommitmentId, DocumentId, DocumentRequestId, FacilityId,
-    IncidentId, InstitutionCode, LineId, Place, ReferralId, ServiceCode, ServiceId, SlotId, Status,
-    StudyId,
+    IncidentId, InstitutionCode, LineId, Place, ReferralId, ServiceCode, ServiceId, SessionId,
+    SlotId, Status, StudyId,
 };
 use ledger::{Rejection, View};
 
@@ -176,6 +176,10 @@ pub fn wristband(incident: IncidentId, number: u16) -> String {
 
 impl Numbered for IncidentId {
     const PATTERN: &'static str = "incidents/{id}";
+}
+
+impl Numbered for SessionId {
+    const PATTERN: &'static str = "sessions/{id}";
 }
 
 impl Numbered for StudyId {

@@ -69,8 +69,10 @@ fn mutating_requests_have_request_id_and_author() {
         .filter(|m| m.name() != "ResolveRequest")
         // Its next call replaces it.
         .filter(|m| m.name() != "ReportPresence")
+        // Repeating it only issues another token, and a wrong clock must not prevent it.
+        .filter(|m| m.name() != "RenewSession")
         .collect();
-    assert_eq!(mutating.len(), 160);
+    assert_eq!(mutating.len(), 162);
     for method in mutating {
         let request = method.input();
         let field = request
@@ -99,7 +101,7 @@ fn every_method_has_an_http_path() {
 #[test]
 fn every_list_method_is_paginated() {
     let lists: Vec<_> = methods().into_iter().filter(|m| m.name().starts_with("List")).collect();
-    assert_eq!(lists.len(), 34);
+    assert_eq!(lists.len(), 36);
     for list in lists {
         let kind = |message: &MessageDescriptor, field: &str| {
             message.get_field_by_name(field).map(|field| field.kind())
@@ -119,7 +121,7 @@ fn every_list_method_is_paginated() {
 fn every_read_response_has_a_revision() {
     let reads: Vec<_> =
         methods().into_iter().filter(|m| is_read(m) && !is_stateless_method(m)).collect();
-    assert_eq!(reads.len(), 110);
+    assert_eq!(reads.len(), 112);
     for read in reads {
         let revision = read.output().get_field_by_name("revision").map(|field| field.kind());
         assert_eq!(revision, Some(Kind::Uint64), "{}", read.full_name());

@@ -7,12 +7,15 @@ use crate::limits::CONCURRENT_SIGN_INS_MAX;
 use crate::oidc::llave_mx::{Account, CitizenSignInError, LlaveMxSettings};
 use crate::tls::files::read_secret_text;
 use crate::tokens::issuer::{
-    BuiltInIssuer, IssuerError, TokenClaims, VOUCHED_BY_CLAIM, random_bytes,
+    BuiltInIssuer, IssuerError, SESSION_CLAIM, TokenClaims, VOUCHED_BY_CLAIM, random_bytes,
 };
-use crate::{Binding, SessionOrigin};
+use crate::tokens::refresh_token::RefreshKeys;
+use crate::{AuthError, Binding, SessionOrigin};
 use i18n::{Texts, t};
-use ledger::limits::SIGN_IN_CODES_MAX;
-use ledger::model::{Author, InstitutionCode, PersonId, PhoneAttestation, Role};
+use ledger::limits::{SESSION_DAYS_MAX, SIGN_IN_CODES_MAX};
+use ledger::model::{
+    Author, DeviceSession, InstitutionCode, Moment, PersonId, PhoneAttestation, Role, SessionId,
+};
 use serde::Deserialize;
 use std::path::PathBuf;
 use std::sync::Arc;
@@ -25,6 +28,10 @@ const COUNTER_TOKEN_LIFETIME: Duration = Duration::from_secs(10 * 60);
 
 /// The lifetime of a token issued for a code. It is short because families share phones.
 const CODE_TOKEN_LIFETIME: Duration = Duration::from_secs(60 * 60);
+
+/// The lifetime of a renewable session's access token. Each renewal is a command, and revocation
+/// does not wait for the token to expire, so a shorter one would only add load.
+const SESSION_TOKEN_LIFETIME: Duration = Duration::from_secs(60 * 60);
 
 /// How many leading bits of a person ID are used as the citizen's numeric user ID
 /// (`Author::principal`).
@@ -46,10 +53,83 @@ pub(crate) struct Settings {
     /// The most sign-in codes that the whole cluster sends in 24 hours; 0 turns them off.
     #[serde(default)]
     codes_per_day: u32,
+    /// The absolute lifetime of an app's renewable session, in days; 0 turns those sessions off.
+    #[serde(default = "default_session_days")]
+    session_days: u16,
 }
 
 const fn default_session_hours() -> u64 {
     12
+}
+
+const fn default_session_days() -> u16 {
+    90
+}
+
+/// Who a sign-in showed a citizen to be.
+#[derive(Clone, Copy, Debug)]
+pub struct CitizenLogin {
+    /// The person.
+    pub person: PersonId,
+    /// The login. An unverified account has one of its own, because the CURP (national person ID)
+    /// or phone that it claims may belong to someone else.
+    pub author: Author,
+    /// Whether the account is verified.
+    pub verified: bool,
+    /// The institution on whose word the citizen is `person`.
+    pub vouched_by: Option<InstitutionCode>,
+    /// How they signed in.
+    pub origin: SessionOrigin,
+}
+
+impl CitizenLogin {
+    /// Returns the login of a person who signed in through Llave MX.
+    #[must_use]
+    pub fn online(person: PersonId, account: &Account) -> Self {
+        let principal = derive_principal(&account.number, &person.0.to_string());
+        Self::new(person, (!account.verified).then_some(principal), None, SessionOrigin::Provider)
+    }
+
+    /// Returns the login of a person whose health card staff checked at a counter or kiosk.
+    #[must_use]
+    pub fn at_counter(
+        person: PersonId,
+        vouched_by: Option<InstitutionCode>,
+        origin: SessionOrigin,
+    ) -> Self {
+        Self::new(person, None, vouched_by, origin)
+    }
+
+    /// Returns the login of a person who entered their sign-in code. The account is unverified
+    /// unless the phone proves their identity. Each of a person's phones has its own unverified
+    /// account.
+    #[must_use]
+    pub fn by_code(
+        person: PersonId,
+        phone: PhoneAttestation,
+        phone_hash: [u8; 16],
+        origin: SessionOrigin,
+    ) -> Self {
+        let subject = format!("{} {}", person.0, u128::from_be_bytes(phone_hash));
+        let principal = derive_principal("sign-in code", &subject);
+        Self::new(person, (!phone.proves_identity).then_some(principal), phone.institution, origin)
+    }
+
+    /// `unverified` is the derived principal of an unverified account.
+    fn new(
+        person: PersonId,
+        unverified: Option<u64>,
+        vouched_by: Option<InstitutionCode>,
+        origin: SessionOrigin,
+    ) -> Self {
+        let author = match unverified {
+            Some(derived) => {
+                Author { principal: derived - EXTERNAL_PRINCIPAL_MIN, role: Role::Citizen }
+            }
+            None => CitizenSignIn::citizen_author(person),
+        };
+        Self { person, author, verified: unverified.is_none(), vouched_by, origin }
+    }
 }
 
 /// The service that signs citizens in, online or at a counter, and issues their tokens.
@@ -58,6 +138,8 @@ pub struct CitizenSignIn {
     issuer: BuiltInIssuer,
     lifetime: Duration,
     codes_per_day: u32,
+    session_days: u16,
+    refresh_keys: RefreshKeys,
     llave_mx: Option<Arc<(LlaveMxSettings, HttpClient)>>,
     /// Limits concurrent requests to Llave MX.
     sign_in_permits: Semaphore,
@@ -79,6 +161,9 @@ impl CitizenSignIn {
         let codes_per_day = settings.codes_per_day;
         if codes_per_day > SIGN_IN_CODES_MAX {
             return Err(t!("auth-codes-per-day-range", max = SIGN_IN_CODES_MAX));
+        }
+        if settings.session_days > SESSION_DAYS_MAX {
+            return Err(t!("auth-session-days-range", max = SESSION_DAYS_MAX));
         }
         let llave_mx = settings.llave_mx.map(|file| {
             // Keep only the part of the parser's message that names a field, because the rest could
@@ -107,6 +192,8 @@ impl CitizenSignIn {
         let lifetime = Duration::from_secs(settings.hours * 60 * 60);
         let sign_in_permits = Semaphore::new(CONCURRENT_SIGN_INS_MAX);
         Ok(Self {
+            refresh_keys: RefreshKeys::derive(&issuer),
+            session_days: settings.session_days,
             issuer,
             lifetime,
             codes_per_day,
@@ -143,44 +230,6 @@ impl CitizenSignIn {
         task.await.map_err(|_| CitizenSignInError::Unavailable)?
     }
 
-    /// Issues a token for a person who signed in online, and returns it with its lifetime. If the
-    /// account is unverified, the log records its actions under an ID of the account instead of the
-    /// person's ID, because the CURP (national person ID) that it claims may belong to someone
-    /// else.
-    ///
-    /// # Errors
-    /// If the issuer fails.
-    pub fn issue_online_token(
-        &self,
-        person: PersonId,
-        account: &Account,
-        bound_to: Option<Binding>,
-    ) -> Result<(String, Duration), IssuerError> {
-        let account_principal =
-            derive_principal(&account.number, &person.0.to_string()) - EXTERNAL_PRINCIPAL_MIN;
-        self.issue(
-            person,
-            (!account.verified).then_some(account_principal),
-            None,
-            SessionOrigin::Provider,
-            bound_to,
-        )
-    }
-
-    /// Issues a token for a person whose health card was checked by staff at a counter or kiosk.
-    ///
-    /// # Errors
-    /// If the issuer fails.
-    pub fn issue_counter_token(
-        &self,
-        person: PersonId,
-        vouched_by: Option<InstitutionCode>,
-        origin: SessionOrigin,
-        bound_to: Option<Binding>,
-    ) -> Result<(String, Duration), IssuerError> {
-        self.issue(person, None, vouched_by, origin, bound_to)
-    }
-
     /// Returns the cluster's daily budget of sign-in codes.
     #[must_use]
     pub const fn codes_per_day(&self) -> u32 {
@@ -197,50 +246,86 @@ impl CitizenSignIn {
         Ok(format!("{number:0digits$}"))
     }
 
-    /// Issues a token for a person who entered their sign-in code. The account is unverified unless
-    /// the phone proves their identity. Each of a person's phones has its own unverified account.
+    /// Returns the absolute lifetime of a renewable session in days; 0 if there are none.
+    #[must_use]
+    pub const fn session_days(&self) -> u16 {
+        self.session_days
+    }
+
+    /// Issues a token that cannot be renewed, and returns it with its lifetime.
     ///
     /// # Errors
     /// If the issuer fails.
-    pub fn issue_code_token(
+    pub fn issue_token(
         &self,
-        person: PersonId,
-        phone: PhoneAttestation,
-        phone_hash: [u8; 16],
-        origin: SessionOrigin,
+        login: &CitizenLogin,
         bound_to: Option<Binding>,
     ) -> Result<(String, Duration), IssuerError> {
-        let subject = format!("{} {}", person.0, u128::from_be_bytes(phone_hash));
-        let account = derive_principal("sign-in code", &subject) - EXTERNAL_PRINCIPAL_MIN;
-        let unverified = (!phone.proves_identity).then_some(account);
-        self.issue(person, unverified, phone.institution, origin, bound_to)
-    }
-
-    fn issue(
-        &self,
-        person: PersonId,
-        unverified: Option<u64>,
-        vouched_by: Option<InstitutionCode>,
-        origin: SessionOrigin,
-        bound_to: Option<Binding>,
-    ) -> Result<(String, Duration), IssuerError> {
-        let lifetime = match origin {
+        let lifetime = match login.origin {
             SessionOrigin::Provider => self.lifetime,
             SessionOrigin::Phone { .. } => CODE_TOKEN_LIFETIME,
             SessionOrigin::Counter { .. } => COUNTER_TOKEN_LIFETIME,
         };
+        self.issue(login, lifetime, bound_to, None)
+    }
 
-        let facility = None;
-        let institution = None;
-        let unverified_author =
-            unverified.map(|principal| Author { principal, role: Role::Citizen });
-        let author = unverified_author.unwrap_or(Self::citizen_author(person));
-        let person = Some(person);
-        let verified = unverified_author.is_none();
-        let claims =
-            TokenClaims { author, facility, institution, person, verified, lifetime, bound_to };
-        let vouched_by = vouched_by.map(|code| code.to_string());
-        let extra = vec![(VOUCHED_BY_CLAIM, vouched_by), (SessionOrigin::CLAIM, origin.to_claim())];
+    /// Issues an access token of a renewable session, and returns it with its lifetime.
+    ///
+    /// # Errors
+    /// If the issuer fails.
+    pub fn issue_session_token(
+        &self,
+        session: &DeviceSession,
+        now: Moment,
+    ) -> Result<(String, Duration), IssuerError> {
+        let grant = &session.grant;
+        let login = CitizenLogin {
+            person: grant.person,
+            author: grant.login,
+            verified: grant.verified,
+            vouched_by: grant.vouched_by,
+            origin: SessionOrigin::of_grant(grant),
+        };
+        let remaining = Duration::from_secs(session.expiry().seconds_since(now).max(1));
+        let lifetime = remaining.min(SESSION_TOKEN_LIFETIME);
+        self.issue(&login, lifetime, Some(Binding::Key(grant.key)), Some(session.id))
+    }
+
+    /// Returns a session's refresh token.
+    #[must_use]
+    pub fn refresh_token(&self, session: SessionId) -> String {
+        self.refresh_keys.sign(session)
+    }
+
+    /// Returns the session of a refresh token, which may have ended.
+    ///
+    /// # Errors
+    /// If none of the issuer's keys signed the token.
+    pub fn verify_refresh_token(&self, token: &str) -> Result<SessionId, AuthError> {
+        self.refresh_keys.verify(token).ok_or(AuthError::BadSignature)
+    }
+
+    fn issue(
+        &self,
+        login: &CitizenLogin,
+        lifetime: Duration,
+        bound_to: Option<Binding>,
+        session: Option<SessionId>,
+    ) -> Result<(String, Duration), IssuerError> {
+        let claims = TokenClaims {
+            author: login.author,
+            facility: None,
+            institution: None,
+            person: Some(login.person),
+            verified: login.verified,
+            lifetime,
+            bound_to,
+        };
+        let extra = vec![
+            (VOUCHED_BY_CLAIM, login.vouched_by.map(|code| code.to_string())),
+            (SessionOrigin::CLAIM, login.origin.to_claim()),
+            (SESSION_CLAIM, session.map(|id| id.to_string())),
+        ];
         Ok((self.issuer.issue_with_claims(&claims, extra)?, lifetime))
     }
 

@@ -4,12 +4,14 @@ use crate::caller::{EXTERNAL_PRINCIPAL_MIN, derive_principal};
 use crate::limits::{ISSUE_TIME_BACKDATE_SECONDS, LEEWAY_SECONDS, TOKEN_SECONDS_MAX};
 use crate::tokens::accounts::ACCOUNT_PRINCIPAL_MIN;
 use crate::tokens::callers::TrustedIssuer;
-use crate::tokens::issuer::{ACCOUNTS_SUFFIX, BUILT_IN_PREFIX, CITIZENS_SUFFIX, VOUCHED_BY_CLAIM};
+use crate::tokens::issuer::{
+    ACCOUNTS_SUFFIX, BUILT_IN_PREFIX, CITIZENS_SUFFIX, SESSION_CLAIM, VOUCHED_BY_CLAIM,
+};
 use crate::tokens::token_cache::VerifiedToken;
 use crate::{AuthError, Binding, Caller, SessionOrigin};
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
-use ledger::model::{AccountProfile, Author, Clues, InstitutionCode, PersonId, Role};
+use ledger::model::{AccountProfile, Author, Clues, InstitutionCode, PersonId, Role, SessionId};
 use serde_json::{Map, Value};
 use std::num::NonZeroU128;
 use uuid::Uuid;
@@ -74,6 +76,7 @@ impl TrustedIssuer {
             verified,
             vouched_by: optional_claim(claims, VOUCHED_BY_CLAIM, InstitutionCode::parse)?,
             origin: origin.unwrap_or(SessionOrigin::Provider),
+            session: optional_claim(claims, SESSION_CLAIM, |id| id.parse().ok().map(SessionId))?,
             is_staff_account,
             issued_at,
             expires_at,

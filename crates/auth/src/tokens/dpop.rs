@@ -73,7 +73,7 @@ struct Claims {
     htm: String,
     htu: String,
     iat: f64,
-    ath: String,
+    ath: Option<String>,
 }
 
 /// A DPoP proof with a valid signature.
@@ -101,11 +101,17 @@ impl DpopProof {
         Some(Self { key: is_valid.then(|| Binding::from_key(&jwk))??, claims })
     }
 
-    pub fn is_for(&self, token: &str, target: &RequestTarget) -> bool {
+    /// Returns whether the proof has the hash of an access token.
+    pub const fn names_token(&self) -> bool {
+        self.claims.ath.is_some()
+    }
+
+    /// Returns whether the proof is for this request, and for its access token or lack of one.
+    pub fn is_for(&self, token: Option<&str>, target: &RequestTarget) -> bool {
         let Claims { htm, htu, ath, .. } = &self.claims;
         htm == target.method.as_str()
             && htu.parse().is_ok_and(|address| target.matches_url(&address))
-            && *ath == URL_SAFE_NO_PAD.encode(Sha256::digest(token))
+            && *ath == token.map(|token| URL_SAFE_NO_PAD.encode(Sha256::digest(token)))
     }
 }
 
@@ -122,7 +128,7 @@ impl ReplayCache {
     pub fn insert(&mut self, proof: &DpopProof, caller: Author, now: u64) -> Result<(), AuthError> {
         let created_at = proof.claims.iat as u64;
         if created_at.abs_diff(now) > LEEWAY_SECONDS {
-            return Err(AuthError::StaleProof);
+            return Err(AuthError::StaleProof { now });
         }
         while let Some(&(oldest, owner, _)) = self.proofs.first()
             && oldest + LEEWAY_SECONDS < now
@@ -153,7 +159,7 @@ mod tests {
     fn replay_cache_quota_is_per_caller_and_expires() {
         let mut cache = ReplayCache::default();
         let mut take = |jti: usize, principal, now: u64| {
-            let [htm, htu, ath] = Default::default();
+            let (htm, htu, ath) = Default::default();
             let claims = Claims { jti: jti.to_string(), iat: now as f64, htm, htu, ath };
             let proof = DpopProof { key: Binding::Key([0; 32]), claims };
             cache.insert(&proof, Author { principal, role: Role::Desk }, now)

@@ -367,3 +367,7 @@ pub(crate) const ACCOUNTS_SUFFIX: &str = "/accounts";
 
 /// The claim that holds `Caller::vouched_by`.
 pub(crate) const VOUCHED_BY_CLAIM: &str = "cupo_vouched_by";
+
+/// The claim that holds `Caller::session`. It is not `sid`, which identity providers use for their
+/// own sessions.
+pub(crate) const SESSION_CLAIM: &str = "cupo_session";

@@ -11,5 +11,6 @@ pub(crate) mod issuer;
 pub(crate) mod issuer_check;
 pub(crate) mod keyring;
 pub(crate) mod keys;
+pub(crate) mod refresh_token;
 pub(crate) mod token_cache;
 pub(crate) mod unverified;

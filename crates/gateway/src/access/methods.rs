@@ -47,6 +47,8 @@ pub(crate) struct AccessRule {
     pub assurance: Assurance,
     /// The permissions that a staff account needs.
     pub needs: Needs,
+    /// Whether the method signs a citizen in, so that invalid credentials do not prevent it.
+    pub signs_in: bool,
 }
 
 /// A group of methods with the same rule.
@@ -60,6 +62,7 @@ const fn row(scope: [AccessScope; ROLE_COLUMNS]) -> AccessRule {
         claimable_roles: Roles::ANY,
         assurance: Assurance::Unverified,
         needs: Needs::Nothing,
+        signs_in: false,
     }
 }
 
@@ -73,6 +76,10 @@ const fn cluster_admin_rule(scope: [AccessScope; ROLE_COLUMNS]) -> AccessRule {
 
 /// Public information about places and rules; needs no authentication.
 const PUBLIC: AccessRule = row([A; ROLE_COLUMNS]);
+/// The steps of a citizen's sign-in, whose requests carry their own proof.
+const SIGN_IN: AccessRule = AccessRule { signs_in: true, ..PUBLIC };
+/// What citizens do with their own account.
+const OWN_ACCOUNT: AccessRule = row([N, N, N, O, N, N]);
 /// Information for any authenticated caller.
 const AUTHENTICATED: AccessRule = row([N, A, A, A, A, A]);
 /// Administration of the cluster and the catalogue.
@@ -134,7 +141,9 @@ const REGULATORS: AccessRule = row([N, O, N, N, N, N]).needing(REFERRING);
 pub(super) const ACCESS_TABLE: &[(&str, &[Row])] = &[
     // Columns of a row: anonymous, desk, facility, citizen, operator, auditor.
     ("AccessService", &[
-        (PUBLIC, &["GetCaller", "GetSignInPage", "SendSignInCode", "SignIn"]),
+        (PUBLIC, &["GetCaller"]),
+        (SIGN_IN, &["GetSignInPage", "SendSignInCode", "SignIn", "RenewSession"]),
+        (OWN_ACCOUNT, &["ListSessions", "RevokeSession", "RevokeAllSessions"]),
         (row([N, O, O, O, A, O]), &["EndLogins"]),
         (ACCOUNT_CHANGES.needing(PLACES), &["ShareCalendar", "EndCalendar"]),
         // No authentication is needed, because the request carries the calendar's secret, which
@@ -169,6 +178,7 @@ pub(super) const ACCESS_TABLE: &[(&str, &[Row])] = &[
     ("BookingService", &[
         (row([O, A, A, O, A, A]), &["SearchPlaces"]),
         (READ_RECORDS, &["LookUpRequest"]),
+        (OWN_ACCOUNT, &["ListMyBookings"]),
         (PATIENT_ACTIONS.needing(PLACES), &[
             "CreateHold", "Book", "ConfirmHold", "ReleaseHold", "ExtendHold",
         ]),
@@ -549,6 +559,7 @@ mod tests {
             verified: true,
             vouched_by: None,
             origin: auth::SessionOrigin::Provider,
+            session: None,
             is_staff_account: false,
             issued_at: 0,
             expires_at: 0,

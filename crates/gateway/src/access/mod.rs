@@ -27,5 +27,5 @@ pub(crate) use denial::unauthenticated;
 pub(crate) use regulator::is_in_state;
 pub(crate) use resource::{CareParties, Resource};
 pub(crate) use rules::Journal;
-pub(crate) use session::phone_fingerprint;
+pub(crate) use session::{Assurance, has_lost_source, phone_fingerprint};
 pub(crate) use viewer::Viewer;

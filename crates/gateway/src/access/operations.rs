@@ -33,6 +33,7 @@ macro_rules! unowned_operation {
     () => {
         Operation::AcceptInvitation(_) | Operation::SignIn(_) | Operation::RecordSignInFailure(_)
         | Operation::IssueSignInCode(_) | Operation::EnterSignInCode(_)
+        | Operation::StartSession(_) | Operation::RenewSession(_)
         | Operation::PutInstitution(_) | Operation::PutFacility(_) | Operation::CloseFacility(_)
         | Operation::MergeFacility(_) | Operation::ReopenFacility(_)
         | Operation::ReviewBooking(_) | Operation::MakeOffers(_)
@@ -61,7 +62,7 @@ macro_rules! care_operation {
 }
 
 /// Matches the operations for which the ledger itself checks who may sign a judicial order, who
-/// manages an account, or who is a regulator.
+/// manages an account, who is a regulator, or whose session it is.
 macro_rules! self_checking_operation {
     () => {
         Operation::AddShiftNote(_)
@@ -76,6 +77,7 @@ macro_rules! self_checking_operation {
             | Operation::TakePermission(_)
             | Operation::EndTakenPermission(_)
             | Operation::RevokeAccount(_)
+            | Operation::RevokeSessions(_)
     };
 }
 

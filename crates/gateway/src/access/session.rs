@@ -9,7 +9,8 @@ use crate::errors::ApiError;
 use api::v1::ErrorReason;
 use auth::{AuthError, Caller, SessionOrigin};
 use ledger::model::{
-    Author, CitizenSession, DetailField, Feature, Moment, PersonId, RepresentationKind, Role,
+    Author, CitizenSession, DetailField, DeviceSession, Feature, Moment, PersonId,
+    RepresentationKind, Role,
 };
 use ledger::{Rejection, View};
 use std::fmt::Display;
@@ -201,6 +202,16 @@ impl Viewer<'_> {
 
 /// Whether a token was revoked, or its source has ended.
 fn has_ended(caller: &Caller, view: &View, now: Moment) -> bool {
+    if let Some(id) = caller.session {
+        return match view.device_session(id, now) {
+            Some(session) => {
+                session.grant.login != caller.author || has_lost_source(session, view, now)
+            }
+            // Another node may have issued the token before this one applied the session's start.
+            None => view.revision().0 >= id.0,
+        };
+    }
+
     let issued = Moment::from_seconds(caller.issued_at);
     let is_revoked = |login| view.tokens_revoked_at(login).is_some_and(|at| issued <= at);
     // A restore loses the accounts that were created after its point in time.
@@ -218,22 +229,36 @@ fn has_ended(caller: &Caller, view: &View, now: Moment) -> bool {
     match caller.origin {
         SessionOrigin::Provider => false,
         SessionOrigin::Counter { clerk, .. } => is_revoked(clerk) || is_merged(),
-        SessionOrigin::Phone { owner: Some(owner), .. }
-            if view.representation(person, owner, now).is_none() =>
-        {
-            true
-        }
-        SessionOrigin::Phone { code, fingerprint, .. } => {
-            let has_phone = phone_fingerprint(view, person) == Some(fingerprint)
-                && view
-                    .phone_attestation(person, now)
-                    .is_some_and(|it| it.proves_identity || !caller.verified);
+        SessionOrigin::Phone { code, fingerprint, owner } => {
             let changed_it = view
                 .sign_in_codes_of(person)
                 .any(|(number, it)| number == code && it.changed_phone.0.is_some());
-            is_merged() || !(has_phone || changed_it)
+            let has_phone = has_phone(view, person, fingerprint, caller.verified, now);
+            is_merged() || is_former_owner(view, person, owner, now) || !(has_phone || changed_it)
         }
     }
+}
+
+/// Whether the phone that opened a renewable session could no longer open it. The ledger removes
+/// a session when a command ends its source. This covers the rest, such as expired coverage.
+pub(crate) fn has_lost_source(session: &DeviceSession, view: &View, now: Moment) -> bool {
+    let grant = &session.grant;
+    grant.phone.is_some_and(|phone| {
+        let has_phone = has_phone(view, grant.person, phone.fingerprint, grant.verified, now);
+        is_former_owner(view, grant.person, phone.owner, now)
+            || !(has_phone || session.changed_phone)
+    })
+}
+
+/// Whether a person still has this phone, and its verification suffices for the account.
+fn has_phone(view: &View, person: PersonId, fingerprint: u64, verified: bool, now: Moment) -> bool {
+    phone_fingerprint(view, person) == Some(fingerprint)
+        && view.phone_attestation(person, now).is_some_and(|it| it.proves_identity || !verified)
+}
+
+/// Whether a phone belongs to a representative who no longer represents the person.
+fn is_former_owner(view: &View, person: PersonId, owner: Option<PersonId>, now: Moment) -> bool {
+    owner.is_some_and(|owner| view.representation(person, owner, now).is_none())
 }
 
 /// Returns a hash of a person's encrypted phone, which reveals nothing about the number.

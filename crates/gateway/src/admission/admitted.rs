@@ -3,6 +3,7 @@
 use super::rate_limiter::RateLimitKey;
 use crate::access::Authentication;
 use crate::access::methods::AccessRule;
+use crate::errors::ApiError;
 use replica::Instant;
 use std::time::Duration;
 use tonic::Extensions;
@@ -27,6 +28,11 @@ impl Admitted {
         extensions.get().copied().unwrap_or_default()
     }
 }
+
+/// A request extension with the reason why authentication failed, for a method that was admitted
+/// all the same. The call fails with it unless its service ignores the credentials.
+#[derive(Clone)]
+pub(crate) struct InvalidCredentials(pub ApiError);
 
 /// How much of a call's deadline has passed before its service runs.
 #[derive(Clone, Copy, Debug, Default)]

@@ -5,9 +5,11 @@ use crate::access::{Authentication, unauthenticated};
 use crate::connections::ConnectionInfo;
 use crate::errors::ApiError;
 use crate::settings::Settings;
+use api::time;
 use api::v1::ErrorReason;
 use auth::{AuthError, Caller, Certificate, RequestTarget, SessionOrigin, Subject};
 use ledger::model::{Author, Moment, Role};
+use std::fmt::Display;
 use std::sync::{Arc, OnceLock};
 use tonic::codegen::http::HeaderMap;
 use tonic::codegen::http::header::AUTHORIZATION;
@@ -23,7 +25,7 @@ const CALLER_MISMATCH_CODE: &str = "otherCaller";
 impl Authentication {
     /// Authenticates a call from its headers and connection. If the call presents a token or
     /// certificate, it must be valid even if the method needs no authentication, because the caller
-    /// expects to be served under that identity.
+    /// expects to be served under that identity. Admission excepts the methods that sign in.
     pub async fn authenticate(
         settings: &Settings,
         headers: &HeaderMap,
@@ -78,15 +80,17 @@ fn token_and_proof(headers: &HeaderMap) -> Result<Option<(&str, Option<&str>)>, 
     if scheme.eq_ignore_ascii_case("bearer") && !token.is_empty() {
         Ok(Some((token, None)))
     } else if scheme.eq_ignore_ascii_case("dpop") {
-        let mut proofs = headers.get_all("dpop").iter();
-        let (Some(proof), None) = (proofs.next(), proofs.next()) else {
-            return Err(AuthError::BadProof);
-        };
-        let proof = proof.to_str().map_err(|_| AuthError::BadProof)?;
-        Ok(Some((token, Some(proof))))
+        Ok(Some((token, Some(dpop_proof(headers).ok_or(AuthError::BadProof)?))))
     } else {
         Err(AuthError::Malformed)
     }
+}
+
+/// Returns a call's DPoP proof, if it has exactly one.
+pub(crate) fn dpop_proof(headers: &HeaderMap) -> Option<&str> {
+    let mut proofs = headers.get_all("dpop").iter();
+    let (Some(proof), None) = (proofs.next(), proofs.next()) else { return None };
+    proof.to_str().ok()
 }
 
 /// Returns the caller that a certificate identifies. A node's certificate identifies no caller.
@@ -119,6 +123,7 @@ fn caller_from_certificate(
         verified: true,
         vouched_by: None,
         origin: SessionOrigin::Provider,
+        session: None,
         is_staff_account: false,
         issued_at: 0,
         expires_at: certificate.expires_at,
@@ -151,6 +156,12 @@ impl From<AuthError> for ApiError {
     fn from(reason: AuthError) -> Self {
         match reason {
             AuthError::TooManyProofs => ErrorReason::Overloaded.into(),
+            AuthError::StaleProof { now } => {
+                let now = time::text(Moment::from_seconds(now));
+                let facts: [(&str, &dyn Display); 2] =
+                    [("why", &reason.as_str()), ("serverTime", &now)];
+                Self::with_metadata(ErrorReason::LoginUnproven, &facts)
+            }
             reason => unauthenticated(reason.as_str()),
         }
     }

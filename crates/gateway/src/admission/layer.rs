@@ -1,6 +1,6 @@
 //! The admission layer that wraps all services.
 
-use super::admitted::{AdmissionDelay, Admitted};
+use super::admitted::{AdmissionDelay, Admitted, InvalidCredentials};
 use super::expiring_certificates::ExpiringCertificates;
 use super::low_priority::LowPriorityQueue;
 use super::origin::Origin;
@@ -128,12 +128,18 @@ impl Admission {
             &origin,
         );
         let delay = self.rate_limiters.current().admit(key)?;
-        let authentication = authentication?;
+        let rule = AccessRule::for_path(request.uri().path());
+        let (authentication, invalid) = match authentication {
+            Ok(authentication) => (authentication, None),
+            Err(error) if rule.is_some_and(|rule| rule.signs_in) => {
+                (Authentication::Anonymous, Some(InvalidCredentials(error)))
+            }
+            Err(error) => return Err(error),
+        };
         let requested =
             headers.get("grpc-timeout").and_then(|value| parse_grpc_timeout(value.to_str().ok()?));
         // Queue the call for at most half of its timeout, to leave the other half for serving it.
         let max_wait = requested.unwrap_or(Duration::MAX).min(settings.deadline_default) / 2;
-        let rule = AccessRule::for_path(request.uri().path());
         if let Some(rule) = rule
             && authentication != Authentication::TrustedLoopback
         {
@@ -154,6 +160,9 @@ impl Admission {
         let delay = AdmissionDelay { queued: arrival.elapsed(), arrival: Some(arrival) };
         let admitted = Admitted { rule, authentication, rate_limit_key: key, delay };
         request.extensions_mut().insert(admitted);
+        if let Some(invalid) = invalid {
+            request.extensions_mut().insert(invalid);
+        }
         Ok(permit)
     }
 }

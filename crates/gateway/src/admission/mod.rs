@@ -20,8 +20,8 @@ mod rate_limiter;
 mod reloadable_limiters;
 mod span;
 
-pub(crate) use admitted::Admitted;
-pub(crate) use authentication::AuthenticationSlot;
+pub(crate) use admitted::{Admitted, InvalidCredentials};
+pub(crate) use authentication::{AuthenticationSlot, dpop_proof};
 pub(crate) use deadline::{CallContext, parse_grpc_timeout};
 pub(crate) use layer::{Admission, AdmissionLayer};
 pub(crate) use low_priority::SearchKind;

@@ -10,7 +10,7 @@ const PREFLIGHT_MAX_AGE_SECONDS: u64 = 7_200;
 
 /// The response headers that a page may read.
 const EXPOSED_HEADERS: &str = "grpc-status, grpc-message, grpc-status-details-bin, retry-after, \
-                     x-cupo-deadline-default, location, etag, warning";
+                     x-cupo-deadline-default, location, etag, warning, date";
 
 /// Returns the request's origin if it is allowed, `Err` if not, and `None` if the request has none.
 pub(super) fn check_origin(

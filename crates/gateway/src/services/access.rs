@@ -1,14 +1,15 @@
-//! The access service: caller identity, sign-in and token revocation.
+//! The access service: caller identity, sign-in, sessions and token revocation.
 
 use super::accounts::{AccountManager, staff_accounts};
 use super::messages::sign_in_codes;
-use super::{calendars, sign_in, staff};
+use super::{calendars, sessions, sign_in, staff};
 use crate::access::{Authentication, Viewer};
-use crate::admission::{Admitted, CallContext};
+use crate::admission::{Admitted, CallContext, dpop_proof};
 use crate::state::GatewayState;
 use api::convert::account::job_number;
 use api::convert::request;
 use api::{FieldError, Problem, time, v1};
+use auth::RequestTarget;
 use ledger::model::{Medium, Moment};
 use ledger::operations::EndLogins;
 use ledger::{Operation, View};
@@ -22,6 +23,9 @@ pub(crate) struct AccessHandler(pub Arc<GatewayState>);
 
 impl AccessService for AccessHandler {
     unary! {
+        list_sessions(&ListSessionsRequest) -> ListSessionsResponse = sessions::list;
+        revoke_session(&RevokeSessionRequest) -> ChangeResponse = sessions::revoke;
+        revoke_all_sessions(&RevokeAllSessionsRequest) -> ChangeResponse = sessions::revoke_all;
         share_calendar(&ShareCalendarRequest) -> ShareCalendarResponse = calendars::share;
         end_calendar(&EndCalendarRequest) -> ChangeResponse = calendars::revoke_url;
         get_calendar(&GetCalendarRequest) -> GetCalendarResponse = calendars::read;
@@ -44,7 +48,7 @@ impl AccessService for AccessHandler {
         &self,
         request: Request<v1::GetSignInPageRequest>,
     ) -> Result<Response<v1::GetSignInPageResponse>, Status> {
-        let (call, input) = self.0.begin(request)?;
+        let (call, input) = self.0.begin_anonymously(request)?;
         call.respond(sign_in::get_page(&self.0, &input))
     }
 
@@ -53,7 +57,7 @@ impl AccessService for AccessHandler {
         request: Request<v1::SendSignInCodeRequest>,
     ) -> Result<Response<v1::SendSignInCodeResponse>, Status> {
         let key = Admitted::from_extensions(request.extensions()).rate_limit_key;
-        let (call, input) = self.0.begin(request)?;
+        let (call, input) = self.0.begin_anonymously(request)?;
         let result = async {
             self.0.admission.rate_limiters.current().admit_sign_in_attempt(key)?;
             sign_in_codes::send(&self.0, &call, &input).await
@@ -66,7 +70,11 @@ impl AccessService for AccessHandler {
         request: Request<v1::SignInRequest>,
     ) -> Result<Response<v1::SignInResponse>, Status> {
         let key = Admitted::from_extensions(request.extensions()).rate_limit_key;
-        let (call, input) = self.0.begin(request)?;
+        let (call, input) = if matches!(request.get_ref().proof, Some(Proof::Credential(_))) {
+            self.0.begin(request)?
+        } else {
+            self.0.begin_anonymously(request)?
+        };
         let result = async {
             if matches!(input.proof, Some(Proof::OneTimeCode(_))) {
                 self.0.admission.rate_limiters.current().admit_sign_in_attempt(key)?;
@@ -74,6 +82,18 @@ impl AccessService for AccessHandler {
             sign_in::sign_in(&self.0, &call, &input).await
         };
         call.respond(result.await)
+    }
+
+    async fn renew_session(
+        &self,
+        request: Request<v1::RenewSessionRequest>,
+    ) -> Result<Response<v1::RenewSessionResponse>, Status> {
+        let headers = request.metadata().clone().into_headers();
+        let target = request.extensions().get::<RequestTarget>().cloned();
+        let (call, input) = self.0.begin_anonymously(request)?;
+
+        let proof = dpop_proof(&headers).zip(target.as_ref());
+        call.respond(sessions::renew(&self.0, &call, &input, proof).await)
     }
 
     async fn end_logins(
@@ -128,6 +148,7 @@ fn caller(
     let details_enabled = gateway.replica.with_latest_view(|view| view.stores_details());
     let messenger = gateway.settings.messenger.borrow().clone();
     v1::GetCallerResponse {
+        server_time: time::timestamp(gateway.clock.now()),
         details_enabled,
         codes_enabled: details_enabled && messenger.is_some_and(|it| it.supports(Medium::Phone)),
         accounts_enabled,

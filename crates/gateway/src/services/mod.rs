@@ -61,6 +61,7 @@ mod regulation;
 mod reports;
 mod representatives;
 mod schedules;
+mod sessions;
 mod sign_in;
 mod staff;
 mod teleconsultations;

@@ -5,6 +5,7 @@
 
 use super::details::store_from_account;
 use super::messages::sign_in_codes;
+use super::sessions;
 use crate::access::{
     Authentication, CallerIdentity, Resource, decide, methods, permissions, unauthenticated,
 };
@@ -15,14 +16,15 @@ use crate::state::GatewayState;
 use api::convert::request;
 use api::v1::ErrorReason;
 use api::{FieldError, Problem, time, v1};
-use auth::{Binding, Caller, CitizenSignIn, CitizenSignInError, IssuerError, SessionOrigin};
+use auth::{
+    Binding, Caller, CitizenLogin, CitizenSignIn, CitizenSignInError, IssuerError, SessionOrigin,
+};
 use i18n::t;
 use identity::{PresentationTime, SignedCredential};
 use ledger::model::{Day, InstitutionCode, Moment, PersonId, Purpose, Role};
 use ledger::operations::RegisterPerson;
 use ledger::{Done, Operation, Rejection, View};
 use std::sync::Arc;
-use std::time::Duration;
 use v1::person_reference::Person;
 use v1::sign_in_request::Proof as Shown;
 
@@ -63,6 +65,34 @@ pub(super) async fn sign_in(
     if key.is_none() && !input.dpop_jkt.is_empty() {
         return Err(FieldError::inconsistent("dpop_jkt", t!("api-must-key-sha-256")).into());
     }
+    let device = sessions::Device::parse(input, key)?;
+
+    let login = authenticate(gateway, call, &citizens, input).await?;
+    if let Some(device) = device
+        && let Some(response) = sessions::start(gateway, call, &citizens, &login, device).await?
+    {
+        return Ok(response);
+    }
+
+    let (token, lifetime) = citizens.issue_token(&login, key)?;
+    let until = gateway.clock.now().seconds() + lifetime.as_secs();
+    Ok(v1::SignInResponse {
+        token,
+        expire_time: time::timestamp(Moment::from_seconds(until)),
+        person: request::person_bytes(Some(login.person)),
+        verified: login.verified,
+        refresh_token: String::new(),
+        session: None,
+    })
+}
+
+/// Checks the request's proof of identity.
+async fn authenticate(
+    gateway: &GatewayState,
+    call: &CallContext,
+    citizens: &CitizenSignIn,
+    input: &v1::SignInRequest,
+) -> Result<CitizenLogin, ApiError> {
     match &input.proof {
         None => Err(FieldError::new("proof", Problem::Missing).into()),
         Some(Shown::LlaveMxCode(code)) => {
@@ -85,52 +115,29 @@ pub(super) async fn sign_in(
                 let call = call.with_caller(citizen_identity(person, verified, call.not_after));
                 store_from_account(gateway, &call, person, &account.profile).await;
             }
-            Ok(sign_in_response(
-                gateway,
-                citizens.issue_online_token(person, &account, key)?,
-                person,
-                verified,
-            ))
+            Ok(CitizenLogin::online(person, &account))
         }
         Some(Shown::OneTimeCode(entered)) => {
             let sign_in_codes::Redeemed { person, attestation, phone_hash, origin } =
                 sign_in_codes::redeem(gateway, call, entered, &input.request_id).await?;
-            let token = citizens.issue_code_token(person, attestation, phone_hash, origin, key)?;
             let verified = attestation.proves_identity;
             let call = call.with_caller(citizen_identity(person, verified, call.not_after));
             gateway.record_disclosure_async(&call, [person], None, Purpose::Booking);
-            Ok(sign_in_response(gateway, token, person, verified))
+            Ok(CitizenLogin::by_code(person, attestation, phone_hash, origin))
         }
         Some(Shown::Credential(credential_input)) => {
             let (person, origin) =
                 sign_in_at_counter(gateway, call, input, credential_input).await?;
-            let token = citizens.issue_counter_token(
-                person,
-                counter_institution(gateway, call),
-                origin,
-                key,
-            )?;
-            Ok(sign_in_response(gateway, token, person, true))
+            Ok(CitizenLogin::at_counter(person, counter_institution(gateway, call), origin))
         }
     }
 }
 
-fn citizen_sign_in(gateway: &GatewayState) -> Result<Arc<CitizenSignIn>, ApiError> {
+pub(super) fn citizen_sign_in(gateway: &GatewayState) -> Result<Arc<CitizenSignIn>, ApiError> {
     let authenticator = gateway.settings.authenticator.as_ref();
     Ok(authenticator
         .and_then(|authenticator| authenticator.citizen_sign_in())
         .ok_or(ErrorReason::SignInNotOffered)?)
-}
-
-fn sign_in_response(
-    gateway: &GatewayState,
-    (token, lifetime): (String, Duration),
-    person: PersonId,
-    verified: bool,
-) -> v1::SignInResponse {
-    let until = gateway.clock.now().seconds() + lifetime.as_secs();
-    let expire_time = time::timestamp(Moment::from_seconds(until));
-    v1::SignInResponse { token, expire_time, person: request::person_bytes(Some(person)), verified }
 }
 
 /// Returns the person with this CURP, self-registering them if necessary.
@@ -180,6 +187,7 @@ fn citizen_identity(person: PersonId, verified: bool, until: Moment) -> CallerId
         verified,
         vouched_by: None,
         origin: SessionOrigin::Provider,
+        session: None,
         is_staff_account: false,
         issued_at: 0,
         expires_at: until.seconds(),

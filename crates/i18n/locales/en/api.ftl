@@ -114,3 +114,5 @@ api-shifts-overlap = has shifts starting at { $one } and { $other } that overlap
 
 # Follows the name of the invalid field.
 api-must-key-sha-256 = must be the key's SHA-256 thumbprint: 43 characters of base64url
+api-device-needs-key = is required with device_display_name, because a renewable session is bound to the device's key
+api-device-at-counter = must be empty with a credential, because a session at a counter cannot be renewed

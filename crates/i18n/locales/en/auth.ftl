@@ -70,6 +70,7 @@ auth-not-supported = { $weak } is not supported; the allowed algorithms are { $a
 auth-set-keys-file-https = set `keys` to a file or an https URL
 
 auth-hours-must-1-24 = the session length (hours) must be 1 to 24
+auth-session-days-range = session_days must be from 0 to { $max }
 auth-codes-per-day-range = `codes_per_day` must be from 0 to { $max }; 0 turns off sign-in by code
 auth-invalid-llave-mx = { $file }: invalid Llave MX settings: { $said }
 

@@ -78,6 +78,7 @@ fact-bound-envelopes = at most 2,097,152 envelopes and 8 GiB in total (262,144 a
 fact-bound-weights = ranking settings with factors of 1000 to 10000 thousandths, increasing speeds of 1 to 200 km/h, sorted state codes, and weights of at most a day
 fact-bound-display-names = at most 2,048 named practitioners per facility, and 2,097,152 names in all; remove those who have left
 fact-bound-logins-ended = session revocations for at most 1,048,576 users a day; try again in an hour
+fact-bound-sessions = at most 20 million signed-in devices; sign in without device_display_name
 fact-bound-journal-days = a journal retention of 1,827 days (5 years) or more, or 0 for no limit
 fact-bound-schedule = at most 64 shifts, 256 exceptions and 65,536 open slots per service
 fact-bound-waiters = at most 1,000 people on the waiting list of a service

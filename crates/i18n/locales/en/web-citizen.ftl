@@ -267,6 +267,19 @@ web-citizen-copies-effect =
     These facilities of another institution keep the name and phone that they entered. If you delete a copy, appointments
     stay, but that facility may no longer see the name or send messages to that phone. This cannot be undone.
 web-citizen-remove-copy = Delete this copy
+web-citizen-devices = My devices
+web-citizen-devices-none = No app is signed in to your account
+web-citizen-devices-by-code = Signed in with a code: { $time }
+web-citizen-devices-by-llave-mx = Signed in with Llave MX: { $time }
+web-citizen-devices-last-used = Last used: { $time }
+web-citizen-devices-unverified = Unverified account
+web-citizen-devices-sign-out = Sign this device out
+web-citizen-devices-signed-out = That device is signed out.
+web-citizen-devices-lost = If you lost your phone, also change your number at your clinic, so that nobody can sign in with your codes.
+web-citizen-devices-all = Sign out everywhere
+web-citizen-devices-all-effect = You will have to sign in again here and in each app. Your appointments stay booked.
+web-citizen-devices-all-confirm = Yes, sign out everywhere
+web-citizen-devices-all-done = You are signed out on all your devices.
 web-citizen-copy-removed = The copy was deleted.
 web-citizen-how-long-kept = How long do we keep these details?
 web-citizen-kept-until = Your details are stored encrypted. They will be deleted on { $day }, unless you have an active booking or referral then.

@@ -79,3 +79,5 @@ api-only-teleconsultation = es solo para servicios de teleconsulta; omítelo
 api-shifts-overlap = tiene turnos de las { $one } y las { $other } que se traslapan el { $date }; sepáralos, usa uno solo con más cupo o indica una matrícula distinta en cada uno (requiere el nivel de funciones 9)
 
 api-must-key-sha-256 = debe ser la huella SHA-256 de la llave: 43 caracteres de base64url
+api-device-needs-key = es obligatorio con device_display_name, porque una sesión renovable se vincula a la llave del dispositivo
+api-device-at-counter = debe quedar vacío con una credencial, porque una sesión en ventanilla no se puede renovar

@@ -58,6 +58,7 @@ auth-not-supported = { $weak } no se acepta; los algoritmos son { $algorithms }
 auth-set-keys-file-https = indica `keys`: un archivo o una URL https
 
 auth-hours-must-1-24 = la duración de la sesión (hours) debe ser de 1 a 24
+auth-session-days-range = session_days debe estar entre 0 y { $max }
 auth-codes-per-day-range = `codes_per_day` debe estar entre 0 y { $max }; 0 desactiva el inicio de sesión con código
 auth-invalid-llave-mx = { $file }: la configuración de Llave MX no es válida: { $said }
 

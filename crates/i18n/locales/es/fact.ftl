@@ -75,6 +75,7 @@ fact-bound-envelopes = 2,097,152 sobres y 8 GiB en total (262,144 y 1 GiB antes 
 fact-bound-weights = una configuración de puntajes con factores de 1000 a 10000 milésimas, velocidades crecientes de 1 a 200 km/h, claves de entidad en orden y pesos de un día como máximo
 fact-bound-display-names = 2,048 profesionales con nombre por unidad médica y 2,097,152 nombres en total como máximo; quita a quienes ya no trabajan ahí
 fact-bound-logins-ended = cierres de sesión de 1,048,576 usuarios al día como máximo; inténtalo de nuevo en una hora
+fact-bound-sessions = un máximo de 20 millones de dispositivos con sesión abierta; inicia sesión sin device_display_name
 fact-bound-journal-days = un plazo de conservación de la bitácora de 1,827 días (5 años) o más, o 0 para no fijar límite
 fact-bound-schedule = 64 turnos, 256 excepciones y 65,536 citas abiertas por servicio como máximo
 fact-bound-waiters = 1,000 personas en la lista de espera de un servicio como máximo

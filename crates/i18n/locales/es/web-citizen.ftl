@@ -262,6 +262,19 @@ web-citizen-copies-effect =
     Estas unidades de otra institución guardan el nombre y el teléfono que capturaron. Si borras una copia, las citas siguen
     en pie, pero esa unidad podría dejar de ver el nombre y de enviar avisos a ese teléfono. No se puede deshacer.
 web-citizen-remove-copy = Borrar esta copia
+web-citizen-devices = Mis dispositivos
+web-citizen-devices-none = Ninguna app tiene abierta tu sesión
+web-citizen-devices-by-code = Entró con un código: { $time }
+web-citizen-devices-by-llave-mx = Entró con Llave MX: { $time }
+web-citizen-devices-last-used = Último uso: { $time }
+web-citizen-devices-unverified = Cuenta sin verificar
+web-citizen-devices-sign-out = Cerrar esta sesión
+web-citizen-devices-signed-out = Cerramos la sesión de ese dispositivo.
+web-citizen-devices-lost = Si perdiste tu celular, cambia también tu número en tu clínica para que nadie entre con tus códigos.
+web-citizen-devices-all = Cerrar todas las sesiones
+web-citizen-devices-all-effect = Tendrás que volver a entrar aquí y en cada app. Conservas tus citas.
+web-citizen-devices-all-confirm = Sí, cerrar todas
+web-citizen-devices-all-done = Cerramos tu sesión en todos tus dispositivos.
 web-citizen-copy-removed = La copia se borró.
 web-citizen-how-long-kept = ¿Cuánto tiempo guardamos estos datos?
 web-citizen-kept-until = Tus datos se guardan cifrados y se borran el { $day }, salvo que entonces tengas una cita o una referencia activa.

@@ -55,6 +55,8 @@ pub enum Violation {
     ReferralIndexMismatch,
     /// The index that orders token revocations for eviction does not match the stored revocations.
     RevocationIndexMismatch,
+    /// The indexes of citizens' sessions do not match the sessions.
+    SessionIndexMismatch,
     /// The indexes of accounts by username and by facility do not match the accounts.
     AccountIndexMismatch,
     /// A line is supplied or reserved beyond its packs, or its reservation would not end.
@@ -121,6 +123,7 @@ impl fmt::Display for Violation {
             Self::RevocationIndexMismatch => {
                 f.write_str("the index of token revocations is inconsistent")
             }
+            Self::SessionIndexMismatch => f.write_str("the index of sessions is inconsistent"),
             Self::AccountIndexMismatch => f.write_str("the index of accounts is inconsistent"),
             Self::InconsistentLine(id) => write!(f, "line {id} is inconsistent"),
             Self::StockOvercommitted(id) => write!(f, "facility {id} promised a pack twice"),
@@ -149,6 +152,9 @@ pub(crate) fn first_violation(state: &State) -> Option<Violation> {
         .or_else(|| (!state.are_details_consistent()).then_some(Violation::DetailsMismatch))
         .or_else(|| {
             (!state.revocations.is_consistent()).then_some(Violation::RevocationIndexMismatch)
+        })
+        .or_else(|| {
+            (!state.device_sessions.is_consistent()).then_some(Violation::SessionIndexMismatch)
         })
         .or_else(|| (!state.accounts.is_consistent()).then_some(Violation::AccountIndexMismatch))
         .or_else(|| {

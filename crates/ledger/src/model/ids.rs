@@ -95,6 +95,10 @@ id! {
     AttachmentId(u64)
 }
 id! {
+    /// The ID of a citizen's renewable session, which is the revision that started it.
+    SessionId(u64)
+}
+id! {
     /// A version number of the replicated policy.
     PolicyVersion(u32)
 }

@@ -89,7 +89,7 @@ pub use day::Day;
 pub use ids::{
     AgendaId, AttachmentId, CommitmentId, ConsentId, ConsentRequestId, DocumentId,
     DocumentRequestId, FacilityId, IncidentId, JustificationId, LineId, MedicineId, OrderId,
-    PolicyVersion, ReferralId, ServiceId, SlotId, StudyId,
+    PolicyVersion, ReferralId, ServiceId, SessionId, SlotId, StudyId,
 };
 pub use messages::{
     Audience, CancelledVisit, Delivery, HandledReply, Medium, OneTimeCode, PatientMessage,
@@ -105,6 +105,7 @@ pub use people::details::{
     Case, CaseSummary, Detail, DetailField, Encrypted, InitialSummary, PackedDetails,
     PersonDetails, PhoneAttestation, Registration, Registrations,
 };
+pub use people::device_session::{DeviceSession, SessionGrant, SessionPhone};
 pub use people::envelope::{Envelope, EnvelopeKey, EnvelopeKeys, Fingerprint, Sealed};
 pub use people::identification::Identification;
 pub use people::merge::{DifferentPeople, FormerRecord, Merge, PatientRecord};

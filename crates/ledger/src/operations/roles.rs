@@ -9,6 +9,7 @@ use crate::operations::command::Operation;
 
 pub(super) const OPERATORS: Roles = Roles::from_slice(&[Role::Operator]);
 pub(super) const AUDITORS: Roles = Roles::from_slice(&[Role::Auditor]);
+pub(super) const CITIZENS: Roles = Roles::from_slice(&[Role::Citizen]);
 /// Operators and auditors.
 pub(super) const OPERATORS_AND_AUDITORS: Roles =
     Roles::from_slice(&[Role::Operator, Role::Auditor]);

@@ -206,6 +206,12 @@ macro_rules! each_operation {
     540 IssueSignInCode: ANY, CodeSignIn;
     /// Enter a citizen's sign-in code.
     541 EnterSignInCode: ANY, CodeSignIn;
+    /// Start a citizen's renewable session.
+    890 StartSession: ANY, DeviceSessions;
+    /// Renew such a session.
+    891 RenewSession: ANY, DeviceSessions;
+    /// Sign a citizen out of one device, or of all.
+    892 RevokeSessions: CITIZENS, DeviceSessions;
     /// Attach a patient's encrypted identity to a booking.
     90 AttachEnvelope: ANY, Base;
     /// Give a facility access to a booking's envelope (the patient's encrypted identity).

@@ -18,5 +18,6 @@ mod presence;
 mod reads;
 mod recovery;
 pub(crate) mod referrals;
+mod sessions;
 pub(crate) mod staff;
 mod urgency;

@@ -97,6 +97,8 @@ impl Ledger {
         state.requests.reject_requests_before(now, state.moment);
         // A screen that was open then may have been closed since.
         state.presence = Default::default();
+        // The lost revisions may have signed a stolen phone out, so every app signs in again.
+        state.device_sessions = Default::default();
         for number in 0..state.services.len() {
             state.services.update(number, |service| {
                 if let Some(ward) = &mut service.ward {

@@ -23,6 +23,10 @@ pub enum Rejection {
     13 RequestReused,
     /// The command's deadline passed before it was applied.
     14 TooLate,
+
+    // Citizens' sessions.
+    /// The caller has no such session, or it has ended.
+    890 UnknownSession,
     /// The limit on bulk streams was reached, and none can be evicted because all were active in
     /// the last few minutes.
     15 TooManyStreams,
@@ -189,6 +193,8 @@ pub enum Rejection {
     870 NoPendingVisit,
     /// A colleague has already called the patient in.
     871 AlreadyCalled,
+    /// The booking already has the slot to which it would move.
+    891 SameSlot,
     /// The offered slot would replace a visit that the caller may not change.
     78 CannotReplace,
     /// The cancellation cannot be undone, because the patient has since booked the same care.

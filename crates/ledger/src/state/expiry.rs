@@ -110,6 +110,7 @@ impl ApplyContext<'_> {
         self.evict_ended_commitments(EXPIRIES_PER_ENTRY_MAX + 2 * HOLD_ITEMS_MAX * commands);
         self.evict_past_cancellations();
         self.state.offline.evict(self.moment);
+        self.state.device_sessions.evict(self.moment);
         self.evict_recovery_items();
     }
 

@@ -121,6 +121,7 @@ pub(crate) struct State {
     pub cancelled_visits: bookings::cancelled_visits::CancelledVisits,
     pub codes: codes::Codes,
     pub sign_in_codes: people::sign_in_codes::SignInCodes,
+    pub device_sessions: people::device_sessions::DeviceSessions,
     pub people: People,
     pub details: people::details::Details,
     pub opt_outs: opt_outs::OptOuts,
@@ -191,6 +192,7 @@ impl State {
             ended: Default::default(),
             cancelled_visits: Default::default(),
             codes: Default::default(),
+            device_sessions: Default::default(),
             people: Default::default(),
             details: Default::default(),
             legal_bases: LegalBases {
@@ -226,6 +228,7 @@ impl State {
         .plus_if_nonempty(self.changes.digest())
         .plus_if_nonempty(self.codes.digest())
         .plus_if_nonempty(self.sign_in_codes.digest())
+        .plus_if_nonempty(self.device_sessions.digest())
         .plus_if_nonempty(self.revocations.digest())
         .plus_if_nonempty(self.calendars.digest())
         .plus_if_nonempty(self.details.digest())
@@ -256,6 +259,7 @@ impl State {
         .plus_if_nonempty(self.changes.recomputed_digest())
         .plus_if_nonempty(self.codes.recomputed_digest())
         .plus_if_nonempty(self.sign_in_codes.recomputed_digest())
+        .plus_if_nonempty(self.device_sessions.recomputed_digest())
         .plus_if_nonempty(self.revocations.recomputed_digest())
         .plus_if_nonempty(self.calendars.recomputed_digest())
         .plus_if_nonempty(self.details.recomputed_digest())

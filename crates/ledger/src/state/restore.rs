@@ -360,6 +360,11 @@ impl Restorer {
         self.state.sign_in_codes.insert(number, code);
     }
 
+    /// Loads a citizen's renewable session.
+    pub fn load_device_session(&mut self, session: crate::model::DeviceSession) {
+        self.state.device_sessions.insert(session);
+    }
+
     /// Loads a phone number that has opted out of messages.
     pub fn load_opt_out(&mut self, phone: crate::model::Encrypted) {
         self.state.opt_outs.insert(phone);

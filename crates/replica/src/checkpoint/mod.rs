@@ -252,6 +252,7 @@ const fn table_name(record: &Record) -> &'static str {
         Record::Voided { .. } => "voided",
         Record::Code { .. } => "codes",
         Record::CitizenCode { .. } => "signins",
+        Record::CitizenDevice { .. } => "sessions",
         Record::Policy { .. } => "policies",
         Record::Consent { .. } => "consents",
         Record::Order { .. } => "orders",
@@ -305,6 +306,7 @@ fn chunk_name_of(record: &Record) -> String {
         Record::EnabledDevice { facility, number, .. } => {
             format!("{table}-{:010}-{number:020}", facility.0)
         }
+        Record::CitizenDevice { session } => dense(session.id.0),
         Record::ReceivedEntry { record } => dense(record.entry.id),
         Record::WorklistItem { item } => dense(item.subject.key()),
         Record::PatientReply { reply } => {
@@ -420,6 +422,7 @@ impl CheckpointRestorer {
             }
             Record::Code { person, code } => restorer.load_code(person, code),
             Record::CitizenCode { number, code } => restorer.load_sign_in_code(number, code),
+            Record::CitizenDevice { session } => restorer.load_device_session(session),
             Record::Care { record } => restorer.load_care_record(record),
             Record::Changed { record } => restorer.load_change_record(record),
             Record::OptOut { phone } => restorer.load_opt_out(phone),

@@ -30,6 +30,9 @@ const PENDING_LEGAL_BASES_PER_CHUNK: u64 = 4_096;
 const ENVELOPE_IDS_PER_REGION: u64 = 16_384;
 /// Sign-in codes per chunk, about 90 bytes each.
 const SIGN_IN_CODES_PER_CHUNK: u64 = 4_096;
+/// The number of consecutive session IDs that share a region. It is large because the IDs are
+/// revisions, few of which start a session.
+const SESSION_IDS_PER_REGION: u64 = 1 << 20;
 
 /// Writes the people and their legal-basis records, table by table.
 pub(super) fn write<E, F: FnMut(&str, &[u8]) -> Result<(), E>>(
@@ -65,6 +68,10 @@ fn write_person_records<E, F: FnMut(&str, &[u8]) -> Result<(), E>>(
     for (number, code) in ledger.sign_in_codes() {
         let region = u128::from(number / SIGN_IN_CODES_PER_CHUNK);
         chunker.put(region, &Record::CitizenCode { number, code })?;
+    }
+    for session in ledger.device_sessions() {
+        let region = u128::from(session.id.0 / SESSION_IDS_PER_REGION);
+        chunker.put(region, &Record::CitizenDevice { session: session.clone() })?;
     }
     for (author, at) in ledger.token_revocations() {
         chunker.put(0, &Record::LoginsEnded { author, at })?;

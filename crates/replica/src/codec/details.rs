@@ -1,15 +1,16 @@
-//! The field numbers of patient details, case summaries and sign-in codes.
+//! The field numbers of patient details, case summaries, sign-in codes and sessions.
 
 use super::message::{choice_messages, choices, messages};
 use super::value::enum_values;
 use ledger::DetailsEvent;
 use ledger::model::{
-    Case, CaseSummary, CitizenSession, Detail, DetailField, InitialSummary, PersonDetails,
-    PhoneAttestation, Registration, Registrations, SignInCode,
+    Case, CaseSummary, CitizenSession, Detail, DetailField, DeviceSession, InitialSummary,
+    PersonDetails, PhoneAttestation, Registration, Registrations, SessionGrant, SessionPhone,
+    SignInCode,
 };
 use ledger::operations::{
     Disclosure, EnterSignInCode, IssueSignInCode, PutDetails, PutRegistration, PutSummary,
-    RecordDisclosures, RewrapDetail, VerifyPhone,
+    RecordDisclosures, RenewSession, RevokeSessions, RewrapDetail, StartSession, VerifyPhone,
 };
 
 messages! {
@@ -36,6 +37,18 @@ messages! {
     }
     IssueSignInCode { 1 one person, 2 one phone, 3 one hash, 4 one budget }
     EnterSignInCode { 1 one person, 2 one hash, 3 one request }
+    SessionGrant {
+        1 one person, 2 one login, 3 one verified, 4 maybe vouched_by, 5 maybe phone, 6 one key,
+        7 one device, 8 one request
+    }
+    SessionPhone { 1 one code, 2 one fingerprint, 3 maybe owner }
+    DeviceSession {
+        1 one id, 2 one grant, 3 one started, 4 one renewed, 5 one lifetime_end,
+        6 one changed_phone
+    }
+    StartSession { 1 one grant, 2 one lifetime_days }
+    RenewSession { 1 one session, 2 one lifetime_days }
+    RevokeSessions { 1 one person, 2 one verified, 3 maybe session }
 }
 
 choices! {

@@ -156,7 +156,7 @@ bounds! {
     47 Invitations, 48 JournalDays, 49 ReportSequence, 50 LoginsEnded,
     51 Schedule, 52 Waiters, 53 WaitingTime, 54 Visits,
     170 Studies, 171 Medicines, 172 Lines, 173 LineTerms, 174 Documents, 175 DocumentRequests,
-    176 Attachments, 185 Notes, 210 OnCallPhones, 211 ShiftNotes
+    176 Attachments, 185 Notes, 189 Sessions, 210 OnCallPhones, 211 ShiftNotes
 }
 
 /// Encodes which candidate place was chosen for each item of a hold, as one index byte per item,

@@ -11,7 +11,7 @@ use ledger::model::{
     FacilityId, FeatureLevel, Fingerprint, IncidentId, InstitutionCode, JournalDays,
     JustificationId, LineId, MedicineId, Moment, OrderId, PackedExtras, Permissions, PersonId,
     PolicyVersion, Prehashed, Purposes, ReferralId, Revision, Roles, Sealed, ServiceCode,
-    ServiceId, Specialty, StudyId, Text,
+    ServiceId, SessionId, Specialty, StudyId, Text,
 };
 use ledger::{Digest, Digestible};
 use prost::encoding::WireType;
@@ -108,6 +108,7 @@ numbers! {
     ReferralId: n => n.0, Some(ReferralId(n));
     StudyId: n => n.0, Some(StudyId(n));
     IncidentId: n => n.0, Some(IncidentId(n));
+    SessionId: n => n.0, Some(SessionId(n));
     LineId: n => n.0, Some(LineId(n));
     DocumentId: n => n.0, Some(DocumentId(n));
     DocumentRequestId: n => n.0, Some(DocumentRequestId(n));

@@ -15,8 +15,17 @@ use uuid::Uuid;
 
 /// Pages that a user may open only for their own account, not for a person they represent. For
 /// example, that person's credential would let the user sign in as them.
-const OWN_ACCOUNT_PAGES: [&str; 6] =
-    ["credential", "code.png", "subscription", "family", "dismiss", "whom"];
+const OWN_ACCOUNT_PAGES: [&str; 9] = [
+    "credential",
+    "code.png",
+    "subscription",
+    "family",
+    "dismiss",
+    "whom",
+    "devices",
+    "sign-out-device",
+    "sign-out-all",
+];
 
 /// Pages about consents, history and details. Neither an unverified account nor a representative of
 /// the kind `Helper`, who may only book, can use them.
@@ -24,8 +33,17 @@ const PRIVATE_PAGES: [&str; 9] =
     ["documents", "permissions", "seen", "receipt", "details", "forget", "clinic", "code", "phone"];
 
 /// Pages that the services deny to a session that only one staff member vouched for.
-const RECORD_PAGES: [&str; 8] =
-    ["medicines", "documents", "seen", "receipt", "subscription", "credential", "code", "phone"];
+const RECORD_PAGES: [&str; 9] = [
+    "medicines",
+    "documents",
+    "seen",
+    "receipt",
+    "subscription",
+    "credential",
+    "code",
+    "phone",
+    "devices",
+];
 
 /// The other pages that need a verified account.
 const VERIFIED_ONLY_PAGES: [&str; 4] = ["medicines", "subscription", "credential", "family"];

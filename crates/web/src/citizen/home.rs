@@ -248,6 +248,7 @@ pub async fn account(context: &RequestContext<'_>) -> PageResult {
         (Icon::People, t!("web-citizen-my-family"), "family"),
         (Icon::Shield, t!("web-citizen-consents"), "permissions"),
         (Icon::Find, t!("web-citizen-accessed-data"), "seen"),
+        (Icon::Phone, t!("web-citizen-devices"), "devices"),
         (Icon::Document, t!("web-verify-receipt"), "verify"),
     ];
     let body = html! { (limited_account_notice(context)) (menu(context, &links)) };

@@ -10,6 +10,7 @@ mod consents;
 mod copies;
 mod credential;
 mod details;
+mod devices;
 mod family;
 mod home;
 mod location;
@@ -62,6 +63,9 @@ routes! {
     POST "withdraw" => consents::withdraw;
     POST "dispute" => consents::dispute;
     GET "seen" => access_log::page;
+    GET "devices" => devices::page;
+    POST "sign-out-device" => devices::sign_out;
+    POST "sign-out-all" => devices::sign_out_everywhere;
     GET "details" => details::page;
     POST "details" => details::save;
     POST "forget" => details::clear;

@@ -28,6 +28,8 @@ use tonic::body::Body;
 struct Form {
     next: String,
     ended: Flag,
+    /// Whether the citizen has just signed out of all their devices.
+    everywhere: Flag,
     trial: Flag,
     /// The job that a demo's visitor chose.
     job: u8,
@@ -100,6 +102,9 @@ async fn page(context: &RequestContext<'_>, portal: Portal, error: Option<&str>)
         .button(Button::submit(title).main_if(needs_token));
     let body = html! {
         @if form.ended.is_set() { (Notice::warning(t!(context, "web-login-session-expired"))) }
+        @if form.everywhere.is_set() {
+            (Notice::success(t!(context, "web-citizen-devices-all-done")))
+        }
         (ui::optional(error.map(Notice::error)))
         @if is_demo {
             (Button::submit(t!(context, "web-login-enter-demo")).main().large()

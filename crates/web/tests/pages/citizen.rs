@@ -75,3 +75,24 @@ fn invalid_detail_is_kept_for_correction() {
     citizen.enter("phone", "555 555 0100").open("details");
     assert!(citizen.page.default_fields()["phone"].ends_with("0100"));
 }
+
+#[test]
+fn citizen_signs_out_one_device_and_then_all() {
+    let world = World::start();
+    let patient = world.add_patient('B', "José Ejemplo López");
+    world.add_device(&patient, 1, "Moto de muestra");
+    world.add_device(&patient, 2, "Tableta de muestra");
+    world.add_device(&world.add_patient('C', "Luis Muestra Vega"), 3, "Celular ajeno");
+    let mut citizen = world.citizen(&patient);
+    citizen.open("profile").click("Mis dispositivos").shows("Moto de muestra").hides("ajeno");
+    let mut other_tab = citizen.clone();
+
+    for tab in [&mut citizen, &mut other_tab] {
+        tab.click("Cerrar esta sesión: Tableta de muestra").shows("Cerramos la sesión");
+        tab.hides("Tableta").shows("Moto de muestra");
+    }
+
+    citizen.click("Sí, cerrar todas").shows("Cerramos tu sesión en todos tus dispositivos");
+    other_tab.open("devices").hides("Moto de muestra");
+    assert!(other_tab.url.contains("sign-in"), "{}", other_tab.url);
+}

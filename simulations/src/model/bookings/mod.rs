@@ -414,9 +414,17 @@ impl Model {
             }
             moving => moving?,
         };
-        let granted = match operation.options.0 {
-            Some(options) => self.move_own_visit(operation, &booking, options)?,
-            None => self.move_single_booking(operation, &booking, self.booker(), false)?,
+        let moved = match operation.options.0 {
+            Some(options) => self.move_own_visit(operation, &booking, options),
+            None => self.move_single_booking(operation, &booking, self.booker(), false),
+        };
+        let stays = matches!(booking.place, Place::Slot(_))
+            && operation.candidates.iter().all(|place| *place == booking.place);
+        let granted = match moved {
+            Err(Rejection::Taken | Rejection::SlotTwice { .. }) if stays && self.level.0 >= 12 => {
+                return Err(Rejection::SameSlot);
+            }
+            moved => moved?,
         };
         if booking.extras.series.0.is_none() {
             self.on_direct_booking(granted.first);

@@ -12,6 +12,7 @@ use crate::{Caller, Certificate, CitizenSignIn, http_client};
 use i18n::Texts;
 use jsonwebtoken::errors::ErrorKind;
 use jsonwebtoken::{Algorithm, Validation, decode, get_current_timestamp};
+use ledger::model::{Author, SessionGrant};
 use serde::Deserialize;
 use serde_json::Value;
 use sha2::{Digest, Sha256};
@@ -52,7 +53,10 @@ pub enum AuthError {
     /// The DPoP proof is for another method, URL or token.
     RequestMismatch,
     /// The DPoP proof's timestamp is too far from the current time.
-    StaleProof,
+    StaleProof {
+        /// The time with which it was compared, in Unix seconds.
+        now: u64,
+    },
     /// The DPoP proof was already used.
     Replayed,
     /// The cache that detects replayed DPoP proofs is full, so this proof cannot be recorded.
@@ -81,7 +85,7 @@ impl AuthError {
             Self::KeyMismatch => "otherKey",
             Self::BadProof => "badProof",
             Self::RequestMismatch => "otherRequest",
-            Self::StaleProof => "staleProof",
+            Self::StaleProof { .. } => "staleProof",
             Self::Replayed => "replayed",
             Self::TooManyProofs => "tooManyProofs",
             Self::NoRole => "noRole",
@@ -182,15 +186,42 @@ impl Authenticator {
         target: &RequestTarget,
     ) -> Result<Caller, AuthError> {
         let VerifiedToken { caller, bound_to } = self.verify_cached(token).await?;
+        let proof = DpopProof::read(proof).filter(DpopProof::names_token);
+        let proof = proof.ok_or(AuthError::BadProof)?;
+        self.accept_proof(&proof, bound_to, Some(token), target, caller.author).map(|()| caller)
+    }
+
+    /// Checks that a request to renew a session comes from the holder of the session's key.
+    ///
+    /// # Errors
+    /// The reason why the proof is rejected.
+    pub fn check_renewal_proof(
+        &self,
+        proof: &str,
+        target: &RequestTarget,
+        grant: &SessionGrant,
+    ) -> Result<(), AuthError> {
         let proof = DpopProof::read(proof).ok_or(AuthError::BadProof)?;
-        if bound_to != Some(proof.key) {
+        self.accept_proof(&proof, Some(Binding::Key(grant.key)), None, target, grant.login)
+    }
+
+    fn accept_proof(
+        &self,
+        proof: &DpopProof,
+        key: Option<Binding>,
+        token: Option<&str>,
+        target: &RequestTarget,
+        login: Author,
+    ) -> Result<(), AuthError> {
+        if key != Some(proof.key) {
             return Err(AuthError::KeyMismatch);
         }
         if !proof.is_for(token, target) {
             return Err(AuthError::RequestMismatch);
         }
+
         let mut replay_cache = self.replay_cache.lock().unwrap_or_else(PoisonError::into_inner);
-        replay_cache.insert(&proof, caller.author, get_current_timestamp()).map(|()| caller)
+        replay_cache.insert(proof, login, get_current_timestamp())
     }
 
     async fn verify_cached(&self, token: &str) -> Result<VerifiedToken, AuthError> {

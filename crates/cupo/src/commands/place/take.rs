@@ -217,6 +217,7 @@ pub async fn extend(
         expire_time: response.expire_time,
         in_the_way: Vec::new(),
         summary_omitted: false,
+        bookings: Vec::new(),
     };
     print_grants(context, response).await
 }

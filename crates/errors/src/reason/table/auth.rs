@@ -11,6 +11,9 @@ rows! {
     251 LOGIN_UNPROVEN: Unauthenticated, Denied,
         t!("reason-login-unproven"),
         t!("reason-login-unproven-hint"), "cupo login";
+    890 UNKNOWN_SESSION: NotFound, NotFound,
+        t!("reason-unknown-session"),
+        t!("reason-unknown-session-hint");
     252 OTHER_ROLE: PermissionDenied, Denied,
         t!("reason-other-role"),
         t!("reason-other-role-hint"), "cupo whoami";

@@ -116,6 +116,8 @@ phrases! {
         t!("message-bound-codes");
     "bound" "loginsEnded":
         t!("fact-bound-logins-ended");
+    "bound" "sessions":
+        t!("fact-bound-sessions");
     "bound" "journalDays":
         t!("fact-bound-journal-days");
     "bound" "schedule":

@@ -169,6 +169,9 @@ rows! {
     871 ALREADY_CALLED: FailedPrecondition, Conflict,
         t!("reason-already-called"),
         t!("reason-already-called-hint");
+    891 SAME_SLOT: FailedPrecondition, Conflict,
+        t!("reason-same-slot"),
+        t!("reason-same-slot-hint");
     78 CANNOT_REPLACE: FailedPrecondition, Conflict,
         t!("reason-cannot-replace"),
         t!("reason-cannot-replace-hint"),

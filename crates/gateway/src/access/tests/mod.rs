@@ -173,6 +173,7 @@ fn caller_identity(
         verified: true,
         vouched_by: None,
         origin: auth::SessionOrigin::Provider,
+        session: None,
         is_staff_account: false,
         issued_at: 0,
         expires_at: u64::MAX,

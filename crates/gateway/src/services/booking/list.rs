@@ -14,7 +14,7 @@ use api::{FieldError, InputError, Problem, names, time, v1};
 use calendar::schedule::moment_at_minute;
 use calendar::{DAY_MINUTES, Zone};
 use ledger::View;
-use ledger::model::{Commitment, CommitmentId, FacilityId, Moment, Place};
+use ledger::model::{Commitment, CommitmentId, FacilityId, Moment, Place, Revision};
 use std::ops::Range;
 
 /// Returns a live or recently ended hold or booking.
@@ -45,6 +45,28 @@ pub(super) fn read_booking(
     let commitment = Some(commitment::message(gateway, view, id, booking));
     let teleconsultation = teleconsultation_message(gateway, view, call, id);
     Ok(v1::GetBookingResponse { commitment, teleconsultation, revision: view.revision().0 })
+}
+
+/// Returns a booking that the caller has just changed, and those that were granted with it, as far
+/// as the caller may read them. The change's own event journals the access. Returns none if this
+/// node has not applied `revision`.
+pub(super) fn changed_group(
+    gateway: &GatewayState,
+    call: &CallContext,
+    revision: Revision,
+    id: CommitmentId,
+) -> Vec<v1::Commitment> {
+    gateway.replica.with_latest_view(|view| {
+        let readable = |id| {
+            let booking = view.commitment(id)?;
+            let parties = Resource::CareParties(CareParties::for_booking(view, booking));
+            gateway.check_access(call, view, &parties).ok()?;
+            Some(commitment::message(gateway, view, id, booking))
+        };
+
+        let changed = view.commitment(id).filter(|_| view.revision() >= revision);
+        changed.into_iter().flat_map(|it| it.group_ids(id)).filter_map(readable).collect()
+    })
 }
 
 /// Lists a facility's live or recently ended holds and bookings, by service and id.

@@ -4,6 +4,7 @@ pub(crate) mod clinic;
 pub(crate) mod history;
 mod import;
 pub(crate) mod list;
+mod mine;
 mod moves;
 pub(super) mod past_appointments;
 mod pending_series;
@@ -76,6 +77,7 @@ impl BookingService for BookingHandler {
         get_stranded_bookings(&GetStrandedBookingsRequest) -> GetStrandedBookingsResponse =
             stranded::list;
         list_bookings(ListBookingsRequest) -> ListBookingsResponse = list::list_at_facility;
+        list_my_bookings(&ListMyBookingsRequest) -> ListMyBookingsResponse = mine::list;
         list_booking_history(&ListBookingHistoryRequest) -> ListBookingHistoryResponse =
             history::page;
         attach_envelope(&AttachEnvelopeRequest) -> ChangeResponse = envelopes::attach;
@@ -240,8 +242,9 @@ async fn confirm_hold(
     };
     let changed = gateway.change(call, input, operation).await?;
     let in_the_way = gateway.find_conflicts(call, &changed, [commitment]).await;
+    let bookings = list::changed_group(gateway, call, changed.revision, commitment);
     let revision = changed.revision.0;
-    Ok(v1::ChangeResponse { revision, in_the_way, ..Default::default() })
+    Ok(v1::ChangeResponse { revision, in_the_way, bookings, ..Default::default() })
 }
 
 async fn extend_hold(
@@ -326,7 +329,9 @@ async fn transfer_booking(
             .for_each(|participant| set_current_place(view.as_deref(), participant));
     }
     let in_the_way = gateway.find_conflicts(call, &changed, created_commitments(&changed)).await;
-    Ok(v1::GrantResponse { in_the_way, ..response })
+    let first = granted_result(&changed)?.first;
+    let bookings = list::changed_group(gateway, call, changed.revision, first);
+    Ok(v1::GrantResponse { in_the_way, bookings, ..response })
 }
 
 /// Reverts a booking status that was recorded by mistake. When reverting a cancellation, the

@@ -20,6 +20,7 @@ pub(crate) use encryption::stored_details;
 pub(super) use encryption::{
     DetailValues, age_years, details_for_messages, phone_owner, rewrap_operations,
 };
+pub(super) use read::details as get_details;
 pub(super) use registration::{facility_copy, known_patient};
 pub(super) use repeated::completed_summary;
 pub(super) use sources::{apply_curp, store_from_account, store_from_feed};

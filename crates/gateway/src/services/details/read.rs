@@ -29,7 +29,7 @@ use std::sync::Arc;
 impl GatewayState {
     /// Returns the ledger view used to decide access. It is linearizable unless the caller requests
     /// another consistency, so that a consent withdrawn on another node is seen.
-    pub(super) async fn view_for_access_check(
+    pub(in crate::services) async fn view_for_access_check(
         &self,
         call: &CallContext,
         requested: Option<&v1::Consistency>,
@@ -108,7 +108,7 @@ impl GatewayState {
     }
 }
 
-pub(super) async fn details(
+pub(in crate::services) async fn details(
     gateway: &GatewayState,
     call: &CallContext,
     input: &v1::GetPersonDetailsRequest,

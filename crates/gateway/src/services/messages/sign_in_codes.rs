@@ -213,7 +213,7 @@ pub(in crate::services) async fn redeem(
 /// Commits an operation without a request ID, so that anonymous callers can neither fill the cache
 /// of responses nor look up the outcome. The replica does not repeat such a command after a
 /// failover, but these are safe to repeat: at worst, a wrong guess counts twice.
-async fn commit(
+pub(in crate::services) async fn commit(
     replica: &Replica,
     call: &CallContext,
     operation: Operation,

@@ -7,6 +7,7 @@ pub(crate) mod consistency;
 pub(crate) mod history;
 pub(crate) mod holds;
 pub(crate) mod lists;
+mod mine;
 mod routine_referrals;
 pub(crate) mod same_day;
 pub(crate) mod stranded;

@@ -5,6 +5,7 @@ mod ages;
 mod authority;
 mod contacts;
 mod details;
+mod devices;
 mod incidents;
 mod notes;
 mod offline;

@@ -19,7 +19,7 @@ use tonic::Code;
 use v1::sign_in_request::Proof;
 
 /// Starts a local Llave MX mock that maps every code to one person, and returns its settings file.
-fn start_llave_mx_mock(curp: &str, level: &str) -> String {
+pub fn start_llave_mx_mock(curp: &str, level: &str) -> String {
     let listener = TcpListener::bind("127.0.0.1:0").expect("bind a free port");
     let address = listener.local_addr().expect("the listener is bound");
     let profile = r#""nombre":"Ana","primerApellido":"Ejemplo","fechaNacimiento":"13/04/1940",

@@ -339,6 +339,10 @@ features! {
     StudiesWithoutVisit = 12,
     /// A visit's messages can be turned on or off after it was booked.
     VisitMessages = 12,
+    /// A citizen's app has a renewable session, which is bound to the device's key.
+    DeviceSessions = 12,
+    /// A move to the booking's own slot has a rejection of its own.
+    SameSlotMoves = 12,
     /// Regulators take a state's cases, on-call phones are texted, and a crew has a link.
     Regulation = 12,
 }

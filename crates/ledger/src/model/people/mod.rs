@@ -3,6 +3,7 @@
 pub(crate) mod coverage_period;
 pub(crate) mod death;
 pub(crate) mod details;
+pub(crate) mod device_session;
 pub(crate) mod envelope;
 pub(crate) mod identification;
 pub(crate) mod merge;

@@ -49,7 +49,8 @@ impl Transfer {
     /// Rejections, in order: [`Rejection::OutOfBounds`]; those of [`ApplyContext::active_booking`];
     /// [`Rejection::AlreadyArrived`] for a part of a long visit; [`Rejection::OrderRequired`];
     /// those of [`ApplyContext::move_group`] if the booking's group has other live members and the
-    /// patient has arrived at none of them, else those of a [`Hold`](super::Hold)'s candidates;
+    /// patient has arrived at none of them, else those of a [`Hold`](super::Hold)'s candidates,
+    /// with [`Rejection::SameSlot`] if the booking's own slot is the only one;
     /// [`Rejection::RoleMissing`] for an anonymous cross-institution move;
     /// [`Rejection::OutOfBounds`] if too many commitments depend on one legal basis.
     pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
@@ -80,15 +81,25 @@ impl Transfer {
         let vacated = booking.place;
         let person = booking.person;
         let is_single = booking.series().is_none();
-        let granted = match self.options.0 {
-            Some(options) => self.move_visit(context, &booking, options)?,
-            None => self.move_single_booking(context, booking, context.booker(), None)?,
+        let moved = match self.options.0 {
+            Some(options) => self.move_visit(context, &booking, options),
+            None => self.move_single_booking(context, booking, context.booker(), None),
         };
+        let granted = moved.map_err(|rejection| self.explain(context, vacated, rejection))?;
         if is_single {
             context.on_direct_booking(granted.first);
         }
         context.offer_vacated_slot(person, vacated);
         Ok(Done::Granted(granted))
+    }
+
+    /// Replaces a rejection that the booking itself caused, by occupying the only requested slot.
+    fn explain(&self, context: &ApplyContext<'_>, own: Place, rejection: Rejection) -> Rejection {
+        let is_occupied = matches!(rejection, Rejection::Taken | Rejection::SlotTwice { .. });
+        let is_same_slot = matches!(own, Place::Slot(_))
+            && self.candidates.iter().all(|place| *place == own)
+            && context.state.level.supports(Feature::SameSlotMoves);
+        if is_occupied && is_same_slot { Rejection::SameSlot } else { rejection }
     }
 
     fn record_route(&self, context: &mut ApplyContext<'_>, booking: &Commitment, place: Place) {

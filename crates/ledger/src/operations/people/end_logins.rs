@@ -6,8 +6,8 @@ use crate::outcome::Done;
 use crate::rejection::Rejection;
 use crate::state::ApplyContext;
 
-/// Revokes all tokens issued to a caller so far, for example after a lost phone. Callers can revoke
-/// their own tokens, and operators anyone's.
+/// Revokes all tokens issued to a caller so far, and ends their renewable sessions, for example
+/// after a lost phone. Callers can revoke their own tokens, and operators anyone's.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Digestible, RequiredLevel)]
 pub struct EndLogins {
     /// The caller whose tokens are revoked.
@@ -23,6 +23,7 @@ impl EndLogins {
             return Err(Rejection::RoleMissing);
         }
         context.state.revocations.revoke(self.author, context.moment)?;
+        context.state.device_sessions.remove_of_login(self.author);
         context.emit(None, EventKind::TokensRevoked { of: self.author });
         Ok(Done::Empty)
     }

@@ -68,6 +68,7 @@ impl ErasePerson {
             context.state.details.erase(id);
             context.state.referrals.erase_notes(id);
             context.state.sign_in_codes.erase(id);
+            context.state.device_sessions.remove_of_person(id);
         }
         context.state.calendars.put(CalendarOwner::OfPerson { person: id }, None);
         context.revoke_credential(id);

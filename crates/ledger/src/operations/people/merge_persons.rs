@@ -79,6 +79,7 @@ impl MergePersons {
             }
         }
         context.revoke_links_before_merge(from, into);
+        context.state.device_sessions.remove_of_person(from);
         for link in context.state.people.remove_all_links(from) {
             context.state.people.link(into, link);
         }

@@ -2,6 +2,7 @@
 
 pub(crate) mod attach_envelope;
 pub(crate) mod change_credential;
+mod device_sessions;
 pub(crate) mod disclose;
 pub(crate) mod end_logins;
 pub(crate) mod erase_person;
@@ -27,6 +28,7 @@ pub(crate) mod unlink_person;
 
 pub use attach_envelope::AttachEnvelope;
 pub use change_credential::{ChangeCredential, CredentialChange};
+pub use device_sessions::{RenewSession, RevokeSessions, StartSession};
 pub use disclose::Disclose;
 pub use end_logins::EndLogins;
 pub use erase_person::ErasePerson;

@@ -35,5 +35,6 @@ impl ApplyContext<'_> {
             code.changed_phone = AddedField(is_caller.then_some(true));
             self.state.sign_in_codes.insert(number, code);
         }
+        self.end_sessions_of_phone(person);
     }
 }

@@ -73,6 +73,7 @@ impl ApplyContext<'_> {
         {
             let now = self.moment;
             self.revoke_links_of_representative(person);
+            self.state.device_sessions.remove_of_person(person);
             self.state.people.update(person, |record| record.set_death(Some(now)));
             self.emit(None, EventKind::PersonDied { person, mistake: None });
             self.cancel_lines_of(person);

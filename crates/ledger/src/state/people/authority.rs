@@ -109,13 +109,16 @@ impl ApplyContext<'_> {
         }
     }
 
-    /// Ends a representation, with the representative's consents and links.
+    /// Ends a representation, with the representative's consents, links and sessions.
     pub fn end_representation(&mut self, ended: Representation) {
         self.revoke_consents_beyond(&ended, self.moment);
         self.retain_representations(ended.person, |other| {
             other.person != ended.person || other.representative != ended.representative
         });
         self.revoke_links_about(ended.person);
+        self.state.device_sessions.remove_matching(ended.person, |session| {
+            session.grant.phone.is_some_and(|phone| phone.owner == Some(ended.representative))
+        });
         self.emit(None, EventKind::RepresentationEnded(ended));
     }
 
@@ -164,6 +167,7 @@ impl ApplyContext<'_> {
     pub fn mark_identified(&mut self, patient: PersonId) {
         let now = self.moment;
         self.retain_representations(patient, |_| true);
+        self.state.device_sessions.remove_of_person(patient);
         self.state.people.update(patient, |record| record.extras_mut().identified.0 = Some(now));
     }
 }

@@ -3,6 +3,7 @@
 mod authority;
 pub(crate) mod deaths;
 pub(crate) mod details;
+pub(crate) mod device_sessions;
 mod identifications;
 mod last_use;
 pub(crate) mod link_revocation;

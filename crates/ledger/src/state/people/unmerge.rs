@@ -192,6 +192,7 @@ impl ApplyContext<'_> {
         for id in self.state.ids_of(person).collect::<Vec<_>>() {
             self.state.people.update(id, |record| record.extras_mut().identified.0 = Some(now));
             self.state.sign_in_codes.erase(id);
+            self.state.device_sessions.remove_of_person(id);
             self.state.codes.remove(id);
         }
 

@@ -372,3 +372,17 @@ fn mass_expiry_is_spread_over_several_entries() {
     }
     assert_eq!((entries, ledger.live_commitment_count(), ledger.find_violation()), (4, 0, None));
 }
+
+#[test]
+fn move_to_the_own_slot_says_so_from_level_twelve() {
+    for (level, expected) in [(11, "Taken"), (12, "SameSlot")] {
+        check(&alloc::format!(
+            "0 o1 level {level} => ok
+            0 f3 publish OCIMB000023/card start=500000 cols=6 cap=1 => agenda 1
+            1 d1 book 1-0 => granted 0 at 0
+            1 d1 book 1-1 => granted 1 at 0
+            2 d1 transfer 0 1-0 => {expected}
+            2 d1 transfer 0 1-1,1-0 => Taken"
+        ));
+    }
+}

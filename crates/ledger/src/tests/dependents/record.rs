@@ -61,6 +61,8 @@ columns!(State {
     worklist => [],
     // The gateway's sign-in tests cover these.
     sign_in_codes => [],
+    // The tests of sessions cover these.
+    device_sessions => [],
     // Readers resolve an entry's patient; the gateway's offline tests cover that.
     offline => [],
     // The changes themselves are made to these.

@@ -4,6 +4,7 @@ pub(crate) mod affiliations;
 mod authority;
 pub(crate) mod credentials;
 pub(crate) mod details;
+mod device_sessions;
 mod envelopes;
 mod merge_property;
 mod registrations;

@@ -45,6 +45,7 @@ pub fn rebuild_ledger(ledger: &Ledger) -> Ledger {
         records.load_policy(version, policy.clone()).expect(invariant);
     }
     ledger.token_revocations().for_each(|(author, at)| records.load_revocation(author, at));
+    ledger.device_sessions().for_each(|session| records.load_device_session(session.clone()));
     restore_legal_records(ledger, &mut records);
     for (id, referral) in ledger.referrals_from(ReferralId(0)) {
         records.load_referral(id, referral.clone()).expect(invariant);

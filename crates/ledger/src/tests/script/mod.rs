@@ -14,7 +14,7 @@ mod care;
 mod clinics;
 mod coordination;
 mod outcomes;
-mod people;
+pub mod people;
 mod referrals;
 mod repairs;
 
@@ -474,6 +474,7 @@ fn table_digests(ledger: &Ledger, referrals: bool) -> Vec<u64> {
         state.people.digest().0,
         state.legal_bases.digest().0,
         state.revocations.digest().0,
+        state.device_sessions.digest().0,
         state.envelopes.digest().0,
         state.deadlines.len() as u64,
         state.legal_bases.dependents.len(),

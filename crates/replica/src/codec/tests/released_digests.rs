@@ -94,6 +94,7 @@ fn record_digest(record: Record) -> Digest {
         Record::OptOut { phone } => digest!(phone),
         Record::Code { person, code } => digest!((person, code)),
         Record::CitizenCode { number, code } => digest!((number, code)),
+        Record::CitizenDevice { session } => digest!(session),
         Record::Care { record } => digest!(record),
         Record::EnabledDevice { facility, number, device } => digest!((facility, number, device)),
         Record::ReceivedEntry { record } => digest!(record),

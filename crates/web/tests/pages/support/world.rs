@@ -6,7 +6,9 @@ use audit::{Jurisdiction, Signer};
 use auth::{Authenticator, BuiltInIssuer, TokenClaims};
 use gateway::{DocumentStore, Gateway, KeyRing};
 use http::{Request, Response};
-use ledger::model::{Author, Clues, PersonId, Role};
+use ledger::model::{Author, Clues, PersonId, Role, SessionGrant, Text};
+use ledger::operations::StartSession;
+use ledger::{Command, Operation};
 use prost::bytes::Bytes;
 use replica::history::MemoryStorage;
 use replica::{
@@ -38,6 +40,7 @@ const CLUSTER: &str = "pages";
 pub struct World {
     origin: String,
     issuer: BuiltInIssuer,
+    replica: Replica,
     feed_sequence: Cell<u64>,
     runtime: Option<Runtime>,
     _directory: tempfile::TempDir,
@@ -51,16 +54,25 @@ pub struct Patient {
     pub number: String,
 }
 
+impl Patient {
+    fn id(&self) -> PersonId {
+        let id = uuid::Uuid::parse_str(&self.number).expect("a UUID").as_u128();
+        PersonId(NonZeroU128::new(id).expect("an ID is not zero"))
+    }
+}
+
 impl World {
     pub fn start() -> Self {
         let directory = tempfile::tempdir().expect("a directory");
         let issuer = BuiltInIssuer::generate(CLUSTER).expect("a key");
         let runtime = Runtime::new().expect("a runtime");
-        let (address, connections) = runtime.block_on(serve(directory.path(), &issuer));
+        let replica = runtime.block_on(start_replica());
+        let (address, connections) = runtime.block_on(serve(directory.path(), &issuer, &replica));
 
         let world = Self {
             origin: format!("http://{address}"),
             issuer,
+            replica,
             feed_sequence: Cell::new(0),
             runtime: Some(runtime),
             _directory: directory,
@@ -162,13 +174,32 @@ impl World {
 
     /// Signs in a patient, and opens their portal.
     pub fn citizen(&self, patient: &Patient) -> User {
-        let id = uuid::Uuid::parse_str(&patient.number).expect("a UUID").as_u128();
-        let person = PersonId(NonZeroU128::new(id).expect("an ID is not zero"));
+        let person = patient.id();
         let author = auth::CitizenSignIn::citizen_author(person);
 
         let mut user = self.visitor(&self.token(author, None, Some(person)));
         user.open("/web/citizen/");
         user
+    }
+
+    /// Starts a renewable session of a patient's app, whose key is this byte repeated.
+    pub fn add_device(&self, patient: &Patient, key: u8, name: &str) {
+        let grant = SessionGrant {
+            person: patient.id(),
+            login: auth::CitizenSignIn::citizen_author(patient.id()),
+            verified: true,
+            vouched_by: None,
+            phone: None,
+            key: [key; 32],
+            device: Text::new(name).expect("a short name"),
+            request: [key; 16],
+        };
+        let start = Operation::StartSession(StartSession { grant, lifetime_days: 90 });
+
+        let commands = vec![Command::without_request_id(start)];
+        let deadline = replica::Instant::now() + Duration::from_secs(60);
+        let applied = self.replica.propose(commands, deadline);
+        self.runtime.as_ref().expect("running").block_on(applied).expect("a quorum");
     }
 
     /// Returns a user who has this token, and has opened no page.
@@ -273,8 +304,11 @@ impl Network for NoPeers {
 }
 
 /// Starts and bootstraps the node, and returns its address and a connection to it.
-async fn serve(directory: &Path, issuer: &BuiltInIssuer) -> (String, demo::Connections) {
-    let replica = start_replica().await;
+async fn serve(
+    directory: &Path,
+    issuer: &BuiltInIssuer,
+    replica: &Replica,
+) -> (String, demo::Connections) {
     let clock = replica.clock();
     let site = |changes| {
         let ui = web::WebUi::new(web::Settings::default(), move || clock.now(), Changes(changes));

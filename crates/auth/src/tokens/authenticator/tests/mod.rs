@@ -59,6 +59,7 @@ async fn valid_token_yields_its_caller() {
         verified: true,
         vouched_by: None,
         origin: crate::SessionOrigin::Provider,
+        session: None,
         is_staff_account: false,
         issued_at: claims["iat"].as_u64().expect("a number"),
         expires_at: claims["exp"].as_u64().expect("a number"),
@@ -318,6 +319,7 @@ async fn key_bound_token_needs_a_fresh_dpop_proof_per_request() {
         (&app, "jti", json!("1"), Err(Replayed)),
         (&app, "jti", json!("2"), Ok(())),
         (&app, "jti", Value::Null, Err(BadProof)),
+        (&app, "ath", Value::Null, Err(BadProof)),
         (&app, "typ", json!("JWT"), Err(BadProof)),
         (&app, "alg", json!("none"), Err(BadProof)),
         (&app, "alg", json!("HS256"), Err(BadProof)),
@@ -328,13 +330,15 @@ async fn key_bound_token_needs_a_fresh_dpop_proof_per_request() {
         (&app, "htu", json!("https://other.example/a:b"), Err(RequestMismatch)),
         (&app, "htu", json!("https://cupo.example/a"), Err(RequestMismatch)),
         (&app, "ath", json!(base64url([7; 32])), Err(RequestMismatch)),
-        (&app, "iat", json!(now() - 120), Err(StaleProof)),
-        (&app, "iat", json!(now() + 120), Err(StaleProof)),
+        (&app, "iat", json!(now() - 120), Err(StaleProof { now: 0 })),
+        (&app, "iat", json!(now() + 120), Err(StaleProof { now: 0 })),
     ] {
         let mut fields = valid.clone();
         fields[name] = value;
         let checked =
             authenticator.check_dpop(&token, &signer.sign_token(&fields, &fields), &target).await;
-        assert_eq!(checked.map(drop), expected, "{name}: {}", fields[name]);
+        let [actual, expected] =
+            [checked.map(drop), expected].map(|result| result.map_err(AuthError::as_str));
+        assert_eq!(actual, expected, "{name}: {}", fields[name]);
     }
 }
