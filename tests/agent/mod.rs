@@ -2,6 +2,7 @@
 
 mod appointments;
 mod beds;
+mod conformance;
 mod hospital;
 mod input;
 mod restore;

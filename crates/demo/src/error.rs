@@ -41,6 +41,14 @@ pub enum DemoError {
         /// The name of the error reason.
         reason: &'static str,
     },
+    /// The client of a conformance check cannot be started.
+    #[error("cannot start {program}")]
+    ClientNotStarted {
+        /// The client's program.
+        program: String,
+        /// The cause.
+        source: io::Error,
+    },
     /// A weekly schedule cannot be expanded into slots.
     #[error(transparent)]
     InvalidSchedule(#[from] calendar::PatternError),
@@ -59,6 +67,11 @@ impl Explain for DemoError {
         }
         if let Self::DirectoryInUse { directory, process } = self {
             return explain_directory_in_use(directory, *process);
+        }
+        if let Self::ClientNotStarted { program, source } = self {
+            let summary = t!("conformance-not-started", program);
+            let hint = t!("conformance-not-started-hint");
+            return Explanation::new(Exit::Usage, "DEMO", summary, i18n::io_error(source), hint);
         }
         let cause = match self {
             Self::Io(error) => i18n::io_error(error),

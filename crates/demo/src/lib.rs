@@ -5,13 +5,15 @@
 //! Start at [`run`]. [`Servers`] keeps the processes running; [`bootstrap`] bootstraps the cluster
 //! and loads the country; `wards`, [`hl7`], [`desk`] and [`people`] simulate its users, and
 //! `samples` adds named people and their cases; [`history`] and [`check`]
-//! record and verify what clients observed.
+//! record and verify what clients observed. [`conformance`] uses the same servers to test a
+//! hospital's own client.
 
 mod arguments;
 pub mod bootstrap;
 pub mod check;
 mod child;
 mod command;
+pub mod conformance;
 mod connections;
 mod counters;
 pub mod desk;

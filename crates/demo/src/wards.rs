@@ -35,8 +35,9 @@ pub const STREAMS_MAX: usize = 256;
 /// Interval between simulation steps of a hospital's wards.
 const ROUND_INTERVAL: Duration = Duration::from_millis(2_000);
 
-/// Number of rounds without changes after which a hospital sends a heartbeat.
-const HEARTBEAT_ROUNDS: u32 = 15;
+/// Number of rounds without changes after which a hospital sends a heartbeat, so that it stays
+/// online.
+const HEARTBEAT_ROUNDS: u32 = 5;
 
 /// The pause before the next server is tried.
 const RETRY_PAUSE: Duration = Duration::from_millis(300);
@@ -145,6 +146,8 @@ impl Hospital {
     ) -> Result<Option<u64>, Status> {
         match response.message {
             Some(Message::Opened(opened)) => {
+                // The previous stream may have ended in the middle of its list.
+                self.live_commitments.clear();
                 for capacity in opened.capacities {
                     if let Some(ward) = self.wards.iter_mut().find(|w| w.service == capacity.name) {
                         ward.simulated.resume(capacity.sequence, capacity.accounted_through);

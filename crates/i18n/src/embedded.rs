@@ -18,8 +18,8 @@ macro_rules! areas {
 /// if several names are prefixes of a message id, the last of them is the longest.
 const FLUENT_SOURCES: &[(&str, Texts<&str>)] = areas! {
     "account" "agent" "api" "attachment"
-    "auth" "backup" "care" "change" "cli" "client" "clinic" "column" "config" "debug"
-    "demo" "details" "diversion"
+    "auth" "backup" "care" "change" "cli" "client" "clinic" "column" "config"
+    "conformance" "debug" "demo" "details" "diversion"
     "document" "fact" "feed" "fhir" "field" "health" "help" "help-agent" "help-bench"
     "help-booking" "help-consent" "help-credential" "help-facility" "help-place" "help-referral"
     "help-schedule" "icalendar" "identity" "import" "incident" "input" "member" "message" "node"

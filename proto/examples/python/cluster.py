@@ -12,6 +12,7 @@ import grpc
 
 from cupo.v1.access_service_pb2_grpc import AccessServiceStub
 from cupo.v1.booking_service_pb2_grpc import BookingServiceStub
+from cupo.v1.capacity_service_pb2_grpc import CapacityServiceStub
 
 MAX_ATTEMPTS = 20
 TIMEOUT_SECONDS = 10
@@ -29,8 +30,10 @@ class Node:
             credentials = grpc.ssl_channel_credentials()
             channel = grpc.secure_channel(url.removeprefix("https://"), credentials)
         self.url = url
+        self.channel = channel
         self.access = AccessServiceStub(channel)
         self.bookings = BookingServiceStub(channel)
+        self.capacity = CapacityServiceStub(channel)
 
 
 class Cluster:

@@ -97,13 +97,15 @@ impl CommandDraft<'_> {
         let earlier = |at: Moment, seconds: u64| {
             Moment::from_micros(at.micros().saturating_sub(seconds * 1_000_000))
         };
-        match self.rng.below(8) {
+        match self.rng.below(10) {
             0 => now.plus_seconds(skew),
             1 => now.plus_seconds(skew + 1),
             2 => earlier(last, skew),
             3 => earlier(last, skew + 1),
             4 => last,
             5 => earlier(now, self.rng.between(1, 900).into()),
+            6 => now.plus_seconds(self.rng.between(1, 60).into()),
+            7 => ward.and_then(|ward| ward.dated_ahead).unwrap_or(last),
             _ => now,
         }
     }

@@ -78,6 +78,8 @@ pub struct Ward {
     pub reported_at: Moment,
     /// When the beds were last counted. `None` at feature levels that do not record this.
     pub counted_at: Option<Moment>,
+    /// The latest time that a count has stated, if that is later than `counted_at`.
+    pub dated_ahead: Option<Moment>,
     /// The number of the ward's newest hold or booking. Each ward numbers its own sequentially.
     pub last_number: u64,
     /// The value that `last_number` had when the ward last had free beds.

@@ -2,7 +2,9 @@
 
 use super::{Commitment, Model, ModelMutant, Ward, WardReport};
 use ledger::limits::{BEDS_PER_SERVICE_MAX, REPORT_EXCEPTIONS_MAX};
-use ledger::model::{AddedField, ExcessClaim, Moment, Place, Registered, ServiceId, Status};
+use ledger::model::{
+    AddedField, BedCount, ExcessClaim, Moment, Place, Registered, ServiceId, Status,
+};
 use ledger::operations::{Acknowledge, ConfirmCapacity, CountBeds, Heartbeat, Report};
 use ledger::{Done, Limit, Rejection};
 
@@ -10,6 +12,17 @@ impl Ward {
     /// Returns the last report, if there has been one since the service was last closed.
     pub(super) fn current_report(&self) -> Option<&WardReport> {
         if self.reported_at == Moment::ZERO { None } else { self.last_report.as_ref() }
+    }
+
+    /// Returns the time of the last count, which is never later than its arrival.
+    fn count_time(&self) -> Moment {
+        self.counted_at.unwrap_or(self.reported_at)
+    }
+
+    /// Records the time that an accepted count stated.
+    fn state_time(&mut self, stated: Option<Moment>) {
+        let times = self.dated_ahead.into_iter().chain(stated);
+        self.dated_ahead = times.filter(|time| *time > self.count_time()).max();
     }
 
     /// Sets the number of beds that an operator has confirmed.
@@ -69,22 +82,40 @@ impl Model {
             return Err(Rejection::WatermarkAhead { last_number: ward.last_number });
         }
         if let Some(counted) = operation.counted.0 {
-            self.check_census_time(operation.service, counted)?;
+            self.check_census_time(ward, counted, Some(operation.available), None)?;
         }
         Ok(self.apply_report(operation, None))
     }
 
-    /// Rejects a bed count whose time, `counted`, is in the future or before the ward's previous
-    /// count, allowing five minutes of clock skew.
-    fn check_census_time(&self, service: ServiceId, counted: Moment) -> Result<(), Rejection> {
-        let ward = self.services.get(&service).and_then(|service| service.ward.as_ref());
-        let last = ward.map_or(Moment::ZERO, |ward| ward.counted_at.unwrap_or(ward.reported_at));
-        let [earliest, latest] = [last.micros().saturating_sub(300_000_000).max(1), 300_000_000];
-        if (earliest..=self.moment.micros() + latest).contains(&counted.micros()) {
-            Ok(())
+    /// Rejects a bed count whose time, `counted`, is more than five minutes in the future, or that
+    /// is outdated. `available` is unset if nothing has changed, and `manual` is set for the beds
+    /// of a manual count.
+    fn check_census_time(
+        &self,
+        ward: &Ward,
+        counted: Moment,
+        available: Option<u32>,
+        manual: Option<BedCount>,
+    ) -> Result<(), Rejection> {
+        const SKEW_MICROS: u64 = 300_000_000;
+        let last = ward.dated_ahead.unwrap_or(ward.count_time());
+        let rival = ward.current_report().zip(available);
+        let is_outdated = if self.level.0 < 12 {
+            counted.micros() < last.micros().saturating_sub(SKEW_MICROS)
+        } else if counted == last {
+            rival.zip(manual).is_some_and(|((rival, available), beds)| {
+                let order = available.cmp(&rival.available).then(beds.cmp(&rival.beds));
+                order.is_gt() || (order.is_lt() && rival.reported_through.is_none())
+            })
         } else {
-            Err(Rejection::CountedOutside { from: last, until: self.moment })
+            let offers_more = rival.is_some_and(|(rival, available)| available > rival.available);
+            counted < last && (counted < ward.count_time() || counted > self.moment || offers_more)
+        };
+
+        if is_outdated || !(1..=self.moment.micros() + SKEW_MICROS).contains(&counted.micros()) {
+            return Err(Rejection::CountedOutside { from: last, until: self.moment });
         }
+        Ok(())
     }
 
     /// Applies a manual bed count. Unlike a ward report, a manual count does not say which
@@ -96,17 +127,28 @@ impl Model {
             .ward
             .clone()
             .ok_or(Rejection::WrongKind)?;
-        let counted = operation.counted.unwrap_or(self.moment);
-        self.check_census_time(operation.service, counted)?;
-        let counted = counted.min(self.moment);
+        if let Some(counted) = operation.counted {
+            let available = operation.beds.map(|_| operation.available);
+            self.check_census_time(&ward, counted, available, operation.beds)?;
+        }
+        let orders_counts = self.level.0 >= 12;
+        let stated = operation.counted.unwrap_or(self.moment);
+        let counted = stated.min(self.moment);
         let Some(beds) = operation.beds else {
             ward.current_report().ok_or(Rejection::NeverReported)?;
             self.change_ward(operation.service, |ward| {
                 ward.reported_at = ward.reported_at.max(counted);
                 ward.counted_at = Some(counted);
+                ward.state_time(orders_counts.then_some(stated));
             });
             return Ok(Done::Empty);
         };
+        if orders_counts
+            && operation.counted == Some(ward.dated_ahead.unwrap_or(ward.count_time()))
+            && ward.current_report().is_some_and(|report| report.reported_through.is_none())
+        {
+            return Ok(Done::Empty);
+        }
         let in_ward =
             |c: &&Commitment| c.place == Place::Bed(operation.service) && c.status.is_live();
         let has_arrived = |c: &&Commitment| {
@@ -126,7 +168,7 @@ impl Model {
             available: operation.available,
             accounted_through: last,
             exceptions: absent.map(|commitment| commitment.number).collect(),
-            counted: AddedField(Some(counted)),
+            counted: AddedField(Some(stated)),
             board: AddedField(None),
         };
         if let Some(limit) = find_report_inconsistency(&report) {
@@ -170,6 +212,7 @@ impl Model {
         let unchanged_refreshes = self.has_mutant(ModelMutant::UnchangedReportRefreshes);
         let old_census_refreshes = self.has_mutant(ModelMutant::OldCensusRefreshes);
         let records_census_time = self.level.0 >= 3;
+        let stated = operation.counted.0.filter(|_| self.level.0 >= 12);
         let keeps_returns = self.has_mutant(ModelMutant::ReturnOutlivesReport);
         let before = self.free_beds_and_excess(operation.service);
         self.change_ward(operation.service, |ward| {
@@ -179,7 +222,7 @@ impl Model {
             });
             let counted_again =
                 operation.counted.0.map(|at| if old_census_refreshes { now } else { at.min(now) });
-            let before = ward.counted_at.unwrap_or(ward.reported_at);
+            let before = ward.count_time();
             if !repeats || unchanged_refreshes {
                 ward.reported_at = counted_again.unwrap_or(now);
             } else if let Some(counted) = counted_again {
@@ -187,6 +230,7 @@ impl Model {
             }
             let default_time = if repeats { before } else { now };
             ward.counted_at = records_census_time.then(|| counted_again.unwrap_or(default_time));
+            ward.state_time(stated);
             let has_new_numbers = ward.current_report().is_none_or(|last_report| {
                 last_report.beds != statement.beds || last_report.available != statement.available
             });

@@ -1,6 +1,7 @@
 #!/usr/bin/env python3
 """Follows proto/examples/README.md in a copy of proto/, lints both apps, and kills the leader while
-each books. Then keeps the TypeScript app signed in while the cluster's clocks advance a month.
+each books. Keeps the TypeScript app signed in while the cluster's clocks advance a month. Then runs
+`cupo conformance` on the hospital client, with and without typical mistakes.
 Needs venv, Node.js 20, libfaketime, a package index, and the binary's path in CUPO."""
 
 import json
@@ -27,6 +28,7 @@ from typing import Any, TypeVar
 
 HERE = Path(__file__).resolve()
 PROTO = HERE.parents[3] / "proto"
+PYTHON_APP = Path("proto/examples/python")
 CURP = "XEXA880314HDFBBB02"
 DEVICE = Path("proto/examples/typescript/device.json")
 TIMEOUT_SECONDS = 120
@@ -36,6 +38,34 @@ PHONE_AHEAD_SECONDS = 600
 LINT = {
     "TypeScript": "npm run lint",
     "Python": f"cp '{HERE}' .; ruff format --diff *.py; ruff check *.py; mypy --strict *.py",
+}
+
+# Each mistake's file, its correct and its faulty code, and what the conformance check must say.
+MISTAKES = {
+    "omits accounted_through": (
+        "ward.py",
+        "accounted_through=through",
+        "accounted_through=0",
+        "FAILED  The client starts.*counted a bed twice",
+    ),
+    "sets no bed aside": (
+        "ward.py",
+        "available=free - len(with_bed)",
+        "available=free",
+        "FAILED  The client starts.*cupo offers a bed that is taken",
+    ),
+    "ignores cancellations": (
+        "ward.py",
+        "self.bookings.pop(change.number, None)",
+        "pass",
+        "FAILED  A booking is cancelled\n.*still keeps a bed for bookings/",
+    ),
+    "does not repeat a lost report": (
+        "hospital.py",
+        "starts with one.\n        self.must_report = True",
+        "starts with one.\n        self.must_report = hospital.revision is None",
+        "FAILED  A bed is booked, and the link fails.*The client lost bookings/",
+    ),
 }
 
 T = TypeVar("T")
@@ -324,6 +354,31 @@ def stay_signed_in_for_a_month(demo: Demo) -> None:
     print("ok: TypeScript was signed out when its phone was replaced")
 
 
+def check_conformance() -> subprocess.CompletedProcess[str]:
+    [run] = commands("Hospital")
+    run = run.replace("cupo conformance", "cupo --lang en conformance --wait 15s")
+    run = run.replace("python", "env FAKETIME_DONT_FAKE_MONOTONIC=0 .venv/bin/python -B")
+    result = subprocess.run(
+        run.split(), cwd=PYTHON_APP, stdout=subprocess.PIPE, text=True, check=False
+    )
+    print(result.stdout)
+    return result
+
+
+def check_hospital() -> None:
+    assert check_conformance().returncode == 0
+    print("ok: the hospital client conforms")
+    for mistake, (name, correct, faulty, verdict) in MISTAKES.items():
+        file = PYTHON_APP / name
+        source = file.read_text()
+        assert source.count(correct) == 1, f"{name} has changed: update the mistake '{mistake}'"
+        file.write_text(source.replace(correct, faulty))
+        result = check_conformance()
+        file.write_text(source)
+        assert result.returncode == 1 and re.search(verdict, result.stdout, re.DOTALL), mistake
+        print(f"ok: a hospital client that {mistake} fails")
+
+
 def main() -> None:
     signal.signal(signal.SIGTERM, lambda *_: sys.exit(1))
     os.environ["PATH"] = f"{Path(os.environ['CUPO']).resolve().parent}:{os.environ['PATH']}"
@@ -345,6 +400,7 @@ def main() -> None:
                 book_through_failover(demo, language, lose_response=False)
                 book_through_failover(demo, language, lose_response=True)
             stay_signed_in_for_a_month(demo)
+        check_hospital()
 
 
 if __name__ == "__main__":

@@ -55,8 +55,7 @@ impl Mirror {
             let numbers = WardNumbers { sequence: ward.sequence, last_number: ward.last_number };
             (last_segment(&ward.name).to_owned(), numbers)
         });
-        let StreamOpened { incarnation, revision, .. } = *opened;
-        Self { incarnation, revision, wards: wards.collect(), ..Self::default() }
+        Self { incarnation: opened.incarnation, wards: wards.collect(), ..Self::default() }
     }
 
     pub fn add(&mut self, commitment: Commitment) {

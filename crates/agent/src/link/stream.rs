@@ -86,6 +86,7 @@ impl Stream {
                 Some(Message::Live(live)) => {
                     live.commitments.into_iter().for_each(|commitment| mirror.add(commitment));
                     if live.complete {
+                        mirror.revision = live.revision;
                         return Ok((stream, mirror));
                     }
                 }

@@ -25,6 +25,7 @@ pub(super) const GROUPS: &[(Message, &[&str])] = &[
             "envelope",
             "justification",
             "agent",
+            "conformance",
             "remind",
         ],
     ),

@@ -115,6 +115,8 @@ pub enum Command {
     Server(ServerCommand),
     #[command(subcommand, about = localize(t!("help-agent-about")))]
     Agent(agent::AgentCommand),
+    #[command(about = localize(t!("conformance-help")))]
+    Conformance(demo::conformance::Conformance),
     /// Commands that call a cluster.
     #[command(flatten)]
     Online(OnlineCommand),
@@ -256,6 +258,10 @@ pub fn run(
             let runtime = tokio::runtime::Builder::new_multi_thread().enable_all().build()?;
             let task = demo::run(&args, process::current(), now());
             Ok(runtime.block_on(task)?)
+        }
+        Command::Conformance(args) => {
+            let runtime = tokio::runtime::Builder::new_multi_thread().enable_all().build()?;
+            Ok(runtime.block_on(demo::conformance::run(&args, process::current()))?)
         }
         Command::Bench(args) => {
             let runtime = tokio::runtime::Builder::new_multi_thread().enable_all().build()?;

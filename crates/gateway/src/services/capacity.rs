@@ -54,8 +54,9 @@ impl CapacityService for CapacityHandler {
         request: Request<Streaming<v1::StreamCapacityRequest>>,
     ) -> Result<Response<Self::StreamCapacityStream>, Status> {
         let payer = streams::rate_limit_key(&request);
+        let program = facility::Program::of(request.metadata());
         let (call, messages) = self.0.begin(request)?;
-        call.respond(facility::open(&self.0, call, payer, messages))
+        call.respond(facility::open(&self.0, call, payer, program, messages))
     }
 
     async fn withdraw_agenda(

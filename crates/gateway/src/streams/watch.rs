@@ -110,10 +110,9 @@ fn current_capacities(
     let selected = services.filter(|(_, record)| facility.is_none_or(|id| id == record.facility));
     let capacities: Vec<_> =
         selected.filter_map(|(id, record)| capacity::message(view, id, record, now)).collect();
-    let revision = view.revision().0;
     let part = |part: &[v1::Capacity]| v1::CurrentCapacities {
         capacities: part.to_vec(),
-        revision,
+        revision: 0,
         complete: false,
     };
     let mut parts: Vec<_> = capacities.chunks(INITIAL_STATE_BATCH_MAX).map(part).collect();
@@ -121,6 +120,7 @@ fn current_capacities(
         parts.push(part(&[]));
     }
     if let Some(last) = parts.last_mut() {
+        last.revision = view.revision().0;
         last.complete = true;
     }
     parts

@@ -9,10 +9,10 @@ use tokio::sync::mpsc;
 use tokio_stream::wrappers::ReceiverStream;
 use tonic::Streaming;
 
-const HOSPITAL: &str = "OCIMB000010";
+pub const HOSPITAL: &str = "OCIMB000010";
 const OTHER_HOSPITAL: &str = "OCIMB000022";
 
-struct FacilityClient {
+pub struct FacilityClient {
     sender: mpsc::Sender<v1::StreamCapacityRequest>,
     incoming: Streaming<v1::StreamCapacityResponse>,
     /// Changes received but not yet consumed.
@@ -23,7 +23,7 @@ struct FacilityClient {
 type Change = (v1::commitment_change::Kind, v1::CommitmentChange, u64);
 
 impl FacilityClient {
-    async fn open(world: &World, resume_after_revision: Option<u64>) -> Self {
+    pub async fn open(world: &World, resume_after_revision: Option<u64>) -> Self {
         let (sender, messages) = mpsc::channel(8);
         let first = v1::StreamCapacityRequest {
             facility: format!("facilities/{HOSPITAL}"),
@@ -41,7 +41,7 @@ impl FacilityClient {
         }
     }
 
-    async fn send(&self, items: Vec<v1::CapacityItem>) {
+    pub async fn send(&self, items: Vec<v1::CapacityItem>) {
         let message = v1::StreamCapacityRequest { items, ..Default::default() };
         self.sender.send(message).await.expect("the stream is open");
     }
@@ -67,7 +67,7 @@ impl FacilityClient {
         }
     }
 
-    async fn next_outcomes(&mut self) -> Vec<v1::Outcome> {
+    pub async fn next_outcomes(&mut self) -> Vec<v1::Outcome> {
         loop {
             if let Down::Outcomes(outcomes) = self.receive().await {
                 return outcomes.outcomes;

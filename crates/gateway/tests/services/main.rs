@@ -25,6 +25,7 @@ mod presence;
 mod quotas;
 mod reads;
 mod referrals;
+mod resuming;
 mod retention;
 mod schedules;
 mod serving;

@@ -1,7 +1,9 @@
 //! A hospital that loses its link.
 
+use crate::facility::{self, FacilityClient};
 use crate::referrals::{Client, create, get};
 use crate::world::{World, book, clock, ward};
+use api::v1::capacity_item::Item;
 use api::v1::{self, PresenceSignal};
 use std::time::Duration;
 use tonic::Code;
@@ -89,4 +91,77 @@ async fn report_needs_a_signal_and_a_known_facility() {
     world.hospital(HOSPITAL, 4).await;
     let empty = capacity.report_presence(report(PresenceSignal::Unspecified)).await;
     assert_eq!(empty.expect_err("no signal").code(), Code::InvalidArgument);
+}
+
+/// Starts a cluster with a hospital that has reported its beds, and opens its stream.
+async fn streaming_hospital() -> (World, FacilityClient) {
+    clock::use_fixed_start();
+    let world = World::new(1).await;
+    world.hospital(facility::HOSPITAL, 4).await;
+    world.report(facility::HOSPITAL, 1, 4).await;
+    world.upgrade_to_newest().await;
+    let stream = FacilityClient::open(&world, None).await;
+    (world, stream)
+}
+
+async fn send_heartbeat(stream: &mut FacilityClient, sequence: u64) {
+    let heartbeat = Item::Heartbeat(v1::Heartbeat { facility: String::new(), incarnation: 1 });
+    stream.send(vec![v1::CapacityItem { sequence, item: Some(heartbeat) }]).await;
+    assert_eq!(stream.next_outcomes().await[0].reason(), v1::ErrorReason::Unspecified);
+}
+
+/// Reports an open ward page, and waits until that is committed.
+async fn open_screen(world: &World) {
+    let name = format!("facilities/{}", facility::HOSPITAL);
+    let screen = v1::ReportPresenceRequest { name, ..report(PresenceSignal::Screen) };
+    world.capacity().await.report_presence(screen).await.expect("report");
+    wait_until_offline(world, false).await;
+}
+
+#[tokio::test]
+async fn heartbeats_keep_a_hospital_online_while_its_screen_sleeps() {
+    let (world, mut stream) = streaming_hospital().await;
+    open_screen(&world).await;
+    clock::advance(45);
+    wait_until_offline(&world, true).await;
+
+    send_heartbeat(&mut stream, 1).await;
+    clock::advance(10);
+    send_heartbeat(&mut stream, 2).await;
+    wait_until_offline(&world, false).await;
+
+    // An open stream can hide a dead link.
+    clock::advance(45);
+    wait_until_offline(&world, true).await;
+
+    let mut reopened = FacilityClient::open(&world, None).await;
+    send_heartbeat(&mut reopened, 1).await;
+    wait_until_offline(&world, false).await;
+}
+
+#[tokio::test]
+async fn reports_between_heartbeats_count_as_presence() {
+    let (world, mut stream) = streaming_hospital().await;
+    send_heartbeat(&mut stream, 1).await;
+    send_heartbeat(&mut stream, 2).await;
+    wait_until_offline(&world, false).await;
+    let heard = || world.nodes[0].replica.view().presences().next().map(|(_, it)| it.agent_heard);
+    let before = heard();
+
+    clock::advance(10);
+    stream.send(vec![crate::world::report(facility::HOSPITAL, 3, 2)]).await;
+    crate::schedules::eventually(async || (heard() > before).then_some(())).await;
+}
+
+#[tokio::test]
+async fn rare_heartbeats_do_not_put_a_hospital_offline() {
+    let (world, mut stream) = streaming_hospital().await;
+    send_heartbeat(&mut stream, 1).await;
+    clock::advance(300);
+    send_heartbeat(&mut stream, 2).await;
+
+    // A signal from the heartbeats would be committed no later than the screen's.
+    open_screen(&world).await;
+    let view = world.nodes[0].replica.view();
+    assert!(view.presences().all(|(id, _)| !view.has_agent(id)));
 }

@@ -10,6 +10,12 @@ impl View {
         self.state().presence.iter_from(0).map(|(id, presence)| (FacilityId(id as u32), presence))
     }
 
+    /// Whether a facility reports its presence through an agent, even if that is silent now.
+    #[must_use]
+    pub fn has_agent(&self, facility: FacilityId) -> bool {
+        self.state().presence.get(facility.0.into()).is_some_and(|it| it.agent_heard.is_some())
+    }
+
     /// Returns the time of a facility's last signal before an outage, if it is offline.
     #[must_use]
     pub fn offline_since(&self, facility: FacilityId) -> Option<Moment> {

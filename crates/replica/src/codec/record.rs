@@ -225,7 +225,8 @@ messages! {
     Ward {
         1 one registered, 2 maybe report, 3 maybe claim, 4 one last_heard, 5 one returned,
         6 many awaiting_return, 7 one last_number, 10 added placed_through,
-        11 added contradicted, 12 added counted, 13 added board, 14 added stated; live, unaccounted
+        11 added contradicted, 12 added counted, 13 added board, 14 added stated,
+        15 added dated_ahead; live, unaccounted
     }
     WardReport {
         1 one sequence, 2 one beds, 3 one available, 4 one accounted_through, 5 many exceptions,

@@ -171,6 +171,7 @@ fn compare_ward(subject: &str, ward: &LedgerWard, expected: &Ward) -> Result<(),
     expect_equal(subject, &ward.claim, &expected.excess_claim)?;
     expect_equal(subject, &ward.last_heard, &expected.reported_at)?;
     expect_equal(subject, &ward.counted.0, &expected.counted_at)?;
+    expect_equal(subject, &ward.dated_ahead.0, &expected.dated_ahead)?;
     let board = ward.board.0.as_ref().map(|board| &board.beds);
     expect_equal(subject, &board, &expected.board.as_ref())?;
     expect_equal(subject, &ward.last_number, &expected.last_number)?;

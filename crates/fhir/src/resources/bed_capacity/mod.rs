@@ -197,8 +197,8 @@ pub async fn find_created(context: &Context, _number: u64) -> Result<Option<Valu
     subject.report(context, linearizable()).await.map(Some)
 }
 
-/// Rejects a count that is older than the ward's last one. The ledger tolerates five minutes of
-/// clock skew, within which a delayed report would bring back beds that have been filled since.
+/// Rejects a count that is older than the ward's last one. Below feature level 12, the ledger
+/// accepts one that is five minutes older, which would bring back beds that have been filled since.
 fn check_not_outdated(
     current: &[v1::Capacity],
     counts: &[(&str, Count)],

@@ -2,6 +2,7 @@
 //! the changes to its holds and bookings.
 
 mod item;
+mod presence;
 
 use super::batch::Batch;
 use super::events::{self, EventFilter, WatchUpdate};
@@ -21,20 +22,46 @@ use futures::{Stream, StreamExt, TryStreamExt, stream};
 use i18n::Language;
 use ledger::model::{Author, FacilityId, Moment, PolicyVersion, Revision};
 use ledger::{Command, View};
+use presence::StreamPresence;
 use replica::{Consistency, Instant, Priority, Watch};
 use std::future::ready;
 use std::sync::Arc;
+use tonic::metadata::MetadataMap;
 use tonic::{Status, Streaming};
 use v1::stream_capacity_response::Message as Down;
 
 /// The response stream.
 pub(crate) type FacilityStream = ResponseStream<v1::StreamCapacityResponse>;
 
+/// The revision in a message from which the stream cannot be resumed. A client that resumes from it
+/// anyway gets the live commitments.
+const NO_REVISION: Revision = Revision::ZERO;
+
+/// The program that opens a stream.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Program {
+    /// `cupo` itself. The agent of release 1.1.0 never resumes from `StreamOpened`, but needs the
+    /// revision in it to find the slots that staff blocked during an outage.
+    Cupo,
+    /// Any other.
+    Other,
+}
+
+impl Program {
+    /// Recognises `cupo` by the headers that every release sends, since none names itself.
+    pub(crate) fn of(metadata: &MetadataMap) -> Self {
+        let is_tonic =
+            metadata.get("user-agent").is_some_and(|name| name.as_bytes().starts_with(b"tonic/"));
+        if is_tonic && metadata.contains_key("x-request-id") { Self::Cupo } else { Self::Other }
+    }
+}
+
 /// Opens a stream. Its first message identifies the facility.
 pub(crate) fn open(
     gateway: &Arc<GatewayState>,
     call: CallContext,
     rate_limit_key: RateLimitKey,
+    program: Program,
     mut messages: Streaming<v1::StreamCapacityRequest>,
 ) -> Result<FacilityStream, ApiError> {
     let permit = gateway.resumable_stream_permit()?;
@@ -48,7 +75,7 @@ pub(crate) fn open(
         let Some(first) = first else {
             return Ok(stream::empty().left_stream());
         };
-        let start = StreamStart::read(&shared, &call, rate_limit_key, &first)
+        let start = StreamStart::read(&shared, &call, rate_limit_key, program, &first)
             .await
             .map_err(|error| error.status(language))?;
         Ok::<_, Status>(start.run(first, messages, language).right_stream())
@@ -89,6 +116,7 @@ impl StreamStart {
         gateway: &Arc<GatewayState>,
         call: &CallContext,
         rate_limit_key: RateLimitKey,
+        program: Program,
         first: &v1::StreamCapacityRequest,
     ) -> Result<Self, ApiError> {
         let stream_id = request::parse_uuid("stream_id", &first.stream_id)?;
@@ -108,11 +136,14 @@ impl StreamStart {
             caller: call.caller,
         };
         let gateway = Arc::clone(gateway);
-        let mut initial_messages = vec![Down::Opened(opened_message(&gateway, &view, facility))];
+        let opened = |revision| Down::Opened(opened_message(&gateway, &view, facility, revision));
         let Some(facility) = facility else {
+            let initial_messages = vec![opened(view.revision())];
             return Ok(Self { gateway, sender, initial_messages, changes: None });
         };
-        let resumed = match first.resume_after_revision.map(Revision) {
+
+        let after = first.resume_after_revision.map(Revision).filter(|it| *it != NO_REVISION);
+        let resumed = match after {
             Some(revision) => match gateway.watch_after(revision, call.deadline).await {
                 // The events after the requested revision were compacted, so send the current state
                 // instead.
@@ -121,21 +152,21 @@ impl StreamStart {
             },
             None => None,
         };
-        let changes = match resumed {
-            Some(resumed) => resumed,
-            None => {
-                let people = live_commitments(&view, facility).into_iter();
-                gateway.record_facility_listing(
-                    call,
-                    facility,
-                    people.filter_map(|id| view.commitment(id)?.person),
-                );
-                initial_messages.extend(
-                    live_commitment_messages(&gateway, &view, facility).into_iter().map(Down::Live),
-                );
-                (gateway.replica.watch(view.revision())?, view.revision())
-            }
-        };
+        if let Some((_, revision)) = resumed {
+            let initial_messages = vec![opened(revision)];
+            return Ok(Self { gateway, sender, initial_messages, changes: resumed });
+        }
+
+        let people = live_commitments(&view, facility).into_iter();
+        gateway.record_facility_listing(
+            call,
+            facility,
+            people.filter_map(|id| view.commitment(id)?.person),
+        );
+        let revision = if program == Program::Cupo { view.revision() } else { NO_REVISION };
+        let live = live_commitment_messages(&gateway, &view, facility).into_iter().map(Down::Live);
+        let initial_messages = [opened(revision)].into_iter().chain(live).collect();
+        let changes = (gateway.replica.watch(view.revision())?, view.revision());
         Ok(Self { gateway, sender, initial_messages, changes: Some(changes) })
     }
 
@@ -160,7 +191,12 @@ impl StreamStart {
             Ok(WatchUpdate::Bookmark(bookmark)) => Ok(Down::Bookmark(bookmark)),
             Err(error) => Err(error.status(language)),
         });
-        let parser = InboundParser { gateway: Arc::clone(&gateway), sender, last_sequence: 0 };
+        let parser = InboundParser {
+            gateway: Arc::clone(&gateway),
+            sender,
+            last_sequence: 0,
+            presence: sender.facility.map(StreamPresence::new),
+        };
         let messages = stream::once(ready(Ok(first))).chain(messages);
         // Parse sequentially, so that updates to one resource stay in order.
         let read =
@@ -217,6 +253,7 @@ fn opened_message(
     gateway: &GatewayState,
     view: &View,
     facility: Option<FacilityId>,
+    revision: Revision,
 ) -> v1::StreamOpened {
     let now = gateway.now(view);
     let services =
@@ -226,7 +263,7 @@ fn opened_message(
     });
     v1::StreamOpened {
         incarnation: view.incarnation(),
-        revision: view.revision().0,
+        revision: revision.0,
         capacities: capacities.collect(),
     }
 }
@@ -245,7 +282,7 @@ fn live_commitment_messages(
                 view.commitment(*id).map(|c| commitment::message(gateway, view, *id, c))
             })
             .collect(),
-        revision: view.revision().0,
+        revision: NO_REVISION.0,
         complete: false,
     };
     let mut parts: Vec<_> = ids.chunks(INITIAL_STATE_BATCH_MAX).map(part).collect();
@@ -253,6 +290,7 @@ fn live_commitment_messages(
         parts.push(part(&[]));
     }
     if let Some(last) = parts.last_mut() {
+        last.revision = view.revision().0;
         last.complete = true;
     }
     parts
@@ -264,6 +302,8 @@ struct InboundParser {
     sender: StreamClient,
     /// The last item's sequence number.
     last_sequence: u64,
+    /// `None` for a stream of several facilities, which delivers none of their bookings.
+    presence: Option<StreamPresence>,
 }
 
 /// One message, ready to be proposed.
@@ -285,6 +325,10 @@ impl InboundParser {
         if count > BATCH_MAX {
             return Err(ApiError::batch_too_large(count, BATCH_MAX));
         }
+        if let Some(presence) = &mut self.presence {
+            presence.observe(&self.gateway, &message.items);
+        }
+
         let rejection = self
             .gateway
             .admission

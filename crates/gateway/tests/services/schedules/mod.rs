@@ -278,3 +278,28 @@ async fn holiday_and_practitioner_absence_remove_slots() {
     world.capacity().await.recompute_schedule(request).await.expect("no booking is affected");
     assert_eq!(slots(&world).await.len(), open.len() - 4);
 }
+
+#[tokio::test]
+async fn candidate_counts_its_first_day_or_in_the_basic_view_its_window() {
+    let (world, _) = clinic("America/Mexico_City", 10).await;
+    let all = slots(&world).await;
+    let mut desk = world.booking().await;
+    desk.book(book(&all[0].name)).await.expect("book the first slot");
+
+    let three_days =
+        v1::SlotNeed { specialty: 8, earliest_time: None, latest_time: all[5].end_time };
+    let need = v1::Need {
+        kind: Some(v1::need::Kind::Outpatient(three_days)),
+        near: Some(v1::Position { latitude: 17.06, longitude: -96.72 }),
+        ..Default::default()
+    };
+    for (view, expected) in [(v1::CandidateView::Full, 1), (v1::CandidateView::Basic, 5)] {
+        let request = v1::SearchPlacesRequest {
+            need: Some(need.clone()),
+            view: view.into(),
+            ..Default::default()
+        };
+        let found = desk.search_places(request).await.expect("search").into_inner();
+        assert_eq!(found.candidates[0].free, expected, "{view:?}");
+    }
+}

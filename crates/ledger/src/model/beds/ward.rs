@@ -41,7 +41,9 @@ pub struct StatedBeds {
 
 /// Bed counts in two groups: by physical state and by usability. Each group sums to the total
 /// number of beds. HL7 v2 table 0116 (bed status) mixes both groups in one code set.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Digestible, RequiredLevel)]
+#[derive(
+    Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Digestible, RequiredLevel,
+)]
 pub struct BedCount {
     /// Physically free.
     pub free: u32,
@@ -110,6 +112,11 @@ impl WardReport {
             && self.exceptions == other.exceptions
     }
 
+    /// Whether this is a manual count.
+    pub(crate) const fn is_manual(&self) -> bool {
+        self.reported_through.0.is_some()
+    }
+
     /// Returns the lowest `accounted_through` that the next report may have.
     #[must_use]
     pub fn min_accounted_through(&self) -> u64 {
@@ -170,6 +177,8 @@ pub struct Ward {
     pub board: AddedField<Prehashed<Board>>,
     /// The number of beds that the facility's staff have set.
     pub stated: AddedField<StatedBeds>,
+    /// The latest count time that was ahead of the cluster's clock, and so is capped in `counted`.
+    pub dated_ahead: AddedField<Moment>,
     /// The live commitments, keyed by their number in this ward.
     pub live: Derived<Arc<BTreeMap<u64, CommitmentId>>>,
     /// The number of live commitments that the report does not include.
@@ -217,6 +226,17 @@ impl Ward {
     #[must_use]
     pub fn last_counted(&self) -> Moment {
         self.counted.0.unwrap_or(self.last_heard)
+    }
+
+    /// Returns the time that a new count must reach: that of the last count, by its own clock.
+    pub(crate) fn last_count_dated(&self) -> Moment {
+        self.dated_ahead.0.map_or(self.last_counted(), |ahead| ahead.max(self.last_counted()))
+    }
+
+    /// Remembers the time that an accepted count stated, for as long as it is later than `counted`.
+    pub(crate) fn note_stated_time(&mut self, stated: Option<Moment>) {
+        let latest = self.dated_ahead.0.max(stated);
+        self.dated_ahead = AddedField(latest.filter(|time| *time > self.last_counted()));
     }
 
     /// Returns the number of free beds, before the commitments that the report does not include are

@@ -335,6 +335,8 @@ features! {
     /// A login names its practitioner, a visit records who is seeing the patient, and one command
     /// records a day's outcomes.
     Consultations = 12,
+    /// The bed count with the latest time is in force, whatever the order of arrival.
+    OrderedCounts = 12,
     /// A study can be booked without a consultation.
     StudiesWithoutVisit = 12,
     /// A visit's messages can be turned on or off after it was booked.

@@ -1,8 +1,9 @@
 //! Record a manual bed count.
 
-use super::report::{Report, check_count_time};
+use super::count_order::Count;
+use super::report::Report;
 use crate::limits::REPORT_EXCEPTIONS_MAX;
-use crate::model::{AddedField, BedCount, Moment, ServiceId, Ward, WardReport};
+use crate::model::{AddedField, BedCount, Feature, Moment, ServiceId, Ward, WardReport};
 use crate::outcome::Done;
 use crate::rejection::Rejection;
 use crate::state::{ApplyContext, State};
@@ -31,17 +32,35 @@ impl CountBeds {
     pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
         let service = context.state.require_open_service(self.service)?;
         let ward = service.ward.as_ref().ok_or(Rejection::WrongKind)?;
-        let counted = self.counted.unwrap_or(context.moment);
-        check_count_time(ward, counted, context.moment)?;
-        let counted = counted.min(context.moment);
+        let available = self.available;
+        if let Some(counted) = self.counted {
+            let count =
+                self.beds.map_or(Count::Unchanged, |beds| Count::Manual { available, beds });
+            count.check_time(context, ward, counted)?;
+        }
+
+        let orders_counts = context.state.level.supports(Feature::OrderedCounts);
+        let stated = self.counted.unwrap_or(context.moment);
+        let counted = stated.min(context.moment);
         let Some(beds) = self.beds else {
             ward.current_report().ok_or(Rejection::NeverReported)?;
             self.update_ward(context, |ward| {
                 ward.last_heard = ward.last_heard.max(counted);
                 ward.counted = AddedField(Some(counted));
+                if orders_counts {
+                    ward.note_stated_time(self.counted);
+                }
             });
             return Ok(Done::Empty);
         };
+
+        // A copy of a numbered report must not replace its list of included commitments.
+        let is_copy = self.counted == Some(ward.last_count_dated())
+            && ward.current_report().is_some_and(|last| !last.is_manual());
+        if orders_counts && is_copy {
+            return Ok(Done::Empty);
+        }
+
         let (accounted_through, exceptions) = included_commitments(context.state, ward, counted);
         let last_report = ward.report.as_ref();
         let report = Report {
@@ -51,10 +70,10 @@ impl CountBeds {
             sequence: last_report.map_or(0, |last_report| last_report.sequence),
             incarnation: context.state.incarnation,
             beds,
-            available: self.available,
+            available,
             accounted_through,
             exceptions,
-            counted: AddedField(Some(counted)),
+            counted: AddedField(Some(stated)),
             board: AddedField(None),
         };
         let watermark = last_report.map_or(0, WardReport::min_accounted_through);

@@ -3,6 +3,7 @@
 pub(crate) mod acknowledge;
 pub(crate) mod confirm_capacity;
 pub(crate) mod count_beds;
+mod count_order;
 pub(crate) mod heartbeat;
 pub(crate) mod record_presence;
 pub(crate) mod report;

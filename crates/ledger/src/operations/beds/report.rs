@@ -1,10 +1,10 @@
 //! Report a ward's beds.
 
+use super::count_order::Count;
 use crate::events::EventKind;
 use crate::limit_kind::Limit;
 use crate::limits::{
-    BED_COUNT_SKEW_SECONDS, BEDS_PER_SERVICE_MAX, BOARD_BEDS_MAX, REPORT_EXCEPTIONS_MAX,
-    REPORT_SEQUENCE_MAX,
+    BEDS_PER_SERVICE_MAX, BOARD_BEDS_MAX, REPORT_EXCEPTIONS_MAX, REPORT_SEQUENCE_MAX,
 };
 use crate::model::{
     AddedField, BedCount, Board, ExcessClaim, FacilityId, Feature, Moment, Prehashed, Registered,
@@ -68,7 +68,7 @@ impl Report {
         let beds = self.validate_counts()?;
         self.check_watermark(ward)?;
         if let Some(counted) = self.counted.0 {
-            check_count_time(ward, counted, context.moment)?;
+            Count::Numbered { available: self.available }.check_time(context, ward, counted)?;
         }
         Ok(self.store(context, beds))
     }
@@ -131,6 +131,7 @@ impl Report {
     ) -> Done {
         let moment = context.moment;
         let records_count_time = context.state.level.supports(Feature::BedCounts);
+        let orders_counts = context.state.level.supports(Feature::OrderedCounts);
         let State { services, commitments, .. } = &mut *context.state;
         let written = services.update(u64::from(self.service.0), |service| {
             let Some(ward) = &mut service.ward else {
@@ -146,6 +147,9 @@ impl Report {
             let counted = self.counted.0.map_or(default_time, |counted| counted.min(moment));
             ward.last_heard = if repeats { ward.last_heard.max(counted) } else { counted };
             ward.counted = AddedField(records_count_time.then_some(counted));
+            if orders_counts {
+                ward.note_stated_time(self.counted.0);
+            }
             let last_counts = ward.report.as_ref().map(|last| (last.beds, last.available));
             if self.board.0.is_some() || last_counts != Some((self.beds, self.available)) {
                 ward.board = self.board.clone();
@@ -243,15 +247,4 @@ impl BedCount {
             None
         }
     }
-}
-
-/// Checks that a count's time is neither in the future nor before the previous count, allowing for
-/// clock skew.
-pub(crate) fn check_count_time(ward: &Ward, counted: Moment, now: Moment) -> Result<(), Rejection> {
-    let last = ward.last_counted();
-    let is_ahead = counted > now.plus_seconds(BED_COUNT_SKEW_SECONDS);
-    if is_ahead || counted == Moment::ZERO || counted.plus_seconds(BED_COUNT_SKEW_SECONDS) < last {
-        return Err(Rejection::CountedOutside { from: last, until: now });
-    }
-    Ok(())
 }

@@ -167,7 +167,7 @@ impl RecordOfflineEntry {
             .and_then(|it| it.ward.as_ref())
             .ok_or(Problem::Rejected)?;
 
-        // `CountBeds` tolerates a count that is a few minutes older than the last one.
+        // Below level 12, `CountBeds` accepts a count that is a few minutes older than the last.
         if time < ward.last_counted() {
             return Err(Problem::NewerCount);
         }

@@ -54,6 +54,61 @@ fn future_or_outdated_count_time_is_rejected() {
 }
 
 #[test]
+fn older_count_never_replaces_a_newer_one() {
+    check(
+        "
+        0 o1 level 12 => ok
+        1000 f1 count OCIMB000011/icu total=4 free=0 counted=990 => ok
+        1001 f1 count OCIMB000011/icu total=4 free=3 counted=989 => CountedOutside
+        1001 f1 report OCIMB000011/icu #2 total=4 free=3 counted=750 => CountedOutside
+        1001 f1 as-before OCIMB000011/icu counted=750 => CountedOutside
+        1001 d1 hold OCIMB000011/icu => Taken
+        # A count without a time is made now.
+        1001 f1 count OCIMB000011/icu total=4 free=3 => ok
+        1001 d1 hold OCIMB000011/icu => granted 0 at 0
+        ",
+    );
+}
+
+#[test]
+fn counts_of_the_same_time_have_a_fixed_order() {
+    check(
+        "
+        0 o1 level 12 => ok
+        1 d1 book OCIMB000011/icu => granted 0 at 0
+        100 f1 count OCIMB000011/icu total=4 free=2 counted=90 => ok
+        100 f1 count OCIMB000011/icu total=4 free=3 counted=90 => CountedOutside
+        100 f1 count OCIMB000011/icu total=4 free=1 counted=90 => ok
+        100 d1 hold OCIMB000011/icu => Taken
+        100 f1 report OCIMB000011/icu #2 total=4 free=1 through=1 counted=90 => ok
+        100 f1 count OCIMB000011/icu total=4 free=0 counted=90 => CountedOutside
+        # A copy of the report does not subtract the booking again.
+        100 f1 count OCIMB000011/icu total=4 free=1 counted=90 => ok
+        100 d1 hold OCIMB000011/icu => granted 1 at 0
+        ",
+    );
+}
+
+#[test]
+fn fast_clock_neither_reorders_counts_nor_hides_a_full_ward() {
+    check(
+        "
+        0 o1 level 12 => ok
+        1000 f1 count OCIMB000011/icu total=4 free=2 counted=1200 => ok
+        # The same clock's earlier count arrives late, before or after the time that it states.
+        1010 f1 count OCIMB000011/icu total=4 free=3 counted=1100 => CountedOutside
+        1150 f1 count OCIMB000011/icu total=4 free=3 counted=1100 => CountedOutside
+        # Staff, whose clock is right, say that the ward is full.
+        1160 f1 count OCIMB000011/icu total=4 free=0 counted=1160 => ok
+        1170 f1 count OCIMB000011/icu total=4 free=2 counted=1165 => CountedOutside
+        1170 d1 hold OCIMB000011/icu => Taken
+        1201 f1 count OCIMB000011/icu total=4 free=2 counted=1201 => ok
+        1201 d1 hold OCIMB000011/icu => granted 0 at 0
+        ",
+    );
+}
+
+#[test]
 fn manual_count_includes_only_arrived_patients() {
     check(
         "
