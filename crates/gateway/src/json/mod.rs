@@ -9,6 +9,7 @@
 //! unknown field or value is rejected by name; a browser request is served only if its origin is
 //! configured.
 
+mod audiences;
 mod call;
 mod cors;
 mod drain;
@@ -20,6 +21,7 @@ mod monitoring;
 mod openapi;
 mod paths;
 mod read;
+mod required;
 mod strict;
 #[cfg(test)]
 mod tests;

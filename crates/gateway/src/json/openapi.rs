@@ -1,7 +1,9 @@
 //! Generates `/openapi.json` (OpenAPI 3.1) from the proto descriptors and their comments.
 
+use super::audiences::{AUDIENCES, Audience};
 use super::error::STATUSES;
 use super::paths::{Binding, Bindings, Segment};
+use super::required::{RequiredFields, is_required};
 use super::{DESCRIPTOR_POOL, is_person_id};
 use crate::limits::IDEMPOTENCY_KEY_BYTES_MAX;
 use prost::bytes::Bytes;
@@ -46,22 +48,18 @@ impl ProtoComments {
 fn document() -> Value {
     let comments = ProtoComments::read();
     let mut paths = Map::new();
-    let mut schemas = Schemas { comments: &comments, generated: Map::new() };
+    let bindings = Bindings::parse(&DESCRIPTOR_POOL);
+    let required = RequiredFields::new(&bindings);
+    let mut schemas = Schemas { comments: &comments, required, generated: Map::new() };
     let mut counts: BTreeMap<String, usize> = BTreeMap::new();
-    for binding in &Bindings::parse(&DESCRIPTOR_POOL).0 {
+    for binding in &bindings.0 {
         let count = counts.entry(binding.rpc.full_name().to_owned()).or_default();
         *count += 1;
         let (path, operation) = operation(binding, *count, &mut schemas);
         let verbs = paths.entry(path).or_insert_with(|| json!({}));
         verbs[binding.method.as_str().to_ascii_lowercase()] = operation;
     }
-    let tags: Vec<Value> = DESCRIPTOR_POOL
-        .services()
-        .map(|service| {
-            let comment = comments.lookup(&service.parent_file(), service.path());
-            json!({ "name": service.name(), "description": comment })
-        })
-        .collect();
+    let (tags, tag_groups) = tags(&comments);
     schemas.generated.insert("Error".to_owned(), error_schema());
     let error_responses = STATUSES.iter().map(|(status, comment)| {
         let schema = json!({ "$ref": "#/components/schemas/Error" });
@@ -79,6 +77,7 @@ fn document() -> Value {
         },
         "servers": [{ "url": "/" }],
         "tags": tags,
+        "x-tagGroups": tag_groups,
         // The empty entry allows calls without credentials, as in a demo.
         "security": [{ "token": [] }, { "certificate": [] }, {}],
         "paths": paths,
@@ -92,6 +91,36 @@ fn document() -> Value {
             },
         },
     })
+}
+
+/// Returns the tags, first one for each kind of client and then one for each service, and the
+/// groups in which viewers show them.
+fn tags(comments: &ProtoComments) -> (Vec<Value>, Value) {
+    let audiences = AUDIENCES.map(|Audience { tag, title, methods }| {
+        let description = format!("{title} makes these calls, in order: {}.", methods.join(", "));
+        json!({ "name": tag, "x-displayName": title, "description": description })
+    });
+    let services: Vec<Value> = DESCRIPTOR_POOL
+        .services()
+        .map(|service| {
+            let comment = comments.lookup(&service.parent_file(), service.path());
+            json!({ "name": service.name(), "description": comment })
+        })
+        .collect();
+
+    let group = |name: &str, tags: &[Value]| {
+        let names: Vec<_> = tags.iter().map(|tag| &tag["name"]).collect();
+        json!({ "name": name, "tags": names })
+    };
+    let groups = json!([group("Start here", &audiences), group("All calls", &services)]);
+    (audiences.into_iter().chain(services).collect(), groups)
+}
+
+/// Returns a method's tags. Its service comes first, because code generators name a class after the
+/// first tag.
+fn method_tags(rpc: &MethodDescriptor) -> Vec<&str> {
+    let audiences = AUDIENCES.iter().filter(|audience| audience.methods.contains(&rpc.name()));
+    [rpc.parent_service().name()].into_iter().chain(audiences.map(|it| it.tag)).collect()
 }
 
 /// Returns the header parameters that calls may have.
@@ -160,7 +189,7 @@ fn operation(binding: &Binding, count: usize, schemas: &mut Schemas<'_>) -> (Str
     responses.insert("200".to_owned(), success);
     let mut operation = json!({
         "operationId": operation_id(rpc, count),
-        "tags": [rpc.parent_service().name()],
+        "tags": method_tags(rpc),
         "description": schemas.comments.lookup(&rpc.parent_service().parent_file(), rpc.path()),
         "parameters": parameters,
         "responses": responses,
@@ -255,6 +284,7 @@ fn singular(collection: &str) -> String {
 /// The schemas of messages and enums, each generated once.
 struct Schemas<'a> {
     comments: &'a ProtoComments,
+    required: RequiredFields,
     generated: Map<String, Value>,
 }
 
@@ -286,8 +316,10 @@ impl Schemas<'_> {
                     let item = self.scalar_schema(&field);
                     let schema = if field.is_list() { array_schema(&item) } else { item };
                     let comment = self.comments.lookup(&descriptor.parent_file(), field.path());
+                    let required = prefix.is_empty() && is_required(&field);
                     parameters.push(json!({
                         "name": name, "in": "query", "description": comment, "schema": schema,
+                        "required": required,
                     }));
                 }
             }
@@ -305,7 +337,12 @@ impl Schemas<'_> {
         let properties: Map<String, Value> =
             descriptor.fields().map(|field| self.field_schema(&field)).collect();
         let comment = self.comments.lookup(&descriptor.parent_file(), descriptor.path());
-        let schema = json!({ "type": "object", "description": comment, "properties": properties });
+        let mut schema =
+            json!({ "type": "object", "description": comment, "properties": properties });
+        let required = self.required.in_body(descriptor);
+        if !required.is_empty() {
+            schema["required"] = required.into();
+        }
         self.generated.insert(name, schema);
         reference
     }

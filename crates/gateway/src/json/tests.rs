@@ -1,5 +1,6 @@
 //! Table-driven tests of the JSON mapping.
 
+use super::audiences::AUDIENCES;
 use super::paths::{Binding, Bindings, Segment};
 use super::{DESCRIPTOR_POOL, is_person_id, openapi, read, to_json_text, write};
 use prost_reflect::{DynamicMessage, FieldDescriptor, Kind};
@@ -310,4 +311,35 @@ fn time_without_offset_is_rejected_in_body_and_query() {
     for end in ["Z", ".5z", "-06:00", "+00:00", " -0600"] {
         assert_eq!(read_both(&format!("2026-04-13T12:00:00{end}")), [Ok(()), Ok(())], "{end}");
     }
+}
+
+#[test]
+fn openapi_document_starts_with_the_calls_of_each_kind_of_client() {
+    let document: Value = serde_json::from_slice(&openapi::document_bytes()).expect("valid JSON");
+
+    let first = json!(["CitizenApp", "HospitalSystem", "DeskSystem"]);
+    assert_eq!(document["x-tagGroups"][0]["tags"], first);
+    assert_eq!(document["tags"][0]["name"], first[0]);
+    let tags = &document["paths"]["/v1/places:search"]["get"]["tags"];
+    assert_eq!(*tags, json!(["BookingService", "CitizenApp", "DeskSystem"]));
+
+    let services: Vec<_> = DESCRIPTOR_POOL.services().collect();
+    for name in AUDIENCES.iter().flat_map(|audience| audience.methods) {
+        let methods = services.iter().flat_map(|service| service.methods());
+        assert_eq!(methods.filter(|method| method.name() == *name).count(), 1, "{name}");
+    }
+}
+
+#[test]
+fn openapi_document_requires_no_field_of_a_path_or_a_response() {
+    let document: Value = serde_json::from_slice(&openapi::document_bytes()).expect("valid JSON");
+    let required = |name: &str| &document["components"]["schemas"][name]["required"];
+
+    assert_eq!(*required("BookRequest"), json!(["legs"]));
+    assert_eq!(*required("RenewSessionRequest"), json!(["refreshToken"]));
+    assert_eq!(*required("RevokeSessionRequest"), Value::Null, "its path has the name");
+    assert_eq!(*required("Scope"), Value::Null, "responses have scopes too");
+    let query = &document["paths"]["/v1/locations:search"]["get"]["parameters"];
+    let mut parameters = query.as_array().expect("the call has parameters").iter();
+    assert!(parameters.any(|it| it["name"] == "query" && it["required"] == true), "{query}");
 }
