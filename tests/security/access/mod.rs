@@ -3,6 +3,7 @@
 mod files;
 mod oracle;
 mod requests;
+mod required;
 mod rpcs;
 mod script;
 mod server;

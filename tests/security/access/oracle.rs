@@ -42,6 +42,8 @@ pub enum Violation {
     Differs,
     /// A call that the story forbids succeeded.
     NotDenied,
+    /// A call succeeded without a field that `proto/` marks as required.
+    NotRequired,
     /// An honest step failed, so the rest of its story proves nothing.
     StoryFailed,
 }

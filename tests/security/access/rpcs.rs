@@ -85,6 +85,10 @@ impl Reply {
         self.is_ok = false;
         self.fields.push(("error.message".into(), status.message().into()));
 
+        let violations = status.get_details_bad_request().into_iter();
+        let fields = violations.flat_map(|it| it.field_violations).map(|it| it.field);
+        self.fields.extend(fields.map(|field| ("error.field".into(), field)));
+
         if let Some(info) = status.get_details_error_info() {
             let parts = info.metadata.into_iter().chain([("reason".into(), info.reason)]);
             self.fields.extend(parts.map(|(key, value)| (format!("error.{key}"), value)));

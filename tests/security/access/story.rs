@@ -155,6 +155,7 @@ impl<'a> Story<'a> {
         }
         self.logins.insert(caller.to_owned(), login);
 
+        self.check_required_fields(call, &reply);
         let header = call.person.as_deref().map(person_uuid);
         let request = format!("request {{ {} }}, x-cupo-person {header:?}", call.request);
         self.check_reply(caller, call.rpc.name(), &request, &reply);

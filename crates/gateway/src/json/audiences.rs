@@ -11,9 +11,64 @@ pub(super) struct Audience {
 }
 
 pub(super) const AUDIENCES: [Audience; 3] = [
-    Audience { tag: "CitizenApp", title: "A citizen's app", methods: &["GetCaller", "SendSignInCode", "SignIn", "RenewSession", "SearchPlaces", "CreateHold", "ConfirmHold", "ReleaseHold", "GrantConsent", "ListMyBookings", "TransferBooking", "CancelBooking", "ListSessions", "RevokeSession"] },
-    Audience { tag: "HospitalSystem", title: "A hospital's system", methods: &["GetCaller", "GetFacility", "StreamCapacity", "ReportCapacity", "GetPatients", "ListOffers", "AnswerOffer", "AcknowledgeReferral", "RecordArrival", "RecordDischarge", "RecordNoShow", "SuspendIntake", "ResumeIntake"] },
-    Audience { tag: "DeskSystem", title: "A desk's system", methods: &["GetCaller", "SearchPatients", "RegisterPatient", "Verify", "GrantConsent", "SearchPlaces", "Book", "TransferBooking", "CancelBooking", "CreateReferral", "GetReferral", "AdvanceReferral", "CloseReferral"] },
+    Audience {
+        tag: "CitizenApp",
+        title: "A citizen's app",
+        methods: &[
+            "GetCaller",
+            "SendSignInCode",
+            "SignIn",
+            "RenewSession",
+            "SearchPlaces",
+            "CreateHold",
+            "ConfirmHold",
+            "ReleaseHold",
+            "GrantConsent",
+            "ListMyBookings",
+            "TransferBooking",
+            "CancelBooking",
+            "ListSessions",
+            "RevokeSession",
+        ],
+    },
+    Audience {
+        tag: "HospitalSystem",
+        title: "A hospital's system",
+        methods: &[
+            "GetCaller",
+            "GetFacility",
+            "StreamCapacity",
+            "ReportCapacity",
+            "GetPatients",
+            "ListOffers",
+            "AnswerOffer",
+            "AcknowledgeReferral",
+            "RecordArrival",
+            "RecordDischarge",
+            "RecordNoShow",
+            "SuspendIntake",
+            "ResumeIntake",
+        ],
+    },
+    Audience {
+        tag: "DeskSystem",
+        title: "A desk's system",
+        methods: &[
+            "GetCaller",
+            "SearchPatients",
+            "RegisterPatient",
+            "Verify",
+            "GrantConsent",
+            "SearchPlaces",
+            "Book",
+            "TransferBooking",
+            "CancelBooking",
+            "CreateReferral",
+            "GetReferral",
+            "AdvanceReferral",
+            "CloseReferral",
+        ],
+    },
 ];
 
 #[cfg(test)]
