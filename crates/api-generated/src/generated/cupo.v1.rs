@@ -1905,7 +1905,7 @@ pub struct Position {
 }
 #[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
 pub struct Shift {
-    #[prost(enumeration = "Weekday", repeated, tag = "1")]
+    #[prost(enumeration = "Weekday", repeated, packed = "false", tag = "1")]
     pub weekdays: ::prost::alloc::vec::Vec<i32>,
     #[prost(uint32, tag = "2")]
     pub from_minute: u32,
@@ -4295,7 +4295,7 @@ pub struct Representation {
 }
 #[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
 pub struct Scope {
-    #[prost(enumeration = "Purpose", repeated, tag = "1")]
+    #[prost(enumeration = "Purpose", repeated, packed = "false", tag = "1")]
     pub purposes: ::prost::alloc::vec::Vec<i32>,
     #[prost(string, repeated, tag = "2")]
     pub institution_codes: ::prost::alloc::vec::Vec<::prost::alloc::string::String>,
@@ -13899,7 +13899,7 @@ pub mod operation {
 }
 #[derive(Clone, PartialEq, ::prost::Message)]
 pub struct BulkTake {
-    #[prost(uint64, repeated, tag = "1")]
+    #[prost(uint64, repeated, packed = "false", tag = "1")]
     pub candidates: ::prost::alloc::vec::Vec<u64>,
     #[prost(uint32, tag = "2")]
     pub hold_seconds: u32,
@@ -13920,7 +13920,7 @@ pub struct BulkTake {
 }
 #[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
 pub struct BulkLeg {
-    #[prost(uint64, repeated, tag = "1")]
+    #[prost(uint64, repeated, packed = "false", tag = "1")]
     pub candidates: ::prost::alloc::vec::Vec<u64>,
 }
 #[derive(Clone, Copy, PartialEq, Eq, Hash, ::prost::Message)]
@@ -13936,7 +13936,7 @@ pub struct BulkFenced {
 pub struct BulkTransfer {
     #[prost(uint64, tag = "1")]
     pub id: u64,
-    #[prost(uint64, repeated, tag = "2")]
+    #[prost(uint64, repeated, packed = "false", tag = "2")]
     pub candidates: ::prost::alloc::vec::Vec<u64>,
     #[prost(uint32, tag = "3")]
     pub arrival_seconds: u32,
@@ -17548,9 +17548,9 @@ pub struct Detour {
 pub struct Rule {
     #[prost(enumeration = "BasisKind", tag = "1")]
     pub basis: i32,
-    #[prost(enumeration = "Deed", repeated, tag = "2")]
+    #[prost(enumeration = "Deed", repeated, packed = "false", tag = "2")]
     pub deeds: ::prost::alloc::vec::Vec<i32>,
-    #[prost(enumeration = "Purpose", repeated, tag = "3")]
+    #[prost(enumeration = "Purpose", repeated, packed = "false", tag = "3")]
     pub purposes: ::prost::alloc::vec::Vec<i32>,
     #[prost(message, optional, tag = "4")]
     pub from_time: ::core::option::Option<::prost_types::Timestamp>,
