@@ -101,7 +101,7 @@ const CARE_OUTCOMES: [(&str, &str); 27] = [
 #[test]
 fn ledger_matches_model_on_studies_medicines_and_documents() {
     let mut coverage = Coverage::default();
-    for seed in FIRST_CARE_SEED..FIRST_CARE_SEED + 16 {
+    for seed in FIRST_CARE_SEED..FIRST_CARE_SEED + 20 {
         let report = run(seed, COMMANDS_PER_SCENARIO, None);
         assert!(report.failure.is_none(), "seed {seed}: {}", describe(report.failure));
         coverage.add(&report.coverage);

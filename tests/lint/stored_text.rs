@@ -31,7 +31,7 @@ const IMPERSONAL: &str = "
 const FOLIOS: &str = "EnterLine.folio Line.folio";
 
 /// Fields with these names hold validated codes.
-const CODES: [&str; 9] = [
+const CODES: [&str; 10] = [
     "clues",
     "code",
     "institution",
@@ -40,6 +40,7 @@ const CODES: [&str; 9] = [
     "provider",
     "registrar",
     "username",
+    "vouched_by",
     "zone",
 ];
 

@@ -10,8 +10,8 @@ use crate::state::ApplyContext;
 use alloc::vec::Vec;
 
 /// Removes identifier tokens from a person, because they were linked by mistake, or because they
-/// were computed with a retired gateway key that could be misused. The person's sessions end, because
-/// the identifier may have opened them. Their other records are unchanged.
+/// were computed with a retired gateway key that could be misused. The person's sessions end,
+/// because the identifier may have opened them. Their other records are unchanged.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible, RequiredLevel)]
 pub struct UnlinkPerson {
     /// The person.

@@ -382,7 +382,7 @@ fn move_to_the_own_slot_says_so_from_level_twelve() {
             1 d1 book 1-0 => granted 0 at 0
             1 d1 book 1-1 => granted 1 at 0
             2 d1 transfer 0 1-0 => {expected}
-            2 d1 transfer 0 1-1,1-0 => Taken"
+            2 d1 transfer 0 1-1|1-0 => Taken"
         ));
     }
 }
