@@ -305,8 +305,11 @@ impl Model {
         let ward = self.require_open_service(id)?.ward.clone().ok_or(Rejection::WrongKind)?;
         let number = booking.number;
         let counted = ward.accounts_for(number);
-        let still_counted =
-            restored == Status::Arrived && counted && ward.acknowledged_free.is_empty();
+        let offers_beds = ward.last_report.as_ref().is_some_and(|report| report.available > 0);
+        let still_counted = restored == Status::Arrived
+            && counted
+            && ward.acknowledged_free.is_empty()
+            && !(self.level.0 >= 12 && offers_beds);
         if still_counted || ward.awaiting_return().contains(&number) {
             return Ok(number);
         }

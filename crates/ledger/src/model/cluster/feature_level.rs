@@ -337,6 +337,8 @@ features! {
     Consultations = 12,
     /// The bed count with the latest time is in force, whatever the order of arrival.
     OrderedCounts = 12,
+    /// An undone discharge takes a bed again, if a report may have counted it as free.
+    UndoneDischarges = 12,
     /// A study can be booked without a consultation.
     StudiesWithoutVisit = 12,
     /// A visit's messages can be turned on or off after it was booked.

@@ -73,9 +73,9 @@ impl ApplyContext<'_> {
     /// discharge, no-show or cancellation is undone (0 for a slot). Rejects if the place was given
     /// away.
     ///
-    /// If the ward has reported since the booking ended, that report already counts a patient who
-    /// is in a bed, so the booking keeps its number. But if the patient has yet to arrive, the
-    /// report may count their bed as free, so the booking takes a new bed and a new number.
+    /// If the ward has reported since the booking ended, that report may count the bed as free, so
+    /// the booking takes a new bed and a new number. A patient who is in a bed keeps their number
+    /// if the report offers no bed.
     pub fn restored_commitment_number(
         &self,
         id: CommitmentId,
@@ -93,8 +93,11 @@ impl ApplyContext<'_> {
                     return Err(Rejection::WrongKind);
                 };
                 let counted = ward.accounts_for(booking.number);
+                let may_offer_bed = ward.returned > 0
+                    || (self.state.level.supports(Feature::UndoneDischarges)
+                        && ward.report.as_ref().is_some_and(|report| report.available > 0));
                 let is_counted_in_bed =
-                    previous_status == Status::Arrived && counted && ward.returned == 0;
+                    previous_status == Status::Arrived && counted && !may_offer_bed;
                 if is_counted_in_bed || ward.awaiting_return.contains(&booking.number) {
                     return Ok(booking.number);
                 }

@@ -162,6 +162,23 @@ fn correcting_an_unrecorded_status_is_rejected() {
 }
 
 #[test]
+fn undone_discharge_takes_the_bed_that_a_report_has_freed() {
+    check(
+        "
+        0 o1 level 12 => ok
+        1 d1 book OCIMS000015/icu => granted 0 at 0
+        2 f2 arrive 0 => ok
+        3 f2 discharge 0 => ok
+        4 f2 report OCIMS000015/icu #2 total=2 free=1 through=1 => ok
+        5 f2 correct 0 end => ok
+        6 d1 book OCIMS000015/icu => Taken
+        7 f2 report OCIMS000015/icu #3 total=2 free=1 through=2 => ok
+        8 d1 book OCIMS000015/icu => granted 1 at 0
+        ",
+    );
+}
+
+#[test]
 fn colleague_undoes_a_discharge_but_another_facility_cannot() {
     check(
         "
