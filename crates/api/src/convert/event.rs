@@ -351,7 +351,8 @@ fn commitment_change(
             with_crossing(booked, crossing.as_ref())
         }
         EventKind::Extended { commitment, deadline } => {
-            change_from_view(view, Kind::Extended, *commitment, Status::Held, *deadline)
+            let status = status_when_extended(view, *commitment);
+            change_from_view(view, Kind::Extended, *commitment, status, *deadline)
         }
         EventKind::Arrived { commitment, crossing, .. } => {
             let arrived =
@@ -409,6 +410,15 @@ fn commitment_change(
         }
         granted => grant_change(decryptor, view, granted),
     }
+}
+
+/// Only a referral extends a booking, when its patient departs. The event has no status, so the
+/// extension of a referral's hold also reads as a booking's once the hold is accepted.
+fn status_when_extended(view: &View, id: CommitmentId) -> Status {
+    let is_referrals_booking = view
+        .commitment(id)
+        .is_some_and(|entry| entry.referral().is_some() && !names::is_hold(entry.status));
+    if is_referrals_booking { Status::Booked } else { Status::Held }
 }
 
 fn correction_change(

@@ -288,9 +288,13 @@ pub fn place_name(view: &View, place: Place) -> String {
 /// Returns the resource name of a hold or booking, depending on its status.
 #[must_use]
 pub fn commitment_name(status: Status, id: CommitmentId) -> String {
+    if is_hold(status) { hold_name(id) } else { booking_name(id) }
+}
+
+/// Returns whether a commitment with this status was never booked.
+pub(crate) const fn is_hold(status: Status) -> bool {
     use ledger::model::Ending;
-    let hold = matches!(status, Status::Held | Status::Ended(Ending::Released | Ending::Expired));
-    if hold { hold_name(id) } else { booking_name(id) }
+    matches!(status, Status::Held | Status::Ended(Ending::Released | Ending::Expired))
 }
 
 /// Returns a hold's resource name.

@@ -161,6 +161,34 @@ async fn own_ward_is_named_but_only_staff_can_choose_it() {
 }
 
 #[tokio::test]
+async fn departure_extends_a_booking_and_not_a_hold() {
+    let (world, mut client) = set_up_newest_level().await;
+    let (name, _) = book(&mut client, request(HOSPITALS[1], Triage::Red)).await;
+    let departure = advance(&name, ReferralStage::Departed);
+    let departed = client.advance_referral(departure).await.expect("depart").into_inner();
+
+    let resume_after_revision = Some(departed.revision - 1);
+    let request = v1::WatchRequest { resume_after_revision, ..Default::default() };
+    let mut watch = world.cluster().await.watch(request).await.expect("watch").into_inner();
+    let events = loop {
+        let response = watch.message().await.expect("no error").expect("the watch is open");
+        if let Some(v1::watch_response::Message::Events(batch)) = response.message {
+            break batch.events;
+        }
+    };
+
+    let extended = events.into_iter().find_map(|event| match event.happening? {
+        v1::event::Happening::Commitment(change) => {
+            (change.kind() == v1::commitment_change::Kind::Extended).then_some(change)
+        }
+        _ => None,
+    });
+    let extended = extended.expect("the departure moves the deadline");
+    assert_eq!(extended.status(), v1::CommitmentStatus::Booked);
+    assert!(extended.name.starts_with("bookings/"), "{}", extended.name);
+}
+
+#[tokio::test]
 async fn sender_is_offered_another_ward_after_departure() {
     const THIRD: &str = "OCIMB000034";
     let (world, mut client) = set_up_newest_level().await;

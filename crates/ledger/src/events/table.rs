@@ -199,9 +199,9 @@ pub enum EventKind {
         /// The patient and legal basis, for cross-institution care.
         3 maybe crossing: Option<Crossing>,
     },
-    /// A hold was extended.
+    /// A hold was extended, or the booking of a patient who is on the way.
     32 Extended {
-        /// The hold.
+        /// The hold or booking.
         1 one commitment: CommitmentId,
         /// Its new deadline.
         2 one deadline: Moment,
