@@ -30,7 +30,7 @@ async fn agent_passes_the_conformance_check() {
     let program = cupo(&[]).get_program().to_string_lossy().into_owned();
     let output = check(&[&program, "agent", "run", "--site", &site.to_string_lossy()]);
     let output = output.expect_success();
-    assert_eq!(output.lines().filter(|line| line.starts_with("ok ")).count(), 10, "{output}");
+    assert_eq!(output.lines().filter(|line| line.starts_with("ok ")).count(), 11, "{output}");
 }
 
 #[tokio::test]

@@ -10,5 +10,5 @@ async fn example_clients_work_through_a_failover() {
     let mut command = isolated_command(&root().join("tests/interop/examples/check.py"));
     command.env("CUPO", cupo(&[]).get_program());
     let output = run(command).expect_success();
-    assert_eq!(output.lines().filter(|line| line.starts_with("ok: ")).count(), 11, "{output}");
+    assert_eq!(output.lines().filter(|line| line.starts_with("ok: ")).count(), 12, "{output}");
 }

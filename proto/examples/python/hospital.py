@@ -30,7 +30,7 @@ from cupo.v1.capacity_service_pb2 import (
 )
 from cupo.v1.commitment_pb2 import Commitment
 from cupo.v1.event_pb2 import CommitmentChange
-from cupo.v1.reason_pb2 import ErrorReason
+from cupo.v1.reason_pb2 import ERROR_REASON_COUNTED_OUTSIDE, ErrorReason
 from ward import Ward
 
 HEARTBEAT_SECONDS = 10
@@ -84,6 +84,7 @@ class Stream:
         self.must_report = True
         self.awaits_outcome = False
         self.last_sent = self.last_received = time.monotonic()
+        self.next_report = self.next_heartbeat = time.monotonic()
 
     def run(self, node: Node, token: str) -> None:
         """Works until it raises Disconnected."""
@@ -165,7 +166,11 @@ class Stream:
     def on_outcomes(self, outcomes: Outcomes) -> None:
         [outcome] = outcomes.outcomes
         self.awaits_outcome = False
-        if outcome.reason:
+        if outcome.reason == ERROR_REASON_COUNTED_OUTSIDE:
+            log("another count has a later time, so it stays in force for now")
+            self.must_report = True
+            self.next_report = time.monotonic() + HEARTBEAT_SECONDS
+        elif outcome.reason:
             # A heartbeat would now confirm an outdated report. The next stream counts again.
             time.sleep(outcomes.retry_after_millis / 1000)
             raise Disconnected(f"{ErrorReason.Name(outcome.reason)} {dict(outcome.metadata)}")
@@ -182,21 +187,22 @@ class Stream:
         if self.awaits_outcome or not self.is_synced:
             return
 
-        if self.must_report:
+        if self.must_report and now >= self.next_report:
             report = self.ward.count()
             self.hospital.report_sequence += 1
             report.sequence = self.hospital.report_sequence
             report.incarnation = self.incarnation
             log(f"available: {report.available}, accounted through: {report.accounted_through}")
             item = CapacityItem(report=report)
-        elif now - self.last_sent >= HEARTBEAT_SECONDS:
+            self.must_report = False
+        elif now >= self.next_heartbeat:
             item = CapacityItem(heartbeat=Heartbeat(incarnation=self.incarnation))
+            self.next_heartbeat = now + HEARTBEAT_SECONDS
         else:
             return
 
         item.sequence = next(self.hospital.item_numbers)
         self.requests.put(StreamCapacityRequest(items=[item]))
-        self.must_report = False
         self.awaits_outcome = True
         self.last_sent = now
 

@@ -60,6 +60,12 @@ MISTAKES = {
         "pass",
         "FAILED  A booking is cancelled\n.*still keeps a bed for bookings/",
     ),
+    "ignores an undone cancellation": (
+        "hospital.py",
+        "(CommitmentChange.KIND_CORRECTED, CommitmentChange.KIND_EXCHANGED)",
+        "(CommitmentChange.KIND_EXCHANGED,)",
+        "FAILED  The cancellation is undone.*cupo offers a bed that is taken",
+    ),
     "does not repeat a lost report": (
         "hospital.py",
         "starts with one.\n        self.must_report = True",

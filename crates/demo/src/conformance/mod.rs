@@ -37,7 +37,7 @@ pub struct Conformance {
         hide_default_value = true, help = localize(t!("conformance-help-wait")))]
     pub wait: Duration,
     /// The client's program and arguments.
-    #[arg(last = true, required = true, value_name = "COMMAND",
+    #[arg(required = true, value_name = "COMMAND",
         help = localize(t!("conformance-help-command")))]
     pub command: Vec<String>,
 }

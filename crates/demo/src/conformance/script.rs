@@ -26,6 +26,7 @@ enum Step {
     Hold,
     Confirm,
     Cancel,
+    UndoCancellation,
     BookWhileCut,
     CancelWhileCut,
     LoseReport,
@@ -33,12 +34,13 @@ enum Step {
     RestartClient,
 }
 
-const STEPS: [(Step, Message); 10] = [
+const STEPS: [(Step, Message); 11] = [
     (Step::Start, t!("conformance-step-start")),
     (Step::Book, t!("conformance-step-book")),
     (Step::Hold, t!("conformance-step-hold")),
     (Step::Confirm, t!("conformance-step-confirm")),
     (Step::Cancel, t!("conformance-step-cancel")),
+    (Step::UndoCancellation, t!("conformance-step-undo-cancellation")),
     (Step::BookWhileCut, t!("conformance-step-book-while-cut")),
     (Step::CancelWhileCut, t!("conformance-step-cancel-while-cut")),
     (Step::LoseReport, t!("conformance-step-lose-report")),
@@ -88,6 +90,12 @@ impl Script<'_> {
             Step::Hold => self.ward.hold().await?,
             Step::Confirm => self.ward.confirm().await?,
             Step::Cancel => cancelled = Some(self.ward.cancel().await?),
+            Step::UndoCancellation => {
+                self.ward.undo_cancellation().await?;
+                // A booking that keeps its number needs no report. The next one does, and that
+                // report shows whether the client knows of both.
+                self.ward.book().await?;
+            }
             Step::BookWhileCut => {
                 self.link.set(Route::Cut);
                 self.ward.book().await?;

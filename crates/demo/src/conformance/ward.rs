@@ -45,6 +45,9 @@ pub struct TestWard {
     session: Session,
     /// The live holds and bookings, oldest first.
     pub live: Vec<Booking>,
+    /// The booking that was cancelled last.
+    cancelled: Option<Booking>,
+    /// The highest number that a booking has had.
     granted: u64,
 }
 
@@ -75,7 +78,7 @@ impl TestWard {
         let outcomes: Vec<_> = response.wards.into_iter().filter_map(|it| it.outcome).collect();
         check_outcomes(&outcomes, &[])?;
 
-        Ok(Self { session, live: Vec::new(), granted: 0 })
+        Ok(Self { session, live: Vec::new(), cancelled: None, granted: 0 })
     }
 
     /// Reads the cluster's record of the ward.
@@ -133,7 +136,29 @@ impl TestWard {
             ..Default::default()
         };
         self.session.send(call!(BookingServiceClient::cancel_booking, request)).await?;
+        self.cancelled = Some(booking.clone());
         Ok(booking)
+    }
+
+    /// Restores the booking that was cancelled last.
+    pub async fn undo_cancellation(&mut self) -> Result<(), ClientError> {
+        let booking = self.cancelled.take().expect("the script cancels a booking first");
+        let request = v1::CorrectBookingRequest {
+            name: booking.name.clone(),
+            recorded: v1::CommitmentStatus::Cancelled.into(),
+            reason: "sample mistake".into(),
+            author: Some(DESK_AUTHOR),
+            request_id: Uuid::now_v7().to_string(),
+            policy_version: None,
+        };
+        self.session.send(call!(BookingServiceClient::correct_booking, request)).await?;
+
+        // It gets a new number if a report has counted its bed as free.
+        let last_number = self.capacity().await?.last_number;
+        let number = if last_number > self.granted { last_number } else { booking.number };
+        self.granted = last_number;
+        self.live.push(Booking { number, ..booking });
+        Ok(())
     }
 
     fn add(&mut self, response: v1::GrantResponse) -> Result<(), ClientError> {

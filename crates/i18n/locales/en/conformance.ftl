@@ -1,6 +1,6 @@
 conformance-help = Test a hospital's own client on a local cluster
 conformance-help-wait = How long the client may take to report after each step (default: 30s)
-conformance-help-command = The client's command, in which {"{url}"}, {"{ward}"} and {"{token_file}"} are replaced
+conformance-help-command = The client's command, after --, in which {"{url}"}, {"{ward}"} and {"{token_file}"} are replaced
 
 conformance-intro = The client must report { $ward } after each change to its bookings. The ward's beds ({ $beds }) are all empty.
 conformance-ok = ok      { $step }
@@ -12,6 +12,7 @@ conformance-step-book = A bed is booked
 conformance-step-hold = A bed is held
 conformance-step-confirm = The hold becomes a booking
 conformance-step-cancel = A booking is cancelled
+conformance-step-undo-cancellation = The cancellation is undone (KIND_CORRECTED), and another bed is booked
 conformance-step-book-while-cut = A bed is booked while the link is cut
 conformance-step-cancel-while-cut = A booking is cancelled while the link is cut, and another follows
 conformance-step-lose-report = A bed is booked, and the link fails before the client's report arrives

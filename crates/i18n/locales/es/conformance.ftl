@@ -1,6 +1,6 @@
 conformance-help = Prueba el cliente propio de un hospital en un clúster local
 conformance-help-wait = Cuánto puede tardar el cliente en reportar tras cada paso (por omisión: 30s)
-conformance-help-command = El comando del cliente, en el que se sustituyen {"{url}"}, {"{ward}"} y {"{token_file}"}
+conformance-help-command = El comando del cliente, después de --, en el que se sustituyen {"{url}"}, {"{ward}"} y {"{token_file}"}
 
 conformance-intro = El cliente debe reportar { $ward } tras cada cambio en sus reservas. Las camas del servicio ({ $beds }) están todas vacías.
 conformance-ok = bien    { $step }
@@ -12,6 +12,7 @@ conformance-step-book = Se reserva una cama
 conformance-step-hold = Se aparta una cama
 conformance-step-confirm = El apartado se convierte en reserva
 conformance-step-cancel = Se cancela una reserva
+conformance-step-undo-cancellation = Se deshace la cancelación (KIND_CORRECTED) y se reserva otra cama
 conformance-step-book-while-cut = Se reserva una cama mientras el enlace está cortado
 conformance-step-cancel-while-cut = Se cancela una reserva mientras el enlace está cortado, y luego llega otra
 conformance-step-lose-report = Se reserva una cama y el enlace falla antes de que llegue el reporte del cliente
