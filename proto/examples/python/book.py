@@ -47,7 +47,9 @@ def search(cluster: Cluster, clock: ServerClock, person: bytes) -> list[Candidat
 def book(cluster: Cluster, clock: ServerClock, person: bytes, slots: list[Candidate]) -> None:
     """Holds the first slot that is still free, and books it if the citizen agrees."""
     leg = Leg(candidates=[Place(name=slot.place) for slot in slots])
-    hold = CreateHoldRequest(legs=[leg], person=person, hold_seconds=300, request_id=clock.request_id())
+    hold = CreateHoldRequest(
+        legs=[leg], person=person, hold_seconds=300, request_id=clock.request_id()
+    )
     held = cluster.call(lambda node: node.bookings.CreateHold, hold)
     grant = held.grants[0]
     print(f"Holding {describe(slots[grant.choice])}")

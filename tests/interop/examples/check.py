@@ -195,9 +195,16 @@ class Demo:
         def have_jumped(clock: Callable[[int], datetime]) -> bool:
             return all(clock(node).timestamp() > start for node in self.ports)
 
+        def confirm() -> bool:
+            # It fails until the nodes have told each other of their new clocks.
+            with suppress(subprocess.CalledProcessError):
+                operate(f"cupo cluster confirm-time --now {self.system_time(1).isoformat()}")
+                return True
+            return False
+
         shift_clocks(day * DAY_SECONDS - PHONE_AHEAD_SECONDS)
         wait_for("the clocks", lambda: have_jumped(self.system_time))
-        operate(f"cupo cluster confirm-time --now {self.system_time(1).isoformat()}")
+        wait_for("the confirmation", confirm)
         wait_for("the cluster's time", lambda: have_jumped(self.cluster_time))
 
     def next_code(self) -> str:
@@ -390,7 +397,9 @@ def main() -> None:
     os.environ["PATH"] = f"{Path(os.environ['CUPO']).resolve().parent}:{os.environ['PATH']}"
     with tempfile.TemporaryDirectory() as work:
         os.chdir(work)
-        built = shutil.ignore_patterns(".venv", "node_modules", "generated", "dist", "*_pb2*", DEVICE.name)
+        built = shutil.ignore_patterns(
+            ".venv", "node_modules", "generated", "dist", "*_pb2*", DEVICE.name
+        )
         shutil.copytree(PROTO, "proto", ignore=built)
         with ThreadPoolExecutor() as pool:
             list(pool.map(install, LINT))
