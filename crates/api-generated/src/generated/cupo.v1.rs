@@ -5729,6 +5729,8 @@ pub struct BookSeriesRequest {
     pub book_later: bool,
     #[prost(bool, tag = "8")]
     pub silent: bool,
+    #[prost(bool, tag = "940")]
+    pub reject_second_visit: bool,
     #[prost(uint32, optional, tag = "13")]
     pub policy_version: ::core::option::Option<u32>,
     #[prost(message, optional, tag = "14")]

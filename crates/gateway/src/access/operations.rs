@@ -312,10 +312,10 @@ impl ResourceResolver<'_> {
         std::iter::once(id).chain(following).map(|visit| self.booking(visit)).collect()
     }
 
-    /// Only the clinic itself may withhold a series' messages.
+    /// Only the clinic itself may withhold a series' messages, or learn of the patient's visits.
     fn new_series(&self, op: &BookSeries) -> Result<Vec<Resource>, Rejection> {
         let mut resources = self.service_place(op.service, op.person)?;
-        if op.options.0.is_some_and(|options| options.silent) {
+        if op.options.0.is_some_and(|options| options.silent || options.reject_second_visit) {
             resources.push(self.service(op.service)?);
         }
         Ok(resources)

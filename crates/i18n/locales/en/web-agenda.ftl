@@ -45,6 +45,7 @@ web-agenda-overbook = Overbook it
 web-agenda-overbook-here = Overbook this slot
 web-agenda-overbook-reason = Overbooked at reception
 web-agenda-second-visit = The patient already has a visit in this service: { $when } ({ $host }).
+web-agenda-third-visit = The patient already has two visits to this service that day. Move or cancel one, or choose another day.
 web-agenda-move-here = Move that visit to this slot
 web-agenda-book-anyway = Book a second visit
 

@@ -45,6 +45,7 @@ web-agenda-overbook = Como sobrecupo
 web-agenda-overbook-here = Sobrecupo a esta hora
 web-agenda-overbook-reason = Sobrecupo dado en recepción
 web-agenda-second-visit = Ya tiene cita en este servicio: { $when } ({ $host }).
+web-agenda-third-visit = Ya tiene dos citas en este servicio ese día. Cambia o cancela una, o elige otro día.
 web-agenda-move-here = Pasar esa cita a este horario
 web-agenda-book-anyway = Agendar una segunda cita
 

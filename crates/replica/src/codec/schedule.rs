@@ -57,7 +57,7 @@ messages! {
         1 one service, 2 maybe person, 3 many starts, 4 one best_effort, 5 added practitioner,
         10 added options
     }
-    SeriesOptions { 1 one book_later, 2 one silent }
+    SeriesOptions { 1 one book_later, 2 one silent, 940 one reject_second_visit }
     PendingSeries {
         1 one person, 2 one series, 3 one service, 4 one facility, 5 maybe practitioner,
         6 one author, 7 maybe origin, 8 one silent, 9 many starts, 10 many unbooked,

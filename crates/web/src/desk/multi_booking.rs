@@ -162,5 +162,6 @@ pub async fn submit_series(context: &RequestContext<'_>) -> PageResult {
 
 async fn book(context: &RequestContext<'_>) -> Result<v1::BookSeriesResponse, PageError> {
     let person = case::require_case(context)?.person();
-    series::book(context, context.required_field("place")?, person, false).await
+    series::book(context, context.required_field("place")?, person, v1::VisitOptions::default())
+        .await
 }

@@ -215,6 +215,7 @@ async fn book_series(context: &Context, args: SeriesArgs) -> Result<Exit, Comman
         best_effort: args.best_effort,
         book_later: args.book_later,
         silent: false,
+        reject_second_visit: false,
         policy_version: None,
         author,
         request_id,

@@ -91,8 +91,12 @@ fn parse_options(
         return Err(FieldError::new("person", Problem::Missing));
     }
 
-    let book_later = input.book_later && view.level().supports(Feature::PendingVisits);
-    let options = SeriesOptions { book_later, silent: input.silent };
+    let is_supported = view.level().supports(Feature::PendingVisits);
+    let options = SeriesOptions {
+        book_later: input.book_later && is_supported,
+        silent: input.silent,
+        reject_second_visit: input.reject_second_visit && is_supported,
+    };
     Ok(Some(options).filter(|options| *options != SeriesOptions::default()))
 }
 

@@ -10,6 +10,8 @@ pub struct SeriesOptions {
     pub book_later: bool,
     /// Whether the patient gets no messages about the visits.
     pub silent: bool,
+    /// Whether to reject the series if the patient has a pending visit to the service.
+    pub reject_second_visit: bool,
 }
 
 /// The visits of a series that were beyond the horizon when it was booked, and have no slot yet.

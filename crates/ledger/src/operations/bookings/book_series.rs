@@ -35,7 +35,7 @@ pub struct BookSeries {
 impl BookSeries {
     /// Rejections, in order: those of [`State::require_open_clinic`],
     /// [`Rejection::RoleMissing`] for options without a staff login,
-    /// [`Rejection::OrderRequired`], [`Rejection::OutOfBounds`];
+    /// [`Rejection::OrderRequired`], [`Rejection::OutOfBounds`], [`Rejection::SecondVisit`];
     /// then, for the first failing visit, [`Rejection::SeriesBroken`] if it has no free slot or
     /// conflicts with another booking, or any other rejection of a [`Hold`].
     pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
@@ -49,6 +49,13 @@ impl BookSeries {
         if !(1..=SERIES_VISITS_MAX).contains(&self.starts.len()) {
             return Err(Rejection::OutOfBounds { bound: Limit::Visits });
         }
+        if let Some(person) = self.person
+            && self.options.0.is_some_and(|options| options.reject_second_visit)
+        {
+            let start = self.starts[0];
+            context.state.check_no_second_visit(self.service, start, person, context.moment)?;
+        }
+
         // Each visit is checked against the earlier visits, so write them one by one and roll all
         // of them back on a rejection.
         context.atomically(|context| self.book(context))

@@ -215,7 +215,9 @@ impl Hold {
                 if let Some(person) = person
                     && self.visit.0.as_ref().is_some_and(|options| options.reject_second_visit)
                 {
-                    context.state.check_no_second_visit(place, person, context.moment)?;
+                    let service = context.state.service_id_of(place)?;
+                    let start = context.state.slot_start_of(place);
+                    context.state.check_no_second_visit(service, start, person, context.moment)?;
                 }
             }
         }

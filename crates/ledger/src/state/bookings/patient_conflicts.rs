@@ -7,8 +7,8 @@
 
 use crate::limits::{DAILY_VISITS_MAX, LISTED_CONFLICTS_MAX, SAME_DAY_SECONDS};
 use crate::model::{
-    Commitment, CommitmentId, Feature, Moment, Person, PersonId, Place, ServiceClass, SlotId,
-    Status,
+    Commitment, CommitmentId, Feature, Moment, Person, PersonId, Place, ServiceClass, ServiceId,
+    SlotId, Status,
 };
 use crate::rejection::Rejection;
 use crate::state::State;
@@ -93,25 +93,38 @@ impl State {
         Err(Rejection::TooManyVisits { booking })
     }
 
-    /// Rejects a slot if the person has a visit to its service that is upcoming or began today.
+    /// Rejects a visit at `start` if the person has one to the service that is upcoming or began
+    /// today. A visit in progress does not count against a later day, and the nearest comes first.
     pub fn check_no_second_visit(
         &self,
-        place: Place,
+        service: ServiceId,
+        start: Moment,
         person: PersonId,
         now: Moment,
     ) -> Result<(), Rejection> {
-        let service = self.service_id_of(place);
-        let pending = self.booked_places_of(person).into_iter().filter(|(other, _)| {
-            self.service_id_of(*other) == service
-                && now < self.slot_start_of(*other).plus_seconds(SAME_DAY_SECONDS)
-        });
-        let mut booking: Vec<_> = pending.filter_map(|(_, id)| id).collect();
+        let knows_consultations = self.level.supports(Feature::Consultations);
+        let counts = |other: &Commitment| {
+            let day_end = self.slot_start_of(other.place).plus_seconds(SAME_DAY_SECONDS);
+            let is_follow_up = other.status == Status::Arrived && day_end <= start;
+            self.service_id_of(other.place) == Ok(service)
+                && now < day_end
+                && !(knows_consultations && is_follow_up)
+        };
+        let booked = self.booked_places_of(person).into_iter().filter_map(|(_, id)| id);
+        let mut booking: Vec<_> =
+            booked.filter(|id| self.commitments.get(id.0).is_some_and(counts)).collect();
         if booking.is_empty() {
             return Ok(());
         }
 
         booking.sort_unstable();
         booking.dedup_by_key(|id| self.commitments.get(id.0)?.group_ids(*id).next());
+        if knows_consultations {
+            booking.sort_by_key(|id| {
+                let other = self.slot_start_of(self.commitments.get(id.0)?.place);
+                Some(other.seconds().abs_diff(start.seconds()))
+            });
+        }
         booking.truncate(LISTED_CONFLICTS_MAX);
         Err(Rejection::SecondVisit { booking })
     }

@@ -140,3 +140,12 @@ fn merged_patient_keeps_pending_visits_and_erasure_deletes_them() {
     assert!(!script.line("5 o1 erase 2").starts_with(char::is_uppercase));
     assert_eq!(script.ledger.pending_series().count(), 0);
 }
+
+#[test]
+fn second_series_is_rejected_only_on_request() {
+    check(&format!(
+        "{SERIES}
+        3 d1 series CARD 11 35 person=1 later=1 only-visit=1 => SecondVisit
+        3 d1 series CARD 11 35 person=1 later=1 => series 2 11"
+    ));
+}

@@ -61,6 +61,20 @@ fn second_visit_is_rejected_only_on_request() {
 }
 
 #[test]
+fn visit_in_progress_does_not_count_against_a_later_day() {
+    check(
+        "1 f3 publish CARD start=900000 cols=2 => agenda 2
+        1 f3 book 1-0 person=1 => granted 0 at 0
+        900 f3 arrive 0 => ok
+        901 f3 book 2-0 person=1 only-visit=1 => SecondVisit
+        902 o1 level 12 => ok
+        903 f3 book 1-2 person=1 only-visit=1 => SecondVisit
+        903 f3 book 2-0 person=1 only-visit=1 => granted 1 at 0
+        904 f3 book 2-1 person=1 only-visit=1 => SecondVisit",
+    );
+}
+
+#[test]
 fn moving_back_restores_an_overbooked_promise() {
     let script = check(
         "1 f3 book 1-0 person=1 promised=1000 => granted 0 at 0

@@ -162,6 +162,7 @@ fn service_operation(
             options: AddedField(options.contains_key("later").then(|| SeriesOptions {
                 book_later: true,
                 silent: options.contains_key("silent"),
+                reject_second_visit: options.contains_key("only-visit"),
             })),
             practitioner: AddedField(staff.first().copied()),
         }),

@@ -38,7 +38,7 @@ pub async fn book(
     context: &RequestContext<'_>,
     place: String,
     person: Bytes,
-    silent: bool,
+    options: v1::VisitOptions,
 ) -> Result<v1::BookSeriesResponse, PageError> {
     let fields = &context.fields;
     let invalid = |error| context.invalid_input(&error);
@@ -57,7 +57,8 @@ pub async fn book(
             every_weeks: shifts::parse_number::<1>(fields.text("weeks")).map_err(invalid)?,
             best_effort: fields.has("some"),
             book_later: true,
-            silent,
+            silent: options.silent,
+            reject_second_visit: options.reject_second_visit,
         })
     )
 }

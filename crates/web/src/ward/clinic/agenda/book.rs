@@ -44,6 +44,11 @@ struct BookingForm {
 }
 
 impl BookingForm {
+    /// Adds the check for a second visit, until the user has seen its warning.
+    fn guarded(&self, visit: v1::VisitOptions) -> v1::VisitOptions {
+        v1::VisitOptions { reject_second_visit: !self.second.is_set(), ..visit }
+    }
+
     fn summary(&self) -> Option<v1::CaseSummary> {
         let reason = self.note.trim().to_owned();
         let summary = v1::CaseSummary { reason, visit_type: self.visit_type, ..Default::default() };
@@ -166,15 +171,15 @@ async fn book_slot(agenda: &Agenda<'_>, slot: &v1::Slot) -> Result<Panel, PageEr
     let first = agenda.slots.iter().find(|slot| slot.number == number).ok_or_else(gone)?;
     let slots = consecutive(agenda, first);
     let slots = slots.get(..form.length.unwrap_or(1)).ok_or_else(gone)?;
+    let visit = v1::VisitOptions { silent: !form.sms.is_set(), ..Default::default() };
     if series::is_requested(agenda) {
         if slots.len() > 1 {
             return Err(context.input_error(t!("web-series-single-slot")));
         }
-        return Box::pin(series::book(agenda, first, form.summary(), !form.sms.is_set())).await;
+        return Box::pin(series::book(agenda, first, form.summary(), form.guarded(visit))).await;
     }
 
     let legs = slots.iter().map(|it| v1::Leg { candidates: single_candidate(&it.name) }).collect();
-    let visit = v1::VisitOptions { silent: !form.sms.is_set(), ..Default::default() };
     let grant = book(agenda, &form, legs, visit, form.instead == Some(slot.number)).await?;
     Ok(show_grant(agenda, &grant))
 }
@@ -197,7 +202,7 @@ async fn book(
             legs,
             person,
             summary: summary.clone(),
-            visit: Some(v1::VisitOptions { reject_second_visit: !form.second.is_set(), ..visit }),
+            visit: Some(form.guarded(visit)),
             overcapacity_reason: excess.to_owned(),
             ask_person: true,
             // A walk-in may be tried twice.
@@ -340,6 +345,9 @@ async fn book_walk_in(
 /// Says why the booking was rejected. If the patient has another visit, offers to use that one.
 async fn explain(agenda: &Agenda<'_>, failure: &PageError) -> Result<Notice, PageError> {
     let Agenda { context, clinic, .. } = agenda;
+    if failure.reason() == Some(ErrorReason::TooManyVisits) {
+        return Ok(Notice::error(t!(context, "web-agenda-third-visit")));
+    }
     if failure.reason() != Some(ErrorReason::SecondVisit) {
         let label = t!(context, "web-agenda-note");
         return Ok(Notice::error(failure.message_with_label(context, label)));
@@ -354,7 +362,8 @@ async fn explain(agenda: &Agenda<'_>, failure: &PageError) -> Result<Notice, Pag
     let when = context.date_time(start, &other.time_zone);
     let host = clinic.host_label(other.practitioner, &other.service);
 
-    let link = match agenda.query.slot.filter(|_| other.status() == v1::CommitmentStatus::Booked) {
+    let can_move = other.status() == v1::CommitmentStatus::Booked && !series::is_requested(agenda);
+    let link = match agenda.query.slot.filter(|_| can_move) {
         Some(slot) => {
             let fields = agenda.filters().with("date", agenda.date).with("slot", slot);
             let url = fields.with("move", other.id).to_url("day");
@@ -376,6 +385,7 @@ async fn render(
     let context = agenda.context;
     let picker = PatientPicker::load(context).await?;
     let mut notice = None;
+    let mut answered = html! {};
     let mut confirm = Button::submit(layout.confirm).icon(Icon::Ok);
     if let Some(failure) = &failure {
         notice = Some(explain(agenda, failure).await?);
@@ -383,6 +393,7 @@ async fn render(
             confirm = Button::submit(t!(context, "web-agenda-book-anyway")).value("second", 1);
         } else if failure.reason() == Some(ErrorReason::SeriesBroken) {
             confirm = Button::submit(t!(context, "web-desk-book-available")).value("some", 1);
+            answered = ui::hidden_inputs(&context.fields.only(&["second"]));
         }
     }
 
@@ -397,6 +408,7 @@ async fn render(
 
     let content = html! {
         (ui::optional(notice))
+        (answered)
         @if !picker.is_registering() { (layout.place) }
         (picker.render(context))
         @if picker.is_registering() { (ui::hidden_inputs(&typed.only(&KEPT_FIELDS))) }

@@ -29,14 +29,14 @@ pub(super) async fn book(
     agenda: &Agenda<'_>,
     slot: &v1::Slot,
     summary: Option<v1::CaseSummary>,
-    silent: bool,
+    options: v1::VisitOptions,
 ) -> Result<Panel, PageError> {
     let context = agenda.context;
     if !context.fields.has("count") {
         return Err(context.input_error(t!("web-series-needs-count")));
     }
     let person = PatientPicker::chosen(context)?;
-    let booked = series::book(context, slot.name.clone(), person, silent).await?;
+    let booked = series::book(context, slot.name.clone(), person, options).await?;
     let first = booked.visits.iter().find(|it| !it.booking.is_empty()).required("visits")?;
 
     // The series stands even if its note is rejected.
@@ -54,7 +54,7 @@ pub(super) async fn book(
 
     let rows = booked.visits.iter().map(|it| series::row(context, it, &booked.time_zone));
     let patients = context.fetch_patients(vec![&first.booking]).await;
-    let undo = agenda.filters().with("id", first.booking.id()).with("step", "cancel-series");
+    let undo = agenda.fields().with("id", first.booking.id()).with("step", "cancel-series");
     let back = Case::from_request(context).and_then(|case| case.consultation_url());
     let content = html! {
         (ui::undo(context, series::title(context, &booked.visits), "visit", undo))
