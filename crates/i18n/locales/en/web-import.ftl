@@ -82,8 +82,8 @@ web-import-notify = Notify the patients by SMS
 web-import-rows = Rows of the file
 web-import-unresolved =
     { $count ->
-        [one] { $count } row is not booked. Answer here, or correct it and upload the file again: the others are not duplicated.
-       *[other] { $count } rows are not booked. Answer here, or correct them and upload the file again: the others are not duplicated.
+        [one] { $count } row is not booked.
+       *[other] { $count } rows are not booked.
     }
 web-import-book =
     { $count ->
@@ -92,7 +92,9 @@ web-import-book =
     }
 web-import-nothing-booked = Nothing is booked yet
 web-import-other-file = Choose another file
-web-import-outdated = Nothing was booked, because the visits have changed since you reviewed them. Check them, and then book them.
+web-import-outdated = Nothing was booked, because your answers or the time have changed the list. Check it, and then press the button again.
+web-import-answer-here = Answer the open questions here.
+web-import-upload-again = Each row to correct says what it needs. Then upload the file again: the others are not duplicated.
 web-import-understood = How cupo read the file
 web-import-tabs =
     { $count ->

@@ -85,8 +85,8 @@ web-import-notify = Avisar a los pacientes por SMS
 web-import-rows = Filas del archivo
 web-import-unresolved =
     { $count ->
-        [one] { $count } fila queda sin agendar. Responde aquí, o corrígela y sube otra vez el archivo: las demás no se duplican.
-       *[other] { $count } filas quedan sin agendar. Responde aquí, o corrígelas y sube otra vez el archivo: las demás no se duplican.
+        [one] { $count } fila queda sin agendar.
+       *[other] { $count } filas quedan sin agendar.
     }
 web-import-book =
     { $count ->
@@ -95,7 +95,9 @@ web-import-book =
     }
 web-import-nothing-booked = Aún no se agenda nada
 web-import-other-file = Elegir otro archivo
-web-import-outdated = Aún no se agenda nada, porque las citas cambiaron desde que las revisaste. Mira cómo quedaron y agéndalas.
+web-import-outdated = Aún no se agenda nada, porque la lista cambió con tus respuestas o con la hora. Mira cómo quedó y presiona otra vez el botón.
+web-import-answer-here = Responde aquí las preguntas que faltan.
+web-import-upload-again = Cada fila por corregir dice qué le falta. Después sube otra vez el archivo: las demás no se duplican.
 web-import-understood = Así entendimos el archivo
 web-import-tabs =
     { $count ->

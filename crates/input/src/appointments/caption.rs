@@ -64,6 +64,16 @@ impl Caption {
         (has_weekday || days >= 2 || days == 1 && has_month).then(|| found.join(" "))
     }
 
+    /// Whether it says nothing but a date or neutral words.
+    pub fn is_neutral(&self) -> bool {
+        self.words.iter().all(|word| is_neutral(word))
+    }
+
+    /// Returns its normalised words.
+    pub fn text(&self) -> String {
+        self.words.join(" ")
+    }
+
     /// Whether it has only a date and neutral words, or starts with a practitioner's title.
     pub fn is_subheading(&self) -> bool {
         let first = self.words.iter().find(|word| !is_neutral(word));

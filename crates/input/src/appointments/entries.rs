@@ -4,11 +4,12 @@ use super::caption::Caption;
 use super::clinic::Clinic;
 use super::columns::{Column, Row};
 use super::layout::{Block, Layout, Table};
-use super::marks::{NameKind, name_kind, split_name};
+use super::marks::{NameKind, name_kind, split_name, withdraws};
 use super::owners::OwnerText;
 use super::patient;
 use super::questions::{Asked, Unknown};
 use super::review::{Line, Outcome};
+use super::sections::{self, Section};
 use super::times::has_time;
 use crate::table::TableLine;
 use crate::table::search::{is_total, report_open_quote};
@@ -30,6 +31,8 @@ pub(super) struct Entry<'a> {
     pub block: &'a Block,
     /// The remark that follows the name.
     pub name_remark: String,
+    /// The subheading above it, if that may mean that it is no appointment.
+    pub section: Option<String>,
     /// Whether the name's cell continues that of the line above.
     pub is_continuation: bool,
     pub date_text: DateText,
@@ -69,6 +72,7 @@ pub(super) struct Walk<'a, 'w> {
     subheading: OwnerText,
     /// The last practitioner in that column.
     practitioner_above: String,
+    section: Section,
 }
 
 impl<'a, 'w> Walk<'a, 'w> {
@@ -88,7 +92,9 @@ impl<'a, 'w> Walk<'a, 'w> {
             is_borrowed: true,
         };
         let subheading = OwnerText::Tab;
-        Self { clinic, tab, entries, others, date, subheading, practitioner_above: String::new() }
+        let section = Section::of_tab(captions);
+        let practitioner_above = String::new();
+        Self { clinic, tab, entries, others, date, subheading, practitioner_above, section }
     }
 
     pub fn add_table(&mut self, table: &Table<'a>, layout: &'a Layout) {
@@ -101,7 +107,10 @@ impl<'a, 'w> Walk<'a, 'w> {
         }
 
         for line in table.lines {
-            if is_total(line) || self.read_subheading(line, layout) {
+            if is_total(line)
+                || self.read_subheading(line, layout)
+                || self.read_section(line, layout)
+            {
                 self.add_other(line, Outcome::Heading, t!("import-visit-heading"));
             } else {
                 self.add_line(line, layout);
@@ -151,7 +160,26 @@ impl<'a, 'w> Walk<'a, 'w> {
             self.subheading = owner;
             self.practitioner_above.clear();
         }
+        if is_subheading && withdraws(&texts.join(" ")) {
+            self.section = Section::new(texts.join(" "));
+        } else if is_subheading {
+            self.section.add_subheading();
+        }
         is_subheading
+    }
+
+    /// Notes a subheading that names neither a day nor a practitioner. Returns whether it is one.
+    fn read_section(&mut self, line: &TableLine<'_>, layout: &Layout) -> bool {
+        let is_own = |at: &usize| !line.format(*at).is_merged && !line.text(*at).is_empty();
+        let [column] = Vec::from_iter((0..line.cells.len()).filter(is_own))[..] else {
+            return false;
+        };
+
+        let is_title = !has_time(line) && sections::is_title(line, column, layout);
+        if is_title {
+            self.section = Section::new(line.text(column).into_owned());
+        }
+        is_title
     }
 
     fn add_line(&mut self, line: &TableLine<'a>, layout: &'a Layout) {
@@ -193,6 +221,7 @@ impl<'a, 'w> Walk<'a, 'w> {
         // An unused slot can carry the date or the doctor of the rows below it.
         let date_text = self.date_of(&row, block);
         let owner_text = self.owner_of(&row, block);
+        let section = self.section.add_row();
 
         let typed = patient::full_name(&row);
         let is_ditto = DITTO_MARKS.contains(&typed.as_str());
@@ -221,6 +250,7 @@ impl<'a, 'w> Walk<'a, 'w> {
             row,
             block,
             name_remark,
+            section,
             date_text,
             owner_text,
             asked: block.asked.clone(),

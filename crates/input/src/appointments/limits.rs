@@ -12,6 +12,9 @@ pub(super) const PATIENT_COLUMNS_MAX: usize = 5_000;
 /// Maximum number of columns of patients side by side.
 pub(super) const PATIENT_COLUMNS_PER_HEADING_MAX: usize = 64;
 
+/// Maximum number of notes that one question quotes.
+pub(super) const QUOTED_NOTES_MAX: usize = 30;
+
 /// Returns the error for a file that exceeds one of these limits.
 pub(super) fn too_complex() -> Texts<String> {
     t!(

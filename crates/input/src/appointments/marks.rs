@@ -13,7 +13,7 @@ pub(super) enum Meaning {
     Died,
     /// The visit may not take place.
     Doubtful,
-    /// It says nothing about that.
+    /// It has no known word about that.
     Unrelated,
 }
 
@@ -28,12 +28,13 @@ const CANCELLED: [&str; 2] = ["CANCEL", "ANULAD"];
 const DIED: [&str; 6] = ["FALLEC", "DEFUNCION", "FINAD", "MURIO ", "DECEASED ", "DIED "];
 
 #[rustfmt::skip]
-const DOUBTFUL: [&str; 33] = [
+const DOUBTFUL: [&str; 40] = [
     "REPROGRAM", "REAGEND", "DIFERID", "RESCHEDUL", "POSPUS", "POSPON", "SUSPENDID", "NO VINO ",
     "NO VIENE ", "NO VENDRA ", "NO VA ", "NO ASIST", "NO ACUD", "NO PUEDE VENIR ", "NO PODRA ",
     "NO SE PRESENT", "NO CITAR ", "NO AGENDAR ", "NO SHOW ", "YA NO ", "FALTO ", "SE CAMBIO ",
     "CAMBIO AL ", "CAMBIO DE CITA ", "CAMBIO DE FECHA ", "CAMBIO DE HORA", "CAMBIO DE DIA ",
-    "SE PASO ", "SE PASA ", "PASA AL ", "SE MOVIO ", "DADO DE ", "DADA DE ",
+    "SE PASO ", "SE PASA ", "PASA AL ", "SE MOVIO ", "DADO DE ", "DADA DE ", "CANC ",
+    "RIP ", "QEPD ", "POSPUEST", "QUE NO PUEDE ", "LISTA DE ESPERA ", "WAITING LIST ",
 ];
 
 /// Remarks that are doubtful only by themselves, unlike `presión baja`.
@@ -47,20 +48,38 @@ const ACTIVE: [&str; 16] = [
     "SUBSECUENTE ",
 ];
 
+/// The words of a note that cannot withdraw its visit.
+#[rustfmt::skip]
+const HARMLESS_WORDS: &[&str] = &[
+    "DE", "DEL", "EN", "CON", "Y", "LOS", "LAS", "SUS", "PARA", "TEL", "TELEFONO", "WHATSAPP",
+    "TRAE", "TRAER", "TRAERA", "AYUNO", "AYUNAS", "HORAS", "ESTUDIO", "ESTUDIOS", "LAB", "LABS",
+    "LABORATORIO", "LABORATORIOS", "RESULTADO", "RESULTADOS", "RX", "USG", "RECETA", "CARNET",
+    "CARTILLA", "CURP", "INE", "EXPEDIENTE", "CONTROL", "REVISION", "SEGUIMIENTO", "CURACION",
+    "PRIMERA", "1A", "1RA", "VEZ", "SUBSECUENTE", "NUEVO", "NUEVA", "SILLA", "RUEDAS", "INTERPRETE",
+    "ACOMPANANTE", "ACOMPANADO", "ACOMPANADA", "EMBARAZADA", "PRENATAL", "DM", "DM2", "HTA",
+    "FASTING",
+];
+
 /// Words that clerks write in a slot that is not for a patient, and that are nobody's name.
 #[rustfmt::skip]
-const SLOT_WORDS: [&str; 45] = [
+const SLOT_WORDS: &[&str] = &[
     "LIBRE", "DISPONIBLE", "BLOQUEADO", "BLOQUEADA", "BLOQUEO", "CANCELADA", "CANCELADO", "COMIDA",
     "DESCANSO", "RECESO", "JUNTA", "REUNION", "SESION", "CURSO", "CAPACITACION", "VACACIONES",
     "INCAPACIDAD", "PERMISO", "FESTIVO", "INHABIL", "CITAR", "AGENDAR", "URGENCIA", "URGENCIAS",
     "RESERVADO", "RESERVADA", "APARTADO", "ESPONTANEO", "ESPONTANEOS", "FICHA", "FICHAS", "CERRADO",
     "ADMINISTRATIVO", "PLATICA", "QUIROFANO", "CONSULTA", "CITAS", "MEDICA", "MEDICO", "CLINICA",
-    "VACUNACION", "GUARDIA", "FREE", "LUNCH", "MEETING",
+    "VACUNACION", "GUARDIA", "FREE", "LUNCH", "MEETING", "VISITA", "VISITAS", "DOMICILIARIA",
+    "DOMICILIARIAS", "DOMICILIO", "BRIGADA", "JORNADA", "TALLER", "CONGRESO", "COMISION",
+    "COMITE", "SUPERVISION", "AUDITORIA", "SIMULACRO", "FUMIGACION", "MANTENIMIENTO", "CIRUGIA",
+    "CURACIONES", "GRUPO", "INFORME", "ASAMBLEA",
 ];
 
 /// Words that may join those.
 const SLOT_FILLER_WORDS: [&str; 14] =
     ["NO", "SIN", "DE", "DEL", "DIA", "HORA", "HAY", "PARA", "SOLO", "SE", "Y", "EN", "X", "XXX"];
+
+/// Maximum number of words in an ordinary name, apart from short ones such as `de`.
+const NAME_WORDS_MAX: usize = 5;
 
 /// Returns the meaning of a remark. One that says more than that the visit is cancelled is
 /// doubtful, because it may be about another visit or another person.
@@ -80,6 +99,23 @@ pub(super) fn meaning(text: &str) -> Meaning {
     } else {
         Meaning::Unrelated
     }
+}
+
+/// Whether every word of a note is known not to withdraw its visit. A note may start with
+/// `confirmó` and go on to do so.
+pub(super) fn is_harmless(note: &str) -> bool {
+    let text = normalize(note).replace("NO CONFIRM", "CONFIRM").replace("SIN CONFIRM", "CONFIRM");
+    let is_number = |word: &&str| word.bytes().all(|byte| byte.is_ascii_digit());
+    let mut words = text.split_whitespace().filter(|word| !is_number(word)).peekable();
+    let is_known = |word: &str| {
+        FILLER_WORDS.contains(&word) || HARMLESS_WORDS.contains(&word) || starts_with(word, &ACTIVE)
+    };
+    note == "-" || words.peek().is_some() && words.all(is_known)
+}
+
+/// Whether a text says that a visit will not or may not take place.
+pub(super) fn withdraws(text: &str) -> bool {
+    matches!(meaning(text), Meaning::Cancelled | Meaning::Died | Meaning::Doubtful)
 }
 
 /// Returns the meaning of a cell in the status column, which is about its own visit.
@@ -130,7 +166,7 @@ fn split_known_words(text: &str) -> (String, String) {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum NameKind {
     Person,
-    /// It has one word, a digit, or a word about the slot.
+    /// It has one word, a digit or a word about the slot, or is long enough for two people.
     Doubtful,
     /// It has only words about the slot, or no letters.
     SlotNote,
@@ -149,12 +185,25 @@ pub(super) fn name_kind(name: &str) -> NameKind {
         NameKind::SlotNote
     } else if words.iter().any(is_slot_word)
         || !name.trim().contains(' ')
+        || words.iter().filter(|word| word.len() > 3).count() > NAME_WORDS_MAX
+        || has_two_names(&text, &[" Y "])
         || name.contains(|letter: char| letter.is_ascii_digit())
     {
         NameKind::Doubtful
     } else {
         NameKind::Person
     }
+}
+
+/// Whether a cell lists several patients.
+pub(super) fn lists_patients(name: &str) -> bool {
+    has_two_names(name, &["/", "+", "&", ";"])
+}
+
+/// Whether one of these separators has several words on each side.
+fn has_two_names(text: &str, separators: &[&str]) -> bool {
+    let is_name = |part: &&str| part.split_whitespace().count() > 1;
+    separators.iter().any(|separator| text.split(separator).filter(is_name).count() > 1)
 }
 
 fn is_warning(text: &str) -> bool {

@@ -20,6 +20,7 @@ mod owners;
 mod patient;
 mod questions;
 mod review;
+mod sections;
 mod status;
 #[cfg(test)]
 mod tests;
@@ -49,6 +50,7 @@ use owners::{TabFacts, TabOwner};
 use patient::BirthDates;
 use questions::Questions;
 use review::Line;
+use status::Survey;
 use std::collections::BTreeMap;
 use visits::Visits;
 
@@ -91,13 +93,18 @@ impl AppointmentSheet {
         }
 
         let all_lines = Vec::from_iter(tabs.iter().map(Tab::lines));
+        let has_practitioners_tab = tabs.iter().zip(&all_lines).any(|(tab, lines)| {
+            let tables = find_tables(lines);
+            !tables.is_empty() && owners::is_practitioners_tab(&captions(tab, &tables), clinic)
+        });
         let mut reader = Reader::new(clinic, answers, warnings);
         let mut read = Vec::new();
         for (tab, lines) in tabs.iter().zip(&all_lines) {
-            read.push(reader.read_tab(tab, lines)?);
+            read.push(reader.read_tab(tab, lines, has_practitioners_tab)?);
         }
 
-        let mut lines = reader.read_rows(&read, now);
+        let names = Vec::from_iter(tabs.iter().map(|tab| excerpt(&tab.name)));
+        let mut lines = reader.read_rows(&read, names.clone(), now);
         lines.order_by_key(|line| (line.tab, line.number, line.block));
         if reader.questions.has_overflowed {
             return Err(line_error(1, too_complex()));
@@ -108,8 +115,7 @@ impl AppointmentSheet {
             return Err(line_error(line.number, problem));
         }
 
-        let tabs = tabs.iter().map(|tab| excerpt(&tab.name)).collect();
-        Ok(Self { tabs, lines, questions: reader.questions.all })
+        Ok(Self { tabs: names, lines, questions: reader.questions.all })
     }
 
     /// Returns the rows to send to the cluster.
@@ -150,6 +156,14 @@ pub struct Review {
     pub questions: Vec<Question>,
 }
 
+/// Returns a tab's name and titles.
+fn captions(tab: &Tab, tables: &[Table<'_>]) -> Vec<Caption> {
+    let titles = tables.first().map_or(&[][..], Table::titles);
+    let mut captions = vec![Caption::new(&tab.name)];
+    captions.extend(titles.iter().map(|line| Caption::new(&own_texts(line).join(" "))));
+    captions
+}
+
 fn line_error(line: u64, problem: Texts<String>) -> TableError {
     let mut errors = LineErrors::default();
     errors.add(line, problem);
@@ -176,11 +190,10 @@ impl<'r> Reader<'r> {
         &mut self,
         tab: &Tab,
         lines: &'a [TableLine<'a>],
+        has_practitioners_tab: bool,
     ) -> Result<ReadTab<'a>, TableError> {
         let tables = find_tables(lines);
-        let titles = tables.first().map_or(&[][..], Table::titles);
-        let mut captions = vec![Caption::new(&tab.name)];
-        captions.extend(titles.iter().map(|line| Caption::new(&own_texts(line).join(" "))));
+        let captions = captions(tab, &tables);
 
         let number = self.owners.len() + 1;
         let facts = TabFacts {
@@ -190,6 +203,7 @@ impl<'r> Reader<'r> {
             lines: lines.len(),
             has_table: !tables.is_empty(),
             names_practitioners: tables.iter().all(|table| table.names_practitioners(self.clinic)),
+            has_practitioners_tab,
             titles: &captions[1..],
         };
         let owner = TabOwner::ask(&facts, self.clinic, &mut self.questions);
@@ -221,7 +235,12 @@ impl<'r> Reader<'r> {
         Ok(read)
     }
 
-    fn read_rows<'a>(&mut self, tabs: &'a [ReadTab<'a>], now: Moment) -> Vec<Line> {
+    fn read_rows<'a>(
+        &mut self,
+        tabs: &'a [ReadTab<'a>],
+        names: Vec<String>,
+        now: Moment,
+    ) -> Vec<Line> {
         let Self { clinic, questions, warnings, owners, .. } = self;
         let mut entries: Vec<Entry<'a>> = Vec::new();
         let mut lines = Vec::new();
@@ -236,7 +255,6 @@ impl<'r> Reader<'r> {
         let today = clinic.zone.to_local(now).date;
         let order = dates::resolve(&mut entries, clinic, today, questions);
         let births = BirthDates::survey(&entries, order, today.day_number().into());
-        let dead = status::dead_patients(&entries);
 
         // The days that have passed raise no more questions.
         let is_past = |entry: &Entry<'_>| entry.date.as_ref().is_ok_and(|date| *date < today);
@@ -245,8 +263,10 @@ impl<'r> Reader<'r> {
         times::resolve(&mut entries, clinic, questions, warnings);
         entries.iter_mut().for_each(|entry| owners::infer_service(entry, clinic, questions));
 
+        let survey = Survey::new(&past, &entries, names);
         let latest = BTreeMap::new();
-        let mut visits = Visits { clinic, now, births, dead, questions, lines: &mut lines, latest };
+        let mut visits =
+            Visits { clinic, now, births, survey, questions, lines: &mut lines, latest };
         past.into_iter().chain(entries).for_each(|entry| visits.add(entry));
         lines
     }

@@ -62,6 +62,8 @@ pub(super) struct TabFacts<'a> {
     pub has_table: bool,
     /// Whether its rows or columns name their own practitioners.
     pub names_practitioners: bool,
+    /// Whether any tab of the file is one practitioner's.
+    pub has_practitioners_tab: bool,
     pub titles: &'a [Caption],
 }
 
@@ -81,6 +83,12 @@ impl TabOwner {
                 Some(number.to_string())
             }
             _ if facts.names_practitioners => Some(ANY.to_owned()),
+            // In a book with a tab for each doctor, an unnamed one is probably somebody's too.
+            (Owner::Unstated, None)
+                if facts.has_practitioners_tab && clinic.has_several_practitioners() =>
+            {
+                None
+            }
             (Owner::Unstated | Owner::Service(_), None) => Some(ANY.to_owned()),
             (Owner::Unknown(_), None)
                 if !clinic.has_several_practitioners()
@@ -99,6 +107,12 @@ impl TabOwner {
         let service = if let Owner::Service(name) = named { name } else { String::new() };
         Self { asked, practitioner, service }
     }
+}
+
+/// Whether a tab's name or titles give it to a practitioner, even to an unknown one.
+pub(super) fn is_practitioners_tab(captions: &[Caption], clinic: &Clinic) -> bool {
+    matches!(captions[0].owner(clinic), Owner::Practitioner(_))
+        || captions.iter().any(|caption| caption.titled_owner(clinic) != Owner::Unstated)
 }
 
 fn tab_question(facts: &TabFacts<'_>, inferred: Option<String>, clinic: &Clinic) -> Question {

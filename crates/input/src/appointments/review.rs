@@ -34,6 +34,7 @@ pub(super) struct Line {
     /// The index of its column of patients.
     pub block: usize,
     pub name: String,
+    pub notes: Vec<String>,
     pub practitioner: u32,
     /// The day and the minute of the day, or their texts if they are not known.
     pub date: Result<LocalDate, String>,
@@ -52,6 +53,7 @@ impl Line {
             number,
             block: 0,
             name: excerpt(name),
+            notes: Vec::new(),
             practitioner: 0,
             date: Err(String::new()),
             minute: Err(String::new()),
@@ -108,7 +110,7 @@ impl Line {
             appointment: self.appointment,
             result,
         };
-        ReviewedRow { report, outcome, date: self.date, minute: self.minute }
+        ReviewedRow { report, outcome, notes: self.notes, date: self.date, minute: self.minute }
     }
 }
 
@@ -118,6 +120,8 @@ pub struct ReviewedRow {
     pub report: RowReport,
     /// What becomes of it.
     pub outcome: Outcome,
+    /// Its notes, and the remark after its name.
+    pub notes: Vec<String>,
     /// The day, or its text if it is not known.
     pub date: Result<LocalDate, String>,
     /// The minute of the day, or its text if it is not known.

@@ -4,10 +4,11 @@ use super::clinic::Clinic;
 use super::columns::Column;
 use super::entries::Entry;
 use super::limits::too_complex;
+use super::marks::lists_patients;
 use super::patient::{self, BirthDates};
 use super::questions::{Questions, Unknown};
 use super::review::{Line, Outcome};
-use super::status::{self, Status};
+use super::status::{self, Status, Survey};
 use crate::normalize::normalize;
 use crate::shifts::parse_bool;
 use crate::table::cell::excerpt;
@@ -17,7 +18,7 @@ use api::v1::{AppointmentRow, CaseSummary, VisitType};
 use calendar::{LocalDate, LocalTime};
 use i18n::{Texts, t};
 use ledger::model::Moment;
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
 /// Maximum minutes between two rows of one long visit.
 const LONG_VISIT_STEP_MINUTES_MAX: u32 = 60;
@@ -27,8 +28,7 @@ pub(super) struct Visits<'v, 'q> {
     pub clinic: &'v Clinic,
     pub now: Moment,
     pub births: BirthDates,
-    /// The normalised names of the patients whom the file marks as dead.
-    pub dead: BTreeSet<String>,
+    pub survey: Survey,
     pub questions: &'v mut Questions<'q>,
     pub lines: &'v mut Vec<Line>,
     /// The last visit of each tab and block.
@@ -45,6 +45,7 @@ pub(super) struct LatestVisit {
 
 impl Visits<'_, '_> {
     pub fn add(&mut self, mut entry: Entry<'_>) {
+        entry.line.notes = status::notes(&entry);
         let line = &mut entry.line;
         line.date = entry.date.clone().map_err(|_| excerpt(&entry.date_text.text));
         line.minute = entry.minute.clone().map_err(|_| excerpt(entry.row.get(Column::Time)));
@@ -105,7 +106,7 @@ impl Visits<'_, '_> {
             return entry.line.decided(Outcome::Past, t!("import-visit-past"));
         }
 
-        let status = status::resolve(&mut entry, &self.dead, self.questions);
+        let status = status::resolve(&mut entry, &self.survey, self.questions);
         let mut remarks = Vec::new();
         let appointment = self.appointment(&entry, &mut remarks);
         if matches!(status, Ok(Status::Cancelled | Status::Died | Status::NotPatient)) {
@@ -156,6 +157,9 @@ impl Visits<'_, '_> {
         let service = entry.service.clone()?;
         let start = moment(date, entry.minute.clone()?, self.clinic)?;
 
+        if lists_patients(&entry.line.name) {
+            return Err(t!("import-visit-several-patients").into());
+        }
         let curp = patient::curp(row)?;
         let details = patient::details(row, &entry.line.name, &curp, &self.births, remarks)?;
         let (visit_type, reason) = split_visit_type(row.get(Column::Reason));

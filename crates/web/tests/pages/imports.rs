@@ -155,3 +155,18 @@ fn staff_cannot_preview_the_stock_of_another_pharmacy() {
         assert_eq!(response.status(), status, "{clues}: {}", response.body());
     }
 }
+
+#[test]
+fn unknown_note_is_shown_and_a_missing_affiliation_is_explained() {
+    let world = World::start();
+    let mut clerk = world.staff(Role::Facility, crate::support::FOREIGN);
+    let date = clerk.open("day").click("Día siguiente").query("date");
+    let curp = world.add_patient('B', "Luis Muestra Vega").curp;
+    let stranger = format!("{date},08:00,Luis Muestra Vega,{curp},");
+    let noted = format!("{date},09:00,Eva Muestra,,es sorda");
+
+    preview(&mut clerk, "appointments", &["Fecha,Hora,Paciente,CURP,Notas", &stranger, &noted]);
+    assert!(clerk.page.by_id("rows").expect("a table").text().contains("es sorda"));
+    clerk.fill("answer:notes", "book").click("Aplicar cambios").click("Agendar 1 cita");
+    clerk.shows("no borres la CURP").shows("1 fila queda sin agendar").hides("Responde aquí");
+}

@@ -157,3 +157,43 @@ fn row_above_the_headings_or_inside_an_open_quote_is_reported() {
     check(format!("{row}\n{heading}\n{row}"), "", &["Invalid", "01-15 09:00 7 Ana Muestra"]);
     check(format!("{heading}\n15/01/2027;9:00;7;\"Eva\n{row}\n"), "", &["Invalid", "Invalid"]);
 }
+
+#[test]
+fn unnamed_tab_beside_a_doctors_is_asked_about() {
+    let file = book(&[("Inés", VISIT), ("Hoja3", VISIT)]);
+
+    check(file, "", &["01-15 13:30 7 Ana Muestra", "?tab:2"]);
+}
+
+#[test]
+fn rows_under_a_doubtful_subheading_are_asked_about() {
+    let ana = "01-15 13:30 7 Ana Muestra";
+    let eva = "15/01/2027;9:00;Eva Muestra";
+    for (subheading, key) in [
+        ("CANCELADAS", "section:canceladas"),
+        (";;LISTA DE ESPERA", "section:lista-de-espera"),
+        ("Por si alguien falta", "section:por-si-alguien-falta"),
+        ("Canceladas del 15 de enero", "section:canceladas-del-15-de-enero"),
+    ] {
+        let file = book(&[("Inés", &format!("{VISIT}\n{subheading}\n{eva}"))]);
+
+        check(&file, "", &[ana, &format!("?{key}")]);
+        check(&file, &format!("{key}=skip"), &[ana, "Cancelled"]);
+        check(&file, &format!("{key}=book"), &[ana, "01-15 09:00 7 Eva Muestra"]);
+    }
+
+    let titled = book(&[("Inés", &format!("Citas canceladas\n{VISIT}"))]);
+    check(titled, "", &["?section:citas-canceladas"]);
+}
+
+#[test]
+fn next_day_ends_a_subheading_unless_days_are_under_it() {
+    let days = |start: &str| {
+        let rows = "9:00;Ana Muestra\n16 de enero de 2027\n9:00;Eva Muestra";
+        book(&[("Inés", &format!("Hora;Paciente\n{start}\n{rows}"))])
+    };
+    let asked = "?section:canceladas";
+
+    check(days("15 de enero de 2027\nCANCELADAS"), "", &[asked, "01-16 09:00 7 Eva Muestra"]);
+    check(days("CANCELADAS\n15 de enero de 2027"), "", &[asked, asked]);
+}

@@ -36,7 +36,17 @@ fn remark_cancels_a_visit_only_if_it_is_clear() {
         ("Observaciones", "canceló la anterior", "?note:cancelo-la-anterior"),
         ("Observaciones", "falleció su esposo", "?note:fallecio-su-esposo"),
         ("Observaciones", "NO VINO, se reagendó al 11", "?note:no-vino-se-reagendo-al"),
+        ("Observaciones", "CANC.", "?note:canc"),
+        ("Observaciones", "RIP", "?note:rip"),
+        ("Observaciones", "pospuesta", "?note:pospuesta"),
+        ("Observaciones", "avisó que no puede", "?note:aviso-que-no-puede"),
+        ("Observaciones", "error, no es de aquí", "?notes"),
+        ("Observaciones", "hospitalizado", "?notes"),
+        ("Observaciones", "confirmó, pero se fue a EU", "?notes"),
+        ("Observaciones", "X", "?notes"),
+        ("Observaciones", "20/01", "?notes"),
         ("Observaciones", "trae estudios", BOOKED),
+        ("Observaciones", "sin confirmar, ayuno de 8 horas", BOOKED),
         ("Motivo", "presión baja, cambio de sonda, cáncer", BOOKED),
         ("¿Canceló?", "X", "?note:cancelo-x"),
         ("¿Canceló?", "no", BOOKED),
@@ -57,7 +67,7 @@ fn remark_is_separated_from_the_name() {
         ("Ana Muestra SE CANCELÓ", "Cancelled"),
         ("Ana Muestra NO VINO", "?note:no-vino"),
         ("CANCELADA Ana Muestra", "?patient:cancelada-ana-muestra"),
-        ("Ana (mamá de Luis) Muestra", BOOKED),
+        ("Ana (mamá de Luis) Muestra", "?notes"),
         ("Ana Muestra - confirmó", BOOKED),
         ("Ana Cancela Muestra", "01-15 09:00 7 Ana Cancela Muestra"),
     ] {
@@ -67,13 +77,36 @@ fn remark_is_separated_from_the_name() {
 
 #[test]
 fn note_about_a_slot_is_no_patient() {
-    for name in ["NO CITAR", "SESIÓN MÉDICA", "Urgencias", "---", "XXX", "CANCELÓ"] {
+    for name in
+        ["NO CITAR", "Visita domiciliaria", "SESIÓN MÉDICA", "Urgencias", "---", "XXX", "CANCELÓ"]
+    {
         check(named(name), "", &["NotAppointment"]);
     }
 
     check(named("Inventario"), "", &["?patient:inventario"]);
     check(named("Junta con supervisión"), "patient:junta-con-supervision=no", &["NotAppointment"]);
     check(named("Lupita"), "patient:lupita=yes", &["01-15 09:00 7 Lupita"]);
+}
+
+#[test]
+fn unknown_notes_share_one_question_that_quotes_them() {
+    let text = format!("{}\n15/01/2027;10;7;Eva Muestra;se fue a EU", row("Notas", "es sorda"));
+
+    check(&text, "", &["?notes", "?notes"]);
+    check(&text, "notes=book", &[BOOKED, "01-15 10:00 7 Eva Muestra"]);
+    check(&text, "notes=skip", &["Cancelled", "Cancelled"]);
+    check(&text, "notes=each note:es-sorda=book", &[BOOKED, "?note:se-fue-a-eu"]);
+
+    let questions = read(&text, "").questions;
+    let question = questions.iter().find(|it| it.key == "notes").expect("it is asked");
+    assert!(question.detail.get(i18n::Language::En).contains("es sorda · se fue a EU"));
+}
+
+#[test]
+fn cell_with_two_patients_is_not_one_patient() {
+    check(named("Ana Muestra / Eva Prueba"), "", &["Invalid"]);
+    check(named("Ana Muestra y Eva Prueba"), "", &["?patient:ana-muestra-y-eva-prueba"]);
+    check(named("Ana Muestra y Prueba"), "", &["01-15 09:00 7 Ana Muestra y Prueba"]);
 }
 
 #[test]
@@ -103,7 +136,7 @@ fn notes_are_stored_with_the_reason() {
 
     assert_eq!(stored("1a vez;en ayunas;Calle 1"), (VisitType::FirstVisit, "en ayunas".into()));
     assert_eq!(stored("Control;en ayunas;").1, "Control. en ayunas");
-    assert_eq!(stored(&format!("Control;{};", "x".repeat(200))).1, "Control");
+    assert_eq!(stored(&format!("Control;{};", "ayuno ".repeat(40))).1, "Control");
 }
 
 #[test]

@@ -9,7 +9,7 @@ use crate::request::fields::Fields;
 use crate::translation::capitalize;
 use crate::ui::{self, Button, Icon, Notice};
 use i18n::t;
-use input::appointments::{Outcome, Review};
+use input::appointments::Review;
 use input::table::Warnings;
 use maud::{Markup, html};
 
@@ -88,16 +88,18 @@ impl ReviewPage<'_> {
 
     fn notices(&self, booked: usize) -> Markup {
         let context = self.context;
-        let is_unresolved = |outcome| matches!(outcome, Outcome::NeedsAnswer(_) | Outcome::Invalid);
-        let count = self.review.rows.iter().filter(|row| is_unresolved(row.outcome)).count();
+        let open = rows::count(self.review, Group::Open);
+        let invalid = rows::count(self.review, Group::Invalid);
         let imported = t!(context, "web-import-booked", count = booked);
 
         html! { @match self.step {
             Step::Review => {}
             Step::Outdated => (Notice::warning(t!(context, "web-import-outdated"))),
-            Step::Imported if count == 0 => (Notice::success(imported)),
+            Step::Imported if open + invalid == 0 => (Notice::success(imported)),
             Step::Imported => (Notice::warning(html! {
-                (imported) " " (t!(context, "web-import-unresolved", count))
+                (imported) " " (t!(context, "web-import-unresolved", count = open + invalid))
+                @if open > 0 { " " (t!(context, "web-import-answer-here")) }
+                @if invalid > 0 { " " (t!(context, "web-import-upload-again")) }
             })),
         } }
     }

@@ -149,6 +149,7 @@ fn table_row(
         td { (time) }
         td {
             b { bdi { (report.name) } }
+            @for note in &row.notes { " " bdi { (quoted(note)) } }
             @for remark in report.result.remarks.iter().filter(|_| has_remarks) {
                 " " small { (capitalize(remark)) }
             }
