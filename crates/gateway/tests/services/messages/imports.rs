@@ -238,6 +238,38 @@ async fn cancelled_or_respelled_row_names_its_booking() {
 }
 
 #[tokio::test]
+async fn cancelled_or_undone_row_is_recognised_under_another_doctor() {
+    let clinic = start("IMB").await;
+    let shift = |practitioner| v1::Shift {
+        weekdays: vec![6],
+        from_minute: 8 * 60,
+        until_minute: 9 * 60,
+        slot_minutes: 60,
+        practitioner,
+        ..Default::default()
+    };
+    let schedule = v1::PublishScheduleRequest {
+        service: format!("{CLINIC}/services/room"),
+        shifts: vec![shift(1), shift(2)],
+        author: Some(author_message(OPERATOR)),
+        request_id: request_id(),
+        ..Default::default()
+    };
+    clinic.world.capacity().await.publish_schedule(schedule).await.expect("publish the hours");
+    let with =
+        |practitioner| AppointmentRow { practitioner, ..on("02-13", "08:00", "Eva Muestra") };
+    let wrong = import(&clinic, &[with(1)], &[Booked]).await;
+
+    let cancelled = AppointmentRow { cancelled: true, ..with(2) };
+    let conflict = import(&clinic, &[cancelled], &[Conflict]).await;
+    assert_eq!(conflict.results[0].booking, wrong.results[0].booking);
+
+    undo(&clinic, wrong.import_number).await;
+    import(&clinic, &[with(2)], &[Booked]).await;
+    assert_eq!(counts(&clinic), (1, 1));
+}
+
+#[tokio::test]
 async fn relatives_curp_is_rejected() {
     let clinic = start("IMB").await;
     let rows = [row("08:00", "María Muestra"), row("09:00", "Mario Muestra")].map(with_curp);

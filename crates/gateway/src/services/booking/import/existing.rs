@@ -141,6 +141,13 @@ impl Existing {
                 Relation::Abbreviated => {
                     visit.is_at(row) && visit.is_for(row, Agreement::Shortened)
                 }
+                // The visit may have gone to another practitioner or service than the row names.
+                Relation::Rescheduled if row.is_cancelled => {
+                    visit.state == VisitState::Live
+                        && visit.start == row.start
+                        && (visit.is_for(row, Agreement::Equal)
+                            || visit.is_for(row, Agreement::Shortened))
+                }
                 _ if row.is_cancelled => false,
                 Relation::Rescheduled => {
                     visit.state == VisitState::Live
@@ -179,13 +186,15 @@ impl Existing {
         })
     }
 
-    /// Returns the patient whom an undone import registered from the same row.
+    /// Returns the patient whom an undone import registered from the same row. The reason for
+    /// the undo may be that the row went to the wrong practitioner or service.
     pub fn undone_patient(&self, row: &Row) -> Option<PersonId> {
-        let found = self.candidates(row).find(|(_, visit)| {
+        let undone = self.candidates(row).filter(|(_, visit)| {
             visit.state == VisitState::Undone
-                && visit.is_at(row)
+                && visit.start == row.start
                 && visit.patient.as_ref() == Some(&row.entry)
         });
+        let found = undone.min_by_key(|(_, visit)| !visit.is_at(row));
         found.map(|(_, visit)| visit.person).filter(|_| row.patient.curp.is_none())
     }
 }
