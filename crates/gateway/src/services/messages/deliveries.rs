@@ -127,6 +127,10 @@ fn delivery_status(
             let status = match delivery {
                 _ if awaits_receipt(&delivery) => DeliveryStatus::Accepted,
                 _ if delivery.accepted => DeliveryStatus::Delivered,
+                // The patient has become reachable since, so the message will be queued again.
+                _ if delivery.message.media == 0 && !is_silent && media() != 0 => {
+                    DeliveryStatus::Pending
+                }
                 _ if delivery.message.media == 0 => DeliveryStatus::NoContact,
                 _ if plan::awaits_sending(&delivery, now) => DeliveryStatus::Pending,
                 _ => DeliveryStatus::Failed,
