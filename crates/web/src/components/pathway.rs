@@ -1,10 +1,11 @@
-//! The labels of a patient's emergency pathway and treatment.
+//! The labels of a patient's emergency pathway and treatment, and the question that starts one.
 
 use crate::request::context::RequestContext;
 use crate::request::error::PageError;
-use crate::ui::Tag;
+use crate::ui::{Button, Notice, Tag};
 use api::v1;
 use i18n::t;
+use input::values::need::ParsedNeed;
 use maud::{Markup, html};
 use output::tables::{diversion, pathways};
 
@@ -72,4 +73,30 @@ pub fn capability_names(context: &RequestContext<'_>, codes: &[String]) -> Strin
 /// Returns the tier of the treatment that the clerk saw at the chosen ward, or 0 for none.
 pub fn expected_tier(context: &RequestContext<'_>) -> Result<i32, PageError> {
     if context.fields.has("tier") { context.required_field("tier") } else { Ok(0) }
+}
+
+/// Returns a question while a pathway that the reason suggests has no answer.
+pub fn question_text(
+    context: &RequestContext<'_>,
+    rules: &[v1::PathwayRule],
+    typed: &ParsedNeed,
+) -> Option<String> {
+    let pathway = typed.unanswered_pathways(rules).into_iter().next()?;
+    let name = context.cell_text(pathways::pathway(pathway.into()));
+    Some(t!(context, "pathway-suggested", name))
+}
+
+/// Returns that question with its answers. None has the focus, so Enter alone decides nothing.
+pub fn question(
+    context: &RequestContext<'_>,
+    rules: &[v1::PathwayRule],
+    typed: &ParsedNeed,
+) -> Option<Notice> {
+    Some(Notice::warning(question_text(context, rules, typed)?).action(html! { div.chips {
+        @for pathway in typed.unanswered_pathways(rules) {
+            @let name = context.cell_text(pathways::pathway(pathway.into()));
+            (Button::submit(t!(context, "pathway-accept", name)).value("pathway", pathway as i32))
+        }
+        (Button::submit(t!(context, "pathway-decline")).value("pathway", 0))
+    } }))
 }

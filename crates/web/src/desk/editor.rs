@@ -3,7 +3,7 @@
 
 use super::need::{self, PatientFacts};
 use super::{case, onset, pathways, referral};
-use crate::components::{layout, near};
+use crate::components::{layout, near, pathway};
 use crate::referrals::ward_fit;
 use crate::request::cases::Case;
 use crate::request::context::RequestContext;
@@ -129,7 +129,7 @@ impl Editor<'_> {
     pub fn render(&self, context: &RequestContext<'_>) -> Markup {
         let typed = self.typed;
         let rules = self.known.rules();
-        let question = pathways::question(context, rules, typed);
+        let question = pathway::question(context, rules, typed);
         let search = Button::submit(t!(context, "web-desk-search")).icon(Icon::Find).main();
         let need = Field::text("need", t!(context, "web-desk-patient-need"))
             .hint(t!(context, "web-desk-example-icu-adult"))

@@ -1,7 +1,7 @@
 //! A patient's need: what the clerk typed, completed from what is stored about the patient.
 
-use super::{case, onset, pathways, patient, referral};
-use crate::components::near;
+use super::{case, onset, patient, referral};
+use crate::components::{near, pathway};
 use crate::request::cases::Case;
 use crate::request::context::RequestContext;
 use crate::request::error::{PageError, fail_on_outage};
@@ -48,7 +48,7 @@ impl CaseWithNeed {
         let typed = ParsedNeed::parse(text).map_err(invalid)?;
         let contradicted = Some(known.recorded(&typed)).filter(|it| typed.contradicts(it));
         let typed = known.fill_missing(typed);
-        if let Some(question) = pathways::question_text(context, known.rules(), &typed) {
+        if let Some(question) = pathway::question_text(context, known.rules(), &typed) {
             return Err(PageError::InvalidInput(question));
         }
 

@@ -8,7 +8,7 @@ use crate::components::pathway::capability_names;
 use crate::request::calls::FacilityDirectory;
 use crate::request::context::RequestContext;
 use crate::request::error::PageError;
-use crate::ui::{self, Button, Notice};
+use crate::ui::{self, Notice};
 use api::v1::{self, BedArea, TreatmentTier, Triage};
 use i18n::t;
 use input::values::need::ParsedNeed;
@@ -31,32 +31,6 @@ pub fn toggle(typed: &mut ParsedNeed, pathway: v1::Pathway) {
     if typed.triage == 0 {
         typed.set_triage(Triage::Red);
     }
-}
-
-/// Returns a question while a pathway that the reason suggests has no answer.
-pub fn question_text(
-    context: &RequestContext<'_>,
-    rules: &[v1::PathwayRule],
-    typed: &ParsedNeed,
-) -> Option<String> {
-    let pathway = typed.unanswered_pathways(rules).into_iter().next()?;
-    let name = context.cell_text(pathways::pathway(pathway.into()));
-    Some(t!(context, "pathway-suggested", name))
-}
-
-/// Returns that question with its answers. None has the focus, so Enter alone decides nothing.
-pub fn question(
-    context: &RequestContext<'_>,
-    rules: &[v1::PathwayRule],
-    typed: &ParsedNeed,
-) -> Option<Notice> {
-    Some(Notice::warning(question_text(context, rules, typed)?).action(html! { div.chips {
-        @for pathway in typed.unanswered_pathways(rules) {
-            @let name = context.cell_text(pathways::pathway(pathway.into()));
-            (Button::submit(t!(context, "pathway-accept", name)).value("pathway", pathway as i32))
-        }
-        (Button::submit(t!(context, "pathway-decline")).value("pathway", 0))
-    } }))
 }
 
 /// Returns the time limit of a need's pathway.

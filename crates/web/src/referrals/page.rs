@@ -96,6 +96,11 @@ impl ReferralView {
         Ok(view)
     }
 
+    /// Returns a view that only tells the referral's stage and receiver.
+    pub fn without_details(item: v1::Referral) -> Self {
+        Self { item, ..Self::default() }
+    }
+
     /// Fetches the referral in the `id` field.
     pub async fn from_id_field(context: &RequestContext<'_>) -> Result<Self, PageError> {
         Box::pin(Self::fetch(context, super::fetch_referral(context).await?)).await

@@ -10,7 +10,7 @@ use crate::request::cases::Case;
 use crate::request::context::RequestContext;
 use crate::request::error::PageResult;
 use crate::request::fields::Fields;
-use crate::ui::{self, Button, Card, Drawer, Facts, Icon, Item, Notice, Tag};
+use crate::ui::{self, Button, Card, Drawer, Facts, Icon, Item, Tag};
 use crate::ward::clinic::agenda::check_in::find_by_number;
 use crate::ward::clinic::agenda::visits::describe_status;
 use crate::ward::clinic::contacts::format_number;
@@ -70,8 +70,7 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
 
     let lead = html! {
         @if let Some(id) = context.fields.parsed::<u64>("referred") {
-            (Notice::success(t!(context, "web-consulting-referred", id))
-                .action(Button::link(t!(context, "web-ward-referral-id", id), referrals::url(id))))
+            (Box::pin(refer::confirmation(context, id)).await)
         }
         (Box::pin(orders_card(clinic, visit.as_ref(), &fields)).await)
     };
