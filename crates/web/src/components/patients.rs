@@ -186,10 +186,9 @@ pub fn birth_date(context: &RequestContext<'_>, details: &v1::PersonDetails) -> 
 /// Formats a patient's phone as it is read aloud, `222 000 0141`, or says that they have none.
 pub fn phone(context: &RequestContext<'_>, patient: &v1::PatientMatch) -> String {
     let number = patient.details.as_ref().map_or("", |it| &it.phone);
-    match number.strip_prefix("+52").filter(|it| it.len() == 10 && it.is_ascii()) {
-        Some(digits) => format!("{} {} {}", &digits[..3], &digits[3..6], &digits[6..]),
-        None if number.is_empty() => t!(context, "web-clinic-no-phone").to_owned(),
-        None => number.to_owned(),
+    match number {
+        "" => t!(context, "web-clinic-no-phone").to_owned(),
+        number => ui::format_phone(number),
     }
 }
 

@@ -144,7 +144,17 @@ impl Render for Button {
 /// Renders a phone number inside a text, as a link that dials it.
 pub fn telephone(number: &str) -> Markup {
     html! {
-        @if let Some(url) = telephone_url(number) { a href=(url) { (number) } } @else { (number) }
+        @if let Some(url) = telephone_url(number) { a href=(url) { (format_phone(number)) } }
+        @else { (number) }
+    }
+}
+
+/// Formats a Mexican number as it is read aloud, `222 000 0141`, and leaves any other as it is.
+pub fn format_phone(number: &str) -> String {
+    let is_national = |it: &&str| it.len() == 10 && it.bytes().all(|byte| byte.is_ascii_digit());
+    match number.strip_prefix("+52").filter(is_national) {
+        Some(digits) => format!("{} {} {}", &digits[..3], &digits[3..6], &digits[6..]),
+        None => number.to_owned(),
     }
 }
 
