@@ -138,9 +138,11 @@ async function closeDay(clerk) {
   await clerk.activate("Deshacer", "#visit");
   await clerk.activate("Cerrar el día");
   await clerk.expectText(/Vinieron 1.*Noemí Ejemplo.*No vinieron 1.*Raúl Prueba/, "close-day");
+  await clerk.activate("Ya se atendió a todos");
   await clerk.activate("Cerrar el día", "main form");
   await clerk.activate("Deshacer");
   await clerk.expectText(/Vinieron 1.*No vinieron 1/);
+  await clerk.page.getByLabel("Noemí Ejemplo").selectOption({ label: "Atendido" });
   await clerk.activate("Cerrar el día", "main form");
   await clerk.expectText(/Atendidas: 1. No vinieron: 1.*No quedan citas/, "close-day-done");
 }
@@ -184,7 +186,7 @@ export const consultingTasks = {
     await bookSeries(clerk, 3);
     await clerk.expectText("Otra se agenda al abrirse su día");
     await clerk.activate("Deshacer");
-    await clerk.expectText("Noemí Ejemplo Luna: Cita cancelada");
+    await clerk.expectText("Noemí Ejemplo Luna: se canceló la serie");
 
     while (minuteOfDay() < fromMinute) await sleep(1000);
     await closeDay(clerk);

@@ -2,6 +2,9 @@ web-series-repeat = Repeat the visit
 web-series-hint = For a monthly visit, repeat every 4 weeks. Visits on days that are not open yet are booked when they open.
 web-series-needs-count = Enter the number of visits, or clear the fields that repeat it.
 web-series-single-slot = Each visit of a series takes one slot. Choose the shortest length.
+web-series-move-hint = Each shifts by the same days and hours as this one, from where it is now. You then see the result, and can undo it.
+web-series-moved = The following visits are now: { $dates }.
+web-series-cancelled = { $name }: the series is cancelled, from the visit of { $when } on.
 web-series-pending = Booked when the day opens
 web-series-pending-count =
     { $count ->

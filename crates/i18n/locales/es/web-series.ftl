@@ -2,6 +2,9 @@ web-series-repeat = Repetir la cita
 web-series-hint = Para una cita al mes, repite cada 4 semanas. Las citas de días que aún no abren se agendan cuando abran.
 web-series-needs-count = Escribe el número de citas, o borra los campos que la repiten.
 web-series-single-slot = Cada cita de una serie ocupa un solo horario. Elige la duración más corta.
+web-series-move-hint = Cada una se recorre los mismos días y horas que esta, desde donde está ahora. Después verás cómo quedaron y podrás deshacerlo.
+web-series-moved = Las siguientes quedaron así: { $dates }.
+web-series-cancelled = { $name }: se canceló la serie, desde la cita del { $when }.
 web-series-pending = Se agenda al abrirse el día
 web-series-pending-count =
     { $count ->

@@ -1,8 +1,9 @@
 //! Series, messages and referrals in a clinic's own portal.
 
 use crate::agenda::open_booking_form;
-use crate::support::{OWN, World};
+use crate::support::{NEIGHBOUR, OWN, User, World};
 use ledger::model::Role;
+use serde_json::json;
 
 const PATIENT: &str = "Luis Muestra Vega";
 
@@ -52,7 +53,7 @@ fn doctor_refers_to_an_emergency_room_and_withdraws_it() {
 
     doctor.open("consultations").shows("Nadie está esperando");
     doctor.open(&format!("consultation?visit={id}")).click("Referir");
-    doctor.fill("to", "emergency").fill("reason", "Dolor de pecho").click("Enviar referencia");
+    doctor.fill("to", "emergency").fill("reason", "Fiebre alta").click("Enviar referencia");
     doctor.shows("elige el nivel rojo").fill("triage", "2").click("Enviar referencia");
 
     let referral = doctor.query("referred");
@@ -60,4 +61,95 @@ fn doctor_refers_to_an_emergency_room_and_withdraws_it() {
     assert_eq!(world.referral(&referral)["stage"], "REFERRAL_STAGE_CLOSED");
     doctor.click("Deshacer");
     assert_ne!(world.referral(&referral)["stage"], "REFERRAL_STAGE_CLOSED");
+}
+
+#[test]
+fn doctor_answers_a_suggested_pathway_and_learns_the_hospital() {
+    let world = World::start();
+    let service = json!({
+        "code": "room", "beds": 5, "confirmed": true,
+        "kind": { "bed": { "area": "BED_AREA_EMERGENCY", "ageGroup": "AGE_GROUP_ADULT" } },
+    });
+    world.post(&format!("facilities/{NEIGHBOUR}/services"), &json!({ "service": service }));
+    let name = format!("facilities/{NEIGHBOUR}/services/room");
+    let count = json!({ "name": name, "beds": { "free": 5 } });
+    world.post("capacities:report", &json!({ "counts": [count] }));
+    let mut doctor = world.staff(Role::Facility, OWN);
+
+    for (serial, hour, answer) in [('B', "09:00", "No, buscar"), ('C', "10:00", "Sí, activar")] {
+        open_booking_form(
+            &mut doctor,
+            hour,
+            &world.add_patient(serial, &format!("{serial}{PATIENT}")),
+        );
+        let id = doctor.click("Confirmar cita").query("changed");
+        doctor.open(&format!("consultation?visit={id}")).click("Referir");
+        doctor.fill("to", "emergency").fill("triage", "1").fill("reason", "Infarto en curso");
+        doctor.click("Enviar referencia").shows("El motivo sugiere").click(answer);
+
+        let referral = world.referral(&doctor.query("referred"));
+        if serial == 'B' {
+            doctor.shows("Tiene lugar en Hospital Vecino");
+        }
+        assert_eq!(referral["need"]["pathway"] == "PATHWAY_HEART_ATTACK", serial == 'C');
+    }
+}
+
+#[test]
+fn second_series_needs_a_confirmation_and_its_undo_keeps_the_consultation() {
+    let world = World::start();
+    let mut doctor = world.staff(Role::Facility, OWN);
+    open_booking_form(&mut doctor, "09:00", &world.add_patient('B', PATIENT));
+    let id = doctor.click("Confirmar cita").query("changed");
+
+    doctor
+        .open(&format!("consultation?visit={id}"))
+        .click("Próxima cita o serie")
+        .click("Otro día");
+    doctor.click("Día siguiente").click("Libre: 11:00").fill("count", "2").fill("weeks", "52");
+    doctor.click("Confirmar cita").shows("Ya tiene cita en este servicio");
+    doctor.click("Agendar una segunda cita").shows("Otra se agenda al abrirse su día");
+
+    doctor.click("Deshacer").shows("se canceló la serie").click("Volver a la consulta");
+    doctor.shows(PATIENT);
+}
+
+#[test]
+fn moved_series_lists_its_visits_and_moves_back() {
+    let world = World::start();
+    let mut clerk = world.staff(Role::Facility, OWN);
+    open_booking_form(&mut clerk, "09:00", &world.add_patient('B', PATIENT));
+    clerk.fill("count", "2").fill("days", "lun-dom").click("Confirmar cita");
+
+    clerk.open("day").click("Día siguiente").click_in("day", PATIENT).click("Cambiar el día");
+    clerk.click("Libre: 11:00").fill("following", "1").click("Confirmar el cambio");
+    let following = |clerk: &User| {
+        let text = clerk.page.by_id("notice").expect("a notice").text();
+        text.split_once("Las siguientes quedaron así").expect("they are listed").1.to_owned()
+    };
+    assert!(following(&clerk).contains("11:00"));
+
+    clerk.click("Deshacer");
+    assert!(following(&clerk).contains("9:00"));
+}
+
+#[test]
+fn closing_the_day_leaves_a_waiting_patient_open_unless_they_left() {
+    let world = World::start();
+    let mut clerk = world.staff(Role::Facility, OWN);
+    let patient = world.add_patient('B', PATIENT);
+    clerk.open("day").click("Llegó sin cita").enter("query", &patient.curp);
+    if clerk.text().contains("Paciente nuevo") {
+        clerk.fill("full_name", PATIENT).click("Registrar");
+    }
+    let id = clerk.click("Pasar a sala de espera").query("changed");
+    let status = || world.booking(&id)["status"].clone();
+
+    clerk.open("close-day").click("Cerrar el día");
+    assert_eq!(status(), "COMMITMENT_STATUS_ARRIVED");
+
+    clerk.fill(&format!("v{id}"), "left").click("Cerrar el día").shows("Se fueron sin consulta: 1");
+    assert_eq!(status(), "COMMITMENT_STATUS_CANCELLED");
+    clerk.click("Deshacer");
+    assert_eq!(status(), "COMMITMENT_STATUS_ARRIVED");
 }

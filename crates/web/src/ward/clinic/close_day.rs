@@ -1,7 +1,7 @@
 //! Closing a day: one form for all who came and all who did not.
 
 use super::agenda::join_long_visits;
-use super::agenda::visits::describe_status;
+use super::agenda::visits::{describe_status, record_unseen};
 use super::contacts::Contacts;
 use super::period::{Appointment, Clinic};
 use crate::components::page::Page;
@@ -27,7 +27,11 @@ const FILTERS: [&str; 3] = ["date", "practitioner", "service"];
 const VISIT_PREFIX: &str = "v";
 const CAME: &str = "came";
 const MISSED: &str = "missed";
+const LEFT: &str = "left";
 const OPEN: &str = "open";
+
+/// The field that preselects "seen" for the patients who have arrived.
+const ALL_SEEN: &str = "seen";
 
 /// Returns the URL of the page for these filters.
 pub fn url(fields: &Fields) -> String {
@@ -47,7 +51,7 @@ pub async fn submit(context: &RequestContext<'_>) -> PageResult {
         ids.map(|id| Name::Booking(id).to_string()).collect()
     };
     let undo = context.fields.has("undo");
-    let skipped = rpc_write!(
+    let mut skipped = rpc_write!(
         context,
         Clinics.close_day(CloseDayRequest {
             parent: context.caller.facility.clone(),
@@ -57,12 +61,20 @@ pub async fn submit(context: &RequestContext<'_>) -> PageResult {
         })
     )?
     .skipped;
+    for (position, name) in (0..).zip(chosen(LEFT).into_iter().take(LISTED_VISITS_MAX)) {
+        let id = name.number().ok_or(PageError::NotFound)?;
+        match Box::pin(record_unseen(context, id, position, undo)).await {
+            Err(error) if error.is_outage() => return Err(error),
+            Err(_) => skipped.push(name),
+            Ok(()) => {}
+        }
+    }
     if undo && skipped.is_empty() {
         return layout::redirect(&url(&context.fields));
     }
 
     let mut recorded = context.fields.only(&FILTERS).with("undo", 1);
-    let [came, missed] = [CAME, MISSED].map(|outcome| {
+    let [came, missed, left] = [CAME, MISSED, LEFT].map(|outcome| {
         let mut names = chosen(outcome);
         names.retain(|name| !skipped.contains(name));
         for name in &names {
@@ -75,8 +87,11 @@ pub async fn submit(context: &RequestContext<'_>) -> PageResult {
     let notices = html! {
         @if undo { (Notice::warning(t!(context, "web-close-day-not-undone", count))) }
         @else {
-            @if came + missed > 0 {
-                (ui::undo(context, t!(context, "web-close-day-done", came, missed), PAGE, recorded))
+            @if came + missed + left > 0 {
+                (ui::undo(context, html! {
+                    (t!(context, "web-close-day-done", came, missed))
+                    @if left > 0 { " " (t!(context, "web-close-day-left-count", count = left)) }
+                }, PAGE, recorded))
             }
             @if count > 0 { (Notice::warning(t!(context, "web-close-day-skipped", count))) }
         }
@@ -137,7 +152,12 @@ async fn render(context: &RequestContext<'_>, notices: Markup) -> PageResult {
     };
     let filters = context.fields.only(&FILTERS);
     let content = html! {
-        (card(t!(context, "web-close-day-came"), &came, CAME))
+        @if came.iter().any(|it| has_begun(context, it)) && !context.fields.has(ALL_SEEN) {
+            @let url = filters.clone().with(ALL_SEEN, 1).to_url(PAGE);
+            (Notice::warning(t!(context, "web-close-day-unfinished"))
+                .action(Button::link(t!(context, "web-close-day-all-seen"), url)))
+        }
+        (card(t!(context, "web-close-day-came"), &came, OPEN))
         (card(t!(context, "web-close-day-missed"), &missed, MISSED))
         (card(t!(context, "web-close-day-slot-closed"), &unseen, OPEN))
         (ui::action_bar(Button::submit(t!(context, "web-close-day-title")).icon(Icon::Ok).main()))
@@ -165,6 +185,11 @@ async fn render(context: &RequestContext<'_>, notices: Markup) -> PageResult {
         .render(context, body)
 }
 
+/// Whether a patient has been called in, or their slot has begun.
+fn has_begun(context: &RequestContext<'_>, visit: &Appointment) -> bool {
+    visit.booking.consultation_time.is_some() || datetime::moment(visit.start) <= context.now
+}
+
 fn row(contacts: &Contacts<'_>, visit: &Appointment, outcome: &str) -> Item {
     let Clinic { context, today, .. } = *contacts.clinic;
     let booking = &visit.booking;
@@ -173,14 +198,19 @@ fn row(contacts: &Contacts<'_>, visit: &Appointment, outcome: &str) -> Item {
     if outcome == MISSED {
         options.push((MISSED, t!(context, "web-ward-no-show")));
     }
+    let has_arrived = booking.status() == Status::Arrived;
+    if has_arrived && booking.consultation_time.is_none() {
+        options.push((LEFT, t!(context, "web-close-day-left")));
+    }
     options.push((OPEN, t!(context, "web-close-day-leave-open")));
 
     let day = ui::optional((visit.date != today).then(|| context.format_day(visit.date)));
     let host = contacts.clinic.host_label(booking.practitioner, &booking.service);
-    let status = ui::optional((outcome == CAME).then(|| describe_status(context, visit)));
+    let status = ui::optional(has_arrived.then(|| describe_status(context, visit)));
+    let is_seen = has_arrived && context.fields.has(ALL_SEEN) && has_begun(context, visit);
     let field = Field::select(&format!("{VISIT_PREFIX}{}", booking.id), &name, options);
     Item::new(&name)
         .lead(html! { time { (datetime::format_hour(visit.start, &booking.time_zone)) } })
         .meta(&[&day, &host, &status])
-        .end(field.value(outcome).hide_label())
+        .end(field.value(if is_seen { CAME } else { outcome }).hide_label())
 }

@@ -112,6 +112,7 @@ fn form(agenda: &Agenda<'_>, old: &v1::Commitment, slot: &v1::Slot) -> Result<Ma
         @if is_full { (Notice::warning(t!(context, "web-agenda-move-overbooks"))) }
         @if !old.series.is_empty() {
             (ui::checkbox("following", t!(context, "web-agenda-move-series"), false))
+            small { (t!(context, "web-series-move-hint")) }
         }
         (ui::action_bar(confirm.main().large().autofocus(true)))
     };
@@ -143,6 +144,24 @@ async fn apply(agenda: &Agenda<'_>, booking: &v1::Commitment) -> Result<Panel, P
         agenda.filters().with("changed", id).with("done", "moved")
     };
     Ok(Panel::Redirect(fields.to_url("day")))
+}
+
+/// Says when the visits that follow one in its series now are.
+pub(super) async fn describe_following(
+    agenda: &Agenda<'_>,
+    first: &v1::Commitment,
+) -> Result<Markup, PageError> {
+    let Agenda { context, clinic, .. } = agenda;
+    let start = first.slot_start_time.required("slot_start_time")?;
+    let mut visits = clinic.active_bookings().await?;
+    visits.retain(|it| !it.series.is_empty() && it.series == first.series);
+
+    let later = clinic.appointments(visits).all.into_iter();
+    let later = later.filter(|it| it.start.seconds > start.seconds);
+    let dates = Vec::from_iter(later.map(|it| context.date_time(it.start, &first.time_zone)));
+    Ok(html! { @if !dates.is_empty() {
+        (t!(context, "web-series-moved", dates = dates.join("; ")))
+    } })
 }
 
 /// Returns the fields that move a visit back, unless its old slot is closed or forgotten.

@@ -30,6 +30,7 @@ pub enum Done {
     Booked,
     Moved,
     MovedSeries,
+    CancelledSeries,
 }
 
 #[derive(Deserialize)]

@@ -4,6 +4,7 @@ use super::query::{Done, FILTER_FIELDS};
 use super::{Agenda, fetch_visit, moving};
 use crate::components::patients;
 use crate::components::{booking, datetime, layout};
+use crate::limits::VISIT_SLOTS_MAX;
 use crate::request::calls::min_revision;
 use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult, Required, none_if_forbidden};
@@ -103,23 +104,35 @@ async fn describe_change(
     let start = booking.slot_start_time.required("slot_start_time")?;
     let when = context.date_time(start, &booking.time_zone);
     let id = booking.id;
-    let done = agenda.query.done.filter(|_| booking.end_time.is_none());
+    let is_series_cancelled =
+        matches!(agenda.query.done, Some(Done::CancelledSeries)) && booking.status() == Cancelled;
+    let done = agenda
+        .query
+        .done
+        .filter(|done| booking.end_time.is_none() && !matches!(done, Done::CancelledSeries));
     let step = |step| ("visit", step_fields(agenda, booking, step));
 
     let undo = match done {
         Some(Done::Booked) if booking.status() == Booked => Some(step("cancel")),
         Some(Done::Booked) if booking.walk_in => Some(step("undo-walk-in")),
         Some(Done::Moved) => moving::undo_fields(agenda, booking).await.map(|it| ("day", it)),
+        Some(Done::MovedSeries) => {
+            moving::undo_fields(agenda, booking).await.map(|it| ("day", it.with("following", 1)))
+        }
         Some(_) => None,
         None => undo_step(context, booking).map(step),
     };
     let text = match done {
         Some(Done::Booked) => t!(context, "web-agenda-booked", name, when, id),
         Some(_) => t!(context, "web-agenda-moved", name, when, id),
+        None if is_series_cancelled => t!(context, "web-series-cancelled", name, when),
         None => format!("{name}: {}", status_label(context, booking.status())),
     };
     let text = html! {
         (text)
+        @if matches!(done, Some(Done::MovedSeries)) {
+            " " (Box::pin(moving::describe_following(agenda, booking)).await?)
+        }
         @if done.is_some() { " " a href=(booking::url(id)) { (t!(context, "web-agenda-slip")) } }
     };
 
@@ -230,9 +243,10 @@ fn undo_step(context: &RequestContext<'_>, booking: &v1::Commitment) -> Option<&
     age.is_none_or(|age| age < CORRECTION_WINDOW_SECONDS).then_some(step)
 }
 
-/// Returns the fields of a [`StepForm`], with the filters of the current page.
+/// Returns the fields of a [`StepForm`], with the filters and the patient of the current page.
 pub(super) fn step_fields(agenda: &Agenda<'_>, booking: &v1::Commitment, step: &str) -> Fields {
-    agenda.filters().with("page", &agenda.context.page).with("id", booking.id).with("step", step)
+    let fields = agenda.filters().with("case", agenda.context.fields.text("case"));
+    fields.with("page", &agenda.context.page).with("id", booking.id).with("step", step)
 }
 
 #[derive(Deserialize)]
@@ -247,13 +261,13 @@ pub async fn record(context: &RequestContext<'_>) -> PageResult {
     let StepForm { id, step, page } = context.form()?;
     let name = Name::Booking(id).to_string();
     match step.as_str() {
-        "cancel" => cancel(context, name).await?,
+        "cancel" => cancel(context, name, 0).await?,
         "cancel-series" => {
             rpc_write!(context, Bookings.cancel_series(CancelSeriesRequest { name }))?;
         }
         "undo-walk-in" => {
             record_part(context, id, "undo-arrived", 1).await?;
-            cancel(context, name).await?;
+            cancel(context, name, 0).await?;
         }
         "undo-cancel" => {
             let left = record_part(context, id, &step, 0).await?.still_cancelled;
@@ -264,7 +278,11 @@ pub async fn record(context: &RequestContext<'_>) -> PageResult {
         _ => record_step(context, id, &step).await?,
     }
 
-    let fields = context.fields.only(&FILTER_FIELDS);
+    let fields = context
+        .fields
+        .only(&FILTER_FIELDS)
+        .with("case", context.fields.text("case"))
+        .with_some("done", (step == "cancel-series").then_some("cancelled-series"));
     let is_list = fields.has("view") || fields.has("status");
     layout::redirect(&match page.as_deref() {
         Some("check-in") => fields.with("id", id).to_url("check-in"),
@@ -273,9 +291,31 @@ pub async fn record(context: &RequestContext<'_>) -> PageResult {
     })
 }
 
-async fn cancel(context: &RequestContext<'_>, name: String) -> Result<(), PageError> {
-    rpc_write!(context, Bookings.cancel_booking(CancelBookingRequest { name, visit_only: true }))?;
+async fn cancel(context: &RequestContext<'_>, name: String, index: u32) -> Result<(), PageError> {
+    let request_id = context.request_id(index)?;
+    rpc!(
+        context,
+        Bookings.cancel_booking(CancelBookingRequest { name, visit_only: true, request_id })
+    )?;
     Ok(())
+}
+
+/// Cancels the visit of a patient who left unseen, or undoes that. `position` tells it from the
+/// form's other visits.
+pub async fn record_unseen(
+    context: &RequestContext<'_>,
+    id: u64,
+    position: u32,
+    undo: bool,
+) -> Result<(), PageError> {
+    let index = (position + 1) * (VISIT_SLOTS_MAX as u32 + 1);
+    if undo {
+        record_part(context, id, "undo-cancel", index).await?;
+        record_parts(context, id, "arrived", index + 1).await
+    } else {
+        record_parts(context, id, "undo-arrived", index + 1).await?;
+        cancel(context, Name::Booking(id).to_string(), index).await
+    }
 }
 
 /// Records a step for a booking and, in a long visit, for the slots that follow it.
@@ -284,7 +324,17 @@ pub async fn record_step(
     id: u64,
     step: &str,
 ) -> Result<(), PageError> {
-    let revision = record_part(context, id, step, 0).await?.revision;
+    record_parts(context, id, step, 0).await
+}
+
+/// Like [`record_step`], as the form's writes from number `first` on.
+async fn record_parts(
+    context: &RequestContext<'_>,
+    id: u64,
+    step: &str,
+    first: u32,
+) -> Result<(), PageError> {
+    let revision = record_part(context, id, step, first).await?.revision;
     let fetch = move |id: u64| async move {
         let response =
             context.fetch_booking(&Name::Booking(id).to_string(), min_revision(revision)).await?;
@@ -298,7 +348,7 @@ pub async fn record_step(
         else {
             break;
         };
-        match record_part(context, next.id, step, next.joint_index).await {
+        match record_part(context, next.id, step, first + next.joint_index).await {
             Err(error) if error.is_outage() => return Err(error),
             // A part that rejects the step appears in the agenda by itself, with its own status.
             _ => last = next,
