@@ -76,12 +76,10 @@ fn doctor_answers_a_suggested_pathway_and_learns_the_hospital() {
     world.post("capacities:report", &json!({ "counts": [count] }));
     let mut doctor = world.staff(Role::Facility, OWN);
 
-    for (serial, hour, answer) in [('B', "09:00", "No, buscar"), ('C', "10:00", "Sí, activar")] {
-        open_booking_form(
-            &mut doctor,
-            hour,
-            &world.add_patient(serial, &format!("{serial}{PATIENT}")),
-        );
+    for (serial, name, hour, answer) in
+        [('B', PATIENT, "09:00", "No, buscar"), ('C', "Mario Ejemplo Luna", "10:00", "Sí, activar")]
+    {
+        open_booking_form(&mut doctor, hour, &world.add_patient(serial, name));
         let id = doctor.click("Confirmar cita").query("changed");
         doctor.open(&format!("consultation?visit={id}")).click("Referir");
         doctor.fill("to", "emergency").fill("triage", "1").fill("reason", "Infarto en curso");

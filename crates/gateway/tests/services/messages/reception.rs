@@ -48,10 +48,7 @@ async fn turning_messages_on_replaces_the_call_about_a_closure() {
         SetVisitMessages { facility, commitments: Vec::new(), import: Some(1), enabled: true };
     clinic.apply(Operation::SetVisitMessages(set)).await;
     let listed = call_list(&clinic).await;
-    assert!(
-        listed.iter().all(|it| it.status() != api::v1::DeliveryStatus::NoContact),
-        "{listed:?}"
-    );
+    assert!(listed.iter().all(|it| it.status() != v1::DeliveryStatus::NoContact), "{listed:?}");
     clinic.wait_until_all_sent().await;
     assert_eq!((call_list(&clinic).await.len(), clinic.inbox().len()), (0, 1));
 }
