@@ -138,7 +138,7 @@ async function closeDay(clerk) {
   await clerk.activate("Deshacer", "#visit");
   await clerk.activate("Cerrar el día");
   await clerk.expectText(/Vinieron 1.*Noemí Ejemplo.*No vinieron 1.*Raúl Prueba/, "close-day");
-  await clerk.activate("Ya se atendió a todos");
+  await clerk.page.getByLabel("Noemí Ejemplo").selectOption({ label: "Atendido" });
   await clerk.activate("Cerrar el día", "main form");
   await clerk.activate("Deshacer");
   await clerk.expectText(/Vinieron 1.*No vinieron 1/);
