@@ -7,6 +7,7 @@
 //!
 //! Must not use: the network.
 
+pub mod changes;
 pub mod documents;
 pub mod drawing;
 mod formats;

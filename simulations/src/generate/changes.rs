@@ -15,6 +15,6 @@ impl CommandDraft<'_> {
         let count = self.rng.one_of([1, 3, 20]);
         let ids: Vec<u64> = recent.iter().take(count).map(|(id, _)| id.0).collect();
         let change = self.rng.pick(&ids).filter(|_| !self.rng.once_in(10));
-        Operation::UndoChange(UndoChange { change: change.unwrap_or(0) })
+        Operation::UndoChange(UndoChange::new(change.unwrap_or(0)))
     }
 }

@@ -216,7 +216,7 @@ const OUTCOMES_BY_OPERATION: &[(&str, &[&str])] = &[
             BOOKING_ERRORS,
         ],
     ),
-    ("Discharge", &["Empty WrongKind NotArrived", BOOKING_ERRORS]),
+    ("Discharge", &["Empty WrongKind NotArrived DischargeTimeOutOfRange", BOOKING_ERRORS]),
     ("Fulfil", &["Empty WrongKind TooEarly NotArrived", BOOKING_ERRORS]),
     ("NoShow", &["Empty AlreadyArrived SlotNotBegun", BOOKING_ERRORS]),
     (

@@ -18158,6 +18158,10 @@ pub struct RecentChange {
     pub lost: u32,
     #[prost(bool, tag = "11")]
     pub undoing: bool,
+    #[prost(uint64, tag = "900")]
+    pub undoes: u64,
+    #[prost(bool, tag = "901")]
+    pub reversal: bool,
 }
 /// Nested message and enum types in `RecentChange`.
 pub mod recent_change {
@@ -18183,6 +18187,7 @@ pub mod recent_change {
         Medicines = 6,
         Closure = 7,
         Merge = 8,
+        Hours = 900,
     }
     impl Kind {
         /// String value of the enum field names used in the ProtoBuf definition.
@@ -18200,6 +18205,7 @@ pub mod recent_change {
                 Self::Medicines => "KIND_MEDICINES",
                 Self::Closure => "KIND_CLOSURE",
                 Self::Merge => "KIND_MERGE",
+                Self::Hours => "KIND_HOURS",
             }
         }
         /// Creates an enum from field names used in the ProtoBuf definition.
@@ -18214,6 +18220,217 @@ pub mod recent_change {
                 "KIND_MEDICINES" => Some(Self::Medicines),
                 "KIND_CLOSURE" => Some(Self::Closure),
                 "KIND_MERGE" => Some(Self::Merge),
+                "KIND_HOURS" => Some(Self::Hours),
+                _ => None,
+            }
+        }
+    }
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct KeptRecord {
+    #[prost(enumeration = "kept_record::Kind", tag = "1")]
+    pub kind: i32,
+    #[prost(string, tag = "2")]
+    pub subject: ::prost::alloc::string::String,
+    #[prost(enumeration = "kept_record::Field", repeated, tag = "3")]
+    pub fields: ::prost::alloc::vec::Vec<i32>,
+    #[prost(enumeration = "kept_record::Obstacle", tag = "4")]
+    pub obstacle: i32,
+    #[prost(uint64, tag = "5")]
+    pub held_by: u64,
+    #[prost(uint32, tag = "6")]
+    pub count: u32,
+}
+/// Nested message and enum types in `KeptRecord`.
+pub mod kept_record {
+    #[derive(
+        Clone,
+        Copy,
+        Debug,
+        PartialEq,
+        Eq,
+        Hash,
+        PartialOrd,
+        Ord,
+        ::prost::Enumeration
+    )]
+    #[repr(i32)]
+    pub enum Kind {
+        Unspecified = 0,
+        Policy = 1,
+        Institution = 2,
+        Medicine = 3,
+        Codes = 4,
+        Profile = 5,
+        Beds = 6,
+        Registration = 7,
+        Closure = 8,
+        Coverages = 9,
+        Hours = 10,
+        Slots = 11,
+    }
+    impl Kind {
+        /// String value of the enum field names used in the ProtoBuf definition.
+        ///
+        /// The values are not transformed in any way and thus are considered stable
+        /// (if the ProtoBuf definition does not change) and safe for programmatic use.
+        pub fn as_str_name(&self) -> &'static str {
+            match self {
+                Self::Unspecified => "KIND_UNSPECIFIED",
+                Self::Policy => "KIND_POLICY",
+                Self::Institution => "KIND_INSTITUTION",
+                Self::Medicine => "KIND_MEDICINE",
+                Self::Codes => "KIND_CODES",
+                Self::Profile => "KIND_PROFILE",
+                Self::Beds => "KIND_BEDS",
+                Self::Registration => "KIND_REGISTRATION",
+                Self::Closure => "KIND_CLOSURE",
+                Self::Coverages => "KIND_COVERAGES",
+                Self::Hours => "KIND_HOURS",
+                Self::Slots => "KIND_SLOTS",
+            }
+        }
+        /// Creates an enum from field names used in the ProtoBuf definition.
+        pub fn from_str_name(value: &str) -> ::core::option::Option<Self> {
+            match value {
+                "KIND_UNSPECIFIED" => Some(Self::Unspecified),
+                "KIND_POLICY" => Some(Self::Policy),
+                "KIND_INSTITUTION" => Some(Self::Institution),
+                "KIND_MEDICINE" => Some(Self::Medicine),
+                "KIND_CODES" => Some(Self::Codes),
+                "KIND_PROFILE" => Some(Self::Profile),
+                "KIND_BEDS" => Some(Self::Beds),
+                "KIND_REGISTRATION" => Some(Self::Registration),
+                "KIND_CLOSURE" => Some(Self::Closure),
+                "KIND_COVERAGES" => Some(Self::Coverages),
+                "KIND_HOURS" => Some(Self::Hours),
+                "KIND_SLOTS" => Some(Self::Slots),
+                _ => None,
+            }
+        }
+    }
+    #[derive(
+        Clone,
+        Copy,
+        Debug,
+        PartialEq,
+        Eq,
+        Hash,
+        PartialOrd,
+        Ord,
+        ::prost::Enumeration
+    )]
+    #[repr(i32)]
+    pub enum Obstacle {
+        Unspecified = 0,
+        Change = 1,
+        Edit = 2,
+        Use = 3,
+        Bookings = 4,
+    }
+    impl Obstacle {
+        /// String value of the enum field names used in the ProtoBuf definition.
+        ///
+        /// The values are not transformed in any way and thus are considered stable
+        /// (if the ProtoBuf definition does not change) and safe for programmatic use.
+        pub fn as_str_name(&self) -> &'static str {
+            match self {
+                Self::Unspecified => "OBSTACLE_UNSPECIFIED",
+                Self::Change => "OBSTACLE_CHANGE",
+                Self::Edit => "OBSTACLE_EDIT",
+                Self::Use => "OBSTACLE_USE",
+                Self::Bookings => "OBSTACLE_BOOKINGS",
+            }
+        }
+        /// Creates an enum from field names used in the ProtoBuf definition.
+        pub fn from_str_name(value: &str) -> ::core::option::Option<Self> {
+            match value {
+                "OBSTACLE_UNSPECIFIED" => Some(Self::Unspecified),
+                "OBSTACLE_CHANGE" => Some(Self::Change),
+                "OBSTACLE_EDIT" => Some(Self::Edit),
+                "OBSTACLE_USE" => Some(Self::Use),
+                "OBSTACLE_BOOKINGS" => Some(Self::Bookings),
+                _ => None,
+            }
+        }
+    }
+    #[derive(
+        Clone,
+        Copy,
+        Debug,
+        PartialEq,
+        Eq,
+        Hash,
+        PartialOrd,
+        Ord,
+        ::prost::Enumeration
+    )]
+    #[repr(i32)]
+    pub enum Field {
+        Unspecified = 0,
+        Name = 1,
+        Institution = 2,
+        Level = 3,
+        Position = 4,
+        Municipality = 5,
+        TimeZone = 6,
+        Telephone = 7,
+        Address = 8,
+        Capabilities = 9,
+        Holidays = 10,
+        Group = 11,
+        Shifts = 12,
+        Horizon = 13,
+        Release = 14,
+        Overbooking = 15,
+        Contact = 16,
+    }
+    impl Field {
+        /// String value of the enum field names used in the ProtoBuf definition.
+        ///
+        /// The values are not transformed in any way and thus are considered stable
+        /// (if the ProtoBuf definition does not change) and safe for programmatic use.
+        pub fn as_str_name(&self) -> &'static str {
+            match self {
+                Self::Unspecified => "FIELD_UNSPECIFIED",
+                Self::Name => "FIELD_NAME",
+                Self::Institution => "FIELD_INSTITUTION",
+                Self::Level => "FIELD_LEVEL",
+                Self::Position => "FIELD_POSITION",
+                Self::Municipality => "FIELD_MUNICIPALITY",
+                Self::TimeZone => "FIELD_TIME_ZONE",
+                Self::Telephone => "FIELD_TELEPHONE",
+                Self::Address => "FIELD_ADDRESS",
+                Self::Capabilities => "FIELD_CAPABILITIES",
+                Self::Holidays => "FIELD_HOLIDAYS",
+                Self::Group => "FIELD_GROUP",
+                Self::Shifts => "FIELD_SHIFTS",
+                Self::Horizon => "FIELD_HORIZON",
+                Self::Release => "FIELD_RELEASE",
+                Self::Overbooking => "FIELD_OVERBOOKING",
+                Self::Contact => "FIELD_CONTACT",
+            }
+        }
+        /// Creates an enum from field names used in the ProtoBuf definition.
+        pub fn from_str_name(value: &str) -> ::core::option::Option<Self> {
+            match value {
+                "FIELD_UNSPECIFIED" => Some(Self::Unspecified),
+                "FIELD_NAME" => Some(Self::Name),
+                "FIELD_INSTITUTION" => Some(Self::Institution),
+                "FIELD_LEVEL" => Some(Self::Level),
+                "FIELD_POSITION" => Some(Self::Position),
+                "FIELD_MUNICIPALITY" => Some(Self::Municipality),
+                "FIELD_TIME_ZONE" => Some(Self::TimeZone),
+                "FIELD_TELEPHONE" => Some(Self::Telephone),
+                "FIELD_ADDRESS" => Some(Self::Address),
+                "FIELD_CAPABILITIES" => Some(Self::Capabilities),
+                "FIELD_HOLIDAYS" => Some(Self::Holidays),
+                "FIELD_GROUP" => Some(Self::Group),
+                "FIELD_SHIFTS" => Some(Self::Shifts),
+                "FIELD_HORIZON" => Some(Self::Horizon),
+                "FIELD_RELEASE" => Some(Self::Release),
+                "FIELD_OVERBOOKING" => Some(Self::Overbooking),
+                "FIELD_CONTACT" => Some(Self::Contact),
                 _ => None,
             }
         }
@@ -18258,6 +18475,19 @@ pub mod change_effect {
         DocumentsDeclined = 12,
         MedicinesChanged = 13,
         ControlsLifted = 14,
+        PathwaysRemoved = 900,
+        FacilitiesOpened = 901,
+        FacilitiesChanged = 902,
+        FacilitiesMoved = 903,
+        ServicesOpened = 904,
+        BedsChanged = 905,
+        InstitutionsRenamed = 906,
+        HolidaysChanged = 907,
+        HoursChanged = 908,
+        SlotsOpened = 909,
+        SlotsRemoved = 910,
+        BookingsStranded = 911,
+        BookingsRestored = 912,
     }
     impl Kind {
         /// String value of the enum field names used in the ProtoBuf definition.
@@ -18281,6 +18511,19 @@ pub mod change_effect {
                 Self::DocumentsDeclined => "KIND_DOCUMENTS_DECLINED",
                 Self::MedicinesChanged => "KIND_MEDICINES_CHANGED",
                 Self::ControlsLifted => "KIND_CONTROLS_LIFTED",
+                Self::PathwaysRemoved => "KIND_PATHWAYS_REMOVED",
+                Self::FacilitiesOpened => "KIND_FACILITIES_OPENED",
+                Self::FacilitiesChanged => "KIND_FACILITIES_CHANGED",
+                Self::FacilitiesMoved => "KIND_FACILITIES_MOVED",
+                Self::ServicesOpened => "KIND_SERVICES_OPENED",
+                Self::BedsChanged => "KIND_BEDS_CHANGED",
+                Self::InstitutionsRenamed => "KIND_INSTITUTIONS_RENAMED",
+                Self::HolidaysChanged => "KIND_HOLIDAYS_CHANGED",
+                Self::HoursChanged => "KIND_HOURS_CHANGED",
+                Self::SlotsOpened => "KIND_SLOTS_OPENED",
+                Self::SlotsRemoved => "KIND_SLOTS_REMOVED",
+                Self::BookingsStranded => "KIND_BOOKINGS_STRANDED",
+                Self::BookingsRestored => "KIND_BOOKINGS_RESTORED",
             }
         }
         /// Creates an enum from field names used in the ProtoBuf definition.
@@ -18301,6 +18544,19 @@ pub mod change_effect {
                 "KIND_DOCUMENTS_DECLINED" => Some(Self::DocumentsDeclined),
                 "KIND_MEDICINES_CHANGED" => Some(Self::MedicinesChanged),
                 "KIND_CONTROLS_LIFTED" => Some(Self::ControlsLifted),
+                "KIND_PATHWAYS_REMOVED" => Some(Self::PathwaysRemoved),
+                "KIND_FACILITIES_OPENED" => Some(Self::FacilitiesOpened),
+                "KIND_FACILITIES_CHANGED" => Some(Self::FacilitiesChanged),
+                "KIND_FACILITIES_MOVED" => Some(Self::FacilitiesMoved),
+                "KIND_SERVICES_OPENED" => Some(Self::ServicesOpened),
+                "KIND_BEDS_CHANGED" => Some(Self::BedsChanged),
+                "KIND_INSTITUTIONS_RENAMED" => Some(Self::InstitutionsRenamed),
+                "KIND_HOLIDAYS_CHANGED" => Some(Self::HolidaysChanged),
+                "KIND_HOURS_CHANGED" => Some(Self::HoursChanged),
+                "KIND_SLOTS_OPENED" => Some(Self::SlotsOpened),
+                "KIND_SLOTS_REMOVED" => Some(Self::SlotsRemoved),
+                "KIND_BOOKINGS_STRANDED" => Some(Self::BookingsStranded),
+                "KIND_BOOKINGS_RESTORED" => Some(Self::BookingsRestored),
                 _ => None,
             }
         }
@@ -18341,6 +18597,10 @@ pub struct PreviewChangeResponse {
     pub undone: ::core::option::Option<RecentChange>,
     #[prost(uint64, tag = "3")]
     pub revision: u64,
+    #[prost(message, repeated, tag = "900")]
+    pub kept: ::prost::alloc::vec::Vec<KeptRecord>,
+    #[prost(message, optional, tag = "901")]
+    pub policy: ::core::option::Option<Policy>,
 }
 #[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
 pub struct StartChangeRequest {
@@ -18381,13 +18641,17 @@ pub struct UndoChangeRequest {
     pub author: ::core::option::Option<Author>,
     #[prost(string, tag = "15")]
     pub request_id: ::prost::alloc::string::String,
+    #[prost(bool, tag = "900")]
+    pub strand: bool,
 }
-#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+#[derive(Clone, PartialEq, ::prost::Message)]
 pub struct UndoChangeResponse {
     #[prost(message, optional, tag = "1")]
     pub change: ::core::option::Option<RecentChange>,
     #[prost(uint64, tag = "2")]
     pub revision: u64,
+    #[prost(message, repeated, tag = "900")]
+    pub kept: ::prost::alloc::vec::Vec<KeptRecord>,
 }
 /// Generated client implementations.
 pub mod change_service_client {

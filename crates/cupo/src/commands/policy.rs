@@ -1,6 +1,6 @@
 //! `cupo policy`.
 
-use super::change::{Preview, print_undo_hint};
+use super::change::{Preview, print_policy_differences, print_undo_hint, to_toml};
 use super::{CommandError, Context};
 use api::v1;
 use api::v1::policy_service_client::PolicyServiceClient;
@@ -9,7 +9,7 @@ use api::v1::{GetPolicyRequest, GetPolicyResponse, PutPolicyRequest, PutPolicyRe
 use clap::Subcommand;
 use client::LATEST;
 use client::import::put_institutions;
-use errors::{Exit, LocalError};
+use errors::Exit;
 use i18n::{localize, t};
 use input::{files, policy};
 use ledger::model::InstitutionCode;
@@ -105,7 +105,7 @@ async fn replace(
         }
         let new =
             v1::Policy { enforce_jobs: policy.enforce_jobs.or(old.enforce_jobs), ..policy.clone() };
-        print_differences(context, &settings(old)?, &settings(&new)?);
+        print_policy_differences(context, old, &new)?;
     }
 
     let request = put_request(context, policy, replaces.unwrap_or(active.version));
@@ -116,49 +116,6 @@ async fn replace(
         print_undo_hint(context, Some(response.revision)).await;
     }
     Ok(Exit::Success)
-}
-
-/// A policy's values, each with its dotted key. A list of tables repeats its key.
-type Settings = Vec<(String, String)>;
-
-fn settings(policy: &v1::Policy) -> Result<Settings, LocalError> {
-    let unreadable = |error: toml::de::Error| LocalError::impossible(t!("cli-error", error));
-    let table: toml::Table = to_toml(policy)?.parse().map_err(unreadable)?;
-    Ok(table.iter().flat_map(|(key, value)| flatten(key, value)).collect())
-}
-
-fn flatten(key: &str, value: &toml::Value) -> Settings {
-    match value {
-        toml::Value::Table(table) => table
-            .iter()
-            .flat_map(|(name, value)| flatten(&format!("{key}.{name}"), value))
-            .collect(),
-        toml::Value::Array(items) if items.iter().all(toml::Value::is_table) => {
-            items.iter().map(|item| (key.to_owned(), item.to_string())).collect()
-        }
-        value => vec![(key.to_owned(), value.to_string())],
-    }
-}
-
-fn print_differences(context: &Context, before: &Settings, after: &Settings) {
-    if before == after {
-        context.print_notice(t!("change-policy-same").into());
-    }
-    let mut added: Vec<_> = after.iter().filter(|setting| !before.contains(setting)).collect();
-    for (key, old) in before.iter().filter(|setting| !after.contains(setting)) {
-        let successor = added.iter().position(|(other, _)| other == key);
-        context.print_notice(match successor.map(|index| added.remove(index)) {
-            Some((_, new)) => t!("change-policy-changed", key, old, new),
-            None => t!("change-policy-removed", key, old),
-        });
-    }
-    for (key, new) in added {
-        context.print_notice(t!("change-policy-added", key, new));
-    }
-}
-
-fn to_toml(policy: &v1::Policy) -> Result<String, LocalError> {
-    policy::to_toml(policy).map_err(|error| LocalError::impossible(t!("cli-error", error)))
 }
 
 /// Installs the default policy in a cluster that has none, and returns its version. Also registers

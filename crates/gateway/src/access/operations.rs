@@ -219,6 +219,7 @@ fn undone_change(view: &View, id: u64) -> Result<Resource, Rejection> {
 pub(crate) fn change_resource(view: &View, kind: ChangeKind) -> Resource {
     match kind {
         ChangeKind::FeedImported { institution } => Resource::Feed(institution),
+        ChangeKind::HoursPublished { facility } => Resource::Facility(facility),
         ChangeKind::ServiceClosure { service } => {
             view.service(service).map_or(Resource::AllPeople, |it| Resource::Facility(it.facility))
         }

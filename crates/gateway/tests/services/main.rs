@@ -32,6 +32,7 @@ mod serving;
 mod staff;
 mod tokens;
 mod triage;
+mod undo;
 mod watching;
 mod workers;
 mod world;

@@ -11,7 +11,8 @@ pub const IMPORT_PAUSE_SECONDS_MAX: u64 = 60;
 /// The longest duration of one change, in seconds, so that a feed that never pauses still expires.
 pub const IMPORT_SECONDS_MAX: u64 = 86_400;
 
-/// Maximum number of recent changes: over a thousand a day. A new one evicts the oldest.
+/// Maximum number of recent changes: over a thousand a day. A new one evicts the oldest
+/// publication of hours, or else the oldest change.
 pub const RECENT_CHANGES_MAX: usize = 10_000;
 
 /// Maximum number of coverages that can be restored: a week in which one Mexican in sixty changes

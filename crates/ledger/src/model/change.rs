@@ -1,9 +1,9 @@
 //! Recent changes by operators and managers, and what is needed to undo them.
 
 use super::{
-    Affiliation, Agenda, AgendaId, Alias, Author, Clues, Facility, FacilityId, FacilityProfile,
-    Institution, InstitutionCode, Medicine, MedicineId, Moment, PersonId, PolicyVersion,
-    Registered, Revision, ServiceId, Timetable,
+    AddedField, Affiliation, Agenda, AgendaId, Alias, Author, Clues, Facility, FacilityId,
+    FacilityProfile, Fields, Institution, InstitutionCode, Medicine, MedicineId, Moment, PersonId,
+    PolicyVersion, RecordField, Registered, Revision, Schedule, ServiceId, Timetable,
 };
 use crate::limits::UNDO_SECONDS;
 use alloc::sync::Arc;
@@ -31,6 +31,8 @@ pub enum ChangeKind {
     ServiceClosure { service: ServiceId },
     /// A duplicate facility was merged.
     FacilityMerger { facility: FacilityId },
+    /// The hours of a facility's clinics were published.
+    HoursPublished { facility: FacilityId },
 }
 
 impl ChangeKind {
@@ -43,6 +45,7 @@ impl ChangeKind {
                 | Self::CatalogueImported
                 | Self::BedsConfirmed
                 | Self::MedicinesReplaced
+                | Self::HoursPublished { .. }
         )
     }
 }
@@ -68,9 +71,37 @@ pub struct RecentChange {
     pub lost: u32,
     /// The step at which an unfinished undo continues.
     pub cursor: Option<UndoSubject>,
+    /// Set if it is the undo of another change, whose kind it then has.
+    pub origin: AddedField<UndoOrigin>,
+    /// What an unfinished undo has done so far.
+    pub progress: AddedField<UndoProgress>,
+}
+
+/// The change that an undo undid.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Digestible)]
+pub struct UndoOrigin {
+    /// That change's ID.
+    pub change: Revision,
+    /// Whether the undo took the original change back. Undoing a reversal makes it again.
+    pub is_reversal: bool,
+}
+
+/// The state of an undo between two of its commands.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Digestible)]
+pub struct UndoProgress {
+    /// The change that records the undo, once it has restored something.
+    pub undo: Option<Revision>,
+    /// Whether the current pass over the steps has restored something.
+    pub has_restored: bool,
 }
 
 impl RecentChange {
+    /// Whether it took another change back.
+    #[must_use]
+    pub fn is_reversal(&self) -> bool {
+        self.origin.0.is_some_and(|origin| origin.is_reversal)
+    }
+
     /// Returns the time from which it can no longer be undone.
     #[must_use]
     pub const fn deadline(&self) -> Moment {
@@ -94,6 +125,16 @@ pub enum UndoSubject {
     ClosedService { service: ServiceId },
     ClosedAgenda { service: ServiceId, agenda: AgendaId },
     PersonCoverage { person: PersonId, institution: InstitutionCode },
+    ClinicHours { service: ServiceId },
+    ClinicSlots { service: ServiceId },
+}
+
+impl UndoSubject {
+    /// Whether restoring it replaces a clinic's slots.
+    #[must_use]
+    pub const fn is_clinic(self) -> bool {
+        matches!(self, Self::ClinicHours { .. } | Self::ClinicSlots { .. })
+    }
 }
 
 /// How to restore a record. A record that no longer has its `after` value is left alone.
@@ -104,11 +145,11 @@ pub enum UndoAction {
     /// keep that value.
     KeepValue,
     /// Put an earlier version of the policy in force.
-    RestorePolicy { before: PolicyVersion },
+    RestorePolicy { before: PolicyVersion, after: AddedField<PolicyVersion> },
     /// Restore an institution's name and holidays.
-    RestoreInstitution { before: Arc<Institution> },
+    RestoreInstitution { before: Arc<Institution>, after: AddedField<Arc<Institution>> },
     /// Restore a medicine's name and group.
-    RestoreMedicine { before: Arc<Medicine> },
+    RestoreMedicine { before: Arc<Medicine>, after: AddedField<Arc<Medicine>> },
     /// Restore a facility's current and former codes.
     RestoreCodes { before: Arc<CodeSet>, after: Arc<CodeSet> },
     /// Restore a facility's catalogue data.
@@ -127,9 +168,38 @@ pub enum UndoAction {
     RestoreAgenda { before: Arc<Agenda> },
     /// Restore a person's coverage by one institution.
     RestoreCoverage { before: Option<Affiliation>, after: Affiliation },
+    /// Restore a clinic's hours. Its closures and extra sessions stay.
+    RestoreHours { before: Arc<Schedule>, after: Arc<Schedule> },
+    /// Recompute slots that were generated from holidays or a time zone that an undo replaced.
+    RecomputeSlots,
+    /// Bring back a withdrawn facility, except the services that were closed.
+    ReturnFacility { closed: Vec<ServiceId> },
+    /// Bring back a withdrawn service.
+    ReturnService { is_open: bool },
+    /// Bring back a coverage that an undo removed.
+    ReturnCoverage { before: Affiliation },
+    /// Close a facility again, or merge it again.
+    RepeatFacilityClosure { into: Option<FacilityId> },
+    /// Close a service again. One that was already open before the undo loses only its slots.
+    RepeatServiceClosure { stays_open: bool },
 }
 
 impl UndoAction {
+    /// Returns the fields that the change wrote; `None` if it wrote the record as a whole.
+    pub(crate) fn fields(&self) -> Option<Vec<RecordField>> {
+        match self {
+            Self::RestoreProfile { before, after } => Some(before.differences(after)),
+            Self::RestoreHours { before, after } => Some(before.differences(after)),
+            Self::RestoreInstitution { before, after } => {
+                after.0.as_ref().map(|after| before.differences(after))
+            }
+            Self::RestoreMedicine { before, after } => {
+                after.0.as_ref().map(|after| before.differences(after))
+            }
+            _ => None,
+        }
+    }
+
     /// Combines this action with that of a later command of the same change.
     pub(crate) fn followed_by(self, later: Self) -> Self {
         match (self, later) {
@@ -145,6 +215,15 @@ impl UndoAction {
             }
             (Self::RestoreCoverage { before, .. }, Self::RestoreCoverage { after, .. }) => {
                 Self::RestoreCoverage { before, after }
+            }
+            (Self::RestoreMedicine { before, .. }, Self::RestoreMedicine { after, .. }) => {
+                Self::RestoreMedicine { before, after }
+            }
+            (Self::RestoreInstitution { before, .. }, Self::RestoreInstitution { after, .. }) => {
+                Self::RestoreInstitution { before, after }
+            }
+            (Self::RestoreHours { before, .. }, Self::RestoreHours { after, .. }) => {
+                Self::RestoreHours { before, after }
             }
             (first, _) => first,
         }
@@ -187,10 +266,35 @@ pub struct FacilityClosing {
 /// What one change did to one record.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
 pub struct UndoStep {
-    /// The revision at which the change last wrote the record.
+    /// The revision at which the change last wrote the record. An undo's step keeps the revision
+    /// of the step that it undid, so that the changes to a record stay in their original order.
     pub revision: Revision,
     /// How to restore the record.
     pub action: UndoAction,
+}
+
+/// A record, or some of its fields, that an undo left as it was.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct KeptRecord {
+    /// The record.
+    pub subject: UndoSubject,
+    /// The fields that stay; empty for the whole record.
+    pub fields: Vec<RecordField>,
+    /// Why it stays.
+    pub obstacle: Obstacle,
+}
+
+/// Why an undo cannot restore a record.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Obstacle {
+    /// This other change holds it.
+    Change(Revision),
+    /// It was edited by a command that has no undo.
+    Edit,
+    /// Staff or patients use it, or another record has its code.
+    Use,
+    /// Appointments would lose their slots or their local time.
+    Bookings,
 }
 
 /// A checkpoint's record of recent changes.

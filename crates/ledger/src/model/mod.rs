@@ -18,6 +18,7 @@ mod offline;
 pub(crate) mod people;
 mod permission;
 mod prehashed;
+mod record_fields;
 mod recovery;
 pub(crate) mod referrals;
 pub(crate) mod schedules;
@@ -64,8 +65,8 @@ pub use catalogue::service::{
 pub use catalogue::suspension::{Suspension, SuspensionReason, SuspensionTarget, Suspensions};
 pub use catalogue::teleconsultation::{Contact, Modality};
 pub use change::{
-    ChangeKind, ChangeRecord, CodeSet, FacilityClosing, RecentChange, UndoAction, UndoStep,
-    UndoSubject,
+    ChangeKind, ChangeRecord, CodeSet, FacilityClosing, KeptRecord, Obstacle, RecentChange,
+    UndoAction, UndoOrigin, UndoProgress, UndoStep, UndoSubject,
 };
 pub use cluster::author::{Author, CallerContext, CitizenSession, Role, Roles};
 pub use cluster::expected_revision::ExpectedRevision;
@@ -121,6 +122,8 @@ pub use permission::{
     Permission, PermissionReason, Permissions, TakenPermission, TakenPermissions,
 };
 pub use prehashed::Prehashed;
+pub(crate) use record_fields::Fields;
+pub use record_fields::RecordField;
 pub use recovery::{RecoveryAction, RecoveryItem, RecoveryReason, RecoverySubject};
 pub use referrals::acknowledgement::{Acknowledgement, WardReceipt};
 pub use referrals::alert::{BedAlert, DestinationWatch};

@@ -2,9 +2,10 @@
 
 use crate::ledger::Ledger;
 use crate::model::{
-    Action, ChangeRecord, CommitmentId, InstitutionCode, Moment, PersonId, RecentChange, Revision,
-    Status,
+    Action, ChangeRecord, CommitmentId, InstitutionCode, KeptRecord, Moment, PersonId,
+    RecentChange, Revision, Schedule, ServiceId, Status,
 };
+use crate::state::changes::FIRST_SUBJECT;
 
 impl Ledger {
     /// Returns a change, if it can still be undone.
@@ -20,6 +21,18 @@ impl Ledger {
         now: Moment,
     ) -> impl Iterator<Item = (Revision, &RecentChange)> {
         self.state().changes.newest_first(last).filter(move |(_, change)| now < change.deadline())
+    }
+
+    /// Returns the clinic whose slots the next command of an undo replaces, and its schedule then.
+    #[must_use]
+    pub fn next_undo_schedule(&self, id: Revision) -> Option<(ServiceId, Schedule)> {
+        self.state().next_undo_schedule(id)
+    }
+
+    /// Iterates over what a finished undo of this change left as it was.
+    pub fn kept_records(&self, id: Revision) -> impl Iterator<Item = KeptRecord> {
+        let steps = self.state().changes.steps_from(id, FIRST_SUBJECT);
+        steps.flat_map(move |(subject, step)| self.state().explain_step(id, subject, step))
     }
 
     /// Iterates over the records of recent changes, for a checkpoint.

@@ -11,8 +11,8 @@ use crate::limits::{
     IMPORT_PAUSE_SECONDS_MAX, IMPORT_SECONDS_MAX, RECENT_CHANGES_MAX,
 };
 use crate::model::{
-    ChangeKind, ChangeRecord, Feature, InstitutionCode, Moment, PersonId, Policy, PolicyVersion,
-    RecentChange, Revision, UndoAction, UndoStep, UndoSubject,
+    AddedField, ChangeKind, ChangeRecord, Feature, InstitutionCode, Moment, PersonId, Policy,
+    PolicyVersion, RecentChange, Revision, UndoAction, UndoOrigin, UndoStep, UndoSubject,
 };
 use alloc::vec::Vec;
 use imbl::{OrdMap, OrdSet};
@@ -92,7 +92,7 @@ impl Changes {
         }
     }
 
-    fn step(&self, id: Revision, subject: UndoSubject) -> Option<&UndoStep> {
+    pub fn step(&self, id: Revision, subject: UndoSubject) -> Option<&UndoStep> {
         self.steps[table_of(subject)].records.get(&(id, subject))
     }
 
@@ -108,13 +108,23 @@ impl Changes {
         })
     }
 
-    /// Iterates over every change's step about one record.
-    pub fn steps_about(&self, subject: UndoSubject) -> impl Iterator<Item = &UndoStep> {
+    /// Iterates over every step about one record with its change, newest change first.
+    pub fn steps_about(&self, subject: UndoSubject) -> impl Iterator<Item = (Revision, &UndoStep)> {
         let keys = self.by_subject.range((subject, Revision::ZERO)..=(subject, Revision(u64::MAX)));
-        keys.filter_map(|(subject, id)| self.step(*id, *subject))
+        keys.rev().filter_map(|(subject, id)| Some((*id, self.step(*id, *subject)?)))
     }
 
-    fn put_step(&mut self, id: Revision, subject: UndoSubject, step: UndoStep) {
+    /// Like [`Self::steps_about`], but without reversals, which only cancel another change.
+    pub fn steps_in_force(
+        &self,
+        subject: UndoSubject,
+    ) -> impl Iterator<Item = (Revision, &UndoStep)> {
+        self.steps_about(subject)
+            .filter(|(id, _)| !self.get(*id).is_some_and(RecentChange::is_reversal))
+    }
+
+    /// Stores a step without counting it.
+    pub fn put_step(&mut self, id: Revision, subject: UndoSubject, step: UndoStep) {
         self.steps[table_of(subject)].insert((id, subject), step);
         self.by_subject.insert((subject, id));
     }
@@ -127,9 +137,20 @@ impl Changes {
         }
     }
 
+    /// Adds a step to a change.
+    pub fn add_step(&mut self, id: Revision, subject: UndoSubject, step: UndoStep) {
+        self.add_step_within(id, subject, step, STEPS_MAX[table_of(subject)]);
+    }
+
     /// Adds a step to a change. In a full table, it evicts a step of an older change, or else is
     /// counted as lost. So no step outlives a newer one about the same record.
-    fn add_step(&mut self, id: Revision, subject: UndoSubject, mut step: UndoStep, max: usize) {
+    fn add_step_within(
+        &mut self,
+        id: Revision,
+        subject: UndoSubject,
+        mut step: UndoStep,
+        max: usize,
+    ) {
         if let Some(earlier) = self.step(id, subject) {
             step.action = earlier.action.clone().followed_by(step.action);
             return self.put_step(id, subject, step);
@@ -146,6 +167,26 @@ impl Changes {
         }
         self.put_step(id, subject, step);
         self.update(id, |change| change.remaining += 1);
+    }
+
+    /// Evicts the oldest change other than `spared` from a full table. Published hours go first,
+    /// so that clinics' routine edits never displace an operator's change.
+    fn make_room(&mut self, spared: Option<Revision>, max: usize) {
+        if self.changes.records.len() < max {
+            return;
+        }
+        let others = || self.changes.records.iter().filter(|(id, _)| Some(**id) != spared);
+        let hours = others().find(|(_, it)| matches!(it.kind, ChangeKind::HoursPublished { .. }));
+        let hours = hours.map(|(id, _)| *id);
+        let oldest = others().next().map(|(id, _)| *id);
+
+        if let Some(id) = hours {
+            let steps: Vec<_> = self.steps_from(id, FIRST_SUBJECT).map(|it| it.0).collect();
+            steps.into_iter().for_each(|subject| self.remove_step(id, subject));
+            self.changes.remove(id);
+        } else if let Some(id) = oldest {
+            self.changes.remove(id);
+        }
     }
 
     /// Removes the steps about one ID of a person.
@@ -256,20 +297,27 @@ impl ApplyContext<'_> {
         let changes = &self.state.changes;
         steps.retain(|(subject, action)| {
             *action != UndoAction::KeepValue
-                || changes.steps_about(*subject).any(|step| step.action != UndoAction::KeepValue)
+                || changes
+                    .steps_about(*subject)
+                    .any(|(_, step)| step.action != UndoAction::KeepValue)
         });
 
         // A part that changes nothing still shows that its import is running.
         let id = match self.open_import(kind) {
             Some(id) => id,
             None if steps.is_empty() => return,
-            None => self.add_change(kind),
+            None => self.add_change(kind, None),
         };
         self.state.changes.update(id, |change| change.ended = self.moment);
         for (subject, action) in steps {
             let step = UndoStep { revision: self.revision, action };
-            self.state.changes.add_step(id, subject, step, STEPS_MAX[table_of(subject)]);
+            self.state.changes.add_step(id, subject, step);
         }
+    }
+
+    /// Returns a record's new value for its step, from the level at which steps keep it.
+    pub(crate) fn value_after<T>(&self, value: T) -> AddedField<T> {
+        AddedField(self.state.level.supports(Feature::ReversibleUndo).then_some(value))
     }
 
     /// Returns the change that this command continues.
@@ -282,26 +330,24 @@ impl ApplyContext<'_> {
         (change.is_open && is_recent).then_some(id)
     }
 
-    fn add_change(&mut self, kind: ChangeKind) -> Revision {
-        let changes = &mut self.state.changes.changes;
-        if changes.records.len() >= RECENT_CHANGES_MAX
-            && let Some(&(oldest, _)) = changes.records.get_min()
-        {
-            changes.remove(oldest);
-        }
+    /// Starts a change without steps, and returns its ID.
+    pub(crate) fn add_change(&mut self, kind: ChangeKind, origin: Option<UndoOrigin>) -> Revision {
+        self.state.changes.make_room(origin.map(|it| it.change), RECENT_CHANGES_MAX);
 
         let change = RecentChange {
             kind,
             author: self.author,
             started: self.moment,
             ended: self.moment,
-            is_open: kind.is_import(),
+            is_open: kind.is_import() && origin.is_none(),
             remaining: 0,
             restored: 0,
             lost: 0,
             cursor: None,
+            origin: AddedField(origin),
+            progress: AddedField(None),
         };
-        changes.insert(self.revision, change);
+        self.state.changes.changes.insert(self.revision, change);
         self.revision
     }
 }
@@ -327,12 +373,37 @@ mod tests {
         for number in 0..3 {
             let subject = UndoSubject::NewService { service: ServiceId(number) };
             let step = UndoStep { revision: ids[0], action: UndoAction::RemoveService };
-            changes.add_step(ids[0], subject, step, 2);
+            changes.add_step_within(ids[0], subject, step, 2);
         }
 
         let counts = ids.iter().map(|id| changes.get(*id).map(|it| (it.remaining, it.lost)));
         assert_eq!(counts.collect::<Vec<_>>(), [Some((2, 2)), Some((0, 1))]);
         assert_eq!(changes.by_subject.len(), 2);
         assert_eq!(changes.digest(), changes.recomputed_digest());
+    }
+
+    #[test]
+    fn full_list_evicts_published_hours_first_and_never_the_change_being_undone() {
+        let script = check(
+            "
+            0 o1 level 12 => ok
+            1 o1 close-service OCIMB000011/icu => ok
+            2 o1 close-service OCIMB000011/ward => ok
+            3 f3 hours OCIMB000023/card 10 horizon=30 => ok
+            4 f3 hours OCIMB000023/card 10 horizon=60 => ok
+            ",
+        );
+        let mut changes = script.ledger.state().changes.clone();
+        let ids = |changes: &Changes| -> Vec<_> {
+            changes.newest_first(Revision(u64::MAX)).map(|(id, _)| id).collect()
+        };
+        let all = ids(&changes);
+
+        changes.make_room(None, 3);
+        assert_eq!(ids(&changes), all[1..]);
+        assert_eq!(changes.steps_from(all[0], FIRST_SUBJECT).count(), 0);
+
+        changes.make_room(Some(all[2]), 2);
+        assert_eq!(ids(&changes), all[2..]);
     }
 }

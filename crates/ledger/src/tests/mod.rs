@@ -16,6 +16,7 @@ pub(crate) mod people;
 pub(crate) mod recovery;
 pub(crate) mod referrals;
 mod requests;
+mod reversals;
 pub(crate) mod schedules;
 mod script;
 mod staff;

@@ -4,18 +4,20 @@
 
 use super::message::{choice_messages, choices, messages};
 use ledger::model::{
-    ChangeKind, ChangeRecord, CodeSet, FacilityClosing, RecentChange, UndoAction, UndoStep,
-    UndoSubject,
+    ChangeKind, ChangeRecord, CodeSet, FacilityClosing, RecentChange, UndoAction, UndoOrigin,
+    UndoProgress, UndoStep, UndoSubject,
 };
 use ledger::operations::{StartChange, UndoChange};
 
 messages! {
-    UndoChange { 1 one change }
+    UndoChange { 1 one change, 900 added schedule }
     StartChange {}
     RecentChange {
         1 one kind, 2 maybe author, 3 one started, 4 one ended, 5 one is_open, 6 one remaining,
-        7 one restored, 8 one lost, 9 maybe cursor
+        7 one restored, 8 one lost, 9 maybe cursor, 900 added origin, 901 added progress
     }
+    UndoOrigin { 1 one change, 2 one is_reversal }
+    UndoProgress { 1 maybe undo, 2 one has_restored }
     UndoStep { 1 one revision, 2 one action }
     CodeSet { 1 one clues, 2 many aliases }
     FacilityClosing { 1 many closed, 2 maybe into, 3 maybe copied_stock }
@@ -32,6 +34,7 @@ choices! {
         7 FacilityClosure { 1 one facility },
         8 ServiceClosure { 1 one service },
         9 FacilityMerger { 1 one facility },
+        900 HoursPublished { 1 one facility },
     }
     UndoSubject {
         1 ActivePolicy {},
@@ -46,12 +49,14 @@ choices! {
         10 ClosedService { 1 one service },
         11 ClosedAgenda { 1 one service, 2 one agenda },
         12 PersonCoverage { 1 one person, 2 one institution },
+        900 ClinicHours { 1 one service },
+        901 ClinicSlots { 1 one service },
     }
     UndoAction {
         1 KeepValue {},
-        2 RestorePolicy { 1 one before },
-        3 RestoreInstitution { 1 one before },
-        4 RestoreMedicine { 1 one before },
+        2 RestorePolicy { 1 one before, 900 added after },
+        3 RestoreInstitution { 1 one before, 900 added after },
+        4 RestoreMedicine { 1 one before, 900 added after },
         5 RestoreCodes { 1 one before, 2 one after },
         6 RestoreProfile { 1 one before, 2 one after },
         7 RestoreBeds { 1 one before, 2 one after },
@@ -61,6 +66,13 @@ choices! {
         11 RestoreService { 1 maybe timetable },
         12 RestoreAgenda { 1 one before },
         13 RestoreCoverage { 1 maybe before, 2 one after },
+        900 RestoreHours { 1 one before, 2 one after },
+        901 RecomputeSlots {},
+        902 ReturnFacility { 1 many closed },
+        903 ReturnService { 1 one is_open },
+        904 ReturnCoverage { 1 one before },
+        905 RepeatFacilityClosure { 1 maybe into },
+        906 RepeatServiceClosure { 1 one stays_open },
     }
     ChangeRecord {
         1 GracePeriod { 1 one version, 2 one until },

@@ -1,6 +1,5 @@
 //! The forms that add a ward, or a service with appointments, to a facility.
 
-use crate::request::calls::linearizable;
 use crate::request::context::RequestContext;
 use crate::request::error::PageError;
 use crate::request::fields::{Fields, Flag};
@@ -142,17 +141,4 @@ fn clinic_inputs(context: &RequestContext<'_>, code: &Field) -> Markup {
         p.soft { (t!(context, "web-operator-appointments-once-facility")) }
         (ui::action_bar(Button::submit(t!(context, "web-operator-add-service-2")).main()))
     }
-}
-
-/// Undoes a service's latest closure, if it is recent, so that its schedule returns.
-pub async fn undo_closure(context: &RequestContext<'_>, service: &str) -> Result<(), PageError> {
-    let consistency = linearizable();
-    let changes: Vec<v1::RecentChange> =
-        rpc_list!(context, Changes.list_changes(ListChangesRequest { consistency }).changes);
-    let closure = changes.iter().find(|change| change.subject == service);
-    if let Some(id) = closure.filter(|change| change.remaining > 0).map(|change| change.id) {
-        let request_id = context.request_id(1)?;
-        rpc!(context, Changes.undo_change(UndoChangeRequest { id, request_id }))?;
-    }
-    Ok(())
 }

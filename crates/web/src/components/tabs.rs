@@ -141,6 +141,7 @@ impl Tab {
                     "services",
                     "schedule",
                     "recompute",
+                    "schedule-undo",
                     "subscription",
                     "add-service",
                     "practitioners",

@@ -7,6 +7,7 @@ use crate::components::layout;
 use crate::request::calls::linearizable;
 use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult};
+use crate::request::undo;
 use crate::ui::Tag;
 use crate::ward::{fetch_schedules, impact_fingerprint, is_ward, shift_facts, shift_title};
 use api::names::NameField;
@@ -169,6 +170,7 @@ pub(super) async fn apply(context: &RequestContext<'_>) -> PageResult {
         return compare(context, sheet, Preview { notices, ..Preview::default() }).await;
     }
     let fields = Sheet::Hours.fields().with("applied", requests.len());
+    undo::start_change(context).await?;
     let mut stranded = Vec::new();
     for (step, request) in (0..).zip(requests) {
         publish(context, &request, Some(step)).await?;

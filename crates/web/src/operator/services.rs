@@ -2,12 +2,13 @@
 
 use super::bed_requests;
 use crate::components::page::Page;
-use crate::components::service_form::{Kind, submitted_service, undo_closure};
+use crate::components::service_form::{Kind, submitted_service};
 use crate::components::{layout, places};
 use crate::request::calls::linearizable;
 use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult, Required};
 use crate::request::fields::{Fields, Flag};
+use crate::request::undo::undo_closure;
 use crate::ui::{self, Button, Card, Field, Icon, Item, Notice, Tag};
 use api::names::{Name, NameField};
 use api::v1;

@@ -13,4 +13,5 @@ pub(crate) mod file_stream;
 mod lookups;
 pub(crate) mod portal;
 mod unavailable;
+pub(crate) mod undo;
 mod upload;

@@ -104,6 +104,8 @@ routes! {
     GET "schedule" => clinic::schedule::page;
     POST "schedule" => clinic::schedule::page;
     POST "reopen" => clinic::schedule::reopen;
+    GET "schedule-undo" => clinic::schedule_undo::confirm;
+    POST "schedule-undo" => clinic::schedule_undo::apply;
     POST "move" => clinic::stranded::move_bookings;
     POST "move-all" => clinic::stranded::move_bookings;
     GET "recompute" => clinic::stranded::recompute;

@@ -151,3 +151,16 @@ fn closing_the_day_leaves_a_waiting_patient_open_unless_they_left() {
     clerk.click("Deshacer");
     assert_eq!(status(), "COMMITMENT_STATUS_ARRIVED");
 }
+
+#[test]
+fn wrong_hours_are_undone_after_a_preview_and_the_undo_too() {
+    let world = World::start();
+    let mut manager = world.staff(Role::Facility, OWN);
+    let schedule = format!("schedule?service=facilities/{OWN}/services/family");
+    let undo = "Deshacer el último cambio de horario";
+    manager.open(&schedule).click("Cambiar este turno").fill("minutes", "45").click("Guardar");
+
+    manager.shows("45 min").click(undo).shows("Consultorios que cambian de horario: 1");
+    manager.shows("Espacios que se abren").click(undo).shows("60 min");
+    manager.click(undo).click(undo).shows("45 min");
+}

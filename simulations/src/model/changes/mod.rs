@@ -1,13 +1,15 @@
 //! Recent changes. The model reads a command's records before and after it, and keeps both values.
 
+mod fields;
+mod reversal;
 mod undo;
 
 use super::{Agenda, Model};
 use ledger::limits::{IMPORT_PAUSE_SECONDS_MAX, IMPORT_SECONDS_MAX, UNDO_SECONDS};
 use ledger::model::{
-    Affiliation, ChangeKind, CodeSet, FacilityClosing, FacilityId, FacilityProfile, Institution,
-    Medicine, Moment, PersonId, Policy, RecentChange, Registered, Revision, ServiceId, Timetable,
-    UndoSubject,
+    AddedField, Affiliation, ChangeKind, CodeSet, FacilityClosing, FacilityId, FacilityProfile,
+    Institution, Medicine, Moment, PersonId, Policy, RecentChange, Registered, Revision, Schedule,
+    ServiceId, Timetable, UndoOrigin, UndoSubject,
 };
 use ledger::operations::PutFacility;
 use ledger::{Done, Operation, Rejection};
@@ -35,6 +37,8 @@ struct Step {
     revision: Revision,
     /// The values before and after the change; `None` if it only repeated the value.
     values: Option<(Value, Value)>,
+    /// Whether the ledger keeps the value after the change, and so knows which fields it wrote.
+    knows_after: bool,
 }
 
 /// The value of an [`UndoSubject`].
@@ -53,6 +57,17 @@ pub(super) enum Value {
     OpenService(Option<Timetable>),
     Agenda(Agenda),
     Coverage(Affiliation),
+    Hours(Schedule),
+    /// A clinic's slots follow a calendar that was undone.
+    OutdatedSlots,
+    /// A facility that an undo withdrew had these closed services.
+    WithdrawnFacility(Vec<ServiceId>),
+    /// A service that an undo withdrew was open or not.
+    WithdrawnService(bool),
+    /// A facility that an undo reopened was closed, or merged into another.
+    ClosedFacility(Option<FacilityId>),
+    /// A service whose slots an undo restored was open or not.
+    EmptyService(bool),
 }
 
 impl Changes {
@@ -67,6 +82,12 @@ impl Changes {
 
     fn steps_about(&self, subject: UndoSubject) -> impl Iterator<Item = &Step> {
         self.all.values().filter_map(move |change| change.steps.get(&subject))
+    }
+
+    /// Iterates over the steps about a record, except those that only took a change back.
+    fn steps_in_force(&self, subject: UndoSubject) -> impl Iterator<Item = &Step> {
+        let in_force = self.all.values().filter(|change| !change.record.is_reversal());
+        in_force.filter_map(move |change| change.steps.get(&subject))
     }
 
     pub(super) fn expire(&mut self, now: Moment) {
@@ -98,7 +119,12 @@ impl Model {
         let before = self.observe(operation);
         let result = self.execute(operation);
         let kind = result.as_ref().ok().and_then(|done| self.change_kind(operation, done));
-        if let Some(kind) = kind.filter(|_| self.level.0 >= 11) {
+        if let Some(kind @ ChangeKind::HoursPublished { .. }) = kind {
+            if self.level.0 >= 12 && before != self.observe(operation) {
+                self.note_differences(operation, before);
+                self.record_change(kind);
+            }
+        } else if let Some(kind) = kind.filter(|_| self.level.0 >= 11) {
             self.note_differences(operation, before);
             self.record_change(kind);
         }
@@ -108,8 +134,9 @@ impl Model {
 
     /// Notes that the current command wrote a record.
     pub(super) fn note_write(&mut self, subject: UndoSubject, before: Value, after: Value) {
+        let knows_after = self.level.0 >= 12 || matches!(before, Value::Profile(_));
         let values = (before != after).then_some((before, after));
-        self.changes.pending.push((subject, Step { revision: self.revision, values }));
+        self.changes.pending.push((subject, Step { revision: self.revision, values, knows_after }));
     }
 
     fn change_kind(&self, operation: &Operation, done: &Done) -> Option<ChangeKind> {
@@ -128,6 +155,9 @@ impl Model {
             Operation::CloseFacility(it) => ChangeKind::FacilityClosure { facility: it.facility },
             Operation::CloseService(it) => ChangeKind::ServiceClosure { service: it.service },
             Operation::MergeFacility(it) => ChangeKind::FacilityMerger { facility: it.duplicate },
+            Operation::PutSchedule(it) => {
+                ChangeKind::HoursPublished { facility: self.services[&it.service].facility }
+            }
             _ => return None,
         })
     }
@@ -149,6 +179,14 @@ impl Model {
             Operation::CloseFacility(it) => self.observe_facility(it.facility, None),
             Operation::MergeFacility(it) => self.observe_facility(it.duplicate, Some(it.into)),
             Operation::CloseService(it) => self.observe_service(it.service),
+            Operation::PutSchedule(it) => {
+                let timetable = self.services.get(&it.service).and_then(|it| it.timetable.as_ref());
+                let hours = match timetable {
+                    Some(existing) => existing.schedule.hours(),
+                    None => Schedule { shifts: Vec::new(), ..it.timetable.schedule.hours() },
+                };
+                vec![(UndoSubject::ClinicHours { service: it.service }, Value::Hours(hours))]
+            }
             _ => Vec::new(),
         };
         values.into_iter().collect()
@@ -269,22 +307,38 @@ impl Model {
         }
 
         let id = open.map_or(self.revision, |(id, _)| *id);
+        self.add_steps(id, kind, None, steps);
+    }
+
+    /// Adds steps to a change, which starts now if it does not exist.
+    fn add_steps(
+        &mut self,
+        id: Revision,
+        kind: ChangeKind,
+        origin: Option<UndoOrigin>,
+        steps: Vec<(UndoSubject, Step)>,
+    ) {
         let record = RecentChange {
             kind,
-            author,
-            started: now,
-            ended: now,
-            is_open: kind.is_import(),
+            author: self.author,
+            started: self.moment,
+            ended: self.moment,
+            is_open: kind.is_import() && origin.is_none(),
             remaining: 0,
             restored: 0,
             lost: 0,
             cursor: None,
+            origin: AddedField(origin),
+            progress: AddedField(None),
         };
         let change =
             self.changes.all.entry(id).or_insert(Change { record, steps: BTreeMap::new() });
-        change.record.ended = now;
+        change.record.ended = self.moment;
         for (subject, mut step) in steps {
-            if let Some((first, last)) = change.steps.remove(&subject).and_then(|it| it.values) {
+            if let Some(Step { values: Some((first, last)), knows_after, .. }) =
+                change.steps.remove(&subject)
+            {
+                step.knows_after &= knows_after || step.values.is_some();
                 step.values = Some((first, step.values.map_or(last, |(_, after)| after)));
             }
             change.steps.insert(subject, step);

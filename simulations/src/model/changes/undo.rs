@@ -2,12 +2,14 @@
 
 use super::{Step, Value};
 use crate::model::{Agenda, Model};
-use ledger::limits::UNDO_STEPS_PER_COMMAND;
+use ledger::limits::{
+    AFFILIATIONS_PER_PERSON_MAX, SERVICES_PER_FACILITY_MAX, UNDO_STEPS_PER_COMMAND,
+};
 use ledger::model::{
     Affiliation, ChangeKind, CodeSet, FacilityClosing, FacilityId, FacilityProfile, FacilityStatus,
-    PersonId, Registered, Revision, Role, ServiceId, Timetable, UndoSubject,
+    PersonId, Registered, Revision, Role, ServiceId, Timetable, UndoProgress, UndoSubject,
 };
-use ledger::operations::UndoChange;
+use ledger::operations::{CloseFacility, CloseService, MergeFacility, UndoChange};
 use ledger::{Done, Rejection};
 
 impl Model {
@@ -23,40 +25,66 @@ impl Model {
             .clone();
         match change.record.kind {
             ChangeKind::FeedImported { .. } => {}
-            ChangeKind::ServiceClosure { .. } => {
+            ChangeKind::ServiceClosure { .. } | ChangeKind::HoursPublished { .. } => {
                 self.check_role(&[Role::Facility, Role::Operator])?
             }
             _ => self.check_role(&[Role::Operator])?,
         }
 
-        let mut rest =
-            change.steps.iter().filter(|(subject, _)| Some(**subject) >= change.record.cursor);
-        for (&subject, step) in rest.by_ref().take(UNDO_STEPS_PER_COMMAND) {
-            let is_latest =
-                self.changes.steps_about(subject).all(|it| it.revision <= step.revision);
-            if !is_latest || !self.undo_step(subject, step) {
-                continue;
+        let is_reversible = self.level.0 >= 12;
+        let mut progress =
+            change.record.progress.0.unwrap_or(UndoProgress { undo: None, has_restored: false });
+        let rest: Vec<_> =
+            change.steps.iter().filter(|(it, _)| Some(**it) >= change.record.cursor).collect();
+        let records = rest.iter().take_while(|(subject, _)| !subject.is_clinic()).count();
+        let size = records.clamp(1, UNDO_STEPS_PER_COMMAND);
+        let mut outdated = Vec::new();
+        for &(&subject, step) in rest.iter().take(size) {
+            if is_reversible {
+                self.undo_reversibly(id, subject, step, &mut progress, &mut outdated);
+            } else {
+                self.undo_record(id, subject, step);
             }
-            let mut done = vec![subject];
-            for (other, step) in &change.steps {
-                if let Some((Value::Agenda(agenda), _)) = &step.values
-                    && subject == (UndoSubject::ClosedService { service: agenda.service })
-                {
-                    self.republish(agenda);
-                    done.push(*other);
-                }
-            }
-            self.changes.all.entry(id).and_modify(|it| it.steps.retain(|it, _| !done.contains(it)));
         }
         if change.record.kind == ChangeKind::MedicinesReplaced {
             self.release_controlled();
         }
 
+        let values = Some((Value::OutdatedSlots, Value::Absent));
+        let recompute = Step { revision: self.revision, values, knows_after: true };
         let stored = self.changes.all.get_mut(&id).expect("the change was found");
         stored.record.is_open = false;
         stored.record.restored += (change.steps.len() - stored.steps.len()) as u32;
-        stored.record.cursor = rest.next().map(|(subject, _)| *subject);
+        for service in outdated {
+            stored.steps.insert(UndoSubject::ClinicSlots { service }, recompute.clone());
+        }
+        stored.record.cursor = rest.get(size).map(|(subject, _)| **subject);
+        if stored.record.cursor.is_none() && progress.has_restored && !stored.steps.is_empty() {
+            stored.record.cursor = Some(UndoSubject::ActivePolicy);
+            progress.has_restored = false;
+        }
+        stored.record.progress.0 = stored.record.cursor.filter(|_| is_reversible).map(|_| progress);
         Ok(Done::Empty)
+    }
+
+    /// Restores a record as a whole and removes its steps. Returns whether it did.
+    pub(super) fn undo_record(&mut self, id: Revision, subject: UndoSubject, step: &Step) -> bool {
+        let is_latest = self.changes.steps_in_force(subject).all(|it| it.revision <= step.revision);
+        if !is_latest || !self.undo_step(subject, step) {
+            return false;
+        }
+
+        let mut done = vec![subject];
+        for (other, step) in &self.changes.all[&id].steps.clone() {
+            if let Some((Value::Agenda(agenda), _)) = &step.values
+                && subject == (UndoSubject::ClosedService { service: agenda.service })
+            {
+                self.republish(agenda);
+                done.push(*other);
+            }
+        }
+        self.changes.all.entry(id).and_modify(|it| it.steps.retain(|it, _| !done.contains(it)));
+        true
     }
 
     /// Returns whether the record was restored.
@@ -64,7 +92,11 @@ impl Model {
         use UndoSubject as Subject;
         let Some((before, after)) = step.values.clone() else { return true };
         match (subject, before, after) {
-            (_, Value::Policy(index), _) => self.install_policy(self.policies[index].clone()),
+            (_, Value::Policy(old), Value::Policy(new))
+                if self.policies.last() == Some(&self.policies[new]) =>
+            {
+                self.install_policy(self.policies[old].clone());
+            }
             (Subject::InstitutionRecord { institution }, Value::Institution(mut record), _) => {
                 record.holidays.0.get_or_insert_default();
                 record.changed.0 = Some(self.revision);
@@ -85,6 +117,28 @@ impl Model {
             }
             (Subject::NewFacility { facility }, _, Value::Present(sizes)) => {
                 return self.remove_facility(facility, sizes);
+            }
+            (Subject::NewFacility { facility }, Value::WithdrawnFacility(closed), _) => {
+                return self.return_facility(facility, &closed);
+            }
+            (Subject::NewService { service }, Value::WithdrawnService(is_open), _) => {
+                return self.return_service(service, is_open);
+            }
+            (Subject::ClosedFacility { facility }, Value::ClosedFacility(None), _) => {
+                return self.close_facility(&CloseFacility { facility }).is_ok();
+            }
+            (Subject::ClosedFacility { facility }, Value::ClosedFacility(Some(into)), _) => {
+                return self.merge_facility(&MergeFacility { duplicate: facility, into }).is_ok();
+            }
+            (Subject::ClosedService { service }, Value::EmptyService(was_open), _) => {
+                let is_closed = self.close_service(&CloseService { service }).is_ok();
+                if is_closed && was_open {
+                    self.open_service(service);
+                }
+                return is_closed;
+            }
+            (Subject::PersonCoverage { person, .. }, Value::Coverage(before), Value::Absent) => {
+                return self.return_coverage(person, before);
             }
             (Subject::NewService { service }, ..) if self.is_service_unused(service) => {
                 self.mark_service_closed(service);
@@ -122,8 +176,60 @@ impl Model {
         true
     }
 
+    fn return_coverage(&mut self, id: PersonId, coverage: Affiliation) -> bool {
+        if self.resolve_person(id) != Ok(id) {
+            return false;
+        }
+        let own = &self.people[&id].affiliations;
+        if own.contains_key(&coverage.institution) || own.len() == AFFILIATIONS_PER_PERSON_MAX {
+            return false;
+        }
+
+        self.change_person(id, |person| {
+            person.affiliations.insert(coverage.institution, coverage);
+        });
+        self.settle_covered_bookings(id);
+        true
+    }
+
+    fn is_any_code_taken(&self, id: FacilityId, codes: &CodeSet) -> bool {
+        codes.all().any(|code| self.facility_by_clues.get(&code).is_some_and(|it| *it != id))
+    }
+
+    fn return_facility(&mut self, id: FacilityId, closed: &[ServiceId]) -> bool {
+        let codes = self.codes_of(id);
+        if self.is_any_code_taken(id, &codes) {
+            return false;
+        }
+
+        self.facility_by_clues.extend(codes.all().map(|code| (code, id)));
+        self.open_facility(id, closed);
+        self.update_escalations_at(id);
+        true
+    }
+
+    fn return_service(&mut self, id: ServiceId, is_open: bool) -> bool {
+        let (facility, code) = (self.services[&id].facility, self.services[&id].code.clone());
+        let own = &self.facilities[&facility].services;
+        if own.contains_key(&code)
+            || own.len() == SERVICES_PER_FACILITY_MAX
+            || (is_open && self.require_open_facility(facility).is_err())
+        {
+            return false;
+        }
+
+        self.change_facility(facility, |facility| {
+            facility.services.insert(code, id);
+        });
+        if is_open {
+            self.open_service(id);
+        }
+        true
+    }
+
     fn restore_codes(&mut self, id: FacilityId, before: &CodeSet, after: &CodeSet) -> bool {
-        if self.require_open_facility(id).is_err() || self.codes_of(id) != *after {
+        let is_taken = self.level.0 >= 12 && self.is_any_code_taken(id, before);
+        if is_taken || self.require_open_facility(id).is_err() || self.codes_of(id) != *after {
             return false;
         }
 
@@ -176,7 +282,7 @@ impl Model {
         true
     }
 
-    fn has_slots(&self, id: ServiceId) -> bool {
+    pub(super) fn has_slots(&self, id: ServiceId) -> bool {
         self.services[&id].timetable.is_some() || self.agendas.values().any(|it| it.service == id)
     }
 
@@ -188,7 +294,7 @@ impl Model {
                 .ward
                 .as_ref()
                 .is_some_and(|it| it.last_report.is_some() || it.stated.is_some())
-            || self.changes.steps_about(UndoSubject::WardBeds { service: id }).next().is_some();
+            || self.changes.steps_in_force(UndoSubject::WardBeds { service: id }).next().is_some();
         !self.has_slots(id) && service.waiting_list.is_empty() && !is_configured
     }
 
@@ -227,13 +333,17 @@ impl Model {
             _ => return false,
         }
 
+        self.open_facility(id, &closure.closed);
+        true
+    }
+
+    fn open_facility(&mut self, id: FacilityId, closed: &[ServiceId]) {
         self.change_facility(id, |facility| facility.status = FacilityStatus::Open);
         for service in self.facilities[&id].services.clone().into_values() {
-            if !closure.closed.contains(&service) {
+            if !closed.contains(&service) {
                 self.open_service(service);
             }
         }
-        true
     }
 
     fn unmerge(&mut self, duplicate: FacilityId, into: FacilityId) -> bool {

@@ -1,7 +1,9 @@
 //! `cupo change`, and the preview that other commands print before they make such a change.
 
+mod policy;
 mod preview;
 
+pub(super) use policy::{print_policy_differences, to_toml};
 pub(super) use preview::{Preview, print_undo_hint, start_import};
 
 use super::context::PageArgs;
@@ -12,10 +14,14 @@ use clap::Subcommand;
 use client::{ClientError, LATEST};
 use errors::Exit;
 use i18n::{localize, t};
+use output::changes::{describe_effect, describe_kept};
 use output::tables::{NO_FACILITY, time};
 use output::{Cell, progress, sheet};
 use uuid::Uuid;
+use v1::change_effect::Kind as Effect;
 use v1::change_service_client::ChangeServiceClient;
+use v1::kept_record::Obstacle;
+use v1::policy_service_client::PolicyServiceClient;
 use v1::preview_change_request::Change;
 use v1::recent_change::Kind;
 
@@ -30,6 +36,8 @@ pub enum ChangeCommand {
         id: u64,
         #[arg(long, help = localize(t!("change-help-dry-run")))]
         dry_run: bool,
+        #[arg(long, help = localize(t!("help-schedule-care-strand")))]
+        strand: bool,
     },
 }
 
@@ -37,6 +45,7 @@ sheet! {
     /// A change that can be undone.
     CHANGE row(change: &v1::RecentChange) {
         let author = change.author.as_ref().map(author_text);
+        let undoes = Some(change.undoes).filter(|id| *id > 0);
         "id" t!("change-column-id") => Cell::Number(change.id);
         "time" t!("change-column-time") => time(change.create_time.as_ref(), NO_FACILITY);
         "kind" t!("change-column-kind") => kind_label(change.kind());
@@ -46,6 +55,7 @@ sheet! {
         "restored" t!("change-column-restored") => Cell::Count(change.restored.into());
         "lost" t!("change-column-lost") => Cell::Count(change.lost.into());
         "until" t!("change-column-until") => time(change.expire_time.as_ref(), NO_FACILITY);
+        "undoes" t!("change-column-undoes") => undoes.map_or(Cell::Empty, Cell::Number);
     }
 }
 
@@ -60,6 +70,7 @@ fn kind_label(kind: Kind) -> Cell {
         Kind::Medicines => ("medicines", t!("change-kind-medicines")),
         Kind::Closure => ("closure", t!("change-kind-closure")),
         Kind::Merge => ("merge", t!("change-kind-merge")),
+        Kind::Hours => ("hours", t!("change-kind-hours")),
     };
     Cell::Label { code, names }
 }
@@ -74,7 +85,7 @@ pub(super) async fn run(context: &Context, command: ChangeCommand) -> Result<Exi
             let page = list(context, page_size, page_token).await?;
             context.print_page(&CHANGE, page.changes.iter().map(row), page.next_page_token)
         }
-        ChangeCommand::Undo { id, dry_run } => undo(context, id, dry_run).await,
+        ChangeCommand::Undo { id, dry_run, strand } => undo(context, id, dry_run, strand).await,
     }
 }
 
@@ -88,46 +99,96 @@ async fn list(
     request!(context, read, ChangeServiceClient::list_changes, request)
 }
 
-/// Undoes a change. Returns `Exit::Conflict` if some of its records stay as they are.
-async fn undo(context: &Context, id: u64, dry_run: bool) -> Result<Exit, CommandError> {
-    let request = v1::UndoChangeRequest { id, ..Default::default() };
-    let mut preview = Preview::new(dry_run);
-    let previewed = preview.add(context, Change::UndoChange(request)).await?;
-    if previewed.as_ref().is_some_and(|change| change.undoing) {
-        context.print_notice(t!("change-preview-partial").into());
-    }
-    preview.print(context);
+/// Shows an undo's effects and then makes it. Returns `Exit::Conflict` if some of its records stay
+/// as they are.
+async fn undo(
+    context: &Context,
+    id: u64,
+    dry_run: bool,
+    strand: bool,
+) -> Result<Exit, CommandError> {
+    let request = v1::UndoChangeRequest { id, strand, ..Default::default() };
+    let preview = preview::fetch(context, Change::UndoChange(request.clone())).await?;
+    print_effects(context, &preview).await?;
 
-    let change = if dry_run { previewed } else { undo_all(context, id).await? };
+    let (change, kept) = if dry_run {
+        context.print_notice(t!("change-dry-run").into());
+        (preview.undone, preview.kept)
+    } else {
+        let response = undo_all(context, &request).await?;
+        (response.change, response.kept)
+    };
     let change = change.ok_or(ClientError::IncompleteResponse { what: "change" })?;
     context.print_record(&CHANGE, &row(&change))?;
-    let kept = if change.undoing { 0 } else { change.remaining };
-    if kept > 0 {
-        context.print_notice(t!("change-undo-kept", count = kept));
+
+    let remaining = if change.undoing { 0 } else { change.remaining };
+    if remaining > 0 {
+        print_kept(context, &kept, remaining);
     }
     if change.lost > 0 {
         context.print_notice(t!("change-undo-lost", count = change.lost));
     }
-    if !dry_run && matches!(change.kind(), Kind::Closure | Kind::Merge) {
-        context.print_notice(t!("change-undo-report-again").into());
+    if !dry_run {
+        if preview
+            .effects
+            .iter()
+            .any(|it| matches!(it.kind(), Effect::FacilitiesOpened | Effect::ServicesOpened))
+        {
+            context.print_notice(t!("change-undo-report-again").into());
+        }
+        print_undo_hint(context, Some(preview.revision + 1)).await;
     }
-    Ok(if kept > 0 || change.lost > 0 { Exit::Conflict } else { Exit::Success })
+    Ok(if remaining > 0 || change.lost > 0 { Exit::Conflict } else { Exit::Success })
+}
+
+async fn print_effects(
+    context: &Context,
+    preview: &v1::PreviewChangeResponse,
+) -> Result<(), CommandError> {
+    if preview.undone.as_ref().is_some_and(|change| change.undoing) {
+        context.print_notice(t!("change-preview-partial").into());
+    }
+    if let Some(restored) = &preview.policy {
+        let request = v1::GetPolicyRequest { version: 0, consistency: LATEST };
+        let active = request!(context, read, PolicyServiceClient::get_policy, request)?.policy;
+        let active = active.ok_or(ClientError::IncompleteResponse { what: "policy" })?;
+        print_policy_differences(context, &active, restored)?;
+    }
+    preview.effects.iter().filter_map(describe_effect).for_each(|it| context.print_notice(it));
+    Ok(())
+}
+
+fn print_kept(context: &Context, kept: &[v1::KeptRecord], remaining: u32) {
+    for record in kept {
+        context.print_notice(describe_kept(record, &record.subject));
+    }
+    context.print_notice(t!("change-undo-remaining", count = remaining));
+
+    let has = |obstacle| kept.iter().any(|record| record.obstacle() == obstacle);
+    if has(Obstacle::Change) {
+        context.print_notice(t!("change-undo-holder-hint").into());
+    }
+    if has(Obstacle::Bookings) {
+        context.print_notice(t!("change-undo-strand-hint").into());
+    }
 }
 
 /// Sends one request per batch of records. An interrupted undo continues when it is run again.
-async fn undo_all(context: &Context, id: u64) -> Result<Option<v1::RecentChange>, ClientError> {
+async fn undo_all(
+    context: &Context,
+    undo: &v1::UndoChangeRequest,
+) -> Result<v1::UndoChangeResponse, ClientError> {
     let bar = progress(0);
     loop {
         let request = v1::UndoChangeRequest {
-            id,
-            policy_version: None,
             author: context.session.author(),
             request_id: Uuid::now_v7().to_string(),
+            ..undo.clone()
         };
         let response = request!(context, send, ChangeServiceClient::undo_change, request)?;
         let Some(change) = response.change.as_ref().filter(|change| change.undoing) else {
             bar.finish_and_clear();
-            return Ok(response.change);
+            return Ok(response);
         };
         bar.set_length(u64::from(change.remaining) + u64::from(change.restored));
         bar.set_position(change.restored.into());

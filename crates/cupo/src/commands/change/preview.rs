@@ -3,7 +3,8 @@
 use crate::commands::Context;
 use api::v1;
 use client::ClientError;
-use i18n::{Texts, t};
+use i18n::t;
+use output::changes::describe_effect;
 use std::collections::BTreeMap;
 use uuid::Uuid;
 use v1::change_effect::Kind;
@@ -31,24 +32,18 @@ impl Preview {
         Ok(())
     }
 
-    /// Adds the effects of a request. For an undo, returns the change as it would be afterwards.
+    /// Adds the effects of a request.
     ///
     /// Only a dry run fails on a rejection. Otherwise the real request decides, because it may be a
     /// retry, or the server may be too old to preview it.
-    pub async fn add(
-        &mut self,
-        context: &Context,
-        change: Change,
-    ) -> Result<Option<v1::RecentChange>, ClientError> {
+    pub async fn add(&mut self, context: &Context, change: Change) -> Result<(), ClientError> {
         if self.is_unavailable {
-            return Ok(None);
+            return Ok(());
         }
-        let author = context.session.author();
-        let request = v1::PreviewChangeRequest { change: Some(change), author };
-        let response = match request!(context, read, ChangeServiceClient::preview_change, request) {
+        let response = match fetch(context, change).await {
             Err(ClientError::Rejected { .. }) if !self.dry_run => {
                 self.is_unavailable = true;
-                return Ok(None);
+                return Ok(());
             }
             response => response?,
         };
@@ -57,7 +52,7 @@ impl Preview {
             let empty = v1::ChangeEffect { count: 0, ..effect };
             self.effects.entry(effect.kind()).or_insert(empty).count += effect.count;
         }
-        Ok(response.undone)
+        Ok(())
     }
 
     /// Returns the size of one kind of effect.
@@ -68,7 +63,10 @@ impl Preview {
     /// Prints the effects to stderr, so that a script's output stays as it is.
     pub fn print(&self, context: &Context) {
         if !self.is_unavailable {
-            self.effects.values().filter_map(describe).for_each(|it| context.print_notice(it));
+            self.effects
+                .values()
+                .filter_map(describe_effect)
+                .for_each(|it| context.print_notice(it));
         }
         if self.dry_run {
             context.print_notice(t!("change-dry-run").into());
@@ -76,27 +74,14 @@ impl Preview {
     }
 }
 
-fn describe(effect: &v1::ChangeEffect) -> Option<Texts<String>> {
-    let count = effect.count;
-    let moment = effect.time.as_ref().and_then(|time| api::time::moment("time", time).ok());
-    let day = moment.map(|moment| api::time::day_text(ledger::model::Day::from_moment(moment)));
-    Some(match effect.kind() {
-        Kind::Unspecified => return None,
-        Kind::CoveragesEnded => t!("change-coverages-ended", count),
-        Kind::CoveragesStarted => t!("change-coverages-started", count),
-        Kind::BookingsUncovered => t!("change-bookings-uncovered", count),
-        Kind::DetailsDestroyed => t!("change-details-destroyed", count, day = day?),
-        Kind::DetailsExpired => t!("change-details-expired", count, day = day?),
-        Kind::ConsentsEvicted => t!("change-consents-evicted", count, day = day?),
-        Kind::JournalPruned => t!("change-journal-pruned", count, day = day?),
-        Kind::FacilitiesClosed => t!("change-facilities-closed", count),
-        Kind::ServicesClosed => t!("change-services-closed", count),
-        Kind::SchedulesRemoved => t!("change-schedules-removed", count),
-        Kind::ReservationsReleased => t!("change-reservations-released", count),
-        Kind::DocumentsDeclined => t!("change-documents-declined", count),
-        Kind::MedicinesChanged => t!("change-medicines-changed", count),
-        Kind::ControlsLifted => t!("change-controls-lifted", count),
-    })
+/// Asks the cluster what a request would do.
+pub(super) async fn fetch(
+    context: &Context,
+    change: Change,
+) -> Result<v1::PreviewChangeResponse, ClientError> {
+    let request =
+        v1::PreviewChangeRequest { change: Some(change), author: context.session.author() };
+    request!(context, read, ChangeServiceClient::preview_change, request)
 }
 
 /// Separates an import from the caller's previous one. Returns the first revision that it can

@@ -2,6 +2,7 @@
 
 use super::file;
 use super::quotas::Quotas;
+use crate::commands::change::{print_undo_hint, start_import};
 use crate::commands::options::fields::date_text;
 use crate::commands::{CommandError, Context};
 use api::names::{Name, NameField};
@@ -267,11 +268,10 @@ pub async fn run(context: &Context, command: &RecurringCommand) -> Result<Exit, 
                     ..Default::default()
                 }
             });
-            print_changes(
-                context,
-                &for_each_service!(context, publish_schedule, args.care, requests),
-                args.care.preview,
-            )?;
+            let start = if args.care.preview { None } else { start_import(context).await? };
+            let responses = for_each_service!(context, publish_schedule, args.care, requests);
+            print_changes(context, &responses, args.care.preview)?;
+            print_undo_hint(context, start).await;
         }
         RecurringCommand::Except(args) => {
             let requests = args

@@ -1,12 +1,13 @@
 //! Describes a change by comparing the ledger before and after it.
 
+use crate::services::schedules::unblocked_future_slots;
 use api::{time, v1};
 use ledger::limits::UNDO_SECONDS;
 use ledger::model::{
-    Affiliation, Clave, Coverage, Day, Feature, InstitutionCode, Moment, PersonId, ServiceId,
-    ServiceStatus,
+    Affiliation, Clave, Coverage, Day, FacilityId, FacilityStatus, Feature, InstitutionCode,
+    Moment, PersonId, ServiceId, ServiceStatus,
 };
-use ledger::{CareChange, Event, EventKind, View};
+use ledger::{CareChange, Event, EventKind, ScheduleEvent, View};
 use std::collections::{BTreeMap, BTreeSet};
 use v1::change_effect::Kind;
 
@@ -27,6 +28,8 @@ impl<'a> Comparison<'a> {
     /// Compares the records that the change's events name.
     pub fn effects(mut self, events: &[Event]) -> Vec<v1::ChangeEffect> {
         let mut coverages = BTreeSet::new();
+        let mut institutions = BTreeSet::new();
+        let mut facilities = BTreeSet::new();
         let mut services = BTreeSet::new();
         let mut has_medicines = false;
         for event in events {
@@ -34,13 +37,25 @@ impl<'a> Comparison<'a> {
                 EventKind::AffiliationChanged { person, affiliation } => {
                     coverages.insert((*person, affiliation.institution));
                 }
-                EventKind::ServiceClosed { service } => services.extend([*service]),
-                EventKind::FacilityClosed { .. } | EventKind::FacilityMerged { .. } => {
-                    let facility = event.facility.and_then(|id| self.before.facility(id));
-                    services.extend(facility.iter().flat_map(|it| &it.services).map(|it| it.1));
-                    self.add(Kind::FacilitiesClosed, 1);
+                EventKind::InstitutionPut { code, .. } => institutions.extend([*code]),
+                EventKind::FacilityPut { .. }
+                | EventKind::FacilityClosed { .. }
+                | EventKind::FacilityReopened { .. } => facilities.extend(event.facility),
+                EventKind::FacilityMerged { into, .. } => {
+                    facilities.extend(event.facility.into_iter().chain([*into]));
                 }
-                EventKind::PolicyPut { .. } => self.compare_retention(),
+                EventKind::ServiceClosed { service }
+                | EventKind::ServiceReopened { service }
+                | EventKind::CapacityConfirmed { service, .. }
+                | EventKind::CapacityProposed { service, .. }
+                | EventKind::AgendaPublished { service, .. }
+                | EventKind::Schedule(ScheduleEvent::Put { service, .. }) => {
+                    services.insert(*service);
+                }
+                EventKind::PolicyPut { .. } => {
+                    self.compare_retention();
+                    self.compare_pathways();
+                }
                 EventKind::Care(care) => match care.change {
                     CareChange::LineReleased => self.add(Kind::ReservationsReleased, 1),
                     CareChange::DocumentDeclined => self.add(Kind::DocumentsDeclined, 1),
@@ -54,7 +69,16 @@ impl<'a> Comparison<'a> {
         for (person, institution) in coverages {
             self.compare_coverage(person, institution);
         }
-        services.into_iter().for_each(|service| self.compare_service(service));
+        institutions.into_iter().for_each(|code| self.compare_institution(code));
+        for id in facilities {
+            self.compare_facility(id);
+            services
+                .extend(self.before.facility(id).iter().flat_map(|it| &it.services).map(|it| it.1));
+        }
+        for id in services {
+            self.compare_service(id);
+            self.compare_slots(id);
+        }
         if has_medicines {
             self.compare_medicines();
         }
@@ -84,16 +108,76 @@ impl<'a> Comparison<'a> {
         self.add(Kind::BookingsUncovered, affected.count() as u64);
     }
 
+    fn compare_institution(&mut self, code: InstitutionCode) {
+        let [Some((_, old)), Some((_, new))] =
+            [self.before, self.after].map(|view| view.institutions().find(|it| it.0 == code))
+        else {
+            return;
+        };
+        let [old_days, new_days] =
+            [old, new].map(|it| it.holidays().iter().map(|it| it.day).collect::<BTreeSet<_>>());
+
+        self.add(Kind::InstitutionsRenamed, (old.name != new.name).into());
+        self.add(Kind::HolidaysChanged, old_days.symmetric_difference(&new_days).count() as u64);
+    }
+
+    fn compare_facility(&mut self, id: FacilityId) {
+        let (Some(old), Some(new)) = (self.before.facility(id), self.after.facility(id)) else {
+            return;
+        };
+        let [was_open, is_open] = [old, new].map(|it| it.status == FacilityStatus::Open);
+        let is_changed =
+            (&old.profile, old.clues, &old.aliases) != (&new.profile, new.clues, &new.aliases);
+
+        self.add(Kind::FacilitiesClosed, (was_open && !is_open).into());
+        self.add(Kind::FacilitiesOpened, (!was_open && is_open).into());
+        self.add(Kind::FacilitiesChanged, is_changed.into());
+        self.add(Kind::FacilitiesMoved, (old.profile.position != new.profile.position).into());
+    }
+
     fn compare_service(&mut self, id: ServiceId) {
-        let is_open =
-            |view: &View| view.service(id).is_some_and(|it| it.status == ServiceStatus::Open);
-        let service = self.before.service(id);
-        if is_open(self.before) && !is_open(self.after) {
-            let has_slots =
-                service.is_some_and(|it| it.timetable.0.is_some() || !it.agendas.is_empty());
-            self.add(Kind::ServicesClosed, 1);
-            self.add(Kind::SchedulesRemoved, has_slots.into());
+        let (Some(old), Some(new)) = (self.before.service(id), self.after.service(id)) else {
+            return;
+        };
+        let [was_open, is_open] = [old, new].map(|it| it.status == ServiceStatus::Open);
+        let [had_slots, has_slots] =
+            [old, new].map(|it| it.timetable.0.is_some() || !it.agendas.is_empty());
+        let [old_beds, new_beds] = [old, new].map(|it| it.ward.as_ref().map(|it| it.registered));
+        let [old_hours, new_hours] =
+            [old, new].map(|it| it.timetable.0.as_ref().map(|it| it.schedule.hours()));
+
+        self.add(Kind::ServicesClosed, (was_open && !is_open).into());
+        self.add(Kind::ServicesOpened, (!was_open && is_open).into());
+        self.add(Kind::SchedulesRemoved, (had_slots && !has_slots).into());
+        self.add(Kind::BedsChanged, (old_beds != new_beds).into());
+        self.add(Kind::HoursChanged, (new_hours.is_some() && old_hours != new_hours).into());
+    }
+
+    /// Compares the slots and bookings of a clinic that keeps or gets slots.
+    fn compare_slots(&mut self, id: ServiceId) {
+        let service = self.after.service(id);
+        let Some(service) = service.filter(|it| it.timetable.0.is_some() || !it.agendas.is_empty())
+        else {
+            return;
+        };
+        let views = [self.before, self.after];
+        let [old, new] = views.map(|view| unblocked_future_slots(view, id, self.after.moment()));
+        self.add(Kind::SlotsOpened, new.difference(&old).count() as u64);
+        self.add(Kind::SlotsRemoved, old.difference(&new).count() as u64);
+
+        for booking in self.after.live_commitments_of(service) {
+            let [was_stranded, is_stranded] = views.map(|view| view.is_stranded(booking));
+            self.add(Kind::BookingsStranded, (!was_stranded && is_stranded).into());
+            self.add(Kind::BookingsRestored, (was_stranded && !is_stranded).into());
         }
+    }
+
+    fn compare_pathways(&mut self) {
+        let [old, new] = [self.before, self.after].map(|view| {
+            let table = view.policy().and_then(|(_, policy)| policy.pathways.0.as_ref());
+            table.iter().flat_map(|it| &it.rules).map(|rule| rule.pathway).collect::<Vec<_>>()
+        });
+        self.add(Kind::PathwaysRemoved, old.iter().filter(|it| !new.contains(it)).count() as u64);
     }
 
     fn compare_medicines(&mut self) {

@@ -1,6 +1,7 @@
 //! Previews a change by applying its own operation to a copy of the ledger.
 
 use super::effects::Comparison;
+use super::{messages, undo};
 use crate::access::operations::accessed_resources;
 use crate::admission::{CallContext, SearchKind};
 use crate::blocking::spawn_blocking;
@@ -8,6 +9,7 @@ use crate::errors::ApiError;
 use crate::services::{catalogue, people, policies};
 use crate::state::GatewayState;
 use api::convert::care::medicine;
+use api::convert::policy;
 use api::{FieldError, Problem, v1};
 use ledger::model::{Moment, Revision, Role};
 use ledger::operations::{PutMedicines, UndoChange};
@@ -15,8 +17,12 @@ use ledger::{Command, Event, Ledger, Operation, Outcome, Rejection, View};
 use replica::Consistency;
 use v1::preview_change_request::Change;
 
-/// The most batches of an undo that are previewed, so that the call ends within its deadline.
+/// The most batches of an undo's records that are previewed, so that the call ends within its
+/// deadline.
 const UNDO_BATCHES_MAX: usize = 200;
+
+/// The most clinics of an undo that are previewed, for the same reason.
+const UNDO_CLINICS_MAX: usize = 2_000;
 
 pub(super) async fn run(
     gateway: &GatewayState,
@@ -34,8 +40,9 @@ pub(super) async fn run(
 
     let now = gateway.now(&view);
     let command = Command { author, ..Command::without_request_id(operation) };
-    let task = spawn_blocking(move || preview(&view, command, now));
-    Ok(task.await.map_err(|_| Rejection::Internal)??)
+    let strand = matches!(change, Change::UndoChange(undo) if undo.strand);
+    let task = spawn_blocking(move || preview(&view, &command, strand, now));
+    task.await.map_err(|_| Rejection::Internal)?
 }
 
 fn parse(gateway: &GatewayState, view: &View, change: &Change) -> Result<Operation, ApiError> {
@@ -49,15 +56,16 @@ fn parse(gateway: &GatewayState, view: &View, change: &Change) -> Result<Operati
             let medicines = medicine::parse_medicines(&input.medicines)?;
             Operation::PutMedicines(PutMedicines { medicines })
         }
-        Change::UndoChange(input) => Operation::UndoChange(UndoChange { change: input.id }),
+        Change::UndoChange(input) => Operation::UndoChange(UndoChange::new(input.id)),
     })
 }
 
 fn preview(
     view: &View,
-    command: Command,
+    command: &Command,
+    strand: bool,
     now: Moment,
-) -> Result<v1::PreviewChangeResponse, Rejection> {
+) -> Result<v1::PreviewChangeResponse, ApiError> {
     // Fire the due timers first, so that their effects are not taken for the command's.
     let mut before = view.clone();
     apply_to_copy(
@@ -69,22 +77,52 @@ fn preview(
 
     let mut after = before.clone();
     let mut events = Vec::new();
-    let mut undone = None;
-    for _ in 0..UNDO_BATCHES_MAX {
-        apply_to_copy(&mut after, &command, now, &mut events)?;
-        if let Operation::UndoChange(undo) = &command.operation {
-            let id = Revision(undo.change);
-            undone =
-                after.recent_change(id).map(|it| super::message(&after, id, it, command.author));
-        }
-        if !undone.as_ref().is_some_and(|change| change.undoing) {
-            break;
-        }
+    let mut response =
+        v1::PreviewChangeResponse { revision: view.revision().0, ..Default::default() };
+    if let Operation::UndoChange(undo) = &command.operation {
+        let id = Revision(undo.change);
+        undo_on_copy(&mut after, command, id, strand, &mut events)?;
+
+        let change = after.recent_change(id).ok_or(Rejection::UnknownChange)?;
+        let version = before.policy().map(|(version, _)| version);
+        let restored = after.policy().filter(|(new, _)| Some(*new) != version);
+        response.undone = Some(messages::change(&after, id, change, command.author));
+        response.kept = messages::kept(&after, id);
+        response.policy = restored.map(|(_, restored)| policy::message(restored));
+    } else {
+        apply_to_copy(&mut after, command, now, &mut events)?;
     }
 
     let sees_all_bookings = command.author.is_some_and(|author| author.role == Role::Operator);
-    let effects = Comparison::new(&before, &after, sees_all_bookings).effects(&events);
-    Ok(v1::PreviewChangeResponse { effects, undone, revision: view.revision().0 })
+    response.effects = Comparison::new(&before, &after, sees_all_bookings).effects(&events);
+    Ok(response)
+}
+
+/// Applies an undo's commands, as the author of `command`, until it ends or reaches a limit.
+fn undo_on_copy(
+    ledger: &mut Ledger,
+    command: &Command,
+    id: Revision,
+    strand: bool,
+    events: &mut Vec<Event>,
+) -> Result<(), ApiError> {
+    let now = ledger.moment();
+    let (mut batches, mut clinics) = (0, 0);
+    while batches < UNDO_BATCHES_MAX && clinics < UNDO_CLINICS_MAX {
+        let undo = undo::next_command(ledger, id, strand, now)?;
+        if undo.schedule.0.is_some() {
+            clinics += 1;
+        } else {
+            batches += 1;
+        }
+
+        let next = Command { operation: Operation::UndoChange(undo), ..command.clone() };
+        apply_to_copy(ledger, &next, now, events)?;
+        if ledger.recent_change(id).is_none_or(|change| change.cursor.is_none()) {
+            break;
+        }
+    }
+    Ok(())
 }
 
 /// Applies a command to a copy of the ledger, which is never stored.

@@ -329,6 +329,21 @@ fn slot_messages<'a>(view: &View, slots: impl Iterator<Item = &'a SlotId>) -> Ve
     slots.iter().take(PREVIEWED_SLOTS_MAX).filter_map(message).collect()
 }
 
+/// Builds the slots with which an undo restores a schedule. Returns `None` if appointments would
+/// lose their local time and the caller has not accepted that.
+pub(super) fn slots_for_undo(
+    view: &View,
+    id: ServiceId,
+    schedule: Schedule,
+    allow_stranding: bool,
+    now: Moment,
+) -> Result<Option<PutSchedule>, ApiError> {
+    let zone = service_zone(view, view.service(id).ok_or(Rejection::UnknownService)?)?;
+    let operation = put_schedule(view, id, schedule, zone, now).ok_or(Rejection::Internal)?;
+    let is_allowed = allow_stranding || shifted_appointments(view, view, id, zone, now).is_empty();
+    Ok(is_allowed.then_some(PutSchedule { allow_stranding, ..operation }))
+}
+
 /// Builds the `PutSchedule` operation for a schedule, with `allow_stranding` set, so that it
 /// applies even if existing bookings lose their slots.
 fn put_schedule(
@@ -362,7 +377,7 @@ fn put_schedule(
 }
 
 /// Returns a service's future slots that are not blocked.
-fn unblocked_future_slots(view: &View, id: ServiceId, now: Moment) -> BTreeSet<SlotId> {
+pub(super) fn unblocked_future_slots(view: &View, id: ServiceId, now: Moment) -> BTreeSet<SlotId> {
     let mut items = BTreeSet::new();
     for id in view.service(id).into_iter().flat_map(|service| service.agendas.iter()) {
         let Some(agenda) = view.agenda(*id) else { continue };

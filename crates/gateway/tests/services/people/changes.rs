@@ -42,7 +42,7 @@ fn undo(id: u64) -> v1::UndoChangeRequest {
         id,
         author: Some(OPERATOR),
         request_id: request_id(),
-        policy_version: None,
+        ..Default::default()
     }
 }
 
@@ -74,7 +74,7 @@ async fn wrong_feed_is_previewed_and_undone_alone() {
     assert_eq!(effects, [(Kind::CoveragesStarted, 1)]);
     let undone = changes.undo_change(undo(id)).await.expect("undo the feed").into_inner().change;
     assert_eq!(undone.map(|it| (it.restored, it.remaining, it.undoing)), Some((1, 0, false)));
-    let error = changes.undo_change(undo(id + 1)).await.expect_err("there is no such change");
+    let error = changes.undo_change(undo(id + 100)).await.expect_err("there is no such change");
     assert_eq!(reason(&error), "UNKNOWN_CHANGE");
 }
 

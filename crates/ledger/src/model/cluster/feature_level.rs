@@ -349,6 +349,9 @@ features! {
     SameSlotMoves = 12,
     /// Regulators take a state's cases, on-call phones are texted, and a crew has a link.
     Regulation = 12,
+    /// An undo restores single fields, recomputes the slots that depend on them, and can itself be
+    /// undone. So can a clinic's published hours.
+    ReversibleUndo = 12,
 }
 
 impl Default for FeatureLevel {

@@ -127,6 +127,12 @@ impl Schedule {
             && self.imports.0.as_ref().is_none_or(|all| all.size() <= IMPORTED_ABSENCES_MAX)
     }
 
+    /// Returns the schedule without its extra sessions, closures and absences.
+    #[must_use]
+    pub fn hours(&self) -> Self {
+        Self { extras: Vec::new(), closures: Vec::new(), imports: AddedField(None), ..self.clone() }
+    }
+
     /// Returns the imports of all practitioners.
     #[must_use]
     pub fn absence_imports(&self) -> &[AbsenceImport] {

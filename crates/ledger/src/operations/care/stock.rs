@@ -35,9 +35,9 @@ impl PutMedicines {
             return Err(Rejection::CareLimitReached { bound: Limit::Medicines });
         }
 
-        let care = context.state.care_mut();
         let mut steps = Vec::new();
         for medicine in &self.medicines {
+            let care = &context.state.care;
             let id = care
                 .claves
                 .get(&medicine.clave)
@@ -50,11 +50,14 @@ impl PutMedicines {
             };
             let medicine = Medicine { group, ..medicine.clone() };
             let action = match stored.filter(|stored| **stored != medicine) {
-                Some(stored) => UndoAction::RestoreMedicine { before: Arc::new(stored.clone()) },
+                Some(stored) => UndoAction::RestoreMedicine {
+                    before: Arc::new(stored.clone()),
+                    after: context.value_after(Arc::new(medicine.clone())),
+                },
                 None => UndoAction::KeepValue,
             };
             steps.push((UndoSubject::MedicineRecord { medicine: id }, action));
-            care.put_medicine(id, medicine);
+            context.state.care_mut().put_medicine(id, medicine);
         }
         context.record_change(ChangeKind::MedicinesReplaced, steps);
         context.on_medicines_changed(self.medicines.len() as u16);

@@ -7,6 +7,7 @@ use crate::model::{Alias, ChangeKind, FacilityId, FacilityStatus};
 use crate::outcome::Done;
 use crate::rejection::Rejection;
 use crate::state::ApplyContext;
+use crate::state::changes::Steps;
 use alloc::vec::Vec;
 
 /// Merges two records of the same facility. The duplicate's codes then resolve to the surviving
@@ -24,6 +25,13 @@ impl MergeFacility {
     /// [`Rejection::SameFacility`], [`Rejection::CatalogueFull`], [`Rejection::HasCommitments`],
     /// [`Rejection::HasWaitingPatients`].
     pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
+        let steps = self.merge(context)?;
+        context.record_change(ChangeKind::FacilityMerger { facility: self.duplicate }, steps);
+        Ok(Done::Facility(self.into))
+    }
+
+    /// Merges the facilities, and returns the steps that undo it.
+    pub(crate) fn merge(&self, context: &mut ApplyContext<'_>) -> Result<Steps, Rejection> {
         let duplicate = context.state.require_open_facility(self.duplicate)?;
         let survivor = context.state.require_open_facility(self.into)?;
         if self.duplicate == self.into {
@@ -41,7 +49,6 @@ impl MergeFacility {
 
         let facility = self.duplicate;
         let steps = context.state.steps_to_reopen_facility(facility, &services, Some(self.into));
-        context.record_change(ChangeKind::FacilityMerger { facility }, steps);
         services.into_iter().for_each(|service| context.close_service(service));
         for alias in &codes {
             context.state.directory.insert(alias.clues, self.into);
@@ -56,6 +63,6 @@ impl MergeFacility {
         context.state.catalogue_revision = context.revision;
         let into = self.into;
         context.emit(Some(self.duplicate), EventKind::FacilityMerged { clues, into });
-        Ok(Done::Facility(into))
+        Ok(steps)
     }
 }

@@ -47,7 +47,8 @@ impl PutInstitution {
 
         if let Some(before) = existing.cloned().map(Arc::new) {
             let subject = UndoSubject::InstitutionRecord { institution: code };
-            let steps = [(subject, UndoAction::RestoreInstitution { before })].into();
+            let after = context.value_after(Arc::new(institution.clone()));
+            let steps = [(subject, UndoAction::RestoreInstitution { before, after })].into();
             context.record_change(ChangeKind::InstitutionEdited { institution: code }, steps);
         }
         context.write_institution(code, institution);

@@ -1,17 +1,21 @@
 //! Undoes what an import did to facilities and services.
 
+use super::restored::Restored;
 use crate::EventKind;
+use crate::limits::SERVICES_PER_FACILITY_MAX;
 use crate::model::{
-    AccountId, AddedField, CodeSet, Facility, FacilityId, FacilityProfile, FacilityStatus,
-    Registered, ServiceId, UndoSubject,
+    AccountId, CodeSet, Facility, FacilityId, FacilityStatus, Feature, Registered, ServiceId,
+    ServiceStatus, UndoAction, UndoSubject,
 };
 use crate::state::{ApplyContext, State};
+use alloc::sync::Arc;
 use alloc::vec::Vec;
 
 impl State {
     /// Whether no staff have configured a service, reported its beds or given it slots or patients.
     fn is_service_unused(&self, id: ServiceId) -> bool {
-        let confirmation = self.changes.steps_about(UndoSubject::WardBeds { service: id }).next();
+        let confirmation =
+            self.changes.steps_in_force(UndoSubject::WardBeds { service: id }).next();
         self.services.get(id.0.into()).is_some_and(|service| {
             confirmation.is_none()
                 && service.intake_changed.0.is_none()
@@ -24,6 +28,11 @@ impl State {
                     .as_ref()
                     .is_none_or(|it| it.report.is_none() && it.stated.0.is_none())
         })
+    }
+
+    /// Whether one of these codes belongs to a facility other than `id`.
+    fn is_any_code_taken(&self, id: FacilityId, codes: &CodeSet) -> bool {
+        codes.all().any(|code| self.directory.get(&code).is_some_and(|owner| *owner != id))
     }
 
     /// Whether no staff have started to work with a facility.
@@ -57,11 +66,13 @@ impl ApplyContext<'_> {
     pub(super) fn restore_codes(
         &mut self,
         id: FacilityId,
-        before: &CodeSet,
-        after: &CodeSet,
-    ) -> bool {
-        if !self.state.require_open_facility(id).is_ok_and(|it| CodeSet::of(it) == *after) {
-            return false;
+        before: &Arc<CodeSet>,
+        after: &Arc<CodeSet>,
+    ) -> Option<Restored> {
+        let is_taken = self.state.level.supports(Feature::ReversibleUndo)
+            && self.state.is_any_code_taken(id, before);
+        if is_taken || CodeSet::of(self.state.require_open_facility(id).ok()?) != **after {
+            return None;
         }
 
         for code in after.all() {
@@ -73,31 +84,9 @@ impl ApplyContext<'_> {
             facility.aliases.clone_from(&before.aliases);
         });
         self.publish_facility(id);
-        true
-    }
-
-    /// Restores a profile, except the fields that staff have edited since.
-    pub(super) fn restore_profile(
-        &mut self,
-        id: FacilityId,
-        before: &FacilityProfile,
-        after: &FacilityProfile,
-    ) -> bool {
-        fn pick<T: Clone + PartialEq>([before, after, now]: [&AddedField<T>; 3]) -> AddedField<T> {
-            if now == after { before.clone() } else { now.clone() }
-        }
-        let Ok(facility) = self.state.require_open_facility(id) else { return false };
-        let now = &facility.profile;
-        let profile = FacilityProfile {
-            telephone: pick([&before.telephone, &after.telephone, &now.telephone]),
-            address: pick([&before.address, &after.address, &now.address]),
-            capabilities: pick([&before.capabilities, &after.capabilities, &now.capabilities]),
-            ..before.clone()
-        };
-
-        self.state.facilities.update(id.0.into(), |facility| facility.profile = profile);
-        self.publish_facility(id);
-        true
+        let inverse =
+            UndoAction::RestoreCodes { before: Arc::clone(after), after: Arc::clone(before) };
+        Some(Restored::undone_by(UndoSubject::FacilityCodes { facility: id }, inverse))
     }
 
     pub(super) fn restore_beds(
@@ -105,13 +94,13 @@ impl ApplyContext<'_> {
         id: ServiceId,
         before: Registered,
         after: Registered,
-    ) -> bool {
-        let Ok(service) = self.state.require_open_service(id) else { return false };
-        let Some(ward) = &service.ward else { return false };
+    ) -> Option<Restored> {
+        let service = self.state.require_open_service(id).ok()?;
+        let ward = service.ward.as_ref()?;
         let facility = service.facility;
         let keeps_patients = matches!(before, Registered::Confirmed(_)) || ward.live.is_empty();
         if ward.registered != after || ward.stated.0.is_some() || !keeps_patients {
-            return false;
+            return None;
         }
 
         self.state.services.update(id.0.into(), |service| match (&mut service.ward, before) {
@@ -126,20 +115,27 @@ impl ApplyContext<'_> {
             Registered::Unknown => EventKind::CapacityProposed { service: id, beds: 0 },
         };
         self.emit(Some(facility), event);
-        true
+        let inverse = UndoAction::RestoreBeds { before: after, after: before };
+        Some(Restored::undone_by(UndoSubject::WardBeds { service: id }, inverse))
     }
 
     /// Withdraws an unused facility. Like a merged one, it gives up its codes, so that a corrected
     /// catalogue can use them.
-    pub(super) fn remove_facility(&mut self, id: FacilityId, aliases: u32, services: u32) -> bool {
-        let Ok(facility) = self.state.require_open_facility(id) else { return false };
+    pub(super) fn remove_facility(
+        &mut self,
+        id: FacilityId,
+        aliases: u32,
+        services: u32,
+    ) -> Option<Restored> {
+        let facility = self.state.require_open_facility(id).ok()?;
         let has_grown = facility.aliases.len() != aliases as usize
             || facility.services.len() != services as usize;
         if has_grown || !self.state.is_facility_unused(id, facility) {
-            return false;
+            return None;
         }
         let codes = CodeSet::of(facility);
         let services: Vec<_> = facility.services.iter().map(|(_, service)| *service).collect();
+        let closed = self.state.closed_among(&services);
 
         services.into_iter().for_each(|service| self.close_service(service));
         for code in codes.all() {
@@ -148,18 +144,38 @@ impl ApplyContext<'_> {
         self.state.facilities.update(id.0.into(), |it| it.status = FacilityStatus::Merged);
         self.state.catalogue_revision = self.revision;
         self.emit(Some(id), EventKind::FacilityClosed { clues: codes.clues });
-        true
+        let inverse = UndoAction::ReturnFacility { closed };
+        Some(Restored::undone_by(UndoSubject::NewFacility { facility: id }, inverse))
+    }
+
+    /// Brings back a withdrawn facility under its own ID, unless another one has taken its codes.
+    pub(super) fn return_facility(
+        &mut self,
+        id: FacilityId,
+        closed: &[ServiceId],
+    ) -> Option<Restored> {
+        let facility = self.state.facilities.get(id.0.into())?;
+        let codes = CodeSet::of(facility);
+        if facility.status != FacilityStatus::Merged || self.state.is_any_code_taken(id, &codes) {
+            return None;
+        }
+        let aliases = facility.aliases.len() as u32;
+        let services = facility.services.len() as u32;
+
+        self.state.directory.extend(codes.all().map(|code| (code, id)));
+        self.reopen_facility_except(id, closed);
+        self.publish_facility(id);
+        let inverse = UndoAction::RemoveFacility { aliases, services };
+        Some(Restored::undone_by(UndoSubject::NewFacility { facility: id }, inverse))
     }
 
     /// Withdraws an unused service. It gives up its code, so that a corrected catalogue can use it
     /// for a service of any kind.
-    pub(super) fn remove_service(&mut self, id: ServiceId) -> bool {
-        let Some(service) =
-            self.state.services.get(id.0.into()).filter(|_| self.state.is_service_unused(id))
-        else {
-            return false;
-        };
+    pub(super) fn remove_service(&mut self, id: ServiceId) -> Option<Restored> {
+        let service =
+            self.state.services.get(id.0.into()).filter(|_| self.state.is_service_unused(id))?;
         let facility = service.facility;
+        let is_open = service.status == ServiceStatus::Open;
 
         self.close_service(id);
         self.state.facilities.update(facility.0.into(), |facility| {
@@ -167,6 +183,33 @@ impl ApplyContext<'_> {
         });
         self.state.catalogue_revision = self.revision;
         self.emit(Some(facility), EventKind::ServiceClosed { service: id });
-        true
+        let inverse = UndoAction::ReturnService { is_open };
+        Some(Restored::undone_by(UndoSubject::NewService { service: id }, inverse))
+    }
+
+    /// Brings back a withdrawn service, unless another one has taken its code.
+    pub(super) fn return_service(&mut self, id: ServiceId, is_open: bool) -> Option<Restored> {
+        let service = self.state.services.get(id.0.into())?;
+        let (facility, code) = (service.facility, service.code.clone());
+        let record = self.state.facilities.get(facility.0.into())?;
+        let at = record.services.binary_search_by(|(other, _)| other.cmp(&code)).err()?;
+        if record.services.len() >= SERVICES_PER_FACILITY_MAX
+            || (is_open && record.status != FacilityStatus::Open)
+        {
+            return None;
+        }
+
+        self.state.facilities.update(facility.0.into(), |it| it.services.insert(at, (code, id)));
+        self.state.catalogue_revision = self.revision;
+        if is_open {
+            self.reopen_service(id);
+            self.emit(Some(facility), EventKind::ServiceReopened { service: id });
+        } else {
+            self.emit(Some(facility), EventKind::ServiceClosed { service: id });
+        }
+        Some(Restored::undone_by(
+            UndoSubject::NewService { service: id },
+            UndoAction::RemoveService,
+        ))
     }
 }

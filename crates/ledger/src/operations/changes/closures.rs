@@ -1,10 +1,12 @@
 //! Records and undoes the closure or merge of a facility, and the closure of a service.
 
+use super::restored::Restored;
 use crate::model::{
     Agenda, AgendaId, CodeSet, FacilityClosing, FacilityId, FacilityStatus, Revision, ServiceId,
     ServiceStatus, Timetable, UndoAction, UndoSubject,
 };
 use crate::operations::schedules::block_slots::consecutive_runs;
+use crate::operations::{CloseFacility, CloseService, MergeFacility};
 use crate::state::changes::Steps;
 use crate::state::{ApplyContext, State};
 use crate::{EventKind, ScheduleEvent};
@@ -24,6 +26,15 @@ impl State {
         [(UndoSubject::ClosedService { service: id }, action)].into_iter().chain(agendas).collect()
     }
 
+    fn has_slots(&self, id: ServiceId) -> bool {
+        let service = self.services.get(id.0.into());
+        service.is_some_and(|it| it.timetable.0.is_some() || !it.agendas.is_empty())
+    }
+
+    pub(super) fn closed_among(&self, services: &[ServiceId]) -> Vec<ServiceId> {
+        services.iter().copied().filter(|id| self.require_open_service(*id).is_err()).collect()
+    }
+
     /// Returns the steps that undo the closure of an open facility, or its merge.
     pub(crate) fn steps_to_reopen_facility(
         &self,
@@ -34,8 +45,7 @@ impl State {
         let pharmacy = |id: FacilityId| self.care.pharmacies.get(id.0.into());
         let is_copied = into.is_some_and(|into| pharmacy(into).is_none());
         let copied_stock = pharmacy(facility).filter(|_| is_copied).map(|stock| stock.reported);
-        let closed = services.iter().filter(|id| self.require_open_service(**id).is_err());
-        let closure = FacilityClosing { closed: closed.copied().collect(), into, copied_stock };
+        let closure = FacilityClosing { closed: self.closed_among(services), into, copied_stock };
 
         let action = UndoAction::RestoreFacility { closure: Arc::new(closure) };
         let own = services.iter().flat_map(|id| self.steps_to_reopen_service(*id));
@@ -44,12 +54,15 @@ impl State {
 }
 
 impl ApplyContext<'_> {
-    pub(super) fn restore_facility(&mut self, id: FacilityId, closure: &FacilityClosing) -> bool {
-        let Some(facility) = self.state.facilities.get(id.0.into()) else { return false };
+    pub(super) fn restore_facility(
+        &mut self,
+        id: FacilityId,
+        closure: &FacilityClosing,
+    ) -> Option<Restored> {
+        let facility = self.state.facilities.get(id.0.into())?;
         let codes = CodeSet::of(facility);
-        let services: Vec<_> = facility.services.iter().map(|(_, service)| *service).collect();
         match (facility.status, closure.into) {
-            (FacilityStatus::Open, _) => return true,
+            (FacilityStatus::Open, _) => return Some(Restored::default()),
             (FacilityStatus::Closed, None) => {}
             (FacilityStatus::Merged, Some(into)) if self.take_back_codes(id, &codes, into) => {
                 // The survivor must not go on offering packs that are on another shelf.
@@ -59,21 +72,58 @@ impl ApplyContext<'_> {
                     self.offer_due_stock();
                 }
             }
-            _ => return false,
+            _ => return None,
         }
+
+        self.reopen_facility_except(id, &closure.closed);
+        let inverse = UndoAction::RepeatFacilityClosure { into: closure.into };
+        Some(Restored::undone_by(UndoSubject::ClosedFacility { facility: id }, inverse))
+    }
+
+    pub(super) fn reopen_facility_except(&mut self, id: FacilityId, closed: &[ServiceId]) {
+        let Some(facility) = self.state.facilities.get(id.0.into()) else { return };
+        let clues = facility.clues;
+        let services: Vec<_> = facility.services.iter().map(|(_, service)| *service).collect();
 
         self.state.facilities.update(id.0.into(), |it| it.status = FacilityStatus::Open);
         self.state.catalogue_revision = self.revision;
-        self.emit(Some(id), EventKind::FacilityReopened { clues: codes.clues });
+        self.emit(Some(id), EventKind::FacilityReopened { clues });
         for service in services {
-            if closure.closed.contains(&service) {
+            if closed.contains(&service) {
                 // The facility's event says that all of its services are open.
                 self.emit(Some(id), EventKind::ServiceClosed { service });
             } else {
                 self.reopen_service(service);
             }
         }
-        true
+    }
+
+    /// Closes or merges a facility again, unless its own command would be rejected.
+    pub(super) fn repeat_facility_closure(
+        &mut self,
+        facility: FacilityId,
+        into: Option<FacilityId>,
+    ) -> Option<Restored> {
+        let steps = match into {
+            Some(into) => MergeFacility { duplicate: facility, into }.merge(self),
+            None => CloseFacility { facility }.close(self),
+        };
+        Some(Restored { inverse: steps.ok()?, ..Restored::default() })
+    }
+
+    /// Closes a service again, unless its own command would be rejected.
+    pub(super) fn repeat_service_closure(
+        &mut self,
+        service: ServiceId,
+        stays_open: bool,
+    ) -> Option<Restored> {
+        let facility = self.state.services.get(service.0.into())?.facility;
+        let inverse = CloseService { service }.close(self).ok()?;
+        if stays_open {
+            self.reopen_service(service);
+            self.emit(Some(facility), EventKind::ServiceReopened { service });
+        }
+        Some(Restored { inverse, ..Restored::default() })
     }
 
     /// Returns a duplicate's codes to it, unless the survivor has closed or adopted one of them.
@@ -91,21 +141,23 @@ impl ApplyContext<'_> {
         true
     }
 
-    /// Reopens a service with its schedule and agendas, unless it has new ones.
+    /// Reopens a service with its schedule and agendas, unless it has new ones. `undo` is the
+    /// change that records this undo.
     pub(super) fn restore_service(
         &mut self,
         change: Revision,
+        undo: Option<Revision>,
         id: ServiceId,
         timetable: Option<&Timetable>,
-    ) -> bool {
-        let Some(service) = self.state.services.get(id.0.into()) else { return false };
+    ) -> Option<Restored> {
+        let service = self.state.services.get(id.0.into())?;
         let facility = service.facility;
-        let has_slots = service.timetable.0.is_some() || !service.agendas.is_empty();
-        if has_slots || !self.state.can_reopen(id, service) {
-            return false;
+        if self.state.has_slots(id) || !self.state.can_reopen(id, service) {
+            return None;
         }
 
-        if service.status == ServiceStatus::Closed {
+        let was_open = service.status == ServiceStatus::Open;
+        if !was_open {
             self.reopen_service(id);
             self.state.catalogue_revision = self.revision;
             self.emit(Some(facility), EventKind::ServiceReopened { service: id });
@@ -129,7 +181,16 @@ impl ApplyContext<'_> {
             }
             self.state.changes.remove_step(change, subject);
         }
-        true
+
+        // A service that returned with its facility closes again only with it.
+        let subject = UndoSubject::ClosedFacility { facility };
+        let is_with_facility =
+            undo.is_some_and(|it| self.state.changes.step(it, subject).is_some());
+        if is_with_facility || (was_open && !self.state.has_slots(id)) {
+            return Some(Restored::default());
+        }
+        let inverse = UndoAction::RepeatServiceClosure { stays_open: was_open };
+        Some(Restored::undone_by(UndoSubject::ClosedService { service: id }, inverse))
     }
 
     /// Publishes a copy of a withdrawn agenda, with the events from which a replay rebuilds it.

@@ -1,7 +1,12 @@
 //! Undoing recent changes.
 
 mod catalogue;
+mod clinics;
 mod closures;
+mod coverage;
+mod fields;
+mod holders;
+mod restored;
 pub(crate) mod start_change;
 pub(crate) mod undo_change;
 

@@ -7,7 +7,8 @@ use crate::limits::{
     POLICY_RULES_MAX, POLICY_TIMEOUT_SECONDS_MAX, POLICY_TIMEOUT_SECONDS_MIN, UNDO_SECONDS,
 };
 use crate::model::{
-    Action, Actions, BasisKind, ChangeKind, Feature, Policy, PolicyVersion, UndoAction, UndoSubject,
+    Action, Actions, AddedField, BasisKind, ChangeKind, Feature, Policy, PolicyVersion, UndoAction,
+    UndoSubject,
 };
 use crate::outcome::Done;
 use crate::rejection::Rejection;
@@ -49,7 +50,8 @@ impl PutPolicy {
         }
 
         if let Some(before) = current {
-            let step = (UndoSubject::ActivePolicy, UndoAction::RestorePolicy { before });
+            let action = UndoAction::RestorePolicy { before, after: AddedField(None) };
+            let step = (UndoSubject::ActivePolicy, action);
             context.record_change(ChangeKind::PolicyReplaced, [step].into());
         }
         Ok(Done::Policy(context.install_policy(policy)))

@@ -5,7 +5,8 @@ use super::reconcile::ReconcilePlan;
 use crate::digest::{Digester, Digestible};
 use crate::limits::LISTED_CONFLICTS_MAX;
 use crate::model::{
-    AddedField, AgendaShape, CommitmentId, Practitioners, Revision, ServiceId, Sessions, Timetable,
+    AddedField, AgendaShape, ChangeKind, CommitmentId, Feature, Practitioners, Revision, Schedule,
+    ServiceId, Sessions, Timetable, UndoAction, UndoSubject,
 };
 use crate::state::ApplyContext;
 use crate::{Done, Limit, Rejection, ScheduleEvent};
@@ -60,6 +61,26 @@ impl PutSchedule {
     /// [`Rejection::WouldStrand`].
     pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
         let service = self.service;
+        let clinic = context.state.require_open_clinic(service)?;
+        let facility = clinic.facility;
+        let after = Arc::new(self.timetable.schedule.hours());
+        let before = Arc::new(match &clinic.timetable.0 {
+            Some(existing) => existing.schedule.hours(),
+            None => Schedule { shifts: Vec::new(), ..after.hours() },
+        });
+        self.write(context)?;
+
+        if before != after && context.state.level.supports(Feature::ReversibleUndo) {
+            let action = UndoAction::RestoreHours { before, after };
+            let steps = [(UndoSubject::ClinicHours { service }, action)].into();
+            context.record_change(ChangeKind::HoursPublished { facility }, steps);
+        }
+        Ok(Done::Empty)
+    }
+
+    /// Replaces the schedule and the slots, without recording a change.
+    pub(crate) fn write(&self, context: &mut ApplyContext<'_>) -> Result<(), Rejection> {
+        let service = self.service;
         let requested = &*self.timetable;
         let existing = context.state.require_open_clinic(service)?.timetable.0.as_ref();
         if existing.map_or(Revision::ZERO, |existing| existing.version) != requested.version {
@@ -77,7 +98,7 @@ impl PutSchedule {
         context.set_sessions(service, None, self.sessions.0.as_ref());
         context.retry_lost_bookings(service);
         context.book_pending_visits(service);
-        Ok(Done::Empty)
+        Ok(())
     }
 
     /// Checks that these bookings may lose their slots.

@@ -117,6 +117,7 @@ fn service_operation(
     let until = hour(option("until", 24));
     let next = hour(option("next", 1));
     let horizon = Horizon { until, next, ..Horizon::default() };
+    let schedule = Schedule { horizon_days: option("horizon", 0) as u16, ..Schedule::default() };
     let rows = shapes();
     let sessions = AddedField(options.get("quotas").map(|digits| Sessions {
         list: sessions(&rows, digits, staff.first().copied()).into(),
@@ -128,7 +129,7 @@ fn service_operation(
     Some(match words[0] {
         "hours" => Operation::PutSchedule(PutSchedule {
             service,
-            timetable: Arc::new(Timetable { horizon, version, ..Timetable::default() }),
+            timetable: Arc::new(Timetable { schedule, horizon, version, ..Timetable::default() }),
             shapes,
             practitioners,
             sessions,

@@ -204,7 +204,7 @@ impl Script {
             "undo" => {
                 let mut all = self.ledger.recent_changes(self.ledger.revision(), Moment::ZERO);
                 let change = all.nth(number(words[1]) as usize).map_or(0, |(id, _)| id.0);
-                Operation::UndoChange(UndoChange { change })
+                Operation::UndoChange(UndoChange::new(change))
             }
             "close-service" => {
                 Operation::CloseService(CloseService { service: self.service(words[1]) })

@@ -15,6 +15,7 @@ pub mod period;
 pub mod practitioners;
 pub mod schedule;
 pub mod schedule_form;
+pub mod schedule_undo;
 pub mod stranded;
 pub mod timetable;
 pub mod unbooked;

@@ -9,6 +9,7 @@ use crate::request::calls::linearizable;
 use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult, Required};
 use crate::request::fields::{Fields, Flag, with};
+use crate::request::undo;
 use crate::ui::{self, Button, Card, Drawer, Facts, Item, Notice, Tag};
 use api::Order as _;
 use api::v1::{self, ErrorReason::WouldStrand};
@@ -163,6 +164,9 @@ impl<'a> ScheduleView<'a> {
         let read = |name, parse: fn(&str) -> _| {
             typed(name).map(parse).transpose().map_err(|error| context.invalid_input(&error))
         };
+        if !preview {
+            undo::start_change(context).await?;
+        }
         Ok(rpc_write!(
             *context,
             Capacities.publish_schedule(PublishScheduleRequest {
@@ -208,6 +212,7 @@ impl<'a> ScheduleView<'a> {
                 (Button::link(t!(context, "web-clinic-absences"), "absences"))
                 (link(t!(context, "web-appointments-calendar"), "subscription"))
                 @if !schedule.shifts.is_empty() { (recompute) }
+                (link(t!(context, "change-hours-undo"), "schedule-undo"))
                 (order.post("orders", with("service", &schedule.service)))
                 hr;
                 (link(t!(context, "web-hospital-close"), "service-status"))

@@ -6,6 +6,7 @@ use crate::request::calls::linearizable;
 use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult};
 use crate::request::fields::{Fields, Flag, with};
+use crate::request::undo::undo_closure;
 use crate::ui::{self, Button, Card, Icon, Notice, Table};
 use crate::ward::clinic::practitioners;
 use crate::ward::is_ward;
@@ -199,7 +200,7 @@ async fn set_status(
 ) -> Result<v1::ChangeResponse, PageError> {
     let name = form.service.clone();
     if form.reopen.is_set() {
-        service_form::undo_closure(context, &name).await?;
+        undo_closure(context, &name).await?;
         rpc_write!(
             context,
             Catalogue.reopen_facility_service(ReopenFacilityServiceRequest { name })
