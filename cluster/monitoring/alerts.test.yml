@@ -563,3 +563,51 @@ tests:
         eval_time: 16m
         exp_samples:
           - {labels: '{alertname="CupoMessageProviderFailing", instance="a"}', value: 1}
+
+  - name: a node takes too long to load a checkpoint
+    interval: 1m
+    input_series:
+      - series: 'cupo_checkpoint_load_ratio{job="cupo", instance="a"}'
+        values: 0.4x30
+    promql_expr_test:
+      - {expr: *firing, eval_time: 9m, exp_samples: []}
+      - expr: *firing
+        eval_time: 10m
+        exp_samples:
+          - {labels: '{alertname="CupoNodeLoading", instance="a"}', value: 1}
+
+  - name: a corrupt checkpoint is not replaced
+    interval: 1m
+    input_series:
+      - series: 'cupo_data_corrupt{job="cupo", instance="a", part="checkpoint"}'
+        values: 0x10 1x30
+    promql_expr_test:
+      - {expr: *firing, eval_time: 13m, exp_samples: []}
+      - expr: *firing
+        eval_time: 14m
+        exp_samples:
+          - {labels: '{alertname="CupoDataCorrupt", instance="a"}', value: 1}
+
+  - name: a follower cannot write backups
+    interval: 1m
+    input_series:
+      - series: 'cupo_store_writable{job="cupo", instance="a", store="backups"}'
+        values: 1x10 0x30
+    promql_expr_test:
+      - {expr: *firing, eval_time: 11m, exp_samples: []}
+      - expr: *firing
+        eval_time: 12m
+        exp_samples:
+          - {labels: '{alertname="CupoStoreUnwritable", instance="a"}', value: 1}
+
+  - name: a policy is about to destroy data
+    interval: 1m
+    input_series:
+      - series: 'cupo_retention_grace_seconds{job="cupo", instance="a", setting="details_days"}'
+        values: _x10 604800-60x30
+    promql_expr_test:
+      - {expr: *firing, eval_time: 9m, exp_samples: []}
+      - expr: *firing
+        eval_time: 10m
+        exp_samples:
+          - {labels: '{alertname="CupoRetentionShortened"}', value: 1}

@@ -111,6 +111,16 @@ groups:
           description: 'Wait if it has just started. Otherwise check its disk, its CPU and its link to the leader.'
           runbook: cluster/docs/runbook.md#cuponodelagging
 
+      - alert: CupoNodeLoading
+        expr: cupo_checkpoint_load_ratio < 1
+        for: 10m
+        labels:
+          severity: warning
+        annotations:
+          summary: '{{ $labels.instance }}: The node is loading the leader''s checkpoint: {{ $value | humanizePercentage }}'
+          description: 'Wait, and do not stop another node meanwhile.'
+          runbook: cluster/docs/runbook.md#cuponodeloading
+
       - alert: CupoStateDiverged
         expr: cupo_state_diverged > 0
         labels:
@@ -199,6 +209,16 @@ groups:
           description: 'Stop other work on that disk, or move the data directory to a faster one.'
           runbook: cluster/docs/runbook.md#cupodiskslow
 
+      - alert: CupoDataCorrupt
+        expr: cupo_data_corrupt > 0
+        for: 3m
+        labels:
+          severity: critical
+        annotations:
+          summary: '{{ $labels.instance }}: The node''s {{ $labels.part }} is corrupt'
+          description: 'Do not restart the node. It replaces a checkpoint by itself. If this lasts, or it is the journal, replace the node.'
+          runbook: cluster/docs/runbook.md#cupodatacorrupt
+
       - alert: CupoIndexLagging
         expr: cupo_journal_index_lag_seconds > 300
         for: 10m
@@ -228,6 +248,16 @@ groups:
           summary: '{{ $labels.instance }}: The last upload to the backup failed'
           description: 'Check that this node can reach the backup destination and write to it.'
           runbook: cluster/docs/runbook.md#cupobackupfailing
+
+      - alert: CupoStoreUnwritable
+        expr: cupo_store_writable < 1
+        for: 1m
+        labels:
+          severity: warning
+        annotations:
+          summary: '{{ $labels.instance }}: The node cannot write to the store of {{ $labels.store }}'
+          description: 'Check the mount, the free space and the credentials. If permission is denied, stop the node and deploy it again.'
+          runbook: cluster/docs/runbook.md#cupostoreunwritable
 
       - alert: CupoDocumentsInOneSite
         expr: max by (job) (cupo_document_sites) < 2
@@ -384,9 +414,18 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: '{{ $labels.job }}: Bookings and referrals that the restore left to settle: {{ $value | printf "%.0f" }}'
+          summary: '{{ $labels.job }}: Bookings, referrals and dropped changes that the restore left to settle: {{ $value | printf "%.0f" }}'
           description: 'List them with `cupo snapshot worklist`. Each facility settles its own in the browser.'
           runbook: cluster/docs/runbook.md#cuporestoreunsettled
+
+      - alert: CupoRetentionShortened
+        expr: max by (job, setting) (cupo_retention_grace_seconds) > 0
+        labels:
+          severity: warning
+        annotations:
+          summary: '{{ $labels.job }}: The policy shortens {{ $labels.setting }}, and starts destroying data in {{ $value | humanizeDuration }}. Without details_days, that is every name and phone'
+          description: 'If that is a mistake, find it with `cupo change list` and undo it before then.'
+          runbook: cluster/docs/runbook.md#cuporetentionshortened
 
       - alert: CupoReferralsOverdue
         expr: max by (job, urgency) (cupo_referrals_overdue{urgency=~"red|orange"}) > 0

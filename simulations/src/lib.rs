@@ -18,6 +18,7 @@ pub mod capacity;
 pub mod casualties;
 pub mod cluster;
 pub mod commands;
+mod dropped_changes;
 pub mod generate;
 pub mod model;
 pub mod model_test;

@@ -12,3 +12,7 @@ pub const TIME_FIGURE: &str = "time.micros";
 
 /// The status figure with the time before which request IDs are rejected, in the same unit.
 pub const REQUEST_FLOOR_FIGURE: &str = "requests.floor.micros";
+
+/// The status figure with the percentage of the leader's checkpoint that a node has loaded. It is
+/// absent unless the node is loading one.
+pub const LOADING_FIGURE: &str = "checkpoint.loading.percent";

@@ -38,6 +38,14 @@ impl Archive {
         self.list()
     }
 
+    /// Checks that the node with this name could upload.
+    ///
+    /// # Errors
+    /// If the destination cannot be written to.
+    pub fn check_writable(&self, name: &str) -> Result<(), ArchiveError> {
+        self.destination.check_writable(name).map_err(|problem| self.destination_error(problem))
+    }
+
     pub(crate) const fn cipher(&self) -> &Cipher {
         &self.cipher
     }

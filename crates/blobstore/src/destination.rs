@@ -21,6 +21,14 @@ pub trait Destination: Display + Send + Sync {
     /// Deletes an object, if it exists.
     fn delete(&self, path: &str) -> Result<(), Texts<String>>;
 
+    /// Checks that objects can be stored and deleted, and leaves nothing behind. Concurrent callers
+    /// must give different names.
+    fn check_writable(&self, name: &str) -> Result<(), Texts<String>> {
+        let path = format!("probes/{name}");
+        self.put(&path, name.as_bytes())?;
+        self.delete(&path)
+    }
+
     /// Deletes what is left of interrupted uploads that began before this time, in microseconds
     /// since 1970.
     fn delete_unfinished(&self, before_micros: u64) -> Result<(), Texts<String>>;

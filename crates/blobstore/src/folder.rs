@@ -6,7 +6,7 @@ use std::fmt;
 use std::fs::{self, File};
 use std::hash::{BuildHasher, RandomState};
 use std::io::{self, ErrorKind, Read, Write};
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 use std::time::UNIX_EPOCH;
 
 /// The folder of files that are still being written. Their names start with their creation time.
@@ -85,6 +85,22 @@ impl Destination for Folder {
         self.none_if_not_found(fs::remove_file(self.0.join(path))).map(drop)
     }
 
+    /// Also writes to the folder that every object passes through, which another machine's user may
+    /// own. It creates no folder, so that a node with the wrong user cannot lock the others out.
+    fn check_writable(&self, name: &str) -> Result<(), Texts<String>> {
+        let probe = |folder: &Path| {
+            let file = folder.join(format!(".probe-{name}"));
+            let written = File::create(&file).and_then(|mut handle| {
+                handle.write_all(name.as_bytes())?;
+                handle.sync_all()
+            });
+            written.and(fs::remove_file(&file))
+        };
+
+        probe(&self.0).map_err(|error| i18n::io_error(&error))?;
+        self.none_if_not_found(probe(&self.0.join(PARTIAL_FOLDER))).map(drop)
+    }
+
     fn delete_unfinished(&self, before_micros: u64) -> Result<(), Texts<String>> {
         let names = self.list(PARTIAL_FOLDER, "0", &format!("{before_micros:020}"))?;
         names.iter().try_for_each(|name| self.delete(&format!("{PARTIAL_FOLDER}/{name}")))
@@ -94,5 +110,23 @@ impl Destination for Folder {
 impl fmt::Display for Folder {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         self.0.display().fmt(f)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn write_check_leaves_nothing_and_fails_where_a_put_would() {
+        let root = tempfile::tempdir().unwrap();
+        let folder = Folder(root.path().into());
+        assert_eq!(folder.check_writable("node-1"), Ok(()));
+        assert_eq!(fs::read_dir(root.path()).unwrap().count(), 0);
+        assert!(Folder(root.path().join("unmounted")).check_writable("node-1").is_err());
+
+        fs::write(root.path().join(PARTIAL_FOLDER), "").unwrap();
+        assert!(folder.put("log/1", b"entry").is_err());
+        assert!(folder.check_writable("node-1").is_err());
     }
 }

@@ -1,6 +1,7 @@
 //! Starts the background tasks of a node's gateway.
 
 use crate::limits::READINESS_INTERVAL;
+use crate::services::store_probes;
 use crate::services::{CareHandler, HealthHandler, Messages};
 use crate::state::GatewayState;
 use crate::{presence, read_audit};
@@ -19,6 +20,7 @@ pub(crate) fn start(gateway: &Arc<GatewayState>) -> JoinSet<()> {
     tasks.spawn(
         run_supervised(gateway, HealthHandler::TASK_NAME, HealthHandler::run_checks).boxed(),
     );
+    tasks.spawn(run_supervised(gateway, store_probes::TASK_NAME, store_probes::run).boxed());
     tasks.spawn(run_supervised(gateway, Messages::TASK_NAME, Messages::run_worker).boxed());
     tasks.spawn(
         run_supervised(gateway, CareHandler::TASK_NAME, CareHandler::maintain_store).boxed(),

@@ -111,6 +111,11 @@ impl DocumentStore {
         task.await.map_err(Texts::untranslated)?
     }
 
+    pub(crate) fn check_writable(&self, name: &str) -> Result<(), String> {
+        let checked = self.destination.check_writable(name);
+        checked.map_err(|problem| format!("{}: {}", self.destination, problem.en))
+    }
+
     pub(crate) fn begin(&self, id: FileId) -> StoreResult<()> {
         self.destination.put(&id.marker(), OPEN)
     }

@@ -198,8 +198,9 @@ pub(crate) const STORE_CALLS_MAX: usize = 128;
 /// How long an upload or a download may take: the largest file at 60 kbit/s.
 pub(crate) const TRANSFER_SECONDS: u64 = 3_600;
 
-/// How often each node checks that it reaches the document store, and how long it waits for it.
-pub(crate) const STORE_PROBE_INTERVAL: Duration = Duration::from_secs(60);
+/// How often each node checks that it can write backups and documents, and how long it waits for a
+/// store.
+pub(crate) const STORE_PROBE_INTERVAL: Duration = Duration::from_secs(30);
 
 /// How often the leader looks for abandoned uploads.
 pub(crate) const UPLOAD_SWEEP_INTERVAL: Duration = Duration::from_secs(600);

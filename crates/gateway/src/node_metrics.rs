@@ -27,6 +27,7 @@ pub(crate) async fn samples(gateway: &GatewayState) -> Samples {
     add_raft_metrics(&mut samples, gateway, &status);
     add_time_metrics(&mut samples, gateway);
     add_backup_metrics(&mut samples, gateway);
+    add_store_metrics(&mut samples, gateway);
     add_node_metrics(&mut samples, gateway, &status);
     add_deployment_metrics(&mut samples, gateway, &status);
     add_task_metrics(&mut samples, gateway, &status);
@@ -68,8 +69,13 @@ fn add_raft_metrics(samples: &mut Samples, gateway: &GatewayState, status: &Stat
     drop(timeline);
     // Do not count time without a leader as lag, because nothing is committed during that time.
     let lag = time_with_leader.map(|time| time.min(status.staleness.unwrap_or(Duration::MAX)));
-    samples.set_if_known(metric::APPLY_LAG, lag);
-    samples.set(metric::HAS_LEADER, has_leader);
+    // A node that is loading a checkpoint may not know the members yet, and reports its progress.
+    if let Some(percent) = gateway.replica.load_percent() {
+        samples.set(metric::LOAD_PROGRESS, f64::from(percent) / 100.0);
+    } else {
+        samples.set_if_known(metric::APPLY_LAG, lag);
+        samples.set(metric::HAS_LEADER, has_leader);
+    }
     samples.set(metric::IS_LEADER, has_leader && status.role == Role::Leader);
     samples.set(metric::TERM, status.term);
     samples.set(metric::MEMBERS, status.members.len());
@@ -97,6 +103,11 @@ fn add_raft_metrics(samples: &mut Samples, gateway: &GatewayState, status: &Stat
     samples.set(metric::FSYNC_DURATION, measurements.log_syncs);
     samples.set_if_known(metric::DISK_FREE, measurements.free_bytes);
     samples.set_if_known(metric::CHECKPOINT_SIZE, measurements.checkpoint_bytes);
+    let damage =
+        [("checkpoint", measurements.checkpoint_damage), ("journal", measurements.journal_damage)];
+    for (part, damage) in damage {
+        samples.add(metric::DATA_CORRUPT, &[part], damage.is_some()).detail.extend(damage);
+    }
     samples.set(metric::REVISION, status.revision.0);
     samples.set_if_known(metric::INDEXED_REVISION, status.indexed_revision.map(|last| last.0));
 }
@@ -131,6 +142,12 @@ fn add_backup_metrics(samples: &mut Samples, gateway: &GatewayState) {
     samples.set_if_known(metric::BACKUP_SNAPSHOT_AGE, progress.snapshot_time.map(age));
     let series = samples.add(metric::BACKUP_FAILING, &[], progress.last_error.is_some());
     series.detail = progress.last_error.unwrap_or_default();
+}
+
+fn add_store_metrics(samples: &mut Samples, gateway: &GatewayState) {
+    for (store, result) in gateway.monitor.store_probes().clone() {
+        samples.add(metric::STORE_WRITABLE, &[store], result.is_ok()).detail.extend(result.err());
+    }
 }
 
 fn add_node_metrics(samples: &mut Samples, gateway: &GatewayState, status: &Status) {

@@ -55,8 +55,9 @@ pub use limit_kind::Limit;
 pub use operations::command::{Command, Operation};
 pub use outcome::{Done, Granted, Outcome};
 pub use queries::people::{CoveringInstitution, HoldTarget, Requester};
-pub use recovery::bookings::{LaterChanges, Reconciliation};
-pub use recovery::withdrawals::Withdrawal;
+pub use recovery::bookings::Reconciliation;
+pub use recovery::repeat::{LaterChanges, RepeatedChanges, UndoneChanges};
+pub use recovery::rules::{RestoreRule, Withdrawal};
 pub use rejection::{Denial, Rejection};
 pub use state::{
     AgendaOpening, CachedOutcome, Feed, IndexJob, Journal, Meta, Region, RestoreError, Restorer,

@@ -152,4 +152,8 @@ impl BackupListing for ArchiveListing {
     fn list(&self) -> Result<Vec<v1::Backup>, String> {
         list_snapshots(&self.0).map_err(|error| error.to_string())
     }
+
+    fn check_writable(&self, name: &str) -> Result<(), String> {
+        self.0.check_writable(name).map_err(|error| error.to_string())
+    }
 }

@@ -285,8 +285,10 @@ fn explain_store(error: &StoreError) -> Explanation {
         StoreError::ReadOnly { .. } => {
             ("DISK_READ_ONLY", t!("node-disk-read-only"), t!("node-disk-read-only-hint"))
         }
-        StoreError::Corrupt { .. } => {
-            ("STORE_DAMAGED", t!("node-data-corrupt"), t!("node-data-corrupt-hint"))
+        StoreError::Corrupt { file, offset, .. } => {
+            let cause = t!("node-file-corrupt", file, offset);
+            let (summary, hint) = (t!("node-data-corrupt"), t!("node-data-corrupt-hint"));
+            return Explanation::new(Exit::Other, "STORE_DAMAGED", summary, cause, hint);
         }
         StoreError::NewerFormat { .. } => return explain_newer_data(error),
         StoreError::SyncFailed { .. } => {
@@ -314,8 +316,24 @@ fn explain_newer_data(detail: &dyn std::fmt::Display) -> Explanation {
     )
 }
 
+/// The exit code is the one after which the systemd unit does not restart a node, because every
+/// start would load the whole checkpoint only to fail again.
+fn explain_damaged_checkpoint(cause: Texts<String>) -> Explanation {
+    let (summary, hint) = (t!("node-data-corrupt"), t!("node-data-corrupt-hint"));
+    Explanation::new(Exit::Usage, "CHECKPOINT_DAMAGED", summary, cause, hint)
+}
+
 fn explain_consensus(error: &replica::StartError) -> Explanation {
     match error {
+        replica::StartError::Store(StoreError::Corrupt { file, offset, .. })
+            if file.starts_with("checkpoints/") =>
+        {
+            return explain_damaged_checkpoint(t!("node-file-corrupt", file, offset));
+        }
+        replica::StartError::UnusableCheckpoint { number, reason } => {
+            tracing::error!(number, reason, "checkpoint: failed to load");
+            return explain_damaged_checkpoint(t!("node-checkpoint-invalid", number));
+        }
         replica::StartError::Store(error) => return explain_store(error),
         replica::StartError::NeedsNewerVersion { .. } => return explain_newer_data(error),
         _ => {}
@@ -327,4 +345,43 @@ fn explain_consensus(error: &replica::StartError) -> Explanation {
         i18n::error_chain(error),
         t!("node-cannot-rejoin-cluster-hint"),
     )
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn corrupt_checkpoint_is_explained_in_one_language_and_ends_the_restarts() {
+        let file = String::from("checkpoints/00000001.pack");
+        let corrupt = StoreError::Corrupt { file, offset: 64, reason: "English" };
+        let invalid =
+            replica::StartError::UnusableCheckpoint { number: 1, reason: "English".into() };
+
+        for error in [corrupt.into(), invalid] {
+            let explanation = StartError::Replica(error).explain();
+            assert_eq!(
+                (&*explanation.reason, explanation.exit),
+                ("CHECKPOINT_DAMAGED", Exit::Usage)
+            );
+            assert!(!explanation.cause.es.contains("English"), "{}", explanation.cause.es);
+            assert_ne!(explanation.cause.es, explanation.cause.en);
+        }
+    }
+
+    #[test]
+    fn manual_lists_every_reason_for_an_exit() {
+        let manual = include_str!("../../../cluster/docs/troubleshooting.md");
+        let sources = [include_str!("error.rs"), include_str!("shutdown.rs")];
+        let code = sources.iter().filter_map(|source| source.split("#[cfg(test)]").next());
+        let is_reason = |text: &&str| {
+            text.len() > 3 && text.chars().all(|it| it.is_ascii_uppercase() || it == '_')
+        };
+
+        let reasons: Vec<_> = code.flat_map(|it| it.split('"')).filter(is_reason).collect();
+        assert!(reasons.len() > 30, "{reasons:?}");
+        for reason in reasons {
+            assert!(manual.contains(&format!("`{reason}`")), "troubleshooting.md lacks {reason}");
+        }
+    }
 }

@@ -12,8 +12,8 @@ use configuration::{Cluster, Configuration};
 use errors::{Exit, Explain, Explanation};
 use i18n::{Message, Texts, t};
 use identity::Keys;
-use ledger::Ledger;
 use ledger::model::Moment;
+use ledger::{Ledger, UndoneChanges};
 use replica::checkpoint::identity_keys::Fingerprints;
 use replica::limits::{DOWNTIME_MAX, RESTORED_CLOCK_MARGIN_SECONDS};
 use replica::restore::{
@@ -49,8 +49,8 @@ pub struct RestoreSources {
     pub defer_history: bool,
     /// The point in time to restore to; `None` for the latest state.
     pub at: Option<Moment>,
-    /// Whether to list the bookings and cancellations after `at` instead of repeating them.
-    pub undo_bookings: bool,
+    /// The changes after `at` to list instead of repeating them.
+    pub undo: UndoneChanges,
 }
 
 /// The actual or predicted result of a restore.
@@ -214,8 +214,8 @@ pub fn plan(
         return Err(RestoreError::ClockBehind { last, now });
     }
     recovery.discard_time_after(now)?;
-    if from.undo_bookings {
-        recovery.undo_bookings()?;
+    if from.undo != UndoneChanges::default() {
+        recovery.undo(from.undo)?;
     }
     let configured = config.cluster.incarnation;
     let found = recovery.report().incarnation;

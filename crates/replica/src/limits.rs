@@ -255,3 +255,12 @@ const _: () = {
     assert!(APPEND_BYTES_MAX as usize + CALL_BYTES_MAX < PEER_BODY_BYTES_MAX);
     assert!(DIGESTS_PER_GOSSIP_MAX <= DIGESTS_MAX);
 };
+
+/// The pause between two steps of the check of a node's own checkpoint.
+pub const SCRUB_STEP_INTERVAL: Duration = Duration::from_secs(1);
+
+/// The bytes that one such step reads. At this rate, 7.5 GB take half an hour.
+pub const SCRUB_STEP_BYTES: u64 = 4 << 20;
+
+/// The pause before each complete check.
+pub const SCRUB_PAUSE: Duration = Duration::from_secs(600);

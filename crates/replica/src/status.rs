@@ -73,6 +73,10 @@ pub struct Measurements {
     pub free_bytes: Option<u64>,
     /// The size of the newest checkpoint; `None` before the first.
     pub checkpoint_bytes: Option<u64>,
+    /// The damage to this node's checkpoints, until it has replaced them.
+    pub checkpoint_damage: Option<String>,
+    /// The damage that the last integrity check found in the journal.
+    pub journal_damage: Option<String>,
     /// How far this node's clock is from the median of the voters' clocks; `None` with fewer than
     /// three clocks to compare.
     pub clock_skew: Option<Duration>,

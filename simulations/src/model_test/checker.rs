@@ -3,13 +3,15 @@
 use super::checkpoint::restored_ledger;
 use super::compare;
 use super::coverage::Coverage;
+use super::restore_point::RestorePoint;
 use crate::generate::{Entry, INCARNATION};
 use crate::model::{Model, ModelMutant};
 use ledger::{Applied, Event, EventKind, Ledger};
 use std::fmt;
 use std::panic::{AssertUnwindSafe, catch_unwind};
 
-/// Number of entries between two comparisons of all records.
+/// Number of entries between two comparisons of all records. Each also checks a restore to the
+/// time of the previous one.
 const ENTRIES_PER_FULL_COMPARISON: u64 = 64;
 /// Number of log entries between two rebuilds of the ledger from its own records, as a restore from
 /// a checkpoint would do. The scenario continues with the rebuilt ledger.
@@ -40,6 +42,7 @@ pub struct ModelChecker {
     commands: u64,
     events: Vec<Event>,
     live_commitments: i64,
+    restore_point: RestorePoint,
 }
 
 impl ModelChecker {
@@ -54,6 +57,7 @@ impl ModelChecker {
             commands: 0,
             events: Vec::new(),
             live_commitments: 0,
+            restore_point: RestorePoint::new(&Ledger::new(INCARNATION)),
         }
     }
 
@@ -127,6 +131,7 @@ impl ModelChecker {
             self.coverage.count(&entry.commands[index].operation, &actual.outcome, repeated);
         }
         self.commands += actual.len() as u64;
+        self.restore_point.extend(&self.events);
         self.check_event_counts()
     }
 
@@ -156,6 +161,8 @@ impl ModelChecker {
             return Err(format!("a ledger invariant is violated: {violation}"));
         }
         compare::compare_full_state(&self.ledger, &self.model)?;
+        std::mem::replace(&mut self.restore_point, RestorePoint::new(&self.ledger))
+            .check(&self.ledger)?;
         if self.entries.is_multiple_of(ENTRIES_PER_LEDGER_REBUILD) {
             self.restore_from_checkpoint()
         } else {

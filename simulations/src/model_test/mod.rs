@@ -7,6 +7,7 @@ mod checkpoint;
 mod compare;
 mod coverage;
 mod outcomes;
+mod restore_point;
 mod shrink;
 
 pub use checker::{Mismatch, ModelChecker};

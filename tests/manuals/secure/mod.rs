@@ -6,6 +6,7 @@
 mod guide;
 mod setup;
 mod shell;
+mod users;
 
 use guide::read_steps;
 use shell::Shell;
@@ -21,7 +22,7 @@ macro_rules! pages {
         #[tokio::test]
         #[ignore = "suite: manuals"]
         async fn $name() {
-            run_page($page, &[$($heading),*]).await;
+            run_page(&mut start_pilot(Shell::open().await), $page, &[$($heading),*]);
         }
     )*};
 }
@@ -44,18 +45,17 @@ pages! {
 #[tokio::test]
 #[ignore = "suite: manuals"]
 async fn pilot_guide_works() {
-    run_in_empty_shell(&["pilot.md"]).await;
+    run_in_empty_shell(Shell::open().await, &["pilot.md"]);
 }
 
 #[tokio::test]
 #[ignore = "suite: manuals"]
 async fn sites_guide_and_runbook_work() {
-    run_in_empty_shell(&["sites.md", "runbook/lost-site.md"]).await;
+    run_in_empty_shell(Shell::open().await, &["sites.md", "runbook/lost-site.md"]);
 }
 
 /// Runs pages of which the first sets up its own cluster.
-async fn run_in_empty_shell(pages: &[&str]) {
-    let mut shell = Shell::open().await;
+fn run_in_empty_shell(mut shell: Shell, pages: &[&str]) {
     for page in pages {
         let steps = read_steps(page);
         assert!(!steps.is_empty(), "{page} has no steps");
@@ -63,7 +63,7 @@ async fn run_in_empty_shell(pages: &[&str]) {
     }
 }
 
-async fn run_page(page: &str, headings: &[&str]) {
+fn run_page(shell: &mut Shell, page: &str, headings: &[&str]) {
     let mut steps = read_steps(page);
     for heading in headings {
         assert!(steps.iter().any(|step| step.heading == *heading), "no steps under {heading:?}");
@@ -71,17 +71,15 @@ async fn run_page(page: &str, headings: &[&str]) {
     steps.retain(|step| step.heading != FIRST_STEPS_HEADING);
     steps.retain(|step| headings.is_empty() || headings.contains(&step.heading.as_str()));
     assert!(!steps.is_empty(), "{page} has no steps");
-    let mut shell = start_pilot().await;
-    steps.iter().for_each(|step| step.run(&mut shell));
+    steps.iter().for_each(|step| step.run(shell));
 }
 
 /// Runs the first steps of the install guide, which start a pilot cluster. Replaces the facility
 /// template that one step creates with a sheet of sample hospitals.
-async fn start_pilot() -> Shell {
+fn start_pilot(mut shell: Shell) -> Shell {
     let mut steps = read_steps("install.md");
     steps.retain(|step| step.heading == FIRST_STEPS_HEADING);
     assert!(steps.len() <= 6, "a pilot must take at most six commands");
-    let mut shell = Shell::open().await;
     for step in steps {
         step.run(&mut shell);
         if let Some(file) = step.command.strip_prefix("cupo facility template ") {

@@ -199,7 +199,7 @@ async fn deploy_never_overwrites_keys_or_another_cluster() {
 
 #[tokio::test]
 async fn pilot_books_imported_beds_for_authenticated_callers_only() {
-    let mut shell = start_pilot().await;
+    let mut shell = start_pilot(Shell::open().await);
     assert_eq!(shell.run_ok("cupo facility list -o csv").lines().count(), 1 + 50);
     let close = "cupo --cluster cluster.toml --authority authority.pem --author operator:1 facility close OCIMB000011";
     shell.run_expecting_error(&format!("pilot/on 1 {close}"), "reason: LOGIN_MISSING");

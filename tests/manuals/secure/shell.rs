@@ -3,18 +3,18 @@
 
 use crate::support::machine::{CorePermit, reserve_core, unique_number};
 use crate::support::program::{CommandOutput, cupo, isolated_command, root};
-use std::fs::{self, File};
+use std::fs::{self, File, Permissions};
 use std::io::{Read, Write};
 use std::net::TcpStream;
-use std::os::unix::fs::symlink;
+use std::os::unix::fs::{PermissionsExt, symlink};
 use std::path::{Path, PathBuf};
 use std::process::{Child, Command, Stdio};
 use std::time::{Duration, Instant};
 use tempfile::TempDir;
 
 /// The programs that `stand-in.sh` replaces.
-const STUBBED_PROGRAMS: [&str; 7] =
-    ["ssh", "scp", "sudo", "systemctl", "journalctl", "chown", "useradd"];
+const STUBBED_PROGRAMS: [&str; 9] =
+    ["ssh", "scp", "sudo", "systemctl", "journalctl", "chown", "useradd", "usermod", "setpriv"];
 
 /// How long a node may take to start.
 const START_TIMEOUT: Duration = Duration::from_secs(60);
@@ -26,6 +26,8 @@ pub struct Shell {
     /// are free.
     network: String,
     background: Vec<Child>,
+    /// The folder behind `$MACHINES/share`, if the machines have real users.
+    share: Option<TempDir>,
     _permit: CorePermit,
 }
 
@@ -46,7 +48,29 @@ impl Shell {
         fs::write(path("session"), "").expect("a new file");
         let [.., high, low] = unique_number().to_be_bytes();
         let network = format!("127.{}.{low}.", high.max(1));
-        Self { folder, network, background: Vec::new(), _permit: permit }
+        Self { folder, network, background: Vec::new(), share: None, _permit: permit }
+    }
+
+    /// Opens a session whose machines have their own users, which needs root. `$MACHINES/share` is
+    /// an empty folder of root's on another file system, like a share that was just mounted.
+    pub async fn open_with_real_users() -> Self {
+        let mut shell = Self::open().await;
+        shell.run_ok("unshare --mount true");
+        let share = tempfile::tempdir_in("/dev/shm").expect("a temporary directory");
+        let folder = shell.folder.path();
+        for path in [folder, share.path()] {
+            fs::set_permissions(path, Permissions::from_mode(0o755)).expect("the test owns it");
+        }
+        symlink(share.path(), folder.join("machines/share")).expect("a new link");
+        fs::write(folder.join("bin/real-users"), "").expect("a new file");
+        shell.share = Some(share);
+
+        // Other users may be unable to enter the checkout.
+        shell.run_ok(
+            r#"link=$(command -v cupo) && binary=$(realpath "$link") && rm "$link" &&
+            { ln "$binary" "$link" || cp "$binary" "$link"; }"#,
+        );
+        shell
     }
 
     /// Returns the operator's directory.

@@ -2,14 +2,35 @@
 # Stands in for the program that it is linked as, so that the operations manual runs on one machine
 # without privileges. Each machine is the folder $MACHINES/ADDRESS, which a remote command gets as
 # $DESTDIR. A machine with a file named `down` does not answer.
+#
+# With a file named `real-users` beside the links, it needs root: each machine then has its own user
+# database, and a node runs as the user that was installed for it.
 set -euo pipefail
 stand_ins=$(dirname "$0")
+
+has_real_users() { [ -e "$stand_ins/real-users" ]; }
+
+# Gives a new machine its own /etc. No two machines would choose the same ID for a system user, and
+# every second one already has a user `cupo`, as after installing the package of an earlier release.
+create_users() {
+  local count id
+  echo "$DESTDIR" >>"$MACHINES/.created"
+  count=$(wc -l <"$MACHINES/.created") id=$((900 + count))
+  mkdir -p "$DESTDIR/etc" && chmod 1777 "$DESTDIR/tmp"
+  printf 'SYS_UID_MAX %s\nSYS_GID_MAX %s\n' $id $id >"$DESTDIR/etc/login.defs"
+  echo 'root:x:0:0::/root:/bin/sh' >"$DESTDIR/etc/passwd"
+  echo 'root:x:0:' >"$DESTDIR/etc/group"
+  ((count % 2 == 0)) || return 0
+  echo "cupo:x:$id:$id::/nonexistent:/bin/false" >>"$DESTDIR/etc/passwd"
+  echo "cupo:x:$id:" >>"$DESTDIR/etc/group"
+}
 
 # Sets DESTDIR to the folder of the machine $1.
 connect() {
   DESTDIR=$MACHINES/${1#*@}
   [[ ${1#*@} = 127.* && ! -e $DESTDIR/down ]] || { echo "$1: no route to host" >&2 && exit 255; }
   mkdir -p "$DESTDIR"/{home,run,tmp,usr/bin}
+  ! has_real_users || [ -e "$DESTDIR/etc/passwd" ] || create_users
   [ -e "$DESTDIR/without-cupo" ] || [ -e "$DESTDIR/usr/bin/cupo" ] ||
     ln -s "$(command -v cupo)" "$DESTDIR/usr/bin/cupo"
 }
@@ -23,10 +44,14 @@ ssh() {
     shift
   done
   connect "$1" && shift
-  local shell_tools
+  local shell_tools machine=()
+  # These mounts exist only for this command. They keep `useradd` away from the host's files.
+  ! has_real_users || machine=(unshare --mount sh -ec
+    'mount --bind "$DESTDIR/etc" /etc; mount -t tmpfs tmpfs /var/log; exec "$@"' sh)
   shell_tools=$(dirname "$(type -P env)"):$(dirname "$(type -P bash)")
   exec env -i -C "$DESTDIR/home" PATH="$stand_ins:$DESTDIR/usr/bin:$shell_tools" CUPO_LANG=en \
-    DESTDIR="$DESTDIR" HOME="$DESTDIR/home" TMPDIR="$DESTDIR/tmp" bash -c "$(relocate <<<"$*")"
+    DESTDIR="$DESTDIR" HOME="$DESTDIR/home" TMPDIR="$DESTDIR/tmp" \
+    "${machine[@]}" bash -c "$(relocate <<<"$*")"
 }
 
 scp() {
@@ -45,7 +70,7 @@ scp() {
 
 sudo() {
   : "${DESTDIR:?sudo runs only on a machine}"
-  [ "$1" != -u ] || shift 2
+  [ "$1" != -u ] || setpriv --reuid "$2" --regid "$2" --init-groups "${@:3}"
   exec "$@"
 }
 
@@ -59,7 +84,8 @@ setting() {
 supervise() {
   local status
   while [ -e "$run.wanted" ]; do
-    bash -c "exec env -C / $(setting Environment) $(setting ExecStart)" &
+    umask "$(setting UMask)"
+    sudo -u "$(setting User)" bash -c "exec env -C / $(setting Environment) $(setting ExecStart)" &
     echo $! >"$run.pid"
     [ -e "$run.wanted" ] || kill $!
     wait $! && status=0 || status=$?
@@ -126,8 +152,15 @@ journalctl() {
   cat "${DESTDIR:?journalctl runs only on a machine}/run/${BASH_REMATCH[0]}.log"
 }
 
-# Everything runs as the test's user.
-chown() { :; }
-useradd() { :; }
+# Runs the system's own program. Without real users, everything runs as the test's user.
+if_real() { ! has_real_users || PATH=/usr/sbin:/usr/bin:/sbin:/bin exec "$@"; }
+chown() { if_real chown "$@"; }
+useradd() { if_real useradd "$@"; }
+usermod() { if_real usermod "$@"; }
+
+setpriv() {
+  ! has_real_users || exec /usr/bin/setpriv "$@"
+  exec "${@:6}"
+}
 
 "${0##*/}" "$@"

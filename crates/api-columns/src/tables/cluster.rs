@@ -47,7 +47,7 @@ sheet! {
                 (*member, None, Some(last_error.clone()))
             }
             ServerStatus::NonMember { status } => {
-                (None, Some(*status), Some(non_member_problem(status)))
+                (None, Some(*status), loading_progress(status).or(Some(non_member_problem(status))))
             }
             ServerStatus::Uninitialized { status } => {
                 let problem = t!("output-no-cluster-yet").into();
@@ -57,6 +57,8 @@ sheet! {
         let is_non_member = matches!(server, ServerStatus::NonMember { .. });
         let field =
             |extract: fn(&v1::GetStatusResponse) -> Cell| status.map_or(Cell::Empty, extract);
+        // A node that is loading a checkpoint has no state to count.
+        let loaded = status.filter(|status| loading_progress(status).is_none());
         let number = status.map(|status| status.node_id).or(member.map(|member| member.id));
         let votes = member.map(|member| member.voter).or(is_non_member.then_some(false));
         "node" t!("column-member-node") => number.map_or(Cell::Empty, Cell::Number);
@@ -78,9 +80,9 @@ sheet! {
         "moment" t!("column-member-moment") =>
             field(|status| times::moment(status.moment.as_ref(), times::NO_FACILITY));
         "facilities" t!("column-member-facilities") =>
-            field(|status| Cell::Count(status.facility_count));
+            loaded.map_or(Cell::Empty, |status| Cell::Count(status.facility_count));
         "live_commitments" t!("column-member-live-commitments") =>
-            field(|status| Cell::Count(status.live_commitment_count));
+            loaded.map_or(Cell::Empty, |status| Cell::Count(status.live_commitment_count));
         "digest" t!("column-member-digest") =>
             field(|status| Cell::text(status.digest.get(..16).unwrap_or(&status.digest)));
         "problem" t!("column-member-problem") =>
@@ -121,19 +123,26 @@ fn member_state(member: &v1::Member) -> Cell {
     Cell::Label { code, names }
 }
 
+fn loading_progress(status: &v1::GetStatusResponse) -> Option<Texts<String>> {
+    let percent = status.figures.get(api::health::LOADING_FIGURE)?;
+    Some(t!("output-loading", percent))
+}
+
 /// Returns a member's health problems, if it has any.
 fn health_problems(status: &v1::GetStatusResponse) -> Option<Texts<String>> {
     let is_flagged = |metric: &str| status.figures.get(metric).is_some_and(|text| text == "true");
+    let loading = loading_progress(status);
     let problems = [
         (is_flagged("disk.full"), t!("output-disk-nearly-full")),
         (is_flagged("clock.off"), t!("output-clock-skew")),
         (is_flagged("state.diverged"), t!("output-state-diverged")),
-        (status.leader_id.is_none(), t!("output-no-quorum")),
+        (status.leader_id.is_none() && loading.is_none(), t!("output-no-quorum")),
     ];
     let active =
         problems.iter().filter(|(is_present, _)| *is_present).map(|(_, texts)| Texts::from(*texts));
     let failures = status.task_failures.iter().filter(|failure| failure.node_id == status.node_id);
-    let active: Vec<_> = active.chain(failures.map(task_failure)).collect();
+    let active: Vec<_> =
+        loading.into_iter().chain(active).chain(failures.map(task_failure)).collect();
     let text = |language| {
         active.iter().map(|texts| texts.get(language).as_str()).collect::<Vec<_>>().join("; ")
     };

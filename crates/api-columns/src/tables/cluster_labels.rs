@@ -1,9 +1,10 @@
-//! Labels for cluster and journal events.
+//! Labels for cluster and journal events, and for the changes that a restore drops.
 
 use super::labels::enum_labels;
 use crate::formats::Cell;
 use api::v1;
-use i18n::t;
+use api::v1::dropped_changes::Topic;
+use i18n::{Message, t};
 
 enum_labels! {
     /// Returns the label of a cluster event.
@@ -43,5 +44,27 @@ enum_labels! {
         CalendarShared: "calendar_shared", t!("word-cluster-change-calendar-shared");
         CalendarEnded: "calendar_ended", t!("word-cluster-change-calendar-ended");
         Watched: "watched", t!("word-cluster-change-watched");
+    }
+}
+
+/// Returns the code and the label of a topic of dropped changes.
+#[must_use]
+pub const fn dropped_topic(topic: Topic) -> (&'static str, Message) {
+    match topic {
+        Topic::Unspecified => ("unknown", t!("recovery-reason-unknown")),
+        Topic::Closures => ("closures", t!("recovery-topic-closures")),
+        Topic::Policy => ("policy", t!("recovery-topic-policy")),
+        Topic::Facilities => ("facilities", t!("recovery-topic-facilities")),
+        Topic::Schedules => ("schedules", t!("recovery-topic-schedules")),
+        Topic::Bookings => ("bookings", t!("recovery-topic-bookings")),
+        Topic::WaitingLists => ("waiting-lists", t!("recovery-topic-waiting-lists")),
+        Topic::Referrals => ("referrals", t!("recovery-topic-referrals")),
+        Topic::Patients => ("patients", t!("recovery-topic-patients")),
+        Topic::Coverage => ("coverage", t!("recovery-topic-coverage")),
+        Topic::Consents => ("consents", t!("recovery-topic-consents")),
+        Topic::Representatives => ("representatives", t!("recovery-topic-representatives")),
+        Topic::Medicines => ("medicines", t!("recovery-topic-medicines")),
+        Topic::Documents => ("documents", t!("recovery-topic-documents")),
+        Topic::Staff => ("staff", t!("recovery-topic-staff")),
     }
 }

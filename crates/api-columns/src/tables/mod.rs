@@ -39,6 +39,7 @@ pub use cluster::{
     MEMBER, MEMBER_LEVEL, MEMBERSHIP, SNAPSHOT, ServerStatus, VERIFIED, member, member_level,
     membership, snapshot, verified,
 };
+pub use cluster_labels::dropped_topic;
 pub use consents::{
     CONSENT, CONSENT_DISPUTE, CONSENT_REQUEST, JUSTIFICATION, ORDER, consent, consent_dispute,
     consent_request, justification, order,

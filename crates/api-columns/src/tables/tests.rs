@@ -215,6 +215,18 @@ fn unresponsive_server_keeps_its_row() {
 }
 
 #[test]
+fn loading_node_shows_its_progress_instead_of_a_lost_quorum_and_no_bookings() {
+    let figures = [(api::health::LOADING_FIGURE.to_owned(), String::from("40"))];
+    let status =
+        v1::GetStatusResponse { figures: figures.into_iter().collect(), ..Default::default() };
+    let server = ServerStatus::Member { member: &v1::Member::default(), status: &status };
+
+    let row = member("h:3", &server, Language::En);
+    assert!(row.contains(&Cell::text("loading the leader's checkpoint: 40 %")), "{row:?}");
+    assert!(!row.contains(&Cell::Count(0)), "{row:?}");
+}
+
+#[test]
 fn removed_node_is_reported_as_removed() {
     let status = v1::GetStatusResponse { node_id: 3, revision: 7, ..Default::default() };
     let row = member("h:3", &ServerStatus::NonMember { status: &status }, Language::En);

@@ -12381,6 +12381,8 @@ pub struct RecoveryItem {
     pub dismissed: bool,
     #[prost(bool, tag = "8")]
     pub booking_missing: bool,
+    #[prost(message, optional, tag = "920")]
+    pub changes: ::core::option::Option<DroppedChanges>,
 }
 /// Nested message and enum types in `RecoveryItem`.
 pub mod recovery_item {
@@ -12407,6 +12409,7 @@ pub mod recovery_item {
         Revived = 7,
         ReferralLost = 8,
         Rebooked = 9,
+        Dropped = 92,
     }
     impl Reason {
         /// String value of the enum field names used in the ProtoBuf definition.
@@ -12425,6 +12428,7 @@ pub mod recovery_item {
                 Self::Revived => "REASON_REVIVED",
                 Self::ReferralLost => "REASON_REFERRAL_LOST",
                 Self::Rebooked => "REASON_REBOOKED",
+                Self::Dropped => "REASON_DROPPED",
             }
         }
         /// Creates an enum from field names used in the ProtoBuf definition.
@@ -12440,6 +12444,100 @@ pub mod recovery_item {
                 "REASON_REVIVED" => Some(Self::Revived),
                 "REASON_REFERRAL_LOST" => Some(Self::ReferralLost),
                 "REASON_REBOOKED" => Some(Self::Rebooked),
+                "REASON_DROPPED" => Some(Self::Dropped),
+                _ => None,
+            }
+        }
+    }
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct DroppedChanges {
+    #[prost(enumeration = "dropped_changes::Topic", tag = "1")]
+    pub topic: i32,
+    #[prost(message, optional, tag = "2")]
+    pub author: ::core::option::Option<Author>,
+    #[prost(string, tag = "3")]
+    pub author_display_name: ::prost::alloc::string::String,
+    #[prost(uint64, tag = "4")]
+    pub event_count: u64,
+    #[prost(message, optional, tag = "5")]
+    pub first_time: ::core::option::Option<::prost_types::Timestamp>,
+    #[prost(message, optional, tag = "6")]
+    pub last_time: ::core::option::Option<::prost_types::Timestamp>,
+}
+/// Nested message and enum types in `DroppedChanges`.
+pub mod dropped_changes {
+    #[derive(
+        Clone,
+        Copy,
+        Debug,
+        PartialEq,
+        Eq,
+        Hash,
+        PartialOrd,
+        Ord,
+        ::prost::Enumeration
+    )]
+    #[repr(i32)]
+    pub enum Topic {
+        Unspecified = 0,
+        Closures = 1,
+        Policy = 2,
+        Facilities = 3,
+        Schedules = 4,
+        Bookings = 5,
+        WaitingLists = 6,
+        Referrals = 7,
+        Patients = 8,
+        Coverage = 9,
+        Consents = 10,
+        Representatives = 11,
+        Medicines = 12,
+        Documents = 13,
+        Staff = 14,
+    }
+    impl Topic {
+        /// String value of the enum field names used in the ProtoBuf definition.
+        ///
+        /// The values are not transformed in any way and thus are considered stable
+        /// (if the ProtoBuf definition does not change) and safe for programmatic use.
+        pub fn as_str_name(&self) -> &'static str {
+            match self {
+                Self::Unspecified => "TOPIC_UNSPECIFIED",
+                Self::Closures => "TOPIC_CLOSURES",
+                Self::Policy => "TOPIC_POLICY",
+                Self::Facilities => "TOPIC_FACILITIES",
+                Self::Schedules => "TOPIC_SCHEDULES",
+                Self::Bookings => "TOPIC_BOOKINGS",
+                Self::WaitingLists => "TOPIC_WAITING_LISTS",
+                Self::Referrals => "TOPIC_REFERRALS",
+                Self::Patients => "TOPIC_PATIENTS",
+                Self::Coverage => "TOPIC_COVERAGE",
+                Self::Consents => "TOPIC_CONSENTS",
+                Self::Representatives => "TOPIC_REPRESENTATIVES",
+                Self::Medicines => "TOPIC_MEDICINES",
+                Self::Documents => "TOPIC_DOCUMENTS",
+                Self::Staff => "TOPIC_STAFF",
+            }
+        }
+        /// Creates an enum from field names used in the ProtoBuf definition.
+        pub fn from_str_name(value: &str) -> ::core::option::Option<Self> {
+            match value {
+                "TOPIC_UNSPECIFIED" => Some(Self::Unspecified),
+                "TOPIC_CLOSURES" => Some(Self::Closures),
+                "TOPIC_POLICY" => Some(Self::Policy),
+                "TOPIC_FACILITIES" => Some(Self::Facilities),
+                "TOPIC_SCHEDULES" => Some(Self::Schedules),
+                "TOPIC_BOOKINGS" => Some(Self::Bookings),
+                "TOPIC_WAITING_LISTS" => Some(Self::WaitingLists),
+                "TOPIC_REFERRALS" => Some(Self::Referrals),
+                "TOPIC_PATIENTS" => Some(Self::Patients),
+                "TOPIC_COVERAGE" => Some(Self::Coverage),
+                "TOPIC_CONSENTS" => Some(Self::Consents),
+                "TOPIC_REPRESENTATIVES" => Some(Self::Representatives),
+                "TOPIC_MEDICINES" => Some(Self::Medicines),
+                "TOPIC_DOCUMENTS" => Some(Self::Documents),
+                "TOPIC_STAFF" => Some(Self::Staff),
                 _ => None,
             }
         }

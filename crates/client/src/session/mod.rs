@@ -409,6 +409,12 @@ impl Session {
             .check_token_transport()
     }
 
+    /// Whether the connections are encrypted.
+    #[must_use]
+    pub const fn uses_tls(&self) -> bool {
+        self.tls.is_some()
+    }
+
     /// Converts the status that ended a stream to a client error.
     #[must_use]
     pub fn stream_error(&self, status: Status) -> ClientError {

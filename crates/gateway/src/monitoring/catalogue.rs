@@ -56,7 +56,7 @@ metrics! {
     }
     "Consensus" {
         HAS_LEADER: Gauge "cupo_raft_has_leader" []
-            "1 if the node knows a leader. A leader that has lost its majority reports 0.";
+            "1 if the node knows a leader with a majority. Absent while it loads a checkpoint.";
         IS_LEADER: Gauge "cupo_raft_is_leader" []
             "1 if the node is the leader.";
         LEADER_CHANGES: Counter "cupo_raft_leader_changes_total" []
@@ -87,6 +87,8 @@ metrics! {
             "The last entry in the node's newest checkpoint.";
         APPLY_LAG: Gauge "cupo_raft_apply_lag_seconds" []
             "How far the node's state may be behind the leader's. Absent without a leader.";
+        LOAD_PROGRESS: Gauge "cupo_checkpoint_load_ratio" []
+            "How much of the leader's checkpoint the node has loaded. Absent if it needs none.";
         COMMANDS_QUEUED: Gauge "cupo_raft_commands_queued" []
             "Commands that the node has accepted and not yet applied.";
         DIVERGED: Gauge "cupo_state_diverged" []
@@ -107,6 +109,8 @@ metrics! {
             "Free space on the file system of the data directory.";
         CHECKPOINT_SIZE: Gauge "cupo_checkpoint_size_bytes" []
             "The size of the node's newest checkpoint. Absent before the first.";
+        DATA_CORRUPT: Gauge "cupo_data_corrupt" [part]
+            "1 if the node has found its checkpoint or its journal corrupt.";
         REVISION: Gauge "cupo_revision" []
             "The revision of the last applied command.";
         INDEXED_REVISION: Gauge "cupo_journal_indexed_revision" []
@@ -115,6 +119,8 @@ metrics! {
             "How long the oldest change that the index lacks has waited, since the node started.";
         DOCUMENT_SITES: Gauge "cupo_document_sites" []
             "The sites in documents.sites. Absent without sites, a document store or a leader.";
+        STORE_WRITABLE: Gauge "cupo_store_writable" [store]
+            "1 if the node's last test write to the store of backups or documents succeeded.";
         BACKUP_CONFIGURED: Gauge "cupo_backup_configured" []
             "1 if continuous backups are configured.";
         BACKUP_FAILING: Gauge "cupo_backup_failing" []
@@ -178,7 +184,11 @@ metrics! {
         RESTORE_WARDS: Gauge "cupo_restore_wards_silent" []
             "Wards that have not reported since the cluster was restored.";
         RESTORE_ITEMS: Gauge "cupo_restore_items_open" []
-            "Bookings and referrals that a restore left for staff to settle.";
+            "Bookings, referrals and dropped changes that a restore left for staff to settle.";
+        RETENTION_GRACE: Gauge "cupo_retention_grace_seconds" [setting]
+            "The time until a retention that the policy shortened starts to destroy data.";
+        POLICY_MISSING: Gauge "cupo_policy_setting_missing" [setting]
+            "1 for each safety setting that the policy lacks and the feature level supports.";
         REFERRALS_SEARCHING: Gauge "cupo_referrals_searching" []
             "Referrals that are waiting for a bed.";
         REFERRALS_OVERDUE: Gauge "cupo_referrals_overdue" [urgency]

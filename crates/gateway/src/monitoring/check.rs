@@ -2,7 +2,8 @@
 //! evaluates the alert rules.
 
 use super::catalogue::Metric;
-use super::conditions::{CONDITIONS, Condition, Measure, Threshold, Unit};
+use super::condition::{Condition, Measure, Threshold, Unit};
+use super::conditions::CONDITIONS;
 use super::samples::{Samples, Series, Value};
 use crate::limits::HEALTH_DETAIL_CHARS_MAX;
 use api::v1;

@@ -1,103 +1,20 @@
 //! The conditions that count as problems, with their thresholds. After a change, regenerate the
 //! alert rules and the runbook with `CUPO_GENERATE=1 cargo test -p gateway monitoring`.
 
-use super::catalogue::{self as metric, Metric};
+use super::catalogue as metric;
+use super::condition::{Condition, Measure, Threshold, Unit};
 use super::service::urgency_label;
 use crate::limits::HEALTH_WINDOW;
-use api::health::{NODE_DOWN, QUORUM_LOST};
-use api::v1::HealthSeverity::{self, Critical, Notice, Warning};
-use i18n::{Message, Texts, t};
-use ledger::model::{FeatureLevel, Triage};
-use replica::limits::{CLOCK_SKEW_MAX, CLOCK_STEP_MAX, FREE_BYTES_MIN};
-
-/// The definition of a health problem, which exists while a measured value is beyond a threshold.
-pub(crate) struct Condition {
-    /// The name of the condition, its alert and its runbook entry.
-    pub name: &'static str,
-    /// How urgent the problem is. No Prometheus alert is generated for the severity `Notice`.
-    pub severity: HealthSeverity,
-    /// Whether all nodes report the same value, so that it is one problem and not one per node.
-    pub is_cluster_wide: bool,
-    /// What is measured.
-    pub measure: Measure,
-    /// The values of the metric's label to which the condition applies; empty for all.
-    pub subjects: &'static [&'static str],
-    /// The values at which the condition holds.
-    pub threshold: Threshold,
-    /// How many seconds the condition must hold before its Prometheus alert fires. The node's own
-    /// health check reports the condition immediately.
-    pub pending_seconds: u64,
-    /// Whether the health check logs the problem, because no other component does.
-    pub needs_log_line: bool,
-    /// How the measured value is displayed.
-    pub unit: Unit,
-    /// Formats the problem's description from the metric's label value and the formatted
-    /// measurement.
-    pub cause: fn(&str, &str) -> Texts<String>,
-    /// The advice that tells the operator how to fix the problem.
-    pub remedy: Message,
-}
-
-/// A number derived from metrics. A metric with a label yields one number for each label value.
-#[derive(Clone, Copy)]
-pub(crate) enum Measure {
-    /// A gauge's value.
-    Value(&'static Metric),
-    /// The first gauge's value divided by the second gauge's value.
-    Ratio(&'static Metric, &'static Metric),
-    /// The seconds remaining until the timestamp that a gauge holds.
-    TimeUntil(&'static Metric),
-    /// A counter's increase during the last `HEALTH_WINDOW`.
-    Increase(&'static Metric),
-    /// The mean of a histogram's durations during the last `HEALTH_WINDOW`.
-    Mean(&'static Metric),
-    /// Whether a node responds. Only Prometheus and the CLI can measure it.
-    Responds,
-    /// Whether any node has a leader. Only Prometheus and the CLI can measure it.
-    AnyHasLeader,
-    /// Whether no node of a cluster responds, or it has no targets. Only Prometheus can measure it.
-    ClusterAbsent,
-    /// How many more members than targets a cluster has. Only Prometheus can measure it.
-    UnscrapedMembers,
-}
-
-impl Measure {
-    /// Returns the metric whose earlier values the measure needs, if any.
-    pub const fn windowed_metric(self) -> Option<&'static Metric> {
-        match self {
-            Self::Increase(metric) | Self::Mean(metric) => Some(metric),
-            _ => None,
-        }
-    }
-}
-
-/// A limit on a measure.
-#[derive(Clone, Copy)]
-pub(crate) enum Threshold {
-    /// The condition holds above this value.
-    Above(f64),
-    /// The condition holds below this value.
-    Below(f64),
-}
-
-/// The unit of a measure.
-#[derive(Clone, Copy)]
-pub(crate) enum Unit {
-    /// A number of things.
-    Count,
-    /// A duration.
-    Seconds,
-    /// A size.
-    Bytes,
-    /// A fraction, where 1 means 100 %.
-    Fraction,
-}
-
 use Measure::{
     AnyHasLeader, ClusterAbsent, Increase, Mean, Ratio, Responds, TimeUntil, UnscrapedMembers,
     Value,
 };
 use Threshold::{Above, Below};
+use api::health::{NODE_DOWN, QUORUM_LOST};
+use api::v1::HealthSeverity::{Critical, Notice, Warning};
+use i18n::{Message, Texts, t};
+use ledger::model::{FeatureLevel, Triage};
+use replica::limits::{CLOCK_SKEW_MAX, CLOCK_STEP_MAX, FREE_BYTES_MIN};
 
 /// The length of `HEALTH_WINDOW` in minutes, for use in problem descriptions.
 const WINDOW_MINUTES: u64 = HEALTH_WINDOW.as_secs() / 60;
@@ -239,6 +156,16 @@ pub(crate) const CONDITIONS: &[Condition] = &[
         ..WARNING
     },
     Condition {
+        name: "CupoNodeLoading",
+        measure: Value(metric::LOAD_PROGRESS),
+        threshold: Below(1.0),
+        pending_seconds: INSTALL_SECONDS,
+        unit: Unit::Fraction,
+        cause: |_, share| t!("health-node-loading", share),
+        remedy: t!("health-node-loading-remedy"),
+        ..WARNING
+    },
+    Condition {
         name: "CupoStateDiverged",
         measure: Value(metric::DIVERGED),
         cause: |_, _| t!("health-state-diverged").into(),
@@ -336,6 +263,14 @@ pub(crate) const CONDITIONS: &[Condition] = &[
         ..WARNING
     },
     Condition {
+        name: "CupoDataCorrupt",
+        measure: Value(metric::DATA_CORRUPT),
+        pending_seconds: RESTART_SECONDS,
+        cause: |part, _| t!("health-data-corrupt", part),
+        remedy: t!("health-data-corrupt-remedy"),
+        ..CRITICAL
+    },
+    Condition {
         name: "CupoIndexLagging",
         needs_log_line: true,
         measure: Value(metric::INDEX_LAG),
@@ -363,6 +298,15 @@ pub(crate) const CONDITIONS: &[Condition] = &[
         pending_seconds: 60,
         cause: |_, _| t!("health-backup-failing").into(),
         remedy: t!("health-backup-remedy"),
+        ..WARNING
+    },
+    Condition {
+        name: "CupoStoreUnwritable",
+        measure: Value(metric::STORE_WRITABLE),
+        threshold: Below(1.0),
+        pending_seconds: 60,
+        cause: |store, _| t!("health-store-unwritable", store),
+        remedy: t!("health-store-unwritable-remedy"),
         ..WARNING
     },
     Condition {
@@ -524,6 +468,16 @@ pub(crate) const CONDITIONS: &[Condition] = &[
         ..WARNING
     },
     Condition {
+        name: "CupoRetentionShortened",
+        needs_log_line: true,
+        is_cluster_wide: true,
+        measure: Value(metric::RETENTION_GRACE),
+        unit: Unit::Seconds,
+        cause: |setting, left| t!("health-retention-shortened", setting, left),
+        remedy: t!("health-retention-shortened-remedy"),
+        ..WARNING
+    },
+    Condition {
         name: "CupoReferralsOverdue",
         needs_log_line: true,
         is_cluster_wide: true,
@@ -575,6 +529,15 @@ pub(crate) const CONDITIONS: &[Condition] = &[
         measure: Value(metric::RESTART_NEEDED),
         cause: |_, _| t!("health-restart-needed").into(),
         remedy: t!("health-restart-needed-remedy"),
+        ..WARNING
+    },
+    Condition {
+        name: "CupoPolicyIncomplete",
+        severity: Notice,
+        is_cluster_wide: true,
+        measure: Value(metric::POLICY_MISSING),
+        cause: |setting, _| t!("health-policy-incomplete", setting),
+        remedy: t!("health-policy-incomplete-remedy"),
         ..WARNING
     },
     Condition {

@@ -8,10 +8,12 @@
 
 pub(crate) mod catalogue;
 pub(crate) mod check;
+pub(crate) mod condition;
 pub(crate) mod conditions;
 pub(crate) mod deployment;
 #[cfg(target_os = "linux")]
 mod memory_limit;
+mod policy;
 pub(crate) mod problem_log;
 pub(crate) mod process;
 pub(crate) mod requests;
@@ -23,10 +25,14 @@ pub(crate) mod timeline;
 
 use requests::RequestMetrics;
 use samples::SampleCache;
+use std::collections::BTreeMap;
 use std::sync::atomic::AtomicU64;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::SystemTime;
 use timeline::Timeline;
+
+/// The result of the last attempt to write to each store, by the store's label.
+type StoreProbes = BTreeMap<&'static str, Result<(), String>>;
 
 /// The monitoring state of one node.
 pub(crate) struct Monitor {
@@ -44,6 +50,7 @@ pub(crate) struct Monitor {
     /// the patient.
     pub messages_overdue: AtomicU64,
     timeline: Mutex<Timeline>,
+    store_probes: Mutex<StoreProbes>,
 }
 
 impl Monitor {
@@ -57,7 +64,13 @@ impl Monitor {
             messages_pending: AtomicU64::new(0),
             messages_overdue: AtomicU64::new(0),
             timeline: Mutex::default(),
+            store_probes: Mutex::default(),
         }
+    }
+
+    /// Locks and returns the results of the node's write probes.
+    pub fn store_probes(&self) -> MutexGuard<'_, StoreProbes> {
+        self.store_probes.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
     /// Locks and returns the node's record of recent leader changes and counter values.

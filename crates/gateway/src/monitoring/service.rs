@@ -4,6 +4,7 @@ use super::catalogue::{
     BEDS_FREE, BEDS_REPORTING, REFERRALS_OVERDUE, REFERRALS_SEARCHING, RESTORE_ITEMS,
     RESTORE_WARDS, WARDS, WARDS_LATE, WARDS_STALE,
 };
+use super::policy;
 use super::samples::Samples;
 use crate::bed_monitor::snapshot::{Snapshot, WardRow};
 use crate::limits::STALE_FACILITIES_NAMED_MAX;
@@ -13,7 +14,7 @@ use ledger::model::{Moment, RecoveryReason, Triage};
 use occupancy::Beds;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// Scans the wards, the open referrals and the worklist of a restore.
+/// Scans the wards, the open referrals, the worklist of a restore and the policy.
 pub(crate) fn measure(view: &View, now: Moment) -> Samples {
     let mut samples = Samples::default();
     let snapshot = Snapshot::take(view, now);
@@ -39,6 +40,8 @@ pub(crate) fn measure(view: &View, now: Moment) -> Samples {
         open.partition(|item| item.reason == Some(RecoveryReason::ReportDue));
     samples.set(RESTORE_WARDS, wards.len());
     samples.set(RESTORE_ITEMS, others.len());
+
+    policy::add(&mut samples, view, now);
     samples
 }
 

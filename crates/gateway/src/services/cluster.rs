@@ -7,7 +7,7 @@ use crate::pagination;
 use crate::state::GatewayState;
 use crate::streams::backup::{self, SnapshotCopy};
 use crate::streams::watch::{self, Watch};
-use api::health::{REQUEST_FLOOR_FIGURE, TIME_FIGURE};
+use api::health::{LOADING_FIGURE, REQUEST_FLOOR_FIGURE, TIME_FIGURE};
 use api::v1::ErrorReason;
 use api::{FieldError, Problem, time, v1};
 use i18n::t;
@@ -383,6 +383,9 @@ pub(super) fn status_response(gateway: &GatewayState) -> v1::GetStatusResponse {
     {
         metrics.insert(TIME_FIGURE.to_owned(), now.max(status.moment).micros().to_string());
         metrics.insert(REQUEST_FLOOR_FIGURE.to_owned(), view.request_floor().micros().to_string());
+    }
+    if let Some(percent) = gateway.replica.load_percent() {
+        metrics.insert(LOADING_FIGURE.to_owned(), percent.to_string());
     }
     if let Some(revision) = status.indexed_revision {
         metrics.insert("history.revision".to_owned(), revision.0.to_string());

@@ -64,6 +64,7 @@ mod schedules;
 mod sessions;
 mod sign_in;
 mod staff;
+pub(crate) mod store_probes;
 mod teleconsultations;
 mod transfers;
 mod verify;

@@ -7,14 +7,19 @@ use crate::limits::PAGE_SIZE_MAX;
 use crate::pagination;
 use crate::services::catalogue::encode_page_token;
 use crate::state::GatewayState;
+use api::convert::request;
 use api::v1::report_lost_booking_response::Status;
 use api::{FieldError, InputError, Problem, names, time, v1};
 use ledger::model::{
-    CommitmentId, FacilityId, RecoveryAction, RecoveryItem, RecoveryReason, RecoverySubject,
+    CommitmentId, DroppedChanges, FacilityId, RecoveryAction, RecoveryItem, RecoveryReason,
+    RecoverySubject, StaffMember,
 };
 use ledger::operations::{ReportLostBooking, SettleRecoveryItem};
 use ledger::{Operation, View};
 use replica::Consistency;
+
+/// The start of the name of an item about dropped changes.
+const DROPPED_CHANGES: &str = "droppedChanges/";
 
 pub(super) async fn list(
     gateway: &GatewayState,
@@ -52,6 +57,7 @@ fn item_message(view: &View, item: &RecoveryItem) -> v1::RecoveryItem {
         RecoverySubject::AboutWard { service } => names::service_name(view, service),
         RecoverySubject::AboutBooking { commitment } => names::booking_name(commitment),
         RecoverySubject::AboutReferral { referral } => names::referral_name(referral),
+        RecoverySubject::AboutChanges { number } => format!("{DROPPED_CHANGES}{number}"),
     };
     let facility = item.facility.map(|clues| format!("facilities/{clues}"));
     let service = facility.as_ref().zip(item.service.as_ref());
@@ -66,6 +72,19 @@ fn item_message(view: &View, item: &RecoveryItem) -> v1::RecoveryItem {
         time_zone: record.map(|it| it.profile.zone.to_string()).unwrap_or_default(),
         dismissed: item.dismissed,
         booking_missing: item.reason.is_some_and(RecoveryReason::is_missing_booking),
+        changes: item.changes.0.map(|changes| changes_message(view, changes)),
+    }
+}
+
+fn changes_message(view: &View, changes: DroppedChanges) -> v1::DroppedChanges {
+    let name = changes.author.and_then(|author| view.display_name(StaffMember::Login { author }));
+    v1::DroppedChanges {
+        topic: changes.topic as i32,
+        author: changes.author.map(request::author_message),
+        author_display_name: name.map_or_else(String::new, |name| name.text.to_string()),
+        event_count: changes.count,
+        first_time: time::timestamp(changes.first),
+        last_time: time::timestamp(changes.last),
     }
 }
 
@@ -90,6 +109,8 @@ fn parse_subject(view: &View, name: &str) -> Result<RecoverySubject, InputError>
         RecoverySubject::AboutWard { service: names::service(view, "name", name)? }
     } else if name.starts_with("referrals/") {
         RecoverySubject::AboutReferral { referral: names::referral("name", name)? }
+    } else if let Some(Ok(number)) = name.strip_prefix(DROPPED_CHANGES).map(str::parse) {
+        RecoverySubject::AboutChanges { number }
     } else {
         RecoverySubject::AboutBooking { commitment: names::commitment("name", name)? }
     })

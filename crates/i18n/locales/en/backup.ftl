@@ -60,6 +60,7 @@ backup-history-deferred = the nodes download the old journal while they take boo
 backup-roads-restored = Warning: the lost cluster had a table of road times that this node's settings lack. It is now in { $file }. Before you start the nodes, copy it to your computer, run `cupo setup { $name } --road-times FILE`, and deploy.
 backup-roads-not-restored = Warning: the backup's table of road times could not be restored, so check that measured_ways names your own copy: { $problem }
 backup-drill-not-compared = warning: the backup was not compared with the cluster: { $problem }
+backup-drill-no-credentials = The backup was checked on its own. Comparing it with the running cluster needs an operator's or auditor's credentials.
 
 # After a restore to an earlier time; $kind is one of the kinds of later change below.
 backup-reapplied = kept in force after the restore: { $kind }: { $count }
@@ -115,3 +116,7 @@ backup-column-undone-until = changes undone until
 # Column header: the later erasures and withdrawals that a restore kept in force.
 backup-column-reapplied = applied again
 backup-reapplied-prescriptions = handovers and cancellations of prescription lines
+backup-reapplied-envelope-keys = new envelope keys
+backup-reapplied-suspensions = suspensions
+backup-reapplied-closures = closures of facilities, services and slots
+backup-reapplied-admission = lost capabilities and restrictions by sex

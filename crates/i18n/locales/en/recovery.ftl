@@ -1,4 +1,4 @@
-recovery-help-worklist = List what a restore left to settle: silent wards, lost bookings and lost referrals
+recovery-help-worklist = List what a restore left to settle: silent wards, lost bookings and referrals, and dropped changes
 recovery-help-worklist-facility = Only this facility's items
 recovery-help-worklist-dismissed = Also list the items that staff marked as settled
 recovery-help-settle = Settle items of the worklist of a restore
@@ -9,6 +9,7 @@ recovery-help-settle-dismiss = Mark an item as settled by other means
 recovery-help-settle-reopen = Undo --dismiss
 recovery-help-settle-all = With --enter, try every missing booking, except those that --undo-bookings left out
 recovery-help-undo-bookings = Put the bookings, moves and cancellations after --at on the worklist instead of repeating them
+recovery-help-undo-closures = Put the suspensions, closures and lost capabilities after --at on the worklist instead of repeating them
 
 recovery-column-name = item
 recovery-column-reason = reason
@@ -16,6 +17,11 @@ recovery-column-facility = facility
 recovery-column-service = service
 recovery-column-start = start
 recovery-column-dismissed = dismissed
+recovery-column-topic = topic
+recovery-column-author = author
+recovery-column-events = events
+recovery-column-first = first change
+recovery-column-last = last change
 recovery-column-settled = settled
 recovery-column-problem = problem
 recovery-column-entered = bookings entered again
@@ -33,13 +39,29 @@ recovery-reason-patient-unknown = patient unknown
 recovery-reason-revived = had been cancelled or moved
 recovery-reason-rebooked = patient has another appointment
 recovery-reason-referral-lost = referral lost
+recovery-reason-dropped = changes dropped
+
+recovery-topic-closures = suspensions, closures and reopenings
+recovery-topic-policy = the policy
+recovery-topic-facilities = facility and service data
+recovery-topic-schedules = schedules
+recovery-topic-bookings = holds and changes to bookings
+recovery-topic-waiting-lists = waiting lists
+recovery-topic-referrals = progress and notes of referrals
+recovery-topic-patients = patients' records
+recovery-topic-coverage = coverage
+recovery-topic-consents = consents, orders and justifications
+recovery-topic-representatives = representatives
+recovery-topic-medicines = medicines and prescriptions
+recovery-topic-documents = studies and documents
+recovery-topic-staff = accounts, devices and calendars
 
 recovery-error-not-listed = the worklist of the restore has no such open item
 recovery-error-not-listed-hint = it may have been settled already; read the list again
 
 recovery-health-wards = Wards that have not reported since the restore, so their beds are not offered: { $count }
 recovery-health-wards-remedy = List them with `cupo snapshot worklist`, and ask those hospitals to count their beds.
-recovery-health-bookings = Bookings and referrals that the restore left to settle: { $count }
+recovery-health-bookings = Bookings, referrals and dropped changes that the restore left to settle: { $count }
 recovery-health-bookings-remedy = List them with `cupo snapshot worklist`. Each facility settles its own in the browser.
 
 recovery-web-title = To settle after the system was restored
@@ -56,3 +78,6 @@ recovery-web-patient-unknown = The place is kept, but its patient's record was l
 recovery-web-revived = This booking had been cancelled, moved or closed, and is in force again. Ask the patient. Cancel it only if they will not come. If they have another time, move it there.
 recovery-web-referral-lost = This referral was lost. Check whether the patient has a place, and refer them again if not.
 recovery-web-rebooked = This booking was lost, and the patient now has another appointment in this service. Confirm with them which one stands.
+recovery-web-dropped-title = Changes lost: { $topic }
+recovery-web-by-patients = Made by patients
+recovery-web-dropped = The restore dropped changes that were made at these times. Check how things stand now, and repeat those that are still needed.

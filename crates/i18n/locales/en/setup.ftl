@@ -70,6 +70,7 @@ setup-script-conflict = nothing was installed, because these files also changed 
 setup-script-key-missing = nothing was installed, because your identity.toml lacks a key that this node has; deploy from the cluster's newest folder, or finish cupo keys retire. The node's keys are in
 # The install script adds one or more paths at the end.
 setup-script-preserved = warning: this file was changed on this machine, and is left as it is:
+setup-script-unwritable = warning: the user cupo cannot write to a shared folder; mount it, stop the node, check that no other user here has its owner's ID, and deploy again:
 setup-script-started = installed and started
 setup-script-reloaded = installed and reloaded
 # The install script adds a command at the end.

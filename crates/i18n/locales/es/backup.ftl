@@ -54,6 +54,7 @@ backup-history-deferred = los nodos descargan la bitácora antigua mientras atie
 backup-roads-restored = Advertencia: el clúster perdido tenía una tabla de tiempos por carretera que falta en la configuración de este nodo. Quedó en { $file }. Antes de iniciar los nodos, cópiala a tu computadora, ejecuta `cupo setup { $name } --road-times ARCHIVO` y despliega.
 backup-roads-not-restored = Advertencia: no se pudo restaurar la tabla de tiempos por carretera del respaldo; revisa que measured_ways indique tu propia copia: { $problem }
 backup-drill-not-compared = aviso: el respaldo no se comparó con el clúster: { $problem }
+backup-drill-no-credentials = El respaldo se revisó por sí solo. Para compararlo con el clúster en marcha se necesitan credenciales de operador o de auditor.
 
 backup-reapplied = siguen vigentes tras la restauración: { $kind }: { $count }
 backup-reapplied-erasures = supresiones de datos
@@ -92,3 +93,7 @@ backup-column-matches-cluster = coincide con el clúster
 backup-column-undone-until = cambios deshechos hasta
 backup-column-reapplied = se vuelven a aplicar
 backup-reapplied-prescriptions = entregas y cancelaciones de medicamentos pendientes
+backup-reapplied-envelope-keys = llaves nuevas para sobres
+backup-reapplied-suspensions = suspensiones
+backup-reapplied-closures = cierres de unidades, servicios y horarios
+backup-reapplied-admission = capacidades retiradas y restricciones por sexo

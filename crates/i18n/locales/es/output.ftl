@@ -5,6 +5,7 @@ output-disk-nearly-full = disco casi lleno
 output-clock-skew = reloj desajustado
 output-state-diverged = estado distinto al de otro nodo
 output-no-quorum = no hay quórum
+output-loading = cargando el punto de control del líder: { $percent } %
 output-stalled = está bloqueada
 output-failed = falló
 output-failed-item = falló en { $item }

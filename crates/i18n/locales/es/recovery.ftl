@@ -1,4 +1,4 @@
-recovery-help-worklist = Lista lo que una restauración dejó pendiente: salas sin reporte, y reservas y referencias perdidas
+recovery-help-worklist = Lista lo que una restauración dejó pendiente: salas sin reporte, reservas y referencias perdidas, y cambios descartados
 recovery-help-worklist-facility = Solo los pendientes de esta unidad
 recovery-help-worklist-dismissed = Incluye los pendientes que el personal marcó como resueltos
 recovery-help-settle = Resuelve los pendientes de una restauración
@@ -9,6 +9,7 @@ recovery-help-settle-dismiss = Marca un pendiente como resuelto por otro medio
 recovery-help-settle-reopen = Deshace --dismiss
 recovery-help-settle-all = Con --enter, lo intenta con todas las reservas perdidas, salvo las que deshizo --undo-bookings
 recovery-help-undo-bookings = Deja como pendientes las reservas, los cambios y las cancelaciones posteriores a --at, en lugar de repetirlos
+recovery-help-undo-closures = Deja como pendientes las suspensiones, los cierres y las capacidades retiradas después de --at, en lugar de repetirlos
 
 recovery-column-name = pendiente
 recovery-column-reason = motivo
@@ -16,6 +17,11 @@ recovery-column-facility = unidad
 recovery-column-service = servicio
 recovery-column-start = inicio
 recovery-column-dismissed = descartado
+recovery-column-topic = tema
+recovery-column-author = autor
+recovery-column-events = eventos
+recovery-column-first = primer cambio
+recovery-column-last = último cambio
 recovery-column-settled = resuelto
 recovery-column-problem = problema
 recovery-column-entered = reservas registradas de nuevo
@@ -33,13 +39,29 @@ recovery-reason-patient-unknown = paciente desconocido
 recovery-reason-revived = se había cancelado o cambiado
 recovery-reason-rebooked = el paciente ya tiene otra cita
 recovery-reason-referral-lost = referencia perdida
+recovery-reason-dropped = cambios descartados
+
+recovery-topic-closures = suspensiones, cierres y reaperturas
+recovery-topic-policy = la política
+recovery-topic-facilities = datos de unidades y servicios
+recovery-topic-schedules = horarios
+recovery-topic-bookings = apartados y cambios en reservas
+recovery-topic-waiting-lists = listas de espera
+recovery-topic-referrals = avances y notas de referencias
+recovery-topic-patients = registros de pacientes
+recovery-topic-coverage = cobertura
+recovery-topic-consents = consentimientos, órdenes y justificaciones
+recovery-topic-representatives = representantes
+recovery-topic-medicines = medicamentos y recetas
+recovery-topic-documents = estudios y documentos
+recovery-topic-staff = cuentas, dispositivos y calendarios
 
 recovery-error-not-listed = ese asunto no está entre los pendientes de la restauración
 recovery-error-not-listed-hint = quizá ya se resolvió; consulta la lista de nuevo
 
 recovery-health-wards = Salas que no han reportado desde la restauración y cuyas camas no se ofrecen: { $count }
 recovery-health-wards-remedy = Consúltalas con `cupo snapshot worklist` y pide a esos hospitales que cuenten sus camas.
-recovery-health-bookings = Reservas y referencias que la restauración dejó pendientes: { $count }
+recovery-health-bookings = Reservas, referencias y cambios descartados que la restauración dejó pendientes: { $count }
 recovery-health-bookings-remedy = Consúltalas con `cupo snapshot worklist`. Cada unidad resuelve las suyas en el navegador.
 
 recovery-web-title = Pendientes tras la restauración del sistema
@@ -56,3 +78,6 @@ recovery-web-patient-unknown = El lugar sigue apartado, pero se perdió el regis
 recovery-web-revived = Esta reserva se había cancelado, cambiado o suspendido, y está vigente otra vez. Pregunta al paciente. Cancélala solo si no va a venir. Si tiene otro horario, cámbiala a ese horario.
 recovery-web-referral-lost = Esta referencia se perdió. Revisa si el paciente ya tiene lugar; si no, refiérelo de nuevo.
 recovery-web-rebooked = Esta reserva se perdió, y el paciente ya tiene otra cita en este servicio. Confirma con el paciente a cuál vendrá.
+recovery-web-dropped-title = Cambios perdidos: { $topic }
+recovery-web-by-patients = Hechos por pacientes
+recovery-web-dropped = La restauración descartó cambios hechos en este horario. Revisa cómo quedó todo y repite los que aún hagan falta.

@@ -66,6 +66,7 @@ setup-script-not-a-file = solo se instalan archivos; mueve el contenido de esta 
 setup-script-conflict = no se instaló nada, porque estos archivos también cambiaron en esta máquina; pasa esos cambios a tus originales o borra la versión de la máquina:
 setup-script-key-missing = no se instaló nada, porque a tu identity.toml le falta una llave que este nodo tiene; despliega desde la carpeta más reciente del clúster o termina cupo keys retire. Las llaves del nodo están en
 setup-script-preserved = advertencia: este archivo se modificó en esta máquina y se deja como está:
+setup-script-unwritable = advertencia: el usuario cupo no puede escribir en una carpeta compartida; móntala, detén el nodo, revisa que ningún otro usuario de esta máquina tenga el ID de su dueño y vuelve a desplegar:
 setup-script-started = instalado e iniciado
 setup-script-reloaded = instalado y recargado
 setup-script-stopped = instalado, pero detenido; inícialo con

@@ -124,7 +124,9 @@ pub use permission::{
 pub use prehashed::Prehashed;
 pub(crate) use record_fields::Fields;
 pub use record_fields::RecordField;
-pub use recovery::{RecoveryAction, RecoveryItem, RecoveryReason, RecoverySubject};
+pub use recovery::{
+    ChangeTopic, DroppedChanges, RecoveryAction, RecoveryItem, RecoveryReason, RecoverySubject,
+};
 pub use referrals::acknowledgement::{Acknowledgement, WardReceipt};
 pub use referrals::alert::{BedAlert, DestinationWatch};
 pub use referrals::coordination::{

@@ -1,7 +1,9 @@
 //! The worklist of a restore: what staff must settle, and what became of each lost booking.
 
+use super::added_field::AddedField;
 use super::catalogue::clues::Clues;
 use super::catalogue::service::ServiceCode;
+use super::cluster::author::Author;
 use super::commitment::Commitment;
 use super::ids::{CommitmentId, ReferralId, ServiceId};
 use super::moment::Moment;
@@ -27,6 +29,12 @@ pub enum RecoverySubject {
         /// The referral's ID.
         referral: ReferralId,
     },
+    /// Changes that the restore dropped.
+    #[level(DroppedChanges)]
+    AboutChanges {
+        /// A number that no other such item has.
+        number: u64,
+    },
 }
 
 impl RecoverySubject {
@@ -39,6 +47,7 @@ impl RecoverySubject {
             Self::AboutReferral { referral } => (0, referral.0),
             Self::AboutWard { service } => (1, service.0 as u64),
             Self::AboutBooking { commitment } => (2, commitment.0),
+            Self::AboutChanges { number } => (3, number),
         };
         kind << 62 | if id > ID_MASK { ID_MASK } else { id }
     }
@@ -66,11 +75,13 @@ pub enum RecoveryReason {
     ReferralLost = 8,
     /// The lost booking's patient has since got another appointment in its service.
     Rebooked = 9,
+    /// The changes were dropped, and their author must repeat those that were right.
+    Dropped = 92,
 }
 
 numbered!(RecoveryReason:
     ReportDue, NoPlace, PlaceTaken, NoBasis, Undone, PatientUnknown, Revived, ReferralLost,
-    Rebooked,
+    Rebooked, Dropped,
 );
 
 impl RecoveryReason {
@@ -81,6 +92,73 @@ impl RecoveryReason {
             self,
             Self::NoPlace | Self::PlaceTaken | Self::NoBasis | Self::Undone | Self::Rebooked
         )
+    }
+}
+
+/// What dropped changes were about.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Digestible)]
+#[repr(u8)]
+pub enum ChangeTopic {
+    /// Suspensions, closures and reopenings.
+    Closures = 1,
+    /// The policy.
+    Policy = 2,
+    /// Facilities and services, with their beds, capabilities and admission rules.
+    Facilities = 3,
+    /// Clinics' hours and quotas.
+    Schedules = 4,
+    /// Holds, and changes to bookings that are in force.
+    Bookings = 5,
+    /// Waiting lists.
+    WaitingLists = 6,
+    /// The progress of referrals, and their notes.
+    Referrals = 7,
+    /// Patients' registrations, identifiers and details.
+    Patients = 8,
+    /// Affiliations.
+    Coverage = 9,
+    /// Consents, judicial orders and justifications.
+    Consents = 10,
+    /// Representatives.
+    Representatives = 11,
+    /// Medicines, stock and prescription lines.
+    Medicines = 12,
+    /// Studies and documents.
+    Documents = 13,
+    /// Staff accounts, names, devices and calendar feeds.
+    Staff = 14,
+}
+
+numbered!(ChangeTopic:
+    Closures, Policy, Facilities, Schedules, Bookings, WaitingLists, Referrals, Patients, Coverage,
+    Consents, Representatives, Medicines, Documents, Staff,
+);
+
+/// One author's dropped changes of one topic. The journal has their events.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Digestible)]
+pub struct DroppedChanges {
+    /// What they were about.
+    pub topic: ChangeTopic,
+    /// Who made them; `None` for patients, who are not named.
+    pub author: Option<Author>,
+    /// The number of their events.
+    pub count: u64,
+    /// The time of the first.
+    pub first: Moment,
+    /// The time of the last.
+    pub last: Moment,
+}
+
+impl DroppedChanges {
+    /// Adds other changes of the same author and topic.
+    #[must_use]
+    pub fn plus(self, other: Self) -> Self {
+        Self {
+            count: self.count + other.count,
+            first: self.first.min(other.first),
+            last: self.last.max(other.last),
+            ..self
+        }
     }
 }
 
@@ -109,6 +187,8 @@ pub struct RecoveryItem {
     pub booking: Option<Arc<Commitment>>,
     /// When the item is evicted.
     pub until: Moment,
+    /// The dropped changes, if it is about those.
+    pub changes: AddedField<DroppedChanges>,
 }
 
 impl RecoveryItem {
@@ -126,6 +206,7 @@ impl RecoveryItem {
             person: None,
             booking: None,
             until,
+            changes: AddedField(None),
         }
     }
 

@@ -7,6 +7,21 @@ use crate::model::{
 };
 
 impl Ledger {
+    /// For each retention of [`Policy::retention`](crate::model::Policy::retention), returns when
+    /// a shorter one than now applies, if the policy has set one.
+    #[must_use]
+    pub fn retention_cuts(&self, now: Moment) -> [Option<Moment>; 3] {
+        let state = self.state();
+        core::array::from_fn(|index| {
+            let days = self.policy()?.1.retention()[index];
+            let longer = state.changes.grace_periods(now).filter(|(version, _)| {
+                let replaced = state.legal_bases.policies.get(version.0.into());
+                replaced.is_some_and(|policy| policy.retention()[index] > days)
+            });
+            longer.map(|(_, until)| until).min()
+        })
+    }
+
     /// Whether the policy allows details and case summaries.
     #[must_use]
     pub fn stores_details(&self) -> bool {

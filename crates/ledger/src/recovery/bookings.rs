@@ -5,52 +5,16 @@
 //! state has evicted or never had.
 
 use super::later::{Fate, Later};
+use crate::Event;
 use crate::ledger::Ledger;
 use crate::limits::RECOVERY_ITEM_SECONDS;
 use crate::model::{
-    CallerContext, CloseReason, Commitment, CommitmentId, Ending, Moment, Place, RecoveryItem,
+    CallerContext, CloseReason, Commitment, CommitmentId, Ending, Place, RecoveryItem,
     RecoveryReason, RecoverySubject, Referral, ReferralId, ServiceId, Stage, Status,
 };
 use crate::state::{ApplyContext, State};
-use crate::{Event, EventKind, ReferralEvent};
 use alloc::collections::BTreeSet;
 use alloc::vec::Vec;
-
-/// What is known of the time after a restore point.
-#[derive(Clone, Copy)]
-pub struct LaterChanges<'a> {
-    /// The newest state, in a restore to an earlier time.
-    pub latest: Option<&'a Ledger>,
-    /// The events that [`LaterChanges::needs`] selects, in order.
-    pub events: &'a [Event],
-    /// The true time, if a wrong clock took `latest` beyond it; otherwise [`Moment::MAX`].
-    pub now: Moment,
-    /// Whether to list the later bookings, moves and cancellations instead of repeating them.
-    pub undo: bool,
-}
-
-impl LaterChanges<'_> {
-    /// Whether [`Ledger::reconcile_bookings`] needs an event.
-    #[must_use]
-    pub const fn needs(event: &Event) -> bool {
-        matches!(
-            event.kind,
-            EventKind::Granted { .. }
-                | EventKind::Booked { .. }
-                | EventKind::Ended { .. }
-                | EventKind::Corrected { .. }
-                | EventKind::Referral {
-                    event: ReferralEvent::Requested { .. }
-                        | ReferralEvent::Accepted { .. }
-                        | ReferralEvent::Reopened { .. }
-                        | ReferralEvent::Advanced { stage: Stage::Searching, .. }
-                        | ReferralEvent::Closed { .. }
-                        | ReferralEvent::CloseUndone,
-                    ..
-                }
-        )
-    }
-}
 
 /// What a restore did about later bookings.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -64,48 +28,48 @@ pub struct Reconciliation {
 /// Receives the ledger after each new revision, with that revision's events.
 type OnRevision<'a> = &'a mut dyn FnMut(&mut Ledger, Vec<Event>);
 
-struct Reconciler<'a> {
+pub(super) struct Reconciler<'a> {
     ledger: &'a mut Ledger,
     later: &'a Later<'a>,
+    /// Whether to list the later bookings, moves and cancellations instead of repeating them.
     undo: bool,
     on_revision: OnRevision<'a>,
-    counts: Reconciliation,
+    pub counts: Reconciliation,
 }
 
-impl Ledger {
-    /// Repeats the later bookings and endings on a ledger that is being restored, and fills the
-    /// worklist with what is left. Call it after the withdrawals, which can remove a legal basis.
-    pub fn reconcile_bookings(
-        &mut self,
-        changes: LaterChanges<'_>,
-        on_revision: &mut dyn FnMut(&mut Self, Vec<Event>),
-    ) -> Reconciliation {
-        let latest = changes.latest.unwrap_or(self).clone();
-        let moment = self.moment().max(latest.moment().min(changes.now));
-        if moment > self.moment() {
-            self.state_mut().refresh_earliest_openings(moment);
-            self.state_mut().moment = moment;
-        }
-
-        let later = Later::new(latest.state(), changes.events, changes.now, moment);
-        let counts = Reconciliation::default();
-        let undo = changes.undo;
-        let mut reconciler = Reconciler { ledger: self, later: &later, undo, on_revision, counts };
-        reconciler.list_wards();
-        reconciler.reconcile_referrals();
-        let mut candidates = later.booking_ids();
-        if changes.latest.is_some() {
-            candidates.extend(reconciler.update_restored_bookings());
-        }
-        reconciler.enter_lost_bookings(&candidates);
-        if changes.latest.is_some() {
-            reconciler.repeat_closures();
-        }
-        reconciler.counts
+impl<'a> Reconciler<'a> {
+    pub fn new(
+        ledger: &'a mut Ledger,
+        later: &'a Later<'a>,
+        undo: bool,
+        on_revision: OnRevision<'a>,
+    ) -> Self {
+        Self { ledger, later, undo, on_revision, counts: Reconciliation::default() }
     }
-}
 
-impl Reconciler<'_> {
+    /// Repeats the later bookings and endings, and lists the wards, bookings and referrals that
+    /// need attention.
+    pub fn reconcile(&mut self, has_newer_state: bool) {
+        self.list_wards();
+        self.reconcile_referrals();
+
+        let mut candidates = self.later.booking_ids();
+        if has_newer_state {
+            candidates.extend(self.update_restored_bookings());
+        }
+        self.enter_lost_bookings(&candidates);
+    }
+
+    /// Makes a change that takes its own revision. Returns whether it had events.
+    pub fn record(&mut self, change: impl FnOnce(&mut Ledger) -> Vec<Event>) -> bool {
+        let events = change(self.ledger);
+        let has_changed = !events.is_empty();
+        if has_changed {
+            (self.on_revision)(self.ledger, events);
+        }
+        has_changed
+    }
+
     fn state(&self) -> &State {
         self.ledger.state()
     }
@@ -289,8 +253,8 @@ impl Reconciler<'_> {
     }
 
     /// Closes the booked slots that were closed later, because cupo asked their patients not to
-    /// come.
-    fn repeat_closures(&mut self) {
+    /// come. With `undo`, lists their bookings instead.
+    pub fn repeat_closures(&mut self, undo: bool) {
         let newest = self.later.state;
         let closed = self.state().commitments.iter_from(0).filter_map(|(number, booking)| {
             let Place::Slot(slot) = booking.place else { return None };
@@ -304,7 +268,7 @@ impl Reconciler<'_> {
         });
 
         for (id, booking, slot) in closed.collect::<Vec<_>>() {
-            if self.undo {
+            if undo {
                 self.list_revived(id, &booking);
             } else {
                 self.step(|context| context.set_slots_blocked(slot.agenda, &[slot.index], true));

@@ -1,190 +1,29 @@
 //! Withdrawals: changes such as erasures and revocations that a restore to an earlier time must not
 //! undo, because undoing them would grant access again or bring back personal data.
-//!
-//! To add one, give it a [`Withdrawal`], an arm in [`Withdrawal::from_event`] and one in `reapply`,
-//! and list it in `cluster/docs/backup.md`.
 
+use super::rules::Withdrawal;
 use crate::ledger::Ledger;
 use crate::model::{
-    AccountChange, AccountId, BasisKind, CallerContext, CommitmentId, ConsentReview, Credential,
-    CredentialStatus, Day, Link, Moment, PersonId, PersonStatus, Representation, Status,
+    AccountId, BasisKind, CallerContext, CommitmentId, Credential, CredentialStatus, Day, Link,
+    Moment, PersonId, PersonStatus, Representation, Status,
 };
-use crate::operations::{EndRepresentation, ErasePerson, LinkPerson, RecordDeath};
+use crate::operations::{EndRepresentation, ErasePerson, LinkPerson, MarkDifferent, RecordDeath};
 use crate::rejection::Rejection;
 use crate::state::{ApplyContext, State};
-use crate::{CareChange, DetailsEvent, Event, EventKind, ReadEvent, StaffEvent};
+use crate::{DetailsEvent, Event, EventKind, ReadEvent, ScheduleEvent, StaffEvent};
 use alloc::vec::Vec;
 
-/// A kind of change, such as an erasure or revocation, that is applied again after a restore to an
-/// earlier time.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Withdrawal {
-    /// A person was erased.
-    Erasure,
-    /// A consent was revoked or disputed, or a request for one was refused.
-    Consent,
-    /// A judicial order was ended.
-    Order,
-    /// A caller's tokens were revoked, or a staff account's invitation link, password or
-    /// authenticator app became invalid, or its job or permissions changed. It also covers the end
-    /// of a regulation centre, and a change of on-call phones.
-    Login,
-    /// A person's authority to act for another was ended, shortened or changed to another kind.
-    Representation,
-    /// A calendar feed was removed or replaced.
-    Calendar,
-    /// A person's credential (health card) changed. Every such change is applied again, so that a
-    /// lost card's number is never reissued.
-    Credential,
-    /// An identifier was unlinked from a person, or an identification or merge was undone.
-    Identifier,
-    /// Personal data was corrected or removed: details, a summary, an envelope, a document or a
-    /// display name.
-    PersonalData,
-    /// A death was recorded, or its record was undone.
-    Death,
-    /// Packs were handed over or a line was cancelled, so the line must not be supplied again.
-    Prescription,
-}
-
-#[deny(clippy::wildcard_enum_match_arm)]
-impl Withdrawal {
-    /// If this event may record a change that must survive a restore, returns the kind of change.
-    #[must_use]
-    pub const fn from_event(event: &EventKind) -> Option<Self> {
-        Some(match event {
-            EventKind::PersonErased { .. } => Self::Erasure,
-            EventKind::ConsentRevoked { .. }
-            | EventKind::Details(DetailsEvent::OptOutChanged { .. })
-            | EventKind::ConsentAnswered { consent: None, .. }
-            | EventKind::ConsentReviewed {
-                review: ConsentReview::Disputed | ConsentReview::DisputeClosed,
-                ..
-            } => Self::Consent,
-            EventKind::OrderEnded { .. } => Self::Order,
-            EventKind::TokensRevoked { .. } => Self::Login,
-            EventKind::RepresentationEnded(_) | EventKind::Represented(_) => Self::Representation,
-            EventKind::Read(ReadEvent::CalendarPut { .. }) => Self::Calendar,
-            EventKind::CredentialChanged { .. } => Self::Credential,
-            EventKind::PersonUnlinked { .. } | EventKind::IdentificationUndone { .. } => {
-                Self::Identifier
-            }
-            EventKind::EnvelopeShredded { .. }
-            | EventKind::Details(
-                DetailsEvent::DetailsChanged { .. }
-                | DetailsEvent::RegistrationChanged { .. }
-                | DetailsEvent::SummaryChanged { .. },
-            ) => Self::PersonalData,
-            EventKind::PersonDied { .. } => Self::Death,
-            EventKind::Care(event) => return Self::from_care_change(event.change),
-            EventKind::Staff(event) => return Self::from_staff_event(event),
-            EventKind::ConsentAnswered { consent: Some(_), .. }
-            | EventKind::ConsentReviewed { review: ConsentReview::Countersigned, .. }
-            | EventKind::Read(ReadEvent::ListRead { .. })
-            | EventKind::Details(DetailsEvent::PhoneVerified { .. })
-            | EventKind::Details(DetailsEvent::DetailsDestroyed { .. })
-            | EventKind::Schedule(_)
-            | EventKind::PersonRegistered { .. }
-            | EventKind::PersonLinked { .. }
-            | EventKind::IdentityChangeProposed { .. }
-            | EventKind::IdentityChangeDeclined { .. }
-            | EventKind::MarkedDifferent { .. }
-            | EventKind::PersonsMerged { .. }
-            | EventKind::AffiliationChanged { .. }
-            | EventKind::FeedApplied { .. }
-            | EventKind::ConsentGranted { .. }
-            | EventKind::ConsentRequested { .. }
-            | EventKind::ConsentRequestExpired { .. }
-            | EventKind::OrderEntered { .. }
-            | EventKind::OrderCountersigned { .. }
-            | EventKind::BasisChanged { .. }
-            | EventKind::Undecided { .. }
-            | EventKind::JustificationOwed { .. }
-            | EventKind::Justified { .. }
-            | EventKind::JustificationOverdue { .. }
-            | EventKind::PolicyPut { .. }
-            | EventKind::Denied { .. }
-            | EventKind::LevelRaised { .. }
-            | EventKind::EnvelopeAttached { .. }
-            | EventKind::EnvelopeReleased { .. }
-            | EventKind::Disclosed { .. }
-            | EventKind::Exported { .. }
-            | EventKind::Referral { .. } => return None,
-            // These topics end no access and remove no personal data.
-            any_event!(Catalogue)
-            | any_event!(Diversion)
-            | any_event!(Capacity)
-            | any_event!(Agenda)
-            | any_event!(Commitment) => return None,
-        })
-    }
-
-    const fn from_staff_event(event: &StaffEvent) -> Option<Self> {
-        match event {
-            StaffEvent::AccountChanged { change, .. } => match change {
-                AccountChange::Registered
-                | AccountChange::Reinvited
-                | AccountChange::Revoked
-                | AccountChange::JobSet => Some(Self::Login),
-                AccountChange::Invited | AccountChange::SignedIn | AccountChange::Locked => None,
-            },
-            StaffEvent::PermissionsSet { .. } | StaffEvent::PermissionEnded { .. } => {
-                Some(Self::Login)
-            }
-            StaffEvent::NamePut { name: None, .. } => Some(Self::PersonalData),
-            StaffEvent::OfflineDevicePut { name: None, .. }
-            | StaffEvent::RegulationCentreSet { enabled: false, .. }
-            | StaffEvent::OnCallPut { .. } => Some(Self::Login),
-            StaffEvent::NamePut { name: Some(_), .. }
-            | StaffEvent::ServiceAdded { .. }
-            | StaffEvent::FacilityEdited { .. }
-            | StaffEvent::BedsStated { .. }
-            | StaffEvent::OfflineDevicePut { name: Some(_), .. }
-            | StaffEvent::OfflineEntryPut { .. }
-            | StaffEvent::RegulationCentreSet { enabled: true, .. }
-            | StaffEvent::ShiftNotesChanged { .. }
-            | StaffEvent::PermissionTaken { .. }
-            | StaffEvent::FindingReviewed { .. } => None,
-        }
-    }
-
-    const fn from_care_change(change: CareChange) -> Option<Self> {
-        Some(match change {
-            CareChange::DocumentRemoved
-            | CareChange::AttachmentRemoved
-            | CareChange::DocumentDeclined
-            | CareChange::ResultCorrected
-            | CareChange::DocumentRequestClosed => Self::PersonalData,
-            CareChange::LineDispensed
-            | CareChange::DispensingUndone
-            | CareChange::LineCancelled => Self::Prescription,
-            CareChange::MedicinesImported
-            | CareChange::StockReported
-            | CareChange::DocumentsListed
-            | CareChange::StudyBooked
-            | CareChange::StudyCancelled
-            | CareChange::LineEntered
-            | CareChange::LineReserved
-            | CareChange::LineReleased
-            | CareChange::LineLapsed
-            | CareChange::LineExpired
-            | CareChange::DocumentPublished
-            | CareChange::DocumentRequested
-            | CareChange::DocumentSent
-            | CareChange::AttachmentAdded
-            | CareChange::AttachmentOpened
-            | CareChange::AttachmentReleased
-            | CareChange::DocumentFetched => return None,
-        })
-    }
-}
-
 impl Ledger {
-    /// Applies the erasure, revocation or other [`Withdrawal`] in `event` again, as the next
-    /// revision of a ledger that is being restored to an earlier time. `latest` is the newest state
-    /// known; it supplies the data that events leave out. Returns the resulting events, which are
-    /// empty if nothing changed.
-    pub fn reapply_withdrawal(&mut self, event: &Event, latest: &Self, now: Moment) -> Vec<Event> {
+    /// Applies the erasure, revocation or other withdrawal in `event` again, as the next revision
+    /// of a ledger that is being restored to an earlier time. `latest` is the newest state known;
+    /// it supplies the data that events leave out. Returns the resulting events, which are empty
+    /// if nothing changed.
+    pub(crate) fn reapply_withdrawal(
+        &mut self,
+        event: &Event,
+        latest: &Self,
+        now: Moment,
+    ) -> Vec<Event> {
         let moment = self.moment().max(latest.moment().min(now));
         let state = self.state_mut();
         // New events are appended to the journal of `latest`, so advance this ledger's time to
@@ -203,7 +42,11 @@ impl Ledger {
             author: None,
             caller: CallerContext::NONE,
         };
-        context.reapply(event, latest.state());
+        if Withdrawal::from_event(&event.kind).is_some_and(Withdrawal::is_restriction) {
+            context.reapply_restriction(&event.kind, event.facility, latest.state());
+        } else {
+            context.reapply(event, latest.state());
+        }
         if context.state.digest() == before {
             return Vec::new();
         }
@@ -277,6 +120,16 @@ impl ApplyContext<'_> {
                 }
             }
             EventKind::Care(change) => drop(self.replay_care(change, event.facility)),
+            EventKind::Schedule(stopped @ ScheduleEvent::MessagesSet { commitment, .. }) => {
+                if self.state.commitments.get(commitment.0).is_some() {
+                    self.apply_schedule_event(stopped.clone());
+                }
+            }
+            &EventKind::MarkedDifferent { person, other, different } => {
+                self.author = event.author;
+                drop(MarkDifferent { person, other, different }.apply(self));
+            }
+            EventKind::EnvelopeKeyPublished { .. } => self.copy_envelope_keys(event, latest),
             other => self.reapply_data_withdrawal(other, latest),
         }
     }
@@ -347,6 +200,17 @@ impl ApplyContext<'_> {
                 self.state.details.put_summary(*case, None);
             }
             _ => {}
+        }
+    }
+
+    fn copy_envelope_keys(&mut self, event: &Event, latest: &State) {
+        let Some(id) = event.facility else { return };
+        let Some((restored, newest)) = self.state.facility_in_both(latest, id) else { return };
+
+        if restored.envelope_keys != newest.envelope_keys {
+            let keys = newest.envelope_keys.clone();
+            self.state.facilities.update(id.0.into(), |facility| facility.envelope_keys = keys);
+            self.state.catalogue_revision = self.revision;
         }
     }
 

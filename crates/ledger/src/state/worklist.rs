@@ -140,6 +140,7 @@ impl State {
                 self.commitments.get(commitment.0).is_some_and(|booking| booking.status.is_live())
             }
             RecoverySubject::AboutReferral { .. } => reason == RecoveryReason::ReferralLost,
+            RecoverySubject::AboutChanges { .. } => true,
         }
     }
 

@@ -13,6 +13,7 @@ use crate::membership::MembershipManager;
 use crate::membership::gossip::Gossip;
 use crate::membership::leadership_transfer::LeadershipTransfer;
 use crate::raft::config::Metrics;
+use crate::raft::load_progress::LoadProgress;
 use crate::raft::submission::{Priority, ProposalQueue, Submission, SubmissionResult};
 use crate::raft::{members, writer};
 use crate::read::Reader;
@@ -43,6 +44,7 @@ pub(crate) struct Inner {
     pub checkpointed_index: watch::Receiver<u64>,
     pub log_writer: mpsc::Sender<writer::Request>,
     pub log_syncs: Arc<DurationHistogram>,
+    pub load_progress: Arc<LoadProgress>,
     pub journal: mpsc::Sender<journal::Request>,
     pub stopping: watch::Sender<bool>,
 }

@@ -22,9 +22,18 @@ impl Replica {
             log_syncs: self.inner.log_syncs.counts(),
             free_bytes: core.gate.free_bytes(),
             checkpoint_bytes,
+            checkpoint_damage: self.inner.readers.checkpoints.damage(),
+            journal_damage: self.inner.readers.journal_damage(),
             clock_skew: core.clocks.skew(&voters),
             unreachable_peers: core.peers.reachability.failing_for(PEER_UNREACHABLE_AFTER),
         }
+    }
+
+    /// Returns the percentage of the leader's checkpoint that this node has received and loaded, or
+    /// `None` if it needs none.
+    #[must_use]
+    pub fn load_percent(&self) -> Option<u8> {
+        self.inner.load_progress.percent(self.inner.core.published.position().index)
     }
 
     /// Sets the health report that gossip carries to the peers. The replica treats the report as

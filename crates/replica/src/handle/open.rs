@@ -7,7 +7,8 @@ use crate::error::StartError;
 use crate::histogram::DurationHistogram;
 use crate::journal::{self, JournalWriter};
 use crate::limits::{JOURNAL_QUEUE_MAX, LOG_QUEUE_MAX};
-use crate::raft::checkpoint_worker::{self, CheckpointWorker};
+use crate::raft::checkpoint_worker::{self, CheckpointWorker, LoadError};
+use crate::raft::load_progress::LoadProgress;
 use crate::raft::log::check_log_feature_levels;
 use crate::raft::snapshot::{CheckpointMetaMessage, Meta};
 use crate::raft::writer::{self, LogWriter};
@@ -33,6 +34,7 @@ pub(crate) struct OpenedStores {
     pub journal_reader: JournalReader,
     pub checkpoint_worker: mpsc::Sender<checkpoint_worker::Request>,
     pub checkpoints: CheckpointReader,
+    pub load_progress: Arc<LoadProgress>,
 }
 
 /// The capacity of the checkpoint worker's queue. Its work is slow, and few requests are ever
@@ -67,10 +69,9 @@ pub(crate) fn open(
     let writer = JournalWriter::new(journal, dependencies.on_fatal.clone());
     let (journal, job) = worker_job(writer, JOURNAL_QUEUE_MAX);
     tasks.start(&*dependencies.background, "journal", job, OnPanic::StopNode);
-    let (checkpoint_worker, job) = worker_job(
-        CheckpointWorker::new(checkpoints, dependencies.on_fatal.clone()),
-        CHECKPOINT_QUEUE_MAX,
-    );
+    let worker = CheckpointWorker::new(checkpoints, dependencies.on_fatal.clone());
+    let load_progress = worker.progress.clone();
+    let (checkpoint_worker, job) = worker_job(worker, CHECKPOINT_QUEUE_MAX);
     tasks.start(&*dependencies.background, "checkpoint", job, OnPanic::StopNode);
     let checkpoints = checkpoint_reader;
     let opened = OpenedStores {
@@ -82,6 +83,7 @@ pub(crate) fn open(
         journal_reader,
         checkpoint_worker,
         checkpoints,
+        load_progress,
     };
     Ok((ledger, opened))
 }
@@ -129,8 +131,13 @@ fn restore(
     };
     let to_error = |reason| StartError::UnusableCheckpoint { number: newest.number, reason };
     let metadata = CheckpointMetaMessage::from_checkpoint(&newest).map_err(to_error)?;
-    let ledger = checkpoint_worker::restore(checkpoints, &metadata, &newest.chunks)
-        .map_err(|error| to_error(error.to_string()))?;
+    let ledger =
+        checkpoint_worker::restore(checkpoints, &metadata, &newest.chunks).map_err(|error| {
+            match error {
+                LoadError::Read(error) => StartError::Store(error),
+                LoadError::Invalid(error) => to_error(error.to_string()),
+            }
+        })?;
     Ok((ledger, metadata.meta()))
 }
 

@@ -13,6 +13,7 @@ use crate::maintenance::checkpoint_receiver::CheckpointReceiver;
 use crate::maintenance::housekeeper::Housekeeper;
 use crate::maintenance::indexer::{self, Indexer};
 use crate::maintenance::integrity::StoreReaders;
+use crate::maintenance::scrubber::Scrubber;
 use crate::membership::MembershipManager;
 use crate::membership::gossip::{Gossip, ProcessRun};
 use crate::membership::leadership_transfer::LeadershipTransfer;
@@ -89,7 +90,7 @@ pub(crate) async fn start(
     let journal = opened.journal_reader;
     let checkpoints = opened.checkpoints.clone();
     let log = opened.log_reader;
-    let readers = StoreReaders { checkpoints, journal: journal.clone(), log };
+    let readers = StoreReaders::new(checkpoints, journal.clone(), log);
     let (catch_up, job) = worker_job(CatchUpWorker(journal.clone()), CATCH_UP_QUEUE_MAX);
     tasks.start(&*dependencies.background, "recall", job, OnPanic::SkipBatch);
     let watches =
@@ -119,6 +120,7 @@ pub(crate) async fn start(
         checkpointed_index,
         log_writer: opened.log,
         log_syncs: opened.log_syncs,
+        load_progress: opened.load_progress,
         journal: opened.journal,
         stopping,
     })
@@ -132,10 +134,18 @@ fn start_housekeeper(
     log_growth: Arc<LogGrowth>,
     stopping: &watch::Sender<bool>,
 ) {
+    let scrubber = Scrubber {
+        raft: core.raft.clone(),
+        checkpoints: opened.checkpoints.clone(),
+        worker: opened.checkpoint_worker.clone(),
+        failures: core.tasks.failures().clone(),
+        retry_interval: settings.checkpoint.interval_min,
+    };
     let housekeeper = Housekeeper {
         core: core.clone(),
         log_growth,
         policy: settings.checkpoint,
+        scrubber,
         journal: opened.journal.clone(),
         disk: dependencies.disk.clone(),
         free_bytes_min: settings.free_bytes_min,
@@ -227,7 +237,6 @@ async fn start_raft(
         heartbeat: settings.election.heartbeat,
         early_send,
         metrics: Arc::default(),
-        on_fatal: dependencies.on_fatal.clone(),
     };
     let metrics_cell = network.metrics.clone();
     let raft = Raft::new(node.0, config, network, log, machine)

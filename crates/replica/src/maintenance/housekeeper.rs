@@ -1,10 +1,11 @@
-//! Housekeeping: triggers checkpoints as the log grows, syncs the journal, checks free disk space,
-//! and monitors raft.
+//! Housekeeping: triggers checkpoints as the log grows, verifies them, syncs the journal, checks
+//! free disk space, and monitors raft.
 
 use crate::core::Core;
 use crate::gate::AdmissionGate;
 use crate::journal;
 use crate::limits::{DISK_CHECK_INTERVAL, JOURNAL_SYNC_INTERVAL};
+use crate::maintenance::scrubber::{self, Scrubber};
 use crate::raft::config::{Metrics, Raft};
 use crate::raft::state_machine::LogGrowth;
 use crate::runtime::Instant;
@@ -22,6 +23,7 @@ pub(crate) struct Housekeeper {
     pub core: Core,
     pub log_growth: Arc<LogGrowth>,
     pub policy: CheckpointPolicy,
+    pub scrubber: Scrubber,
     pub journal: mpsc::Sender<journal::Request>,
     pub disk: Arc<dyn Disk>,
     pub free_bytes_min: u64,
@@ -31,12 +33,14 @@ pub(crate) struct Housekeeper {
 impl Housekeeper {
     /// Starts all housekeeping tasks.
     pub fn start(self) {
-        let Self { core, log_growth, policy, journal, disk, free_bytes_min, stopping } = self;
+        let Self { core, log_growth, policy, scrubber, journal, disk, free_bytes_min, stopping } =
+            self;
         let raft = core.raft;
         let gate = core.gate;
         let tasks = core.tasks;
         let checkpoints = async move { take_checkpoints(&raft, &log_growth, policy).await };
         tasks.spawn("checkpoint-timer", run_until_stopped(stopping.clone(), checkpoints));
+        tasks.spawn(scrubber::TASK_NAME, run_until_stopped(stopping.clone(), scrubber.run()));
         let sync = async move { sync_journal(&journal).await };
         tasks.spawn("journal-sync", run_until_stopped(stopping.clone(), sync));
         let failures = tasks.failures().clone();

@@ -5,6 +5,7 @@ use crate::raft::checkpoint_worker;
 use crate::raft::snapshot::CheckpointMetaMessage;
 use ledger::model::Revision;
 use ledger::{Digest, View};
+use std::sync::{Arc, Mutex, PoisonError};
 use store::StoreError;
 use store::checkpoint::{Checkpoint, CheckpointReader};
 use store::journal::JournalReader;
@@ -16,6 +17,8 @@ pub(crate) struct StoreReaders {
     pub checkpoints: CheckpointReader,
     pub journal: JournalReader,
     pub log: LogReader,
+    /// The corruption that the last check found in the journal.
+    journal_damage: Arc<Mutex<Option<String>>>,
 }
 
 /// The result of an integrity check.
@@ -31,8 +34,8 @@ pub struct IntegrityReport {
     pub checkpoint_bytes: u64,
     /// The last journal revision that was verified, or 0 if there is no journal.
     pub journal_revision: Revision,
-    /// The corruption found on disk and its location, if any. A node with corruption must be
-    /// replaced.
+    /// The corruption found on disk and its location, if any. A running node replaces a corrupt
+    /// checkpoint by itself.
     pub corruption: Option<String>,
 }
 
@@ -72,6 +75,15 @@ impl IntegrityReport {
 }
 
 impl StoreReaders {
+    pub fn new(checkpoints: CheckpointReader, journal: JournalReader, log: LogReader) -> Self {
+        Self { checkpoints, journal, log, journal_damage: Arc::default() }
+    }
+
+    /// Describes the corruption that the last check found in the journal.
+    pub fn journal_damage(&self) -> Option<String> {
+        self.journal_damage.lock().unwrap_or_else(PoisonError::into_inner).clone()
+    }
+
     /// Checks every record in memory, and every byte of the checkpoints and the journal. Blocks
     /// while it reads the disk.
     pub fn check(&self, view: &View) -> IntegrityReport {
@@ -81,15 +93,23 @@ impl StoreReaders {
             recomputed_digest: view.recomputed_digest(),
             ..IntegrityReport::default()
         };
-        let read = self.verify_disk(&mut report);
-        report.corruption = read.err().map(|error| error.to_string());
-        report
-    }
+        match self.checkpoints.verify() {
+            Ok(bytes) => report.checkpoint_bytes = bytes,
+            Err(error) => {
+                let damage = error.describe();
+                report.corruption = Some(format!("{damage}: the node writes a new checkpoint"));
+            }
+        }
 
-    fn verify_disk(&self, report: &mut IntegrityReport) -> Result<(), StoreError> {
-        report.checkpoint_bytes = self.checkpoints.verify()?;
-        report.journal_revision = Revision(self.journal.verify()?.revision);
-        Ok(())
+        let journal = self.journal.verify();
+        match &journal {
+            Ok(end) => report.journal_revision = Revision(end.revision),
+            Err(error) => report.corruption = Some(error.to_string()),
+        }
+        let is_corrupt = |error: &StoreError| matches!(error, StoreError::Corrupt { .. });
+        let damage = journal.err().filter(is_corrupt).map(|error| error.describe());
+        *self.journal_damage.lock().unwrap_or_else(PoisonError::into_inner) = damage;
+        report
     }
 }
 
@@ -98,7 +118,6 @@ mod tests {
     use super::*;
     use crate::fixture::SyntheticCountry;
     use prost::Message;
-    use std::sync::Arc;
     use store::checkpoint::Checkpoints;
     use store::disk::{Disk, MemoryDisk};
     use store::journal::{Journal, JournalOptions};
@@ -149,8 +168,7 @@ mod tests {
             let mut journal = Journal::open(shared, "journal", &JournalOptions::default()).unwrap();
             journal.append(1, 3, &[8; 500]).unwrap();
             journal.sync().unwrap();
-            let readers =
-                StoreReaders { checkpoints: checkpoints.reader(), journal: journal.reader(), log };
+            let readers = StoreReaders::new(checkpoints.reader(), journal.reader(), log);
             let report = readers.check(&View::new(1));
             assert!(report.is_intact(), "{report:?}");
             assert_eq!((report.checkpoint_bytes, report.journal_revision), (500, Revision(3)));
@@ -159,6 +177,11 @@ mod tests {
             assert!(
                 report.corruption.as_ref().is_some_and(|corruption| corruption.contains(file)),
                 "{report:?}"
+            );
+            let found = [readers.checkpoints.damage(), readers.journal_damage()];
+            assert_eq!(
+                found.map(|it| it.is_some()),
+                [file.ends_with("pack"), file.ends_with("seg")]
             );
         }
     }

@@ -4,3 +4,4 @@ pub(crate) mod checkpoint_receiver;
 pub(crate) mod housekeeper;
 pub(crate) mod indexer;
 pub(crate) mod integrity;
+pub(crate) mod scrubber;

@@ -1,8 +1,9 @@
-//! The single checkpoint worker: writes checkpoints, installs those from peers, and restores
-//! ledgers from them.
+//! The single checkpoint worker: writes and verifies checkpoints, installs those from peers, and
+//! restores ledgers from them.
 
 use crate::checkpoint::{self, CheckpointRestorer, RestorationError};
-use crate::limits::PARALLEL_LOAD_BYTES_MIN;
+use crate::limits::{PARALLEL_LOAD_BYTES_MIN, SCRUB_STEP_BYTES};
+use crate::raft::load_progress::LoadProgress;
 use crate::raft::messages::LogPositionMessage;
 use crate::raft::snapshot::{CheckpointMetaMessage, Meta};
 use crate::runtime::background::{Completions, Worker};
@@ -31,6 +32,9 @@ pub(crate) enum Request {
     /// Free the old ledger, load the one of the checkpoint with this manifest, and make that
     /// checkpoint the newest. All its chunks must be present.
     Install(Bytes, Arc<View>, Reply<Box<Ledger>>),
+    /// Verify some chunks of the newest checkpoint, from this position on. The reply is the next
+    /// position, or `None` at the end.
+    Scrub(usize, Reply<Option<usize>>),
 }
 
 /// The channel for a request's result.
@@ -52,28 +56,33 @@ pub(crate) struct CheckpointWorker {
     on_fatal: Arc<dyn Fn(Fatal) + Send + Sync>,
     /// Whether a failed sync has been reported to `on_fatal`.
     failure_reported: bool,
+    pub progress: Arc<LoadProgress>,
 }
 
 impl CheckpointWorker {
     pub fn new(checkpoints: Checkpoints, on_fatal: Arc<dyn Fn(Fatal) + Send + Sync>) -> Self {
-        Self { checkpoints, on_fatal, failure_reported: false }
+        Self { checkpoints, on_fatal, failure_reported: false, progress: Arc::default() }
     }
 
     /// Writes a checkpoint, unless one at the same or a later log position exists. A peer's later
     /// checkpoint may have been installed while this request waited for the journal or for disk
     /// space. Writing an older state after it would be unsafe: a restart uses the most recently
     /// written checkpoint, and the log may already have been purged up to the peer's.
+    ///
+    /// Damaged checkpoints are replaced, even at the same position.
     fn write(
         &mut self,
         ledger: &Ledger,
         position: LogPositionMessage,
     ) -> Result<Arc<Checkpoint>, WorkerError> {
+        let is_damaged = self.checkpoints.reader().damage().is_some();
         if let Some(latest) = self.checkpoints.reader().latest() {
             let latest_log_id = CheckpointMetaMessage::from_checkpoint(&latest)
                 .map_err(WorkerError::Other)?
                 .meta()
                 .last_log_id;
-            if latest_log_id >= Meta::from(position.clone()).last_log_id {
+            let log_id = Meta::from(position.clone()).last_log_id;
+            if latest_log_id > log_id || (latest_log_id == log_id && !is_damaged) {
                 return Ok(latest);
             }
         }
@@ -85,7 +94,11 @@ impl CheckpointWorker {
                 "the ledger's digest does not match its records",
             )));
         }
-        let mut writer = self.checkpoints.begin_checkpoint()?;
+        let mut writer = if is_damaged {
+            self.checkpoints.begin_replacement()?
+        } else {
+            self.checkpoints.begin_checkpoint()?
+        };
         let add = |name: &str, bytes: &[u8]| writer.add(name, bytes).map(drop);
         let ledger_meta = checkpoint::write(ledger, add)?;
         let metadata = CheckpointMetaMessage {
@@ -101,10 +114,35 @@ impl CheckpointWorker {
     fn collect_garbage(&mut self) {
         if let Err(error) = self.checkpoints.collect_garbage() {
             tracing::warn!(%error, "checkpoint: failed to remove old checkpoints; will retry");
-            if let Some(fatal) = Fatal::from_read_error(&error) {
-                (self.on_fatal)(fatal);
-            }
         }
+    }
+
+    fn scrub(&self, first: usize) -> Result<Option<usize>, StoreError> {
+        let reader = self.checkpoints.reader();
+        let Some(latest) = reader.latest() else { return Ok(None) };
+        if first == 0 {
+            reader.verify_structure()?;
+        }
+
+        let mut bytes = 0;
+        for (position, chunk) in latest.chunks.iter().enumerate().skip(first) {
+            if bytes >= SCRUB_STEP_BYTES {
+                return Ok(Some(position));
+            }
+            bytes += reader.verify_chunks(std::slice::from_ref(chunk))?;
+        }
+        Ok(None)
+    }
+
+    /// Starts or resumes an install, and returns the missing chunks.
+    fn begin(&mut self, manifest: &[u8]) -> Result<Vec<Hash>, WorkerError> {
+        let missing = self.checkpoints.begin_install(manifest).map_err(WorkerError::other)?;
+        if let Some((meta, chunks)) = self.checkpoints.pending_install() {
+            let metadata = CheckpointMetaMessage::decode(meta).map_err(WorkerError::other)?;
+            let index = metadata.meta().last_log_id.map_or(0, |last| last.index);
+            self.progress.begin(index, chunks.len(), missing.len());
+        }
+        Ok(missing)
     }
 
     /// Stops the node if a sync of the checkpoint store has failed, including during the install of
@@ -153,17 +191,18 @@ impl CheckpointWorker {
 
     fn restore(&mut self, manifest: &[u8]) -> Result<Box<Ledger>, WorkerError> {
         let reader = self.checkpoints.reader();
+        let progress = self.progress.clone();
         let (metadata, chunks) = self.resume(manifest)?;
-        restore(&reader, &metadata, chunks).map(Box::new).map_err(|error| {
-            // Stop the node if chunks that were already on disk are corrupt: they count as present,
-            // so they would never be requested from the leader again.
-            if let LoadError::Read(error) = &error
-                && let Some(fatal) = Fatal::from_read_error(error)
-            {
-                (self.on_fatal)(fatal);
-            }
-            WorkerError::other(error)
-        })
+        let restored = restore_with_progress(&reader, &metadata, chunks, &progress);
+
+        // Stop the node if chunks that were already on disk are corrupt: it has freed its ledger,
+        // from which it would replace them.
+        if let Err(LoadError::Read(error)) = &restored
+            && let Some(fatal) = Fatal::from_read_error(error)
+        {
+            (self.on_fatal)(fatal);
+        }
+        restored.map(Box::new).map_err(WorkerError::other)
     }
 }
 
@@ -187,9 +226,21 @@ pub(crate) fn restore(
     metadata: &CheckpointMetaMessage,
     chunks: &[Chunk],
 ) -> Result<Ledger, LoadError> {
+    restore_with_progress(reader, metadata, chunks, &LoadProgress::default())
+}
+
+fn restore_with_progress(
+    reader: &CheckpointReader,
+    metadata: &CheckpointMetaMessage,
+    chunks: &[Chunk],
+    progress: &LoadProgress,
+) -> Result<Ledger, LoadError> {
     let mut restoration = CheckpointRestorer::begin(&metadata.ledger)?;
     let size: u64 = chunks.iter().map(|chunk| u64::from(chunk.length)).sum();
-    let read = |chunk: &Chunk| reader.chunk(&chunk.hash).map_err(LoadError::Read);
+    let read = |chunk: &Chunk| {
+        progress.advance();
+        reader.chunk(&chunk.hash).map_err(LoadError::Read)
+    };
     if size >= PARALLEL_LOAD_BYTES_MIN {
         return restoration.load_in_parallel(chunks, read);
     }
@@ -229,13 +280,19 @@ impl Worker for CheckpointWorker {
                     completions.push(move || drop(reply.send(result)));
                 }
                 Request::Begin(manifest, reply) => {
-                    let result =
-                        self.checkpoints.begin_install(&manifest).map_err(WorkerError::other);
+                    let result = self.begin(&manifest);
                     completions.push(move || drop(reply.send(result)));
                 }
                 Request::Accept(hash, bytes, reply) => {
                     let result =
                         self.checkpoints.accept_chunk(&hash, &bytes).map_err(WorkerError::other);
+                    if result.is_ok() {
+                        self.progress.advance();
+                    }
+                    completions.push(move || drop(reply.send(result)));
+                }
+                Request::Scrub(first, reply) => {
+                    let result = self.scrub(first).map_err(WorkerError::other);
                     completions.push(move || drop(reply.send(result)));
                 }
                 Request::Inspect(manifest, reply) => {

@@ -5,6 +5,7 @@ pub(crate) mod checkpoint_worker;
 pub(crate) mod config;
 pub(crate) mod early_send;
 pub(crate) mod level_check;
+pub(crate) mod load_progress;
 pub(crate) mod log;
 pub(crate) mod members;
 pub(crate) mod messages;

@@ -13,7 +13,6 @@ use crate::raft::messages::{
 };
 use crate::raft::snapshot::{Meta, SnapshotHandle};
 use crate::runtime::dependencies::{PeerCall, Unreachable};
-use crate::runtime::fatal::Fatal;
 use bytes::Bytes;
 use openraft::error::{
     Fatal as RaftFatal, NetworkError, RPCError, RaftError, ReplicationClosed, StreamingError,
@@ -42,7 +41,6 @@ pub(crate) struct NetworkFactory {
     pub early_send: Arc<EarlyAppendStreams>,
     /// The raft metrics, set once raft has started.
     pub metrics: Arc<OnceLock<watch::Receiver<Metrics>>>,
-    pub on_fatal: Arc<dyn Fn(Fatal) + Send + Sync>,
 }
 
 /// openraft's client for one peer.
@@ -52,7 +50,6 @@ pub(crate) struct RaftClient {
     checkpoints: CheckpointReader,
     heartbeat: Duration,
     metrics: Arc<OnceLock<watch::Receiver<Metrics>>>,
-    on_fatal: Arc<dyn Fn(Fatal) + Send + Sync>,
     to: Member,
 }
 
@@ -129,7 +126,6 @@ impl RaftNetworkFactory<RaftTypes> for NetworkFactory {
             checkpoints: self.checkpoints.clone(),
             heartbeat: self.heartbeat,
             metrics: self.metrics.clone(),
-            on_fatal: self.on_fatal.clone(),
             to,
         }
     }
@@ -282,14 +278,8 @@ impl RaftClient {
         let not_sent = |reason: String| Unreachable::NotSent { reason };
         let key =
             hash[..].try_into().map_err(|_| not_sent(String::from("a hash must have 32 bytes")))?;
-        let bytes = self.checkpoints.chunk(&key).map_err(|error| {
-            // Stop this node if its checkpoint is corrupt. Otherwise the checkpoint would be
-            // offered forever and never be installed.
-            if let Some(fatal) = Fatal::from_read_error(&error) {
-                (self.on_fatal)(fatal);
-            }
-            not_sent(error.to_string())
-        })?;
+        // A corrupt chunk makes this node replace its checkpoint, and then offer the new one.
+        let bytes = self.checkpoints.chunk(&key).map_err(|error| not_sent(error.describe()))?;
         let chunk = ChunkMessage { hash, bytes: bytes.into() };
         let _: EmptyMessage =
             self.peers.call(&self.to, PeerCall::Chunk, &chunk, CALL_TIMEOUT).await?;

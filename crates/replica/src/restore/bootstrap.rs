@@ -48,6 +48,7 @@ impl Recovery {
             journal_note: empty_tree_summary(base, ledger.journal().events, ledger.moment()),
             rollback: None,
             booking_events: Vec::new(),
+            unreplayed: Vec::new(),
             report: RecoveryReport::default(),
             ledger,
         }
@@ -97,7 +98,8 @@ impl Recovery {
         let head = journal.append(last + 1, first - 1, &codec::encode_events(&[]))?;
         self.ledger.set_journal_head(ledger::Journal { events, head });
         let mut ledger = self.ledger.clone();
-        for page in self.repeat_later_changes(&mut ledger).pages {
+        let (_, pages) = self.repeat_later_changes(&mut ledger);
+        for page in pages {
             journal.append(page.first, page.last, &page.payload)?;
         }
         self.ledger = ledger;

@@ -101,7 +101,10 @@ impl Recovery {
         let is_grant = |kind: &EventKind| matches!(kind, EventKind::Granted { .. });
         let lost = unreplayed.iter().filter(|event| !is_grant(&event.kind));
         self.report.lost_events += lost.count() as u64;
-        self.booking_events.extend(events.iter().filter(|it| LaterChanges::needs(it)).cloned());
+        self.unreplayed
+            .extend(unreplayed.into_iter().filter(|it| LaterChanges::is_change(it)).cloned());
+        let about_bookings = events.iter().filter(|it| LaterChanges::is_about_booking(it));
+        self.booking_events.extend(about_bookings.cloned());
         ledger.set_journal_head(Journal { events: journal.events + events.len() as u64, head });
         self.ledger = ledger;
         self.pages.push(Page { first, last, payload: Bytes::from_owner(payload) });

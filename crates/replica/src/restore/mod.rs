@@ -127,6 +127,8 @@ pub struct Recovery {
     rollback: Option<Rollback>,
     /// The events about bookings and referrals that the state may not reflect, in order.
     booking_events: Vec<Event>,
+    /// The changes that the journal has too little detail to replay.
+    unreplayed: Vec<Event>,
     report: RecoveryReport,
 }
 
@@ -397,6 +399,7 @@ impl Recovery {
             journal_note,
             rollback: None,
             booking_events: Vec::new(),
+            unreplayed: Vec::new(),
             report,
         }
     }

@@ -9,32 +9,21 @@ use super::{Recovery, RecoveryError, decode_error, journals};
 use crate::codec;
 use crate::journal::{Page, split_and_chain_events};
 use ledger::model::{Moment, RecoverySubject};
-use ledger::{CareChange, Event, EventKind, LaterChanges, Ledger, Reconciliation, Withdrawal};
-use std::collections::BTreeMap;
+use ledger::{CareChange, Event, EventKind, LaterChanges, Ledger, RepeatedChanges, UndoneChanges};
 use store::journal::next_chain_head;
 
 /// The data from after the restore point that a point-in-time restore still needs.
 pub(super) struct Rollback {
     /// The newest state that could be recovered.
     pub latest: Ledger,
-    /// The withdrawals (such as revoked consents) made after the restore point, in order.
-    withdrawals: Vec<Event>,
+    /// The events after the restore point that are kept or listed, in order.
+    changes: Vec<Event>,
     /// A copy of the restored state to which the later changes were applied.
     pub rehearsal: Ledger,
     /// The time beyond which the withdrawals must not take the restored state.
     now: Moment,
-    /// Whether to list the later bookings, moves and cancellations instead of repeating them.
-    undo_bookings: bool,
-}
-
-/// The later changes that a restore repeats.
-#[derive(Default)]
-pub(super) struct Repeated {
-    /// How many withdrawals of each kind changed the state.
-    withdrawals: BTreeMap<Withdrawal, u64>,
-    bookings: Reconciliation,
-    /// The journal batches that record the changes.
-    pub pages: Vec<Page>,
+    /// The later changes to list instead of repeating them.
+    undo: UndoneChanges,
 }
 
 impl Recovery {
@@ -57,21 +46,21 @@ impl Recovery {
         let Some(rollback) = self.rollback.as_mut().filter(is_ahead) else { return Ok(()) };
         let now = now.max(self.ledger.moment());
         rollback.now = now;
-        rollback.withdrawals.retain(|event| event.moment <= now || !is_expiry(event));
-        for event in &mut rollback.withdrawals {
+        rollback.changes.retain(|event| event.moment <= now || !is_expiry(event));
+        for event in &mut rollback.changes {
             event.moment = event.moment.min(now);
         }
         self.rehearse()
     }
 
-    /// In a restore to an earlier time, puts the later bookings, moves and cancellations on the
-    /// worklist instead of repeating them.
+    /// In a restore to an earlier time, puts these later changes on the worklist instead of
+    /// repeating them.
     ///
     /// # Errors
     /// Fails if the later changes cannot be applied.
-    pub fn undo_bookings(&mut self) -> Result<(), RecoveryError> {
+    pub fn undo(&mut self, changes: UndoneChanges) -> Result<(), RecoveryError> {
         let Some(rollback) = &mut self.rollback else { return Ok(()) };
-        rollback.undo_bookings = true;
+        rollback.undo = changes;
         self.rehearse()
     }
 
@@ -82,7 +71,7 @@ impl Recovery {
         let first = self.first_number(rehearsal.incarnation() + 1, Moment::ZERO);
         rehearsal.begin_incarnation(rehearsal.incarnation() + 1, first, Moment::ZERO);
         rehearsal.adopt_newest_level();
-        let repeated = catch_panic(|| self.repeat_later_changes(&mut rehearsal))
+        let (repeated, _) = catch_panic(|| self.repeat_later_changes(&mut rehearsal))
             .ok_or(RecoveryError::WithdrawalsUnknown)?;
 
         let mut open = rehearsal.recovery_items(None);
@@ -101,34 +90,30 @@ impl Recovery {
         Ok(())
     }
 
-    /// Applies the later withdrawals and bookings to the ledger of a new incarnation.
-    pub(super) fn repeat_later_changes(&self, ledger: &mut Ledger) -> Repeated {
-        let mut withdrawals = BTreeMap::new();
-        let mut pages = Vec::new();
-        let mut record = |ledger: &mut Ledger, events| {
-            let chained = split_and_chain_events(ledger, 1, events);
-            pages.extend(chained.into_iter().map(|(page, _)| page));
+    /// Applies the later withdrawals and bookings to the ledger of a new incarnation. Also returns
+    /// the journal batches that record them.
+    pub(super) fn repeat_later_changes(&self, ledger: &mut Ledger) -> (RepeatedChanges, Vec<Page>) {
+        let mut changes = LaterChanges {
+            latest: None,
+            booking_events: &self.booking_events,
+            changes: &[],
+            unreplayed: &self.unreplayed,
+            now: Moment::MAX,
+            undo: UndoneChanges::default(),
         };
-
-        let events = &self.booking_events;
-        let mut changes = LaterChanges { latest: None, events, now: Moment::MAX, undo: false };
         if let Some(rollback) = &self.rollback {
-            for event in &rollback.withdrawals {
-                let events = ledger.reapply_withdrawal(event, &rollback.latest, rollback.now);
-                if let Some(kind) = Withdrawal::from_event(&event.kind)
-                    && !events.is_empty()
-                {
-                    *withdrawals.entry(kind).or_default() += 1;
-                    record(ledger, events);
-                }
-            }
             changes.latest = Some(&rollback.latest);
+            changes.changes = &rollback.changes;
             changes.now = rollback.now;
-            changes.undo = rollback.undo_bookings;
+            changes.undo = rollback.undo;
         }
 
-        let bookings = ledger.reconcile_bookings(changes, &mut record);
-        Repeated { withdrawals, bookings, pages }
+        let mut pages = Vec::new();
+        let repeated = ledger.repeat_later_changes(changes, &mut |ledger, events| {
+            let chained = split_and_chain_events(ledger, 1, events);
+            pages.extend(chained.into_iter().map(|(page, _)| page));
+        });
+        (repeated, pages)
     }
 
     /// Replaces the recovered ledger with that of `earlier`, a recovery to an earlier time. The
@@ -137,15 +122,17 @@ impl Recovery {
         if earlier.ledger.revision() >= self.ledger.revision() {
             return Ok(self);
         }
-        let events = self.events_after(&earlier.ledger)?.into_iter();
-        let (bookings, withdrawals): (Vec<_>, _) = events.partition(LaterChanges::needs);
+        let mut changes = self.events_after(&earlier.ledger)?;
+        let bookings = changes.iter().filter(|it| LaterChanges::is_about_booking(it));
         self.booking_events = earlier.booking_events;
-        self.booking_events.extend(bookings);
+        self.booking_events.extend(bookings.cloned());
+        self.unreplayed = earlier.unreplayed;
+        changes.retain(LaterChanges::is_change);
 
         let latest = std::mem::replace(&mut self.ledger, earlier.ledger);
         let rehearsal = self.ledger.clone();
-        let rollback =
-            Rollback { latest, withdrawals, rehearsal, now: Moment::MAX, undo_bookings: false };
+        let undo = UndoneChanges::default();
+        let rollback = Rollback { latest, changes, rehearsal, now: Moment::MAX, undo };
 
         let later = std::mem::replace(&mut self.report, earlier.report);
         self.report.undone_until = Some(rollback.latest.moment());
@@ -157,7 +144,7 @@ impl Recovery {
         Ok(self)
     }
 
-    /// Returns the withdrawals and the events about bookings between `earlier` and this state.
+    /// Returns the changes and the events about bookings between `earlier` and this state.
     /// Fails unless the journal's hash chain connects the two states.
     fn events_after(&self, earlier: &Ledger) -> Result<Vec<Event>, RecoveryError> {
         let mut position = journals::journal_end_of(earlier);
@@ -178,7 +165,7 @@ impl Recovery {
             let mut events =
                 codec::decode_events(&payload).map_err(|error| decode_error("journal", &error))?;
             events.retain(|event| {
-                Withdrawal::from_event(&event.kind).is_some() || LaterChanges::needs(event)
+                LaterChanges::is_change(event) || LaterChanges::is_about_booking(event)
             });
             needed.extend(events);
         }

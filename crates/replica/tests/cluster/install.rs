@@ -4,8 +4,10 @@ use crate::failover::start;
 use crate::world::{World, deadline_in, pause, propose};
 use ledger::View;
 use ledger::model::Revision;
+use replica::limits::SCRUB_PAUSE;
 use replica::{Consistency, ProposeError, ReadError};
 use std::sync::{Arc, Mutex};
+use store::disk::Disk;
 
 /// Returns a cluster, its leader, and an isolated follower whose next entry the others have purged.
 async fn with_lagging_follower() -> (World, u64, u64) {
@@ -51,12 +53,14 @@ async fn loading_follower_serves_nothing_and_frees_its_old_ledger() {
     assert_eq!(read.err(), Some(ReadError::Loading));
     assert_eq!(propose(&node, vec![world.command()]).await, Err(ProposeError::NotReady));
     assert_eq!(node.status().digest, old.digest());
+    assert_eq!(node.load_percent(), Some(50), "it has received every chunk, and loaded none");
     world.put(leader).await;
 
     let freed = Arc::downgrade(&old);
     drop(old);
     world.converge().await;
     world.put(follower).await;
+    assert_eq!(node.load_percent(), None);
 
     assert_eq!(freed.strong_count(), 0);
     assert_eq!(world.node(leader).status().term, term);
@@ -121,4 +125,49 @@ async fn install_survives_a_power_cut_at_every_disk_operation() {
 
     was_loading.dedup();
     assert_eq!(was_loading, [false, true, false], "cuts before, during and after the load");
+}
+
+fn corrupt_checkpoint(world: &World, node: u64) {
+    let disk = &world.disks[&node];
+    for name in disk.list("checkpoints").unwrap().iter().filter(|name| name.ends_with(".pack")) {
+        let file = format!("checkpoints/{name}");
+        disk.corrupt(&file, disk.size(&file).unwrap() - 1, 4).unwrap();
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn leader_replaces_a_corrupt_checkpoint_that_a_follower_needs() {
+    let (world, leader, follower) = with_lagging_follower().await;
+    world
+        .nodes()
+        .into_iter()
+        .filter(|id| *id != follower)
+        .for_each(|id| corrupt_checkpoint(&world, id));
+    world.mesh.set_isolated(follower, false);
+
+    pause(20_000).await;
+    world.converge().await;
+    assert!(world.node(leader).check_integrity().is_intact());
+    world.assert_nothing_fatal();
+}
+
+#[tokio::test(start_paused = true)]
+async fn idle_node_finds_and_replaces_its_corrupt_checkpoint() {
+    let (mut world, leader, followers) = start(3).await;
+    let node = followers[0];
+    world.put(leader).await;
+    world.converge().await;
+    world.node(node).checkpoint_now().await.unwrap();
+    corrupt_checkpoint(&world, node);
+
+    tokio::time::sleep(SCRUB_PAUSE).await;
+    pause(5_000).await;
+    let failures = world.node(node).failures().recent();
+    assert_eq!(Vec::from_iter(failures.iter().map(|it| &*it.task)), ["checkpoint-check"]);
+    assert_eq!(world.node(node).measurements().checkpoint_damage, None);
+
+    world.crash(node).await;
+    world.start(node).await;
+    world.converge().await;
+    world.assert_nothing_fatal();
 }

@@ -1,8 +1,8 @@
 //! Garbage collection of chunks that no checkpoint needs.
 
-use super::manifest::Hash;
+use super::Checkpoints;
+use super::manifest::{Hash, manifest_name};
 use super::pack::pack_file;
-use super::{Checkpoints, manifest_name};
 use crate::disk::join;
 use crate::error::StoreError;
 use crate::limits::CHECKPOINTS_RETAINED;
@@ -17,7 +17,7 @@ impl Checkpoints {
     pub fn collect_garbage(&mut self) -> Result<u64, StoreError> {
         self.check_usable()?;
         let before = self.packed_bytes();
-        self.prune_manifests()?;
+        self.prune_manifests(CHECKPOINTS_RETAINED)?;
         let live = self.live_bytes();
         let packs = self.shared.read().pack_sizes.clone();
         let live_of = |pack: &u64| live.get(pack).copied().unwrap_or(0);
@@ -26,7 +26,7 @@ impl Checkpoints {
             .filter(|(pack, total)| live_of(pack) * 2 < **total)
             .map(|(p, _)| *p)
             .collect();
-        self.move_live_chunks(&sparse)?;
+        self.move_chunks(self.live_chunks_in(&sparse))?;
         // Delete a pack only if no live chunk is in it. Counting live bytes is not enough: a pack
         // with only empty chunks has no live bytes, but may still be needed.
         let referenced = self.referenced_packs();
@@ -42,18 +42,42 @@ impl Checkpoints {
         Ok(before.saturating_sub(self.packed_bytes()))
     }
 
+    /// Removes every checkpoint but the newest, and the packs that preceded it. A reader or an
+    /// install that still needs their chunks keeps the intact ones.
+    pub(super) fn remove_damaged(&mut self, packs: &BTreeSet<u64>) -> Result<(), StoreError> {
+        self.prune_manifests(1)?;
+        let mut intact = self.live_chunks_in(packs);
+        intact.retain(|hash| self.shared.chunk(hash).is_ok());
+        self.move_chunks(intact)?;
+
+        self.remove_packs(&Vec::from_iter(packs.iter().copied()))?;
+        self.shared.write().damage = None;
+        Ok(())
+    }
+
+    /// Removes a file, unless it is missing, which is one kind of damage.
+    fn remove_file(&self, file: &str) -> Result<(), StoreError> {
+        match self.disk.remove(file) {
+            Err(StoreError::FileNotFound { .. }) => Ok(()),
+            removed => removed,
+        }
+    }
+
     pub(super) fn packed_bytes(&self) -> u64 {
         self.shared.read().pack_sizes.values().sum()
     }
 
-    /// Durably removes all but the newest two manifests.
-    fn prune_manifests(&mut self) -> Result<(), StoreError> {
+    /// Durably removes all but the newest `retained` manifests.
+    fn prune_manifests(&mut self, retained: usize) -> Result<(), StoreError> {
         let checkpoints = self.shared.read().checkpoints.clone();
-        let surplus = checkpoints.len().saturating_sub(CHECKPOINTS_RETAINED);
+        let surplus = checkpoints.len().saturating_sub(retained);
         for checkpoint in &checkpoints[..surplus] {
             let name = manifest_name(checkpoint.number);
-            self.disk.remove(&join(&self.directory, &name))?;
-            self.shared.write().checkpoints.remove(0);
+            // Hold the lock, so that a verification never misses the file of a listed checkpoint.
+            let mut state = self.shared.write();
+            self.remove_file(&join(&self.directory, &name))?;
+            state.checkpoints.remove(0);
+            drop(state);
             self.retired.push(Arc::downgrade(checkpoint));
         }
         drop(checkpoints);
@@ -97,15 +121,16 @@ impl Checkpoints {
         locations.map(|(_, location)| location.pack).collect()
     }
 
-    /// Durably copies the chunks that are still needed from these pack files into a new one.
-    fn move_live_chunks(&mut self, packs: &BTreeSet<u64>) -> Result<(), StoreError> {
+    /// Returns the chunks in these pack files that must be retained.
+    fn live_chunks_in(&self, packs: &BTreeSet<u64>) -> Vec<Hash> {
         let live = self.live_chunks();
-        let moving: Vec<Hash> = {
-            let state = self.shared.read();
-            let inside =
-                state.locations.iter().filter(|(_, location)| packs.contains(&location.pack));
-            inside.map(|(hash, _)| *hash).filter(|hash| live.contains(hash)).collect()
-        };
+        let state = self.shared.read();
+        let inside = state.locations.iter().filter(|(_, location)| packs.contains(&location.pack));
+        inside.map(|(hash, _)| *hash).filter(|hash| live.contains(hash)).collect()
+    }
+
+    /// Durably copies chunks into a new pack file.
+    fn move_chunks(&mut self, moving: Vec<Hash>) -> Result<(), StoreError> {
         if moving.is_empty() {
             return Ok(());
         }
@@ -123,7 +148,7 @@ impl Checkpoints {
             state.pack_sizes.remove(pack);
             state.locations.retain(|_, location| location.pack != *pack);
             drop(state);
-            self.disk.remove(&pack_file(&self.directory, *pack))?;
+            self.remove_file(&pack_file(&self.directory, *pack))?;
         }
         let synced = self.disk.sync_directory(&self.directory);
         self.record_sync_failure(synced)

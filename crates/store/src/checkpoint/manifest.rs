@@ -1,7 +1,10 @@
 //! The manifest: a checkpoint's list of chunks, encoded identically on every node.
 
+use crate::disk::{Disk, join, read_whole};
 use crate::error::StoreError;
-use crate::limits::{CHUNK_BYTES_MAX, CHUNK_NAME_BYTES_MAX, CHUNKS_MAX, META_BYTES_MAX};
+use crate::limits::{
+    CHUNK_BYTES_MAX, CHUNK_NAME_BYTES_MAX, CHUNKS_MAX, MANIFEST_BYTES_MAX, META_BYTES_MAX,
+};
 use crate::log::Payload;
 use crate::segments::array_at;
 use crate::sha256::Sha256;
@@ -141,6 +144,22 @@ impl<'a> Cursor<'a> {
         }
         Ok(number as usize)
     }
+}
+
+pub(super) fn read_manifest(
+    disk: &dyn Disk,
+    directory: &str,
+    number: u64,
+) -> Result<Checkpoint, StoreError> {
+    let file = join(directory, &manifest_name(number));
+    let bytes = read_whole(disk, &file, MANIFEST_BYTES_MAX)?;
+    let manifest =
+        Manifest::decode(&bytes).map_err(|reason| StoreError::corrupt(&file, 0, reason))?;
+    Ok(Checkpoint::new(number, manifest, bytes))
+}
+
+pub(super) fn manifest_name(number: u64) -> String {
+    format!("{number:08}.manifest")
 }
 
 #[cfg(test)]

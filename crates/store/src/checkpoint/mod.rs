@@ -17,11 +17,10 @@ pub use manifest::{Checkpoint, Chunk, Hash};
 pub use reader::CheckpointReader;
 pub use writer::CheckpointWriter;
 
-use crate::disk::{Disk, join, read_whole, write_atomically};
+use crate::disk::{Disk, join, write_atomically};
 use crate::error::StoreError;
-use crate::limits::MANIFEST_BYTES_MAX;
 use install::PendingInstall;
-use manifest::Manifest;
+use manifest::{Manifest, manifest_name, read_manifest};
 use pack::{PackWriter, salvage, scan_pack};
 use reader::{CheckpointIndex, SharedCheckpoints};
 use std::sync::{Arc, Weak};
@@ -146,7 +145,14 @@ impl Checkpoints {
     /// Starts a checkpoint. It is not visible until [`CheckpointWriter::finish`].
     pub fn begin_checkpoint(&mut self) -> Result<CheckpointWriter<'_>, StoreError> {
         self.check_usable()?;
-        Ok(CheckpointWriter::new(self))
+        Ok(CheckpointWriter::new(self, false))
+    }
+
+    /// Starts a checkpoint that shares no file with the earlier ones, because they are damaged.
+    /// [`CheckpointWriter::finish`] removes them.
+    pub fn begin_replacement(&mut self) -> Result<CheckpointWriter<'_>, StoreError> {
+        self.check_usable()?;
+        Ok(CheckpointWriter::new(self, true))
     }
 
     /// Writes the manifest to disk, which makes its checkpoint the newest. All the chunks that it
@@ -193,18 +199,6 @@ impl Checkpoints {
 fn parse_file_number(name: &str, suffix: &str) -> Option<u64> {
     let number: u64 = name.strip_suffix(suffix)?.parse().ok()?;
     (format!("{number:08}{suffix}") == name && number < u64::MAX).then_some(number)
-}
-
-fn read_manifest(disk: &dyn Disk, directory: &str, number: u64) -> Result<Checkpoint, StoreError> {
-    let file = join(directory, &manifest_name(number));
-    let bytes = read_whole(disk, &file, MANIFEST_BYTES_MAX)?;
-    let manifest =
-        Manifest::decode(&bytes).map_err(|reason| StoreError::corrupt(&file, 0, reason))?;
-    Ok(Checkpoint::new(number, manifest, bytes))
-}
-
-fn manifest_name(number: u64) -> String {
-    format!("{number:08}.manifest")
 }
 
 #[cfg(test)]

@@ -1,7 +1,7 @@
 //! Reads checkpoints concurrently with the writer, and tracks the location of each chunk.
 
-use super::manifest::{Checkpoint, Chunk, Hash};
-use super::pack::{Frame, pack_file, read_chunk};
+use super::manifest::{Checkpoint, Chunk, Hash, read_manifest};
+use super::pack::{Frame, pack_file, read_chunk, scan_pack};
 use crate::disk::Disk;
 use crate::error::StoreError;
 use std::collections::BTreeMap;
@@ -43,10 +43,37 @@ impl SharedCheckpoints {
                 Ok(Some(bytes)) => return Ok(bytes),
                 Ok(None) => {
                     let reason = "a chunk does not match its hash";
-                    return Err(StoreError::corrupt(&file, location.frame.offset, reason));
+                    let error = StoreError::corrupt(&file, location.frame.offset, reason);
+                    self.record_damage(&error);
+                    return Err(error);
                 }
             }
         }
+    }
+
+    fn record_damage(&self, error: &StoreError) {
+        self.write().damage.get_or_insert_with(|| error.describe());
+    }
+
+    /// Checks what the next start reads before any chunk: the manifests, and the headers in the
+    /// packs. Skips the files that garbage collection removes meanwhile.
+    fn verify_structure(&self) -> Result<(), StoreError> {
+        let checkpoints = self.read().checkpoints.clone();
+        for checkpoint in checkpoints {
+            let read = read_manifest(&*self.disk, &self.directory, checkpoint.number);
+            if self.read().checkpoints.iter().any(|it| it.number == checkpoint.number) {
+                read?;
+            }
+        }
+
+        let packs = self.read().pack_sizes.clone();
+        for number in packs.into_keys() {
+            let scanned = scan_pack(&*self.disk, &pack_file(&self.directory, number), number);
+            if self.read().pack_sizes.contains_key(&number) {
+                scanned?;
+            }
+        }
+        Ok(())
     }
 }
 
@@ -58,6 +85,8 @@ pub(super) struct CheckpointIndex {
     pub(super) pack_sizes: BTreeMap<u64, u64>,
     /// The retained checkpoints, oldest first.
     pub(super) checkpoints: Vec<Arc<Checkpoint>>,
+    /// The first damage found since the files were last replaced.
+    pub(super) damage: Option<String>,
 }
 
 /// The location of a chunk.
@@ -111,14 +140,28 @@ impl CheckpointReader {
         self.shared.chunk(hash)
     }
 
-    /// Verifies every chunk of every retained checkpoint, and returns the number of bytes read. An
-    /// error gives the location of the first corruption.
+    /// Verifies every file of every retained checkpoint, and returns the size of their chunks.
+    /// An error gives the location of the first corruption.
     pub fn verify(&self) -> Result<u64, StoreError> {
+        self.verify_structure()?;
         let checkpoints = self.shared.read().checkpoints.clone();
-        let mut bytes = 0;
-        for chunk in checkpoints.iter().flat_map(|checkpoint| &checkpoint.chunks) {
-            bytes += self.shared.chunk(&chunk.hash)?.len() as u64;
-        }
-        Ok(bytes)
+        checkpoints.iter().map(|checkpoint| self.verify_chunks(&checkpoint.chunks)).sum()
+    }
+
+    /// Verifies the manifests and the packs' headers, without reading any chunk.
+    pub fn verify_structure(&self) -> Result<(), StoreError> {
+        self.shared.verify_structure().inspect_err(|error| self.shared.record_damage(error))
+    }
+
+    /// Verifies chunks of a checkpoint that the caller holds, and returns the number of bytes read.
+    pub fn verify_chunks(&self, chunks: &[Chunk]) -> Result<u64, StoreError> {
+        let lengths = chunks.iter().map(|chunk| Ok(self.shared.chunk(&chunk.hash)?.len() as u64));
+        lengths.sum::<Result<_, _>>().inspect_err(|error| self.shared.record_damage(error))
+    }
+
+    /// Describes the damage that a read or a verification found. It lasts until a
+    /// [replacement](super::Checkpoints::begin_replacement) is finished.
+    pub fn damage(&self) -> Option<String> {
+        self.shared.read().damage.clone()
     }
 }

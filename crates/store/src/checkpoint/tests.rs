@@ -331,3 +331,43 @@ proptest! {
         }
     }
 }
+
+/// Any flipped bit that would stop the next start is found, and a replacement repairs it.
+#[test]
+fn damage_to_any_file_is_found_and_replaced() {
+    let damaged = |file: &str, offset| {
+        let disk = MemoryDisk::new(1);
+        let mut checkpoints = open(&disk).expect("an empty disk opens");
+        write(&mut checkpoints, &[1, 2]).expect("the disk has free space");
+        write(&mut checkpoints, &[2, 3]).expect("the disk has free space");
+        let file = format!("checkpoint/{file}");
+        match offset {
+            Some(offset) => disk.corrupt(&file, offset, 4).expect("the file is long enough"),
+            None => disk.remove(&file).expect("the file exists"),
+        }
+        (disk, checkpoints)
+    };
+
+    // In a pack, these are in its header, a chunk's header and a chunk.
+    let offsets = [Some(3), Some(30), Some(100), None];
+    for file in ["00000001.pack", "00000002.pack", "00000001.manifest", "00000002.manifest"] {
+        for offset in offsets {
+            let (disk, mut checkpoints) = damaged(file, offset);
+            let reader = checkpoints.reader();
+            assert!(reader.verify().is_err(), "{file} at {offset:?}");
+            assert!(reader.damage().is_some_and(|it| it.contains(file)), "{file} at {offset:?}");
+
+            let held = reader.latest();
+            let mut writer = checkpoints.begin_replacement().expect("no sync failed");
+            for number in [2, 3] {
+                writer.add(&format!("chunk/{number}"), &chunk(number)).expect("within the limits");
+            }
+            writer.finish(b"[2, 3]").expect("the disk has free space");
+            drop(held);
+
+            assert_eq!(reader.verify().expect("no damage is left"), 605);
+            assert_eq!(reader.damage(), None, "{file} at {offset:?}");
+            expect_latest(&open(&disk).expect("no damage is left"), &[2, 3]);
+        }
+    }
+}

@@ -15,16 +15,17 @@ pub struct CheckpointWriter<'a> {
     manifest: Manifest,
     pack: Option<PackWriter>,
     packed: BTreeSet<Hash>,
+    is_replacement: bool,
 }
 
 impl<'a> CheckpointWriter<'a> {
-    pub(super) fn new(checkpoints: &'a mut Checkpoints) -> Self {
+    pub(super) fn new(checkpoints: &'a mut Checkpoints, is_replacement: bool) -> Self {
         let manifest = Manifest::default();
-        Self { checkpoints, manifest, pack: None, packed: BTreeSet::new() }
+        Self { checkpoints, manifest, pack: None, packed: BTreeSet::new(), is_replacement }
     }
 
     /// Adds the next chunk under `name` and returns its hash. A chunk that is already on disk is
-    /// not rewritten.
+    /// not rewritten, except by a replacement.
     ///
     /// # Errors
     /// [`StoreError::TooLarge`] if the name, the chunk or the number of chunks exceeds its limit.
@@ -35,8 +36,8 @@ impl<'a> CheckpointWriter<'a> {
         StoreError::check_limit("the number of chunks", count, CHUNKS_MAX)?;
         let hash: Hash = Sha256::digest(bytes);
         let chunk = Chunk { name: name.to_owned(), hash, length: bytes.len() as u32 };
-        let already_stored =
-            self.packed.contains(&hash) || self.checkpoints.shared.read().contains(&chunk);
+        let already_stored = self.packed.contains(&hash)
+            || (!self.is_replacement && self.checkpoints.shared.read().contains(&chunk));
         if !already_stored {
             if self.pack.is_none() {
                 self.pack = Some(self.checkpoints.new_pack()?);
@@ -56,11 +57,17 @@ impl<'a> CheckpointWriter<'a> {
     pub fn finish(mut self, meta: &[u8]) -> Result<Arc<Checkpoint>, StoreError> {
         self.manifest.meta = meta.to_vec();
         self.manifest.check_limits()?;
+        let earlier_packs = self.checkpoints.shared.read().pack_sizes.keys().copied().collect();
         if let Some(pack) = &mut self.pack {
             self.checkpoints.seal(pack)?;
         }
         self.pack = None;
-        self.checkpoints.commit(std::mem::take(&mut self.manifest))
+
+        let checkpoint = self.checkpoints.commit(std::mem::take(&mut self.manifest))?;
+        if self.is_replacement {
+            self.checkpoints.remove_damaged(&earlier_packs)?;
+        }
+        Ok(checkpoint)
     }
 }
 

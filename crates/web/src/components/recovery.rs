@@ -8,12 +8,14 @@ use crate::request::error::{PageError, PageResult, none_if_forbidden};
 use crate::request::fields::with;
 use crate::ui::{self, Button, Card, Icon, Item, Notice};
 use api::Order as _;
+use api::convert::request::author_text;
 use api::names::{NameField, last_segment};
 use api::v1::recovery_item::Reason;
 use api::v1::settle_recovery_item_request::Action;
 use api::v1::{self, RecoveryItem};
 use i18n::{Message, t};
 use maud::{Markup, html};
+use output::tables;
 use serde::Deserialize;
 
 /// The part of the worklist that a page shows.
@@ -29,11 +31,14 @@ pub enum Part {
 }
 
 impl Part {
-    fn of(item: &RecoveryItem) -> Self {
+    /// Whether its page shows an item. Dropped changes are on every page, because their author may
+    /// use only one.
+    fn shows(self, item: &RecoveryItem) -> bool {
         match item.reason() {
-            Reason::ReferralLost => Self::Referrals,
-            _ if item.slot_start_time.is_some() => Self::Calls,
-            _ => Self::Beds,
+            Reason::Dropped => true,
+            Reason::ReferralLost => self == Self::Referrals,
+            _ if item.slot_start_time.is_some() => self == Self::Calls,
+            _ => self == Self::Beds,
         }
     }
 
@@ -60,9 +65,9 @@ async fn fetch(context: &RequestContext<'_>) -> Result<Vec<RecoveryItem>, PageEr
     ))
 }
 
-/// Renders a part of the facility's worklist, and returns whether any of it is open. Wards and
-/// desks must keep working if the worklist cannot be read. It then counts as open, so that the call
-/// list does not say that no patient needs a call.
+/// Renders a part of the facility's worklist, and returns whether a patient's item is open. Wards
+/// and desks must keep working if the worklist cannot be read. It then counts as open, so that the
+/// call list does not say that no patient needs a call.
 pub async fn render(context: &RequestContext<'_>, part: Part) -> (Markup, bool) {
     let fetched = none_if_forbidden(Box::pin(fetch(context)).await);
     let Some(items) = context.optional(t!("web-unavailable-recovery"), fetched) else {
@@ -70,17 +75,19 @@ pub async fn render(context: &RequestContext<'_>, part: Part) -> (Markup, bool) 
     };
 
     let mut items: Vec<_> = items.into_iter().flatten().collect();
-    items.retain(|item| Part::of(item) == part);
-    items.order_by_key(|item| (item.dismissed, item.slot_start_time.map(|time| time.seconds)));
+    items.retain(|item| part.shows(item));
+    items.order_by_key(|item| {
+        (item.dismissed, item.changes.is_some(), item.slot_start_time.map(|time| time.seconds))
+    });
     let wards: Vec<_> = items.extract_if(.., |item| item.reason() == Reason::ReportDue).collect();
     let must_report = wards.iter().any(|ward| !ward.dismissed);
-    let is_open = items.iter().any(|item| !item.dismissed);
+    let is_open = items.iter().any(|item| !item.dismissed && item.changes.is_none());
     // A dismissed item is shown for its undo button, but only while the list is in use.
-    if !is_open && !context.fields.has("settled") {
+    if items.iter().all(|item| item.dismissed) && !context.fields.has("settled") {
         items.clear();
     }
 
-    let names = items.iter().take(ROWS_MAX).map(|item| &item.name);
+    let names = items.iter().take(ROWS_MAX).filter(|it| it.changes.is_none()).map(|it| &it.name);
     let patients = context.fetch_patients(names.collect()).await;
     let facility = match items[..] {
         [] => None,
@@ -89,20 +96,40 @@ pub async fn render(context: &RequestContext<'_>, part: Part) -> (Markup, bool) 
         }
     };
 
+    let rows = items.iter().map(|item| {
+        let row = match &item.changes {
+            Some(changes) => changes_row(context, changes, &item.time_zone),
+            None => case_row(context, &patients, facility.as_ref(), item),
+        };
+        with_actions(context, row, item, part)
+    });
     let markup = html! { div.column id="recovery" data-live {
         @if must_report {
             (Notice::warning(t!(context, "recovery-web-report"))
                 .advice(t!(context, "recovery-web-report-advice")))
         }
         @if !items.is_empty() {
-            @let rows = items.iter().map(|item| row(context, &patients, facility.as_ref(), item));
             (Card::new(t!(context, "recovery-web-title")).list(rows))
         }
     } };
     (markup, is_open)
 }
 
-fn row(
+fn changes_row(context: &RequestContext<'_>, changes: &v1::DroppedChanges, zone: &str) -> Item {
+    let topic = context.translate(tables::dropped_topic(changes.topic()).1);
+    let author = match &changes.author {
+        None => t!(context, "recovery-web-by-patients").to_owned(),
+        Some(author) if changes.author_display_name.is_empty() => author_text(author),
+        Some(_) => changes.author_display_name.clone(),
+    };
+    let times = [changes.first_time, changes.last_time].into_iter().flatten();
+    let mut times: Vec<_> = times.map(|time| context.date_time(time, zone)).collect();
+    times.dedup();
+
+    Item::new(t!(context, "recovery-web-dropped-title", topic)).meta(&[&author, &times.join(" – ")])
+}
+
+fn case_row(
     context: &RequestContext<'_>,
     patients: &PatientsByCase,
     facility: Option<&v1::Facility>,
@@ -114,19 +141,22 @@ fn row(
     let facility = facility.filter(|it| it.services.iter().any(|one| one.name == item.service));
     let service = facility.map(|facility| context.service_label(facility, &item.service));
     let start = item.slot_start_time.map(|time| context.date_time(time, &item.time_zone));
+
+    Item::new(name.unwrap_or(&number)).meta(&[
+        &ui::optional(phone.map(|phone| html! { b { (ui::telephone(phone)) } })),
+        &ui::optional(name.map(|_| &number)),
+        &service.as_deref().unwrap_or(item.service.code()),
+        &ui::optional(start),
+    ])
+}
+
+/// Adds an item's advice and buttons to its row.
+fn with_actions(context: &RequestContext<'_>, row: Item, item: &RecoveryItem, part: Part) -> Item {
     let detail =
         if item.dismissed { Some(t!("recovery-web-dismiss")) } else { advice(item.reason()) };
+    let row = row.detail(ui::optional(detail.map(|text| context.translate(text))));
 
-    let row = Item::new(name.unwrap_or(&number))
-        .meta(&[
-            &ui::optional(phone.map(|phone| html! { b { (ui::telephone(phone)) } })),
-            &ui::optional(name.map(|_| &number)),
-            &service.as_deref().unwrap_or(item.service.code()),
-            &ui::optional(start),
-        ])
-        .detail(ui::optional(detail.map(|text| context.translate(text))));
-
-    let part = Part::of(item).name_and_page().0;
+    let part = part.name_and_page().0;
     let post = |button: Button, action: Action| {
         let fields = with("name", &item.name).with("action", action as i32).with("part", part);
         button.post("recovery", fields)
@@ -157,6 +187,7 @@ const fn advice(reason: Reason) -> Option<Message> {
         Reason::Revived => Some(t!("recovery-web-revived")),
         Reason::Rebooked => Some(t!("recovery-web-rebooked")),
         Reason::ReferralLost => Some(t!("recovery-web-referral-lost")),
+        Reason::Dropped => Some(t!("recovery-web-dropped")),
     }
 }
 

@@ -1,12 +1,14 @@
-//! Checks that a restore loses no booking silently, and that its worklist reaches zero.
+//! Checks that a restore loses no booking or other change silently, and that its worklist reaches
+//! zero.
 //!
 //! It restores the middle of the run from two disk images, with and without repeating the later
 //! bookings, and compares the restored node's state with the cluster's at the end.
 
 use crate::cluster::country::operator;
+use crate::dropped_changes;
 use ledger::model::{CommitmentId, Moment, RecoveryAction, RecoverySubject, ServiceId, Status};
 use ledger::operations::SettleRecoveryItem;
-use ledger::{Command, Event, Ledger, Operation};
+use ledger::{Command, Event, Ledger, Operation, UndoneChanges};
 use replica::NodeId;
 use replica::restore::{Bootstrap, RecoveryError, RecoverySource, SourceKind, recover, recover_at};
 use std::collections::BTreeSet;
@@ -45,9 +47,15 @@ pub fn check(
         problems.extend(restored.find_violation().map(|violation| violation.to_string()));
         problems.extend(compare_bookings(&restored, latest, events, undo));
         problems.extend(unlisted_wards(&restored, latest));
+        problems.extend(dropped_changes::check(&restored, latest, events_after(&restored, events)));
         problems.extend(settle_all(&mut restored));
     }
     Some(problems)
+}
+
+fn events_after<'a>(restored: &Ledger, events: &'a [Event]) -> &'a [Event] {
+    let restoration = restored.restorations().last().expect("the ledger was restored");
+    &events[events.partition_point(|event| event.revision <= restoration.last)..]
 }
 
 /// Restores a node, and returns the state that it would start with.
@@ -60,7 +68,7 @@ fn restore(
     let sources = vec![source(&earlier.disk, 1), source(last, 1)];
     let mut recovery = recover_at(sources, &u128::from, Some(earlier.moment))?;
     if undo {
-        recovery.undo_bookings()?;
+        recovery.undo(UndoneChanges { bookings: true, closures: false })?;
     }
 
     let disk = MemoryDisk::new(0);

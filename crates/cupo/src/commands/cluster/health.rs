@@ -178,10 +178,9 @@ fn merge_problems(members: &[Member], replies: &[Reply], language: Language) -> 
             }
         }
     }
-    // Report a lost quorum only if some node responds. If none does, the fault may be in the
-    // caller's network.
-    if !may_have_leader && replies.iter().any(|(_, reply)| reply.is_ok()) {
-        problems.push(quorum_lost_problem(language));
+    if !may_have_leader {
+        let has_response = replies.iter().any(|(_, reply)| reply.is_ok());
+        problems.push(quorum_lost_problem(has_response, language));
     }
     problems.extend(non_member_warnings(members, replies, language));
     problems.extend(
@@ -257,13 +256,14 @@ fn unchecked_node_problem(node_id: Option<u64>, language: Language) -> HealthPro
     }
 }
 
-fn quorum_lost_problem(language: Language) -> HealthProblem {
+fn quorum_lost_problem(has_response: bool, language: Language) -> HealthProblem {
+    let cause = if has_response { t!("health-quorum-lost") } else { t!("health-no-node-responds") };
     HealthProblem {
         condition: QUORUM_LOST.to_owned(),
         severity: HealthSeverity::Critical.into(),
         node_id: None,
         subject: String::new(),
-        cause: t!(language, "health-quorum-lost").to_owned(),
+        cause: cause.into_language(language).to_owned(),
         remedy: t!(language, "health-quorum-lost-remedy").to_owned(),
     }
 }
@@ -330,7 +330,8 @@ mod tests {
         check(&replies, &["Wards 0", "Disk 2"], [Exit::Other, Exit::Success]);
         let lost = ["CupoQuorumLost 0", "CupoNodeDown 2", "CupoNodeDown 3"];
         check(&[response(1, false, &[]), down_reply(2), down_reply(3)], &lost, [Exit::NoQuorum; 2]);
-        check(&[down_reply(1), down_reply(2)], &["CupoNodeDown 0"; 2], [Exit::Other; 2]);
+        let down = ["CupoNodeDown 0", "CupoNodeDown 0", "CupoQuorumLost 0"];
+        check(&[down_reply(1), down_reply(2)], &down, [Exit::NoQuorum; 2]);
         let replies = [healthy(1), old_release_reply(2), healthy(3)];
         check(&replies, &["CupoNodeNotChecked 2"], [Exit::Success; 2]);
         let replies = [1, 2, 3, 4].map(healthy);

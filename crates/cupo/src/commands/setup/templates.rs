@@ -131,6 +131,7 @@ pub(super) fn install_script(config: &Configuration, cluster: &ClusterFile) -> S
         ("text_conflict", t!(language, "setup-script-conflict")),
         ("text_key_missing", t!(language, "setup-script-key-missing")),
         ("text_preserved", t!(language, "setup-script-preserved")),
+        ("text_unwritable", t!(language, "setup-script-unwritable")),
         ("text_started", t!(language, "setup-script-started")),
         ("text_reloaded", t!(language, "setup-script-reloaded")),
         ("text_stopped", t!(language, "setup-script-stopped")),

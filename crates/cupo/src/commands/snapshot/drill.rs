@@ -105,6 +105,12 @@ async fn compare_with_cluster(
     configuration: &Configuration,
     report: &DrillReport,
 ) -> Result<Option<bool>, CommandError> {
+    // Such a cluster would only drop the connection.
+    if configuration.node.has_tls() && !context.session.uses_tls() {
+        context.print_notice(t!("backup-drill-no-credentials").into());
+        return Ok(None);
+    }
+
     let members = member_addresses(configuration);
     let request = &report.state;
     let verify = call!(BackupServiceClient::verify_backup, request);

@@ -13,8 +13,8 @@ use errors::{Exit, Explain, Explanation};
 use i18n::{Message, Texts, localize, t};
 use identity::Curp;
 use input::values;
-use ledger::Withdrawal;
 use ledger::model::Moment;
+use ledger::{UndoneChanges, Withdrawal};
 use node::restore::{self, KeyCheckOptions, RestoreSources, RestoreSummary};
 use output::{Cell, sheet};
 use std::path::PathBuf;
@@ -34,6 +34,8 @@ pub struct RestoreArgs {
     pub at: Option<Moment>,
     #[arg(long, requires = "at", help = localize(t!("recovery-help-undo-bookings")))]
     pub undo_bookings: bool,
+    #[arg(long, requires = "at", help = localize(t!("recovery-help-undo-closures")))]
+    pub undo_closures: bool,
     #[arg(long, requires = "from", help = localize(t!("backup-help-restore-skip-continuous")))]
     pub skip_continuous: bool,
     #[arg(long, conflicts_with = "skip_continuous",
@@ -107,6 +109,10 @@ const fn withdrawal_label(kind: Withdrawal) -> (&'static str, Message) {
         Withdrawal::PersonalData => ("personal_data", t!("backup-reapplied-personal-data")),
         Withdrawal::Death => ("deaths", t!("backup-reapplied-deaths")),
         Withdrawal::Prescription => ("prescriptions", t!("backup-reapplied-prescriptions")),
+        Withdrawal::EnvelopeKey => ("envelope_keys", t!("backup-reapplied-envelope-keys")),
+        Withdrawal::Suspension => ("suspensions", t!("backup-reapplied-suspensions")),
+        Withdrawal::Closure => ("closures", t!("backup-reapplied-closures")),
+        Withdrawal::Admission => ("admission", t!("backup-reapplied-admission")),
     }
 }
 
@@ -161,7 +167,7 @@ pub async fn run(context: &Context, args: &RestoreArgs) -> Result<Exit, CommandE
         accept_damage: args.accept_damage,
         defer_history: args.defer_history,
         at: args.at,
-        undo_bookings: args.undo_bookings,
+        undo: UndoneChanges { bookings: args.undo_bookings, closures: args.undo_closures },
     };
     let restoration = restore::plan(&configuration, &sources, &options)?;
     let accepted = args.accept_loss;

@@ -2,6 +2,7 @@
 
 use crate::commands::context::PageArgs;
 use crate::commands::{CommandError, Context};
+use api::convert::request::author_text;
 use api::names::{Name, NameField};
 use api::v1::backup_service_client::BackupServiceClient as Client;
 use api::v1::recovery_item::Reason;
@@ -53,6 +54,8 @@ sheet! {
     /// A table row for an item of the worklist.
     ITEM item(item: &RecoveryItem) {
         let (code, label) = reason_label(item.reason());
+        let changes = item.changes.as_ref();
+        let topic = changes.map(|it| tables::dropped_topic(it.topic()));
         "name" t!("recovery-column-name") => Cell::text(&item.name);
         "reason" t!("recovery-column-reason") => Cell::Label { code, names: label };
         "facility" t!("recovery-column-facility") => Cell::text(&item.facility);
@@ -61,6 +64,17 @@ sheet! {
         "slot_start_time" t!("recovery-column-start") =>
             tables::time(item.slot_start_time.as_ref(), &item.time_zone);
         "dismissed" t!("recovery-column-dismissed") => Cell::Flag(item.dismissed);
+        "topic" t!("recovery-column-topic") =>
+            topic.map_or(Cell::Empty, |(code, names)| Cell::Label { code, names });
+        "author" t!("recovery-column-author") => changes
+            .and_then(|it| it.author.as_ref())
+            .map_or(Cell::Empty, |author| Cell::text(author_text(author)));
+        "events" t!("recovery-column-events") =>
+            changes.map_or(Cell::Empty, |it| Cell::Count(it.event_count));
+        "first_time" t!("recovery-column-first") =>
+            tables::time(changes.and_then(|it| it.first_time.as_ref()), &item.time_zone);
+        "last_time" t!("recovery-column-last") =>
+            tables::time(changes.and_then(|it| it.last_time.as_ref()), &item.time_zone);
     }
 }
 
@@ -85,6 +99,7 @@ const fn reason_label(reason: Reason) -> (&'static str, Message) {
         Reason::Revived => ("revived", t!("recovery-reason-revived")),
         Reason::Rebooked => ("rebooked", t!("recovery-reason-rebooked")),
         Reason::ReferralLost => ("referral-lost", t!("recovery-reason-referral-lost")),
+        Reason::Dropped => ("dropped", t!("recovery-reason-dropped")),
     }
 }
 

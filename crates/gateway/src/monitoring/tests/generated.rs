@@ -3,7 +3,8 @@
 
 use crate::limits::HEALTH_WINDOW;
 use crate::monitoring::catalogue::{HAS_LEADER, MEMBERS, Metric, SECTIONS};
-use crate::monitoring::conditions::{CONDITIONS, Condition, Measure, Threshold, Unit};
+use crate::monitoring::condition::{Condition, Measure, Threshold, Unit};
+use crate::monitoring::conditions::CONDITIONS;
 use api::v1::HealthSeverity;
 use i18n::Language;
 use std::fmt::Write;

@@ -352,6 +352,8 @@ features! {
     /// An undo restores single fields, recomputes the slots that depend on them, and can itself be
     /// undone. So can a clinic's published hours.
     ReversibleUndo = 12,
+    /// The worklist of a restore lists the changes that it dropped.
+    DroppedChanges = 12,
 }
 
 impl Default for FeatureLevel {

@@ -9,27 +9,42 @@ use crate::model::{
 use crate::operations::{ReportLostBooking, SettleRecoveryItem};
 use crate::tests::check;
 use crate::tests::script::{START_SECONDS, Script};
-use crate::{Command, Event, LaterChanges, Ledger, Operation, Outcome, Rejection, Withdrawal};
+use crate::{Command, Event, LaterChanges, Ledger, Operation, Outcome, Rejection, UndoneChanges};
 use RecoveryAction::{Cancel, Dismiss, Enter, Reopen};
 use RecoveryReason::{NoPlace, PatientUnknown, PlaceTaken, Rebooked, ReportDue, Revived, Undone};
 use alloc::vec::Vec;
 
 /// Restores `earlier` as a node does. `latest` is `None` if only the events survive.
-fn restore(earlier: &Ledger, events: &[Event], latest: Option<&Ledger>, undo: bool) -> Ledger {
+pub(super) fn restore_with(
+    earlier: &Ledger,
+    events: &[Event],
+    latest: Option<&Ledger>,
+    undo: UndoneChanges,
+) -> Ledger {
     let newest = latest.unwrap_or(earlier);
     let mut ledger = earlier.clone();
     let first = newest.highest_id() + 1_000_000;
     ledger.begin_incarnation(newest.incarnation() + 1, first, newest.moment());
     ledger.adopt_newest_level();
-    for event in events.iter().filter(|event| Withdrawal::from_event(&event.kind).is_some()) {
-        ledger.reapply_withdrawal(event, newest, Moment::MAX);
-    }
 
-    let events: Vec<_> = events.iter().filter(|it| LaterChanges::needs(it)).cloned().collect();
-    let changes = LaterChanges { latest, events: &events, now: Moment::MAX, undo };
-    ledger.reconcile_bookings(changes, &mut |_, _| {});
-    assert_eq!(ledger.find_violation(), None, "undo: {undo}");
+    let select = |is_needed: fn(&Event) -> bool| {
+        Vec::from_iter(events.iter().filter(|it| is_needed(it)).cloned())
+    };
+    let changes = LaterChanges {
+        latest,
+        booking_events: &select(LaterChanges::is_about_booking),
+        changes: &select(LaterChanges::is_change),
+        unreplayed: &[],
+        now: Moment::MAX,
+        undo,
+    };
+    ledger.repeat_later_changes(changes, &mut |_, _| {});
+    assert_eq!(ledger.find_violation(), None, "{undo:?}");
     ledger
+}
+
+fn restore(earlier: &Ledger, events: &[Event], latest: Option<&Ledger>, undo: bool) -> Ledger {
+    restore_with(earlier, events, latest, UndoneChanges { bookings: undo, closures: false })
 }
 
 const fn about(number: u64) -> RecoverySubject {
@@ -43,7 +58,7 @@ pub fn check_reconciliation(earlier: &Ledger, events: &[Event], latest: &Ledger)
         booking.is_some_and(|it| matches!(it.status, Status::Booked | Status::Arrived))
     };
 
-    if !events.iter().any(LaterChanges::needs) {
+    if !events.iter().any(LaterChanges::is_about_booking) {
         return;
     }
 

@@ -1,7 +1,8 @@
 //! Tests of restoring and journal replay.
 
 pub(crate) mod bookings;
-pub(crate) mod incarnation;
+pub(crate) mod changes;
+mod incarnation;
 pub(crate) mod replay;
 pub(crate) mod restoring;
 pub(crate) mod withdrawals;

@@ -11,6 +11,8 @@ target=$root/var/lib/cupo/node-$node
 state=$root/var/lib/cupo/.installed/node-$node
 # How long to wait for a started node to listen, in tenths of a second.
 start_tenths=600
+# The ID of the user `cupo`, unless a shared folder already belongs to another.
+default_uid=740
 
 say() { echo "$service: $*" >&2; }
 fail() { say "$@" && exit 1; }
@@ -52,10 +54,55 @@ check_identity_keys() {
   done
 }
 
+# Prints the user ID that owns the files in the shared folder $1. A hung mount does not block it.
+owner_of() { { timeout 10 stat -Lc %u "$1/partial" || timeout 10 stat -Lc %u "$1"; } 2>/dev/null; }
+
+can_write() {
+  timeout 10 setpriv --reuid cupo --regid cupo --init-groups \
+    sh -c 'test -w "$1" && { test ! -e "$1/partial" || test -w "$1/partial"; }' sh "$1"
+}
+
+# Gives the user `cupo` the ID $1, unless it is taken or a node is running.
+change_uid() {
+  local old
+  old=$(id -u cupo)
+  usermod --uid "$1" cupo || return
+  # The package keeps an identity key in /etc/cupo.
+  find "$root"/{var/lib,etc}/cupo -uid "$old" -exec chown -h cupo {} + 2>/dev/null || true
+}
+
+# Creates the user `cupo`, and lets it write to the shared folders. Network file systems compare
+# numeric IDs, so it takes the ID of their owner. A folder that is down does not stop a deployment.
+install_user() {
+  local folder owner uid=$default_uid folders=() is_settled=''
+  for folder in "$backup_to" "$documents_to"; do
+    [[ $folder != /* ]] || folders+=("$folder")
+  done
+  if ! id cupo &>/dev/null; then
+    ! getent passwd "$uid" >/dev/null || uid=''
+    useradd --system --user-group --no-create-home --shell /bin/false ${uid:+--uid "$uid"} cupo
+  elif [[ ${#folders[@]} = 0 && ! -d ${state%/*} && $(id -u cupo) != "$uid" ]]; then
+    # A folder may be added later, when a running node prevents the change.
+    change_uid "$uid" || true
+  fi
+
+  for folder in "${folders[@]}"; do
+    if ! can_write "$folder" && owner=$(owner_of "$folder"); then
+      if [ "$owner" != 0 ]; then
+        # Never take an ID away from a folder that already works.
+        [ -n "$is_settled" ] || change_uid "$owner" || true
+      elif [ "$(stat -Lc %d "$folder")" != "$(stat -Lc %d "$root/")" ]; then
+        # On the system's own disk, it would be the mount point of a share that is not mounted.
+        chown cupo "$folder" || true
+      fi
+    fi
+    if can_write "$folder"; then is_settled=yes; else say "$text_unwritable $folder"; fi
+  done
+}
+
 # Replaces each changed file atomically, because a running node may read it at any moment.
 install_files() {
   local file
-  id cupo &>/dev/null || useradd --system --user-group --no-create-home --shell /bin/false cupo
   install -d -m 755 "$root/var/lib/cupo"
   install -d -m 700 "$state" "$target"
   chown cupo: "$target"
@@ -113,6 +160,7 @@ output=$("$binary" --lang "$language" config check --config node.toml --offline 
   fail "$output"
 select_files
 check_identity_keys
+install_user
 install_files
 echo "$cluster" >"$state.cluster"
 install_unit

@@ -1,12 +1,9 @@
-//! Background work on the document store: probes, key rotation and cleanup.
+//! Background work on the document store: key rotation and cleanup.
 
 use crate::document_store::{DAY_SECONDS, DocumentStore, FileId, StoreResult};
-use crate::limits::{
-    REWRAP_BATCH, REWRAP_PAUSE, STORE_PROBE_INTERVAL, TRANSFER_SECONDS, UPLOAD_SWEEP_INTERVAL,
-};
+use crate::limits::{REWRAP_BATCH, REWRAP_PAUSE, TRANSFER_SECONDS, UPLOAD_SWEEP_INTERVAL};
 use crate::services::care::CareHandler;
 use crate::state::GatewayState;
-use i18n::Texts;
 use identity::{Binding, Keys};
 use ledger::model::AttachmentId;
 use ledger::operations::RewrapAttachment;
@@ -15,30 +12,20 @@ use replica::{Consistency, Instant};
 use std::collections::BTreeMap;
 use std::sync::Arc;
 use std::time::Duration;
-use tokio::time::{sleep, timeout};
+use tokio::time::sleep;
 
 impl CareHandler {
     /// The name of the worker in logs and status.
     pub const TASK_NAME: &'static str = "document-store";
 
-    /// Probes the document store, if there is one, and maintains it while this node is the leader.
+    /// Maintains the document store, if there is one, while this node is the leader.
     pub async fn maintain_store(gateway: Arc<GatewayState>) {
         let Some(store) = &gateway.settings.documents else { return std::future::pending().await };
         tokio::join!(
-            probe_store(&gateway, store),
             rewrap_keys(&gateway),
             sweep_uploads(&gateway, store),
             expire_files(&gateway, store)
         );
-    }
-}
-
-async fn probe_store(gateway: &GatewayState, store: &Arc<DocumentStore>) {
-    loop {
-        sleep(STORE_PROBE_INTERVAL).await;
-        let probe = store.run(|store| store.uploads_before(0).map(drop));
-        let result = timeout(STORE_PROBE_INTERVAL, probe).await;
-        report(gateway, result.unwrap_or_else(|_| Err(Texts::untranslated("the store timed out"))));
     }
 }
 

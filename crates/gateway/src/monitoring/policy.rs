@@ -1,0 +1,114 @@
+//! Computes the metrics about the policy in force.
+
+use super::catalogue::{POLICY_MISSING, RETENTION_GRACE};
+use super::samples::Samples;
+use ledger::View;
+use ledger::model::{Feature, FeatureLevel, Moment, Pathway, Policy};
+
+/// The settings of the policy file, in the order of [`Policy::retention`].
+const RETENTION_SETTINGS: [&str; 3] = ["details_days", "ended_consent_days", "journal_days"];
+
+/// Adds the retentions that are about to get shorter, and the missing safety settings.
+pub(super) fn add(samples: &mut Samples, view: &View, now: Moment) {
+    let Some((_, policy)) = view.policy() else { return };
+    for (setting, start) in RETENTION_SETTINGS.into_iter().zip(view.retention_cuts(now)) {
+        let Some(start) = start else { continue };
+        samples.add(RETENTION_GRACE, &[setting], start.seconds_since(now)).detail =
+            api::time::text(Moment::from_seconds(start.seconds()));
+    }
+
+    for setting in missing_settings(policy, view.level()) {
+        samples.add(POLICY_MISSING, &[setting], true);
+    }
+}
+
+/// Returns the safety settings that a policy from an earlier release lacks, because an upgrade
+/// never changes the policy. Add to this list whenever the shipped policy gains such a setting.
+fn missing_settings(policy: &Policy, level: FeatureLevel) -> Vec<&'static str> {
+    let pathways = || policy.pathways.0.iter().flat_map(|table| &table.rules);
+    let lacks_onset =
+        pathways().any(|it| it.pathway == Pathway::Stroke && it.onset_limit_seconds.0.is_none());
+    let lacks_door = pathways().any(|it| it.door_seconds.0.is_none());
+    let referral = &policy.referral;
+
+    let settings = [
+        ("overdue_within", None, policy.overdue_seconds.0.is_none()),
+        ("referral.overcapacity", None, referral.overcapacity.0.is_none()),
+        ("enforce_jobs", Some(Feature::JobPermissions), policy.enforce_jobs.0.is_none()),
+        (
+            "referral.routine_working_days",
+            Some(Feature::RoutineReferrals),
+            referral.routine_working_days.0.is_none(),
+        ),
+        ("pathways.within_onset", Some(Feature::PathwayOnset), lacks_onset),
+        ("pathways.door_to_treatment", Some(Feature::DoorToTreatment), lacks_door),
+    ];
+    settings
+        .into_iter()
+        .filter(|(_, feature, is_missing)| {
+            *is_missing && feature.is_none_or(|it| level.supports(it))
+        })
+        .map(|(setting, ..)| setting)
+        .collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use input::policy::{DEFAULT_TOML, EXAMPLE_PATHWAYS_TOML};
+    use ledger::operations::{PutPolicy, RaiseLevel};
+    use ledger::{Command, Operation, Outcome};
+
+    /// Returns the shipped policy with the example pathways, without the lines with these keys.
+    fn shipped_without(keys: &[&str]) -> Policy {
+        let lines = DEFAULT_TOML.lines().chain(EXAMPLE_PATHWAYS_TOML.lines());
+        let kept: Vec<_> =
+            lines.filter(|line| !keys.iter().any(|key| line.starts_with(key))).collect();
+        let message = input::policy::read(&kept.join("\n")).unwrap();
+        Policy { unaffiliated: None, ..api::convert::policy::read(Some(&message)).unwrap() }
+    }
+
+    #[test]
+    fn policy_of_an_earlier_release_lacks_the_settings_that_the_level_supports() {
+        assert_eq!(missing_settings(&shipped_without(&[]), FeatureLevel::NEWEST), [""; 0]);
+
+        let old = shipped_without(&["enforce_jobs", "routine_", "within_onset", "door_to_"]);
+        let at_eleven = ["enforce_jobs", "referral.routine_working_days", "pathways.within_onset"];
+        assert_eq!(missing_settings(&old, FeatureLevel(10)), [""; 0]);
+        assert_eq!(missing_settings(&old, FeatureLevel(11)), at_eleven);
+        assert_eq!(missing_settings(&old, FeatureLevel(12))[3..], ["pathways.door_to_treatment"]);
+    }
+
+    #[test]
+    fn shortened_retention_is_reported_until_it_is_restored_or_applies() {
+        let day = |number: u64| Moment::from_seconds(1_800_000_000 + number * 86_400);
+        let apply = |view: &mut View, number, operation| {
+            let author = ledger::model::Author::parse("operator:1");
+            let command = Command { author, ..Command::without_request_id(operation) };
+            let applied = view.apply(day(number), &[command], &mut Vec::new());
+            assert!(matches!(applied[0].outcome, Outcome::Done(_)), "{applied:?}");
+        };
+        let put = |view: &mut View, number, without: &[&str]| {
+            let replaces = view.policy().map(|(version, _)| version);
+            let policy = shipped_without(without);
+            apply(view, number, Operation::PutPolicy(PutPolicy { replaces, policy }));
+        };
+        let shortened = |view: &View, number| {
+            let mut samples = Samples::default();
+            add(&mut samples, view, day(number));
+            Vec::from_iter(samples.series(RETENTION_GRACE).iter().map(|it| it.labels.concat()))
+        };
+
+        let mut view = View::new(1);
+        apply(&mut view, 0, Operation::RaiseLevel(RaiseLevel { to: FeatureLevel::NEWEST }));
+        put(&mut view, 0, &[]);
+        assert_eq!(shortened(&view, 0), [""; 0]);
+
+        put(&mut view, 1, &["details_days"]);
+        assert_eq!(shortened(&view, 7), ["details_days"]);
+        assert_eq!(shortened(&view, 8), [""; 0]);
+
+        put(&mut view, 2, &[]);
+        assert_eq!(shortened(&view, 2), [""; 0]);
+    }
+}

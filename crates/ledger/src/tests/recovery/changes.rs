@@ -1,0 +1,221 @@
+//! What a restore does about later changes other than bookings and withdrawals.
+
+use super::bookings::restore_with;
+use crate::limits::DROPPED_FACILITIES_MAX;
+use crate::model::{
+    AddedField, AgendaId, Author, Capability, ChangeTopic, CommitmentId, DeclaredCapability,
+    DroppedChanges, FacilityCapabilities, FacilityEdit, FacilityId, FacilityStatus, Moment,
+    RecoveryAction, ServiceId, Sex, Status,
+};
+use crate::operations::{EditFacility, SettleRecoveryItem};
+use crate::tests::check;
+use crate::tests::script::{START_SECONDS, Script};
+use crate::{Command, LaterChanges, Ledger, Operation, UndoneChanges};
+use alloc::format;
+use alloc::string::{String, ToString};
+use alloc::sync::Arc;
+use alloc::vec::Vec;
+
+const KEEP: UndoneChanges = UndoneChanges { bookings: false, closures: false };
+const UNDO_CLOSURES: UndoneChanges = UndoneChanges { closures: true, ..KEEP };
+const CLOSE_BUILDING: &str = "2 f3 suspend OCIMB000023 all building lasts=20000 => ok";
+
+/// Runs `before` and `after`, and restores the state between them.
+fn restored(before: &str, after: &str, undo: UndoneChanges) -> Script {
+    let mut script = check(&format!("0 o1 level 12 => ok\n{before}"));
+    let earlier = script.ledger.clone();
+    let count = script.events.len();
+    script.lines(after);
+
+    script.ledger = restore_with(&earlier, &script.events[count..], Some(&script.ledger), undo);
+    script
+}
+
+/// Describes the open items about dropped changes.
+fn dropped(ledger: &Ledger) -> Vec<String> {
+    let open = ledger.recovery_items(None).into_iter().filter(|item| !item.dismissed);
+    open.filter_map(|item| {
+        let changes = item.changes.0?;
+        let facility = item.facility.map_or(String::from("-"), |clues| clues.to_string());
+        Some(format!("{:?} {} {facility} {}", changes.topic, changes.author?, changes.count))
+    })
+    .collect()
+}
+
+fn suspension_ends(script: &Script, facility: u32) -> Vec<u64> {
+    let suspensions = script.ledger.facility(FacilityId(facility)).unwrap().suspensions();
+    suspensions.iter().map(|it| it.until.seconds() - START_SECONDS).collect()
+}
+
+fn is_blocked(script: &Script, slot: u16) -> bool {
+    script.ledger.agenda(AgendaId(0)).unwrap().is_blocked(slot)
+}
+
+fn apply(script: &mut Script, operation: Operation) {
+    let author = Author::parse("operator:1");
+    let command = Command { author, ..Command::without_request_id(operation) };
+    script.ledger.apply(script.ledger.moment(), &[command], &mut script.events);
+}
+
+#[test]
+fn closed_building_stays_closed_and_keeps_its_earlier_bookings() {
+    let after = format!("1 d1 book 0-0 => granted 0 at 0\n{CLOSE_BUILDING}");
+    let mut script = restored("", &after, KEEP);
+    assert_eq!(suspension_ends(&script, 2), [20_002]);
+    assert!(script.ledger.is_stranded(CommitmentId(0)) && is_blocked(&script, 1));
+    assert_eq!(dropped(&script.ledger), [""; 0]);
+
+    script.lines("3 f3 resume OCIMB000023 all => ok");
+    assert!(!script.ledger.is_stranded(CommitmentId(0)) && !is_blocked(&script, 1));
+}
+
+#[test]
+fn bed_that_was_booked_before_a_suspension_is_entered_again() {
+    let after = "1 d1 book OCIMB000011/icu => granted 0 at 0
+        2 f1 suspend OCIMB000011 all building lasts=600 => ok";
+    let script = restored("", after, KEEP);
+    assert_eq!(script.ledger.commitment(CommitmentId(0)).unwrap().status, Status::Booked);
+    assert_eq!(suspension_ends(&script, 0), [602]);
+}
+
+#[test]
+fn stricter_suspension_wins_and_a_lifted_one_is_listed() {
+    let resume = "3 f3 resume OCIMB000023 all => ok";
+    let shorter = format!("{resume}\n4 f3 suspend OCIMB000023 all building lasts=60 => ok");
+    let longer = "4 f3 suspend OCIMB000023 all building lasts=30000 => ok";
+    let ended = format!("{CLOSE_BUILDING}\n{resume}");
+
+    for (before, after, ends, listed) in [
+        (CLOSE_BUILDING, resume, &[20_002][..], &["Closures facility:3 OCIMB000023 1"][..]),
+        (CLOSE_BUILDING, &shorter, &[20_002], &["Closures facility:3 OCIMB000023 2"]),
+        (CLOSE_BUILDING, longer, &[30_004], &[]),
+        ("", &ended, &[], &[]),
+    ] {
+        let script = restored(before, after, KEEP);
+        assert_eq!(suspension_ends(&script, 2), ends, "{after}");
+        assert_eq!(dropped(&script.ledger), listed, "{after}");
+    }
+}
+
+#[test]
+fn closures_stay_unless_they_are_the_mistake() {
+    let after = "1 f3 block 0 1 1 => ok
+        1 o1 close-facility OCIMS000015 => ok
+        1 o1 close-service OCIMB000011/ward => ok
+        2 f1 intake OCIMB000011/icu female=1 => ok
+        2 f1 suspend OCIMB000011 all lasts=600 => ok";
+    let restrictions = |script: &Script| {
+        let ledger = &script.ledger;
+        [
+            is_blocked(script, 1),
+            ledger.facility(FacilityId(1)).unwrap().status == FacilityStatus::Closed,
+            ledger.state().require_open_service(ServiceId(1)).is_err(),
+            ledger.service(ServiceId(0)).unwrap().intake.sex == Sex::Female,
+            !suspension_ends(script, 0).is_empty(),
+        ]
+    };
+
+    let kept = restored("", after, KEEP);
+    assert_eq!((restrictions(&kept), dropped(&kept.ledger)), ([true; 5], Vec::new()));
+
+    let undone = restored("", after, UNDO_CLOSURES);
+    assert_eq!(restrictions(&undone), [false; 5]);
+    let listed = [
+        "Closures facility:1 OCIMB000011 1",
+        "Closures operator:1 OCIMB000011 1",
+        "Closures operator:1 OCIMS000015 1",
+        "Closures facility:3 OCIMB000023 1",
+        "Facilities facility:1 OCIMB000011 1",
+    ];
+    assert_eq!(dropped(&undone.ledger), listed);
+}
+
+#[test]
+fn closure_that_a_revived_booking_prevents_is_listed() {
+    let after = "2 d1 cancel 0 => ok\n3 o1 close-facility OCIMB000023 => ok";
+    let undo = UndoneChanges { bookings: true, ..KEEP };
+    let script = restored("1 d1 book 0-0 => granted 0 at 0", after, undo);
+    assert_eq!(dropped(&script.ledger), ["Closures operator:1 OCIMB000023 1"]);
+}
+
+#[test]
+fn lost_capability_stays_lost_and_a_new_one_is_listed() {
+    let declare = |script: &mut Script, all: &[Capability]| {
+        let declare =
+            |&capability| DeclaredCapability { capability, is_absent: false, hours: Vec::new() };
+        let declared = all.iter().map(declare).collect();
+        let capabilities = Some(Arc::new(FacilityCapabilities { declared, offsets: Vec::new() }));
+        let edit =
+            FacilityEdit { telephone: None, address: None, capabilities, follow_catalogue: false };
+        let edit = EditFacility { facility: FacilityId(0), edit, expected: AddedField(None) };
+        apply(script, Operation::EditFacility(edit));
+    };
+    let all = [Capability::THROMBOLYSIS, Capability::NEUROSURGERY];
+
+    let mut script = check("0 o1 level 12 => ok");
+    declare(&mut script, &all[..1]);
+    let (earlier, count) = (script.ledger.clone(), script.events.len());
+    declare(&mut script, &all[1..]);
+
+    let ledger = restore_with(&earlier, &script.events[count..], Some(&script.ledger), KEEP);
+    let has = |ledger: &Ledger| {
+        all.map(|it| ledger.facility(FacilityId(0)).unwrap().has_capability(it, ledger.moment()))
+    };
+    assert_eq!([has(&earlier), has(&ledger)], [[true, false], [false, false]]);
+    assert_eq!(dropped(&ledger), ["Facilities operator:1 OCIMB000011 1"]);
+}
+
+#[test]
+fn suspension_that_only_a_wrong_clock_ended_stays() {
+    let mut script = check("0 o1 level 12 => ok");
+    let (mut ledger, count) = (script.ledger.clone(), script.events.len());
+    script.lines(&format!("{CLOSE_BUILDING}\n900000 - tick => ok"));
+    assert_eq!(suspension_ends(&script, 2), []);
+
+    let changes = LaterChanges {
+        latest: Some(&script.ledger),
+        booking_events: &[],
+        changes: &script.events[count..],
+        unreplayed: &[],
+        now: Moment::from_seconds(START_SECONDS + 100),
+        undo: KEEP,
+    };
+    ledger.repeat_later_changes(changes, &mut |_, _| {});
+    script.ledger = ledger;
+    assert_eq!(suspension_ends(&script, 2), [20_002]);
+}
+
+#[test]
+fn large_import_is_one_item_that_can_be_dismissed_and_reopened() {
+    let lines = (0..=DROPPED_FACILITIES_MAX)
+        .map(|n| format!("1 o1 facility OCIMB0001{n:02} card:slots => facility {}\n", n + 3));
+    let mut script = restored("", &String::from_iter(lines), KEEP);
+    assert_eq!(dropped(&script.ledger), ["Facilities operator:1 - 11"]);
+
+    let items = script.ledger.recovery_items(None);
+    let is_import = |changes: DroppedChanges| changes.topic == ChangeTopic::Facilities;
+    let subject = items.iter().find(|it| it.changes.0.is_some_and(is_import)).unwrap().subject;
+    for (action, open) in [(RecoveryAction::Dismiss, 0), (RecoveryAction::Reopen, 1)] {
+        apply(&mut script, Operation::SettleRecoveryItem(SettleRecoveryItem { subject, action }));
+        assert_eq!(dropped(&script.ledger).len(), open);
+    }
+}
+
+#[test]
+fn change_that_the_journal_cannot_replay_is_listed() {
+    let mut script = check("0 o1 level 12 => ok");
+    let (mut ledger, count) = (script.ledger.clone(), script.events.len());
+    script.lines("1 o1 facility OCIMB000101 card:slots => facility 3");
+
+    let unreplayed = ledger.replay(&script.events[count..], script.ledger.revision());
+    let changes = LaterChanges {
+        latest: None,
+        booking_events: &[],
+        changes: &[],
+        unreplayed: &Vec::from_iter(unreplayed.into_iter().cloned()),
+        now: Moment::MAX,
+        undo: KEEP,
+    };
+    ledger.repeat_later_changes(changes, &mut |_, _| {});
+    assert_eq!(dropped(&ledger), ["Facilities operator:1 - 1"]);
+}
