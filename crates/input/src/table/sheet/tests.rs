@@ -120,8 +120,11 @@ pub(crate) fn xlsx(rows: &[&[Value<'_>]], merges: &[&str]) -> Vec<u8> {
     two_sheets(("visible", ""), &rows_xml(rows), &format!("<mergeCells>{merges}</mergeCells>"))
 }
 
+/// A tab's name, rows and merged ranges.
+pub(crate) type SampleTab<'a> = (&'a str, Vec<Vec<Value<'a>>>, &'a [&'a str]);
+
 /// An `.xlsx` workbook from each tab's name, rows and merged ranges. A name in brackets is hidden.
-pub(crate) fn xlsx_tabs(tabs: &[(&str, Vec<Vec<Value<'_>>>, &[&str])]) -> Vec<u8> {
+pub(crate) fn xlsx_tabs(tabs: &[SampleTab<'_>]) -> Vec<u8> {
     let xml = Vec::from_iter(tabs.iter().map(|(name, rows, merges)| {
         let merges: String = merges.iter().map(|at| format!("<mergeCell ref=\"{at}\"/>")).collect();
         let rows = rows_xml(&Vec::from_iter(rows.iter().map(Vec::as_slice)));
