@@ -341,7 +341,7 @@ def stay_signed_in_for_a_month(demo: Demo) -> None:
             if day == 10:
                 wait_for("the lost response", lambda: relay.has_dropped)
                 demo.kill(wait_for("a leader", demo.leader))
-            app.expect(rf"(?s)(Refresh.*?){{{day + 1}}}")
+            app.expect(rf"(?s)\A(?>.*?Refresh){{{day + 1}}}")
             wait_for("a leader", demo.leader)
         app.expect(f":{relay.port} is unavailable")
         relay.drop_after = None
