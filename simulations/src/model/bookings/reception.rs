@@ -114,9 +114,14 @@ impl Model {
         }
 
         let resolve = |id| if self.people.contains_key(&id) { self.merge_target(id) } else { id };
+        let start = self.slot_start_or_zero(place);
         let mut booking = Vec::<CommitmentId>::new();
         for (id, other) in &self.commitments {
+            let is_earlier_consultation = self.level.0 >= 12
+                && other.status == Status::Arrived
+                && self.slot_start_or_zero(other.place).plus_seconds(43_200) <= start;
             if matches!(other.status, Status::Booked | Status::Arrived)
+                && !is_earlier_consultation
                 && other.person.map(resolve) == operation.person.map(resolve)
                 && self.service_of(other.place) == self.service_of(place)
                 && self.moment < self.start_time(other.place).plus_seconds(43_200)
@@ -124,6 +129,12 @@ impl Model {
             {
                 booking.push(*id);
             }
+        }
+        if self.level.0 >= 12 {
+            booking.sort_by_key(|id| {
+                let other = self.slot_start_or_zero(self.commitments[id].place);
+                other.seconds().abs_diff(start.seconds())
+            });
         }
         booking.truncate(32);
         if booking.is_empty() { Ok(()) } else { Err(Rejection::SecondVisit { booking }) }
