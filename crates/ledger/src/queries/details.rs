@@ -14,11 +14,14 @@ impl Ledger {
         let state = self.state();
         core::array::from_fn(|index| {
             let days = self.policy()?.1.retention()[index];
-            let longer = state.changes.grace_periods(now).filter(|(version, _)| {
-                let replaced = state.legal_bases.policies.get(version.0.into());
-                replaced.is_some_and(|policy| policy.retention()[index] > days)
+            let periods = state.changes.grace_periods(now).filter_map(|(version, until)| {
+                let replaced = state.legal_bases.policies.get(version.0.into())?;
+                Some((replaced.retention()[index], until))
             });
-            longer.map(|(_, until)| until).min()
+
+            // The longest retention counts, until the last of its grace periods ends.
+            let (longest, until) = periods.max()?;
+            (longest > days).then_some(until)
         })
     }
 

@@ -287,6 +287,26 @@ fn shorter_retention_of_consents_and_the_journal_waits_a_week() {
 }
 
 #[test]
+fn retention_is_cut_when_the_longest_one_last_applies() {
+    let mut script = check(
+        "
+        0 o1 policy consent:all:all details=30 => policy 1
+        1 o1 policy consent:all:all details=1 replaces=1 => policy 2
+        2 o1 undo 0 => ok
+        ",
+    );
+    let cut = |script: &Script| script.ledger.retention_cuts(script.ledger.moment())[0];
+    assert_eq!(cut(&script), None);
+
+    script.lines("100 o1 policy consent:all:all details=10 replaces=3 => policy 4");
+    let deadline = script.ledger.moment().plus_seconds(UNDO_SECONDS);
+    assert_eq!(cut(&script), Some(deadline));
+
+    script.lines("200 o1 policy consent:all:all details=1 replaces=4 => policy 5");
+    assert_eq!(cut(&script), Some(deadline));
+}
+
+#[test]
 fn changes_are_recorded_from_feature_level_eleven() {
     let script = crate::tests::check(
         "
