@@ -39,7 +39,7 @@ change-record-coverages = { $count ->
         [one] one coverage
        *[other] { $count } coverages
     }
-change-record-policy = the policy
+change-record-policy = the policy, or some of its settings
 change-record-institution = name and holidays
 change-record-medicine = name and group
 change-record-codes = codes

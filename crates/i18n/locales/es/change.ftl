@@ -39,7 +39,7 @@ change-record-coverages = { $count ->
         [one] una cobertura
        *[other] { $count } coberturas
     }
-change-record-policy = la política
+change-record-policy = la política, o algunos de sus ajustes
 change-record-institution = nombre y días de descanso
 change-record-medicine = nombre y grupo
 change-record-codes = claves

@@ -178,6 +178,69 @@ fn change_from_the_previous_level_is_undone_by_field() {
     assert_eq!(kept.map(|record| record.fields).collect::<Vec<_>>(), [[RecordField::Name]]);
 }
 
+const WRONG_POLICY: &str = "
+    0 o1 policy consent:all:all details=30 => policy 1
+    1 o1 policy consent:all:all details=1 decide=900 replaces=1 => policy 2
+";
+
+fn policy_settings(script: &Script) -> (Option<u16>, u32, u32) {
+    let (_, policy) = script.ledger.policy().unwrap();
+    (policy.details_days.0, policy.decide_seconds, policy.answer_seconds)
+}
+
+#[test]
+fn policy_is_undone_by_setting_only_from_feature_level_twelve() {
+    for (level, expected) in [(11, (Some(1), 900, 120)), (12, (Some(30), 600, 120))] {
+        let script = crate::tests::check(&format!(
+            "0 o1 level {level} => ok
+            {WRONG_POLICY}
+            2 o1 policy consent:all:all details=1 decide=900 answer=120 replaces=2 => policy 3
+            3 o1 undo 1 => ok"
+        ));
+        assert_eq!(policy_settings(&script), expected);
+    }
+}
+
+#[test]
+fn policy_keeps_only_the_setting_that_a_later_change_wrote() {
+    let mut script = check(&format!(
+        "{WRONG_POLICY}
+        2 o1 policy consent:all:all details=1 decide=700 replaces=2 => policy 3
+        3 o1 policy consent:all:all details=1 decide=700 answer=120 replaces=3 => policy 4
+        4 o1 undo 2 => ok
+        4 o1 undo 3 => ok"
+    ));
+    assert_eq!(policy_settings(&script), (Some(30), 700, 120));
+    assert_eq!(obstacles(&script, 3), [Obstacle::Change(change(&script, 2))]);
+    assert_eq!(script.ledger.recent_change(change(&script, 3)).unwrap().cursor, None);
+
+    script.lines("5 o1 undo 2 => ok\n5 o1 undo 4 => ok");
+    assert_eq!(policy_settings(&script), (Some(30), 600, 120));
+    assert_eq!(obstacles(&script, 5), []);
+}
+
+#[test]
+fn undo_of_a_policy_undo_keeps_later_settings() {
+    let script = check(&format!(
+        "{WRONG_POLICY}
+        2 o1 undo 0 => ok
+        3 o1 policy consent:all:all details=30 answer=120 replaces=3 => policy 4
+        4 o1 undo 1 => ok"
+    ));
+    assert_eq!(policy_settings(&script), (Some(1), 900, 120));
+}
+
+#[test]
+fn policy_keeps_a_setting_that_a_later_change_chose_again() {
+    let script = check(&format!(
+        "{WRONG_POLICY}
+        2 o1 policy consent:all:all details=5 decide=900 replaces=2 => policy 3
+        3 o1 policy consent:all:all details=1 decide=900 replaces=3 => policy 4
+        4 o1 undo 2 => ok"
+    ));
+    assert_eq!(policy_settings(&script), (Some(1), 600, 60));
+}
+
 #[test]
 fn undos_and_hours_are_changes_only_from_feature_level_twelve() {
     for (level, count) in [(11, 1), (12, 3)] {

@@ -1,6 +1,7 @@
 //! Recent changes. The model reads a command's records before and after it, and keeps both values.
 
 mod fields;
+mod policy;
 mod reversal;
 mod undo;
 

@@ -27,6 +27,7 @@ impl Model {
                 let is_done = self.services[&service].timetable.is_none();
                 is_done.then(|| self.set_step(id, subject, None)).map(|()| Vec::new())
             }
+            (UndoSubject::ActivePolicy, _) => self.undo_policy(id, step),
             (_, Some((before, _))) if before.has_fields() => {
                 self.undo_fields(id, subject, step, outdated)
             }
@@ -77,9 +78,6 @@ impl Model {
             records.into_iter().map(|(it, value)| (it, Some((value, Value::Absent)))).collect()
         };
         let values = match (subject, before) {
-            (_, Value::Policy(_)) => {
-                (Value::Policy(self.policies.len() - 1), Value::Policy(self.policies.len()))
-            }
             (Subject::NewFacility { facility }, Value::Absent) => {
                 let services = self.facilities[&facility].services.values().copied();
                 let closed = services.filter(|id| !self.services[id].open).collect();

@@ -127,7 +127,8 @@ impl State {
         if step.action == UndoAction::RecomputeSlots {
             return Obstacle::Bookings;
         }
-        if let Some(holder) = self.holder(subject, step, field) {
+        if let Some(holder) = self.policy_holder(step).or_else(|| self.holder(subject, step, field))
+        {
             return Obstacle::Change(holder);
         }
         if self

@@ -6,6 +6,7 @@ mod closures;
 mod coverage;
 mod fields;
 mod holders;
+mod policy;
 mod restored;
 pub(crate) mod start_change;
 pub(crate) mod undo_change;

@@ -2,10 +2,10 @@
 
 use super::restored::Restored;
 use crate::digest::{Digester, Digestible};
-use crate::limits::{POLICIES_MAX, UNDO_STEPS_PER_COMMAND};
+use crate::limits::UNDO_STEPS_PER_COMMAND;
 use crate::model::{
-    AddedField, ChangeKind, Feature, PolicyVersion, RecentChange, Revision, Role, UndoAction,
-    UndoOrigin, UndoProgress, UndoStep, UndoSubject,
+    AddedField, ChangeKind, Feature, RecentChange, Revision, Role, UndoAction, UndoOrigin,
+    UndoProgress, UndoStep, UndoSubject,
 };
 use crate::operations::PutSchedule;
 use crate::state::changes::{FIRST_SUBJECT, Steps};
@@ -188,6 +188,7 @@ impl ApplyContext<'_> {
 
         match (subject, &step.action) {
             (_, Action::KeepValue) => Some(Restored::undone_by(subject, Action::KeepValue)),
+            (_, Action::RestorePolicy { .. }) => self.restore_policy(step),
             (Subject::FacilityData { facility }, Action::RestoreProfile { before, after }) => {
                 self.restore_profile(facility, step, [before, after])
             }
@@ -220,7 +221,7 @@ impl ApplyContext<'_> {
 
         match (subject, &step.action) {
             (_, Action::KeepValue) => Some(Restored::default()),
-            (_, Action::RestorePolicy { before, after }) => self.restore_policy(*before, after.0),
+            (_, Action::RestorePolicy { before, .. }) => self.overwrite_policy(*before),
             (Subject::FacilityCodes { facility }, Action::RestoreCodes { before, after }) => {
                 self.restore_codes(facility, before, after)
             }
@@ -268,25 +269,5 @@ impl ApplyContext<'_> {
             (Subject::ClosedAgenda { .. }, _) => None,
             (_, action) => self.overwrite_record(subject, action),
         }
-    }
-
-    /// Puts an earlier policy in force, unless the current one differs from `expected`.
-    fn restore_policy(
-        &mut self,
-        version: PolicyVersion,
-        expected: Option<PolicyVersion>,
-    ) -> Option<Restored> {
-        let policies = &self.state.legal_bases.policies;
-        let (replaced, current) = self.state.legal_bases.policy()?;
-        if policies.len() >= POLICIES_MAX
-            || expected.is_some_and(|it| policies.get(it.0.into()) != Some(current))
-        {
-            return None;
-        }
-        let policy = policies.get(version.0.into())?.clone();
-
-        let after = AddedField(Some(self.install_policy(policy)));
-        let inverse = UndoAction::RestorePolicy { before: replaced, after };
-        Some(Restored::undone_by(UndoSubject::ActivePolicy, inverse))
     }
 }

@@ -89,7 +89,7 @@ fn next_version(state: &State) -> PolicyVersion {
     }
 }
 
-fn validate(policy: &Policy) -> Result<(), Rejection> {
+pub(crate) fn validate(policy: &Policy) -> Result<(), Rejection> {
     let is_valid_rule = |rule: &crate::model::Rule| {
         // A rule may not name the basis kind `Kept`. That kind records a decision to keep a booking
         // after its basis was lost, which no rule can grant or deny.
