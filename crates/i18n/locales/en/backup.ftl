@@ -119,4 +119,4 @@ backup-reapplied-prescriptions = handovers and cancellations of prescription lin
 backup-reapplied-envelope-keys = new envelope keys
 backup-reapplied-suspensions = suspensions
 backup-reapplied-closures = closures of facilities, services and slots
-backup-reapplied-admission = lost capabilities and restrictions by sex
+backup-reapplied-admission = lost beds and capabilities, and stricter admission

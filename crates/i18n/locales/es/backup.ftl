@@ -96,4 +96,4 @@ backup-reapplied-prescriptions = entregas y cancelaciones de medicamentos pendie
 backup-reapplied-envelope-keys = llaves nuevas para sobres
 backup-reapplied-suspensions = suspensiones
 backup-reapplied-closures = cierres de unidades, servicios y horarios
-backup-reapplied-admission = capacidades retiradas y restricciones por sexo
+backup-reapplied-admission = camas y capacidades retiradas, y restricciones de ingreso

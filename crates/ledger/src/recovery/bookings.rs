@@ -258,20 +258,35 @@ impl<'a> Reconciler<'a> {
         let newest = self.later.state;
         let closed = self.state().commitments.iter_from(0).filter_map(|(number, booking)| {
             let Place::Slot(slot) = booking.place else { return None };
-            let is_blocked =
-                |state: &State| state.agenda_of(slot).is_ok_and(|it| it.is_blocked(slot.index));
+            let Place::Slot(later) = newest.commitments.get(number)?.place else { return None };
+            let agenda = self.state().agenda_of(slot).ok()?;
+            let later_agenda = newest.agenda_of(later).ok()?;
             let is_reopened = booking.status == Status::Booked
-                && is_blocked(newest)
-                && !is_blocked(self.state())
+                && later_agenda.is_blocked(later.index)
+                && !agenda.is_blocked(slot.index)
                 && newest.is_stranded(CommitmentId(number));
-            is_reopened.then(|| (CommitmentId(number), booking.clone(), slot))
+
+            is_reopened.then(|| {
+                // What a change of the schedule closed, another one must be able to open.
+                let is_removed = later_agenda.is_dropped(later.index)
+                    && self.state().timetable_of(agenda.service).is_some()
+                    && !newest.has_blocked_time(slot.agenda, agenda, slot.index);
+                (CommitmentId(number), booking.clone(), slot, is_removed)
+            })
         });
 
-        for (id, booking, slot) in closed.collect::<Vec<_>>() {
+        let mut done = BTreeSet::new();
+        for (id, booking, slot, is_removed) in closed.collect::<Vec<_>>() {
             if undo {
                 self.list_revived(id, &booking);
-            } else {
-                self.step(|context| context.set_slots_blocked(slot.agenda, &[slot.index], true));
+            } else if done.insert(slot) {
+                self.step(|context| {
+                    if is_removed {
+                        context.remove_from_schedule(slot.agenda, &[slot.index]);
+                    } else {
+                        context.set_slots_blocked(slot.agenda, &[slot.index], true);
+                    }
+                });
             }
         }
     }

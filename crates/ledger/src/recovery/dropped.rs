@@ -4,28 +4,34 @@ use super::rules::RestoreRule;
 use crate::limits::{DROPPED_FACILITIES_MAX, RECOVERY_ITEM_SECONDS};
 use crate::model::{
     AddedField, Author, ChangeTopic, Clues, Commitment, CommitmentId, Day, DroppedChanges,
-    FacilityId, FacilityStatus, Person, PersonId, RecoveryItem, RecoveryReason, RecoverySubject,
-    ReferralId, Role, ServiceId, ServiceStatus, Status, SuspensionTarget,
+    FacilityId, FacilityStatus, Moment, Person, PersonId, RecoveryItem, RecoveryReason,
+    RecoverySubject, ReferralId, Role, Service, ServiceCode, ServiceId, ServiceStatus, Status,
+    SuspensionTarget,
 };
 use crate::state::State;
 use crate::{
     DetailsEvent, Event, EventKind, ReadEvent, ReferralEvent, Rejection, ScheduleEvent, StaffEvent,
 };
-use alloc::collections::BTreeMap;
+use alloc::collections::{BTreeMap, BTreeSet};
 use alloc::vec::Vec;
 
-/// The changes of one author and topic, by facility.
-type ByFacility = BTreeMap<Option<Clues>, DroppedChanges>;
+/// The changes of one author and topic, by facility and clinic.
+type ByPlace = BTreeMap<Location, DroppedChanges>;
+
+/// A facility and, for a change of a schedule, its clinic.
+type Location = (Option<Clues>, Option<ServiceCode>);
 
 impl State {
-    /// Puts dropped events on the worklist, with one item for each author, topic and facility.
+    /// Puts dropped events on the worklist, with one item for each author, topic and facility, and
+    /// for each clinic whose schedule changed.
+    ///
     /// Events without an author are left out, because cupo repeats them by itself.
     pub(super) fn list_dropped<'a>(
         &mut self,
         events: impl Iterator<Item = &'a Event>,
         latest: &Self,
     ) {
-        let mut groups = BTreeMap::<(ChangeTopic, Option<Author>), ByFacility>::new();
+        let mut groups = BTreeMap::<(ChangeTopic, Option<Author>), ByPlace>::new();
         for event in events {
             let (Some(topic), Some(author)) = (RestoreRule::of(&event.kind).topic(), event.author)
             else {
@@ -37,34 +43,61 @@ impl State {
             let clues =
                 facility.and_then(|id| latest.facilities.get(id.0.into())).map(|it| it.clues);
 
+            let clinic = self.scheduled_clinic(&event.kind, latest);
+            let clinic = clinic.and_then(|id| latest.services.get(id.0.into()));
+            let code = clinic.filter(|it| Some(it.facility) == facility).map(|it| it.code.clone());
+
             let (first, last) = (event.moment, event.moment);
             let change = DroppedChanges { topic, author, count: 1, first, last };
             let group = groups.entry((topic, author)).or_default();
-            group.entry(clues).and_modify(|all| *all = all.plus(change)).or_insert(change);
+            group.entry((clues, code)).and_modify(|all| *all = all.plus(change)).or_insert(change);
         }
 
         let mut number = self.restorations.last().map_or(0, |restoration| restoration.first);
         let until = self.moment.plus_seconds(RECOVERY_ITEM_SECONDS);
-        for (facility, changes) in groups.into_values().flat_map(join_bulk_changes) {
+        for ((facility, service), changes) in groups.into_values().flat_map(join_bulk_changes) {
             let changes = AddedField(Some(changes));
             self.worklist.put(RecoveryItem {
                 reason: Some(RecoveryReason::Dropped),
                 facility,
+                service,
                 changes,
                 ..RecoveryItem::closed(RecoverySubject::AboutChanges { number }, until)
             });
             number += 1;
         }
     }
+
+    /// Returns the clinic whose schedule an event changed, if either state knows it.
+    fn scheduled_clinic(&self, event: &EventKind, latest: &Self) -> Option<ServiceId> {
+        match *event {
+            EventKind::Schedule(ScheduleEvent::Put { service, .. })
+            | EventKind::AgendaPublished { service, .. } => Some(service),
+            EventKind::AgendaWithdrawn { agenda }
+            | EventKind::Schedule(
+                ScheduleEvent::SlotsDropped { agenda, .. }
+                | ScheduleEvent::KeptClosed { agenda, .. }
+                | ScheduleEvent::QuotasSet { agenda, .. }
+                | ScheduleEvent::PractitionersSet { agenda, .. },
+            ) => latest.clinic_of(self, agenda),
+            _ => None,
+        }
+    }
 }
 
 /// Gives a change to many facilities, such as an operator's import, a single item.
-fn join_bulk_changes(group: ByFacility) -> Vec<(Option<Clues>, DroppedChanges)> {
+fn join_bulk_changes(group: ByPlace) -> Vec<(Location, DroppedChanges)> {
     let has_author = group.values().all(|changes| changes.author.is_some());
-    if group.len() <= DROPPED_FACILITIES_MAX || !has_author {
+    let facilities: BTreeSet<_> = group.keys().map(|(clues, _)| *clues).collect();
+    if facilities.len() <= DROPPED_FACILITIES_MAX || !has_author {
         return group.into_iter().collect();
     }
-    group.into_values().reduce(DroppedChanges::plus).map(|all| (None, all)).into_iter().collect()
+    group
+        .into_values()
+        .reduce(DroppedChanges::plus)
+        .map(|all| ((None, None), all))
+        .into_iter()
+        .collect()
 }
 
 /// The restored state, after everything that a restore repeats, and the newest state.
@@ -106,9 +139,44 @@ impl Comparison<'_> {
                 both.is_some_and(|(own, newest)| is_closed(own.status) != is_closed(newest.status))
             }
             EventKind::SlotsBlocked { agenda, first, count, .. } => {
-                let slots = first..first.saturating_add(count);
-                restored.blocked_by_staff(agenda, slots.clone())
-                    != latest.blocked_by_staff(agenda, slots)
+                let both = [restored, latest].map(|it| it.agendas.get(agenda.0.into()));
+                both.into_iter().flatten().any(|source| {
+                    let is_blocked =
+                        |state: &State, index| state.has_blocked_time(agenda, source, index);
+                    (first..first.saturating_add(count))
+                        .filter(|index| source.slot_range().contains(index))
+                        .filter(|index| source.shape.slot_end(*index) > restored.moment)
+                        .any(|index| is_blocked(restored, index) != is_blocked(latest, index))
+                })
+            }
+            EventKind::Schedule(ScheduleEvent::Put { service, .. }) => {
+                self.schedule_differs(service)
+            }
+            EventKind::Schedule(
+                ScheduleEvent::SlotsDropped { agenda, .. }
+                | ScheduleEvent::KeptClosed { agenda, .. },
+            ) => self.schedule_differs(restored.clinic_of(latest, agenda)?),
+            EventKind::AgendaWithdrawn { agenda } => {
+                let own = restored.agendas.get(agenda.0.into())?;
+                let mut future = own.slots_between(restored.moment.plus_seconds(1), Moment::MAX);
+                future.any(|index| !own.is_dropped(index))
+            }
+            EventKind::InstitutionPut { code, .. } => {
+                let [own, newest] = [restored, latest]
+                    .map(|it| it.institutions.get(&code).map(|it| (&it.name, it.holidays())));
+                own != newest
+            }
+            EventKind::PolicyPut { .. } => {
+                let [own, newest] =
+                    [restored, latest].map(|it| it.legal_bases.policy().map(|(_, policy)| policy));
+                own != newest
+            }
+            EventKind::CapacityConfirmed { service, .. }
+            | EventKind::Staff(StaffEvent::BedsStated { service, .. }) => {
+                let beds =
+                    |it: &Service| it.ward.as_ref().map(|it| (it.registered, it.requested_beds()));
+                let both = restored.service_in_both(latest, service);
+                both.is_none_or(|(own, newest)| beds(own) != beds(newest))
             }
             EventKind::IntakeSet { service, .. } => {
                 let both = restored.service_in_both(latest, service);
@@ -132,6 +200,14 @@ impl Comparison<'_> {
             }
             _ => return None,
         })
+    }
+
+    fn schedule_differs(&self, service: ServiceId) -> bool {
+        let [own, newest] = [self.restored, self.latest].map(|state| {
+            let timetable = state.timetable_of(service);
+            (timetable.map(|it| (&it.schedule, &it.zone)), state.holidays_of(service))
+        });
+        own != newest
     }
 
     fn suspension_differs(&self, facility: FacilityId, target: SuspensionTarget) -> bool {

@@ -2,6 +2,7 @@
 //! repeating the later withdrawals and bookings. [`rules`] says what becomes of each later event.
 
 pub(crate) mod bookings;
+mod clinics;
 mod dropped;
 pub(crate) mod incarnation;
 mod later;

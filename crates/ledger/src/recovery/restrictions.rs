@@ -3,20 +3,16 @@
 //!
 //! An event only says where to look. The newest state says whether the restriction still holds.
 
-use crate::limits::SUSPENSIONS_MAX;
+use crate::limits::{SUSPENSIONS_MAX, WEEK_SECONDS};
 use crate::model::{
-    AddedField, AgendaId, DeclaredCapability, Facility, FacilityCapabilities, FacilityEdit,
-    FacilityId, FacilityStatus, Intake, Place, Service, ServiceId, ServiceStatus, Sex, Status,
-    Suspension, SuspensionTarget,
+    AddedField, DeclaredCapability, Facility, FacilityCapabilities, FacilityEdit, FacilityId,
+    FacilityStatus, Moment, Service, ServiceId, ServiceStatus, Sex, Suspension, SuspensionTarget,
 };
-use crate::operations::schedules::block_slots::consecutive_runs;
-use crate::operations::{BlockSlots, CloseFacility, CloseService, EditFacility, SetIntake};
+use crate::operations::{CloseFacility, CloseService, EditFacility, SetIntake};
 use crate::state::{ApplyContext, State};
 use crate::{Done, EventKind, Rejection, ScheduleEvent, StaffEvent};
-use alloc::collections::BTreeSet;
 use alloc::sync::Arc;
 use alloc::vec::Vec;
-use core::ops::Range;
 
 impl State {
     /// Returns a facility's restored and newest record, if the ID means the same in both states. A
@@ -43,17 +39,6 @@ impl State {
         self.facility_in_both(latest, restored.facility)?;
         let is_same = restored.facility == newest.facility && restored.code == newest.code;
         is_same.then_some((restored, newest))
-    }
-
-    /// Returns those of an agenda's slots that staff have blocked, and that have not ended.
-    pub(super) fn blocked_by_staff(&self, id: AgendaId, slots: Range<u16>) -> Vec<u16> {
-        let Some(agenda) = self.agendas.get(id.0.into()) else { return Vec::new() };
-        let is_blocked = |slot: &u16| {
-            agenda.blocked.contains(slot)
-                && (!agenda.is_dropped(*slot) || agenda.closed_slots().contains(slot))
-                && agenda.shape.slot_end(*slot) > self.moment
-        };
-        slots.filter(is_blocked).collect()
     }
 }
 
@@ -90,17 +75,32 @@ impl ApplyContext<'_> {
                     self.close_again(&[service], |it| CloseService { service }.apply(it));
                 }
             }
-            (&EventKind::SlotsBlocked { agenda, first, count, .. }, _) => {
-                self.block_again(agenda, first..first.saturating_add(count), latest);
+            (&EventKind::SlotsBlocked { agenda, .. }, _) => {
+                if let Some(service) = latest.clinic_of(self.state, agenda) {
+                    self.keep_blocked_times(service, latest);
+                }
             }
+            (&EventKind::Schedule(ScheduleEvent::Put { service, .. }), _) => {
+                self.keep_schedule_closures(service, latest);
+            }
+            (&EventKind::InstitutionPut { code, .. }, _) => self.keep_holidays(code, latest),
             (&EventKind::IntakeSet { service, .. }, _) => {
-                if let Some((restored, newest)) = self.state.service_in_both(latest, service)
-                    && newest.intake.sex != Sex::Any
-                {
-                    let intake = Intake { sex: newest.intake.sex, ..restored.intake };
+                if let Some((restored, newest)) = self.state.service_in_both(latest, service) {
+                    let mut intake = restored.intake;
+                    if newest.intake.sex != Sex::Any {
+                        intake.sex = newest.intake.sex;
+                    }
+                    if newest.intake.requires_order() {
+                        intake.order_required = newest.intake.order_required;
+                    }
                     drop(SetIntake { service, intake, expected: AddedField(None) }.apply(self));
                 }
             }
+            (
+                &(EventKind::CapacityConfirmed { service, .. }
+                | EventKind::Staff(StaffEvent::BedsStated { service, .. })),
+                _,
+            ) => self.remove_lost_beds(service, latest),
             (EventKind::Staff(StaffEvent::FacilityEdited { facility, edit }), _)
                 if edit.capabilities.is_some() =>
             {
@@ -164,30 +164,30 @@ impl ApplyContext<'_> {
         }));
     }
 
-    /// Blocks slots again, except booked ones, which follow the choice about later bookings.
-    fn block_again(&mut self, id: AgendaId, slots: Range<u16>, latest: &State) {
-        let Some(agenda) = self.state.agendas.get(id.0.into()) else { return };
-        let bookings = agenda.taken.ids().filter_map(|id| self.state.commitments.get(id.0));
-        let booked: BTreeSet<u16> = bookings
-            .filter_map(|booking| match (booking.place, booking.status) {
-                (Place::Slot(slot), Status::Booked) => Some(slot.index),
-                _ => None,
-            })
-            .collect();
-
-        let mut slots = latest.blocked_by_staff(id, slots);
-        slots.retain(|slot| {
-            agenda.slot_range().contains(slot)
-                && !agenda.blocked.contains(slot)
-                && !booked.contains(slot)
-        });
-        for (first, count) in consecutive_runs(&slots) {
-            drop(BlockSlots { agenda: id, first, count, blocked: true }.apply(self));
+    /// Lowers a ward's number of beds to that in `latest`, as its staff or else as an operator.
+    fn remove_lost_beds(&mut self, service: ServiceId, latest: &State) {
+        let Some((restored, newest)) = self.state.service_in_both(latest, service) else { return };
+        let Some((own, later)) = restored.ward.as_ref().zip(newest.ward.as_ref()) else { return };
+        let (facility, beds) = (restored.facility, later.confirmed_beds());
+        let is_open = self.state.require_open_service(service).is_ok();
+        if !is_open || !(1..own.confirmed_beds()).contains(&beds) {
+            return;
         }
+        if later.approved_beds() != beds {
+            return self.state_beds(service, beds);
+        }
+
+        self.state.services.update(service.0.into(), |it| {
+            if let Some(ward) = &mut it.ward {
+                ward.confirm_capacity(beds);
+            }
+        });
+        self.state.refresh_availability(service);
+        self.emit(Some(facility), EventKind::CapacityConfirmed { service, beds });
     }
 
     /// Removes the capabilities that the facility no longer declares, and copies those that it
-    /// declared absent.
+    /// declared absent or that lost some of their hours.
     fn remove_lost_capabilities(&mut self, facility: FacilityId, latest: &State) {
         let Some((restored, newest)) = self.state.facility_in_both(latest, facility) else {
             return;
@@ -196,7 +196,7 @@ impl ApplyContext<'_> {
         let later = newest.profile.capabilities.0.as_deref();
         let remaining =
             |it: &DeclaredCapability| match later.and_then(|later| later.get(it.capability)) {
-                Some(later) if later.is_absent => Some(later.clone()),
+                Some(later) if later.is_absent || has_lost_hours(it, later) => Some(later.clone()),
                 Some(_) => Some(it.clone()),
                 None => it.is_absent.then(|| it.clone()),
             };
@@ -212,10 +212,20 @@ impl ApplyContext<'_> {
         }
 
         let has_hours = declared.iter().any(|it| !it.hours.is_empty());
-        let offsets = own.filter(|_| has_hours).map_or_else(Vec::new, |own| own.offsets.clone());
+        let zone = later.into_iter().chain(own).find(|it| has_hours && !it.offsets.is_empty());
+        let offsets = zone.map_or_else(Vec::new, |it| it.offsets.clone());
         let capabilities = Some(Arc::new(FacilityCapabilities { declared, offsets }));
         let edit =
             FacilityEdit { telephone: None, address: None, capabilities, follow_catalogue: false };
         drop(EditFacility { facility, edit, expected: AddedField(None) }.apply(self));
     }
+}
+
+/// Whether `later` lacks a minute of the week at which `own` has the capability.
+fn has_lost_hours(own: &DeclaredCapability, later: &DeclaredCapability) -> bool {
+    let utc = FacilityCapabilities::default();
+    let mut week = (0..u64::from(WEEK_SECONDS)).step_by(60).map(Moment::from_seconds);
+    !own.is_absent
+        && own.hours != later.hours
+        && week.any(|at| utc.is_within_hours(own, at) && !utc.is_within_hours(later, at))
 }

@@ -10,13 +10,15 @@ use crate::model::{AccountChange, ChangeTopic as Topic, ConsentReview};
 use crate::{
     CareChange, DetailsEvent, EventKind, ReadEvent, ReferralEvent, ScheduleEvent, StaffEvent,
 };
-use RestoreRule::{Kept, Listed, Reconciled, Unaffected};
+use RestoreRule::{Kept, Listed, PartlyKept, Reconciled, Unaffected};
 
 /// What a restore to an earlier time does with a later event.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum RestoreRule {
     /// It may have made cupo safer, and that part of it is applied again. Any rest is listed.
     Kept(Withdrawal),
+    /// Like `Kept`, for an event that usually has another purpose, and so has its own topic.
+    PartlyKept(Withdrawal, Topic),
     /// Its booking, referral or ward is brought up to date, or gets its own item on the worklist.
     Reconciled,
     /// It is dropped, and listed for its author.
@@ -53,7 +55,7 @@ pub enum Withdrawal {
     /// patients were marked as different people.
     Identifier,
     /// Personal data was corrected or removed: details, a summary, an envelope, a document or a
-    /// display name.
+    /// display name. It also covers a longer retention, because destruction cannot be undone.
     PersonalData,
     /// A death was recorded, or its record was undone.
     Death,
@@ -63,9 +65,10 @@ pub enum Withdrawal {
     EnvelopeKey,
     /// A facility suspended its intake, a ward or a capability.
     Suspension,
-    /// A facility, a service or some slots were closed.
+    /// A facility, a service or some slots were closed, also by an absence or a holiday.
     Closure,
-    /// A facility lost a capability, or restricted a service to one sex.
+    /// A facility lost beds, a capability or some of its hours, or restricted a service to one sex
+    /// or to patients with a doctor's order.
     Admission,
 }
 
@@ -73,7 +76,11 @@ impl Withdrawal {
     /// If this event may record a change that must survive a restore, returns the kind of change.
     #[must_use]
     pub const fn from_event(event: &EventKind) -> Option<Self> {
-        if let Kept(kind) = RestoreRule::of(event) { Some(kind) } else { None }
+        if let Kept(kind) | PartlyKept(kind, _) = RestoreRule::of(event) {
+            Some(kind)
+        } else {
+            None
+        }
     }
 
     /// Whether it keeps patients away from a place. Such a change is applied after the later
@@ -106,7 +113,7 @@ impl RestoreRule {
     pub const fn topic(self) -> Option<Topic> {
         match self {
             Kept(kind) => Some(kind.topic()),
-            Listed(topic) => Some(topic),
+            PartlyKept(_, topic) | Listed(topic) => Some(topic),
             Reconciled | Unaffected => None,
         }
     }
@@ -120,7 +127,9 @@ impl RestoreRule {
             E::FacilityClosed { .. }
             | E::ServiceClosed { .. }
             | E::SlotsBlocked { blocked: true, .. } => Kept(Withdrawal::Closure),
-            E::IntakeSet { .. } => Kept(Withdrawal::Admission),
+            E::InstitutionPut { .. } => PartlyKept(Withdrawal::Closure, Topic::Facilities),
+            E::IntakeSet { .. } | E::CapacityConfirmed { .. } => Kept(Withdrawal::Admission),
+            E::PolicyPut { .. } => PartlyKept(Withdrawal::PersonalData, Topic::Policy),
             E::EnvelopeKeyPublished { .. } => Kept(Withdrawal::EnvelopeKey),
             E::PersonErased { .. } => Kept(Withdrawal::Erasure),
             E::ConsentRevoked { .. }
@@ -151,12 +160,10 @@ impl RestoreRule {
             | E::BedsChanged { .. }
             | E::Returned { .. } => Reconciled,
 
-            E::InstitutionPut { .. }
-            | E::FacilityPut { .. }
+            E::FacilityPut { .. }
             | E::FacilityMerged { .. }
             | E::PreparationSet { .. }
-            | E::EmergencyRateSet { .. }
-            | E::CapacityConfirmed { .. } => Listed(Topic::Facilities),
+            | E::EmergencyRateSet { .. } => Listed(Topic::Facilities),
             E::Resumed { .. }
             | E::FacilityReopened { .. }
             | E::ServiceReopened { .. }
@@ -184,7 +191,6 @@ impl RestoreRule {
             | E::Undecided { .. }
             | E::JustificationOwed { .. }
             | E::Justified { .. } => Listed(Topic::Consents),
-            E::PolicyPut { .. } => Listed(Topic::Policy),
             E::EnvelopeAttached { .. } => Listed(Topic::Documents),
 
             E::Overdue { .. }
@@ -232,14 +238,14 @@ impl RestoreRule {
             | S::RegulationCentreSet { enabled: false, .. }
             | S::OnCallPut { .. } => Kept(Withdrawal::Login),
             S::NamePut { name: None, .. } => Kept(Withdrawal::PersonalData),
-            S::FacilityEdited { .. } => Kept(Withdrawal::Admission),
+            S::FacilityEdited { .. } | S::BedsStated { .. } => Kept(Withdrawal::Admission),
 
             S::NamePut { name: Some(_), .. }
             | S::PermissionTaken { .. }
             | S::OfflineDevicePut { name: Some(_), .. } => Listed(Topic::Staff),
-            S::ServiceAdded { .. }
-            | S::BedsStated { .. }
-            | S::RegulationCentreSet { enabled: true, .. } => Listed(Topic::Facilities),
+            S::ServiceAdded { .. } | S::RegulationCentreSet { enabled: true, .. } => {
+                Listed(Topic::Facilities)
+            }
             S::OfflineEntryPut { .. } => Listed(Topic::Bookings),
             S::ShiftNotesChanged { .. } => Listed(Topic::Referrals),
 
@@ -251,6 +257,7 @@ impl RestoreRule {
         use ScheduleEvent as S;
         match event {
             S::MessagesSet { enabled: false, .. } => Kept(Withdrawal::Consent),
+            S::Put { .. } => PartlyKept(Withdrawal::Closure, Topic::Schedules),
 
             S::Attending { .. }
             | S::ModalitySet { .. }
@@ -260,8 +267,8 @@ impl RestoreRule {
             | S::Called { .. }
             | S::LinkAnswered { .. } => Reconciled,
 
-            S::Put { .. }
-            | S::SlotsDropped { .. }
+            // What these closed is kept with the `Put` or `SlotsBlocked` that caused them.
+            S::SlotsDropped { .. }
             | S::QuotasSet { .. }
             | S::KeptClosed { .. }
             | S::PractitionersSet { .. } => Listed(Topic::Schedules),

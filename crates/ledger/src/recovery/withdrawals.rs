@@ -3,6 +3,7 @@
 
 use super::rules::Withdrawal;
 use crate::ledger::Ledger;
+use crate::limits::POLICIES_MAX;
 use crate::model::{
     AccountId, BasisKind, CallerContext, CommitmentId, Credential, CredentialStatus, Day, Link,
     Moment, PersonId, PersonStatus, Representation, Status,
@@ -59,10 +60,36 @@ impl Ledger {
 }
 
 impl ApplyContext<'_> {
+    /// Lengthens each retention of the restored policy that is shorter than in `latest`.
+    fn keep_longer_retention(&mut self, latest: &State) {
+        let both = self.state.legal_bases.policy().zip(latest.legal_bases.policy());
+        let Some(((_, own), (_, newest))) = both else { return };
+        let [details, consents, journal] =
+            core::array::from_fn(|index| own.retention()[index] < newest.retention()[index]);
+        // Starting to store details saves none, unless some await their destruction.
+        let has_details = own.details_days.0.is_some()
+            || self.state.changes.grace_periods(Moment::ZERO).next().is_some();
+
+        let mut policy = own.clone();
+        if details && has_details {
+            policy.details_days = newest.details_days;
+        }
+        if consents {
+            policy.ended_consent_days = newest.ended_consent_days;
+        }
+        if journal {
+            policy.journal_days = newest.journal_days;
+        }
+        if policy != *own && self.state.legal_bases.policies.len() < POLICIES_MAX {
+            self.install_policy(policy);
+        }
+    }
+
     /// Applies the erasure, revocation or other withdrawal in `event` again. Rejections are
     /// ignored: they mean that the affected record does not exist in the restored state.
     fn reapply(&mut self, event: &Event, latest: &State) {
         match &event.kind {
+            EventKind::PolicyPut { .. } => self.keep_longer_retention(latest),
             EventKind::PersonErased { person } => {
                 // Duplicates that were merged into this person after the restore point are separate
                 // records in the restored state, so erase each of them.

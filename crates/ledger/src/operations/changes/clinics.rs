@@ -30,7 +30,7 @@ impl State {
         }
     }
 
-    pub(super) fn timetable_of(&self, id: ServiceId) -> Option<&Timetable> {
+    pub(crate) fn timetable_of(&self, id: ServiceId) -> Option<&Timetable> {
         self.services.get(id.0.into())?.timetable.0.as_deref()
     }
 

@@ -3,11 +3,11 @@
 use super::bookings::restore_with;
 use crate::limits::DROPPED_FACILITIES_MAX;
 use crate::model::{
-    AddedField, AgendaId, Author, Capability, ChangeTopic, CommitmentId, DeclaredCapability,
-    DroppedChanges, FacilityCapabilities, FacilityEdit, FacilityId, FacilityStatus, Moment,
-    RecoveryAction, ServiceId, Sex, Status,
+    AddedField, AgendaId, Author, Capability, CapabilityHours, ChangeTopic, CommitmentId,
+    DeclaredCapability, DroppedChanges, FacilityCapabilities, FacilityEdit, FacilityId,
+    FacilityStatus, Moment, RecoveryAction, ServiceId, Sex, Status, ZoneOffset,
 };
-use crate::operations::{EditFacility, SettleRecoveryItem};
+use crate::operations::{EditFacility, SetBeds, SettleRecoveryItem};
 use crate::tests::check;
 use crate::tests::script::{START_SECONDS, Script};
 use crate::{Command, LaterChanges, Ledger, Operation, UndoneChanges};
@@ -16,23 +16,32 @@ use alloc::string::{String, ToString};
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 
-const KEEP: UndoneChanges = UndoneChanges { bookings: false, closures: false };
-const UNDO_CLOSURES: UndoneChanges = UndoneChanges { closures: true, ..KEEP };
+pub(super) const KEEP: UndoneChanges = UndoneChanges { bookings: false, closures: false };
+pub(super) const UNDO_CLOSURES: UndoneChanges = UndoneChanges { closures: true, ..KEEP };
 const CLOSE_BUILDING: &str = "2 f3 suspend OCIMB000023 all building lasts=20000 => ok";
 
 /// Runs `before` and `after`, and restores the state between them.
-fn restored(before: &str, after: &str, undo: UndoneChanges) -> Script {
+pub(super) fn restored(before: &str, after: &str, undo: UndoneChanges) -> Script {
+    restored_after(before, |script| script.lines(after), undo)
+}
+
+/// Like [`restored`], for later changes that a table cannot express.
+pub(super) fn restored_after(
+    before: &str,
+    after: impl FnOnce(&mut Script),
+    undo: UndoneChanges,
+) -> Script {
     let mut script = check(&format!("0 o1 level 12 => ok\n{before}"));
     let earlier = script.ledger.clone();
     let count = script.events.len();
-    script.lines(after);
+    after(&mut script);
 
     script.ledger = restore_with(&earlier, &script.events[count..], Some(&script.ledger), undo);
     script
 }
 
 /// Describes the open items about dropped changes.
-fn dropped(ledger: &Ledger) -> Vec<String> {
+pub(super) fn dropped(ledger: &Ledger) -> Vec<String> {
     let open = ledger.recovery_items(None).into_iter().filter(|item| !item.dismissed);
     open.filter_map(|item| {
         let changes = item.changes.0?;
@@ -51,7 +60,7 @@ fn is_blocked(script: &Script, slot: u16) -> bool {
     script.ledger.agenda(AgendaId(0)).unwrap().is_blocked(slot)
 }
 
-fn apply(script: &mut Script, operation: Operation) {
+pub(super) fn apply(script: &mut Script, operation: Operation) {
     let author = Author::parse("operator:1");
     let command = Command { author, ..Command::without_request_id(operation) };
     script.ledger.apply(script.ledger.moment(), &[command], &mut script.events);
@@ -163,6 +172,67 @@ fn lost_capability_stays_lost_and_a_new_one_is_listed() {
     };
     assert_eq!([has(&earlier), has(&ledger)], [[true, false], [false, false]]);
     assert_eq!(dropped(&ledger), ["Facilities operator:1 OCIMB000011 1"]);
+}
+
+#[test]
+fn shorter_hours_of_a_capability_stay_and_longer_ones_are_listed() {
+    let declare = |script: &mut Script, end_minute| {
+        let hours = [CapabilityHours { weekday: 1, start_minute: 480, end_minute }].into();
+        let declared = DeclaredCapability { capability: Capability::CT, is_absent: false, hours };
+        let offsets = [ZoneOffset { since: Moment::ZERO, seconds: -6 * 3_600 }].into();
+        let all = FacilityCapabilities { declared: [declared].into(), offsets };
+        let capabilities = Some(Arc::new(all));
+        let edit =
+            FacilityEdit { telephone: None, address: None, capabilities, follow_catalogue: false };
+        let edit = EditFacility { facility: FacilityId(0), edit, expected: AddedField(None) };
+        apply(script, Operation::EditFacility(edit));
+    };
+
+    for (later, kept, listed) in [(840, 840, 0), (1_320, 1_200, 1)] {
+        let mut script = check("0 o1 level 12 => ok");
+        declare(&mut script, 1_200);
+        let (earlier, count) = (script.ledger.clone(), script.events.len());
+        declare(&mut script, later);
+
+        let ledger = restore_with(&earlier, &script.events[count..], Some(&script.ledger), KEEP);
+        let all = ledger.facility(FacilityId(0)).unwrap().profile.capabilities.0.clone().unwrap();
+        assert_eq!((all.declared[0].hours[0].end_minute, dropped(&ledger).len()), (kept, listed));
+    }
+}
+
+#[test]
+fn required_order_stays() {
+    let script = restored("", "1 f3 intake OCIMB000023/card ordered => ok", KEEP);
+    let clinic = script.ledger.service(script.service("OCIMB000023/card")).unwrap();
+    assert!(clinic.intake.requires_order());
+    assert_eq!(dropped(&script.ledger), [""; 0]);
+}
+
+#[test]
+fn fewer_beds_stay_and_more_are_listed() {
+    let service = ServiceId(0);
+    let beds =
+        |it: &Script| it.ledger.service(service).unwrap().ward.as_ref().unwrap().confirmed_beds();
+    let before = beds(&check(""));
+
+    for (later, kept, listed) in [(before - 1, before - 1, 0), (before + 1, before, 1)] {
+        let resize = Operation::SetBeds(SetBeds { service, beds: later, expected: None });
+        let script = restored_after("", |script| apply(script, resize), KEEP);
+        assert_eq!((beds(&script), dropped(&script.ledger).len()), (kept, listed));
+    }
+}
+
+#[test]
+fn longer_retention_stays_and_a_shorter_one_is_listed() {
+    for (later, kept, listed) in [(400, 400, 0), (1, 30, 1)] {
+        let script = restored(
+            "0 o1 policy consent:all:all details=30 => policy 1",
+            &format!("1 o1 policy consent:all:all details={later} replaces=1 => policy 2"),
+            KEEP,
+        );
+        let days = script.ledger.policy().unwrap().1.details_days.0;
+        assert_eq!((days, dropped(&script.ledger).len()), (Some(kept), listed));
+    }
 }
 
 #[test]

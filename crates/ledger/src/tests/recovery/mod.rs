@@ -2,6 +2,7 @@
 
 pub(crate) mod bookings;
 pub(crate) mod changes;
+mod clinics;
 mod incarnation;
 pub(crate) mod replay;
 pub(crate) mod restoring;
