@@ -4,7 +4,7 @@
 //! an event being right.
 
 use ledger::model::{
-    AgendaId, ChangeTopic, ConsentId, FacilityId, FacilityStatus, Moment, Role, ServiceId,
+    AgendaId, ChangeTopic, ConsentId, Day, FacilityId, FacilityStatus, Moment, Role, ServiceId,
     ServiceStatus, Sex, SuspensionTarget,
 };
 use ledger::{Event, Ledger, RestoreRule};
@@ -65,6 +65,18 @@ fn lost_restrictions(restored: &Ledger, latest: &Ledger) -> Vec<String> {
         };
         if newest.intake.sex != Sex::Any && own.intake.sex != newest.intake.sex {
             lost.push(format!("service {id} lost its restriction to {:?}", newest.intake.sex));
+        }
+        if newest.intake.requires_order() && !own.intake.requires_order() {
+            lost.push(format!("service {id} no longer requires an order"));
+        }
+
+        if let (Some(own), Some(newest)) = (&own.timetable.0, &newest.timetable.0) {
+            let today = Day::from_moment(now);
+            for closure in newest.schedule.all_closures().filter(|it| it.last >= today) {
+                if own.schedule.all_closures().all(|it| it != closure) {
+                    lost.push(format!("service {id} lost {closure:?}"));
+                }
+            }
         }
     }
     lost
