@@ -18260,6 +18260,8 @@ pub struct RecentChange {
     pub undoes: u64,
     #[prost(bool, tag = "901")]
     pub reversal: bool,
+    #[prost(string, repeated, tag = "902")]
+    pub services: ::prost::alloc::vec::Vec<::prost::alloc::string::String>,
 }
 /// Nested message and enum types in `RecentChange`.
 pub mod recent_change {

@@ -3,7 +3,7 @@
 use crate::ledger::Ledger;
 use crate::model::{
     Action, ChangeRecord, CommitmentId, InstitutionCode, KeptRecord, Moment, PersonId,
-    RecentChange, Revision, Schedule, ServiceId, Status,
+    RecentChange, Revision, Schedule, ServiceId, Status, UndoSubject,
 };
 use crate::state::changes::FIRST_SUBJECT;
 
@@ -27,6 +27,15 @@ impl Ledger {
     #[must_use]
     pub fn next_undo_schedule(&self, id: Revision) -> Option<(ServiceId, Schedule)> {
         self.state().next_undo_schedule(id)
+    }
+
+    /// Iterates over the clinics whose hours an undo of this change has yet to restore.
+    pub fn clinics_of_change(&self, id: Revision) -> impl Iterator<Item = ServiceId> {
+        let first = UndoSubject::ClinicHours { service: ServiceId(0) };
+        self.state().changes.steps_from(id, first).filter_map(|(subject, _)| match subject {
+            UndoSubject::ClinicHours { service } => Some(service),
+            _ => None,
+        })
     }
 
     /// Iterates over what a finished undo of this change left as it was.

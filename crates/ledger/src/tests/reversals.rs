@@ -256,3 +256,21 @@ fn undos_and_hours_are_changes_only_from_feature_level_twelve() {
         assert_eq!(all.count(), count);
     }
 }
+
+#[test]
+fn only_a_change_of_hours_names_clinics() {
+    let script = check(
+        "
+        1 o1 close-service OCIMB000011/icu => ok
+        2 f3 hours OCIMB000023/card 10 horizon=30 => ok
+        3 f3 hours OCIMB000023/card 10 horizon=60 => ok
+        ",
+    );
+    let facilities = |index| -> Vec<_> {
+        let clinics = script.ledger.clinics_of_change(change(&script, index));
+        clinics.map(|id| script.ledger.service(id).unwrap().facility).collect()
+    };
+
+    assert_eq!(facilities(0), [facility(&script, "OCIMB000023").unwrap()]);
+    assert_eq!(facilities(1), []);
+}

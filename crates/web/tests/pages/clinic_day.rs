@@ -161,6 +161,28 @@ fn wrong_hours_are_undone_after_a_preview_and_the_undo_too() {
     manager.open(&schedule).click("Cambiar este turno").fill("minutes", "45").click("Guardar");
 
     manager.shows("45 min").click(undo).shows("Consultorios que cambian de horario: 1");
+    manager.shows("Consultorios que abarca este cambio");
     manager.shows("Espacios que se abren").click(undo).shows("60 min");
-    manager.click(undo).click(undo).shows("45 min");
+    manager.click(undo).shows("¿Volver a aplicarlo?");
+    manager.click("Rehacer el cambio de horario").shows("45 min");
+}
+
+#[test]
+fn undo_of_hours_skips_a_newer_change_of_another_clinic() {
+    let world = World::start();
+    let services = format!("facilities/{OWN}/services");
+    let mut manager = world.staff(Role::Facility, OWN);
+    manager.open(&format!("schedule?service={services}/family")).click("Cambiar este turno");
+    manager.fill("minutes", "45").click("Guardar");
+
+    let service = json!({ "code": "annex", "kind": { "outpatient": "SPECIALTY_FAMILY_MEDICINE" } });
+    world.post(&services, &json!({ "service": service }));
+    world.post("changes:start", &json!({}));
+    let shift = json!({ "weekdays": [1, 2, 3, 4, 5], "slotMinutes": 20, "practitioner": 2 });
+    let schedule = json!({ "shifts": [shift], "horizonDays": 7 });
+    world.post(&format!("{services}/annex/schedule:publish"), &schedule);
+
+    let undo = "Deshacer el último cambio de horario";
+    manager.click(undo).click(undo).shows("60 min");
+    manager.open(&format!("schedule?service={services}/annex")).shows("20 min");
 }

@@ -55,6 +55,7 @@ pub(super) fn change(
         undoing: change.cursor.is_some(),
         undoes: change.origin.0.map_or(0, |origin| origin.change.0),
         reversal: change.is_reversal(),
+        services: view.clinics_of_change(id).map(|it| names::service_name(view, it)).collect(),
     }
 }
 

@@ -1,4 +1,4 @@
-//! Undoes the last change to a facility's hours, after showing its effects.
+//! Undoes the last change to a clinic's hours, after showing its effects.
 
 use super::period::Clinic;
 use super::schedule;
@@ -18,6 +18,11 @@ use output::changes::{describe_effect, describe_kept};
 use serde::Deserialize;
 
 #[derive(Deserialize)]
+struct Query {
+    service: String,
+}
+
+#[derive(Deserialize)]
 struct UndoForm {
     change: u64,
     /// The number of appointments that the user has accepted to lose their slots.
@@ -25,11 +30,12 @@ struct UndoForm {
 }
 
 pub async fn confirm(context: &RequestContext<'_>) -> PageResult {
+    let Query { service } = context.form()?;
     let clinic = Clinic::fetch(context).await?;
     let title = t!(context, "change-hours-undo");
     let back = Button::link(t!(context, "web-ward-change-nothing"), schedule::url(context));
     let changes = undo::fetch_changes(context, Kind::Hours, &clinic.facility.name).await?;
-    let Some(change) = changes.iter().find(|change| change.remaining > 0) else {
+    let Some(change) = changes.iter().find(|change| change.services.contains(&service)) else {
         let notice = Notice::warning(t!(context, "change-hours-none")).action(&back);
         return context.page(title, html! { (notice) });
     };
@@ -37,16 +43,22 @@ pub async fn confirm(context: &RequestContext<'_>) -> PageResult {
     let preview = preview(context, change.id).await?;
     let effects = preview.effects.iter().filter_map(describe_effect);
     let kept = preview.kept.iter().map(|it| describe_kept(it, &clinic.service_label(&it.subject)));
-    let mut lines: Vec<_> =
-        effects.chain(kept).map(|it| it.into_language(context.language)).collect();
+    let labels: Vec<_> = change.services.iter().map(|it| clinic.service_label(it)).collect();
+    let mut lines = vec![t!(context, "change-hours-clinics", clinics = labels.join(", "))];
+    lines.extend(effects.chain(kept).map(|it| it.into_language(context.language)));
     let notes = [t!(context, "change-hours-keeps"), t!(context, "change-hours-reversible")];
     lines.extend(notes.map(str::to_owned));
     let consequences: Vec<_> = lines.iter().map(|line| line as &dyn Render).collect();
 
     let time = change.create_time.required("create_time")?;
     let when = context.date_time(time, &clinic.facility.time_zone);
+    let (title, question) = if change.reversal {
+        (t!(context, "change-hours-redo"), t!(context, "change-hours-redo-question", when))
+    } else {
+        (title, t!(context, "change-hours-question", when))
+    };
     let confirmation = Confirmation {
-        question: &t!(context, "change-hours-question", when),
+        question: &question,
         consequences: &consequences,
         confirm: Button::submit(title),
         keep: back,
