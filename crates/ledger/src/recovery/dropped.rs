@@ -53,9 +53,10 @@ impl State {
             group.entry((clues, code)).and_modify(|all| *all = all.plus(change)).or_insert(change);
         }
 
-        let mut number = self.restorations.last().map_or(0, |restoration| restoration.first);
+        let first = self.restorations.last().map_or(0, |restoration| restoration.first);
         let until = self.moment.plus_seconds(RECOVERY_ITEM_SECONDS);
-        for ((facility, service), changes) in groups.into_values().flat_map(join_bulk_changes) {
+        let items = groups.into_values().flat_map(join_bulk_changes);
+        for (number, ((facility, service), changes)) in (first..).zip(items) {
             let changes = AddedField(Some(changes));
             self.worklist.put(RecoveryItem {
                 reason: Some(RecoveryReason::Dropped),
@@ -64,7 +65,6 @@ impl State {
                 changes,
                 ..RecoveryItem::closed(RecoverySubject::AboutChanges { number }, until)
             });
-            number += 1;
         }
     }
 
