@@ -414,7 +414,15 @@ fn commitment_change(
 
 /// Only a referral extends a booking, when its patient departs. The event has no status, so the
 /// extension of a referral's hold also reads as a booking's once the hold is accepted.
+///
+/// Releases up to 1.1.0 report every extension as a hold's. All nodes of a cluster must describe an
+/// event alike, so that stays until the cluster is beyond their feature level.
 fn status_when_extended(view: &View, id: CommitmentId) -> Status {
+    const RELEASED_LEVEL: u16 = 11;
+    if view.level().0 <= RELEASED_LEVEL {
+        return Status::Held;
+    }
+
     let is_referrals_booking = view
         .commitment(id)
         .is_some_and(|entry| entry.referral().is_some() && !names::is_hold(entry.status));
