@@ -41,7 +41,7 @@ fn publish(script: &mut Script, schedule: Schedule, absent: &[u32]) {
     let slots = ALL.into_iter().filter(|(at, who)| *at != 34 || !absent.contains(who));
     let shapes = slots.clone().flat_map(|(at, _)| {
         let slot = PlannedSlot { start: hour(at), end: hour(at + 1), capacity: 1 };
-        AgendaShape::from_planned_slots([slot].into_iter())
+        AgendaShape::from_planned_slots([slot])
     });
     let numbers = slots.map(|(_, who)| who).collect();
 
