@@ -83,7 +83,7 @@ impl TabOwner {
                 Some(number.to_string())
             }
             _ if facts.names_practitioners => Some(ANY.to_owned()),
-            // In a book with a tab for each doctor, an unnamed one is probably somebody's too.
+            // In a book with a tab for each doctor, an unnamed one is probably a doctor's too.
             (Owner::Unstated, None)
                 if facts.has_practitioners_tab && clinic.has_several_practitioners() =>
             {

@@ -1,4 +1,4 @@
-//! Lists the changes that a restore drops, for whoever made them.
+//! Lists the changes that a restore drops, for their authors.
 
 use super::rules::RestoreRule;
 use crate::limits::{DROPPED_FACILITIES_MAX, RECOVERY_ITEM_SECONDS};

@@ -1,7 +1,7 @@
 //! What a restore to an earlier time does with each kind of later event.
 //!
 //! A change that made cupo safer stays, and every other change that is dropped is listed for
-//! whoever made it. The matches below name every kind, so a new one does not compile without a
+//! its author. The matches below name every kind, so a new one does not compile without a
 //! rule. Do not shorten them with `_` or `any_event!`.
 
 #![deny(clippy::wildcard_enum_match_arm)]
