@@ -9,7 +9,8 @@
 //! is granted without free capacity, unless it is declared as overcapacity.
 //!
 //! This crate must not use clocks, random numbers, floats, hash iteration order, threads, files or
-//! logging. It is `no_std`, so the compiler enforces all of this except the ban on floats.
+//! logging. It is `no_std`, so the compiler enforces all of this except the ban on floats. It reads
+//! the values of patients' details through [`SavedValues`], and verifies them against its state.
 
 #![no_std]
 
@@ -61,7 +62,7 @@ pub use recovery::rules::{RestoreRule, Withdrawal};
 pub use rejection::{Denial, Rejection};
 pub use state::{
     AgendaOpening, CachedOutcome, Feed, IndexJob, Journal, Meta, Region, RestoreError, Restorer,
-    Row, Shortage, Stream, Table,
+    Row, SavedValues, Shortage, Stream, Table,
 };
 
 #[cfg(test)]

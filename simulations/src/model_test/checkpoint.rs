@@ -53,9 +53,7 @@ fn restore_people(ledger: &Ledger, restorer: &mut Restorer) -> Result<(), Restor
     for (id, person) in ledger.people_from(0) {
         restorer.load_person(id, person.clone())?;
     }
-    ledger
-        .all_details()
-        .try_for_each(|(id, details)| restorer.load_details(id, details.clone()))?;
+    ledger.all_details().try_for_each(|(id, details)| restorer.load_details(id, details))?;
     ledger.handled_replies().for_each(|reply| restorer.load_reply(reply));
     ledger.opt_outs().for_each(|phone| restorer.load_opt_out(phone.clone()));
     for (facility, id, device) in ledger.offline_devices() {

@@ -124,7 +124,8 @@ impl Ground {
                 viewer.has_registered(patient) && viewer.may_add_first_curp(patient, holder)
             }
             (Self::KnowsAllDetails, _) => {
-                let has_none = viewer.view.details(person?).is_some_and(|it| it.fields.is_empty());
+                let has_none =
+                    viewer.view.details_record(person?).is_some_and(|it| !it.has_fields());
                 viewer.has_registered(person?)
                     && (has_none || viewer.independent_basis(person?) == Ok(None))
             }
@@ -208,7 +209,7 @@ impl Viewer<'_> {
 
     fn may_add_first_curp(&self, patient: PersonId, holder: Option<PersonId>) -> bool {
         let Ok((_, record)) = self.view.person(patient) else { return false };
-        let has = |field| self.view.details(patient).is_some_and(|it| it.get(field).is_some());
+        let has = |field| self.view.has_detail(patient, field);
         let is_bare = (self.covers(patient) || !DetailField::CONTACTS.into_iter().any(has))
             && self.view.representatives(patient, self.now).is_empty()
             && record.affiliation.is_none()

@@ -190,6 +190,19 @@ impl<T: Clone + Digestible, const LEAF_MAX: usize> PersistentMap<T, LEAF_MAX> {
             .map(|(key, record)| (key as u64, record))
     }
 
+    /// Returns a map of the records that `earlier` does not have, or that `is_same` finds changed.
+    /// If `earlier` is a former clone of this map, the time follows the number of changes.
+    #[must_use]
+    pub fn changed_since(&self, earlier: &Self, is_same: impl Fn(&T, &T) -> bool) -> Self {
+        let mut changed = Self::default();
+        visit_unshared(&self.root, Some(&earlier.root), &mut |entry| {
+            if earlier.get(entry.key()).is_none_or(|former| !is_same(former, &entry.record)) {
+                changed.insert(entry.key(), entry.record.clone());
+            }
+        });
+        changed
+    }
+
     /// Loads the paths to these keys into the CPU cache. It descends one level at a time for all
     /// keys, so that their cache misses overlap.
     pub fn prefetch(&self, keys: impl Iterator<Item = u128>) {
@@ -258,6 +271,23 @@ impl<'a, T> Iterator for Iter<'a, T> {
         self.leaf = rest;
         self.next = key.checked_add(1);
         Some((key, &entry.record))
+    }
+}
+
+/// Visits the entries of `tree`, except in the subtrees that it shares with `other`.
+fn visit_unshared<T>(tree: &Tree<T>, other: Option<&Tree<T>>, visit: &mut impl FnMut(&Entry<T>)) {
+    match (tree, other) {
+        (Tree::Empty, _) => {}
+        (Tree::Leaf(own), Some(Tree::Leaf(other))) if Arc::ptr_eq(own, other) => {}
+        (Tree::Leaf(own), _) => own.iter().for_each(visit),
+        (Tree::Branch(own), Some(Tree::Branch(other))) => {
+            if !triomphe::Arc::ptr_eq(own, other) {
+                for (own, other) in own.iter().zip(other.iter()) {
+                    visit_unshared(own, Some(other), visit);
+                }
+            }
+        }
+        (Tree::Branch(own), _) => own.iter().for_each(|own| visit_unshared(own, None, visit)),
     }
 }
 
@@ -472,6 +502,11 @@ mod tests {
                     Step::Remove(k) => prop_assert_eq!(persistent.remove(k), map.remove(&k)),
                     Step::Clone => clones.push((persistent.clone(), map.clone())),
                 }
+            }
+            for (earlier, earlier_map) in &clones {
+                let changed = persistent.changed_since(earlier, u32::eq);
+                let expected = map.iter().filter(|(k, v)| earlier_map.get(k) != Some(v));
+                prop_assert!(changed.iter_from(0).eq(expected.map(|(k, v)| (*k, v))));
             }
             clones.push((persistent, map));
             for (persistent, map) in clones {

@@ -31,7 +31,7 @@ impl Digest {
 /// Returns the hash of a record together with its key.
 #[must_use]
 pub fn record_hash<T: Digestible + ?Sized>(number: u64, record: &T) -> u64 {
-    let mut digester = Digester(number ^ 0x9e37_79b9_7f4a_7c15);
+    let mut digester = Digester::new(number);
     record.feed(&mut digester);
     digester.word(0xe703_7ed1_a0b4_28db);
     digester.0
@@ -74,6 +74,22 @@ pub trait Digestible {
 pub struct Digester(u64);
 
 impl Digester {
+    const fn new(number: u64) -> Self {
+        Self(number ^ 0x9e37_79b9_7f4a_7c15)
+    }
+
+    /// Returns the state of `record_hash(0, …)` after the first parts of a record.
+    pub(crate) fn state_after(parts: &impl Digestible) -> u64 {
+        let mut digester = Self::new(0);
+        parts.feed(&mut digester);
+        digester.0
+    }
+
+    /// Continues from the result of [`Self::state_after`], instead of feeding those parts again.
+    pub(crate) const fn resume(&mut self, state: u64) {
+        self.0 = state;
+    }
+
     /// Mixes one 64-bit word into the hash.
     #[inline]
     pub const fn word(&mut self, word: u64) {

@@ -103,8 +103,8 @@ pub use people::death::{
     DeathEffects, EndedBooking, EndedLine, EndedReferral, EndedWait, UndoneDeath,
 };
 pub use people::details::{
-    Case, CaseSummary, Detail, DetailField, Encrypted, InitialSummary, PackedDetails,
-    PersonDetails, PhoneAttestation, Registration, Registrations,
+    Case, CaseSummary, Detail, DetailField, DetailsRecord, Encrypted, FieldsStub, InitialSummary,
+    PackedDetails, PersonDetails, PhoneAttestation, Registration, Registrations,
 };
 pub use people::device_session::{DeviceSession, SessionGrant, SessionPhone};
 pub use people::envelope::{Envelope, EnvelopeKey, EnvelopeKeys, Fingerprint, Sealed};

@@ -2,9 +2,12 @@
 
 use crate::ledger::Ledger;
 use crate::model::{
-    Case, CaseSummary, FacilityId, InstitutionCode, Moment, PersonDetails, PersonId,
-    PhoneAttestation, Registration,
+    Case, CaseSummary, DetailField, DetailsRecord, FacilityId, FieldsStub, InstitutionCode, Moment,
+    PackedDetails, PersonDetails, PersonId, PhoneAttestation, Registration,
 };
+use crate::state::SavedValues;
+use alloc::sync::Arc;
+use alloc::vec::Vec;
 
 impl Ledger {
     /// For each retention of [`Policy::retention`](crate::model::Policy::retention), returns when
@@ -33,8 +36,18 @@ impl Ledger {
 
     /// Returns a person's details, following merges. Returns `None` as soon as the policy stops
     /// allowing details, even if they have not been destroyed yet.
+    ///
+    /// It may read the disk, and [unwinds](SavedValues::abort_read) if the values are lost there.
+    /// Use [`Ledger::details_record`] unless you need the values.
     #[must_use]
-    pub fn details(&self, person: PersonId) -> Option<&PersonDetails> {
+    pub fn details(&self, person: PersonId) -> Option<PersonDetails> {
+        let (person, _) = self.person(person).ok().filter(|_| self.stores_details())?;
+        self.state().details.read(person)
+    }
+
+    /// As [`Ledger::details`], but without the values, and from memory.
+    #[must_use]
+    pub fn details_record(&self, person: PersonId) -> Option<&DetailsRecord> {
         if !self.stores_details() {
             return None;
         }
@@ -42,10 +55,16 @@ impl Ledger {
         self.state().details.get(person)
     }
 
-    /// As [`Ledger::details`], but faster, for an ID that is known to be current.
+    /// As [`Ledger::details_record`], but faster, for an ID that is known to be current.
     #[must_use]
-    pub fn details_of_current(&self, person: PersonId) -> Option<&PersonDetails> {
+    pub fn details_of_current(&self, person: PersonId) -> Option<&DetailsRecord> {
         self.state().details.get(person).filter(|_| self.stores_details())
+    }
+
+    /// Whether a field of a person's details has a value.
+    #[must_use]
+    pub fn has_detail(&self, person: PersonId, field: DetailField) -> bool {
+        self.details_record(person).is_some_and(|record| record.has(field))
     }
 
     /// Iterates over a person's registrations at a facility and at those merged into it.
@@ -53,18 +72,15 @@ impl Ledger {
         &self,
         person: PersonId,
         facility: FacilityId,
-    ) -> impl Iterator<Item = &Registration> {
-        let all = self.details(person).into_iter().flat_map(PersonDetails::registrations);
+    ) -> impl Iterator<Item = Registration> {
+        let all = self.details_record(person).into_iter().flat_map(DetailsRecord::registrations);
         all.filter(move |it| self.surviving_facility(it.facility) == facility)
     }
 
     /// Iterates over the people who are registered at a facility or at one merged into it.
     pub fn registered_patients(&self, facility: FacilityId) -> impl Iterator<Item = PersonId> {
-        let has_aliases = self.facility(facility).is_some_and(|it| !it.aliases.is_empty());
-        let lists = self.state().details.by_facility.iter().filter(move |(id, _)| {
-            **id == facility || has_aliases && self.surviving_facility(**id) == facility
-        });
-        lists.flat_map(|(_, patients)| patients.iter().copied())
+        let facilities = self.state().facility_and_duplicates(facility);
+        facilities.into_iter().flat_map(|id| self.state().details.patients_of(id))
     }
 
     /// Whether a person has a phone whose verification still counts.
@@ -76,8 +92,8 @@ impl Ledger {
     /// Returns who verified a person's phone, if that verification still counts.
     #[must_use]
     pub fn phone_attestation(&self, person: PersonId, now: Moment) -> Option<PhoneAttestation> {
-        let details = self.details(person).filter(|details| details.phone_verified)?;
-        let attestation = details.phone_attestation.0.as_deref().copied().unwrap_or_default();
+        let details = self.details_record(person).filter(|details| details.phone_verified)?;
+        let attestation = details.phone_attestation().unwrap_or_default();
         let counts =
             attestation.institution.is_none_or(|code| self.may_vouch_for(code, person, now));
         counts.then_some(attestation)
@@ -101,7 +117,7 @@ impl Ledger {
     #[must_use]
     pub fn details_expiry(&self, person: PersonId) -> Option<Moment> {
         let seconds = self.state().details_retention().ok()?;
-        Some(self.details(person)?.last_used.plus_seconds(seconds))
+        Some(self.details_record(person)?.last_used.plus_seconds(seconds))
     }
 
     /// Whether a person's details must be kept. That is so if they have a live commitment, an open
@@ -124,9 +140,67 @@ impl Ledger {
         self.state().details.len()
     }
 
-    /// Iterates over all stored details, for a checkpoint.
-    pub fn all_details(&self) -> impl Iterator<Item = (PersonId, &PersonDetails)> {
+    /// Iterates over all stored details with their values, as [`Ledger::details`] reads them.
+    pub fn all_details(&self) -> impl Iterator<Item = (PersonId, PersonDetails)> {
+        let details = &self.state().details;
+        details.iter().map(|(person, record)| {
+            (person, record.with_fields(details.values.read(person, record.fields())))
+        })
+    }
+
+    /// Iterates over the records of all stored details.
+    pub fn all_details_records(&self) -> impl Iterator<Item = (PersonId, &DetailsRecord)> {
         self.state().details.iter()
+    }
+
+    /// Returns the versions of the keys of the values that are stored under an ID, with repeats.
+    #[must_use]
+    pub fn details_key_versions(&self, person: PersonId) -> Vec<u8> {
+        let details = &self.state().details;
+        let Some(record) = details.get(person) else { return Vec::new() };
+
+        let mut versions: Vec<_> = record.copies().map(|copy| copy.key_version()).collect();
+        if let Some(version) = record.fields().key_version {
+            versions.push(version.get());
+        } else {
+            let fields = details.values.read(person, record.fields());
+            versions.extend(fields.iter().map(|detail| detail.value.key_version()));
+        }
+        versions
+    }
+
+    /// Reads the values that are stored under each of these IDs, for a checkpoint or a peer. The
+    /// result has `None` for values that are lost on disk.
+    #[must_use]
+    pub fn read_detail_values(&self, people: &[PersonId]) -> Vec<Option<PackedDetails>> {
+        let details = &self.state().details;
+        let stub_of = |person: &PersonId| match details.get(*person) {
+            Some(record) => (*person, record.fields()),
+            None => (*person, FieldsStub::new(*person, &PackedDetails::default())),
+        };
+        details.values.try_read(&Vec::from_iter(people.iter().map(stub_of)))
+    }
+
+    /// Keeps a peer's copy of a person's values in memory, in place of those that are lost on disk.
+    /// It does nothing if they are not the values that this ledger has.
+    pub fn repair_detail_values(&mut self, person: PersonId, fields: PackedDetails) {
+        let details = &mut self.state_mut().details;
+        let stub = FieldsStub::new(person, &fields);
+        if details.get(person).is_some_and(|record| record.fields() == stub) {
+            details.values.put(person, fields);
+        }
+    }
+
+    /// Frees the values that a checkpoint has, and reads them from `saved` from now on. `written`
+    /// is the former clone of this ledger that the checkpoint holds.
+    pub fn adopt_saved_values(&mut self, written: &Self, saved: Arc<dyn SavedValues>) {
+        self.state_mut().details.values.adopt(&written.state().details.values, saved);
+    }
+
+    /// The number of people whose values are in memory, until the next checkpoint.
+    #[must_use]
+    pub const fn unsaved_details_count(&self) -> u64 {
+        self.state().details.values.unsaved_count()
     }
 
     /// Iterates over all stored summaries, for a checkpoint.

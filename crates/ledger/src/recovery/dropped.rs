@@ -298,7 +298,7 @@ impl Comparison<'_> {
                 | DetailsEvent::RegistrationChanged { person, .. },
             ) => {
                 let count =
-                    |state: &State| state.details.get(*person).map(|it| it.registrations().len());
+                    |state: &State| state.details.get(*person).map(|it| it.registrations().count());
                 count(restored) < count(latest)
             }
             EventKind::Details(DetailsEvent::SummaryChanged { case }) => {

@@ -291,7 +291,7 @@ impl<'a> Later<'a> {
         if !is_current || state.details.get(id).is_some() || state.details_retention().is_err() {
             return;
         }
-        let Some(mut details) = self.state.details.get(id).cloned() else { return };
+        let Some(mut details) = self.state.details.read(id) else { return };
 
         let facilities: Vec<_> = details.registrations().iter().map(|it| it.facility).collect();
         for facility in facilities {

@@ -208,10 +208,10 @@ impl ApplyContext<'_> {
             }
             EventKind::Details(DetailsEvent::DetailsChanged { person, fields }) => {
                 self.copy_link_revocations(*person, latest);
-                let newest = latest.details.get(*person);
+                let newest = latest.details.read(*person);
                 self.state.details.update(*person, |details| {
                     for field in fields {
-                        details.set(*field, newest.and_then(|newest| newest.get(*field)));
+                        details.set(*field, newest.as_ref().and_then(|newest| newest.get(*field)));
                     }
                 });
             }

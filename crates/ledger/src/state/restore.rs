@@ -1,16 +1,17 @@
 //! Building a ledger from the records of a checkpoint.
 
+use super::index_jobs::{IndexJob, index_jobs};
 use super::{CachedOutcome, Feed, LegalBases, Meta, Referrals, Requests, State, Timer};
 use crate::digest::Digest;
 use crate::model::{Account, AccountId, DisplayName, StaffMember};
 use crate::model::{
     Agenda, AgendaId, Author, Calendar, CalendarOwner, Case, CaseSummary, Clues, Commitment,
-    CommitmentId, Consent, ConsentId, ConsentRequest, ConsentRequestId, Day, Envelope, Facility,
-    FacilityId, Institution, InstitutionCode, JudicialOrder, Justification, JustificationId,
-    Moment, Occupancy, OrderId, Person, PersonDetails, PersonId, Place, Policy, PolicyVersion,
-    PresenceState, Referral, ReferralId, Service, ServiceId, Status,
+    CommitmentId, Consent, ConsentId, ConsentRequest, ConsentRequestId, Day, DetailsRecord,
+    Envelope, Facility, FacilityId, FieldsStub, Institution, InstitutionCode, JudicialOrder,
+    Justification, JustificationId, Moment, Occupancy, OrderId, PackedDetails, Person,
+    PersonDetails, PersonId, Place, Policy, PolicyVersion, PresenceState, Referral, ReferralId,
+    Service, ServiceId, Status,
 };
-use alloc::boxed::Box;
 use alloc::collections::{BTreeMap, BTreeSet};
 use alloc::sync::Arc;
 use alloc::vec::Vec;
@@ -59,7 +60,9 @@ pub struct Restorer {
     /// The last people that were loaded. They are added to the state in batches.
     people: Vec<(PersonId, Person)>,
     /// The last details that were loaded, which are added in batches too.
-    details: Vec<(PersonId, PersonDetails)>,
+    details: Vec<(PersonId, DetailsRecord)>,
+    /// Their values, if the checkpoint has those in the same records.
+    values: Vec<(PersonId, PackedDetails)>,
 }
 
 /// The number of people that are added to the state at once.
@@ -103,7 +106,13 @@ impl Restorer {
             restorations: meta.restorations.clone(),
             ..State::default()
         };
-        Self { state, expected: meta.digest, people: Vec::new(), details: Vec::new() }
+        Self {
+            state,
+            expected: meta.digest,
+            people: Vec::new(),
+            details: Vec::new(),
+            values: Vec::new(),
+        }
     }
 
     /// Loads an institution.
@@ -211,9 +220,6 @@ impl Restorer {
                 self.state.deadlines.insert((deadline, Timer::Undecided(id)));
                 let person = commitment.person.map(|person| (person, id));
                 self.state.legal_bases.undecided.extend(person);
-            }
-            if commitment.deadline < Moment::MAX || commitment.overdue {
-                self.state.deadlines.insert((commitment.deadline, Timer::Commitment(id)));
             }
         }
         self.state.cancelled_visits.insert(id, commitment.cancelled_visit());
@@ -414,12 +420,31 @@ impl Restorer {
         person: PersonId,
         details: PersonDetails,
     ) -> Result<(), RestoreError> {
+        let record = DetailsRecord::new(FieldsStub::new(person, &details.fields), &details);
+        self.load_details_record(person, record)?;
+        if !details.fields.is_empty() {
+            self.values.push((person, details.fields));
+        }
+        Ok(())
+    }
+
+    /// As [`Self::load_details`], for details whose values stay on disk. The restored ledger must
+    /// then [adopt](crate::Ledger::adopt_saved_values) those.
+    ///
+    /// # Errors
+    /// As [`Self::load_details`].
+    pub fn load_details_record(
+        &mut self,
+        person: PersonId,
+        record: DetailsRecord,
+    ) -> Result<(), RestoreError> {
         let ascends = self.details.last().is_none_or(|(previous, _)| *previous < person);
-        ensure_valid("details", person.key() as u64, ascends && !details.is_empty())?;
+        ensure_valid("details", person.key() as u64, ascends && !record.is_empty())?;
         if self.details.len() == PEOPLE_PER_BATCH {
             self.state.details.load(self.details.drain(..));
+            self.state.details.values.load(self.values.drain(..));
         }
-        self.details.push((person, details));
+        self.details.push((person, record));
         Ok(())
     }
 
@@ -531,6 +556,7 @@ impl Restorer {
     pub(crate) fn finish(mut self, run: fn(Vec<IndexJob<'_>>)) -> Result<State, RestoreError> {
         self.state.people.load(self.people.into_iter());
         self.state.details.load(self.details.into_iter());
+        self.state.details.values.load(self.values.into_iter());
         run(index_jobs(&mut self.state));
 
         for (.., agenda) in self.state.agendas_by_practitioner.clone() {
@@ -555,29 +581,6 @@ impl Restorer {
             Err(RestoreError::DigestMismatch { expected: self.expected, found })
         }
     }
-}
-
-/// The rebuilding of one table's indexes, which is independent of the other tables'.
-pub type IndexJob<'a> = Box<dyn FnOnce() + Send + 'a>;
-
-fn index_jobs(state: &mut State) -> Vec<IndexJob<'_>> {
-    let State { people, details, legal_bases, commitments, commitments_by_person, .. } = state;
-    let commitments = &*commitments;
-    let live = move || commitments.iter_from(0).filter(|(_, item)| item.status.is_live());
-
-    alloc::vec![
-        Box::new(move || people.rebuild_indexes()),
-        Box::new(move || details.rebuild_indexes()),
-        Box::new(move || {
-            legal_bases.rebuild_person_index();
-            legal_bases.dependents =
-                live().filter_map(|(id, item)| Some((CommitmentId(id), *item.basis()?))).collect();
-        }),
-        Box::new(move || {
-            *commitments_by_person =
-                live().filter_map(|(id, item)| Some((item.person?, CommitmentId(id)))).collect();
-        }),
-    ]
 }
 
 const fn ensure_valid(table: &'static str, number: u64, valid: bool) -> Result<(), RestoreError> {

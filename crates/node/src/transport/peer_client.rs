@@ -156,9 +156,11 @@ const fn channel_kind_for(call: PeerCall, bytes: usize) -> ChannelKind {
         | PeerCall::Elect
         | PeerCall::Membership => ChannelKind::Consensus,
         PeerCall::Forward => ChannelKind::Forwarding,
-        PeerCall::Offer | PeerCall::Chunk | PeerCall::Install | PeerCall::Journal => {
-            ChannelKind::Bulk
-        }
+        PeerCall::Offer
+        | PeerCall::Chunk
+        | PeerCall::Install
+        | PeerCall::Journal
+        | PeerCall::Details => ChannelKind::Bulk,
     }
 }
 

@@ -7,7 +7,7 @@ use ledger::model::CareRecord;
 
 /// The low bits of a key that the records of one region share, so that a change to one record
 /// leaves the chunks of the other regions as they were.
-const REGION_BITS: u32 = 14;
+const REGION_BITS: u32 = 12;
 
 pub(super) fn write<E, F>(ledger: &Ledger, chunker: &mut Chunker<F>) -> Result<(), E>
 where

@@ -7,7 +7,7 @@
 //! one. Patient details and case summaries depend on the key that encrypted them.
 
 use ledger::View;
-use ledger::model::{Link, Merge, PersonDetails};
+use ledger::model::{Link, Merge};
 use std::collections::{BTreeMap, BTreeSet};
 use std::num::NonZeroU8;
 
@@ -62,12 +62,12 @@ pub fn compare_fingerprints(
             fit.missing.get_or_insert((version, 0)).1 += 1;
         }
     }
-    let details = view
-        .all_details()
-        .flat_map(|(person, details)| details.values().map(move |value| (Some(person), value)));
-    let summaries = view.all_case_summaries().map(|(_, it)| (it.person, it.value.clone()));
+    let details = view.all_details_records().flat_map(|(person, _)| {
+        view.details_key_versions(person).into_iter().map(move |version| (Some(person), version))
+    });
+    let summaries = view.all_case_summaries().map(|(_, it)| (it.person, it.value.key_version()));
     let mut unreadable = BTreeMap::new();
-    let values = details.chain(summaries).map(|(person, value)| (person, value.key_version()));
+    let values = details.chain(summaries);
     let notes = view.all_referral_notes().map(|(person, note)| (person, note.key_version()));
     let files = view
         .attachments()
@@ -105,12 +105,7 @@ pub fn count_dependents(view: &View) -> BTreeMap<u8, KeyDependents> {
     let mut counts: BTreeMap<u8, KeyDependents> = BTreeMap::new();
     for (id, person) in view.people_from(0) {
         let tokens = person.links().map(|link| link.version.get());
-        // Looking up a merged duplicate's ID returns the surviving record's details, which must not
-        // be counted twice.
-        let is_survivor = view.person(id).is_ok_and(|(survivor, _)| survivor == id);
-        let details = if is_survivor { view.details(id) } else { None };
-        let details =
-            details.into_iter().flat_map(PersonDetails::values).map(|value| value.key_version());
+        let details = view.details_key_versions(id).into_iter();
         let remembered = person.merge().into_iter().flat_map(Merge::values);
         let details = details.chain(remembered.map(|value| value.key_version()));
         for version in tokens.chain(details).collect::<BTreeSet<u8>>() {

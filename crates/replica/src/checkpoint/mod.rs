@@ -1,8 +1,8 @@
 //! Serialises a ledger into chunks of records, and restores it.
 //!
-//! Start at [`write()`] and [`CheckpointRestorer`]. A checkpoint is written from a clone of the
-//! ledger, on any thread, with one chunk in memory at a time. The next chunk is built only after
-//! the caller has consumed the previous one.
+//! Start at `save`, [`write()`] and [`CheckpointRestorer`]. A checkpoint is written from a clone of
+//! the ledger, on any thread, with one chunk in memory at a time. The next chunk is built only
+//! after the caller has consumed the previous one.
 //!
 //! Invariants: each table is divided into regions, which are ranges of record IDs, and each region
 //! starts a new chunk. So an unchanged region gives the same bytes in the next checkpoint and is
@@ -16,7 +16,13 @@ mod care;
 mod changes;
 pub mod identity_keys;
 mod parallel;
+pub(crate) mod patch;
 mod people;
+mod save;
+pub(crate) mod values;
+
+pub use save::move_details_to_disk;
+pub(crate) use save::{SaveError, save};
 
 use crate::codec::limits::CHUNK_BYTES_TARGET;
 use crate::codec::{
@@ -25,7 +31,7 @@ use crate::codec::{
 use ledger::model::StaffMember;
 use ledger::model::{
     AccountId, AgendaId, CalendarOwner, Case, CommitmentId, ConsentId, ConsentRequestId,
-    FacilityId, JustificationId, OrderId, ReferralId, ServiceId,
+    DetailsRecord, FacilityId, JustificationId, OrderId, ReferralId, ServiceId,
 };
 use ledger::{Ledger, Meta, RestoreError, Restorer};
 
@@ -40,7 +46,7 @@ const SERVICES_PER_CHUNK: u64 = 2_048;
 /// Agendas per chunk, about 40 bytes each.
 const AGENDAS_PER_CHUNK: u64 = 4_096;
 /// Commitments (holds and bookings) per checkpoint chunk, about 70 bytes each.
-const COMMITMENTS_PER_CHUNK: u64 = 2_048;
+const COMMITMENTS_PER_CHUNK: u64 = 4_096;
 /// Ended commitments (holds and bookings) per checkpoint chunk, about 12 bytes each.
 const ENDED_COMMITMENTS_PER_CHUNK: u64 = 16_384;
 /// The average number of cached responses per checkpoint chunk, for requests identified by a UUID
@@ -58,7 +64,14 @@ const STREAM_OUTCOMES_PER_RUN: u64 = 1_024;
 /// [`STREAM_OUTCOMES_PER_RUN`] cached responses of a bulk stream.
 const OUTCOME_RUNS_PER_CHUNK: u128 = 8;
 
-/// Passes a ledger's records to `emit_chunk` in chunks, each named after its table and first
+/// Where a checkpoint has the values of patients' details.
+#[derive(Clone, Copy)]
+enum Layout {
+    ValuesInRecords,
+    ValuesApart,
+}
+
+/// Passes all of a ledger to `emit_chunk` in chunks, each named after its table and first
 /// record. Returns the encoded metadata: the counters that belong to no record.
 ///
 /// # Errors
@@ -67,12 +80,20 @@ pub fn write<E>(
     ledger: &Ledger,
     emit_chunk: impl FnMut(&str, &[u8]) -> Result<(), E>,
 ) -> Result<Vec<u8>, E> {
+    write_records(ledger, Layout::ValuesInRecords, emit_chunk)
+}
+
+fn write_records<E>(
+    ledger: &Ledger,
+    layout: Layout,
+    emit_chunk: impl FnMut(&str, &[u8]) -> Result<(), E>,
+) -> Result<Vec<u8>, E> {
     let mut chunker =
         Chunker { chunk: ChunkWriter::new(), name: String::new(), region: ("", 0), emit_chunk };
     write_catalogue(ledger, &mut chunker)?;
     write_commitments(ledger, &mut chunker)?;
     write_requests(ledger, &mut chunker)?;
-    people::write(ledger, &mut chunker)?;
+    people::write(ledger, layout, &mut chunker)?;
     care::write(ledger, &mut chunker)?;
     changes::write(ledger, &mut chunker)?;
     write_referrals(ledger, &mut chunker)?;
@@ -246,7 +267,7 @@ const fn table_name(record: &Record) -> &'static str {
         Record::Stream { .. } => "streams",
         Record::StreamReceipts { .. } => "receipts",
         Record::Person { .. } => "people",
-        Record::Details { .. } => "details",
+        Record::Details { .. } | Record::DetailsApart { .. } => "details",
         Record::Summary { .. } => "summaries",
         Record::Feed { .. } => "feeds",
         Record::Voided { .. } => "voided",
@@ -282,7 +303,9 @@ fn chunk_name_of(record: &Record) -> String {
         Record::Institution { code, .. } | Record::Feed { institution: code, .. } => {
             format!("{table}-{code}")
         }
-        Record::Person { number, .. } | Record::Details { person: number, .. } => {
+        Record::Person { number, .. }
+        | Record::Details { person: number, .. }
+        | Record::DetailsApart { person: number, .. } => {
             format!("{table}-{:032x}", number.key())
         }
         Record::Summary { case, .. } => match case {
@@ -355,6 +378,9 @@ pub enum RestorationError {
     /// The records do not reproduce the ledger that was written.
     #[error("the checkpoint's records are inconsistent: {0}; use an older checkpoint or a peer's")]
     Inconsistent(#[from] RestoreError),
+    /// A patch does not fit the chunk before it.
+    #[error("the checkpoint cannot be read: a patch does not fit its chunk")]
+    InvalidPatch,
 }
 
 /// Restores a ledger from chunks, which must be added in the order in which they were written.
@@ -415,6 +441,9 @@ impl CheckpointRestorer {
             }
             Record::Person { number, person } => restorer.load_person(number, person)?,
             Record::Details { person, details } => restorer.load_details(person, details)?,
+            Record::DetailsApart { person, details, fields } => {
+                restorer.load_details_record(person, DetailsRecord::new(fields, &details))?;
+            }
             Record::Summary { case, summary } => restorer.load_summary(case, summary),
             Record::Feed { institution, feed } => restorer.load_feed(institution, feed),
             Record::Voided { until, person, generation } => {

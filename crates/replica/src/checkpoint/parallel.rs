@@ -4,7 +4,7 @@
 use super::{CheckpointRestorer, RestorationError};
 use crate::codec::{Record, read_chunk};
 use crate::limits::{DECODER_THREADS_MAX, READ_AHEAD_CHUNKS_MAX};
-use ledger::model::{Consent, ConsentId, Person, PersonDetails, PersonId};
+use ledger::model::{Consent, ConsentId, DetailsRecord, Person, PersonDetails, PersonId};
 use ledger::{IndexJob, Ledger};
 use std::sync::mpsc;
 use std::thread;
@@ -15,6 +15,7 @@ use std::thread;
 struct DecodedChunk {
     people: Vec<(PersonId, Person)>,
     details: Vec<(PersonId, PersonDetails)>,
+    details_records: Vec<(PersonId, DetailsRecord)>,
     consents: Vec<(ConsentId, Consent)>,
     others: Vec<Record>,
 }
@@ -26,6 +27,9 @@ impl DecodedChunk {
             match record {
                 Record::Person { number, person } => chunk.people.push((number, person)),
                 Record::Details { person, details } => chunk.details.push((person, details)),
+                Record::DetailsApart { person, details, fields } => {
+                    chunk.details_records.push((person, DetailsRecord::new(fields, &details)));
+                }
                 Record::Consent { number, consent } => chunk.consents.push((number, consent)),
                 other => chunk.others.push(other),
             }
@@ -77,6 +81,9 @@ impl CheckpointRestorer {
         }
         for (person, details) in chunk.details {
             self.restorer.load_details(person, details)?;
+        }
+        for (person, record) in chunk.details_records {
+            self.restorer.load_details_record(person, record)?;
         }
         for (id, consent) in chunk.consents {
             self.restorer.load_consent(id, consent)?;

@@ -1,16 +1,19 @@
 //! Writes people and their legal-basis records as chunks.
 
-use super::Chunker;
+use super::{Chunker, Layout};
 use crate::codec::Record;
 use ledger::Ledger;
-use ledger::model::{Case, CommitmentId, ConsentId, ConsentRequestId, JustificationId, OrderId};
+use ledger::model::{
+    Case, CommitmentId, ConsentId, ConsentRequestId, JustificationId, OrderId, PackedDetails,
+    PersonId,
+};
 
-/// The average number of people per checkpoint chunk, about 60 bytes each. The few million people
-/// who change between two checkpoints are spread evenly over all chunks, so with smaller chunks
-/// nearly as much data would have to be rewritten.
-const PEOPLE_PER_CHUNK: u32 = 1 << 12;
-/// The average number of patient-details records per checkpoint chunk, up to about 500 bytes each.
+/// The least average number of people per checkpoint chunk, about 60 bytes each.
+const PEOPLE_PER_CHUNK: u64 = 4_096;
+/// The same for details with their values, up to about 500 bytes each.
 const DETAILS_PER_CHUNK: u64 = 512;
+/// The same for details without their values, about 50 to 170 bytes each.
+const DETAILS_RECORDS_PER_CHUNK: u64 = 4_096;
 /// The number of consecutive case IDs whose summaries share one checkpoint chunk. It is large
 /// because few cases (referrals, holds and bookings) have a summary.
 const SUMMARY_IDS_PER_CHUNK: u64 = 16_384;
@@ -20,7 +23,7 @@ const REVOCATION_DAYS_PER_CHUNK: u16 = 8;
 /// Policy versions per chunk. Each takes a few kilobytes and never changes.
 const POLICIES_PER_CHUNK: u32 = 32;
 /// Consents per chunk, about 60 bytes each.
-const CONSENTS_PER_CHUNK: u64 = 4_096;
+const CONSENTS_PER_CHUNK: u64 = 8_192;
 /// Judicial orders per chunk, about 150 bytes each.
 const ORDERS_PER_CHUNK: u64 = 1_024;
 /// Consent requests or justifications per chunk. They take about 60 bytes each and are short-lived.
@@ -34,13 +37,21 @@ const SIGN_IN_CODES_PER_CHUNK: u64 = 4_096;
 /// revisions, few of which start a session.
 const SESSION_IDS_PER_REGION: u64 = 1 << 20;
 
+/// Returns a function from a person to their region. IDs are random and sparse, so the region is
+/// the leading bits of the ID: as many as give one to two times `per_region` of `count` people.
+pub(super) fn regions(count: u64, per_region: u64) -> impl Fn(PersonId) -> u128 {
+    let bits = (count / per_region).max(1).ilog2();
+    move |person| if bits == 0 { 0 } else { person.key() >> (u128::BITS - bits) }
+}
+
 /// Writes the people and their legal-basis records, table by table.
 pub(super) fn write<E, F: FnMut(&str, &[u8]) -> Result<(), E>>(
     ledger: &Ledger,
+    layout: Layout,
     chunker: &mut Chunker<F>,
 ) -> Result<(), E> {
     write_person_records(ledger, chunker)?;
-    write_details(ledger, chunker)?;
+    write_details(ledger, layout, chunker)?;
     write_legal_bases(ledger, chunker)
 }
 
@@ -48,13 +59,9 @@ fn write_person_records<E, F: FnMut(&str, &[u8]) -> Result<(), E>>(
     ledger: &Ledger,
     chunker: &mut Chunker<F>,
 ) -> Result<(), E> {
-    // Person IDs are random and sparse, so people are grouped into regions, each starting a new
-    // chunk, by the leading bits of their ID. Use as many bits as give about `PEOPLE_PER_CHUNK`
-    // people per region.
-    let region_bits = (ledger.people_count() / u64::from(PEOPLE_PER_CHUNK)).max(1).ilog2();
+    let region_of = regions(ledger.people_count(), PEOPLE_PER_CHUNK);
     for (number, person) in ledger.people_from(0) {
-        let region = number.key().checked_shr(u128::BITS - region_bits).unwrap_or_default();
-        chunker.put(region, &Record::Person { number, person: person.clone() })?;
+        chunker.put(region_of(number), &Record::Person { number, person: person.clone() })?;
     }
     for (member, name) in ledger.display_names() {
         chunker.put(0, &Record::DisplayName { member, name: name.clone() })?;
@@ -106,13 +113,26 @@ fn write_person_records<E, F: FnMut(&str, &[u8]) -> Result<(), E>>(
 
 fn write_details<E, F: FnMut(&str, &[u8]) -> Result<(), E>>(
     ledger: &Ledger,
+    layout: Layout,
     chunker: &mut Chunker<F>,
 ) -> Result<(), E> {
-    let region_bits = (ledger.details_count() / DETAILS_PER_CHUNK).max(1).ilog2();
-    for (person, details) in ledger.all_details() {
-        let region = person.key().checked_shr(u128::BITS - region_bits).unwrap_or_default();
-        chunker.put(region, &Record::Details { person, details: details.clone() })?;
+    match layout {
+        Layout::ValuesInRecords => {
+            let region_of = regions(ledger.details_count(), DETAILS_PER_CHUNK);
+            for (person, details) in ledger.all_details() {
+                chunker.put(region_of(person), &Record::Details { person, details })?;
+            }
+        }
+        Layout::ValuesApart => {
+            let region_of = regions(ledger.details_count(), DETAILS_RECORDS_PER_CHUNK);
+            for (person, record) in ledger.all_details_records() {
+                let details = record.with_fields(PackedDetails::default());
+                let record = Record::DetailsApart { person, details, fields: record.fields() };
+                chunker.put(region_of(person), &record)?;
+            }
+        }
     }
+
     for (case, summary) in ledger.all_case_summaries() {
         let id = match case {
             Case::OfCommitment { commitment } => commitment.0,

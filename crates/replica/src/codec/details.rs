@@ -4,9 +4,9 @@ use super::message::{choice_messages, choices, messages};
 use super::value::enum_values;
 use ledger::DetailsEvent;
 use ledger::model::{
-    Case, CaseSummary, CitizenSession, Detail, DetailField, DeviceSession, InitialSummary,
-    PersonDetails, PhoneAttestation, Registration, Registrations, SessionGrant, SessionPhone,
-    SignInCode,
+    Case, CaseSummary, CitizenSession, Detail, DetailField, DeviceSession, FieldsStub,
+    InitialSummary, PersonDetails, PhoneAttestation, Registration, Registrations, SessionGrant,
+    SessionPhone, SignInCode,
 };
 use ledger::operations::{
     Disclosure, EnterSignInCode, IssueSignInCode, PutDetails, PutRegistration, PutSummary,
@@ -19,6 +19,7 @@ messages! {
         1 list fields, 2 one phone_verified, 3 one last_used, 20 added phone_attestation,
         21 added registrations
     }
+    FieldsStub { 1 fixed hash, 2 one present, 3 maybe key_version }
     Registrations { 1 list all }
     Registration { 1 one facility, 2 maybe copy }
     PutRegistration { 1 one person, 2 one facility, 3 maybe copy, 4 one remove, 5 one revoke_links }

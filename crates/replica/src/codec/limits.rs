@@ -18,8 +18,9 @@ pub const RESPONSES_BYTES_MAX: usize = 32 * 1024 * 1024;
 pub const EVENTS_BYTES_MAX: usize = 32 * 1024 * 1024;
 
 /// The size at which a checkpoint chunk is closed, even in the middle of a region (a range of
-/// record IDs that normally shares one chunk).
-pub const CHUNK_BYTES_TARGET: usize = 512 * 1024;
+/// record IDs that normally shares one chunk). Regions are sized to stay below it, because the
+/// later chunks of a region move whenever a record changes its size.
+pub const CHUNK_BYTES_TARGET: usize = 1536 * 1024;
 
 /// The maximum size of a chunk when decoding. The largest single record takes a fifth of a
 /// megabyte: a ward with the maximum number of commitments in its `awaiting_return` list.

@@ -50,7 +50,9 @@ pub use error::{DecodeError, FieldPath};
 pub(crate) use event::decode_event_at;
 pub use event::{decode_events, encode_events};
 pub use outcome::{decode_applied, encode_applied};
-pub(crate) use record::{ChunkWriter, Record, StreamReceipt, decode_meta, encode_meta, read_chunk};
+pub(crate) use record::{
+    ChunkWriter, Record, StreamReceipt, decode_meta, encode_meta, read_chunk, split_chunk,
+};
 
 /// The format version that this binary writes in every top-level message, and the newest that it
 /// reads.

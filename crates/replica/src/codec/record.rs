@@ -37,6 +37,7 @@ pub(crate) enum Record {
     StreamReceipts { stream: u128, receipts: Vec<StreamReceipt> },
     Person { number: PersonId, person: Person },
     Details { person: PersonId, details: PersonDetails },
+    DetailsApart { person: PersonId, details: PersonDetails, fields: ledger::model::FieldsStub },
     Summary { case: Case, summary: CaseSummary },
     OptOut { phone: ledger::model::Encrypted },
     PatientReply { reply: ledger::model::HandledReply },
@@ -98,6 +99,7 @@ choices! {
         40 Calendar { 1 one owner, 2 one calendar },
         50 Details { 1 one person, 2 one details },
         51 Summary { 1 one case, 2 one summary },
+        52 DetailsApart { 1 one person, 2 one details, 3 one fields },
         55 Code { 1 one person, 2 one code },
         56 CitizenCode { 1 one number, 2 one code },
         57 CitizenDevice { 1 one session },
@@ -157,6 +159,20 @@ pub(crate) fn read_chunk<E: From<DecodeError>>(
     }
     one::finish(format).map_err(|error| error.within("format").within("chunk"))?;
     Ok(())
+}
+
+/// Splits a chunk into the bytes of its records, without decoding them.
+///
+/// # Errors
+/// Fails if the bytes are not a protobuf message.
+pub(crate) fn split_chunk(mut input: &[u8]) -> Result<Vec<&[u8]>, DecodeError> {
+    let mut records = Vec::new();
+    loop {
+        let unread = input;
+        let Some((number, wire)) = next_key(&mut input)? else { return Ok(records) };
+        skip_unknown_field(number, wire, &mut input)?;
+        records.push(&unread[..unread.len() - input.len()]);
+    }
 }
 
 fn next_record(

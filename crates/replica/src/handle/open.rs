@@ -132,12 +132,12 @@ fn restore(
     let to_error = |reason| StartError::UnusableCheckpoint { number: newest.number, reason };
     let metadata = CheckpointMetaMessage::from_checkpoint(&newest).map_err(to_error)?;
     let ledger =
-        checkpoint_worker::restore(checkpoints, &metadata, &newest.chunks).map_err(|error| {
-            match error {
+        checkpoint_worker::restore(checkpoints, &metadata, &newest).map_err(
+            |error| match error {
                 LoadError::Read(error) => StartError::Store(error),
                 LoadError::Invalid(error) => to_error(error.to_string()),
-            }
-        })?;
+            },
+        )?;
     Ok((ledger, metadata.meta()))
 }
 

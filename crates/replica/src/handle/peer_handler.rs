@@ -4,6 +4,7 @@ use crate::error::{PeerError, ProposeError};
 use crate::handle::inner::Inner;
 use crate::limits::PEER_BODY_BYTES_MAX;
 use crate::maintenance::checkpoint_receiver::JournalRequestMessage;
+use crate::maintenance::details_repair;
 use crate::member::{Member, NodeId};
 use crate::membership::gossip::GossipMessage;
 use crate::membership::handshake::HandshakeMessage;
@@ -85,6 +86,10 @@ impl Inner {
             PeerCall::Journal => {
                 let request: JournalRequestMessage = decode_message(body)?;
                 self.journal_page(request.after)
+            }
+            PeerCall::Details => {
+                let response = details_repair::respond(&self.core, &decode_message(body)?);
+                Ok(encode(&response.map_err(malformed)?))
             }
             PeerCall::Forward => {
                 self.handle_forward(decode_message(body)?).await.map(|message| encode(&message))

@@ -135,7 +135,7 @@ fn start_housekeeper(
     stopping: &watch::Sender<bool>,
 ) {
     let scrubber = Scrubber {
-        raft: core.raft.clone(),
+        core: core.clone(),
         checkpoints: opened.checkpoints.clone(),
         worker: opened.checkpoint_worker.clone(),
         failures: core.tasks.failures().clone(),

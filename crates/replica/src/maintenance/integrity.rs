@@ -54,7 +54,7 @@ impl IntegrityReport {
     fn check_backup(
         &mut self,
         reader: &CheckpointReader,
-        newest: &Checkpoint,
+        newest: &Arc<Checkpoint>,
     ) -> Result<(), String> {
         let metadata = CheckpointMetaMessage::from_checkpoint(newest)?;
         let ledger_meta = checkpoint::read_checkpoint_meta(&metadata.ledger)
@@ -62,7 +62,7 @@ impl IntegrityReport {
         self.revision = ledger_meta.revision;
         self.digest = ledger_meta.digest;
         self.checkpoint_bytes = reader.verify().map_err(|error| error.describe())?;
-        let ledger = checkpoint_worker::restore(reader, &metadata, &newest.chunks);
+        let ledger = checkpoint_worker::restore(reader, &metadata, newest);
         self.recomputed_digest = ledger.map_err(|error| error.to_string())?.recomputed_digest();
         Ok(())
     }

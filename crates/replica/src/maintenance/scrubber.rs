@@ -1,9 +1,11 @@
-//! Reads this node's checkpoint in the background, and replaces it from memory if it is damaged.
-//! Otherwise the damage would show only at the next start, when the node can no longer repair it.
+//! Reads this node's checkpoint in the background, and replaces it if it is damaged: from memory,
+//! and with the peers' copies of any lost details. Otherwise the damage would show only at the next
+//! start, when the node can no longer repair it.
 
+use super::details_repair;
+use crate::core::Core;
 use crate::limits::{SCRUB_PAUSE, SCRUB_STEP_INTERVAL};
 use crate::raft::checkpoint_worker::Request;
-use crate::raft::config::Raft;
 use crate::runtime::Instant;
 use crate::runtime::background::failures::TaskFailures;
 use std::time::Duration;
@@ -14,7 +16,7 @@ use tokio::sync::{mpsc, oneshot};
 pub(crate) const TASK_NAME: &str = "checkpoint-check";
 
 pub(crate) struct Scrubber {
-    pub raft: Raft,
+    pub core: Core,
     pub checkpoints: CheckpointReader,
     pub worker: mpsc::Sender<Request>,
     pub failures: TaskFailures,
@@ -34,7 +36,9 @@ impl Scrubber {
             if let Some(damage) = self.checkpoints.damage() {
                 // The failure stays visible after the repair, because the disk may be failing.
                 self.failures.record(TASK_NAME, "", &format!("{damage}; writing a new checkpoint"));
-                if self.raft.trigger().snapshot().await.is_err() {
+                if self.repair_details(&damage).await.is_none()
+                    || self.core.raft.trigger().snapshot().await.is_err()
+                {
                     return;
                 }
                 tokio::time::sleep(self.retry_interval).await;
@@ -49,6 +53,24 @@ impl Scrubber {
                     _ => (0, Instant::now() + SCRUB_PAUSE),
                 };
             }
+        }
+    }
+
+    /// Waits until this node can read all details again. Returns `None` if it is stopping.
+    async fn repair_details(&self, damage: &str) -> Option<()> {
+        let (reply, response) = oneshot::channel();
+        self.worker.send(Request::FindLost(self.core.published.view(), reply)).await.ok()?;
+        let mut lost = response.await.ok()?.ok()?;
+
+        loop {
+            lost = details_repair::repair(&self.core, lost).await;
+            if lost.is_empty() {
+                return Some(());
+            }
+
+            let problem = format!("{damage}; no peer sent the details of {} people", lost.len());
+            self.failures.record(TASK_NAME, "", &problem);
+            tokio::time::sleep(self.retry_interval).await;
         }
     }
 }

@@ -1,7 +1,9 @@
 //! The single checkpoint worker: writes and verifies checkpoints, installs those from peers, and
 //! restores ledgers from them.
 
-use crate::checkpoint::{self, CheckpointRestorer, RestorationError};
+use crate::checkpoint::patch::{self, StoredChunk};
+use crate::checkpoint::values::{self, CheckpointValues};
+use crate::checkpoint::{self, CheckpointRestorer, RestorationError, SaveError};
 use crate::limits::{PARALLEL_LOAD_BYTES_MIN, SCRUB_STEP_BYTES};
 use crate::raft::load_progress::LoadProgress;
 use crate::raft::messages::LogPositionMessage;
@@ -9,6 +11,7 @@ use crate::raft::snapshot::{CheckpointMetaMessage, Meta};
 use crate::runtime::background::{Completions, Worker};
 use crate::runtime::fatal::Fatal;
 use bytes::Bytes;
+use ledger::model::{Day, PersonId};
 use ledger::{Ledger, View};
 use prost::Message;
 use std::sync::Arc;
@@ -18,9 +21,12 @@ use tokio::sync::oneshot;
 
 /// A request to the checkpoint worker.
 pub(crate) enum Request {
-    /// Write a checkpoint of this ledger at this log position. The reply is the newest checkpoint:
-    /// this one, or one at a later position.
-    Write(Arc<View>, LogPositionMessage, Reply<Arc<Checkpoint>>),
+    /// Write a checkpoint of this ledger at this log position.
+    Write(Arc<View>, LogPositionMessage, Reply<Written>),
+    /// Drop this ledger, which takes long if it is the last holder of many values.
+    Free(Arc<View>),
+    /// List the people whose details this ledger cannot read from disk.
+    FindLost(Arc<View>, Reply<Vec<PersonId>>),
     /// Start or resume installing the checkpoint with this manifest. The reply lists the missing
     /// chunks.
     Begin(Bytes, Reply<Vec<Hash>>),
@@ -35,6 +41,15 @@ pub(crate) enum Request {
     /// Verify some chunks of the newest checkpoint, from this position on. The reply is the next
     /// position, or `None` at the end.
     Scrub(usize, Reply<Option<usize>>),
+}
+
+/// The result of [`Request::Write`].
+pub(crate) struct Written {
+    /// The newest checkpoint. It is an earlier one if the ledger has lost values, and can be one at
+    /// a later position.
+    pub checkpoint: Arc<Checkpoint>,
+    /// Its values, if it is the ledger's checkpoint and has them apart.
+    pub values: Option<CheckpointValues>,
 }
 
 /// The channel for a request's result.
@@ -56,12 +71,19 @@ pub(crate) struct CheckpointWorker {
     on_fatal: Arc<dyn Fn(Fatal) + Send + Sync>,
     /// Whether a failed sync has been reported to `on_fatal`.
     failure_reported: bool,
+    /// The ledger's day at the last garbage collection.
+    last_collection: Option<Day>,
     pub progress: Arc<LoadProgress>,
 }
 
 impl CheckpointWorker {
     pub fn new(checkpoints: Checkpoints, on_fatal: Arc<dyn Fn(Fatal) + Send + Sync>) -> Self {
-        Self { checkpoints, on_fatal, failure_reported: false, progress: Arc::default() }
+        let last_collection = checkpoints.reader().latest().and_then(|latest| {
+            let metadata = CheckpointMetaMessage::from_checkpoint(&latest).ok()?;
+            Some(Day::from_moment(checkpoint::read_checkpoint_meta(&metadata.ledger).ok()?.moment))
+        });
+        let progress = Arc::default();
+        Self { checkpoints, on_fatal, failure_reported: false, last_collection, progress }
     }
 
     /// Writes a checkpoint, unless one at the same or a later log position exists. A peer's later
@@ -69,21 +91,24 @@ impl CheckpointWorker {
     /// space. Writing an older state after it would be unsafe: a restart uses the most recently
     /// written checkpoint, and the log may already have been purged up to the peer's.
     ///
-    /// Damaged checkpoints are replaced, even at the same position.
+    /// Damaged checkpoints are replaced, even at the same position, once their lost values have
+    /// been repaired.
     fn write(
         &mut self,
         ledger: &Ledger,
         position: LogPositionMessage,
-    ) -> Result<Arc<Checkpoint>, WorkerError> {
-        let is_damaged = self.checkpoints.reader().damage().is_some();
-        if let Some(latest) = self.checkpoints.reader().latest() {
-            let latest_log_id = CheckpointMetaMessage::from_checkpoint(&latest)
+    ) -> Result<Written, WorkerError> {
+        let reader = self.checkpoints.reader();
+        let is_damaged = reader.damage().is_some();
+        let latest = reader.latest();
+        if let Some(latest) = &latest {
+            let latest_log_id = CheckpointMetaMessage::from_checkpoint(latest)
                 .map_err(WorkerError::Other)?
                 .meta()
                 .last_log_id;
             let log_id = Meta::from(position.clone()).last_log_id;
             if latest_log_id > log_id || (latest_log_id == log_id && !is_damaged) {
-                return Ok(latest);
+                return Ok(Written { checkpoint: latest.clone(), values: None });
             }
         }
         // Cross-check the incrementally maintained digest by recomputing it from scratch.
@@ -99,21 +124,44 @@ impl CheckpointWorker {
         } else {
             self.checkpoints.begin_checkpoint()?
         };
-        let add = |name: &str, bytes: &[u8]| writer.add(name, bytes).map(drop);
-        let ledger_meta = checkpoint::write(ledger, add)?;
+        let ledger_meta = match (checkpoint::save(ledger, &mut writer), latest) {
+            (Err(SaveError::LostValues), Some(checkpoint)) => {
+                // The store records the damage that it finds, and the scrubber then repairs it.
+                let damage = reader.damage().or_else(|| Some(reader.verify().err()?.describe()));
+                tracing::warn!(damage, "checkpoint: postponed, because details cannot be read");
+                return Ok(Written { checkpoint, values: None });
+            }
+            (saved, _) => saved.map_err(StoreError::from)?,
+        };
         let metadata = CheckpointMetaMessage {
             position: Some(position),
             ledger: ledger_meta.into(),
             ..CheckpointMetaMessage::default()
         };
-        Ok(writer.finish(&metadata.encode_to_vec())?)
+        let checkpoint = writer.finish(&metadata.encode_to_vec())?;
+
+        // If the new checkpoint is damaged already, the ledger goes on reading the previous one.
+        let values = CheckpointValues::open(&reader, checkpoint.clone()).ok().flatten();
+        Ok(Written { checkpoint, values })
     }
 
     /// Deletes old checkpoints and the chunks that only they need. If there is no disk space to
     /// copy the chunks that must be kept, this is retried after the next checkpoint.
-    fn collect_garbage(&mut self) {
-        if let Err(error) = self.checkpoints.collect_garbage() {
-            tracing::warn!(%error, "checkpoint: failed to remove old checkpoints; will retry");
+    ///
+    /// Once a day it leaves no dead chunk, because those hold erased details.
+    fn collect_garbage(&mut self, today: Day) {
+        let is_new_day = self.last_collection.is_some_and(|day| day < today);
+        let result = if is_new_day {
+            self.checkpoints.collect_all_garbage()
+        } else {
+            self.checkpoints.collect_garbage()
+        };
+
+        match result {
+            Ok(_) => self.last_collection = Some(today),
+            Err(error) => {
+                tracing::warn!(%error, "checkpoint: failed to remove old checkpoints; will retry");
+            }
         }
     }
 
@@ -183,9 +231,12 @@ impl CheckpointWorker {
     /// The checkpoint becomes the newest only after it has loaded. After an earlier crash or
     /// failure, the node starts from its own checkpoint and log.
     fn install(&mut self, manifest: &[u8]) -> Result<Box<Ledger>, WorkerError> {
-        let ledger = self.restore(manifest)?;
-        self.checkpoints.finish_install().map_err(WorkerError::other)?;
-        self.collect_garbage();
+        let mut ledger = self.restore(manifest)?;
+        let checkpoint = self.checkpoints.finish_install().map_err(WorkerError::other)?;
+        CheckpointValues::attach(&mut ledger, &self.checkpoints.reader(), checkpoint)
+            .inspect_err(|error| self.stop_if_corrupt(error))?;
+
+        self.collect_garbage(Day::from_moment(ledger.moment()));
         Ok(ledger)
     }
 
@@ -195,14 +246,18 @@ impl CheckpointWorker {
         let (metadata, chunks) = self.resume(manifest)?;
         let restored = restore_with_progress(&reader, &metadata, chunks, &progress);
 
-        // Stop the node if chunks that were already on disk are corrupt: it has freed its ledger,
-        // from which it would replace them.
-        if let Err(LoadError::Read(error)) = &restored
-            && let Some(fatal) = Fatal::from_read_error(error)
-        {
-            (self.on_fatal)(fatal);
+        if let Err(LoadError::Read(error)) = &restored {
+            self.stop_if_corrupt(error);
         }
         restored.map(Box::new).map_err(WorkerError::other)
+    }
+
+    /// Stops the node if an install finds that chunks that were already on disk are corrupt: it has
+    /// freed its ledger, from which it would replace them.
+    fn stop_if_corrupt(&self, error: &StoreError) {
+        if let Some(fatal) = Fatal::from_read_error(error) {
+            (self.on_fatal)(fatal);
+        }
     }
 }
 
@@ -217,16 +272,19 @@ pub(crate) enum LoadError {
     Invalid(#[from] RestorationError),
 }
 
-/// Restores the ledger from a checkpoint whose chunks are all present.
+/// Restores the ledger from a checkpoint. The values of details stay on disk, unread.
 ///
 /// # Errors
 /// Fails if a chunk cannot be read or the checkpoint is invalid.
 pub(crate) fn restore(
     reader: &CheckpointReader,
     metadata: &CheckpointMetaMessage,
-    chunks: &[Chunk],
+    checkpoint: &Arc<Checkpoint>,
 ) -> Result<Ledger, LoadError> {
-    restore_with_progress(reader, metadata, chunks, &LoadProgress::default())
+    let progress = LoadProgress::default();
+    let mut ledger = restore_with_progress(reader, metadata, &checkpoint.chunks, &progress)?;
+    CheckpointValues::attach(&mut ledger, reader, checkpoint.clone())?;
+    Ok(ledger)
 }
 
 fn restore_with_progress(
@@ -236,16 +294,28 @@ fn restore_with_progress(
     progress: &LoadProgress,
 ) -> Result<Ledger, LoadError> {
     let mut restoration = CheckpointRestorer::begin(&metadata.ledger)?;
-    let size: u64 = chunks.iter().map(|chunk| u64::from(chunk.length)).sum();
-    let read = |chunk: &Chunk| {
+    let (skipped, chunks): (Vec<_>, Vec<_>) =
+        patch::pair(chunks).partition(|chunk| values::is_values_chunk(chunk.base));
+    skipped.iter().for_each(|_| progress.advance());
+
+    let read_stored = |chunk: &Chunk| {
         progress.advance();
-        reader.chunk(&chunk.hash).map_err(LoadError::Read)
+        reader.chunk(&chunk.hash)
     };
+    let read = |chunk: &StoredChunk<'_>| {
+        let base = read_stored(chunk.base)?;
+        match chunk.patch {
+            Some(changes) => Ok(patch::apply(&base, &read_stored(changes)?)?),
+            None => Ok::<_, LoadError>(base),
+        }
+    };
+
+    let size: u64 = chunks.iter().map(|chunk| u64::from(chunk.base.length)).sum();
     if size >= PARALLEL_LOAD_BYTES_MIN {
-        return restoration.load_in_parallel(chunks, read);
+        return restoration.load_in_parallel(&chunks, read);
     }
 
-    for chunk in chunks {
+    for chunk in &chunks {
         restoration.add_chunk(&read(chunk)?)?;
     }
     Ok(restoration.finish()?)
@@ -275,9 +345,14 @@ impl Worker for CheckpointWorker {
                 Request::Write(ledger, position, reply) => {
                     let result = self.write(&ledger, position);
                     if result.is_ok() {
-                        self.collect_garbage();
+                        self.collect_garbage(Day::from_moment(ledger.moment()));
                     }
                     completions.push(move || drop(reply.send(result)));
+                }
+                Request::Free(ledger) => drop(ledger),
+                Request::FindLost(ledger, reply) => {
+                    let lost = values::find_lost(&ledger);
+                    completions.push(move || drop(reply.send(Ok(lost))));
                 }
                 Request::Begin(manifest, reply) => {
                     let result = self.begin(&manifest);
@@ -343,7 +418,7 @@ mod tests {
         let last = Some(LogIdMessage { term: 1, node: 1, index });
         let position = LogPositionMessage { last, ..LogPositionMessage::default() };
         let ledger = Arc::new(country.ledger.clone());
-        call(worker, |reply| Request::Write(ledger, position, reply)).unwrap()
+        call(worker, |reply| Request::Write(ledger, position, reply)).unwrap().checkpoint
     }
 
     /// A checkpoint is deleted once newer ones replace it, whichever node wrote it.

@@ -2,12 +2,14 @@
 //! applied, and can be sent to peers and received from them.
 
 use crate::checkpoint::identity_keys::Fingerprints;
+use crate::checkpoint::values::CheckpointValues;
 use crate::journal;
-use crate::raft::checkpoint_worker;
+use crate::raft::checkpoint_worker::{self, Written};
 use crate::raft::config::{
     Node, RaftStorageError, RaftTypes, StoredMembership, state_machine_error,
 };
 use crate::raft::messages::LogPositionMessage;
+use crate::views::published::PublishedState;
 use bytes::Bytes;
 use ledger::View;
 use openraft::{RaftSnapshotBuilder, Snapshot, SnapshotMeta};
@@ -68,6 +70,7 @@ impl CheckpointMetaMessage {
 /// Builds one checkpoint from an immutable view of the ledger.
 pub(crate) struct CheckpointBuilder {
     pub view: Arc<View>,
+    pub published: Arc<PublishedState>,
     pub last_applied: Option<crate::raft::config::LogId>,
     pub membership: StoredMembership,
     pub journal: mpsc::Sender<journal::Request>,
@@ -86,13 +89,13 @@ impl RaftSnapshotBuilder<RaftTypes> for CheckpointBuilder {
             last_membership: self.membership.clone(),
             snapshot_id: format!("{}-{:016x}", self.view.revision(), self.view.digest().0),
         };
-        let checkpoint = loop {
+        let Written { checkpoint, values } = loop {
             let (done, response) = oneshot::channel();
             let request =
                 checkpoint_worker::Request::Write(self.view.clone(), (&meta).into(), done);
             self.checkpoint_worker.send(request).await.map_err(state_machine_error)?;
             match response.await.map_err(state_machine_error)? {
-                Ok(checkpoint) => break checkpoint,
+                Ok(written) => break written,
                 Err(checkpoint_worker::WorkerError::DiskFull) => {
                     tokio::time::sleep(DISK_FULL_RETRY_DELAY).await
                 }
@@ -101,6 +104,10 @@ impl RaftSnapshotBuilder<RaftTypes> for CheckpointBuilder {
                 }
             }
         };
+        if let Some(values) = values {
+            self.free_values(values).await?;
+        }
+
         let meta = CheckpointMetaMessage::from_checkpoint(&checkpoint)
             .map_err(state_machine_error)?
             .meta();
@@ -118,6 +125,15 @@ impl RaftSnapshotBuilder<RaftTypes> for CheckpointBuilder {
 }
 
 impl CheckpointBuilder {
+    /// Makes the ledger read the values that were written from the new checkpoint, and frees them.
+    async fn free_values(&mut self, values: CheckpointValues) -> Result<(), RaftStorageError> {
+        let written = std::mem::take(&mut self.view);
+        self.published.modify(|ledger| ledger.adopt_saved_values(&written, Arc::new(values)));
+
+        let request = checkpoint_worker::Request::Free(written);
+        self.checkpoint_worker.send(request).await.map_err(state_machine_error)
+    }
+
     /// Makes the journal durable up to the checkpoint before the checkpoint is written. Afterwards
     /// the log may be purged, and the journal could no longer be rebuilt.
     async fn sync_journal(&self) -> Result<(), RaftStorageError> {

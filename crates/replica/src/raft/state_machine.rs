@@ -1,6 +1,7 @@
 //! The raft state machine: applies entries to the ledger, extends the journal's chain, publishes
 //! the state, and responds to waiting callers.
 
+use crate::checkpoint::values::LostValues;
 use crate::codec;
 use crate::journal::{self, Page};
 use crate::peers::digests::Digests;
@@ -91,8 +92,11 @@ impl StateMachine {
                     let applied = catch_unwind(AssertUnwindSafe(apply))
                         // Report the panic while the ledger's lock is still held, so that the node
                         // stops before a reader sees a partly applied entry.
-                        .inspect_err(|panic| {
-                            self.report_fatal(&entry.log_id, &panic_message(&**panic))
+                        .inspect_err(|panic| match panic.downcast_ref() {
+                            Some(LostValues { reason }) => {
+                                (self.context.on_fatal)(Fatal::Corrupt { reason: reason.clone() });
+                            }
+                            None => self.report_fatal(&entry.log_id, &panic_message(&**panic)),
                         })
                         .ok()?;
                     Some((applied, self.record_events(ledger, commands.len(), events)))
@@ -229,6 +233,7 @@ impl RaftStateMachine<RaftTypes> for StateMachine {
         self.context.log_growth.reset();
         CheckpointBuilder {
             view: self.context.published.view(),
+            published: self.context.published.clone(),
             last_applied: self.last_applied,
             membership: self.membership.clone(),
             journal: self.context.journal.clone(),

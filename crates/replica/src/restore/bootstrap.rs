@@ -154,8 +154,7 @@ impl Recovery {
         };
         let mut checkpoints = Checkpoints::open(disk.clone(), "checkpoints")?;
         let mut writer = checkpoints.begin_checkpoint()?;
-        let add = |name: &str, bytes: &[u8]| writer.add(name, bytes).map(drop);
-        let ledger_meta = checkpoint::write(&self.ledger, add)?;
+        let ledger_meta = checkpoint::save(&self.ledger, &mut writer)?;
         let metadata = CheckpointMetaMessage {
             position: Some(position),
             ledger: ledger_meta.into(),

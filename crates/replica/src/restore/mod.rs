@@ -21,6 +21,7 @@ mod rollback;
 pub use bootstrap::Bootstrap;
 
 use crate::checkpoint::identity_keys::Fingerprints;
+use crate::checkpoint::values::is_values_chunk;
 use crate::checkpoint::{self, RestorationError};
 use crate::codec::DecodeError;
 use crate::history::empty_tree_summary;
@@ -34,7 +35,7 @@ use rollback::Rollback;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 use store::StoreError;
-use store::checkpoint::{CheckpointReader, Checkpoints};
+use store::checkpoint::{Checkpoint, CheckpointReader, Checkpoints};
 use store::disk::{Disk, OverlayDisk};
 use store::journal::{Journal, JournalOptions, JournalReader};
 use store::log::{Log, LogOptions, LogReader};
@@ -338,7 +339,7 @@ fn recover_until(
     candidates.sort_by_key(|(revision, ..)| std::cmp::Reverse(*revision));
     let mut without_history: Option<Recovery> = None;
     for (_, name, reader, checkpoint, metadata) in candidates {
-        match restore(reader, &metadata, &checkpoint.chunks) {
+        match restore_verified(reader, &metadata, &checkpoint) {
             Ok(ledger) => {
                 let last = metadata.meta().last_log_id;
                 let note = metadata.note.to_vec();
@@ -370,6 +371,19 @@ fn recover_until(
         }
         None => Err(RecoveryError::NoState { problems }),
     }
+}
+
+/// Restores a ledger, unless the values of its details are damaged. A restored cluster has no peer
+/// to repair them from.
+fn restore_verified(
+    reader: &CheckpointReader,
+    metadata: &CheckpointMetaMessage,
+    checkpoint: &Arc<Checkpoint>,
+) -> Result<Ledger, LoadError> {
+    for chunk in checkpoint.chunks.iter().filter(|chunk| is_values_chunk(chunk)) {
+        reader.chunk(&chunk.hash)?;
+    }
+    restore(reader, metadata, checkpoint)
 }
 
 impl Recovery {

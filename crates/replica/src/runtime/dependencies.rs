@@ -70,11 +70,13 @@ pub enum PeerCall {
     Elect = 11,
     /// A node asks the leader to change the membership.
     Membership = 12,
+    /// A node requests the values of patients' details that are damaged on its own disk.
+    Details = 13,
 }
 
 impl PeerCall {
     /// All calls, in the order of their numbers.
-    pub const ALL: [Self; 12] = [
+    pub const ALL: [Self; 13] = [
         Self::Handshake,
         Self::Vote,
         Self::Append,
@@ -87,6 +89,7 @@ impl PeerCall {
         Self::Gossip,
         Self::Elect,
         Self::Membership,
+        Self::Details,
     ];
 
     /// Returns whether this is a consensus call. A member may handle such calls only while it still

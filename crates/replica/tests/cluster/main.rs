@@ -8,6 +8,8 @@ mod consensus;
 #[cfg(test)]
 mod crash_recovery;
 #[cfg(test)]
+mod details;
+#[cfg(test)]
 mod failover;
 #[cfg(test)]
 mod group_commit;

@@ -20,9 +20,9 @@ fn use_small_segments(settings: &mut Settings) {
     settings.segment_bytes = SEGMENT_BYTES;
 }
 
-/// Sets a policy that retains the journal for `days` days.
-async fn set_retention(world: &mut World, days: u16, replaces: Option<u32>) {
-    let policy = Policy {
+/// Returns a policy without legal bases, which keeps the journal for `days`.
+pub fn policy(days: u16) -> Policy {
+    Policy {
         source: Text::new("NOM-004-SSA3-2012, 5.4").unwrap(),
         rules: Vec::new(),
         unaffiliated: None,
@@ -46,7 +46,12 @@ async fn set_retention(world: &mut World, days: u16, replaces: Option<u32>) {
         details_days: AddedField(None),
         routing: Routing::standard(),
         referral: ReferralTimes::standard().into(),
-    };
+    }
+}
+
+/// Sets a policy that retains the journal for `days` days.
+async fn set_retention(world: &mut World, days: u16, replaces: Option<u32>) {
+    let policy = policy(days);
     let operation =
         Operation::PutPolicy(PutPolicy { replaces: replaces.map(PolicyVersion), policy });
     let author = Some(Author { principal: 1, role: Role::Operator });

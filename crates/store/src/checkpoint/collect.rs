@@ -15,6 +15,16 @@ impl Checkpoints {
     /// belongs to a remaining checkpoint, a checkpoint that a reader holds, or an install in
     /// progress. Returns the number of bytes freed.
     pub fn collect_garbage(&mut self) -> Result<u64, StoreError> {
+        self.collect(|live, total| live * 2 < total)
+    }
+
+    /// As [`Self::collect_garbage`], but leaves no byte of a dead chunk on disk.
+    pub fn collect_all_garbage(&mut self) -> Result<u64, StoreError> {
+        self.collect(|live, total| live < total)
+    }
+
+    /// `is_sparse` decides from a pack's live and total bytes whether to rewrite it.
+    fn collect(&mut self, is_sparse: fn(u64, u64) -> bool) -> Result<u64, StoreError> {
         self.check_usable()?;
         let before = self.packed_bytes();
         self.prune_manifests(CHECKPOINTS_RETAINED)?;
@@ -23,7 +33,7 @@ impl Checkpoints {
         let live_of = |pack: &u64| live.get(pack).copied().unwrap_or(0);
         let sparse: BTreeSet<u64> = packs
             .iter()
-            .filter(|(pack, total)| live_of(pack) * 2 < **total)
+            .filter(|(pack, total)| is_sparse(live_of(pack), **total))
             .map(|(p, _)| *p)
             .collect();
         self.move_chunks(self.live_chunks_in(&sparse))?;

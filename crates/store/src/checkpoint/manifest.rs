@@ -26,6 +26,14 @@ pub struct Chunk {
     pub length: u32,
 }
 
+impl Chunk {
+    /// Whether these are the chunk's bytes.
+    #[must_use]
+    pub fn matches(&self, bytes: &[u8]) -> bool {
+        bytes.len() == self.length as usize && Sha256::digest(bytes) == self.hash
+    }
+}
+
 /// A finished checkpoint.
 #[derive(Debug, PartialEq, Eq)]
 pub struct Checkpoint {

@@ -5,6 +5,7 @@ use super::pack::{Frame, pack_file, read_chunk, scan_pack};
 use crate::disk::Disk;
 use crate::error::StoreError;
 use std::collections::BTreeMap;
+use std::ops::Range;
 use std::sync::{Arc, PoisonError, RwLock, RwLockReadGuard, RwLockWriteGuard};
 
 /// State shared by the writer and the readers.
@@ -29,24 +30,33 @@ impl SharedCheckpoints {
 
     /// Reads and verifies the chunk with this hash.
     pub(super) fn chunk(&self, hash: &Hash) -> Result<Vec<u8>, StoreError> {
+        self.with_frame(hash, |file, frame| {
+            read_chunk(&*self.disk, file, frame)?.ok_or_else(|| {
+                let reason = "a chunk does not match its hash";
+                let error = StoreError::corrupt(file, frame.offset, reason);
+                self.record_damage(&error);
+                error
+            })
+        })
+    }
+
+    /// Calls `read` with the file and the position of the chunk with this hash.
+    fn with_frame<T>(
+        &self,
+        hash: &Hash,
+        read: impl Fn(&str, &Frame) -> Result<T, StoreError>,
+    ) -> Result<T, StoreError> {
         loop {
-            let location = self.read().locations.get(hash).copied();
-            let hex: String = hash.iter().map(|byte| format!("{byte:02x}")).collect();
-            let location =
-                location.ok_or(StoreError::FileNotFound { file: format!("chunk {hex}") })?;
-            let file = pack_file(&self.directory, location.pack);
-            match read_chunk(&*self.disk, &file, &location.frame) {
+            let location = self.read().locations.get(hash).copied().ok_or_else(|| {
+                let hex: String = hash.iter().map(|byte| format!("{byte:02x}")).collect();
+                StoreError::FileNotFound { file: format!("chunk {hex}") }
+            })?;
+
+            match read(&pack_file(&self.directory, location.pack), &location.frame) {
                 // Garbage collection moved the chunk. Retry with its new location.
                 Err(StoreError::FileNotFound { .. })
                     if self.read().locations.get(hash) != Some(&location) => {}
-                Err(error) => return Err(error),
-                Ok(Some(bytes)) => return Ok(bytes),
-                Ok(None) => {
-                    let reason = "a chunk does not match its hash";
-                    let error = StoreError::corrupt(&file, location.frame.offset, reason);
-                    self.record_damage(&error);
-                    return Err(error);
-                }
+                result => return result,
             }
         }
     }
@@ -138,6 +148,24 @@ impl CheckpointReader {
     /// if its bytes do not match its hash.
     pub fn chunk(&self, hash: &Hash) -> Result<Vec<u8>, StoreError> {
         self.shared.chunk(hash)
+    }
+
+    /// Reads a part of the chunk with this hash. It is not verified, so the caller must do that.
+    ///
+    /// # Errors
+    /// As [`Self::chunk`]. [`StoreError::Corrupt`] if the chunk or its file ends before the range.
+    pub fn chunk_part(&self, hash: &Hash, range: Range<u32>) -> Result<Vec<u8>, StoreError> {
+        self.shared.with_frame(hash, |file, frame| {
+            let offset = frame.offset + u64::from(range.start);
+            let too_short = || StoreError::corrupt(file, offset, "a chunk is too short");
+            if range.end > frame.length {
+                return Err(too_short());
+            }
+
+            let mut bytes = vec![0; range.len()];
+            let read = self.shared.disk.read_at(file, offset, &mut bytes)?;
+            if read == bytes.len() { Ok(bytes) } else { Err(too_short()) }
+        })
     }
 
     /// Verifies every file of every retained checkpoint, and returns the size of their chunks.

@@ -1,8 +1,8 @@
 //! Writes one checkpoint.
 
-use super::Checkpoints;
 use super::manifest::{Checkpoint, Chunk, Hash, Manifest};
 use super::pack::{PackWriter, unfinished_pack_file};
+use super::{CheckpointReader, Checkpoints};
 use crate::error::StoreError;
 use crate::limits::{CHUNK_BYTES_MAX, CHUNK_NAME_BYTES_MAX, CHUNKS_MAX};
 use crate::sha256::Sha256;
@@ -31,9 +31,7 @@ impl<'a> CheckpointWriter<'a> {
     /// [`StoreError::TooLarge`] if the name, the chunk or the number of chunks exceeds its limit.
     pub fn add(&mut self, name: &str, bytes: &[u8]) -> Result<Hash, StoreError> {
         StoreError::check_limit("a chunk", bytes.len() as u64, CHUNK_BYTES_MAX)?;
-        StoreError::check_limit("a chunk's name", name.len() as u64, CHUNK_NAME_BYTES_MAX)?;
-        let count = self.manifest.chunks.len() as u64 + 1;
-        StoreError::check_limit("the number of chunks", count, CHUNKS_MAX)?;
+        self.check_next_chunk(name)?;
         let hash: Hash = Sha256::digest(bytes);
         let chunk = Chunk { name: name.to_owned(), hash, length: bytes.len() as u32 };
         let already_stored = self.packed.contains(&hash)
@@ -50,6 +48,30 @@ impl<'a> CheckpointWriter<'a> {
         }
         self.manifest.chunks.push(chunk);
         Ok(hash)
+    }
+
+    /// Returns the checkpoint whose chunks this one may [reuse](Self::reuse), and a reader for them.
+    /// A replacement has none.
+    pub fn previous(&self) -> Option<(Arc<Checkpoint>, CheckpointReader)> {
+        let reader = self.checkpoints.reader();
+        Some((reader.latest().filter(|_| !self.is_replacement)?, reader))
+    }
+
+    /// Adds a chunk of the [previous](Self::previous) checkpoint under `name`, without reading it.
+    ///
+    /// # Errors
+    /// As [`Self::add`].
+    pub fn reuse(&mut self, name: &str, chunk: &Chunk) -> Result<(), StoreError> {
+        assert!(!self.is_replacement, "a replacement shares no chunk with earlier checkpoints");
+        self.check_next_chunk(name)?;
+        self.manifest.chunks.push(Chunk { name: name.to_owned(), ..*chunk });
+        Ok(())
+    }
+
+    fn check_next_chunk(&self, name: &str) -> Result<(), StoreError> {
+        StoreError::check_limit("a chunk's name", name.len() as u64, CHUNK_NAME_BYTES_MAX)?;
+        let count = self.manifest.chunks.len() as u64 + 1;
+        StoreError::check_limit("the number of chunks", count, CHUNKS_MAX)
     }
 
     /// Makes the checkpoint durable, syncing its chunks first and then its manifest. It becomes the

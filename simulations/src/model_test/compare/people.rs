@@ -17,7 +17,8 @@ use std::fmt::Debug;
 pub fn compare_people(ledger: &Ledger, model: &Model) -> Result<(), Difference> {
     compare_counters(ledger, model)?;
     compare_records(ledger, model)?;
-    compare_table("details", ledger.all_details(), &model.details)?;
+    let details: Vec<_> = ledger.all_details().collect();
+    compare_table("details", details.iter().map(|(id, it)| (*id, it)), &model.details)?;
     compare_table("summary", ledger.all_case_summaries(), &model.summaries)?;
     compare_legal_records(ledger, model)?;
     compare_authorisations(ledger, model)

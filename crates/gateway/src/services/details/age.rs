@@ -50,7 +50,7 @@ pub(in crate::services) fn stored_age_and_sex(
     let (person, record) = view.person(person).ok()?;
     let is_registered_as_newborn = record.status == PersonStatus::Newborn;
     if !is_registered_as_newborn {
-        view.details(person)?;
+        view.details_record(person)?;
     }
     let now = gateway.now(view);
 

@@ -66,7 +66,7 @@ pub(super) fn split_tag<'a>(
     }
 
     let Some((text, code)) = plaintext.split_once(OUTSIDER_MARK) else { return (plaintext, None) };
-    let is_verified =
-        field == DetailField::Phone && view.details(person).is_some_and(|it| it.phone_verified);
+    let is_verified = field == DetailField::Phone
+        && view.details_record(person).is_some_and(|it| it.phone_verified);
     (text, if is_verified { None } else { InstitutionCode::parse(code).map(ContactTag::Outsider) })
 }

@@ -22,7 +22,7 @@ pub(super) async fn list(
     let read = viewer.decide(&Resource::Copies(person))?;
     gateway.record_details_reads(call, &viewer, [read]).await?;
 
-    let registrations = view.details(person).into_iter().flat_map(|it| it.registrations());
+    let registrations = view.details_record(person).into_iter().flat_map(|it| it.registrations());
     let facilities: BTreeSet<_> =
         registrations.map(|it| view.surviving_facility(it.facility)).collect();
     let keepers = facilities

@@ -46,8 +46,8 @@ pub(super) fn encrypt_copy(
     facility: FacilityId,
     copy: &v1::PersonDetails,
 ) -> Encrypted {
-    let value = view.registrations_at(person, facility).find_map(|it| it.copy.as_ref());
-    let current = value.and_then(|value| decrypt_tagged_copy(keys, view, person, value));
+    let value = view.registrations_at(person, facility).find_map(|it| it.copy);
+    let current = value.and_then(|value| decrypt_tagged_copy(keys, view, person, &value));
     let tag = current.and_then(|current| {
         let (phone, tag) = split_tag(view, person, DetailField::Phone, &current.phone);
         tag.filter(|_| phone == copy.phone)
@@ -65,7 +65,7 @@ fn guardian_tag(keys: &Keys, view: &View, person: PersonId, phone: &str) -> Opti
 
 /// Returns the operations that tag the copies' phones that are a parent's or guardian's.
 pub(super) fn tag_copies(keys: &Keys, view: &View, person: PersonId) -> Vec<Operation> {
-    let values = view.details(person).into_iter().flat_map(|details| details.copies());
+    let values = view.details_record(person).into_iter().flat_map(|details| details.copies());
     let operations = values.filter_map(|value| {
         let mut copy = decrypt_tagged_copy(keys, view, person, value)?;
         copy.phone = join_tag(&copy.phone, Some(guardian_tag(keys, view, person, &copy.phone)?));

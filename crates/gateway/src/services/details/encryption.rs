@@ -204,6 +204,9 @@ fn decrypt_plaintext(
     person: PersonId,
     field: DetailField,
 ) -> Option<String> {
+    if !view.has_detail(person, field) {
+        return None;
+    }
     decrypt_value(keys, view, person, field, &view.details(person)?.get(field)?)
 }
 
@@ -285,8 +288,8 @@ fn decrypt_details(
     let stored = view.details(person)?;
     let keys = gateway.details_keys().ok()?;
     let mut message = v1::PersonDetails::default();
-    for Detail { field, .. } in stored.fields.iter() {
-        let plaintext = decrypt_plaintext(&keys, view, person, field).unwrap_or_default();
+    for Detail { field, value } in stored.fields.iter() {
+        let plaintext = decrypt_value(&keys, view, person, field, &value).unwrap_or_default();
         let (text, tag) = split_tag(view, person, field, &plaintext);
         let counts = tag.is_none_or(|tag| match tag {
             ContactTag::Outsider(code) => accepts_tag(code),
@@ -328,19 +331,16 @@ pub(in crate::services) fn rewrap_operations(
     view: &View,
     person: PersonId,
 ) -> Vec<Operation> {
-    let fields = view.details(person).into_iter().flat_map(|details| details.fields.iter());
+    let Some(stored) = view.details(person) else { return Vec::new() };
+    let fields = stored.fields.iter();
     let outdated = fields.filter(|detail| detail.value.key_version() < keys.current_version());
     let rewrap = |old: Detail| {
-        let text = decrypt_plaintext(keys, view, person, old.field)?;
+        let text = decrypt_value(keys, view, person, old.field, &old.value)?;
         let new = keys.encrypt(Binding::Detail(person, old.field), text.as_bytes())?;
         Some(Operation::RewrapDetail(RewrapDetail { person, old, new }))
     };
 
-    let copies = view
-        .details(person)
-        .into_iter()
-        .flat_map(model::PersonDetails::copies)
-        .filter(|value| value.key_version() < keys.current_version());
+    let copies = stored.copies().filter(|value| value.key_version() < keys.current_version());
     let renew_copy = |value: &Encrypted| {
         Some(rewrap_copy(keys, person, value, &decrypt_tagged_copy(keys, view, person, value)?))
     };

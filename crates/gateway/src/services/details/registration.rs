@@ -26,8 +26,8 @@ pub(super) fn stored_copy(
     person: PersonId,
     facility: FacilityId,
 ) -> Option<v1::PersonDetails> {
-    let value = view.registrations_at(person, facility).find_map(|it| it.copy.as_ref())?;
-    decrypt_copy(&*gateway.details_keys().ok()?, view, person, value)
+    let value = view.registrations_at(person, facility).find_map(|it| it.copy)?;
+    decrypt_copy(&*gateway.details_keys().ok()?, view, person, &value)
 }
 
 /// As [`stored_copy`], if it describes the patient.

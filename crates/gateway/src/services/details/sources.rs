@@ -58,9 +58,8 @@ async fn store_missing(
     let may_add = call.caller.authentication == Authentication::TrustedLoopback
         || viewer.decide(&Resource::MissingDetail(person)).is_ok();
 
-    let stored = view.details(person);
     let mut values = DetailValues::valid_fields(details, viewer.now);
-    values.0.retain(|(field, _)| stored.is_none_or(|stored| stored.get(*field).is_none()));
+    values.0.retain(|(field, _)| !view.has_detail(person, *field));
     if !may_add || !view.stores_details() || values.is_empty() {
         return Ok(());
     }
@@ -127,7 +126,7 @@ pub(in crate::services) async fn store_from_account(
         ..Default::default()
     };
     let mut values = DetailValues::valid_fields(&message, gateway.now(&view));
-    let is_stored = |field| view.details(person).is_some_and(|stored| stored.get(field).is_some());
+    let is_stored = |field| view.has_detail(person, field);
     let mut add_only = DetailField::CONTACTS.to_vec();
     add_only.retain(|field| !has_lapsed(keys, &view, person, *field, gateway.now(&view)));
     values.0.retain(|(field, _)| !(add_only.contains(field) && is_stored(*field)));
@@ -159,7 +158,7 @@ pub(in crate::services) async fn store_from_feed(
         let covering = view.covering_institutions(*person, now).unwrap_or_default();
         view.stores_details()
             && covering.iter().any(|(code, _)| *code == institution)
-            && (view.details(*person).is_some() || view.needs_details(*person, now))
+            && (view.details_record(*person).is_some() || view.needs_details(*person, now))
     };
     let mut stored = 0;
     let mut skipped = 0;
@@ -172,7 +171,7 @@ pub(in crate::services) async fn store_from_feed(
             continue;
         };
         stored += 1;
-        let current = view.details(person).cloned().unwrap_or_default();
+        let current = view.details(person).unwrap_or_default();
         let keys = gateway.details_keys()?;
         let mut values = values.clone();
         values.0.retain(|(field, text)| match field {

@@ -163,7 +163,7 @@ pub(crate) async fn mark_phone_verified(
     if current.as_deref() != Some(phone) {
         return Err(Rejection::PhoneChanged.into());
     }
-    let mut phone = stored.ok_or(Rejection::PhoneChanged)?.clone();
+    let mut phone = stored.ok_or(Rejection::PhoneChanged)?;
     let mut attestation = AddedField(None);
     if view.level().supports(Feature::CodeSignIn) {
         attestation.0 = Some(attest(&viewer, &call.caller, person)?);

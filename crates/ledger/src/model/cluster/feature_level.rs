@@ -354,6 +354,9 @@ features! {
     ReversibleUndo = 12,
     /// The worklist of a restore lists the changes that it dropped.
     DroppedChanges = 12,
+    /// A checkpoint has the values of details apart from their records, so that they need not be in
+    /// memory. It has patches for the chunks that changed little.
+    DetailsOnDisk = 12,
 }
 
 impl Default for FeatureLevel {

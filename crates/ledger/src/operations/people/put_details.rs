@@ -39,7 +39,7 @@ impl PutDetails {
     pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
         context.state.details_retention()?;
         let (person, _) = context.state.people.person(self.person)?;
-        let before = context.state.details.get(person).cloned().unwrap_or_default();
+        let before = context.state.details.read(person).unwrap_or_default();
         let new_value = |field| match self.set.iter().rfind(|detail| detail.field == field) {
             Some(detail) => Some(detail.value.clone()),
             None if self.clear.contains(&field) => None,
@@ -94,13 +94,13 @@ impl VerifyPhone {
     pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
         context.state.details_retention()?;
         let (person, _) = context.state.people.person(self.person)?;
-        let stored = context.state.details.get(person);
+        let stored = context.state.details.read(person);
         if stored.and_then(|details| details.get(DetailField::Phone)).as_ref() != Some(&self.phone)
         {
             return Err(Rejection::PhoneChanged);
         }
 
-        context.state.details.update(person, |details| {
+        context.state.details.update_record(person, |details| {
             details.phone_verified = true;
             details.phone_attestation = AddedField(self.attestation.0.map(Arc::new));
             details.last_used = context.moment;

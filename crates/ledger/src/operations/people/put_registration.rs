@@ -53,13 +53,17 @@ impl PutRegistration {
     /// The table needs no limit here: at this feature level, it holds as many as the register.
     fn store(&self, context: &mut ApplyContext<'_>, person: PersonId) {
         let facility = self.facility;
-        let last_used = context.moment;
-        let mut details = match context.state.details.remove(person) {
-            Some(stored) => PersonDetails { last_used, ..stored },
-            None => PersonDetails { last_used, ..PersonDetails::default() },
+        let register = |details: &mut PersonDetails| {
+            details.last_used = context.moment;
+            details.register(Registration { facility, copy: self.copy.clone() });
         };
-        details.register(Registration { facility, copy: self.copy.clone() });
-        context.state.details.put(person, details);
+        if context.state.details.get(person).is_some() {
+            context.state.details.update_record(person, register);
+        } else {
+            let mut details = PersonDetails::default();
+            register(&mut details);
+            context.state.details.put(person, details);
+        }
 
         let event = DetailsEvent::RegistrationChanged { person, facility, removed: false };
         context.emit(None, EventKind::Details(event));

@@ -54,7 +54,7 @@ impl State {
     fn is_routine_merge(&self, duplicate: PersonId, into: PersonId, facility: FacilityId) -> bool {
         let is_patient = |id| self.registered_facilities(id).any(|at| at == facility);
         let is_referred = |id| self.referrals.open_referrals_of(id).next().is_some();
-        let has_own_details = self.details.get(duplicate).is_some_and(|it| !it.fields.is_empty());
+        let has_own_details = self.details.get(duplicate).is_some_and(|it| it.has_fields());
         let covers = |person| {
             let patient = self.patient(Some(person), self.moment).ok().flatten();
             let mut covering = patient.into_iter().flat_map(|it| it.covering_institutions());

@@ -135,7 +135,7 @@ impl Care {
     }
 
     /// Loads a record of a checkpoint. A duplicate replaces the earlier record, and then the
-    /// checkpoint's digest does not match.
+    /// checkpoint's digest does not match. The indexes of studies and documents are built later.
     pub fn load(&mut self, record: CareRecord) {
         match record {
             CareRecord::LastIds { study, line, document, request } => {
@@ -150,8 +150,8 @@ impl Care {
                 self.offers_due.insert((pharmacy, medicine));
             }
             CareRecord::Line { id, line } => self.put_line(id, Some(line)),
-            CareRecord::Study { id, study } => drop(self.studies.put(id, Some(study))),
-            CareRecord::Document { id, document } => drop(self.documents.put(id, Some(document))),
+            CareRecord::Study { id, study } => self.studies.load(id, study),
+            CareRecord::Document { id, document } => self.documents.load(id, document),
             CareRecord::DocumentRequest { id, request } => self.put_request(id, Some(request)),
             CareRecord::LastSeriesId { id } => self.pending_series.last_id = id,
             CareRecord::SeriesRow { id, series } => drop(self.pending_series.put(id, Some(series))),

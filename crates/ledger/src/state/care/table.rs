@@ -1,6 +1,7 @@
 //! A table of records that belong to a person and have a deadline.
 
 use crate::collections::persistent_array::PersistentArray;
+use crate::collections::persistent_map::PersistentMap;
 use crate::digest::{Digest, Digestible, record_hash};
 use crate::model::{FacilityId, Moment, PersonId};
 use alloc::vec::Vec;
@@ -26,14 +27,22 @@ pub trait Row: Clone + Digestible {
     }
 }
 
+/// The keys are small, so a smaller leaf would be mostly overhead.
+const PERSON_INDEX_LEAF_MAX: usize = 160;
+
+/// Returns the low half of a person's ID, which halves the size of the index, and a record's ID.
+const fn person_key(person: PersonId, id: u64) -> u128 {
+    person.key() << u64::BITS | id as u128
+}
+
 /// Records by ID, indexed by person, deadline and facility.
 #[derive(Clone, Debug)]
 pub struct Table<R> {
     rows: PersistentArray<R>,
     /// The highest ID that was assigned. The first ID is 1.
     pub(crate) last_id: u64,
-    /// Keyed by the low half of the person's ID, which halves the size of this index.
-    by_person: OrdSet<(u64, u64)>,
+    /// Each key is a [`person_key`].
+    by_person: PersistentMap<(), PERSON_INDEX_LEAF_MAX>,
     by_deadline: OrdSet<(Moment, u64)>,
     by_facility: OrdSet<(FacilityId, u64)>,
     unsent: OrdSet<u64>,
@@ -44,7 +53,7 @@ impl<R> Default for Table<R> {
         Self {
             rows: PersistentArray::default(),
             last_id: 0,
-            by_person: OrdSet::new(),
+            by_person: PersistentMap::default(),
             by_deadline: OrdSet::new(),
             by_facility: OrdSet::new(),
             unsent: OrdSet::new(),
@@ -85,9 +94,8 @@ impl<R: Row> Table<R> {
     pub fn of_person(&self, ids: impl IntoIterator<Item = PersonId>) -> Vec<(R::Id, &R)> {
         let mut found = Vec::new();
         for person in ids.into_iter().take_while(|_| !self.rows.is_empty()) {
-            let key = person.key() as u64;
-            let ids = self.by_person.range((key, 0)..=(key, u64::MAX));
-            let rows = ids.filter_map(|(_, id)| Some((*id, self.rows.get(*id)?)));
+            let ids = self.by_person.with_prefix(person.key() as u64);
+            let rows = ids.filter_map(|(id, ())| Some((id, self.rows.get(id)?)));
             found.extend(rows.filter(|(_, row)| row.person() == person));
         }
         found.sort_unstable_by_key(|(id, _)| *id);
@@ -120,7 +128,7 @@ impl<R: Row> Table<R> {
         let id = id.into();
         let old = self.rows.remove(id);
         if let Some(old) = &old {
-            self.by_person.remove(&(old.person().key() as u64, id));
+            self.by_person.remove(person_key(old.person(), id));
             self.by_deadline.remove(&(old.deadline(), id));
             if old.has_unsent_message() {
                 self.unsent.remove(&id);
@@ -130,7 +138,7 @@ impl<R: Row> Table<R> {
             }
         }
         if let Some(row) = row {
-            self.by_person.insert((row.person().key() as u64, id));
+            self.by_person.insert(person_key(row.person(), id), ());
             self.by_deadline.insert((row.deadline(), id));
             self.by_facility.extend(row.facilities().map(|at| (at, id)));
             if row.has_unsent_message() {
@@ -139,6 +147,23 @@ impl<R: Row> Table<R> {
             self.rows.insert(id, row);
         }
         old
+    }
+
+    /// Loads a record of a checkpoint. Call [`Self::rebuild_indexes`] after the last of them.
+    pub(crate) fn load(&mut self, id: R::Id, row: R) {
+        self.rows.remove(id.into());
+        self.rows.insert(id.into(), row);
+    }
+
+    /// Builds the indexes of the loaded records.
+    pub(crate) fn rebuild_indexes(&mut self) {
+        let rows = || self.rows.iter_from(0);
+        self.by_person = rows().map(|(id, row)| person_key(row.person(), id)).collect();
+        for (id, row) in rows() {
+            self.by_deadline.insert((row.deadline(), id));
+            self.by_facility.extend(row.facilities().map(|at| (at, id)));
+            self.unsent.extend(row.has_unsent_message().then_some(id));
+        }
     }
 
     /// Returns the earliest deadline.
@@ -168,11 +193,11 @@ impl<R: Row> Table<R> {
             facilities += own.len();
             id <= self.last_id
                 && self.unsent.contains(&id) == row.has_unsent_message()
-                && self.by_person.contains(&(row.person().key() as u64, id))
+                && self.by_person.get(person_key(row.person(), id)).is_some()
                 && self.by_deadline.contains(&(row.deadline(), id))
                 && own.iter().all(|facility| self.by_facility.contains(&(*facility, id)))
         });
-        let sizes = [self.by_person.len(), self.by_deadline.len()].map(|size| size as u64);
+        let sizes = [self.by_person.len(), self.by_deadline.len() as u64];
         is_indexed && sizes == [self.count(); 2] && facilities == self.by_facility.len()
     }
 }

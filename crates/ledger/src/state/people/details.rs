@@ -3,6 +3,7 @@
 //! Details have their own expiry index instead of using `Timer`. A `Timer` that held a person ID
 //! would double the size of every entry in the deadline index, which each booking updates.
 
+use super::detail_values::DetailValues;
 use super::last_use::LastUseIndex;
 use crate::collections::persistent_map::PersistentMap;
 use crate::digest::{Digest, record_hash};
@@ -10,8 +11,8 @@ use crate::events::EventKind;
 use crate::events::details::DetailsEvent;
 use crate::limits::EXPIRIES_PER_ENTRY_MAX;
 use crate::model::{
-    Case, CaseSummary, CommitmentId, Day, DetailField, FacilityId, Moment, PersonDetails, PersonId,
-    ServiceId,
+    Case, CaseSummary, CommitmentId, Day, DetailField, DetailsRecord, FacilityId, FieldsStub,
+    Moment, PackedDetails, PersonDetails, PersonId, ServiceId,
 };
 use crate::rejection::Rejection;
 use crate::state::{ApplyContext, State};
@@ -27,11 +28,13 @@ const CASE_MIN: Case = Case::OfCommitment { commitment: CommitmentId(0) };
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Details {
     /// Details by the person's current ID.
-    people: PersistentMap<PersonDetails>,
+    people: PersistentMap<DetailsRecord>,
+    /// The values that the records' stubs describe.
+    pub values: DetailValues,
     /// The people with details, least recently used first. Derived from `people`.
     by_last_use: LastUseIndex,
     /// The people who are registered at each facility. Derived from `people`.
-    pub by_facility: OrdMap<FacilityId, OrdSet<PersonId>>,
+    pub by_facility: OrdMap<FacilityId, PersistentMap<()>>,
     summaries: OrdMap<Case, CaseSummary>,
     /// The cases with a summary, by patient. Derived from `summaries`.
     cases_by_person: OrdSet<(PersonId, Case)>,
@@ -40,8 +43,15 @@ pub(crate) struct Details {
 }
 
 impl Details {
-    pub fn get(&self, person: PersonId) -> Option<&PersonDetails> {
+    /// Returns a person's record, which is in memory.
+    pub fn get(&self, person: PersonId) -> Option<&DetailsRecord> {
         self.people.get(person.key())
+    }
+
+    /// Returns a person's details with their values, which may be on disk.
+    pub fn read(&self, person: PersonId) -> Option<PersonDetails> {
+        let record = self.get(person)?;
+        Some(record.with_fields(self.values.read(person, record.fields())))
     }
 
     /// The number of people with details.
@@ -51,95 +61,122 @@ impl Details {
 
     /// Counts the people whose details were last used before a time.
     pub fn count_unused_since(&self, time: Moment) -> u64 {
-        self.by_last_use.count_before(time)
+        self.by_last_use.count_before(&self.people, time)
     }
 
-    /// Returns the person whose details have been unused for longest; the lowest ID among equals.
-    fn least_recently_used(&self) -> Option<PersonId> {
-        let (time, high) = self.by_last_use.oldest()?;
-        let (low, _) = self.people.with_prefix(high).find(|(_, it)| it.last_used == time)?;
-        NonZeroU128::new(u128::from(high) << u64::BITS | u128::from(low)).map(PersonId)
-    }
-
-    pub fn iter(&self) -> impl Iterator<Item = (PersonId, &PersonDetails)> {
+    pub fn iter(&self) -> impl Iterator<Item = (PersonId, &DetailsRecord)> {
         let records = self.people.iter_from(0);
         records.filter_map(|(key, details)| Some((PersonId(NonZeroU128::new(key)?), details)))
     }
 
-    /// Replaces a person's details. An empty record is not stored.
-    pub fn put(&mut self, person: PersonId, details: PersonDetails) {
-        self.remove(person);
-        if !details.is_empty() {
-            for registration in details.registrations() {
-                self.by_facility.entry(registration.facility).or_default().insert(person);
-            }
-            self.by_last_use.insert(details.last_used, person);
-            self.people.insert(person.key(), details);
-        }
+    /// Iterates over the people who are registered at a facility.
+    pub fn patients_of(&self, facility: FacilityId) -> impl Iterator<Item = PersonId> + use<'_> {
+        let keys = self.by_facility.get(&facility).into_iter().flat_map(|it| it.iter_from(0));
+        keys.filter_map(|(key, ())| NonZeroU128::new(key).map(PersonId))
     }
 
-    /// Loads the details of people whose IDs ascend and exceed all loaded ones. Call
+    /// Replaces a person's details. An empty record is not stored.
+    pub fn put(&mut self, person: PersonId, details: PersonDetails) {
+        let fields = FieldsStub::new(person, &details.fields);
+        let record = DetailsRecord::new(fields, &details);
+
+        if self.get(person).is_none_or(|former| former.fields() != fields) {
+            self.values.put(person, details.fields);
+        }
+        self.put_record(person, Some(record).filter(|record| !record.is_empty()));
+    }
+
+    /// Replaces or removes a person's record, and updates the indexes.
+    fn put_record(&mut self, person: PersonId, record: Option<DetailsRecord>) {
+        let facilities = |record: Option<&DetailsRecord>| -> Vec<FacilityId> {
+            let registrations = record.into_iter().flat_map(DetailsRecord::registrations);
+            registrations.map(|registration| registration.facility).collect()
+        };
+        let before = facilities(self.get(person));
+        let after = facilities(record.as_ref());
+
+        for facility in before.iter().filter(|facility| !after.contains(facility)) {
+            if let Some(patients) = self.by_facility.get_mut(facility) {
+                patients.remove(person.key());
+            }
+        }
+        for facility in after.iter().filter(|facility| !before.contains(facility)) {
+            self.by_facility.entry(*facility).or_default().insert(person.key(), ());
+        }
+
+        self.by_last_use.change(&mut self.people, person, |people| {
+            people.remove(person.key());
+            if let Some(record) = record {
+                people.insert(person.key(), record);
+            }
+        });
+    }
+
+    /// Loads the records of people whose IDs ascend and exceed all loaded ones. Call
     /// [`Self::rebuild_indexes`] after the last of them.
-    pub fn load(&mut self, people: impl Iterator<Item = (PersonId, PersonDetails)>) {
-        self.people.append(people.map(|(id, details)| (id.key(), details)));
+    pub fn load(&mut self, people: impl Iterator<Item = (PersonId, DetailsRecord)>) {
+        self.people.append(people.map(|(id, record)| (id.key(), record)));
     }
 
     /// Builds the indexes from the records.
     pub fn rebuild_indexes(&mut self) {
-        self.by_last_use = self.build_last_use_index();
+        self.by_last_use = LastUseIndex::build(&self.people);
 
-        let mut by_facility = BTreeMap::<FacilityId, OrdSet<PersonId>>::new();
+        let mut lists = BTreeMap::<FacilityId, Vec<u128>>::new();
         for (facility, person) in self.registered() {
-            by_facility.entry(facility).or_default().insert(person);
+            lists.entry(facility).or_default().push(person.key());
         }
-        self.by_facility = by_facility.into_iter().collect();
-    }
-
-    fn build_last_use_index(&self) -> LastUseIndex {
-        let uses = self.iter().map(|(person, details)| (details.last_used, person));
-        LastUseIndex::build(self.len() as usize, uses)
+        for (facility, mut keys) in lists {
+            keys.dedup();
+            let mut patients = PersistentMap::default();
+            patients.append(keys.into_iter().map(|key| (key, ())));
+            self.by_facility.insert(facility, patients);
+        }
     }
 
     fn registered(&self) -> impl Iterator<Item = (FacilityId, PersonId)> {
-        self.iter().flat_map(|(person, details)| {
-            details.registrations().iter().map(move |it| (it.facility, person))
+        self.iter().flat_map(|(person, record)| {
+            record.registrations().map(move |it| (it.facility, person))
         })
     }
 
-    pub fn remove(&mut self, person: PersonId) -> Option<PersonDetails> {
-        // Check first, because `remove` copies tree nodes that are shared with snapshots even if
-        // the key is absent.
-        self.get(person)?;
-        let details = self.people.remove(person.key())?;
-        self.by_last_use.remove(details.last_used, person);
-        for registration in details.registrations() {
-            if let Some(patients) = self.by_facility.get_mut(&registration.facility) {
-                patients.remove(&person);
-            }
-        }
+    /// Destroys a person's details, without reading their values.
+    pub fn remove(&mut self, person: PersonId) {
+        self.values.remove(person);
+        self.put_record(person, None);
+    }
+
+    /// Removes a person's details, and returns them.
+    pub fn take(&mut self, person: PersonId) -> Option<PersonDetails> {
+        let details = self.read(person)?;
+        self.remove(person);
         Some(details)
     }
 
-    /// Changes a person's details, if they have any. It must not add or remove a registration.
+    /// Changes a person's details, if they have any.
     pub fn update(&mut self, person: PersonId, change: impl FnOnce(&mut PersonDetails)) {
-        let is_empty = self.people.update(person.key(), |details| {
-            let last_used = details.last_used;
-            change(details);
-            if details.last_used != last_used {
-                self.by_last_use.remove(last_used, person);
-                self.by_last_use.insert(details.last_used, person);
-            }
-            details.is_empty()
-        });
-        if is_empty == Some(true) {
-            self.remove(person);
+        if let Some(mut details) = self.read(person) {
+            change(&mut details);
+            self.put(person, details);
         }
+    }
+
+    /// As [`Self::update`], but without reading the values: `change` sees no fields.
+    pub fn update_record(&mut self, person: PersonId, change: impl FnOnce(&mut PersonDetails)) {
+        let Some(former) = self.get(person) else { return };
+        let mut details = former.with_fields(PackedDetails::default());
+        change(&mut details);
+
+        let record = DetailsRecord::new(former.fields(), &details);
+        self.put_record(person, Some(record).filter(|record| !record.is_empty()));
     }
 
     /// Restarts the retention period of a person's details, if they have any.
     pub fn touch(&mut self, person: Option<PersonId>, now: Moment) {
-        if let Some(person) = person {
-            self.update(person, |details| details.last_used = now);
+        if let Some(person) = person.filter(|person| self.get(*person).is_some()) {
+            self.by_last_use.change(&mut self.people, person, |people| {
+                people.update(person.key(), |record| record.last_used = now);
+            });
         }
     }
 
@@ -147,8 +184,8 @@ impl Details {
     /// take precedence. A phone number taken from the duplicate is not marked as verified, because
     /// it was verified for a different record.
     pub fn merge(&mut self, duplicate: PersonId, into: PersonId, now: Moment) {
-        let Some(duplicate) = self.remove(duplicate) else { return };
-        let mut merged = self.remove(into).unwrap_or_default();
+        let Some(duplicate) = self.take(duplicate) else { return };
+        let mut merged = self.take(into).unwrap_or_default();
         for detail in duplicate.fields.iter() {
             if merged.get(detail.field).is_none() {
                 merged.set(detail.field, Some(detail.value));
@@ -221,12 +258,17 @@ impl Details {
     fn is_consistent(&self) -> bool {
         let cases = self.summaries().filter_map(|(case, summary)| Some((summary.person?, case)));
         let is_indexed = |(facility, person): (FacilityId, PersonId)| {
-            self.by_facility.get(&facility).is_some_and(|patients| patients.contains(&person))
+            self.by_facility.get(&facility).is_some_and(|it| it.get(person.key()).is_some())
         };
-        self.by_last_use == self.build_last_use_index()
+        let matches_stub = |(key, fields): (u128, &PackedDetails)| {
+            let stub = NonZeroU128::new(key).map(|key| FieldsStub::new(PersonId(key), fields));
+            self.people.get(key).map(DetailsRecord::fields) == stub
+        };
+        self.by_last_use == LastUseIndex::build(&self.people)
+            && self.values.unsaved().all(matches_stub)
             && self.registered().all(is_indexed)
-            && self.registered().count()
-                == self.by_facility.values().map(OrdSet::len).sum::<usize>()
+            && self.registered().count() as u64
+                == self.by_facility.values().map(PersistentMap::len).sum::<u64>()
             && cases.collect::<OrdSet<_>>() == self.cases_by_person
     }
 }
@@ -274,7 +316,7 @@ impl State {
 
     /// Returns the time at which details or summaries are next due to be destroyed.
     pub fn next_details_due(&self) -> Option<Moment> {
-        let oldest = self.details.by_last_use.oldest().map(|(last_used, _)| last_used);
+        let oldest = self.details.by_last_use.earliest();
         if oldest.is_none() && self.details.summaries.is_empty() && self.referrals.notes.bytes == 0
         {
             return None;
@@ -314,7 +356,8 @@ impl ApplyContext<'_> {
                 return;
             }
             let is_allowed = self.state.retained_details_days().is_some();
-            match self.state.details.least_recently_used() {
+            let Details { by_last_use, people, .. } = &self.state.details;
+            match by_last_use.least_recently_used(people) {
                 Some(person) if is_allowed && self.state.needs_details(person, self.moment) => {
                     self.state.details.touch(Some(person), self.moment);
                 }

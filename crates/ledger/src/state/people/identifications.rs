@@ -3,8 +3,8 @@
 
 use crate::events::EventKind;
 use crate::model::{
-    AgeGroup, Author, CloseReason, FacilityId, Feature, Identification, NeedKind, Person, PersonId,
-    PersonStatus, ReferralId, Role, Stage, Status,
+    AgeGroup, Author, CloseReason, DetailField, FacilityId, Feature, Identification, NeedKind,
+    Person, PersonId, PersonStatus, ReferralId, Role, Stage, Status,
 };
 use crate::state::{ApplyContext, State};
 use alloc::sync::Arc;
@@ -154,15 +154,14 @@ impl ApplyContext<'_> {
 
         let open = state.referrals.open_referrals_of(patient).map(|(id, _)| id);
         let ended = state.referrals_ended_by_death(patient).map(|ended| ended.id);
-        let details = state.details.get(patient).into_iter().flat_map(|it| it.fields.iter());
-        let is_new =
-            |field: &_| state.details.get(person).is_none_or(|it| it.get(*field).is_none());
+        let has = |id, field| state.details.get(id).is_some_and(|record| record.has(field));
+        let is_new = |field: &DetailField| has(patient, *field) && !has(person, *field);
         Some(Identification {
             referrals: open.chain(ended).collect(),
             links: state.people.record(patient)?.links().copied().collect(),
             consents: state.legal_bases.consents_of(patient).map(|(id, _)| id).collect(),
             orders: state.legal_bases.orders_of(patient).map(|(id, _)| id).collect(),
-            fields: details.map(|detail| detail.field).filter(is_new).collect(),
+            fields: DetailField::ALL.into_iter().filter(is_new).collect(),
             person_had_died: state.people.record(person)?.has_died()
                 && !state.has_inherited_death(person),
             outsider: self.outsider_to(person),

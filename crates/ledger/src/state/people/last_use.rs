@@ -1,106 +1,124 @@
 //! An index of patient details by their last use. Derived from the details.
+//!
+//! It divides the people into ranges of IDs, and has only the earliest time of each range. An entry
+//! for each person would take half as much memory as their record.
 
 use crate::collections::persistent_map::PersistentMap;
-use crate::model::{Moment, PersonId};
+use crate::model::{DetailsRecord, Moment, PersonId};
 use alloc::vec::Vec;
+use core::num::NonZeroU128;
+use imbl::OrdSet;
 
-/// Times are not random keys, so smaller leaves would often be nearly empty.
-const LEAF_MAX: usize = 96;
+/// The low bits of an ID that vary within a range. The nation has about 120 people in each range.
+const RANGE_BITS: u32 = u128::BITS - 20;
 
-/// The number of keys that are added to a new index at once.
-const KEYS_PER_BATCH: usize = 8_192;
+type Records = PersistentMap<DetailsRecord>;
 
-/// A key is a time followed by the first half of a person's ID. Its value counts the people who
-/// share it.
-#[derive(Clone, Debug, Default)]
-pub(super) struct LastUseIndex(PersistentMap<u32, LEAF_MAX>);
+/// The earliest time of each range that has a record, and the range's number.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub(super) struct LastUseIndex(OrdSet<(Moment, u32)>);
 
 impl LastUseIndex {
-    pub fn insert(&mut self, time: Moment, person: PersonId) {
-        let key = key(time, person);
-        if self.0.update(key, |count| *count += 1).is_none() {
-            self.0.insert(key, 1);
+    /// Applies a change to one person's record, and updates the index.
+    pub fn change(
+        &mut self,
+        records: &mut Records,
+        person: PersonId,
+        change: impl FnOnce(&mut Records),
+    ) {
+        let range = range_of(person.key());
+        let earliest = |records: &Records| uses_in(records, range).map(|(time, _)| time).min();
+
+        let before = earliest(records);
+        change(records);
+        let after = earliest(records);
+
+        if before != after {
+            before.and_then(|time| self.0.remove(&(time, range)));
+            self.0.extend(after.map(|time| (time, range)));
         }
     }
 
-    pub fn remove(&mut self, time: Moment, person: PersonId) {
-        let key = key(time, person);
-        if let Some(count @ 2..) = self.0.remove(key) {
-            self.0.insert(key, count - 1);
-        }
+    /// Returns the earliest time of a last use.
+    pub fn earliest(&self) -> Option<Moment> {
+        self.0.get_min().map(|(time, _)| *time)
     }
 
-    /// Returns the earliest time, and the first half of the lowest ID that was last used then.
-    pub fn oldest(&self) -> Option<(Moment, u64)> {
-        let (key, _) = self.0.iter_from(0).next()?;
-        Some((time_of(key), key as u64))
+    /// Returns the person whose details have been unused for longest; the lowest ID among equals.
+    pub fn least_recently_used(&self, records: &Records) -> Option<PersonId> {
+        let (_, range) = self.0.get_min()?;
+        let (_, key) = uses_in(records, *range).min()?;
+        NonZeroU128::new(key).map(PersonId)
     }
 
     /// Counts the people whose last use was before a time.
-    pub fn count_before(&self, time: Moment) -> u64 {
-        let earlier = self.0.iter_from(0).take_while(|(key, _)| time_of(*key) < time);
-        earlier.map(|(_, count)| u64::from(*count)).sum()
+    pub fn count_before(&self, records: &Records, limit: Moment) -> u64 {
+        let ranges = self.0.iter().take_while(|(time, _)| *time < limit);
+        let uses = ranges.flat_map(|(_, range)| uses_in(records, *range));
+        uses.filter(|(time, _)| *time < limit).count() as u64
     }
 
-    /// Builds the index of `count` people.
-    pub fn build(count: usize, uses: impl Iterator<Item = (Moment, PersonId)>) -> Self {
-        let mut keys = Vec::with_capacity(count);
-        keys.extend(uses.map(|(time, person)| key(time, person)));
-        keys.sort_unstable();
-
-        let mut index = Self::default();
-        let mut entries = keys.chunk_by(u128::eq).map(|run| (run[0], run.len() as u32)).peekable();
-        while entries.peek().is_some() {
-            index.0.append(entries.by_ref().take(KEYS_PER_BATCH));
+    pub fn build(records: &Records) -> Self {
+        let mut entries = Vec::<(Moment, u32)>::new();
+        for (key, record) in records.iter_from(0) {
+            match entries.last_mut() {
+                Some((time, range)) if *range == range_of(key) => {
+                    *time = record.last_used.min(*time);
+                }
+                _ => entries.push((record.last_used, range_of(key))),
+            }
         }
-        index
+
+        entries.sort_unstable();
+        Self(entries.into_iter().collect())
     }
 }
 
-impl PartialEq for LastUseIndex {
-    fn eq(&self, other: &Self) -> bool {
-        self.0.iter_from(0).eq(other.0.iter_from(0))
-    }
+const fn range_of(key: u128) -> u32 {
+    (key >> RANGE_BITS) as u32
 }
 
-fn key(time: Moment, person: PersonId) -> u128 {
-    u128::from(time.micros()) << u64::BITS | person.key() >> u64::BITS
-}
-
-const fn time_of(key: u128) -> Moment {
-    Moment::from_micros((key >> u64::BITS) as u64)
+/// Iterates over the time of last use and the key of each record in a range.
+fn uses_in(records: &Records, range: u32) -> impl Iterator<Item = (Moment, u128)> {
+    records
+        .iter_from(u128::from(range) << RANGE_BITS)
+        .take_while(move |(key, _)| range_of(*key) == range)
+        .map(|(key, record)| (record.last_used, key))
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::model::{FieldsStub, PersonDetails};
     use alloc::collections::BTreeSet;
-    use core::num::NonZeroU128;
     use proptest::prelude::*;
 
     proptest! {
         #[test]
-        fn index_behaves_like_a_set_when_ids_share_their_first_half(
+        fn index_behaves_like_a_set_of_all_uses(
             steps in proptest::collection::vec((0..4_u64, 0..3_u128, 1..4_u128), 1..100),
         ) {
             let mut index = LastUseIndex::default();
-            let mut set = BTreeSet::new();
-            for (seconds, high, low) in steps {
-                let time = Moment::from_seconds(seconds);
-                let person = PersonId(NonZeroU128::new(high << 64 | low).unwrap());
-                if set.remove(&(time, person)) {
-                    index.remove(time, person);
-                } else {
-                    set.insert((time, person));
-                    index.insert(time, person);
-                }
+            let mut records = Records::default();
+            for (seconds, range, low) in steps {
+                let last_used = Moment::from_seconds(seconds);
+                let person = PersonId(NonZeroU128::new(range << RANGE_BITS | low).unwrap());
+                let details = PersonDetails { last_used, ..PersonDetails::default() };
+                let record = DetailsRecord::new(FieldsStub::new(person, &details.fields), &details);
+                index.change(&mut records, person, |records| {
+                    if records.remove(person.key()).as_ref() != Some(&record) {
+                        records.insert(person.key(), record);
+                    }
+                });
 
-                let oldest = set.first().map(|(time, person)| (*time, (person.key() >> 64) as u64));
-                let earlier = set.iter().filter(|(other, _)| *other < time).count();
-                prop_assert_eq!(index.oldest(), oldest);
-                prop_assert_eq!(index.count_before(time), earlier as u64);
+                let uses: BTreeSet<_> =
+                    records.iter_from(0).map(|(key, it)| (it.last_used, key)).collect();
+                let oldest = index.least_recently_used(&records).map(PersonId::key);
+                let earlier = uses.iter().filter(|(time, _)| *time < last_used).count();
+                prop_assert_eq!(index.earliest().zip(oldest), uses.first().copied());
+                prop_assert_eq!(index.count_before(&records, last_used), earlier as u64);
             }
-            prop_assert_eq!(index, LastUseIndex::build(set.len(), set.into_iter()));
+            prop_assert_eq!(index, LastUseIndex::build(&records));
         }
     }
 }

@@ -59,7 +59,7 @@ impl ApplyContext<'_> {
 
     /// Before a merge, revokes the links of a phone or address that the merge discards.
     pub fn revoke_links_before_merge(&mut self, duplicate: PersonId, into: PersonId) {
-        let has = |id, field| self.state.details.get(id).is_some_and(|it| it.get(field).is_some());
+        let has = |id, field| self.state.details.get(id).is_some_and(|it| it.has(field));
         if DetailField::CONTACTS.into_iter().any(|field| has(duplicate, field) && has(into, field))
         {
             self.revoke_links_sent_to(duplicate);

@@ -152,7 +152,7 @@ impl State {
             links: record.links().copied().collect(),
             affiliations: record.affiliations().copied().collect(),
             credential: record.credential,
-            details: self.details.get(id).cloned(),
+            details: self.details.read(id),
             consents: self.legal_bases.consents_of(id).map(|(id, _)| id).collect(),
             orders: self.legal_bases.orders_of(id).map(|(id, _)| id).collect(),
             representations: self.people.stored_representations(id),

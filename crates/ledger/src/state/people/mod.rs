@@ -2,6 +2,7 @@
 
 mod authority;
 pub(crate) mod deaths;
+pub(crate) mod detail_values;
 pub(crate) mod details;
 pub(crate) mod device_sessions;
 mod identifications;

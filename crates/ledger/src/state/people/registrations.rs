@@ -12,23 +12,17 @@ use crate::state::{ApplyContext, State};
 use alloc::vec::Vec;
 
 impl Details {
-    pub fn registration(&self, person: PersonId, facility: FacilityId) -> Option<&Registration> {
-        self.get(person)?.registration(facility)
+    pub fn registration(&self, person: PersonId, facility: FacilityId) -> Option<Registration> {
+        self.get(person)?.registrations().find(|registration| registration.facility == facility)
     }
 
     /// Adds or replaces a registration, if the person has details.
     fn register(&mut self, person: PersonId, registration: Registration) {
-        if let Some(mut details) = self.remove(person) {
-            details.register(registration);
-            self.put(person, details);
-        }
+        self.update_record(person, |details| details.register(registration));
     }
 
     pub fn unregister(&mut self, person: PersonId, facility: FacilityId) {
-        if let Some(mut details) = self.remove(person) {
-            details.unregister(facility);
-            self.put(person, details);
-        }
+        self.update_record(person, |details| details.unregister(facility));
     }
 }
 
@@ -50,7 +44,7 @@ impl ApplyContext<'_> {
 
         let Some(details) = self.state.details.get(person) else { return };
         if details.registrations().last().is_none_or(|latest| latest.facility != facility) {
-            let copy = details.registration(facility).and_then(|it| it.copy.clone());
+            let copy = self.state.details.registration(person, facility).and_then(|it| it.copy);
             self.state.details.register(person, Registration { facility, copy });
         }
     }
@@ -85,7 +79,7 @@ impl ApplyContext<'_> {
                     && !self.may_copy_details(person, institution)
             })
         };
-        let facilities = details.registrations().iter().map(|it| it.facility);
+        let facilities = details.registrations().map(|it| it.facility);
         for facility in facilities.filter(is_withdrawn).collect::<Vec<_>>() {
             self.remove_registration(person, facility);
         }
@@ -100,7 +94,7 @@ impl ApplyContext<'_> {
             let Some(restored) = self.state.details.registration(id, facility) else { continue };
             match latest.details.registration(id, facility) {
                 Some(newest) if newest == restored => {}
-                Some(newest) => self.state.details.register(id, newest.clone()),
+                Some(newest) => self.state.details.register(id, newest),
                 None => self.state.details.unregister(id, facility),
             }
         }

@@ -154,8 +154,7 @@ impl ApplyContext<'_> {
     /// Destroys those of these details that a person has.
     pub fn remove_details(&mut self, person: PersonId, fields: &[DetailField]) {
         let Some(details) = self.state.details.get(person) else { return };
-        let fields: Vec<_> =
-            fields.iter().copied().filter(|it| details.get(*it).is_some()).collect();
+        let fields: Vec<_> = fields.iter().copied().filter(|it| details.has(*it)).collect();
         if fields.is_empty() {
             return;
         }

@@ -66,7 +66,7 @@ impl State {
     /// Restores both records' details, except what has been removed since. A phone or e-mail
     /// address that has changed may be either patient's, so neither keeps one.
     fn split_details(&mut self, duplicate: PersonId, merge: &Merge) {
-        let Some(current) = self.details.remove(merge.into) else { return };
+        let Some(current) = self.details.take(merge.into) else { return };
         let [own, other] = [&merge.survivor.details, &merge.duplicate.details];
         let value_at_merge = |field| own.iter().chain(other).find_map(|it| it.get(field));
         let is_outdated = |field: &DetailField| match current.get(*field) {

@@ -1,7 +1,9 @@
 //! A facility's own patients, their merges, and the repair of a wrong merge or CURP.
 
 use crate::EventKind;
-use crate::model::{BasisKind, CommitmentId, ConsentId, DetailField, FacilityId, Moment, PersonId};
+use crate::model::{
+    BasisKind, CommitmentId, ConsentId, DetailField, Encrypted, FacilityId, Moment, PersonId,
+};
 use crate::tests::check;
 use crate::tests::recovery::restoring::assert_restore_round_trips;
 use crate::tests::script::Script;
@@ -42,8 +44,8 @@ pub(super) fn bookings(script: &Script, number: u128) -> Vec<u64> {
     ids
 }
 
-fn phone(script: &Script, number: u128) -> Option<&[u8]> {
-    script.ledger.details(person(number))?.ciphertext(DetailField::Phone)
+fn phone(script: &Script, number: u128) -> Option<Encrypted> {
+    script.ledger.details(person(number))?.get(DetailField::Phone)
 }
 
 #[test]
@@ -100,7 +102,10 @@ fn undo_returns_what_each_had_and_assigns_what_came_later() {
         5 f1 unmerge 2 => MergeFinal");
 
     assert_eq!([bookings(&script, 1), bookings(&script, 2)], [[0, 3], [1, 2]]);
-    assert_eq!([phone(&script, 1), phone(&script, 2)], [Some(&b"111"[..]), Some(b"222")]);
+    assert_eq!(
+        [phone(&script, 1), phone(&script, 2)],
+        [b"111", b"222"].map(|it| Encrypted::new(it))
+    );
     let copy = script.ledger.registrations_at(person(2), FacilityId(3)).next().unwrap();
     assert_eq!(copy.copy.as_ref().unwrap().bytes(), b"two");
 }

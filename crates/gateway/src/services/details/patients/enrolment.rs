@@ -120,9 +120,7 @@ pub(in crate::services) fn plan(
 
     if covered {
         let mut values = DetailValues::valid_fields(&details, viewer.now);
-        values
-            .0
-            .retain(|(field, _)| view.details(person).is_none_or(|it| it.get(*field).is_none()));
+        values.0.retain(|(field, _)| !view.has_detail(person, *field));
         if !values.is_empty() {
             let set = values.encrypt(&keys, view, person, ContactSource::TRUSTED, viewer.now);
             operations.push(put_details(person, set, &FIELDS));

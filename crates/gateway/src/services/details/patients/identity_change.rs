@@ -173,7 +173,7 @@ fn details_to_copy(
     facility: FacilityId,
 ) -> Result<Vec<Operation>, ApiError> {
     let view = viewer.view;
-    let has_own = view.details(person).is_some_and(|it| !it.fields.is_empty());
+    let has_own = view.details_record(person).is_some_and(|it| it.has_fields());
     let known = known_patient(gateway, viewer, person);
     let Some((_, known)) = known.filter(|_| has_own && is_covered(viewer, person)) else {
         return Ok(Vec::new());

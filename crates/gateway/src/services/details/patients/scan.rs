@@ -145,7 +145,7 @@ struct Scan<'a> {
 impl Scan<'_> {
     fn rank_person(&mut self, person: PersonId, probes: &[(&Probe, Signature)]) -> Option<Rank> {
         let Self { keys, view, .. } = *self;
-        let stored = view.details_of_current(person)?;
+        let stored = view.details(person)?;
 
         let mut ranks = Vec::new();
         for &(probe, signature) in probes {

@@ -1,8 +1,10 @@
 //! Patient details and case summaries. The gateway encrypts them, and the ledger cannot read them.
 
 mod packed;
+mod record;
 
 pub use packed::PackedDetails;
+pub use record::{DetailsRecord, FieldsStub};
 
 use super::person::PersonId;
 use crate::collections::thin_slice::ThinSlice;
@@ -82,7 +84,7 @@ pub struct Detail {
     pub value: Encrypted,
 }
 
-/// The stored details of a person.
+/// The details of a person. The ledger keeps them as a [`DetailsRecord`], and the values apart.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Digestible)]
 pub struct PersonDetails {
     /// The known fields, in field order.
@@ -97,8 +99,6 @@ pub struct PersonDetails {
     /// The facilities that list the person as their patient.
     pub registrations: AddedField<Registrations>,
 }
-
-const _: () = assert!(size_of::<PersonDetails>() == 40);
 
 /// A person's registrations.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]

@@ -1,5 +1,4 @@
-//! A person's fields in one allocation. Details are most of a node's memory, and an allocation for
-//! each field would nearly double their size.
+//! A person's fields as one string of bytes, which is also their format in a checkpoint.
 
 use super::{Detail, DetailField, Encrypted};
 use crate::digest::{Digester, Digestible};
@@ -35,6 +34,25 @@ impl PackedDetails {
         Self(Some(ThinArc::from_header_and_slice((), &bytes)))
     }
 
+    /// The most bytes that a person's details take.
+    pub const BYTES_MAX: usize = DetailField::ALL.len() * (size_of::<u16>() + ENCRYPTED_BYTES_MAX);
+
+    /// Copies the result of [`Self::bytes`]. Returns `None` if the bytes are malformed.
+    #[must_use]
+    pub fn from_bytes(bytes: &[u8]) -> Option<Self> {
+        let mut unread = bytes;
+        while !unread.is_empty() {
+            next_entry(&mut unread)?;
+        }
+        Some(Self((!bytes.is_empty()).then(|| ThinArc::from_header_and_slice((), bytes))))
+    }
+
+    /// Returns the values with their headers.
+    #[must_use]
+    pub fn bytes(&self) -> &[u8] {
+        self.0.as_ref().map_or(&[], |packed| &packed.slice)
+    }
+
     /// Whether the list has no details.
     #[must_use]
     pub const fn is_empty(&self) -> bool {
@@ -48,16 +66,20 @@ impl PackedDetails {
 
     /// Iterates over the fields and the bytes of their values.
     pub(super) fn entries(&self) -> impl Iterator<Item = (DetailField, &[u8])> {
-        let mut unread = self.0.as_ref().map_or(&[][..], |packed| &packed.slice);
-        core::iter::from_fn(move || {
-            let (header, rest) = unread.split_first_chunk()?;
-            let header = usize::from(u16::from_le_bytes(*header));
-            let (value, rest) = rest.split_at(header >> FIELD_BITS);
-
-            unread = rest;
-            Some((DetailField::ALL[header % (1 << FIELD_BITS)], value))
-        })
+        let mut unread = self.bytes();
+        core::iter::from_fn(move || next_entry(&mut unread))
     }
+}
+
+/// Splits the first field and its value off the bytes, if they are well formed.
+fn next_entry<'a>(unread: &mut &'a [u8]) -> Option<(DetailField, &'a [u8])> {
+    let (header, rest) = unread.split_first_chunk()?;
+    let header = usize::from(u16::from_le_bytes(*header));
+    let field = DetailField::ALL.get(header % (1 << FIELD_BITS)).copied()?;
+    let (value, rest) = rest.split_at_checked(header >> FIELD_BITS)?;
+
+    *unread = rest;
+    (1..=ENCRYPTED_BYTES_MAX).contains(&value.len()).then_some((field, value))
 }
 
 impl Digestible for PackedDetails {
@@ -90,6 +112,15 @@ mod tests {
             prop_assert_eq!(record_hash(0, &packed), record_hash(0, &details));
             prop_assert_eq!(packed.is_empty(), details.is_empty());
             prop_assert_eq!(Vec::from_iter(packed.iter()), details);
+            prop_assert_eq!(PackedDetails::from_bytes(packed.bytes()), Some(packed));
+        }
+
+        #[test]
+        fn arbitrary_bytes_are_rejected_or_pack_to_themselves(bytes in vec(0..40_u8, 0..12)) {
+            if let Some(packed) = PackedDetails::from_bytes(&bytes) {
+                let repacked = PackedDetails::new(&Vec::from_iter(packed.iter()));
+                prop_assert_eq!(repacked.bytes(), bytes);
+            }
         }
     }
 }
