@@ -52,6 +52,8 @@ pub enum Activity {
     MessageReceived,
     /// The middle of the run was restored from disk images.
     Restored,
+    /// A patient's details were read from a checkpoint.
+    DetailsReadFromDisk,
 }
 
 /// The result of a client request or of a call between nodes.
@@ -299,6 +301,7 @@ impl Activity {
             Self::WeeksChanged,
             Self::MessageReceived,
             Self::Restored,
+            Self::DetailsReadFromDisk,
             Self::Crossing(BasisKind::Consent),
             Self::Crossing(BasisKind::JudicialOrder),
             Self::Crossing(BasisKind::Emergency),
@@ -378,6 +381,7 @@ impl fmt::Display for Activity {
             Self::Denied => String::from("denied: no legal basis"),
             Self::Overcapacity => String::from("sent to a full ward"),
             Self::MessageReceived => String::from("message to a patient"),
+            Self::DetailsReadFromDisk => String::from("details read from disk"),
             Self::Restored => String::from("restore"),
             Self::WeeksChanged => String::from("weeks of an agenda changed"),
         };

@@ -139,7 +139,7 @@ async fn load_country(world: &World) {
         tokio::time::sleep(Duration::from_millis(200)).await;
         let deadline = Instant::now() + Duration::from_secs(2);
         if let Some(replica) = world.replicas().first()
-            && replica.propose(bootstrap_commands(), deadline).await.is_ok()
+            && replica.propose(bootstrap_commands(replica.view().level()), deadline).await.is_ok()
         {
             return;
         }

@@ -64,6 +64,7 @@ struct NetworkState {
     /// The nodes that lost power while installing a checkpoint (see `InstallTrap`) and that
     /// `World::supervise` has not handled yet.
     trapped_nodes: Vec<u64>,
+    nodes_with_lost_details: Vec<u64>,
     /// For each node, the number of `PeerCall::Install` calls that it has received since a peer
     /// last offered it a checkpoint.
     install_calls: BTreeMap<u64, u32>,
@@ -111,6 +112,7 @@ impl Mesh {
             triggered_ids: BTreeSet::new(),
             trap: None,
             trapped_nodes: Vec::new(),
+            nodes_with_lost_details: Vec::new(),
             install_calls: BTreeMap::new(),
             leaks: Vec::new(),
             install_counts: BTreeMap::new(),
@@ -200,6 +202,16 @@ impl Mesh {
     /// since the last call.
     pub fn take_power_cut_nodes(&self) -> Vec<u64> {
         std::mem::take(&mut self.state().trapped_nodes)
+    }
+
+    /// Records that a node failed to read a patient's details.
+    pub fn record_lost_details(&self, id: u64) {
+        self.state().nodes_with_lost_details.push(id);
+    }
+
+    /// Returns the nodes that failed to read a patient's details since the last call.
+    pub fn take_nodes_with_lost_details(&self) -> Vec<u64> {
+        std::mem::take(&mut self.state().nodes_with_lost_details)
     }
 
     /// Returns the number of checkpoints that a node has installed from peers.

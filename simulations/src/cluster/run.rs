@@ -4,6 +4,7 @@ use super::checkers::{Checker, RunEvidence, Violation, check, restore};
 use super::clients::citizens::CITIZENS;
 use super::clients::clinic::CLINIC_STAFF;
 use super::clients::desk::{ClientContext, Desk};
+use super::clients::details::{CLERKS, read_details};
 use super::clients::pharmacies::PHARMACIES;
 use super::clients::referrals::REFERRERS;
 use super::clients::registry::{add_capacity, vary_capacity};
@@ -237,6 +238,8 @@ fn spawn_clients(context: &ClientContext, seed: Seed, until: Instant) -> (Tasks,
     tokio::spawn(CLINIC_STAFF.run(context.clone(), seed.stream("clinic"), until));
     tokio::spawn(REFERRERS.run(context.clone(), seed.stream("referrals"), until));
     tokio::spawn(PHARMACIES.run(context.clone(), seed.stream("pharmacies"), until));
+    tokio::spawn(CLERKS.run(context.clone(), seed.stream("clerks"), until));
+    tokio::spawn(read_details(context.clone(), seed.stream("details"), until));
     let mut wards = Tasks::new();
     for facility in 0..FACILITY_COUNT {
         let rng = seed.stream(&format!("ward {facility}"));
@@ -258,7 +261,7 @@ async fn load_initial_data(world: &World, seed: Seed) -> bool {
         if is_newest && replica.raise_level(Some(operator()), until).await.is_err() {
             continue;
         }
-        if replica.propose(bootstrap_commands(), until).await.is_ok() {
+        if replica.propose(bootstrap_commands(replica.view().level()), until).await.is_ok() {
             return true;
         }
     }

@@ -258,6 +258,15 @@ impl World {
                 let _ = self.lose_machine(id);
                 return;
             }
+            // An entry of the log needs a patient's details, and the injected corruption hit them.
+            StartError::Raft { .. }
+                if self.corrupted_machine == Some(id)
+                    && matches!(self.machine(id).fatal_error(), Some(Fatal::Corrupt { .. })) =>
+            {
+                self.scheduled_starts.insert(id, Instant::now() + Duration::from_secs(1));
+                let _ = self.lose_machine(id);
+                return;
+            }
             error => {
                 let message = format!("node {id} cannot start: {error}");
                 self.violations.push(Checker::Starts.violation(message));
@@ -270,6 +279,12 @@ impl World {
     pub async fn supervise(&mut self) {
         self.track_clock_skew();
         let mesh = self.mesh.clone();
+        for id in mesh.take_nodes_with_lost_details() {
+            if self.corrupted_machine != Some(id) && self.machines.contains_key(&id) {
+                let message = format!("node {id} lost details although its disk is healthy");
+                self.violations.push(Checker::Soundness.violation(message));
+            }
+        }
         for id in mesh.take_power_cut_nodes() {
             if self.machines.get_mut(&id).is_some_and(|machine| machine.power_cut(&mesh)) {
                 self.schedule_start(id, Duration::from_millis(300));

@@ -4,6 +4,7 @@ pub(crate) mod callers;
 pub(crate) mod citizens;
 pub(crate) mod clinic;
 pub(crate) mod desk;
+pub(crate) mod details;
 pub(crate) mod forwarded;
 pub(crate) mod operator;
 pub(crate) mod people;
