@@ -381,7 +381,7 @@ pub struct CountryArgs {
 }
 
 /// Arguments of the benchmark at national size.
-#[derive(Clone, Copy, Debug, Args)]
+#[derive(Clone, Debug, Args)]
 pub struct NationalArgs {
     /// The size of the country.
     #[command(flatten)]
@@ -398,6 +398,10 @@ pub struct NationalArgs {
     /// Whether to add two more nodes afterwards, and replace one.
     #[arg(long, help = localize(t!("help-bench-replicate")))]
     pub replicate: bool,
+    /// The `cupo` program to measure, if not this one.
+    #[arg(long, value_name = "FILE", value_parser = cupo_program,
+        help = localize(t!("help-bench-history-program")))]
+    pub program: Option<PathBuf>,
 }
 
 /// Checks that a file is a cupo program. Returns its absolute path, so that a bare name is not

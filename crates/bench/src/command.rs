@@ -55,7 +55,7 @@ async fn run_benchmark(args: &Bench, workspace: &Workspace) -> Result<Exit, Demo
     let facilities = args.facilities();
     let measure = async |bed: &TestBed| measure(bed, args, workspace).await;
     match args {
-        Bench::National(args) => national::measure(*args, workspace).await?,
+        Bench::National(args) => national::measure(args, workspace).await?,
         Bench::History(args) => history::measure(args, workspace).await?,
         Bench::Instructions => instructions::measure(&workspace.directory).await?,
         Bench::Production(_) => {

@@ -4,6 +4,7 @@
 mod care;
 pub mod instructions;
 pub mod patients;
+mod scratch;
 
 use super::test_bed::SEED;
 use crate::arguments::CountryArgs;
@@ -17,6 +18,7 @@ use ledger::operations::{
     AffiliationLine, FeedAffiliations, Hold, HoldOrBook, PublishAgenda, PutInstitution, RaiseLevel,
 };
 use ledger::{Command, Done, Ledger, Operation, Outcome};
+use scratch::Scratch;
 use std::collections::BTreeSet;
 use std::io;
 use std::num::{NonZeroU8, NonZeroU128};
@@ -40,6 +42,7 @@ pub struct GeneratedCountry {
     /// The places that are not booked yet, the earliest slots of each agenda last.
     free: Vec<SlotId>,
     requests: u64,
+    scratch: Scratch,
 }
 
 impl GeneratedCountry {
@@ -53,7 +56,16 @@ impl GeneratedCountry {
         let ledger = Ledger::new(0);
         let rng = SeededRng::new(SEED, 3);
         let clock = if size.realistic { patients::history_start(now) } else { now };
-        let mut country = Self { ledger, now, clock, size, rng, free: Vec::new(), requests: 0 };
+        let mut country = Self {
+            ledger,
+            now,
+            clock,
+            size,
+            rng,
+            free: Vec::new(),
+            requests: 0,
+            scratch: Scratch::default(),
+        };
         country.apply(Operation::RaiseLevel(RaiseLevel { to: FeatureLevel::NEWEST }))?;
         let facilities = SyntheticCountry { seed: SEED, facilities: size.facilities };
         let facilities: Vec<_> = facilities.establishments().collect();

@@ -95,10 +95,11 @@ impl GeneratedCountry {
             for person in people_of_day(people, VALID_CONSENTS, day, RECENT_DAYS) {
                 self.add_consent(person, VALID_CONSENT_DAYS)?;
             }
+            self.scratch.limit_memory(&mut self.ledger)?;
             self.clock = self.clock.plus_seconds(DAY_SECONDS);
         }
         self.clock = self.now;
-        Ok(())
+        self.scratch.flush(&mut self.ledger)
     }
 
     /// Whether a facility belongs to the institution that covers the people.
@@ -151,9 +152,8 @@ impl GeneratedCountry {
 
     fn confirmation(&self, booking: CommitmentId) -> Option<PatientMessage> {
         let visit = Visit::for_commitment(&self.ledger, booking)?;
-        let details = self.ledger.details(visit.person)?;
-        let bit =
-            |field, medium: Medium| if details.get(field).is_some() { medium as u8 } else { 0 };
+        let details = self.ledger.details_record(visit.person)?;
+        let bit = |field, medium: Medium| if details.has(field) { medium as u8 } else { 0 };
         Some(PatientMessage {
             sequence: 1,
             topic: Topic::Booked,

@@ -5,13 +5,13 @@ use i18n::{process, t};
 use std::io;
 
 /// A low estimate of a node's memory per person, with details and consents.
-const BYTES_PER_PERSON: u64 = 350;
+const BYTES_PER_PERSON: u64 = 200;
 
 /// The same with `--all-traffic`.
-const BYTES_PER_PERSON_WITH_ALL_TRAFFIC: u64 = 750;
+const BYTES_PER_PERSON_WITH_ALL_TRAFFIC: u64 = 400;
 
 /// Checks the size against the memory that Linux reports. Elsewhere, every size passes.
-pub fn check_fits(args: NationalArgs) -> io::Result<()> {
+pub fn check_fits(args: &NationalArgs) -> io::Result<()> {
     let meminfo = std::fs::read_to_string("/proc/meminfo").unwrap_or_default();
     let nodes = if args.replicate { 3 } else { 1 };
     let bytes =

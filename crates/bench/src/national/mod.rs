@@ -2,6 +2,7 @@
 //! load, writes a checkpoint and restarts. With `--replicate`, two more nodes then join it as read
 //! replicas, become voters, and one of them falls behind, catches up and is replaced.
 
+mod hour;
 mod install;
 mod memory;
 pub mod seed;
@@ -36,7 +37,7 @@ const CHECKPOINT_MEASURED_MAX: Duration = Duration::from_secs(110);
 const ROUND: Duration = Duration::from_secs(2);
 
 /// Before the checkpoint, one new person is registered for this many existing ones. Nearly every
-/// chunk of people then changes and is written again, as in production.
+/// chunk of people then changes, as in production.
 const PEOPLE_PER_NEW_PERSON: u32 = 1_000;
 
 /// The three servers, of which only the first is a member at the start.
@@ -46,19 +47,20 @@ struct NationalCluster<'a> {
     addresses: Vec<String>,
     first: Connections,
     places: Arc<[v1::Position]>,
-    args: NationalArgs,
+    args: &'a NationalArgs,
     now: Moment,
     rounds: Cell<u64>,
 }
 
 /// Runs the benchmark.
-pub async fn measure(args: NationalArgs, workspace: &Workspace) -> Result<(), DemoError> {
+pub async fn measure(args: &NationalArgs, workspace: &Workspace) -> Result<(), DemoError> {
     if args.country.realistic {
         memory::check_fits(args)?;
     }
     let layout = Layout::create(&workspace.directory)?;
-    seed::run_in_child(&layout.nodes()[0].config, args.country).await?;
-    let servers = Servers::start(&layout, None, RESTART_PAUSE, &workspace.server_events)?;
+    let program = args.program.as_deref();
+    seed::run_in_child(&layout.nodes()[0].config, args.country, program).await?;
+    let servers = Servers::start(&layout, program, RESTART_PAUSE, &workspace.server_events)?;
     let addresses = servers.addresses();
     let first = Connections::new(&addresses[..1], 1)?;
     wait_until_ready(&first).await?;
@@ -89,11 +91,17 @@ impl NationalCluster<'_> {
         let new_people = self.args.country.people / PEOPLE_PER_NEW_PERSON;
         people::register_people(&self.first, new_people).await?;
         self.run_load("one-node", first, self.wait()).await?;
+        if self.args.country.realistic {
+            self.send_an_hours_traffic().await?;
+        }
+
+        let files_before = self.checkpoint_files()?;
         let checkpoint = async {
             let saved = tokio::time::timeout(CHECKPOINT_MEASURED_MAX, save_checkpoint(&self.first));
             saved.await.unwrap_or(Ok(()))
         };
         self.run_load("checkpoint", first, checkpoint).await?;
+        self.report_checkpoint_size(&files_before)?;
         let [resident, peak] = processes::memory_megabytes(self.servers).unwrap_or_default();
         report(&json!({ "measurement": "memory", "megabytes": resident, "peak_megabytes": peak }));
 

@@ -15,10 +15,15 @@ use std::process::Stdio;
 use std::time::Instant;
 use tokio::process::Command;
 
-/// Generates the data of the node with this configuration file, in a child process.
-pub async fn run_in_child(config: &Path, size: CountryArgs) -> io::Result<()> {
+/// Generates the data of the node with this configuration file, in a child process that runs
+/// `program`, or else this program.
+pub async fn run_in_child(
+    config: &Path,
+    size: CountryArgs,
+    program: Option<&Path>,
+) -> io::Result<()> {
     let CountryArgs { facilities, days, people, bookings, realistic, all_traffic } = size;
-    let mut command = Command::new(std::env::current_exe()?);
+    let mut command = Command::new(program.map_or_else(std::env::current_exe, |it| Ok(it.into()))?);
     command.args(["bench", "seed"]).arg(config).args([
         format!("--facilities={facilities}"),
         format!("--days={days}"),
@@ -27,7 +32,14 @@ pub async fn run_in_child(config: &Path, size: CountryArgs) -> io::Result<()> {
     ]);
     command.args(realistic.then_some("--realistic"));
     command.args(all_traffic.then_some("--all-traffic"));
-    let output = spawn_child(command.stdout(Stdio::piped()))?.wait_with_output().await?;
+    command.stdout(Stdio::piped());
+
+    // Earlier releases reject the request to exit with their parent.
+    let child = match program {
+        Some(_) => command.kill_on_drop(true).spawn()?,
+        None => spawn_child(&mut command)?,
+    };
+    let output = child.wait_with_output().await?;
     if !output.status.success() {
         return Err(io::Error::other(format!("generating the country failed: {}", output.status)));
     }
