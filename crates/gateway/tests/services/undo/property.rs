@@ -13,7 +13,7 @@ use input::policy::example_pathways;
 use rand::rngs::StdRng;
 use rand::seq::IndexedRandom;
 use rand::{Rng, SeedableRng};
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use v1::medicine_service_client::MedicineServiceClient;
 use v1::recent_change::Kind;
 
@@ -21,6 +21,9 @@ const SEED_COUNT: u64 = 4;
 const STEPS_PER_SEED: usize = 250;
 const CODES: [&str; 5] =
     ["OCIMB000010", "OCIMB000022", "OCIMB000034", "OCIMB000046", "OCIMB000058"];
+
+/// Values of the policy, by their keys.
+type Settings = BTreeMap<&'static str, String>;
 
 fn pick<T: Copy>(rng: &mut StdRng, all: &[T]) -> T {
     *all.choose(rng).expect("there are options")
@@ -39,6 +42,35 @@ fn random_row(rng: &mut StdRng) -> v1::FacilityRecord {
         row.aliases.push(v1::Alias { clues: pick(rng, &CODES).into(), ..Default::default() });
     }
     row
+}
+
+/// Changes some settings of the policy in force, so that later changes hold only parts of it.
+async fn change_policy(operator: &Operator, rng: &mut StdRng) {
+    let mut policy = active_policy(operator);
+    if rng.random() {
+        policy.pathways = if policy.pathways.is_empty() { example_pathways() } else { Vec::new() };
+    }
+    if rng.random() {
+        policy.credential_days = pick(rng, &[100, 200, 300]);
+    }
+    if rng.random() {
+        policy.source = pick(rng, &["Acuerdo 1", "Acuerdo 2", "Acuerdo 3"]).into();
+    }
+    operator.replace_policy(policy).await;
+}
+
+fn active_policy(operator: &Operator) -> v1::Policy {
+    api::convert::policy::message(operator.view().policy().expect("there is a policy").1)
+}
+
+/// Returns the values of the settings that [`change_policy`] changes, by their keys.
+fn settings(operator: &Operator) -> Settings {
+    let policy = active_policy(operator);
+    BTreeMap::from([
+        ("pathways, capabilities", policy.pathways.len().to_string()),
+        ("credential_days", policy.credential_days.to_string()),
+        ("source", policy.source),
+    ])
 }
 
 /// Makes a change of any kind. The ledger may reject it, as when its facility is closed.
@@ -66,10 +98,7 @@ async fn make_change(operator: &mut Operator, rng: &mut StdRng) {
             operator.put_institution(pick(rng, &["Bienestar", "Salud"]), holiday).await;
             operator.recompute_all().await;
         }
-        9 => {
-            let pathways = if rng.random() { example_pathways() } else { Vec::new() };
-            operator.put_policy(pathways).await;
-        }
+        9 => change_policy(operator, rng).await,
         10 => _ = operator.feed(pick(rng, &[v1::Coverage::Active, v1::Coverage::Suspended])).await,
         11 => {
             operator.start_change().await;
@@ -170,4 +199,46 @@ async fn each_undo_equals_its_preview_and_can_be_undone() {
 
     let all = (1..1_000).filter_map(|number| Kind::try_from(number).ok());
     assert_eq!(kinds, all.collect());
+}
+
+#[tokio::test]
+async fn undo_of_a_policy_restores_each_setting_or_names_it() {
+    let rng = &mut StdRng::seed_from_u64(0);
+    let mut operator = Operator::start().await;
+    // The settings before and after each change, including the undos.
+    let mut history: Vec<(u64, Settings, Settings)> = Vec::new();
+    let mut partial_undos = 0;
+
+    for _ in 0..STEPS_PER_SEED {
+        let before = settings(&operator);
+        let recent = &history[history.len().saturating_sub(4)..];
+        let Some((id, old, new)) = recent.choose(rng).filter(|_| rng.random()).cloned() else {
+            change_policy(&operator, rng).await;
+            if settings(&operator) != before {
+                history.push((operator.list().await[0].id, before, settings(&operator)));
+            }
+            continue;
+        };
+
+        let kept = operator.preview(id, false).await.kept;
+        let undo = undo_as_previewed(&mut operator, id, false).await;
+        let after = settings(&operator);
+        for (key, value) in &after {
+            let is_kept = kept.iter().any(|it| it.settings.iter().any(|kept| kept == key));
+            let is_untouched = is_kept || old[key] == new[key];
+            assert_eq!(value, if is_untouched { &before[key] } else { &old[key] }, "{key} of {id}");
+        }
+        partial_undos += usize::from(undo.is_some() && !kept.is_empty());
+
+        history.retain(|(other, ..)| *other != id);
+        match undo {
+            Some(undo) if rng.random() => {
+                undo_as_previewed(&mut operator, undo, false).await;
+                assert_eq!(settings(&operator), before, "the undo of {id}");
+            }
+            Some(undo) => history.push((undo, before, after)),
+            None => {}
+        }
+    }
+    assert!(partial_undos >= 5, "only {partial_undos} undos were partial");
 }
