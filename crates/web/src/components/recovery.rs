@@ -155,8 +155,8 @@ fn changes_row(
     } else if edits.is_empty() {
         row.line(t!(context, "recovery-web-dropped"))
     } else {
-        let list = html! { ul { @for edit in edits { li { (edit) } } } };
-        row.line(t!(context, "recovery-web-dropped-edits")).detail(list)
+        let list = html! { ul.bulleted { @for edit in edits { li { (edit) } } } };
+        row.line(t!(context, "recovery-web-dropped-edits")).below(list)
     }
 }
 

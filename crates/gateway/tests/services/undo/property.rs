@@ -11,7 +11,7 @@ use crate::world::{hospital, request_id, ward};
 use api::v1;
 use input::policy::example_pathways;
 use rand::rngs::StdRng;
-use rand::seq::IndexedRandom;
+use rand::seq::{IndexedRandom, SliceRandom};
 use rand::{Rng, SeedableRng};
 use std::collections::{BTreeMap, BTreeSet};
 use v1::medicine_service_client::MedicineServiceClient;
@@ -19,11 +19,9 @@ use v1::recent_change::Kind;
 
 const SEED_COUNT: u64 = 4;
 const STEPS_PER_SEED: usize = 250;
+const POLICY_ROUNDS: usize = 40;
 const CODES: [&str; 5] =
     ["OCIMB000010", "OCIMB000022", "OCIMB000034", "OCIMB000046", "OCIMB000058"];
-
-/// Values of the policy, by their keys.
-type Settings = BTreeMap<&'static str, String>;
 
 fn pick<T: Copy>(rng: &mut StdRng, all: &[T]) -> T {
     *all.choose(rng).expect("there are options")
@@ -44,19 +42,19 @@ fn random_row(rng: &mut StdRng) -> v1::FacilityRecord {
     row
 }
 
-/// Changes some settings of the policy in force, so that later changes hold only parts of it.
-async fn change_policy(operator: &Operator, rng: &mut StdRng) {
+/// Changes about `share` of three settings of the policy in force, and returns the change's ID.
+async fn change_policy(operator: &Operator, rng: &mut StdRng, share: f64) -> u64 {
     let mut policy = active_policy(operator);
-    if rng.random() {
+    if rng.random_bool(share) {
         policy.pathways = if policy.pathways.is_empty() { example_pathways() } else { Vec::new() };
     }
-    if rng.random() {
+    if rng.random_bool(share) {
         policy.credential_days = pick(rng, &[100, 200, 300]);
     }
-    if rng.random() {
+    if rng.random_bool(share) {
         policy.source = pick(rng, &["Acuerdo 1", "Acuerdo 2", "Acuerdo 3"]).into();
     }
-    operator.replace_policy(policy).await;
+    operator.replace_policy(policy).await
 }
 
 fn active_policy(operator: &Operator) -> v1::Policy {
@@ -64,7 +62,7 @@ fn active_policy(operator: &Operator) -> v1::Policy {
 }
 
 /// Returns the values of the settings that [`change_policy`] changes, by their keys.
-fn settings(operator: &Operator) -> Settings {
+fn settings(operator: &Operator) -> BTreeMap<&'static str, String> {
     let policy = active_policy(operator);
     BTreeMap::from([
         ("pathways, capabilities", policy.pathways.len().to_string()),
@@ -98,7 +96,7 @@ async fn make_change(operator: &mut Operator, rng: &mut StdRng) {
             operator.put_institution(pick(rng, &["Bienestar", "Salud"]), holiday).await;
             operator.recompute_all().await;
         }
-        9 => change_policy(operator, rng).await,
+        9 => _ = change_policy(operator, rng, 0.5).await,
         10 => _ = operator.feed(pick(rng, &[v1::Coverage::Active, v1::Coverage::Suspended])).await,
         11 => {
             operator.start_change().await;
@@ -205,39 +203,34 @@ async fn each_undo_equals_its_preview_and_can_be_undone() {
 async fn undo_of_a_policy_restores_each_setting_or_names_it() {
     let rng = &mut StdRng::seed_from_u64(0);
     let mut operator = Operator::start().await;
-    // The settings before and after each change, including the undos.
-    let mut history: Vec<(u64, Settings, Settings)> = Vec::new();
     let mut partial_undos = 0;
 
-    for _ in 0..STEPS_PER_SEED {
-        let before = settings(&operator);
-        let recent = &history[history.len().saturating_sub(4)..];
-        let Some((id, old, new)) = recent.choose(rng).filter(|_| rng.random()).cloned() else {
-            change_policy(&operator, rng).await;
-            if settings(&operator) != before {
-                history.push((operator.list().await[0].id, before, settings(&operator)));
-            }
-            continue;
-        };
-
-        let kept = operator.preview(id, false).await.kept;
-        let undo = undo_as_previewed(&mut operator, id, false).await;
-        let after = settings(&operator);
-        for (key, value) in &after {
-            let is_kept = kept.iter().any(|it| it.settings.iter().any(|kept| kept == key));
-            let is_untouched = is_kept || old[key] == new[key];
-            assert_eq!(value, if is_untouched { &before[key] } else { &old[key] }, "{key} of {id}");
+    for _ in 0..POLICY_ROUNDS {
+        // A change of most settings, and then two that hold a few of them.
+        let mut changes = Vec::new();
+        for share in [0.9, 0.3, 0.3] {
+            let old = settings(&operator);
+            let id = change_policy(&operator, rng, share).await;
+            let new = settings(&operator);
+            changes.extend((old != new).then_some((id, old, new)));
         }
-        partial_undos += usize::from(undo.is_some() && !kept.is_empty());
+        changes.shuffle(rng);
 
-        history.retain(|(other, ..)| *other != id);
-        match undo {
-            Some(undo) if rng.random() => {
+        for (id, old, new) in changes {
+            let before = settings(&operator);
+            let kept = operator.preview(id, false).await.kept;
+            let undo = undo_as_previewed(&mut operator, id, false).await;
+            for (key, value) in settings(&operator) {
+                let is_kept = kept.iter().flat_map(|it| &it.settings).any(|kept| kept == key);
+                let expected = if is_kept || old[key] == new[key] { &before } else { &old };
+                assert_eq!(value, expected[key], "{key} of {id}");
+            }
+            partial_undos += usize::from(undo.is_some() && !kept.is_empty());
+
+            if let Some(undo) = undo.filter(|_| rng.random()) {
                 undo_as_previewed(&mut operator, undo, false).await;
                 assert_eq!(settings(&operator), before, "the undo of {id}");
             }
-            Some(undo) => history.push((undo, before, after)),
-            None => {}
         }
     }
     assert!(partial_undos >= 5, "only {partial_undos} undos were partial");
