@@ -244,7 +244,7 @@ impl CheckpointWorker {
         let reader = self.checkpoints.reader();
         let progress = self.progress.clone();
         let (metadata, chunks) = self.resume(manifest)?;
-        let restored = restore_with_progress(&reader, &metadata, chunks, &progress);
+        let restored = load_records(&reader, &metadata, chunks, &progress);
 
         if let Err(LoadError::Read(error)) = &restored {
             self.stop_if_corrupt(error);
@@ -281,13 +281,23 @@ pub(crate) fn restore(
     metadata: &CheckpointMetaMessage,
     checkpoint: &Arc<Checkpoint>,
 ) -> Result<Ledger, LoadError> {
-    let progress = LoadProgress::default();
-    let mut ledger = restore_with_progress(reader, metadata, &checkpoint.chunks, &progress)?;
+    restore_with_progress(reader, metadata, checkpoint, &LoadProgress::default())
+}
+
+/// As [`restore`], and counts each chunk.
+pub(crate) fn restore_with_progress(
+    reader: &CheckpointReader,
+    metadata: &CheckpointMetaMessage,
+    checkpoint: &Arc<Checkpoint>,
+    progress: &LoadProgress,
+) -> Result<Ledger, LoadError> {
+    let mut ledger = load_records(reader, metadata, &checkpoint.chunks, progress)?;
     CheckpointValues::attach(&mut ledger, reader, checkpoint.clone())?;
     Ok(ledger)
 }
 
-fn restore_with_progress(
+/// Loads a ledger that cannot read its details until their values are attached.
+fn load_records(
     reader: &CheckpointReader,
     metadata: &CheckpointMetaMessage,
     chunks: &[Chunk],
