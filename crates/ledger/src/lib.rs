@@ -42,6 +42,7 @@ pub use collections::derived::Derived;
 pub use collections::persistent_array::PersistentArray;
 pub use collections::persistent_map::PersistentMap;
 pub use collections::thin_slice::ThinSlice;
+pub use collections::visits::count_visits;
 pub use digest::{Digest, Digester, Digestible, record_hash};
 pub use events::care::{CareChange, CareEvent};
 pub use events::details::DetailsEvent;

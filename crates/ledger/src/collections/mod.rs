@@ -5,3 +5,4 @@ pub(crate) mod hint;
 pub(crate) mod persistent_array;
 pub(crate) mod persistent_map;
 pub(crate) mod thin_slice;
+pub(crate) mod visits;

@@ -4,6 +4,7 @@
 //! It is a radix tree, which random keys keep balanced. Leaves have no spare capacity, so the
 //! memory overhead per record is small.
 
+use super::visits;
 use crate::digest::{Digest, Digestible, record_hash};
 use alloc::sync::Arc;
 use alloc::vec::Vec;
@@ -97,6 +98,7 @@ impl<T: Clone + Digestible, const LEAF_MAX: usize> PersistentMap<T, LEAF_MAX> {
     /// The record under this key.
     #[must_use]
     pub fn get(&self, key: u128) -> Option<&T> {
+        visits::record();
         let mut tree = &self.root;
         for depth in 0.. {
             match tree {
@@ -250,6 +252,7 @@ impl<'a, T> Iterator for Iter<'a, T> {
     type Item = (u128, &'a T);
 
     fn next(&mut self) -> Option<Self::Item> {
+        visits::record();
         if self.leaf.is_empty() {
             self.leaf = leaf_from(self.root, self.next?, 0, self.fixed_digits)?;
         }

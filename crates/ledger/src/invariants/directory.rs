@@ -1,6 +1,6 @@
 //! Invariant of the directory that maps CLUES codes to facilities: each of a facility's codes
-//! resolves to that facility, and each entry points to a facility that has the code. The index of
-//! regulation centres also matches the facilities.
+//! resolves to that facility, and each entry points to a facility that has the code. The indexes of
+//! regulation centres and of merged facilities also match the facilities.
 
 use super::Violation;
 use crate::model::{FacilityId, FacilityStatus};
@@ -14,6 +14,9 @@ pub(super) fn check(state: &State) -> Option<Violation> {
             return Some(Violation::DirectoryMismatch(facility.clues));
         }
         if facility.status == FacilityStatus::Merged {
+            if !state.merged_facilities.contains(&(facility.clues, id)) {
+                return Some(Violation::DirectoryMismatch(facility.clues));
+            }
             continue;
         }
         for clues in facility.aliases.iter().map(|a| a.clues).chain([facility.clues]) {

@@ -28,7 +28,7 @@ pub enum Violation {
     UnindexedCommitment(CommitmentId),
     /// The deadline index has an orphaned entry or lacks a required one.
     DeadlineIndexMismatch(Option<CommitmentId>),
-    /// The index of commitments by person has a missing or extra entry.
+    /// The index of commitments by person or by sender has a missing or extra entry.
     OwnerIndexMismatch,
     /// The eviction queue does not match the ended commitments.
     EndedQueueMismatch,

@@ -33,7 +33,8 @@ impl Ledger {
     /// Whether a facility's staff took permissions that no manager has ended.
     #[must_use]
     pub fn has_unreviewed_permissions(&self, facility: FacilityId) -> bool {
-        self.state().accounts.unreviewed().any(|(at, _)| self.surviving_facility(*at) == facility)
+        let mut ids = self.facility_and_duplicates(facility).into_iter();
+        ids.any(|id| self.state().accounts.has_unreviewed(id))
     }
 
     /// Iterates over all accounts in ID order.

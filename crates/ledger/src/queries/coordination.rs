@@ -20,7 +20,7 @@ impl Ledger {
 
     /// Iterates over the country's referrals for which [`Referral::is_regulated`] holds.
     pub fn regulated_referrals(&self) -> impl Iterator<Item = (ReferralId, &Referral)> {
-        self.state().referrals.regulated.iter().filter_map(|id| Some((*id, self.referral(*id)?)))
+        self.referrals_awaiting_bed().filter(|(_, referral)| referral.is_regulated())
     }
 
     /// Returns who has a case, even if they have yet to take it.

@@ -60,11 +60,8 @@ impl Ledger {
 
     /// Iterates over the people who are registered at a facility or at one merged into it.
     pub fn registered_patients(&self, facility: FacilityId) -> impl Iterator<Item = PersonId> {
-        let has_aliases = self.facility(facility).is_some_and(|it| !it.aliases.is_empty());
-        let lists = self.state().details.by_facility.iter().filter(move |(id, _)| {
-            **id == facility || has_aliases && self.surviving_facility(**id) == facility
-        });
-        lists.flat_map(|(_, patients)| patients.iter().copied())
+        let ids = self.facility_and_duplicates(facility).into_iter();
+        ids.filter_map(|id| self.state().details.by_facility.get(&id)).flatten().copied()
     }
 
     /// Whether a person has a phone whose verification still counts.

@@ -6,7 +6,8 @@ use crate::model::{
     PersonId,
 };
 use crate::rejection::Rejection;
-use alloc::vec::Vec;
+use alloc::collections::BTreeSet;
+use alloc::vec::{IntoIter, Vec};
 
 impl Ledger {
     /// Returns the merge of the duplicate with this ID, if it is remembered.
@@ -35,25 +36,20 @@ impl Ledger {
         facility: FacilityId,
         now: Moment,
     ) -> impl Iterator<Item = PersonId> {
-        let newest = self.state().people.merges.iter().rev();
-        newest
-            .take_while(move |(deadline, ..)| now < *deadline)
-            .filter(move |(.., at)| at.is_some_and(|at| self.surviving_facility(at) == facility))
-            .map(|(_, duplicate, _)| *duplicate)
+        let ids = self.facility_and_duplicates(facility).into_iter();
+        newest_first(ids.flat_map(|id| self.state().people.merges.open_at(id, now)))
     }
 
-    /// Iterates over the open proposals of the facilities that match, newest first.
+    /// Iterates over the open proposals of these facilities, newest first.
     pub fn identity_proposals(
         &self,
         now: Moment,
-        matches: impl Fn(FacilityId) -> bool,
+        facilities: impl Iterator<Item = FacilityId>,
     ) -> impl Iterator<Item = (PersonId, &IdentityProposal)> {
         let people = &self.state().people;
-        let newest = people.proposals.iter().rev();
-        newest
-            .take_while(move |(expires, ..)| now < *expires)
-            .filter(move |(.., at)| at.is_some_and(|at| matches(self.surviving_facility(at))))
-            .filter_map(|(_, id, _)| Some((*id, people.record(*id).and_then(Person::proposal)?)))
+        let ids = facilities.flat_map(|id| self.facility_and_duplicates(id));
+        newest_first(ids.flat_map(|id| people.proposals.open_at(id, now)))
+            .filter_map(|id| Some((id, people.record(id).and_then(Person::proposal)?)))
     }
 
     /// Whether staff have said that two similar patients are two people.
@@ -74,4 +70,9 @@ impl Ledger {
     ) -> bool {
         self.state().confirms_identity_change(person, change, author, now)
     }
+}
+
+fn newest_first(entries: impl Iterator<Item = (Moment, PersonId)>) -> IntoIter<PersonId> {
+    let sorted: BTreeSet<_> = entries.collect();
+    sorted.into_iter().rev().map(|(_, person)| person).collect::<Vec<_>>().into_iter()
 }

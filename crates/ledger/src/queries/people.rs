@@ -311,6 +311,18 @@ impl Ledger {
         pending.map(|(number, pending)| (JustificationId(number), pending))
     }
 
+    /// Iterates over the justifications that one login owes, starting at `id`, oldest first.
+    pub fn justifications_owed_by(
+        &self,
+        author: Author,
+        id: JustificationId,
+    ) -> impl Iterator<Item = (JustificationId, &Justification)> {
+        let state = self.state();
+        let range = (author, id)..=(author, JustificationId(u64::MAX));
+        let ids = state.justifications_by_author.range(range);
+        ids.filter_map(|(_, id)| Some((*id, state.legal_bases.justifications.get(id.0)?)))
+    }
+
     /// Returns the live commitments that depend on a legal basis, oldest first.
     pub fn commitments_with_basis(
         &self,

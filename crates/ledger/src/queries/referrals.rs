@@ -2,11 +2,13 @@
 
 use crate::ledger::Ledger;
 use crate::model::{
-    AgeGroup, BedAlert, Commitment, CommitmentId, FacilityId, Moment, Need, PathwayRule, PersonId,
-    Place, QueuePriority, Referral, ReferralId, ServiceClass, ServiceId, ServiceKind, Stage,
-    Triage,
+    AccountId, AgeGroup, Author, BedAlert, Commitment, CommitmentId, FacilityId, Moment, Need,
+    PathwayRule, PersonId, Place, QueuePriority, Referral, ReferralId, ServiceClass, ServiceId,
+    ServiceKind, Stage, Triage,
 };
 use crate::state::QueuedRequester;
+use crate::state::bookings::sender_index::Sender;
+use alloc::collections::BTreeSet;
 use alloc::vec::Vec;
 
 impl Ledger {
@@ -20,6 +22,32 @@ impl Ledger {
     pub fn referrals_from(&self, id: ReferralId) -> impl Iterator<Item = (ReferralId, &Referral)> {
         let referrals = self.state().referrals.records.iter_from(id.0);
         referrals.map(|(number, referral)| (ReferralId(number), referral))
+    }
+
+    /// Iterates over the open and recently closed referrals that a facility or its merged
+    /// duplicates sent. They are not in ID order.
+    pub fn referrals_sent_by(
+        &self,
+        facility: FacilityId,
+    ) -> impl Iterator<Item = (ReferralId, &Referral)> {
+        let origins = self.facility_and_duplicates(facility).into_iter();
+        origins.flat_map(|origin| self.referrals_with_origin(Some(origin)))
+    }
+
+    /// Iterates in ID order over the open and recently closed referrals with exactly this origin.
+    pub fn referrals_with_origin(
+        &self,
+        origin: Option<FacilityId>,
+    ) -> impl Iterator<Item = (ReferralId, &Referral)> {
+        let range = (origin, ReferralId(0))..=(origin, ReferralId(u64::MAX));
+        let ids = self.state().referrals.by_origin.range(range);
+        ids.filter_map(|(_, id)| Some((*id, self.referral(*id)?)))
+    }
+
+    /// Iterates in ID order over the referrals for which [`Referral::awaits_bed`] holds.
+    pub fn referrals_awaiting_bed(&self) -> impl Iterator<Item = (ReferralId, &Referral)> {
+        let ids = self.state().referrals.awaiting_bed.iter();
+        ids.filter_map(|id| Some((*id, self.referral(*id)?)))
     }
 
     /// Returns the number of retained referrals.
@@ -103,6 +131,36 @@ impl Ledger {
         suspects.filter(|id| self.bed_alert(*id).is_some()).collect()
     }
 
+    /// Returns those of the [`Self::direct_beds_with_alerts`] that `author` reserved, or whose
+    /// [`Self::author_facility`] is `facility`.
+    #[must_use]
+    pub fn alerted_beds_sent_by(
+        &self,
+        author: Option<Author>,
+        facility: FacilityId,
+    ) -> BTreeSet<CommitmentId> {
+        let senders = self.facility_and_duplicates(facility).into_iter().flat_map(|at| {
+            let accounts = self
+                .accounts_from((at, AccountId(0)))
+                .take_while(move |(_, account)| account.profile.facility == at)
+                .map(|(id, account)| Sender::login(Some(account.profile.login(id))));
+            accounts.chain([Sender::Facility(at)])
+        });
+        let is_listed = |id: &CommitmentId| {
+            self.commitment(*id).is_some_and(|bed| {
+                bed.referral().is_none()
+                    && (bed.author == author || self.author_facility(*id) == Some(facility))
+                    && self.bed_alert(*id).is_some()
+            })
+        };
+
+        senders
+            .chain([Sender::login(author)])
+            .flat_map(|sender| self.state().beds_by_sender.of(sender))
+            .filter(is_listed)
+            .collect()
+    }
+
     /// Returns the referral of a called-off bed, also if closing that referral detached the bed.
     #[must_use]
     pub fn referral_of_called_off_bed(&self, bed: CommitmentId) -> Option<ReferralId> {
@@ -177,6 +235,12 @@ impl Ledger {
     #[must_use]
     pub fn surviving_facility(&self, id: FacilityId) -> FacilityId {
         self.state().surviving_facility(id)
+    }
+
+    /// Returns a facility's ID, and those of the duplicates that were merged into it.
+    #[must_use]
+    pub fn facility_and_duplicates(&self, id: FacilityId) -> Vec<FacilityId> {
+        self.state().facility_and_duplicates(id)
     }
 
     /// Whether the policy allows one more patient over capacity at this service.

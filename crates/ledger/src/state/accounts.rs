@@ -54,9 +54,10 @@ impl Accounts {
         self.by_id.iter().map(|(id, account)| (*id, account))
     }
 
-    /// Iterates over the accounts with taken permissions that no manager has ended.
-    pub fn unreviewed(&self) -> impl Iterator<Item = &(FacilityId, AccountId)> {
-        self.unreviewed.iter()
+    /// Whether a facility has an account with taken permissions that no manager has ended.
+    pub fn has_unreviewed(&self, facility: FacilityId) -> bool {
+        let range = (facility, AccountId(0))..=(facility, AccountId(u64::MAX));
+        self.unreviewed.range(range).next().is_some()
     }
 
     /// Iterates over the accounts in order of facility and ID, starting at `first`.

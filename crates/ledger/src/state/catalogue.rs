@@ -26,6 +26,32 @@ impl State {
         code.and_then(|code| self.directory.get(&code)).copied().unwrap_or(id)
     }
 
+    /// Returns a facility's ID, and those of the duplicates that were merged into it.
+    pub fn facility_and_duplicates(&self, id: FacilityId) -> Vec<FacilityId> {
+        // A merge leaves the duplicate's code as an alias.
+        let aliases = self.facilities.get(id.0.into()).into_iter().flat_map(|it| &it.aliases);
+        let merged = aliases.flat_map(|alias| {
+            let range = (alias.clues, FacilityId(0))..=(alias.clues, FacilityId(u32::MAX));
+            self.merged_facilities.range(range).map(|(_, other)| *other)
+        });
+
+        let mut ids: Vec<_> =
+            merged.filter(|other| *other != id && self.surviving_facility(*other) == id).collect();
+        ids.sort_unstable();
+        ids.dedup();
+        ids.insert(0, id);
+        ids
+    }
+
+    /// Marks a facility as merged or withdrawn.
+    pub fn set_merged(&mut self, id: FacilityId) {
+        let clues = self.facilities.update(id.0.into(), |facility| {
+            facility.status = FacilityStatus::Merged;
+            facility.clues
+        });
+        self.merged_facilities.extend(clues.map(|clues| (clues, id)));
+    }
+
     /// Returns the facility that is responsible for a record that names `id`.
     pub fn responsible_facility(&self, id: FacilityId) -> FacilityId {
         let follows_merges = self.level.supports(Feature::DependentRecords);

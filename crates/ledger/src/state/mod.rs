@@ -54,8 +54,8 @@ use crate::digest::{Digest, record_hash};
 use crate::events::{Event, EventKind};
 use crate::model::{
     AddedField, Agenda, AgendaId, Author, CallerContext, Clues, Commitment, CommitmentId, Envelope,
-    Facility, FacilityId, FeatureLevel, Institution, InstitutionCode, Moment, PersonId,
-    PolicyVersion, PresenceState, Restoration, Revision, Service, ServiceId,
+    Facility, FacilityId, FeatureLevel, Institution, InstitutionCode, JustificationId, Moment,
+    PersonId, PolicyVersion, PresenceState, Restoration, Revision, Service, ServiceId,
 };
 use alloc::sync::Arc;
 use alloc::vec::Vec;
@@ -90,6 +90,9 @@ pub(crate) struct State {
     pub facilities: PersistentArray<Facility>,
     /// The facilities that are regulation centres. Derived from the facilities.
     pub regulation_centres: OrdSet<FacilityId>,
+    /// The merged and withdrawn facilities, by code. Derived from the facilities. An entry outlives
+    /// an undo, so readers check the directory.
+    pub merged_facilities: OrdSet<(Clues, FacilityId)>,
     /// Presence by facility ID. It changes too often to be part of a facility's record.
     pub presence: PersistentArray<PresenceState>,
     pub services: PersistentArray<Service, 1>,
@@ -112,6 +115,8 @@ pub(crate) struct State {
     /// Each person's live commitments, keyed by the ID that the person had when the commitment was
     /// granted. Derived from the commitments.
     pub commitments_by_person: bookings::person_index::CommitmentsByPerson,
+    /// Derived from the commitments.
+    pub beds_by_sender: bookings::sender_index::BedsBySender,
     /// The retained visits of each series, as (series, visit). Derived from the commitments.
     pub series: OrdSet<(CommitmentId, CommitmentId)>,
     /// The eviction queue of ended commitments, oldest first, keyed by a running number.
@@ -128,6 +133,8 @@ pub(crate) struct State {
     pub replies: replies::Replies,
     pub offline: offline::Offline,
     pub legal_bases: LegalBases,
+    /// The pending justifications by who owes them. Derived from the legal bases.
+    pub justifications_by_author: OrdSet<(Author, JustificationId)>,
     /// Envelopes by commitment ID.
     pub envelopes: PersistentArray<Envelope, 1>,
     /// The total size of all envelopes in bytes. Derived from `envelopes`.
@@ -188,6 +195,8 @@ impl State {
         Self {
             commitments: Default::default(),
             commitments_by_person: Default::default(),
+            beds_by_sender: Default::default(),
+            justifications_by_author: Default::default(),
             series: Default::default(),
             ended: Default::default(),
             cancelled_visits: Default::default(),

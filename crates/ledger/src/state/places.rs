@@ -359,8 +359,7 @@ impl ApplyContext<'_> {
             self.state.count_visit(slot, ending, 1);
             self.state.on_slot_changed(slot, self.moment);
         }
-        self.state.ended.insert(self.state.next_ended, id);
-        self.state.next_ended += 1;
+        self.state.push_ended(id);
         self.state.details.touch(person, moment);
         self.register_past_patient(person, facility, ending);
         let ended = EventKind::Ended {

@@ -130,6 +130,9 @@ impl Restorer {
                 self.state.directory.insert(clues, id);
             }
         }
+        if facility.status == crate::model::FacilityStatus::Merged {
+            self.state.merged_facilities.insert((facility.clues, id));
+        }
         if let Some(due) = facility.next_resumption() {
             self.state.deadlines.insert((due, Timer::Suspension(id)));
         }
@@ -219,6 +222,7 @@ impl Restorer {
         self.state.cancelled_visits.insert(id, commitment.cancelled_visit());
         self.state.called_off_beds.extend(commitment.called_off_ward().map(|ward| (ward, id)));
         self.state.series.extend(commitment.series().map(|series| (series, id)));
+        self.state.beds_by_sender.update(id, &commitment);
         self.state.commitments.insert(id.0, commitment);
         Ok(())
     }
@@ -253,7 +257,7 @@ impl Restorer {
         let ended =
             self.state.commitments.get(id.0).is_some_and(|c| matches!(c.status, Status::Ended(_)));
         ensure_valid("ended", number, ended && self.state.ended.get(number).is_none())?;
-        self.state.ended.insert(number, id);
+        self.state.insert_ended(number, id);
         Ok(())
     }
 
@@ -481,6 +485,7 @@ impl Restorer {
         if !justification.overdue {
             self.state.deadlines.insert((justification.due, Timer::Justification(id)));
         }
+        self.state.justifications_by_author.insert((justification.author, id));
         permissions.justifications.insert(id.0, justification);
         Ok(())
     }

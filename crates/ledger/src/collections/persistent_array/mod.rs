@@ -6,6 +6,7 @@ mod lookups;
 
 pub(crate) use lookups::Lookups;
 
+use super::visits;
 use crate::digest::{Digest, Digestible, record_hash};
 use triomphe::Arc;
 
@@ -93,6 +94,7 @@ impl<T: Clone + Digestible, const LEAF: usize> PersistentArray<T, LEAF> {
     /// Returns the record at index `number`, if any.
     #[must_use]
     pub fn get(&self, number: u64) -> Option<&T> {
+        visits::record();
         if overflow_bits::<LEAF>(number, self.height) > 0 {
             return None;
         }
@@ -210,6 +212,7 @@ impl<'a, T: Clone + Digestible, const LEAF: usize> Iterator for Iter<'a, T, LEAF
     type Item = (u64, &'a T);
 
     fn next(&mut self) -> Option<Self::Item> {
+        visits::record();
         loop {
             let (first, records) = match self.leaf {
                 Some(found) => found,

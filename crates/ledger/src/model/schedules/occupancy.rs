@@ -2,6 +2,7 @@
 
 use crate::collections::hint::hint;
 use crate::model::CommitmentId;
+use alloc::collections::VecDeque;
 use alloc::vec::Vec;
 use smallvec::SmallVec;
 use triomphe::Arc;
@@ -12,7 +13,12 @@ const INLINE_COUNTS: usize = 20;
 
 /// The live commitments of an agenda, and their count per slot.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Occupancy(Option<Arc<OccupancyLists>>);
+pub struct Occupancy {
+    lists: Option<Arc<OccupancyLists>>,
+    /// The positions of its ended commitments in the eviction queue, in order. An entry outlives an
+    /// eviction or an undo, so readers check the queue.
+    ended: Option<Arc<VecDeque<u64>>>,
+}
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 struct OccupancyLists {
@@ -26,7 +32,7 @@ impl Occupancy {
     /// The live commitments in the order in which they were granted, each with its slot.
     #[must_use]
     pub fn live(&self) -> &[(CommitmentId, u16)] {
-        self.0.as_ref().map_or(&[], |lists| &lists.live)
+        self.lists.as_ref().map_or(&[], |lists| &lists.live)
     }
 
     /// Returns the IDs of the live commitments, in grant order.
@@ -37,13 +43,13 @@ impl Occupancy {
     /// Returns the index and commitment count of each occupied slot from `index` on, in order.
     #[must_use]
     pub fn slot_counts_from(&self, index: u16) -> &[(u16, u8)] {
-        let counts = self.0.as_ref().map_or(&[][..], |lists| &lists.counts);
+        let counts = self.lists.as_ref().map_or(&[][..], |lists| &lists.counts);
         &counts[counts.partition_point(|(slot, _)| *slot < index)..]
     }
 
     /// Starts to load the inline counts and the lists' pointers into the CPU cache.
     pub(crate) fn prefetch(&self) {
-        if let Some(lists) = &self.0 {
+        if let Some(lists) = &self.lists {
             hint(&**lists);
         }
     }
@@ -57,7 +63,7 @@ impl Occupancy {
 
     /// Adds a commitment. Returns `false` if the slot's counter is at its maximum.
     pub(crate) fn add(&mut self, id: CommitmentId, index: u16) -> bool {
-        let OccupancyLists { live, counts } = Arc::make_mut(self.0.get_or_insert_default());
+        let OccupancyLists { live, counts } = Arc::make_mut(self.lists.get_or_insert_default());
         match counts.binary_search_by_key(&index, |(slot, _)| *slot) {
             Ok(at) if counts[at].1 == u8::MAX => return false,
             Ok(at) => counts[at].1 += 1,
@@ -72,7 +78,7 @@ impl Occupancy {
 
     /// Removes a commitment. Returns whether it was present.
     pub(crate) fn remove(&mut self, id: CommitmentId, index: u16) -> bool {
-        let Some(OccupancyLists { live, counts }) = self.0.as_mut().map(Arc::make_mut) else {
+        let Some(OccupancyLists { live, counts }) = self.lists.as_mut().map(Arc::make_mut) else {
             return false;
         };
         let slot = counts.binary_search_by_key(&index, |(slot, _)| *slot);
@@ -82,7 +88,25 @@ impl Occupancy {
         if counts[slot].1 == 0 {
             counts.remove(slot);
         }
-        self.0.take_if(|lists| lists.live.is_empty());
+        self.lists.take_if(|lists| lists.live.is_empty());
         true
+    }
+
+    /// Iterates over the queue positions that its ended commitments may have.
+    pub(crate) fn ended(&self) -> impl Iterator<Item = u64> {
+        self.ended.iter().flat_map(|positions| positions.iter().copied())
+    }
+
+    pub(crate) fn has_ended(&self, position: u64) -> bool {
+        self.ended.as_ref().is_some_and(|positions| positions.binary_search(&position).is_ok())
+    }
+
+    /// Adds the newest position, and forgets those before the queue's `oldest`.
+    pub(crate) fn add_ended(&mut self, position: u64, oldest: u64) {
+        let positions = Arc::make_mut(self.ended.get_or_insert_default());
+        while positions.front().is_some_and(|first| *first < oldest) {
+            positions.pop_front();
+        }
+        positions.push_back(position);
     }
 }

@@ -3,7 +3,7 @@
 use crate::events::EventKind;
 use crate::limit_kind::Limit;
 use crate::limits::ALIASES_PER_FACILITY_MAX;
-use crate::model::{Alias, ChangeKind, FacilityId, FacilityStatus};
+use crate::model::{Alias, ChangeKind, FacilityId};
 use crate::outcome::Done;
 use crate::rejection::Rejection;
 use crate::state::ApplyContext;
@@ -53,9 +53,7 @@ impl MergeFacility {
         for alias in &codes {
             context.state.directory.insert(alias.clues, self.into);
         }
-        context.state.facilities.update(u64::from(self.duplicate.0), |facility| {
-            facility.status = FacilityStatus::Merged;
-        });
+        context.state.set_merged(self.duplicate);
         context.state.facilities.update(u64::from(self.into.0), |facility| {
             facility.aliases.extend(codes);
         });

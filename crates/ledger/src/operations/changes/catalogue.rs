@@ -141,7 +141,7 @@ impl ApplyContext<'_> {
         for code in codes.all() {
             self.state.directory.remove(&code);
         }
-        self.state.facilities.update(id.0.into(), |it| it.status = FacilityStatus::Merged);
+        self.state.set_merged(id);
         self.state.catalogue_revision = self.revision;
         self.emit(Some(id), EventKind::FacilityClosed { clues: codes.clues });
         let inverse = UndoAction::ReturnFacility { closed };

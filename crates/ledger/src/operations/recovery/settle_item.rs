@@ -114,8 +114,7 @@ fn store_as_cancelled(
     let state = &mut *context.state;
     state.commitments.insert(id.0, booking);
     state.set_cancelled_visit(id, Some(visit));
-    state.ended.insert(state.next_ended, id);
-    state.next_ended += 1;
+    state.push_ended(id);
     state.details.touch(person, context.moment);
 
     let start = visit.start;

@@ -57,9 +57,10 @@ impl State {
 
     /// The slots of ended bookings that can still be corrected, within these agendas.
     pub fn correctable_slots(&self, agendas: &BTreeSet<AgendaId>) -> BTreeSet<SlotId> {
-        let ended = self.ended.iter_from(0).filter_map(|(_, id)| self.commitments.get(id.0));
+        let records = agendas.iter().filter_map(|id| self.agendas.get(id.0.into()));
+        let ended = records.flat_map(|agenda| self.ended_in(agenda));
         let slots = ended.filter_map(|booking| match (booking.place, booking.status) {
-            (Place::Slot(slot), Status::Ended(ending)) if agendas.contains(&slot.agenda) => {
+            (Place::Slot(slot), Status::Ended(ending)) => {
                 status_before_ending(Some(ending)).is_ok().then_some(slot)
             }
             _ => None,
@@ -249,8 +250,7 @@ impl ApplyContext<'_> {
                 restored.extras_mut().called.0.take_if(|at| *at >= booking.deadline);
             });
         }
-        let position = self.state.ended.iter_from(0).find(|(_, ended)| **ended == id);
-        if let Some(position) = position.map(|(position, _)| position) {
+        if let Some(position) = self.state.ended_position(id) {
             self.state.ended.remove(position);
         }
         if let Some(basis) = booking.basis() {

@@ -171,12 +171,13 @@ impl State {
         others
     }
 
-    /// Updates the per-person index after a commitment was granted or changed status.
+    /// Updates the indexes by patient and by sender after a commitment was granted or changed
+    /// status.
     pub fn index_by_person(&mut self, id: CommitmentId) {
-        let record = self.commitments.get(id.0);
-        let Some((commitment, person)) = record.and_then(|item| Some((item, item.person?))) else {
-            return;
-        };
+        let Some(commitment) = self.commitments.get(id.0) else { return };
+        self.beds_by_sender.update(id, commitment);
+
+        let Some(person) = commitment.person else { return };
         if commitment.status.is_live() {
             self.commitments_by_person.insert(person, id);
         } else {

@@ -13,9 +13,9 @@ use crate::digest::{Digest, record_hash};
 use crate::events::EventKind;
 use crate::limits::EXPIRIES_PER_ENTRY_MAX;
 use crate::model::{
-    Attachment, CareRecord, Clave, Document, DocumentRequest, FacilityId, FacilityStatus,
-    InstitutionCode, LineId, Medicine, MedicineId, Moment, PendingSeries, PersonId, Pharmacy,
-    Position, PrescriptionLine, Study,
+    Attachment, CareRecord, Clave, Document, DocumentRequest, FacilityId, InstitutionCode, LineId,
+    Medicine, MedicineId, Moment, PendingSeries, PersonId, Pharmacy, Position, PrescriptionLine,
+    Study,
 };
 use crate::state::{ApplyContext, State};
 use crate::{CareEvent, Rejection};
@@ -206,21 +206,6 @@ impl State {
         from: u64,
     ) -> impl Iterator<Item = (R::Id, &'a R)> + use<'a, R> {
         table.at_facilities(self.facility_and_duplicates(id), from)
-    }
-
-    /// Returns a facility's ID, and those of the duplicates that were merged into it.
-    pub fn facility_and_duplicates(&self, id: FacilityId) -> Vec<FacilityId> {
-        let mut ids = Vec::from([id]);
-        // A merge leaves an alias, so most facilities need no scan.
-        if self.facilities.get(id.0.into()).is_some_and(|facility| !facility.aliases.is_empty()) {
-            let merged = self
-                .facilities
-                .iter_from(0)
-                .filter(|(_, it)| it.status == FacilityStatus::Merged)
-                .map(|(number, _)| FacilityId(number as u32));
-            ids.extend(merged.filter(|other| self.surviving_facility(*other) == id));
-        }
-        ids
     }
 
     /// Whether two IDs belong to the same person.

@@ -481,6 +481,7 @@ impl ApplyContext<'_> {
         let owed = Justification { person, commitment, author, due, overdue: false };
         self.state.legal_bases.next_justification += 1;
         self.state.legal_bases.justifications.insert(id.0, owed);
+        self.state.justifications_by_author.insert((author, id));
         self.state.deadlines.insert((due, Timer::Justification(id)));
         let owed = EventKind::JustificationOwed { justification: id, commitment, person, due };
         self.emit(None, owed);
@@ -498,6 +499,7 @@ impl ApplyContext<'_> {
     /// Removes a pending justification.
     pub fn close_justification(&mut self, id: JustificationId) -> Option<Justification> {
         let owed = self.state.legal_bases.justifications.remove(id.0)?;
+        self.state.justifications_by_author.remove(&(owed.author, id));
         self.state.deadlines.remove(&(owed.due, Timer::Justification(id)));
         Some(owed)
     }

@@ -132,7 +132,7 @@ impl State {
     /// Forgets the merges that have become final.
     pub fn evict_final_merges(&mut self) {
         for _ in 0..EXPIRIES_PER_ENTRY_MAX {
-            let oldest = self.people.merges.get_min();
+            let oldest = self.people.merges.oldest();
             let Some(&(_, id, _)) = oldest.filter(|(deadline, ..)| *deadline <= self.moment) else {
                 return;
             };

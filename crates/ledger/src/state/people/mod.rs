@@ -9,6 +9,7 @@ mod last_use;
 pub(crate) mod link_revocation;
 mod merges;
 pub(crate) mod ownership;
+mod pending;
 mod reassignment;
 mod registrations;
 pub(crate) mod representations;
@@ -22,19 +23,16 @@ use crate::digest::{Digest, record_hash};
 use crate::limit_kind::Limit;
 use crate::limits::{LINKS_PER_PERSON_MAX, PEOPLE_MAX};
 use crate::model::{
-    CredentialStatus, Day, FacilityId, InstitutionCode, Link, Moment, Person, PersonId,
-    PersonStatus,
+    CredentialStatus, Day, InstitutionCode, Link, Moment, Person, PersonId, PersonStatus,
 };
 use crate::rejection::Rejection;
 use core::num::NonZeroU128;
 use imbl::{OrdMap, OrdSet};
+use pending::{Pending, PendingIndex};
 
 /// The largest leaf in the maps of people. With 110 to 140 million people, a smaller limit would
 /// add a level to both trees, whose many small leaves would use more memory.
 const LEAF_MAX: usize = 160;
-
-/// A record's merge or proposal: its deadline, the record, and the facility that made it.
-type Pending = (Moment, PersonId, Option<FacilityId>);
 
 /// Returns a record's entries in [`People::merges`] and [`People::proposals`].
 fn pending_of(id: PersonId, person: &Person) -> [Option<Pending>; 2] {
@@ -56,9 +54,9 @@ pub(crate) struct People {
     /// Pairs of (representative, represented person). Derived from `records`.
     pub(super) by_representative: OrdSet<(PersonId, PersonId)>,
     /// The merges that are remembered. Derived from `records`.
-    pub merges: OrdSet<Pending>,
+    pub merges: PendingIndex,
     /// The changes of identity that a facility has proposed. Derived from `records`.
-    pub proposals: OrdSet<Pending>,
+    pub proposals: PendingIndex,
     /// How far each institution's affiliation feed has been applied.
     pub feeds: OrdMap<InstitutionCode, Feed>,
     /// The credentials that were invalidated before their expiry date, as (expiry day, holder,
@@ -163,7 +161,9 @@ impl People {
         let indexes = [&mut self.merges, &mut self.proposals];
         for (index, (before, after)) in indexes.into_iter().zip(before.into_iter().zip(after)) {
             if before != after {
-                before.and_then(|entry| index.remove(&entry));
+                if let Some(entry) = before {
+                    index.remove(entry);
+                }
                 index.extend(after);
             }
         }
@@ -178,8 +178,8 @@ impl People {
     /// Builds the indexes from the records.
     pub fn rebuild_indexes(&mut self) {
         let mut by_representative = OrdSet::new();
-        let mut merges = OrdSet::new();
-        let mut proposals = OrdSet::new();
+        let mut merges = PendingIndex::default();
+        let mut proposals = PendingIndex::default();
         let keys = self.iter_from(0).flat_map(|(id, person)| {
             let [merge, proposal] = pending_of(id, person);
             merges.extend(merge);
@@ -338,9 +338,11 @@ impl People {
         });
         // The index may have fewer keys than there are tokens, because tokens with the same first
         // half can share a key.
-        let is_complete = |at: usize, index: &OrdSet<Pending>| {
+        let is_complete = |at: usize, index: &PendingIndex| {
             let entries = self.iter_from(0).filter_map(|(id, person)| pending_of(id, person)[at]);
-            entries.collect::<OrdSet<Pending>>() == *index
+            let mut expected = PendingIndex::default();
+            expected.extend(entries);
+            expected == *index
         };
         all_indexed
             && self.index.len() <= link_count

@@ -53,8 +53,10 @@ pub(crate) struct Referrals {
     pub by_answering_service: OrdSet<(ServiceId, ReferralId)>,
     /// Open and closed referrals by incident.
     pub by_incident: OrdSet<(IncidentId, ReferralId)>,
-    /// The referrals for which [`Referral::is_regulated`] holds.
-    pub regulated: OrdSet<ReferralId>,
+    /// Open and closed referrals by referring facility.
+    pub by_origin: OrdSet<(Option<FacilityId>, ReferralId)>,
+    /// The referrals for which [`Referral::awaits_bed`] holds.
+    pub awaiting_bed: OrdSet<ReferralId>,
     /// The referrals about which a text may be due or in flight.
     pub texting: OrdSet<ReferralId>,
     pub notes: notes::NoteIndex,
@@ -108,6 +110,7 @@ impl Referrals {
     /// Adds a referral to the indexes or, if `indexed` is false, removes it.
     fn update_indexes(&mut self, id: ReferralId, referral: &Referral, indexed: bool) {
         self.notes.update(id, referral, indexed);
+        set_index_membership(&mut self.by_origin, (referral.origin, id), indexed);
         if let Some(incident) = referral.incident() {
             set_index_membership(&mut self.by_incident, (incident.id, id), indexed);
         }
@@ -117,8 +120,8 @@ impl Referrals {
         if !referral.stage.is_open() {
             return;
         }
-        if referral.is_regulated() {
-            set_index_membership(&mut self.regulated, id, indexed);
+        if referral.awaits_bed() {
+            set_index_membership(&mut self.awaiting_bed, id, indexed);
         }
         if referral.stage == Stage::Searching {
             set_index_membership(
@@ -162,7 +165,8 @@ impl Referrals {
             && fresh.worklist == self.worklist
             && fresh.notes == self.notes
             && fresh.by_incident == self.by_incident
-            && fresh.regulated == self.regulated
+            && fresh.by_origin == self.by_origin
+            && fresh.awaiting_bed == self.awaiting_bed
             && fresh.texting == self.texting
             && fresh.by_offered_service == self.by_offered_service
             && fresh.by_answering_service == self.by_answering_service

@@ -1,8 +1,12 @@
 //! Undoing a mistaken booking status and its side effects.
 
-use crate::EventKind;
-use crate::model::{CommitmentId, Moment, ReferralId, Stage, Status};
+use crate::model::{CommitmentId, Moment, Place, ReferralId, Stage, Status};
 use crate::tests::check;
+use crate::{EventKind, Outcome};
+use alloc::format;
+use alloc::sync::Arc;
+use alloc::vec::Vec;
+use core::sync::atomic::{AtomicU64, Ordering};
 
 #[test]
 fn slot_booking_is_restored_unless_slot_was_rebooked() {
@@ -190,4 +194,33 @@ fn colleague_undoes_a_discharge_but_another_facility_cannot() {
         4 f9 correct 0 end office=OCIMB000011 => ok
         ",
     );
+}
+
+#[test]
+fn work_with_an_ended_booking_does_not_follow_the_other_ended_ones() {
+    let counter = Arc::new(AtomicU64::new(0));
+    crate::count_visits(Arc::clone(&counter));
+    let visits = |others: u64| {
+        let mut script = check("0 o1 level 12 => ok");
+        for id in 0..others {
+            script.line("0 d1 book OCIMB000011/icu");
+            script.lines(&format!("0 d1 cancel {id} => ok"));
+        }
+        script.line("1 d1 book 0-0");
+        script.lines(&format!("1 d1 cancel {others} => ok"));
+        let Place::Slot(slot) = script.place("0-0") else { panic!("it is a slot") };
+        let (moment, undo) = script.parse_line(&format!("2 d1 correct {others} cancel"));
+
+        counter.store(0, Ordering::Relaxed);
+        let correctable = script.ledger.state().correctable_slots(&[slot.agenda].into());
+        let outcome = script.ledger.apply(moment, &[undo], &mut Vec::new()).remove(0).outcome;
+        let visits = counter.load(Ordering::Relaxed);
+
+        assert_eq!(correctable, [slot].into());
+        assert!(matches!(outcome, Outcome::Done(_)), "{outcome:?}");
+        visits
+    };
+
+    let (small, large) = (visits(30), visits(300));
+    assert!(small > 0 && large < small * 3 / 2, "{small} and {large} records");
 }
