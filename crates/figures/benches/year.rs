@@ -27,6 +27,10 @@ impl Catalogue for LargeState {
         Some((FacilityId(service.0 / SPECIALTIES), Some(specialty)))
     }
 
+    fn services_of(&self, facility: FacilityId) -> Vec<ServiceId> {
+        (0..SPECIALTIES).map(|index| ServiceId(facility.0 * SPECIALTIES + index)).collect()
+    }
+
     fn is_remote(&self, _: ServiceId) -> bool {
         false
     }
@@ -99,15 +103,19 @@ fn main() -> std::io::Result<()> {
 
     let started = Instant::now();
     let scope = Scope::Region { state: Some(0), institution: None };
-    let totals = recorder.totals(&LargeState, &scope, FIRST..=LAST, LAST.start())?;
+    let totals = recorder.read(&LargeState, &scope, FIRST..=LAST, LAST.start()).totals()?;
     assert_eq!(totals.wait(Wait::Appointment, None).count, bookings);
     println!("a year of {bookings} bookings: {:?}", started.elapsed());
 
-    let started = Instant::now();
-    let members = (0..FACILITIES).map(|id| (FacilityId(id), FacilityId(id)));
-    let mut comparison = Comparison::new(members.collect(), None);
-    recorder.compare(&LargeState, &mut comparison, Day(LAST.0 - 27)..=LAST, LAST.start())?;
-    println!("four weeks of {} hospitals: {:?}", comparison.hospitals.len(), started.elapsed());
+    for turn in ["first", "second"] {
+        let started = Instant::now();
+        let members = (0..FACILITIES).map(|id| (FacilityId(id), FacilityId(id)));
+        let empty = Comparison::new(members.collect(), None);
+        let days = Day(LAST.0 - 27)..=LAST;
+        let reading = recorder.read(&LargeState, &empty.scope(), days, LAST.start());
+        let hospitals = reading.compare(empty)?.hospitals.len();
+        println!("four weeks of {hospitals} hospitals, {turn} time: {:?}", started.elapsed());
+    }
 
     time_statements(if is_measured { PROVIDED_PER_DAY } else { 1 })
 }

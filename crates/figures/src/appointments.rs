@@ -148,9 +148,22 @@ impl Appointments {
 
     /// Counts the patients on waiting lists.
     pub fn count_waiting(&self, catalogue: &dyn Catalogue, now: u64, counts: &mut Counts) {
-        for (service, list) in &self.lists {
-            let measure = Measure::Waiting(Wait::Appointment);
-            let Some(key) = service_key(catalogue, *service, measure) else { continue };
+        for service in self.lists.keys() {
+            self.count_waiting_for(catalogue, *service, now, counts);
+        }
+    }
+
+    /// Counts the patients on one service's waiting list.
+    pub fn count_waiting_for(
+        &self,
+        catalogue: &dyn Catalogue,
+        service: u32,
+        now: u64,
+        counts: &mut Counts,
+    ) {
+        if let Some(list) = self.lists.get(&service)
+            && let Some(key) = service_key(catalogue, service, Measure::Waiting(Wait::Appointment))
+        {
             for since in list.since.values() {
                 counts.add(key.lasting(*since, now), 1);
             }

@@ -22,6 +22,8 @@ pub trait Catalogue {
     fn site(&self, facility: FacilityId) -> Option<Site>;
     /// Returns a service's facility and, unless it is a ward, its specialty.
     fn locate(&self, service: ServiceId) -> Option<(FacilityId, Option<Specialty>)>;
+    /// Returns a facility's services.
+    fn services_of(&self, facility: FacilityId) -> Vec<ServiceId>;
     /// Returns whether a service gives teleconsultations.
     fn is_remote(&self, service: ServiceId) -> bool;
     /// Returns the time limit of a need's pathway, in seconds.
@@ -47,6 +49,11 @@ impl Catalogue for View {
             ServiceKind::Outpatient(it) | ServiceKind::Teleconsultation(it) => Some(it),
         };
         Some((service.facility, specialty))
+    }
+
+    fn services_of(&self, facility: FacilityId) -> Vec<ServiceId> {
+        let services = self.facility(facility).into_iter().flat_map(|it| &it.services);
+        services.map(|(_, id)| *id).collect()
     }
 
     fn is_remote(&self, service: ServiceId) -> bool {

@@ -7,6 +7,7 @@ use ledger::model::{FacilityId, Specialty};
 use std::collections::BTreeMap;
 
 /// The counts of each hospital in a period, and their sum.
+#[derive(Clone)]
 pub struct Comparison {
     /// The hospitals that had any case. Each keeps only the compared specialty apart, so that the
     /// whole country takes little memory.
@@ -25,7 +26,14 @@ impl Comparison {
         Self { hospitals: BTreeMap::new(), total: Totals::default(), members, specialty }
     }
 
-    pub(crate) fn scope(&self) -> Scope {
+    /// Whether both compare the same hospitals in the same way.
+    pub(crate) fn has_same_subject(&self, other: &Self) -> bool {
+        self.specialty == other.specialty && self.members == other.members
+    }
+
+    /// Returns the facilities whose counts it needs.
+    #[must_use]
+    pub fn scope(&self) -> Scope {
         Scope::Facilities(self.members.keys().copied().collect())
     }
 

@@ -116,15 +116,23 @@ impl Key {
 
 /// A day's counts. A correction subtracts on the day that it is made, so past days never change.
 #[derive(Clone, Default)]
-pub struct Counts(HashMap<Key, i64>);
+pub struct Counts {
+    by_facility: HashMap<u32, HashMap<Key, i64>>,
+}
 
 impl Counts {
     pub fn add(&mut self, key: Key, count: i64) {
-        *self.0.entry(key).or_default() += count;
+        *self.by_facility.entry(key.facility).or_default().entry(key).or_default() += count;
     }
 
     /// Returns the counts that are not zero, in no particular order.
     pub fn iter(&self) -> impl Iterator<Item = (Key, i64)> {
-        self.0.iter().map(|(key, count)| (*key, *count)).filter(|(_, count)| *count != 0)
+        self.by_facility.keys().flat_map(|facility| self.of_facility(*facility))
+    }
+
+    /// Like [`Self::iter`], for one facility.
+    pub fn of_facility(&self, facility: u32) -> impl Iterator<Item = (Key, i64)> {
+        let counts = self.by_facility.get(&facility).into_iter().flatten();
+        counts.map(|(key, count)| (*key, *count)).filter(|(_, count)| *count != 0)
     }
 }

@@ -13,6 +13,7 @@ mod counts;
 mod day_file;
 mod diversion;
 mod histogram;
+mod reading;
 mod recorder;
 mod referrals;
 mod sample;
@@ -25,6 +26,7 @@ mod visits;
 pub use catalogue::{Catalogue, Scope, Site};
 pub use comparison::Comparison;
 pub use counts::{Measure, Wait};
+pub use reading::Reading;
 pub use recorder::Recorder;
 pub use sample::{SampleHistory, SampleHospital, SampleSelection};
 pub use statements::{

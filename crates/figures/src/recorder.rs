@@ -1,12 +1,11 @@
-//! Records the journal day by day, and adds up periods.
+//! Records the journal day by day, and starts the readings of periods.
 
 use crate::catalogue::{Catalogue, Scope};
-use crate::comparison::Comparison;
 use crate::counts::{Counts, Key};
 use crate::day_file;
+use crate::reading::{Reading, Shared, StoredDay};
 use crate::statements::{CareTotal, Line, LineKey, LocalDay, Parties};
-use crate::storage::{Storage, corrupt};
-use crate::totals::Totals;
+use crate::storage::Storage;
 use crate::tracker::Tracker;
 use ledger::Event;
 use ledger::model::{Day, FacilityId, Moment, Revision};
@@ -45,6 +44,9 @@ pub struct Recorder {
     storage: Storage,
     state: Checkpoint,
     today: Counts,
+    /// The tracker's referrals, as (origin, number).
+    by_origin: BTreeSet<(u32, u64)>,
+    shared: Shared,
     saved_revision: u64,
     local_day: LocalDay,
 }
@@ -62,7 +64,10 @@ impl Recorder {
         let today =
             storage.read(CHECKPOINT_NAME, 1)?.and_then(|bytes| day_file::decode_unfinished(&bytes));
         let (state, today) = state.zip(today).unwrap_or_default();
-        Ok(Self { storage, saved_revision: state.revision, state, today, local_day })
+        let by_origin = state.tracker.origins_from(0).collect();
+        let saved_revision = state.revision;
+        let shared = Shared::default();
+        Ok(Self { storage, state, today, by_origin, shared, saved_revision, local_day })
     }
 
     /// Returns the last recorded revision.
@@ -91,7 +96,17 @@ impl Recorder {
     pub fn reset(&mut self) {
         self.state = Checkpoint::default();
         self.today = Counts::default();
+        self.by_origin.clear();
+        self.shared = Shared::default();
         self.saved_revision = 0;
+    }
+
+    /// Resets if a [`Reading`] could not read a day that has not been pruned since.
+    pub fn reset_if_damaged(&mut self) {
+        let damaged = self.shared.lock().damaged.take();
+        if damaged.is_some_and(|day| self.state.stored_days.contains_key(&day.0.into())) {
+            self.reset();
+        }
     }
 
     /// Deletes the days that ended before the journal's first retained revision.
@@ -144,7 +159,9 @@ impl Recorder {
             self.state.tracker.statements.archive.flush(&mut self.storage, event.moment)?;
             self.advance_to(catalogue, Day::from_moment(event.moment))?;
             let day = self.open_day();
+            let first_new = self.state.tracker.next_referral();
             self.state.tracker.apply(catalogue, day, events, &mut self.today, self.local_day);
+            self.by_origin.extend(self.state.tracker.origins_from(first_new));
         }
         self.state.revision = last.0;
         head.clone_into(&mut self.state.head);
@@ -171,44 +188,67 @@ impl Recorder {
             self.state.tracker.evict(end_of(day));
             self.state.open_day += 1;
         }
+        self.by_origin = self.state.tracker.origins_from(0).collect();
         self.save()
     }
 
-    /// Adds up a period. `now` must not be earlier than any recorded event.
-    ///
-    /// # Errors
-    /// Fails if a day cannot be read. If its file is missing or corrupt, the recorder also resets.
-    pub fn totals(
-        &mut self,
+    /// Starts to read a period. `now` must not be earlier than any recorded event.
+    #[must_use]
+    pub fn read(
+        &self,
         catalogue: &dyn Catalogue,
         scope: &Scope,
         days: RangeInclusive<Day>,
         now: Moment,
-    ) -> io::Result<Totals> {
-        let mut totals = Totals::default();
-        self.visit_counts(catalogue, scope, days, now, |key, count| totals.add(key, count))?;
-        Ok(totals)
+    ) -> Reading {
+        let (first, last) = days.into_inner();
+        let stored = (first.0..=last.0).map(Day).filter_map(|day| {
+            let revision = *self.state.stored_days.get(&day.0.into())?;
+            Some(StoredDay { day, revision, is_last: day == last })
+        });
+
+        let open = self.open_day();
+        let mut recent = Vec::new();
+        if (first..=last).contains(&open) {
+            recent.extend(select(catalogue, scope, &self.today));
+        }
+        if last >= open {
+            let times = [first.max(open).start(), end_of(last).min(now)];
+            recent.extend(self.ongoing(catalogue, scope, times));
+        }
+
+        Reading {
+            storage: self.storage.clone(),
+            shared: self.shared.clone(),
+            scope: scope.clone(),
+            days: stored.collect(),
+            recent,
+        }
     }
 
-    /// Adds a period's counts to each hospital of a comparison.
-    ///
-    /// # Errors
-    /// Fails like [`Self::totals`].
-    pub fn compare(
-        &mut self,
+    fn ongoing(
+        &self,
         catalogue: &dyn Catalogue,
-        comparison: &mut Comparison,
-        days: RangeInclusive<Day>,
-        now: Moment,
-    ) -> io::Result<()> {
-        let scope = comparison.scope();
-        self.visit_counts(catalogue, &scope, days, now, |key, count| comparison.add(key, count))
+        scope: &Scope,
+        times: [Moment; 2],
+    ) -> Vec<(Key, i64)> {
+        let tracker = &self.state.tracker;
+        let Scope::Facilities(ids) = scope else {
+            return select(catalogue, scope, &tracker.ongoing(catalogue, times[0], times[1]));
+        };
+
+        let mut counts = Vec::new();
+        for id in ids {
+            let sent = self.by_origin.range((id.0, 0)..=(id.0, u64::MAX)).map(|(_, it)| *it);
+            counts.extend(tracker.ongoing_at(catalogue, *id, sent, times).iter());
+        }
+        counts
     }
 
     /// Adds up the care between institutions that ended on some days.
     ///
     /// # Errors
-    /// Fails like [`Self::totals`].
+    /// Fails if an hour cannot be read. If its file is missing or corrupt, the recorder resets.
     pub fn care_totals(
         &mut self,
         days: &RangeInclusive<Day>,
@@ -220,7 +260,7 @@ impl Recorder {
     /// Returns up to `limit` lines of that care, starting at the key `from`.
     ///
     /// # Errors
-    /// Fails like [`Self::totals`].
+    /// Fails like [`Self::care_totals`].
     pub fn care_lines(
         &mut self,
         days: &RangeInclusive<Day>,
@@ -246,58 +286,16 @@ impl Recorder {
             self.reset();
         }
     }
+}
 
-    fn visit_counts(
-        &mut self,
-        catalogue: &dyn Catalogue,
-        scope: &Scope,
-        days: RangeInclusive<Day>,
-        now: Moment,
-        mut visit: impl FnMut(Key, i64),
-    ) -> io::Result<()> {
-        let (first, last) = days.into_inner();
-        for day in (first.0..=last.0).map(Day) {
-            if self.state.stored_days.contains_key(&u32::from(day.0)) {
-                self.read_day(day, scope, |key, count| {
-                    if day == last || !key.measure.is_snapshot() {
-                        visit(key, count);
-                    }
-                })?;
-            }
+/// Returns the counts that are in a scope.
+fn select(catalogue: &dyn Catalogue, scope: &Scope, counts: &Counts) -> Vec<(Key, i64)> {
+    match scope {
+        Scope::Facilities(ids) => ids.iter().flat_map(|id| counts.of_facility(id.0)).collect(),
+        Scope::Region { .. } => {
+            let is_covered = |key: &Key| scope.contains(catalogue, FacilityId(key.facility));
+            counts.iter().filter(|(key, _)| is_covered(key)).collect()
         }
-        let mut add = |counts: &Counts| {
-            for (key, count) in counts.iter() {
-                if scope.contains(catalogue, FacilityId(key.facility)) {
-                    visit(key, count);
-                }
-            }
-        };
-        let open = self.open_day();
-        if (first..=last).contains(&open) {
-            add(&self.today);
-        }
-        if last >= open {
-            let from = first.max(open).start();
-            add(&self.state.tracker.ongoing(catalogue, from, end_of(last).min(now)));
-        }
-        Ok(())
-    }
-
-    fn read_day(
-        &mut self,
-        day: Day,
-        scope: &Scope,
-        mut visit: impl FnMut(Key, i64),
-    ) -> io::Result<()> {
-        let name = day_file::name(day);
-        for section in day_file::sections_of(scope) {
-            let bytes = self.storage.read(&name, section)?;
-            if bytes.and_then(|bytes| day_file::decode(&bytes, scope, &mut visit)).is_none() {
-                self.reset();
-                return Err(corrupt(&name));
-            }
-        }
-        Ok(())
     }
 }
 

@@ -62,6 +62,11 @@ impl Progress {
         Self { origin, requested: request.moment.seconds(), ..Self::default() }
     }
 
+    /// Returns the facility for which its waits count.
+    pub const fn origin(&self) -> u32 {
+        self.origin
+    }
+
     /// Returns the time of the request, unless a facility has already accepted it.
     pub fn unaccepted_since(&self) -> Option<u64> {
         self.accepted.is_none().then_some(self.requested)

@@ -6,6 +6,7 @@ use std::collections::BTreeMap;
 use std::fs::{self, File};
 use std::io::{self, Cursor, ErrorKind, Read, Seek, SeekFrom, Write};
 use std::path::PathBuf;
+use std::sync::Arc;
 
 const ENTRY_BYTES: usize = 12;
 
@@ -13,9 +14,10 @@ const ENTRY_BYTES: usize = 12;
 const VERSION: u32 = 4;
 
 /// Where the files are.
+#[derive(Clone)]
 pub enum Storage {
     Directory(PathBuf),
-    Memory(BTreeMap<String, Vec<u8>>),
+    Memory(BTreeMap<String, Arc<[u8]>>),
 }
 
 impl Storage {
@@ -34,7 +36,7 @@ impl Storage {
         let directory = match self {
             Self::Directory(directory) => directory.as_path(),
             Self::Memory(files) => {
-                files.insert(name.to_owned(), bytes);
+                files.insert(name.to_owned(), bytes.into());
                 return Ok(());
             }
         };

@@ -26,6 +26,10 @@ impl Catalogue for Country {
         Some((FacilityId(service.0), Some(Specialty(1))))
     }
 
+    fn services_of(&self, facility: FacilityId) -> Vec<ServiceId> {
+        vec![ServiceId(facility.0)]
+    }
+
     fn is_remote(&self, service: ServiceId) -> bool {
         service.0 == REMOTE
     }
@@ -140,9 +144,9 @@ pub fn recorded(journal: &[(u64, EventKind)]) -> Recorder {
     recorder
 }
 
-fn totals(recorder: &mut Recorder, first: u16, last: u16) -> Totals {
+fn totals(recorder: &Recorder, first: u16, last: u16) -> Totals {
     let days = Day(FIRST + first)..=Day(FIRST + last);
-    recorder.totals(&Country, &COUNTRY, days, at(9 * DAY_MINUTES)).expect("add up")
+    recorder.read(&Country, &COUNTRY, days, at(9 * DAY_MINUTES)).totals().expect("add up")
 }
 
 fn night() -> Vec<(u64, EventKind)> {
@@ -163,10 +167,10 @@ const BOTH_DAYS: WaitSummary =
 #[test]
 fn waiting_patient_counts_once_and_corrections_cross_midnight() {
     let mut recorder = recorded(&night());
-    let mut period = totals(&mut recorder, 0, 0);
+    let mut period = totals(&recorder, 0, 0);
     let evening = WaitSummary { waiting: 1, median: Some(10), p90: Some(100), ..BOTH_DAYS };
     assert_eq!(period.wait(Wait::Bed, None), evening);
-    period.append(&totals(&mut recorder, 1, 1));
+    period.append(&totals(&recorder, 1, 1));
     assert_eq!(period.wait(Wait::Bed, None), BOTH_DAYS);
 }
 
@@ -178,7 +182,7 @@ fn restart_replays_only_the_open_day() {
     let mut restarted = open();
     assert_eq!(restarted.revision(), Revision(DAY_MINUTES - 9));
     feed(&mut restarted, &night());
-    assert_eq!(totals(&mut restarted, 0, 1).wait(Wait::Bed, None), BOTH_DAYS);
+    assert_eq!(totals(&restarted, 0, 1).wait(Wait::Bed, None), BOTH_DAYS);
 }
 
 #[test]
@@ -193,7 +197,7 @@ fn restart_resumes_within_a_busy_day() {
     }
     let mut restarted = open();
     assert_eq!(restarted.revision(), Revision(saved));
-    assert_eq!(totals(&mut restarted, 0, 1).wait(Wait::Bed, None), BOTH_DAYS);
+    assert_eq!(totals(&restarted, 0, 1).wait(Wait::Bed, None), BOTH_DAYS);
 }
 
 #[test]
@@ -210,7 +214,7 @@ fn day_is_deleted_once_the_journal_has_none_of_it() {
     assert!(!exists(FIRST));
     let mut restarted = open();
     assert_eq!(restarted.first_day(), Some(Day(FIRST + 1)));
-    assert_eq!(totals(&mut restarted, 0, 1).wait(Wait::Bed, None), BOTH_DAYS);
+    assert_eq!(totals(&restarted, 0, 1).wait(Wait::Bed, None), BOTH_DAYS);
 }
 
 #[test]
@@ -221,10 +225,66 @@ fn damaged_day_fails_the_report_and_is_recounted() {
     for content in [Vec::new(), vec![0_u8; 8_000]] {
         std::fs::write(directory.path().join(day_file::name(Day(FIRST))), content).expect("write");
         let days = Day(FIRST)..=Day(FIRST);
-        assert!(recorder.totals(&Country, &COUNTRY, days, at(2 * DAY_MINUTES)).is_err());
+        assert!(recorder.read(&Country, &COUNTRY, days, at(2 * DAY_MINUTES)).totals().is_err());
+        recorder.reset_if_damaged();
         feed(&mut recorder, &night());
-        assert_eq!(totals(&mut recorder, 0, 1).wait(Wait::Bed, None), BOTH_DAYS);
+        assert_eq!(totals(&recorder, 0, 1).wait(Wait::Bed, None), BOTH_DAYS);
     }
+}
+
+#[test]
+fn reading_of_a_day_that_was_pruned_since_causes_no_recount() {
+    let directory = tempfile::tempdir().expect("create a directory");
+    let mut recorder = Recorder::open(Some(directory.path().into()), local_day).expect("open");
+    feed(&mut recorder, &night());
+    let reading = recorder.read(&Country, &COUNTRY, Day(FIRST)..=Day(FIRST), at(2 * DAY_MINUTES));
+    let revision = recorder.revision();
+
+    recorder.prune(revision).expect("prune");
+    assert!(reading.totals().is_err());
+    recorder.reset_if_damaged();
+
+    assert_eq!(recorder.revision(), revision);
+}
+
+#[test]
+fn facilities_have_their_waiting_patients_before_and_after_a_restart() {
+    let directory = tempfile::tempdir().expect("create a directory");
+    let open = || Recorder::open(Some(directory.path().into()), local_day).expect("open");
+    let journal = [(DAY_MINUTES - 9, request(1)), (DAY_MINUTES + 5, request(2))];
+    let waiting = |recorder: &Recorder, ids: &[u32]| {
+        let scope = Scope::Facilities(ids.iter().copied().map(FacilityId).collect());
+        let days = Day(FIRST + 1)..=Day(FIRST + 1);
+        let reading = recorder.read(&Country, &scope, days, at(DAY_MINUTES + 9));
+        reading.totals().expect("add up").wait(Wait::Bed, None).waiting
+    };
+
+    for _ in 0..2 {
+        let mut recorder = open();
+        feed(&mut recorder, &journal);
+        assert_eq!(waiting(&recorder, &[0, 1, 2, 3]), 2);
+        assert_eq!(waiting(&recorder, &[9]), 0);
+    }
+}
+
+#[test]
+fn repeated_comparison_reads_no_file_and_has_the_newest_counts() {
+    let directory = tempfile::tempdir().expect("create a directory");
+    let mut recorder = Recorder::open(Some(directory.path().into()), local_day).expect("open");
+    let patients = |recorder: &Recorder| {
+        let members = (0..4).map(|id| (FacilityId(id), FacilityId(id)));
+        let empty = crate::Comparison::new(members.collect(), None);
+        let days = Day(FIRST)..=Day(FIRST + 1);
+        let reading = recorder.read(&Country, &empty.scope(), days, at(DAY_MINUTES + 99));
+        reading.compare(empty).expect("compare").total.wait(Wait::Bed, None).count
+    };
+    feed(&mut recorder, &night());
+    assert_eq!(patients(&recorder), 2);
+
+    std::fs::remove_file(directory.path().join(day_file::name(Day(FIRST)))).expect("remove");
+    feed(&mut recorder, &[(DAY_MINUTES + 60, request(4))]);
+
+    assert_eq!(patients(&recorder), 3);
 }
 
 #[test]
@@ -253,7 +313,7 @@ fn only_timely_primary_treatment_meets_a_pathway() {
         (63, advance(2, Stage::Arrived)),
         (DAY_MINUTES - 30, request(5)),
     ]);
-    let day = totals(&mut recorded(&journal), 0, 0);
+    let day = totals(&recorded(&journal), 0, 0);
     assert_eq!(day.pathways(Some(Pathway::Stroke)), Share { count: 1, total: 4 });
     assert_eq!(day.pathways(Some(Pathway::Trauma)), Share::default());
 }
@@ -274,7 +334,7 @@ fn trauma_pathway_counts_only_casualties_who_are_emergencies() {
             (2, triage(last_level)),
             (3, advance(1, Stage::Arrived)),
         ];
-        assert_eq!(totals(&mut recorded(&journal), 0, 0).pathways(None).total, total);
+        assert_eq!(totals(&recorded(&journal), 0, 0).pathways(None).total, total);
     }
 }
 
@@ -293,7 +353,7 @@ fn overlapping_suspensions_count_once_in_each_day() {
     let ward = SuspensionTarget::Ward(ServiceId(1));
     let mut recorder =
         recorded(&[suspend(SuspensionTarget::AllIntake, 20, 30), suspend(ward, 26, 51)]);
-    let hours = [0, 1, 2, 3].map(|day| totals(&mut recorder, day, day).diversion_seconds() / 3_600);
+    let hours = [0, 1, 2, 3].map(|day| totals(&recorder, day, day).diversion_seconds() / 3_600);
     assert_eq!(hours, [4, 24, 3, 0]);
 }
 
@@ -316,7 +376,7 @@ fn pathway_is_missed_at_a_hospital_that_could_not_treat() {
             (3, advance(1, Stage::Arrived)),
             (4, advance(1, Stage::Admitted)),
         ];
-        assert_eq!(totals(&mut recorded(&journal), 0, 0).pathways(None), Share { count, total: 1 });
+        assert_eq!(totals(&recorded(&journal), 0, 0).pathways(None), Share { count, total: 1 });
     }
 }
 
@@ -335,7 +395,7 @@ fn arrival_recorded_afterwards_counts_at_its_own_time() {
             (300, arrived),
             (300, advance(1, Stage::Arrived)),
         ];
-        assert_eq!(totals(&mut recorded(&journal), 0, 0).pathways(None), Share { count, total: 1 });
+        assert_eq!(totals(&recorded(&journal), 0, 0).pathways(None), Share { count, total: 1 });
     }
 }
 
@@ -407,10 +467,11 @@ fn comparison_keeps_hospitals_apart_and_adds_their_duplicates() {
     journal.extend(book(2, &[(4, 9 * DAY_MINUTES)]));
     journal.extend(book(DAY_MINUTES, &[(3, 10 * DAY_MINUTES)]));
     let members = [(1, 1), (2, 2), (3, 2)].map(|(id, into)| (FacilityId(id), FacilityId(into)));
-    let mut comparison = crate::Comparison::new(members.into(), Some(Specialty(1)));
+    let comparison = crate::Comparison::new(members.into(), Some(Specialty(1)));
 
     let days = Day(FIRST)..=Day(FIRST + 1);
-    recorded(&journal).compare(&Country, &mut comparison, days, at(DAY_MINUTES)).expect("compare");
+    let reading = recorded(&journal).read(&Country, &comparison.scope(), days, at(DAY_MINUTES));
+    let comparison = reading.compare(comparison).expect("compare");
     let waits =
         comparison.hospitals.values().map(|it| it.wait(Wait::Appointment, Some(Specialty(1))));
     assert!(waits.map(|it| (it.count, it.median)).eq([(1, Some(3)), (2, Some(9))]));
@@ -432,7 +493,7 @@ fn slots_of_one_visit_count_once() {
         let ids = 0..slots.len() as u64;
         journal.extend(ids.map(|id| (2 * DAY_MINUTES + id, end(id, Ending::NoShow))));
 
-        let period = totals(&mut recorded(&journal), 0, 2);
+        let period = totals(&recorded(&journal), 0, 2);
         assert_eq!(period.wait(Wait::Appointment, None).count, visits, "{slots:?}");
         assert_eq!(period.no_shows(), Share { count: visits, total: visits }, "{slots:?}");
     }
@@ -444,7 +505,7 @@ fn imported_visit_has_no_wait() {
     if let (_, EventKind::Granted { visit, .. }) = &mut journal[0] {
         *visit = VisitFlags { import: Some(1), ..VisitFlags::default() }.to_field();
     }
-    assert_eq!(totals(&mut recorded(&journal), 0, 0).wait(Wait::Appointment, None).count, 0);
+    assert_eq!(totals(&recorded(&journal), 0, 0).wait(Wait::Appointment, None).count, 0);
 }
 
 #[test]
@@ -455,14 +516,14 @@ fn long_visit_counts_once_in_a_journal_without_lengths() {
             length_seconds.0 = None;
         }
     }
-    assert_eq!(totals(&mut recorded(&journal), 0, 0).wait(Wait::Appointment, None).count, 2);
+    assert_eq!(totals(&recorded(&journal), 0, 0).wait(Wait::Appointment, None).count, 2);
 }
 
 #[test]
 fn visit_is_attended_if_any_of_its_slots_is() {
     let mut journal = book(0, &[(1, 600), (1, 630)]);
     journal.extend([(620, end(0, Ending::NoShow)), (660, end(1, Ending::Fulfilled))]);
-    assert_eq!(totals(&mut recorded(&journal), 0, 0).no_shows(), Share { count: 0, total: 1 });
+    assert_eq!(totals(&recorded(&journal), 0, 0).no_shows(), Share { count: 0, total: 1 });
 }
 
 #[test]
@@ -478,7 +539,7 @@ fn request_for_an_earlier_date_changes_no_wait() {
         let mut journal = book(0, &[(1, 22 * DAY_MINUTES)]);
         journal.push((1, join_list(PATIENT, Some(true))));
         journal.extend(later);
-        assert_eq!(totals(&mut recorded(&journal), 0, 0).wait(Wait::Appointment, None), expected);
+        assert_eq!(totals(&recorded(&journal), 0, 0).wait(Wait::Appointment, None), expected);
     }
 }
 
@@ -492,7 +553,7 @@ fn merged_records_wait_as_one_patient() {
         (3, join_list(PATIENT, None)),
         (3, EventKind::PersonsMerged { person: duplicate, into: PATIENT }),
     ];
-    let summary = totals(&mut recorded(&journal), 0, 0).wait(Wait::Appointment, None);
+    let summary = totals(&recorded(&journal), 0, 0).wait(Wait::Appointment, None);
     assert_eq!((summary.waiting, summary.unserved), (1, 0));
 }
 

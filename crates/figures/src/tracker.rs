@@ -7,7 +7,7 @@ use crate::diversion::Diversion;
 use crate::referrals::Progress;
 use crate::statements::{LocalDay, Statements};
 use crate::visits::Visits;
-use ledger::model::{Day, Moment, OfferAnswer};
+use ledger::model::{Day, FacilityId, Moment, OfferAnswer};
 use ledger::{Event, EventKind, ReferralEvent};
 use prost::Message;
 use std::collections::BTreeMap;
@@ -122,6 +122,38 @@ impl Tracker {
         }
         self.appointments.count_waiting(catalogue, to.seconds(), &mut counts);
         counts
+    }
+
+    /// Like [`Self::ongoing`], for one facility, which sent these `referrals`.
+    pub fn ongoing_at(
+        &self,
+        catalogue: &dyn Catalogue,
+        facility: FacilityId,
+        referrals: impl Iterator<Item = u64>,
+        [from, to]: [Moment; 2],
+    ) -> Counts {
+        let mut counts = Counts::default();
+        if let Some(diversion) = self.diversions.get(&facility.0) {
+            let seconds = diversion.uncounted_seconds(from.seconds(), to.seconds());
+            counts.add(Key::new(facility.0, Measure::DiversionSeconds, 0), seconds);
+        }
+        for progress in referrals.filter_map(|id| self.referrals.get(&id)) {
+            progress.count_waiting(to.seconds(), &mut counts);
+        }
+        for service in catalogue.services_of(facility) {
+            self.appointments.count_waiting_for(catalogue, service.0, to.seconds(), &mut counts);
+        }
+        counts
+    }
+
+    /// Returns the lowest number that a new referral can have.
+    pub const fn next_referral(&self) -> u64 {
+        self.next_referral
+    }
+
+    /// Iterates over the origin and number of each referral, starting at the number `from`.
+    pub fn origins_from(&self, from: u64) -> impl Iterator<Item = (u32, u64)> {
+        self.referrals.range(from..).map(|(id, progress)| (progress.origin(), *id))
     }
 
     /// Forgets what has ended, at the start of a day.

@@ -1,9 +1,11 @@
 //! Feeds this node's journal to its figures.
 
 use crate::blocking::run_blocking;
-use crate::limits::{FIGURES_POLL_INTERVAL, FIGURES_SLEEP_RATIO, FIGURES_STEP};
+use crate::limits::{
+    FIGURES_POLL_INTERVAL, FIGURES_SLEEP_RATIO, FIGURES_STEP, REGIONAL_REPORTS_MIN,
+};
 use calendar::Zone;
-use figures::Recorder;
+use figures::{Recorder, Scope};
 use ledger::View;
 use ledger::model::{Day, Moment, Revision};
 use replica::Replica;
@@ -11,16 +13,25 @@ use std::io;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 use std::time::Instant;
-use tokio::sync::Mutex;
+use tokio::sync::{Mutex, OwnedSemaphorePermit, Semaphore};
 
 /// The task's name in failure reports, and its folder in the data directory.
 pub(crate) const TASK_NAME: &str = "figures";
 
-/// One node's figures. Reports take turns, so together they use at most one core.
-#[derive(Default)]
+/// One node's figures. A report holds the recorder only while it copies what has no file yet.
 pub(crate) struct FigureFeed {
     /// `None` before the first use and after a panic.
     recorder: Arc<Mutex<Option<Recorder>>>,
+    /// Limits the cores that reports about whole regions use.
+    regional_reports: Arc<Semaphore>,
+}
+
+impl Default for FigureFeed {
+    fn default() -> Self {
+        let cores = std::thread::available_parallelism().map_or(1, usize::from);
+        let permits = (cores / 2).max(REGIONAL_REPORTS_MIN);
+        Self { recorder: Arc::default(), regional_reports: Arc::new(Semaphore::new(permits)) }
+    }
 }
 
 impl FigureFeed {
@@ -38,12 +49,21 @@ impl FigureFeed {
         run_blocking(move || -> io::Result<T> {
             let mut recorder =
                 slot.take().map_or_else(|| Recorder::open(directory, local_day), Ok)?;
+            recorder.reset_if_damaged();
             let recorded = record_batches(&mut recorder, &replica, &view);
             let result = recorded.and_then(|()| read(&mut recorder, &view));
             *slot = Some(recorder);
             result
         })
         .await
+    }
+
+    /// Waits until a report with this scope may start. A facility's never waits.
+    pub async fn admit(&self, scope: &Scope) -> Option<OwnedSemaphorePermit> {
+        match scope {
+            Scope::Facilities(_) => None,
+            Scope::Region { .. } => Arc::clone(&self.regional_reports).acquire_owned().await.ok(),
+        }
     }
 
     /// Follows the journal, so that a report has little to catch up on.

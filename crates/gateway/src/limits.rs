@@ -355,9 +355,18 @@ pub(crate) const OFFLINE_RECENT_BOOKINGS_MAX: usize = 100;
 /// Maximum visits in a patient's profile: four years of monthly ones.
 pub const PROFILE_VISITS_MAX: usize = 50;
 
-/// Maximum cached search signatures. They fill a table of 105 MB, and cover the names of 70 clinics
-/// with 50,000 patients each.
-pub const SIGNATURES_MAX: usize = 3_500_000;
+/// The search signatures that any node may cache. They take 84 MB, and cover the names of 70
+/// clinics with 50,000 patients each.
+pub const SIGNATURES_MIN: usize = 3_500_000;
+
+/// A larger country caches one signature, of 24 bytes, for this many people with details.
+pub const PEOPLE_PER_SIGNATURE: u64 = 4;
+
+/// The people for whom a search without cached signatures uses a further thread.
+pub(crate) const PEOPLE_PER_SCAN_THREAD: usize = 8_192;
+
+/// The most threads of such a search.
+pub(crate) const SCAN_THREADS_MAX: usize = 4;
 
 /// The most pages of an audit trail that are read to find recent bookings. Their 10,000 events are
 /// hours of a large hospital's work, or weeks of one clerk's.
@@ -535,6 +544,9 @@ pub(crate) const FIGURES_STEP: Duration = Duration::from_millis(20);
 
 /// The steps' worth of sleep after each step, so that catching up takes a sixteenth of a core.
 pub(crate) const FIGURES_SLEEP_RATIO: u32 = 15;
+
+/// The reports about regions that run at once. A node with more cores uses half of them.
+pub(crate) const REGIONAL_REPORTS_MIN: usize = 2;
 
 /// How long a report waits for the figures to catch up, well within a call's default timeout.
 pub(crate) const REPORT_WAIT_MAX: Duration = Duration::from_secs(2);

@@ -24305,6 +24305,8 @@ pub struct ListDeliveriesRequest {
     pub results: bool,
     #[prost(bool, tag = "7")]
     pub medicines: bool,
+    #[prost(string, repeated, tag = "970")]
+    pub bookings: ::prost::alloc::vec::Vec<::prost::alloc::string::String>,
 }
 #[derive(Clone, PartialEq, ::prost::Message)]
 pub struct ListDeliveriesResponse {
@@ -26295,6 +26297,8 @@ pub struct ListReferralsRequest {
     pub person: ::prost::bytes::Bytes,
     #[prost(string, tag = "30")]
     pub follow_up_facility: ::prost::alloc::string::String,
+    #[prost(bool, tag = "970")]
+    pub include_without_origin: bool,
 }
 #[derive(Clone, PartialEq, ::prost::Message)]
 pub struct ListReferralsResponse {

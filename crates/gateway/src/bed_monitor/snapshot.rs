@@ -1,15 +1,16 @@
 //! The beds of every open ward at one revision.
 
 use api::convert::capacity::freshness;
-use api::v1::Freshness;
+use api::v1::{Freshness, GetOccupancyResponse};
 use ledger::View;
 use ledger::model::{
     AgeGroup, Clues, FacilityId, FacilityStatus, InstitutionCode, Moment, NeedKind, Referral,
     ReferralId, Registered, Revision, ServiceKind, ServiceStatus, Stage, Ward,
 };
-use occupancy::Beds;
+use occupancy::{Beds, Region};
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::AddAssign;
+use std::sync::{Mutex, PoisonError};
 
 /// The totals of a group of wards.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -106,9 +107,22 @@ pub(crate) struct Snapshot {
     pub travelling: BTreeMap<u8, u32>,
     /// The referrals whose ward has yet to acknowledge the patient.
     pub unacknowledged: BTreeSet<ReferralId>,
+    /// The parts of responses that add up a region's wards, by region and bed area.
+    summaries: Mutex<BTreeMap<(Region, u8), GetOccupancyResponse>>,
 }
 
 impl Snapshot {
+    /// Returns a region's summary, which only the first caller has to `build`.
+    pub fn summary(
+        &self,
+        region: &Region,
+        area: u8,
+        build: impl FnOnce() -> GetOccupancyResponse,
+    ) -> GetOccupancyResponse {
+        let mut summaries = self.summaries.lock().unwrap_or_else(PoisonError::into_inner);
+        summaries.entry((region.clone(), area)).or_insert_with(build).clone()
+    }
+
     /// Builds a snapshot by scanning the ledger view.
     pub fn take(view: &View, now: Moment) -> Self {
         let mut wards = Vec::new();
@@ -139,11 +153,8 @@ impl Snapshot {
             clinics += u32::from(ids.clone().any(|id| view.has_agendas(id)));
         }
 
-        let at = |stages: [Stage; 3]| stages.into_iter().flat_map(|it| view.referrals_at_stage(it));
-        let searching = count_referrals(at([Stage::Requested, Stage::Searching, Stage::Offered]));
-        let on_the_way: Vec<_> = at([Stage::Accepted, Stage::TransportArranged, Stage::Departed])
-            .filter(|(_, it)| it.awaits_bed())
-            .collect();
+        let (searching, on_the_way): (Vec<_>, Vec<_>) =
+            view.referrals_awaiting_bed().partition(|(_, it)| it.stage < Stage::Accepted);
         let unacknowledged = on_the_way.iter().filter(|(_, it)| it.awaits_acknowledgement());
 
         Self {
@@ -152,9 +163,10 @@ impl Snapshot {
             time: now,
             wards,
             clinics,
-            searching,
+            searching: count_referrals(searching.into_iter()),
             travelling: count_referrals(on_the_way.iter().copied()),
             unacknowledged: unacknowledged.map(|(id, _)| *id).collect(),
+            summaries: Mutex::default(),
         }
     }
 }

@@ -8,6 +8,7 @@ use crate::access::Resource;
 use crate::admission::CallContext;
 use crate::errors::ApiError;
 use crate::limits::{PAGE_BYTES_MAX, PAGE_SIZE_MAX, SCANNED_PER_PAGE_MAX};
+use crate::live::services_from;
 use crate::search::slots::{self, HoursFilter};
 use crate::state::GatewayState;
 use crate::streams::facility::{self, FacilityStream};
@@ -177,14 +178,13 @@ async fn list_capacities(
     let mut capacities = Vec::new();
     let mut bytes = 0;
     let mut next = None;
-    for (scanned, (id, service)) in view.services_from(from).enumerate() {
+    for (scanned, (id, service)) in services_from(&view, only, from).enumerate() {
         if capacities.len() >= size || scanned >= SCANNED_PER_PAGE_MAX || bytes >= PAGE_BYTES_MAX {
             next = Some(id);
             break;
         }
         let facility = view.facility(service.facility);
-        let is_match = only.is_none_or(|id| id == service.facility)
-            && (!input.only_requested || service.awaits_bed_confirmation())
+        let is_match = (!input.only_requested || service.awaits_bed_confirmation())
             && institution
                 .is_none_or(|code| facility.is_some_and(|f| f.profile.institution == code))
             && (state.is_empty()

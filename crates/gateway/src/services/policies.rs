@@ -191,19 +191,16 @@ async fn list_justifications(
     // Audit the read only for justifications that someone else must give. A caller who must
     // justify an emergency already knows its patient.
     let owed = |view: &View, from: u64, size: usize| {
-        let all = matches!(author.role, Role::Auditor | Role::Operator);
-        let mut page = Vec::new();
-        let result = view.justifications_from(JustificationId(from));
-        for (scanned, (id, owed)) in result.enumerate() {
-            if page.len() >= size || scanned >= SCANNED_PER_PAGE_MAX {
-                return (page, Some(id.0));
-            }
-            if all || owed.author == author {
-                let disclosed = (owed.author != author).then_some(owed.person);
-                page.push((disclosed, person::justification_message(id, owed)));
-            }
-        }
-        (page, None)
+        let from = JustificationId(from);
+        let mut pending: Box<dyn Iterator<Item = _>> = match author.role {
+            Role::Auditor | Role::Operator => Box::new(view.justifications_from(from)),
+            _ => Box::new(view.justifications_owed_by(author, from)),
+        };
+        let page = pending.by_ref().take(size).map(|(id, owed)| {
+            let disclosed = (owed.author != author).then_some(owed.person);
+            (disclosed, person::justification_message(id, owed))
+        });
+        (page.collect(), pending.next().map(|(id, _)| id.0))
     };
     let size = input.page_size;
     let token = &input.page_token;

@@ -6,6 +6,7 @@ use crate::access::Resource;
 use crate::admission::CallContext;
 use crate::errors::ApiError;
 use crate::limits::INITIAL_STATE_BATCH_MAX;
+use crate::live::services_from;
 use crate::state::GatewayState;
 use api::convert::{capacity, event};
 use api::{names, v1};
@@ -106,8 +107,7 @@ fn current_capacities(
     facility: Option<FacilityId>,
     now: Moment,
 ) -> Vec<v1::CurrentCapacities> {
-    let services = view.services_from(ServiceId(0));
-    let selected = services.filter(|(_, record)| facility.is_none_or(|id| id == record.facility));
+    let selected = services_from(view, facility, ServiceId(0));
     let capacities: Vec<_> =
         selected.filter_map(|(id, record)| capacity::message(view, id, record, now)).collect();
     let part = |part: &[v1::Capacity]| v1::CurrentCapacities {

@@ -24,6 +24,7 @@ mod policies;
 mod presence;
 mod quotas;
 mod reads;
+mod referral_lists;
 mod referrals;
 mod resuming;
 mod retention;

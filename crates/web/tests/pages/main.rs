@@ -7,6 +7,7 @@ mod citizen;
 mod clinic_day;
 mod desk;
 mod duplicates;
+mod growth;
 mod imports;
 mod incidents;
 mod navigation;

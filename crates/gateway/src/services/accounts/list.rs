@@ -11,6 +11,7 @@ use api::convert::account::account_message;
 use api::{names, v1};
 use ledger::model::{AccountId, FacilityId};
 use ledger::{Rejection, View};
+use std::collections::BTreeSet;
 
 pub(super) async fn list(
     gateway: &GatewayState,
@@ -27,10 +28,11 @@ pub(super) async fn list(
 
     let selected = selected_facility(call, &view, &input.facility)?;
     // The accounts of a merged facility stay under its old ID.
-    let is_selected =
-        |id: &FacilityId| selected.is_none_or(|it| it == view.surviving_facility(*id));
-    let facilities = view.facilities_from(first.0).map(|(id, _)| id).filter(is_selected);
-    let mut found = facilities.flat_map(|facility| {
+    let facilities: BTreeSet<_> = match selected {
+        Some(id) => view.facility_and_duplicates(id).into_iter().collect(),
+        None => view.facilities_from(first.0).map(|(id, _)| id).collect(),
+    };
+    let mut found = facilities.range(first.0..).copied().flat_map(|facility| {
         let rest = view.accounts_from(first.max((facility, AccountId(0))));
         rest.take_while(move |(_, account)| account.profile.facility == facility)
     });

@@ -181,14 +181,12 @@ fn outgoing_alerts(
     view: &View,
     facility: FacilityId,
 ) -> Vec<CommitmentId> {
-    let mut beds = view.direct_beds_with_alerts();
-    beds.retain(|id| {
+    let is_visible = |id: &CommitmentId| {
         let Some(bed) = view.commitment(*id) else { return false };
         let parties = Resource::CareParties(CareParties::for_booking(view, bed));
-        (bed.author == call.caller.author || view.author_facility(*id) == Some(facility))
-            && gateway.check_access(call, view, &parties).is_ok()
-    });
-    beds
+        gateway.check_access(call, view, &parties).is_ok()
+    };
+    view.alerted_beds_sent_by(call.caller.author, facility).into_iter().filter(is_visible).collect()
 }
 
 /// Lists one practitioner's live holds and bookings on one day, by time.

@@ -15,11 +15,15 @@ use crate::services::recovery;
 use crate::state::GatewayState;
 use api::names::Numbered;
 use api::v1::{DeliveryStatus, MessageKind};
+use api::validate::check_max_count;
 use api::{FieldError, Problem, names, time, v1};
-use ledger::model::{AttachmentId, CommitmentId, Delivery, LineId, Moment, Status, Topic};
+use ledger::model::{
+    AttachmentId, CommitmentId, Delivery, FacilityId, LineId, Moment, Status, Topic,
+};
 use ledger::operations::RecordCall;
 use ledger::{Operation, View};
 use notifications::channels::Providers;
+use std::collections::BTreeSet;
 use workers::limits::PHONE_FALLBACK_SECONDS;
 use workers::messages::visit::{Visit, is_stranded};
 use workers::messages::{plan, series};
@@ -36,6 +40,14 @@ pub(super) async fn list(
         return Err(FieldError::new("medicines", problem).into());
     }
 
+    if !input.bookings.is_empty() && (input.results || input.medicines) {
+        let other = if input.results { "results" } else { "medicines" };
+        return Err(FieldError::new("bookings", Problem::MutuallyExclusive { other }).into());
+    }
+    check_max_count("bookings", input.bookings.len(), PAGE_SIZE_MAX)?;
+    let selected = input.bookings.iter().map(|name| names::commitment("bookings", name));
+    let selected: BTreeSet<_> = selected.collect::<Result<_, _>>()?;
+
     let size = pagination::page_size(input.page_size, PAGE_SIZE_MAX)?;
     let parent = input.parent.clone();
     let unreached_only = input.unreached_only;
@@ -44,6 +56,7 @@ pub(super) async fn list(
         unreached_only,
         results: input.results,
         medicines: input.medicines,
+        bookings: input.bookings.clone(),
         ..Default::default()
     };
     let filter = pagination::filter_fingerprint(&filter);
@@ -62,9 +75,7 @@ pub(super) async fn list(
             .filter(|(_, line)| view.surviving_facility(line.issuer) == facility);
         Box::new(rows.map(|(id, row)| (id.0, pickups::delivery_status(gateway, &view, id, row))))
     } else {
-        let mut ids = live_commitments(&view, facility);
-        ids.extend(view.cancelled_visits(facility));
-        ids.extend(recovery::missing_appointments(&view, facility));
+        let mut ids = listed_bookings(&view, facility, &selected);
         ids.retain(|id| id.0 >= from);
         ids.sort_unstable();
         Box::new(ids.into_iter().map(|id| match view.commitment(id) {
@@ -81,6 +92,30 @@ pub(super) async fn list(
     let next_page_token = encode_page_token(&view, listed.next().map(|(id, _)| id), filter);
     gateway.record_list_read(call, facility);
     Ok(v1::ListDeliveriesResponse { deliveries, next_page_token, revision: view.revision().0 })
+}
+
+/// Returns a facility's live, cancelled and missing bookings: those `selected`, or else all.
+fn listed_bookings(
+    view: &View,
+    facility: FacilityId,
+    selected: &BTreeSet<CommitmentId>,
+) -> Vec<CommitmentId> {
+    let mut ids = recovery::missing_appointments(view, facility);
+    if selected.is_empty() {
+        ids.extend(live_commitments(view, facility));
+        ids.extend(view.cancelled_visits(facility));
+        return ids;
+    }
+
+    let is_listed = |id: &&CommitmentId| {
+        view.commitment(**id)
+            .filter(|booking| booking.status.is_live() || booking.cancelled_visit().is_some())
+            .and_then(|booking| view.service_of_commitment(booking))
+            .is_some_and(|(_, service)| view.surviving_facility(service.facility) == facility)
+    };
+    ids.retain(|id| selected.contains(id));
+    ids.extend(selected.iter().filter(is_listed));
+    ids
 }
 
 /// Returns a booking's message delivery status, and whether staff should telephone its patient.

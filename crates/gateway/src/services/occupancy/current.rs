@@ -27,42 +27,58 @@ pub(super) async fn get_current(
         Some(near) => Some((gateway.service_index.get(&selection.view).await, near)),
         None => None,
     };
-    let snapshot = &selection.snapshot;
+    let summary = match selection.region {
+        // A hospital's total has its suspensions, which may be newer than the snapshot.
+        Region::Hospital(_) => summarise(gateway, &selection),
+        _ => selection.snapshot.summary(&selection.region, area, || summarise(gateway, &selection)),
+    };
+
+    Ok(v1::GetOccupancyResponse {
+        hospitals: match (origin, &selection.region) {
+            (Some((index, near)), _) => selection.nearest_hospitals(&index, near),
+            (None, Region::State(_)) => selection.hospitals(),
+            (None, _) => Vec::new(),
+        },
+        suspensions: if near.is_none() { selection.suspensions() } else { Vec::new() },
+        ..summary
+    })
+}
+
+/// Returns a response without hospitals and suspensions.
+fn summarise(gateway: &GatewayState, selection: &Selection) -> v1::GetOccupancyResponse {
+    let Selection { snapshot, area, .. } = selection;
     let history = gateway.bed_monitor.history();
-    let days = history.daily_percent_by_state(area, snapshot.time.seconds());
+    let days = history.daily_percent_by_state(*area, snapshot.time.seconds());
     let thresholds = &gateway.settings.occupancy_thresholds;
     let record = thresholds.warning_accuracy(&days);
     let report = ResponseBuilder {
-        selection: &selection,
+        selection,
         history: &history,
         spread: ForecastSpread::from_history(&days),
         thresholds,
     };
+
     let total = report.region(selection.sum_by(|_| ()).remove(&()).unwrap_or_default());
     let areas = sum(selection.all_wards(), |ward| ward.area).into_iter().map(|(area, totals)| {
         let name = total.name.clone();
         let display_name = total.display_name.clone();
         v1::RegionOccupancy { name, display_name, ..totals_message(area, totals) }
     });
-    Ok(v1::GetOccupancyResponse {
+    v1::GetOccupancyResponse {
         revision: snapshot.revision.0,
         time: time::timestamp(snapshot.time),
         areas: areas.collect(),
         total: Some(total),
         states: if selection.region == Region::Country { report.states() } else { Vec::new() },
         institutions: report.institutions(),
-        hospitals: match (origin, &selection.region) {
-            (Some((index, near)), _) => report.nearest_hospitals(&index, near),
-            (None, Region::State(_)) => report.hospitals(),
-            (None, _) => Vec::new(),
-        },
-        searching_referrals: snapshot.searching.get(&area).copied().unwrap_or_default(),
-        travelling_referrals: snapshot.travelling.get(&area).copied().unwrap_or_default(),
+        hospitals: Vec::new(),
+        searching_referrals: snapshot.searching.get(area).copied().unwrap_or_default(),
+        travelling_referrals: snapshot.travelling.get(area).copied().unwrap_or_default(),
         clinics: snapshot.clinics,
-        suspensions: if near.is_none() { selection.suspensions() } else { Vec::new() },
+        suspensions: Vec::new(),
         past_warnings: record.warnings,
         past_warnings_right: record.right,
-    })
+    }
 }
 
 /// Builds the parts of one response.
@@ -76,7 +92,7 @@ struct ResponseBuilder<'a> {
 impl ResponseBuilder<'_> {
     fn region(&self, totals: Totals) -> v1::RegionOccupancy {
         match (&self.selection.region, self.selection.facility) {
-            (_, Some(facility)) => self.hospital(facility, totals),
+            (_, Some(facility)) => self.selection.hospital(facility, totals),
             (Region::State(code), _) => self.state(code, totals),
             _ => self.with_day_before(Region::Country, totals),
         }
@@ -130,9 +146,11 @@ impl ResponseBuilder<'_> {
         };
         sums.into_iter().map(message).collect()
     }
+}
 
+impl Selection {
     fn hospital(&self, id: FacilityId, totals: Totals) -> v1::RegionOccupancy {
-        let Selection { view, area, .. } = self.selection;
+        let Selection { view, area, .. } = self;
         let Some(facility) = view.facility(id) else { return totals_message(*area, totals) };
         let profile = &facility.profile;
         v1::RegionOccupancy {
@@ -143,23 +161,23 @@ impl ResponseBuilder<'_> {
             address: profile.address.0.as_ref().map(ToString::to_string).unwrap_or_default(),
             position: Some(place::position_message(profile.position)),
             out_of_service: totals.wards_in_service == 0,
-            suspensions: self.selection.suspensions_of(id),
-            intake_closed: self.selection.is_intake_closed(id),
+            suspensions: self.suspensions_of(id),
+            intake_closed: self.is_intake_closed(id),
             ..totals_message(*area, totals)
         }
     }
 
     fn hospitals(&self) -> Vec<v1::RegionOccupancy> {
-        let sums = self.selection.sum_by(|ward| ward.facility).into_iter();
+        let sums = self.sum_by(|ward| ward.facility).into_iter();
         sort_fullest_first(sums.map(|(id, totals)| self.hospital(id, totals)).collect())
     }
 
     fn nearest_hospitals(&self, index: &ServiceIndex, near: Position) -> Vec<v1::RegionOccupancy> {
-        let Selection { view, snapshot, .. } = self.selection;
+        let Selection { view, snapshot, .. } = self;
         let with_distance = |id: &FacilityId| {
             Some((*id, router::distance_metres(near, view.facility(*id)?.profile.position)))
         };
-        let sums = self.selection.sum_by(|ward| ward.facility);
+        let sums = self.sum_by(|ward| ward.facility);
         let mut by_distance: Vec<_> = sums.keys().filter_map(with_distance).collect();
         by_distance.order_by_key(|(_, metres)| *metres);
         let by_time =

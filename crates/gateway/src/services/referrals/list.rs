@@ -8,6 +8,7 @@ use crate::live::live_commitments;
 use crate::pagination::{self, PageCapacity};
 use crate::services::catalogue::encode_page_token;
 use crate::state::GatewayState;
+use api::Order as _;
 use api::convert::{referral, referral_message};
 use api::v1::consistency::Want;
 use api::{names, time, v1};
@@ -61,7 +62,8 @@ pub(crate) async fn list_referrals(
         _ => None,
     };
     let is_match = |record: &Referral| {
-        let here = origin.is_none_or(|id| is_same_facility(&view, record.origin, id));
+        let here = origin.is_none_or(|id| is_same_facility(&view, record.origin, id))
+            || (query.include_without_origin && record.origin.is_none());
         let at = match stage {
             None => record.stage.is_open() || follow_up.is_some(),
             Some(wanted) => referral_message::stage(record.stage) == wanted,
@@ -73,7 +75,7 @@ pub(crate) async fn list_referrals(
             && (query.state.is_empty() || is_in_state(&view, &index, record, &query.state))
             && visible(record)
     };
-    let by_number = |_: &Referral| [0, 0];
+    let open_stage = stage.and_then(referral::open_stage);
     let is_citizen = call.caller.authenticated_author().is_some_and(|it| it.role == Role::Citizen);
     let by_patient = is_citizen || (person.is_some() && query.asked.is_empty());
     let sorted: SortedReferrals<'_> = if let Some(facility) = follow_up {
@@ -85,18 +87,23 @@ pub(crate) async fn list_referrals(
     } else if let Some(facility) = referral::resolve_facility(&view, "asked", &query.asked)? {
         let ids = referrals_involving(&view, facility).into_iter();
         with_sort_keys(ids.filter_map(|id| Some((id, view.referral(id)?))), by_number, from)
+    } else if let Some(facility) = origin {
+        let others = query.include_without_origin.then(|| view.referrals_with_origin(None));
+        let sent = view.referrals_sent_by(facility).chain(others.into_iter().flatten());
+        match open_stage {
+            _ if query.escalated => sort(sent, by_escalation, from),
+            Some(_) => sort(sent, by_stage_time, from),
+            None => sort(sent, by_number, from),
+        }
     } else if query.escalated {
-        let since = |record: &Referral| record.escalated.map_or(0, Moment::micros);
-        with_sort_keys(
-            view.escalated_referrals(),
-            move |record| [record.escalation_priority() as u64, since(record)],
-            from,
-        )
-    } else if let Some(stage) = stage.and_then(referral::open_stage) {
-        with_sort_keys(view.referrals_at_stage(stage), |record| [0, record.since.micros()], from)
+        with_sort_keys(view.escalated_referrals(), by_escalation, from)
+    } else if let Some(stage) = open_stage {
+        with_sort_keys(view.referrals_at_stage(stage), by_stage_time, from)
     } else if let Some(ids) = cached_ids {
         let records = ids.into_iter().filter_map(|id| Some((id, view.referral(id)?)));
         with_sort_keys(records, by_number, from)
+    } else if query.unacknowledged {
+        with_sort_keys(view.referrals_awaiting_bed(), by_number, from)
     } else {
         with_sort_keys(view.referrals_from(ReferralId(from[2])), by_number, from)
     };
@@ -141,8 +148,17 @@ pub(crate) async fn due_counter_referrals(
             })
             && is_visible(gateway, call, &view, record)
     };
-    let owed = view.referrals_at_stage(Stage::ReturnOwed);
-    let sorted = with_sort_keys(owed, |record| [0, record.since.micros()], from);
+    let is_owed = |(_, record): &(ReferralId, &Referral)| record.stage == Stage::ReturnOwed;
+    let sorted = if let Some(facility) = origin {
+        sort(view.referrals_sent_by(facility).filter(is_owed), by_stage_time, from)
+    } else if let Some(facility) = receiver {
+        let facilities = view.facility_and_duplicates(facility).into_iter();
+        let ids: BTreeSet<_> = facilities.flat_map(|id| view.follow_up_referrals(id)).collect();
+        let records = ids.into_iter().filter_map(|id| Some((id, view.referral(id)?)));
+        sort(records.filter(is_owed), by_stage_time, from)
+    } else {
+        with_sort_keys(view.referrals_at_stage(Stage::ReturnOwed), by_stage_time, from)
+    };
     let (referrals, people, next) = collect_page(&view, sorted, size, is_match);
     gateway.record_listed_people(call, people);
     let next_page_token = encode_page_token(&view, next, filter);
@@ -279,6 +295,29 @@ fn referrals_involving(view: &View, facility: FacilityId) -> BTreeSet<ReferralId
     let live = live_commitments(view, facility).into_iter();
     let received = live.filter_map(|id| view.commitment(id)?.referral());
     offered_ids.chain(received).collect()
+}
+
+const fn by_number(_: &Referral) -> [u64; 2] {
+    [0, 0]
+}
+
+const fn by_stage_time(record: &Referral) -> [u64; 2] {
+    [0, record.since.micros()]
+}
+
+fn by_escalation(record: &Referral) -> [u64; 2] {
+    [record.escalation_priority() as u64, record.escalated.map_or(0, Moment::micros)]
+}
+
+/// Like [`with_sort_keys`], for a list in any order.
+fn sort<'a>(
+    list: impl Iterator<Item = (ReferralId, &'a Referral)>,
+    key: fn(&Referral) -> [u64; 2],
+    from: SortKey,
+) -> SortedReferrals<'a> {
+    let mut list: Vec<_> = list.collect();
+    list.order_by_key(|(id, record)| (key(record), *id));
+    with_sort_keys(list.into_iter(), key, from)
 }
 
 /// Attaches sort keys to an ordered list and skips to the key `from`.

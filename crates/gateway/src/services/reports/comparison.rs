@@ -1,18 +1,19 @@
 //! Compares the hospitals of a region.
 
 use super::suppression::{self, may_be_named};
-use super::{Query, read_figures, rows};
+use super::{History, Query, rows, run_report};
 use crate::admission::CallContext;
+use crate::blocking::run_blocking;
 use crate::errors::ApiError;
 use crate::state::GatewayState;
 use api::limits::COMPARISON_DAYS_MAX;
 use api::{FieldError, Problem, names, time, v1};
-use figures::{Comparison, Recorder, Wait};
+use figures::{Comparison, Reading, Recorder, Wait};
 use i18n::t;
 use ledger::View;
 use ledger::model::{FacilityId, Level, Specialty};
 use std::collections::BTreeMap;
-use std::io;
+use std::sync::Arc;
 
 pub(super) async fn get(
     gateway: &GatewayState,
@@ -39,26 +40,36 @@ pub(super) async fn get(
     }
     let specialty = (actual != 0).then_some(Specialty(actual as u16));
 
-    read_figures(gateway, view, move |recorder, view| compare(&query, specialty, recorder, view))
-        .await
+    let (scanned, region) = (Arc::clone(&view), query.clone());
+    let empty = Comparison::new(run_blocking(move || members(&region, &scanned)).await, specialty);
+    let scope = empty.scope();
+    let read = move |query: &Query, recorder: &Recorder, view: &View| {
+        let days = query.period.first..=query.period.last;
+        let reading = recorder.read(view, &scope, days, query.now.max(view.moment()));
+        Ok((query.history(recorder, view)?, reading))
+    };
+    let add_up = move |query: Query, (history, reading): (History, Reading), view: &View| {
+        Ok(response(&query, specialty, history, reading.compare(empty)?, view))
+    };
+    run_report(gateway, view, query, read, add_up).await
 }
 
-fn compare(
+/// Maps each facility in the query's scope to the hospital that it counts for.
+fn members(query: &Query, view: &View) -> BTreeMap<FacilityId, FacilityId> {
+    view.facilities_from(FacilityId(0))
+        .map(|(id, _)| (id, view.surviving_facility(id)))
+        .filter(|(_, id)| query.scope.contains(view, *id) && is_hospital(view, *id))
+        .collect()
+}
+
+fn response(
     query: &Query,
     specialty: Option<Specialty>,
-    recorder: &mut Recorder,
+    History { revision, first_recorded, sample }: History,
+    mut comparison: Comparison,
     view: &View,
-) -> io::Result<v1::GetComparisonResponse> {
-    let members = view
-        .facilities_from(FacilityId(0))
-        .map(|(id, _)| (id, view.surviving_facility(id)))
-        .filter(|(_, id)| query.scope.contains(view, *id) && is_hospital(view, *id));
-    let mut comparison = Comparison::new(members.collect(), specialty);
-
+) -> v1::GetComparisonResponse {
     let period = query.period;
-    let now = query.now.max(view.moment());
-    recorder.compare(view, &mut comparison, period.first..=period.last, now)?;
-    let (first_recorded, sample) = query.history(recorder, view)?;
     if let Some(sample) = &sample {
         sample.compare(&mut comparison, period.first..=period.last);
     }
@@ -69,8 +80,8 @@ fn compare(
     let mut totals = suppression::totals(rows::compared(total, period, specialty));
     totals.retain(may_be_listed);
 
-    Ok(v1::GetComparisonResponse {
-        revision: recorder.revision().0,
+    v1::GetComparisonResponse {
+        revision,
         first_date: time::day_text(period.first),
         last_date: time::day_text(period.last),
         first_recorded_date: time::day_text(first_recorded),
@@ -78,7 +89,7 @@ fn compare(
         hospitals: readable_hospitals(query, specialty, &comparison, view),
         totals,
         specialties: specialties.into_iter().map(|it| it.0.into()).collect(),
-    })
+    }
 }
 
 fn is_hospital(view: &View, id: FacilityId) -> bool {

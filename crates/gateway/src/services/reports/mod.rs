@@ -9,6 +9,7 @@ mod suppression;
 use super::occupancy::selection::parse_region;
 use crate::access::CallerIdentity;
 use crate::admission::CallContext;
+use crate::blocking::run_blocking;
 use crate::errors::ApiError;
 use crate::index_wait::require_whole_journal;
 use crate::limits::{FIGURES_STEP, REPORT_WAIT_MAX};
@@ -17,7 +18,7 @@ use api::limits::REPORT_COUNT_MIN;
 use api::v1::ErrorReason;
 use api::v1::report_service_server::ReportService;
 use api::{FieldError, Problem, names, time, v1};
-use figures::{Recorder, SampleHistory, SampleSelection, Scope, Totals};
+use figures::{Reading, Recorder, SampleHistory, SampleSelection, Scope, Totals};
 use geography::STATES;
 use ledger::View;
 use ledger::model::{Day, FacilityId, InstitutionCode, Moment};
@@ -54,6 +55,22 @@ struct Query {
     data_directory: Option<PathBuf>,
 }
 
+/// What the recorder has for a query.
+struct History {
+    revision: u64,
+    /// The first day that has figures.
+    first_recorded: Day,
+    /// A demo's invented history.
+    sample: Option<SampleSelection>,
+}
+
+/// The readings of a report.
+struct Readings {
+    history: History,
+    parts: Vec<(Period, Reading)>,
+    previous: Option<(Period, Reading)>,
+}
+
 async fn get_report(
     gateway: &GatewayState,
     call: &CallContext,
@@ -61,7 +78,32 @@ async fn get_report(
 ) -> Result<v1::GetReportResponse, ApiError> {
     let view = gateway.read(call, input.consistency.as_ref()).await?;
     let query = Query::parse(gateway, call, &view, input)?;
-    read_figures(gateway, view, move |recorder, view| query.run(recorder, view)).await
+    run_report(gateway, view, query, Query::read, Query::add_up).await
+}
+
+/// Starts a report's readings with `read`, and then adds them up without holding the recorder.
+async fn run_report<R: Send + 'static, T: Send + 'static>(
+    gateway: &GatewayState,
+    view: Arc<View>,
+    query: Query,
+    read: impl Fn(&Query, &Recorder, &View) -> io::Result<R> + Clone + Send + 'static,
+    add_up: impl FnOnce(Query, R, &View) -> io::Result<T> + Send + 'static,
+) -> Result<T, ApiError> {
+    let permit = gateway.figures.admit(&query.scope).await;
+    let shared = query.clone();
+    let readings =
+        read_figures(gateway, view, move |recorder, view| read(&shared, recorder, view)).await?;
+
+    let view = gateway.replica.view();
+    let report = run_blocking(move || {
+        let _permit = permit;
+        add_up(query, readings, &view)
+    });
+    report.await.map_err(unavailable)
+}
+
+fn unavailable(error: io::Error) -> ApiError {
+    ApiError::lower_layer_failure(ErrorReason::HistoryUnavailable, error)
 }
 
 /// Calls `read` once this node's figures include everything in `view`.
@@ -85,9 +127,7 @@ async fn read_figures<T: Send + 'static>(
             }
             read(recorder, view).map(Ok)
         });
-        let result = step.await.map_err(|error| {
-            ApiError::lower_layer_failure(ErrorReason::HistoryUnavailable, error)
-        })?;
+        let result = step.await.map_err(unavailable)?;
         match result {
             Ok(report) => return Ok(report),
             Err(revision) if started.elapsed() >= REPORT_WAIT_MAX => {
@@ -113,8 +153,7 @@ fn parse_scope(
             return Err(FieldError::new("institution", problem).into());
         }
         caller.acting_institution(view, Some(record.profile.institution))?;
-        let all = view.facilities_from(FacilityId(0)).map(|(other, _)| other);
-        let ids = all.filter(|other| view.surviving_facility(*other) == id).collect();
+        let ids = view.facility_and_duplicates(id).into_iter().collect();
         return Ok((Scope::Facilities(ids), record.profile.name.to_string()));
     }
     let mut institution = None;
@@ -155,12 +194,7 @@ impl Query {
         Ok(Self { scope, display_name, period, caller: call.caller, now, data_directory })
     }
 
-    /// Returns the first day that has figures and, in a demo, the invented history.
-    fn history(
-        &self,
-        recorder: &Recorder,
-        view: &View,
-    ) -> io::Result<(Day, Option<SampleSelection>)> {
+    fn history(&self, recorder: &Recorder, view: &View) -> io::Result<History> {
         let first_recorded = recorder.first_day().unwrap_or(Day::from_moment(self.now));
         let history = self.data_directory.as_deref().map_or(Ok(None), SampleHistory::load)?;
         let sample = history.and_then(|history| {
@@ -169,36 +203,45 @@ impl Query {
                 .map(|(id, it)| (id, it.clues, &*it.profile.name));
             history.select(view, all, &self.scope, first_recorded)
         });
-        Ok((sample.as_ref().map_or(first_recorded, |it| *it.days.start()), sample))
+        let first_recorded = sample.as_ref().map_or(first_recorded, |it| *it.days.start());
+        Ok(History { revision: recorder.revision().0, first_recorded, sample })
     }
 
-    fn run(self, recorder: &mut Recorder, view: &View) -> io::Result<v1::GetReportResponse> {
+    fn read(&self, recorder: &Recorder, view: &View) -> io::Result<Readings> {
         let now = self.now.max(view.moment());
-        let (first_recorded, sample) = self.history(recorder, view)?;
+        let history = self.history(recorder, view)?;
+        let first = history.first_recorded;
 
-        let mut add_up = |period: Period| -> io::Result<Totals> {
-            let mut totals = recorder.totals(view, &self.scope, period.first..=period.last, now)?;
+        let read = |it: Period| (it, recorder.read(view, &self.scope, it.first..=it.last, now));
+        let recorded = Period { first: self.period.first.max(first), ..self.period };
+        let parts = recorded.parts().into_iter().map(read).collect();
+        let previous = self.period.previous().filter(|it| it.first >= first).map(read);
+        Ok(Readings { history, parts, previous })
+    }
+
+    fn add_up(self, readings: Readings, view: &View) -> io::Result<v1::GetReportResponse> {
+        let History { revision, first_recorded, sample } = readings.history;
+        let add_up = |period: Period, reading: Reading| -> io::Result<Totals> {
+            let mut totals = reading.totals()?;
             if let Some(sample) = &sample {
                 sample.add_to(&mut totals, period.first..=period.last);
             }
             Ok(totals)
         };
+
         let mut whole = Totals::default();
         let mut trend = Vec::new();
-        let recorded = Period { first: self.period.first.max(first_recorded), ..self.period };
-        for part in recorded.parts() {
-            let totals = add_up(part)?;
+        for (part, reading) in readings.parts {
+            let totals = add_up(part, reading)?;
             trend.extend(rows::headline(&totals, part));
             whole.append(&totals);
         }
-        let previous = match self.period.previous() {
-            Some(period) if period.first >= first_recorded => {
-                rows::headline(&add_up(period)?, period)
-            }
-            _ => Vec::new(),
+        let previous = match readings.previous {
+            Some((period, reading)) => rows::headline(&add_up(period, reading)?, period),
+            None => Vec::new(),
         };
         Ok(v1::GetReportResponse {
-            revision: recorder.revision().0,
+            revision,
             first_date: time::day_text(self.period.first),
             last_date: time::day_text(self.period.last),
             first_recorded_date: time::day_text(first_recorded),

@@ -253,3 +253,25 @@ async fn code_is_sent_although_its_first_attempt_is_abandoned() {
         clinic.take_sms(PHONE, "is your code").await;
     }
 }
+
+#[tokio::test]
+async fn deliveries_of_selected_bookings_are_only_the_facilitys_own() {
+    let clinic = Clinic::start().await;
+    let mut names = Vec::new();
+    for index in [1, 2] {
+        let booking = clinic.book(clinic.register().await, &[index]).await;
+        names.push(api::names::booking_name(booking));
+    }
+    let list = async |parent: &str, bookings: Vec<String>| {
+        let request =
+            v1::ListDeliveriesRequest { parent: parent.into(), bookings, ..Default::default() };
+        let page = clinic.messages().await.list_deliveries(request).await;
+        page.map(|page| Vec::from_iter(page.into_inner().deliveries.into_iter().map(|it| it.name)))
+    };
+
+    assert_eq!(list(CLINIC, Vec::new()).await.expect("list"), names);
+    assert_eq!(list(CLINIC, names[1..].to_vec()).await.expect("list"), names[1..]);
+    assert!(list("facilities/OCIMB000020", names.clone()).await.expect("list").is_empty());
+    let too_many = list(CLINIC, vec![names[0].clone(); 1_001]).await.expect_err("over the limit");
+    assert!(too_many.message().contains("bookings"), "{too_many}");
+}

@@ -119,20 +119,21 @@ struct Worklists {
 
 impl Worklists {
     async fn fetch(context: &RequestContext<'_>) -> Result<Self, PageError> {
-        // List the referrals of the facility's whole state, because a citizen's self-referral has
-        // no referring facility and is shown at every desk in its state.
+        // A citizen's self-referral has no referring facility, and is shown at every desk in its
+        // state.
         let facility = context.own_facility().await?.name;
         let state = facility.state_code().required("name")?;
         let mut all = rpc_list!(
             context,
             Referrals
                 .list_referrals(ListReferralsRequest {
+                    origin: facility.clone(),
+                    include_without_origin: true,
                     state: state.to_owned(),
                     without_people: true
                 })
                 .referrals
         );
-        all.retain(|entry| entry.origin.is_empty() || entry.origin == facility);
         all.order_by_key(priority);
         let unjustified = rpc_list!(
             context,

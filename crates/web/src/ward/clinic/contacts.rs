@@ -48,13 +48,35 @@ pub async fn fetch_deliveries(
     ))
 }
 
+/// Fetches the latest message about each of these bookings.
+async fn fetch_deliveries_of(
+    context: &RequestContext<'_>,
+    bookings: &[&v1::Commitment],
+) -> Result<Vec<v1::Delivery>, PageError> {
+    let mut deliveries = Vec::new();
+    for part in bookings.chunks(client::limits::HISTORY_PAGE_MAX as usize) {
+        let names: Vec<_> = part.iter().map(|booking| booking.name.clone()).collect();
+        deliveries.extend(rpc_list!(
+            context,
+            Messages
+                .list_deliveries(ListDeliveriesRequest {
+                    parent: context.caller.facility.clone(),
+                    consistency: context.read_consistency(),
+                    bookings: names.clone(),
+                })
+                .deliveries
+        ));
+    }
+    Ok(deliveries)
+}
+
 impl<'a> Contacts<'a> {
     /// Fetches the patients and messages of these bookings, and leaves out what is unavailable.
     pub async fn fetch(clinic: &'a Clinic<'a>, bookings: Vec<&v1::Commitment>) -> Self {
         let deliveries = match bookings[..] {
             [] => None,
             _ => {
-                let fetched = fetch_deliveries(clinic.context, Subject::Booking, false).await;
+                let fetched = fetch_deliveries_of(clinic.context, &bookings).await;
                 clinic.context.optional(t!("web-unavailable-messages"), fetched)
             }
         };

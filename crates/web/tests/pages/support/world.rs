@@ -20,10 +20,11 @@ use std::cell::Cell;
 use std::num::NonZeroU128;
 use std::path::Path;
 use std::sync::Arc;
+use std::sync::atomic::{AtomicU64, Ordering};
 use std::time::Duration;
 use store::disk::MemoryDisk;
 use tokio::net::TcpListener;
-use tokio::runtime::Runtime;
+use tokio::runtime::{Builder, Runtime};
 
 /// The hospital where the desk and the ward work, unless a test says otherwise.
 pub const OWN: &str = "OCIMB900001";
@@ -42,6 +43,8 @@ pub struct World {
     issuer: BuiltInIssuer,
     replica: Replica,
     feed_sequence: Cell<u64>,
+    /// The ledger's records that the server has read.
+    visits: Arc<AtomicU64>,
     runtime: Option<Runtime>,
     _directory: tempfile::TempDir,
 }
@@ -65,7 +68,13 @@ impl World {
     pub fn start() -> Self {
         let directory = tempfile::tempdir().expect("a directory");
         let issuer = BuiltInIssuer::generate(CLUSTER).expect("a key");
-        let runtime = Runtime::new().expect("a runtime");
+        let visits = Arc::new(AtomicU64::new(0));
+        let counter = Arc::clone(&visits);
+        let runtime = Builder::new_multi_thread()
+            .enable_all()
+            .on_thread_start(move || ledger::count_visits(Arc::clone(&counter)))
+            .build()
+            .expect("a runtime");
         let replica = runtime.block_on(start_replica());
         let (address, connections) = runtime.block_on(serve(directory.path(), &issuer, &replica));
 
@@ -74,6 +83,7 @@ impl World {
             issuer,
             replica,
             feed_sequence: Cell::new(0),
+            visits,
             runtime: Some(runtime),
             _directory: directory,
         };
@@ -86,7 +96,18 @@ impl World {
         world
     }
 
-    fn add_hospital(&self, clues: &str, name: &str, latitude: f64) {
+    /// Returns the number of records that the server reads during `work`. It is the least of a few
+    /// runs, because background tasks read too.
+    pub fn count_visits(&self, mut work: impl FnMut()) -> u64 {
+        let run = |_| {
+            self.visits.store(0, Ordering::Relaxed);
+            work();
+            self.visits.load(Ordering::Relaxed)
+        };
+        (0..4).map(run).min().expect("it ran")
+    }
+
+    pub fn add_hospital(&self, clues: &str, name: &str, latitude: f64) {
         let code = &clues[2..5];
         self.send(
             "PUT",

@@ -17,10 +17,27 @@ use api::v1::ErrorReason;
 use api::v1::identity_request::Kind;
 use api::{FieldError, Problem, names, time, v1};
 use i18n::t;
-use ledger::model::{FacilityId, IdentityChange, IdentityProposal, PersonId, StaffMember};
+use ledger::model::{FacilityId, IdentityChange, IdentityProposal, PersonId, Role, StaffMember};
 use ledger::operations::DeclineIdentityChange;
 use ledger::{Operation, Rejection, View};
 use std::sync::Arc;
+
+/// Returns the facilities that have open requests which the caller might answer. Staff answer their
+/// own facility's, and a desk at most those of its state.
+fn proposing_facilities(viewer: &Viewer<'_>) -> Vec<FacilityId> {
+    let view = viewer.view;
+    let own = viewer.facility().and_then(|id| Some((id, view.facility(id)?)));
+    let mut ids: Vec<_> = match own {
+        Some((id, _)) if viewer.author.role == Role::Facility => vec![id],
+        Some((_, own)) => view.facilities_in_state(own.clues.state()).map(|(id, _)| id).collect(),
+        None => {
+            let all = view.facilities_from(FacilityId(0)).map(|(id, _)| id);
+            all.filter(|id| view.surviving_facility(*id) == *id).collect()
+        }
+    };
+    ids.retain(|id| view.identity_proposals(viewer.now, [*id].into_iter()).next().is_some());
+    ids
+}
 
 pub(in crate::services::details) async fn list(
     gateway: &GatewayState,
@@ -33,9 +50,10 @@ pub(in crate::services::details) async fn list(
         if input.count_only { gateway.replica.view() } else { current_view(gateway, call).await? };
     let viewer = Viewer::new(&call.caller, None, &view, gateway.now(&view))?;
 
-    let may_answer = |facility| viewer.decide(&Resource::IdentityRequests(facility)).is_ok();
+    let may_answer = |id: &FacilityId| viewer.decide(&Resource::IdentityRequests(*id)).is_ok();
+    let facilities = proposing_facilities(&viewer).into_iter().filter(may_answer);
     let open: Vec<_> = view
-        .identity_proposals(viewer.now, may_answer)
+        .identity_proposals(viewer.now, facilities)
         .filter(|(person, _)| view.person(*person).is_ok_and(|(_, it)| !it.status.is_temporary()))
         .collect();
     let is_confirmable = |person, proposal: &IdentityProposal| {

@@ -1,7 +1,7 @@
 //! Who a facility's patients are, and what its staff see of them.
 
 use super::comparison::has_curp;
-use super::scan::{self, Probe, Scanned};
+use super::scan::{self, Extent, Probe, Scanned};
 use crate::access::{Grant, Resource, Viewer};
 use crate::errors::ApiError;
 use crate::live::live_commitments;
@@ -10,7 +10,7 @@ use crate::services::details::registration::{is_covered, known_patient};
 use crate::state::GatewayState;
 use api::convert::request;
 use api::{FieldError, Problem, names, v1};
-use ledger::model::{Case, CommitmentId, FacilityId, PersonId, Referral, ReferralId};
+use ledger::model::{Case, CommitmentId, FacilityId, PersonId, Referral};
 use ledger::{Rejection, View};
 use matching::Depth;
 use std::collections::BTreeSet;
@@ -49,7 +49,7 @@ impl Roster {
         let mut bookings = live_commitments(view, self.facility);
         bookings.extend(&self.elsewhere);
         let booked = bookings.into_iter().filter_map(|id| view.commitment(id)?.person);
-        let referrals = view.referrals_from(ReferralId(0)).filter(|(_, it)| self.sends(view, it));
+        let referrals = view.referrals_sent_by(self.facility).filter(|(_, it)| it.stage.is_open());
         let active = booked.chain(referrals.filter_map(|(_, referral)| referral.person));
 
         let mut people: Vec<_> = view.registered_patients(self.facility).collect();
@@ -72,7 +72,8 @@ impl Roster {
         }
 
         let roster = self.clone();
-        scan::run(gateway, view, probes, limit, move |view| roster.candidates(view)).await
+        let people = move |view: &View| roster.candidates(view);
+        scan::run(gateway, view, self.facility, Extent::Roster, probes, limit, people).await
     }
 
     /// Returns a person if they are on the roster, and the caller may see them.

@@ -3,18 +3,21 @@
 
 use super::query::{PHONE_DIGITS_MIN, numbers, suffix};
 use crate::blocking::run_blocking;
+use crate::limits::{PEOPLE_PER_SCAN_THREAD, SCAN_THREADS_MAX};
 use crate::services::details::copy_encryption::decrypt_copy;
 use crate::services::details::encryption::decrypt_field;
-use crate::signatures::{self, SignatureMap, Signatures};
+use crate::signatures::{self, Signatures, Table};
 use crate::state::GatewayState;
 use api::Order as _;
 use api::convert::details;
 use api::v1;
 use identity::Keys;
 use ledger::View;
-use ledger::model::{DetailField, PersonId};
+use ledger::model::{DetailField, FacilityId, PersonId};
 use matching::{Closeness, Depth, Name, NameQuery, Signature};
+use std::collections::BTreeMap;
 use std::sync::Arc;
+use std::{panic, thread};
 
 /// One thing to look for.
 #[derive(Clone)]
@@ -30,6 +33,14 @@ pub(super) enum Probe {
 
 /// A value's distance from a probe, and the words of a name.
 pub(super) type Rank = ((Closeness, usize), Vec<String>);
+
+/// Which of a facility's patients a scan covers.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Extent {
+    /// All of them, so that their signatures can replace the cached ones.
+    Roster,
+    Part,
+}
 
 /// The result of a scan.
 #[derive(Default)]
@@ -48,6 +59,11 @@ impl Probe {
             Self::Phone(_) => Some(DetailField::Phone),
             Self::Number(_) => None,
         }
+    }
+
+    /// Returns the number of the kind of value that it reads.
+    fn kind(&self) -> u8 {
+        self.field().map_or(0, |field| field as u8)
     }
 
     /// Returns the signature of the value that this probe reads. That of a date or phone covers its
@@ -92,6 +108,8 @@ fn end_signature(text: &str) -> Signature {
 pub(super) async fn run(
     gateway: &GatewayState,
     view: &Arc<View>,
+    facility: FacilityId,
+    extent: Extent,
     probes: Vec<Probe>,
     limit: Depth,
     people: impl FnOnce(&View) -> Vec<PersonId> + Send + 'static,
@@ -99,97 +117,155 @@ pub(super) async fn run(
     let Ok(keys) = gateway.details_keys() else { return Scanned::default() };
     let signatures = Arc::clone(&gateway.signatures);
     let view = Arc::clone(view);
-    run_blocking(move || scan(&keys, &signatures, &view, people(&view), &probes, limit)).await
-}
+    run_blocking(move || {
+        let kinds = probes.iter().map(Probe::kind);
+        let tables = kinds.map(|kind| (kind, signatures.get((facility, kind)))).collect();
+        let probes = probes.iter().map(|probe| (probe, probe.own_signature())).collect();
+        let scan = Scan { keys: &keys, view: &view, tables, probes, limit };
 
-fn scan(
-    keys: &Keys,
-    signatures: &Signatures,
-    view: &View,
-    people: Vec<PersonId>,
-    probes: &[Probe],
-    limit: Depth,
-) -> Scanned {
-    let cache = signatures.read();
-    let mut scan =
-        Scan { keys, view, cache: &cache, limit, new_signatures: Vec::new(), depth_needed: None };
-    let probes: Vec<_> = probes.iter().map(|probe| (probe, probe.own_signature())).collect();
-
-    let mut ranked = Vec::new();
-    let mut deferred = Vec::new();
-    for person in people {
-        scan.depth_needed = None;
-        match scan.rank_person(person, &probes) {
-            Some(rank) => ranked.push((rank, person)),
-            None => deferred.extend(scan.depth_needed.map(|depth| (depth, person))),
+        let mut findings = scan.run(&people(&view));
+        if extent == Extent::Roster {
+            findings.update_cache(&signatures, facility, view.details_count());
         }
-    }
-
-    let new_signatures = scan.new_signatures;
-    drop(cache);
-    signatures.extend(new_signatures);
-    ranked.order_by(Ord::cmp);
-    Scanned { found: ranked.into_iter().map(|(_, person)| person).collect(), deferred }
+        findings.ranked.order_by(Ord::cmp);
+        let found = findings.ranked.into_iter().map(|(_, person)| person).collect();
+        Scanned { found, deferred: findings.deferred }
+    })
+    .await
 }
 
 struct Scan<'a> {
     keys: &'a Keys,
     view: &'a View,
-    cache: &'a SignatureMap,
+    /// The cached signatures of each kind that a probe reads.
+    tables: BTreeMap<u8, Arc<Table>>,
+    probes: Vec<(&'a Probe, Signature)>,
     limit: Depth,
-    new_signatures: Vec<(u64, Signature)>,
+}
+
+#[derive(Default)]
+struct Findings {
+    ranked: Vec<(Rank, PersonId)>,
+    deferred: Vec<(Depth, PersonId)>,
+    /// The signatures that were used, by kind.
+    used: BTreeMap<u8, Vec<(u64, Signature)>>,
+    has_new_signatures: bool,
     /// The least depth of the current person's names that were beyond the limit.
     depth_needed: Option<Depth>,
 }
 
+impl Findings {
+    fn append(&mut self, later: Self) {
+        self.ranked.extend(later.ranked);
+        self.deferred.extend(later.deferred);
+        self.has_new_signatures |= later.has_new_signatures;
+        for (kind, used) in later.used {
+            self.used.entry(kind).or_default().extend(used);
+        }
+    }
+
+    /// Caches the signatures that were used, which also drops the outdated ones.
+    fn update_cache(&mut self, signatures: &Signatures, facility: FacilityId, people: u64) {
+        if self.has_new_signatures {
+            for (kind, used) in std::mem::take(&mut self.used) {
+                signatures.put((facility, kind), Table::new(used), people);
+            }
+        }
+    }
+}
+
 impl Scan<'_> {
-    fn rank_person(&mut self, person: PersonId, probes: &[(&Probe, Signature)]) -> Option<Rank> {
+    /// Scans people. Without cached signatures it reads all their values, so it uses several
+    /// threads for a large facility.
+    fn run(&self, people: &[PersonId]) -> Findings {
+        let is_cold = self.tables.values().any(|table| table.len() == 0);
+        let threads = (people.len() / PEOPLE_PER_SCAN_THREAD).min(SCAN_THREADS_MAX);
+        if !is_cold || threads < 2 {
+            return self.scan_people(people);
+        }
+
+        thread::scope(|scope| {
+            let parts = people.chunks(people.len().div_ceil(threads));
+            let scans: Vec<_> = parts.map(|part| scope.spawn(|| self.scan_people(part))).collect();
+            let mut findings = Findings::default();
+            for scan in scans {
+                findings.append(scan.join().unwrap_or_else(|it| panic::resume_unwind(it)));
+            }
+            findings
+        })
+    }
+
+    fn scan_people(&self, people: &[PersonId]) -> Findings {
+        let mut findings = Findings::default();
+        for &person in people {
+            let rank = self.rank_person(person, &mut findings);
+            match (rank, findings.depth_needed.take()) {
+                (Some(rank), _) => findings.ranked.push((rank, person)),
+                (None, Some(depth)) => findings.deferred.push((depth, person)),
+                (None, None) => {}
+            }
+        }
+        findings
+    }
+
+    fn rank_person(&self, person: PersonId, findings: &mut Findings) -> Option<Rank> {
         let Self { keys, view, .. } = *self;
         let stored = view.details_of_current(person)?;
 
         let mut ranks = Vec::new();
-        for &(probe, signature) in probes {
-            if let Some(field) = probe.field()
-                && let Some(value) = stored.ciphertext(field)
+        for &probe in &self.probes {
+            if let Some(field) = probe.0.field()
+                && stored.ciphertext(field).is_some()
             {
-                ranks.extend(self.rank_value(probe, signature, value, || {
-                    let mut own = v1::PersonDetails::default();
-                    details::set_text(&mut own, field, decrypt_field(keys, view, person, field)?);
-                    Some(own)
-                }));
+                ranks.extend(self.rank_value(
+                    probe,
+                    signatures::fields_key(stored),
+                    findings,
+                    || {
+                        let mut own = v1::PersonDetails::default();
+                        details::set_text(
+                            &mut own,
+                            field,
+                            decrypt_field(keys, view, person, field)?,
+                        );
+                        Some(own)
+                    },
+                ));
             }
             for copy in stored.copies() {
+                let Some(key) = signatures::copy_key(copy) else { continue };
                 let decrypt = || decrypt_copy(keys, view, person, copy);
-                ranks.extend(self.rank_value(probe, signature, copy.bytes(), decrypt));
+                ranks.extend(self.rank_value(probe, key, findings, decrypt));
             }
         }
         ranks.into_iter().min()
     }
 
     fn rank_value(
-        &mut self,
-        probe: &Probe,
-        wanted: Signature,
-        ciphertext: &[u8],
+        &self,
+        (probe, wanted): (&Probe, Signature),
+        key: u64,
+        findings: &mut Findings,
         decrypt: impl Fn() -> Option<v1::PersonDetails>,
     ) -> Option<Rank> {
-        let key = signatures::key(ciphertext, probe.field().map_or(0, |field| field as u8))?;
         let mut decrypted = None;
-        let signature = match self.cache.get(&key) {
-            Some(signature) => *signature,
+        let signature = match self.tables[&probe.kind()].get(key) {
+            Some(signature) => signature,
             None => {
                 let signature = probe.signature_of(decrypted.insert(decrypt()?));
-                self.new_signatures.push((key, signature));
+                findings.has_new_signatures = true;
                 signature
             }
         };
+        findings.used.entry(probe.kind()).or_default().push((key, signature));
 
         let depth = match probe {
             Probe::Name(query) => query.may_match(signature)?,
             _ => wanted.may_be_in(signature).then_some(Depth::Exact)?,
         };
         if depth > self.limit {
-            self.depth_needed = Some(self.depth_needed.map_or(depth, |least| least.min(depth)));
+            let least = findings.depth_needed.map_or(depth, |least| least.min(depth));
+            findings.depth_needed = Some(least);
             return None;
         }
         probe.rank(&decrypted.or_else(decrypt)?)

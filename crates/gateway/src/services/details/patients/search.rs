@@ -4,7 +4,7 @@ use super::entry::EnteredCurp;
 use super::profile::read_history;
 use super::query::{Query, parse_folio};
 use super::roster::{Found, Roster};
-use super::scan;
+use super::scan::{self, Extent};
 use crate::access::{CareParties, Viewer};
 use crate::admission::CallContext;
 use crate::errors::ApiError;
@@ -71,7 +71,9 @@ pub(in crate::services::details) async fn search(
             depth = deeper;
             let due = deferred.extract_if(.., |(needed, _)| *needed <= depth);
             let people = due.map(|(_, person)| person).collect();
-            let again = scan::run(gateway, &view, query.probes(), depth, |_| people).await;
+            let (facility, probes) = (roster.facility, query.probes());
+            let again =
+                scan::run(gateway, &view, facility, Extent::Part, probes, depth, |_| people).await;
             scanned.extend(again.found.into_iter().filter(|it| !identified.contains(it)));
             deferred.extend(again.deferred);
             continue;
