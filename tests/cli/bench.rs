@@ -76,6 +76,17 @@ async fn national_benchmark_restarts_a_node_and_replaces_another_under_load() {
 
 #[tokio::test]
 #[ignore = "suite: benchmarks"]
+async fn pages_benchmark_finds_data_on_every_page() {
+    let _permit = reserve_all_cores().await;
+    let command = cupo(&["bench", "pages", "--people=10000", "--for=200ms"]);
+    let output = run(command).expect_success();
+    for name in ["clinic-search", "desk-home", "highest-cpu-ratio", "national-comparison"] {
+        assert!(output.contains(&format!("\"{name}\"")), "{name} is missing from {output}");
+    }
+}
+
+#[tokio::test]
+#[ignore = "suite: benchmarks"]
 async fn history_benchmark_reads_access_logs_after_a_restart() {
     let _permit = reserve_all_cores().await;
     let command = cupo(&["bench", "history", "--facilities=100", "--commands=40000"]);

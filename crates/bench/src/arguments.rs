@@ -10,6 +10,10 @@ use std::path::PathBuf;
 use std::process::{Command, Stdio};
 use std::time::Duration;
 
+/// The nation's people for each facility, and for each live booking.
+const PEOPLE_PER_FACILITY: u32 = 3_870;
+const PEOPLE_PER_BOOKING: u32 = 12;
+
 /// The benchmarks. Each starts its own servers in a temporary directory.
 #[derive(Clone, Debug, Subcommand)]
 pub enum Bench {
@@ -28,6 +32,9 @@ pub enum Bench {
     /// Memory, restart, checkpoints and membership changes at the size of the country.
     #[command(about = localize(t!("help-bench-national")))]
     National(NationalArgs),
+    /// Each job's everyday pages, in two countries of different sizes.
+    #[command(about = localize(t!("help-bench-pages")))]
+    Pages(PagesArgs),
     /// Disk, CPU, memory and restart time as the history grows.
     #[command(about = localize(t!("help-bench-history")))]
     History(HistoryArgs),
@@ -94,6 +101,16 @@ pub enum Bench {
         #[command(flatten)]
         country: CountryArgs,
     },
+    /// The child process of `pages`, which generates a node's data.
+    #[command(hide = true, about = localize(t!("help-bench-child-process")))]
+    SeedPages {
+        /// The node's configuration file.
+        #[arg(value_name = "FILE", help = localize(t!("help-bench-child-process")))]
+        config: PathBuf,
+        /// The size of the country.
+        #[command(flatten)]
+        size: PagesArgs,
+    },
     /// The child process of `instructions`, which does the work that is counted.
     #[command(hide = true, about = localize(t!("help-bench-child-process")))]
     Workload {
@@ -138,6 +155,7 @@ impl Bench {
             Self::National(NationalArgs { country, .. }) | Self::Seed { country, .. } => {
                 country.facilities
             }
+            Self::Pages(size) | Self::SeedPages { size, .. } => size.country().facilities,
             Self::Instructions | Self::Workload { .. } | Self::EchoServer { .. } => 0,
         }
     }
@@ -398,6 +416,40 @@ pub struct NationalArgs {
     /// Whether to add two more nodes afterwards, and replace one.
     #[arg(long, help = localize(t!("help-bench-replicate")))]
     pub replicate: bool,
+}
+
+/// Arguments of the benchmark of pages.
+#[derive(Clone, Copy, Debug, Args)]
+pub struct PagesArgs {
+    /// Number of people in the larger country.
+    #[arg(long, default_value_t = 5_000_000, value_name = "N",
+        value_parser = clap::value_parser!(u32).range(1_000..=150_000_000),
+        help = localize(t!("help-bench-pages-people")))]
+    pub people: u32,
+    /// Number of patients at the clinic.
+    #[arg(long, default_value_t = 50_000, value_name = "N",
+        value_parser = clap::value_parser!(u32).range(1..=1_000_000),
+        help = localize(t!("help-bench-pages-patients")))]
+    pub patients: u32,
+    /// Duration of each measurement.
+    #[arg(long = "for", default_value = "2s", value_parser = values::parse_duration,
+        value_name = "2s", help = localize(t!("help-bench-duration-each-measurement")))]
+    pub seconds: Duration,
+}
+
+impl PagesArgs {
+    /// Returns a country of these people with the nation's proportions and all its traffic.
+    pub(crate) const fn country(self) -> CountryArgs {
+        let facilities = self.people / PEOPLE_PER_FACILITY;
+        CountryArgs {
+            facilities: if facilities < 32 { 32 } else { facilities },
+            days: 60,
+            people: self.people,
+            bookings: self.people / PEOPLE_PER_BOOKING,
+            realistic: true,
+            all_traffic: true,
+        }
+    }
 }
 
 /// Checks that a file is a cupo program. Returns its absolute path, so that a bare name is not

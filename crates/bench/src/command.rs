@@ -2,7 +2,7 @@
 
 use super::generated::instructions;
 use super::test_bed::{ClusterKind, TestBed, Workspace};
-use super::{compare, echo, history, hl7, login, national, permission, results};
+use super::{compare, echo, history, hl7, login, national, pages, permission, results};
 use crate::arguments::Bench;
 use demo::{DemoError, StopSignals};
 use errors::Exit;
@@ -26,6 +26,7 @@ pub async fn run(args: &Bench, format: Format, now: Moment) -> Result<Exit, Demo
             }
         }
         Bench::Seed { config, country } => national::seed::run(config, *country, now)?,
+        Bench::SeedPages { config, size } => pages::seed::run(config, *size, now)?,
         Bench::Workload { workload } => instructions::run(*workload)?,
         _ => return run_in_workspace(args, format, now).await,
     }
@@ -56,6 +57,7 @@ async fn run_benchmark(args: &Bench, workspace: &Workspace) -> Result<Exit, Demo
     let measure = async |bed: &TestBed| measure(bed, args, workspace).await;
     match args {
         Bench::National(args) => national::measure(*args, workspace).await?,
+        Bench::Pages(args) => pages::measure(*args, workspace).await?,
         Bench::History(args) => history::measure(args, workspace).await?,
         Bench::Instructions => instructions::measure(&workspace.directory).await?,
         Bench::Production(_) => {
@@ -73,6 +75,8 @@ async fn measure(bed: &TestBed, args: &Bench, workspace: &Workspace) -> Result<E
     match args {
         Bench::EchoServer { .. }
         | Bench::Seed { .. }
+        | Bench::SeedPages { .. }
+        | Bench::Pages(_)
         | Bench::Workload { .. }
         | Bench::National(_)
         | Bench::History(_)

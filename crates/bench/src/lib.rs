@@ -25,6 +25,7 @@ mod measurement;
 mod messages;
 mod national;
 mod overload;
+mod pages;
 mod patients;
 mod peak;
 mod people;

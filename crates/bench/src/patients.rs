@@ -122,7 +122,8 @@ impl Reception {
     }
 }
 
-fn patient(number: u32) -> v1::PersonDetails {
+/// Returns the same made-up patient for a number on every run.
+pub fn patient(number: u32) -> v1::PersonDetails {
     let mut rng = SeededRng::new(1, number.into());
     let words = [GIVEN_NAMES, SURNAMES, SURNAMES].map(|list| {
         let names: Vec<&str> = list.split(' ').collect();

@@ -120,7 +120,10 @@ impl Logins {
     }
 
     /// Issues a token, and returns the path of its file, `NAME.token`.
-    pub(crate) fn issue_token(
+    ///
+    /// # Errors
+    /// Returns any I/O error.
+    pub fn issue_token(
         &self,
         name: &str,
         author: Author,

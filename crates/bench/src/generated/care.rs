@@ -4,8 +4,8 @@
 use super::{GeneratedCountry, appointment_need, institution, person_id};
 use identity::{Binding, Keys};
 use ledger::model::{
-    AddedField, Case, Clave, Day, DocumentKind, FacilityId, Medicine, MedicineId, PersonId, Place,
-    ServiceKind, SlotId, Specialty, StudyOrder, Text, Triage,
+    AddedField, Case, Clave, Day, DocumentKind, FacilityId, Medicine, MedicineId, Need, PersonId,
+    Place, ServiceKind, SlotId, Specialty, StudyOrder, Text, Triage,
 };
 use ledger::operations::{
     AnswerOffer, BookStudy, EnterLine, InitialOffering, OfferReply, PublishDocument, PutMedicines,
@@ -44,10 +44,10 @@ pub(super) fn add_laboratory(facility: &mut Establishment) {
 
 /// A slot of an outpatient service.
 #[derive(Clone, Copy)]
-struct OutpatientSlot {
-    id: SlotId,
-    facility: FacilityId,
-    specialty: Specialty,
+pub(super) struct OutpatientSlot {
+    pub id: SlotId,
+    pub facility: FacilityId,
+    pub specialty: Specialty,
 }
 
 impl GeneratedCountry {
@@ -74,7 +74,16 @@ impl GeneratedCountry {
         millions: u64,
         add: impl Fn(&mut Self) -> io::Result<Done>,
     ) -> io::Result<()> {
-        for _ in 0..u64::from(self.size.people) * millions / PEOPLE {
+        self.repeat(u64::from(self.size.people) * millions / PEOPLE, add)
+    }
+
+    /// Adds `count` records, and draws one again if it is rejected.
+    pub(super) fn repeat(
+        &mut self,
+        count: u64,
+        add: impl Fn(&mut Self) -> io::Result<Done>,
+    ) -> io::Result<()> {
+        for _ in 0..count {
             let mut attempts = 1;
             while let Err(error) = add(self) {
                 if attempts == ATTEMPTS_MAX {
@@ -86,15 +95,37 @@ impl GeneratedCountry {
         Ok(())
     }
 
-    /// Refers a patient for an appointment, and accepts the first offer.
+    /// Refers a patient for an appointment.
     fn add_referral(&mut self, index: &ServiceIndex, keys: &Keys) -> io::Result<Done> {
         let OutpatientSlot { facility, specialty, .. } = self.random_slot(false)?;
         let near = self.ledger.facility(facility).map(|it| it.profile.position);
+        let person = self.covered_patient(facility)?;
+        let origin = self.next_covered_facility(facility);
+        let need = appointment_need(specialty, near, self.now);
+        self.refer(index, keys, (origin, person), need, Triage::Green)
+    }
+
+    /// Returns the next facility after `after` that may refer everyone without a consent.
+    pub(super) fn next_covered_facility(&self, after: FacilityId) -> FacilityId {
+        let count = self.size.facilities;
+        let mut later = (1..count).map(|step| FacilityId((after.0 + step) % count));
+        later.find(|id| self.is_covered(*id)).unwrap_or(after)
+    }
+
+    /// Refers a patient from their facility, and accepts the first offer.
+    pub(super) fn refer(
+        &mut self,
+        index: &ServiceIndex,
+        keys: &Keys,
+        (origin, person): (FacilityId, PersonId),
+        need: Need,
+        triage: Triage,
+    ) -> io::Result<Done> {
         let request = RequestReferral {
-            origin: None,
-            person: Some(self.covered_patient(facility)?),
-            need: appointment_need(specialty, near, self.now),
-            triage: Some(Triage::Green),
+            origin: Some(origin),
+            person: Some(person),
+            need,
+            triage: Some(triage),
             suggested: None,
             known_at: AddedField(None),
             initial_offering: InitialOffering(None),
@@ -122,7 +153,16 @@ impl GeneratedCountry {
         let visit = self.random_slot(false)?;
         let person =
             self.choose_patient(if self.is_covered(study.facility) { visit.id } else { study.id });
+        self.book_study(keys, person, study, visit)
+    }
 
+    pub(super) fn book_study(
+        &mut self,
+        keys: &Keys,
+        person: PersonId,
+        study: OutpatientSlot,
+        visit: OutpatientSlot,
+    ) -> io::Result<Done> {
         let encrypt = |plain| {
             keys.encrypt_text(keys.current_version(), Some(person), &text(plain)?)
                 .ok_or_else(|| io::Error::other("an order cannot be encrypted"))
@@ -146,8 +186,13 @@ impl GeneratedCountry {
 
     fn add_line(&mut self) -> io::Result<Done> {
         let issuer = FacilityId(self.rng.below(self.size.facilities));
+        let person = self.covered_patient(issuer)?;
+        self.enter_line(person, issuer)
+    }
+
+    pub(super) fn enter_line(&mut self, person: PersonId, issuer: FacilityId) -> io::Result<Done> {
         let line = EnterLine {
-            person: self.covered_patient(issuer)?,
+            person,
             issuer,
             folio: text(&format!("EJEMPLO-{}", self.ledger.revision()))?,
             medicine: MedicineId(self.rng.below(MEDICINES.into()) as u16),
@@ -160,6 +205,14 @@ impl GeneratedCountry {
     fn add_document(&mut self) -> io::Result<Done> {
         let custodian = FacilityId(self.rng.below(self.size.facilities));
         let person = self.covered_patient(custodian)?;
+        self.publish_document(person, custodian)
+    }
+
+    pub(super) fn publish_document(
+        &mut self,
+        person: PersonId,
+        custodian: FacilityId,
+    ) -> io::Result<Done> {
         let mut hash = [0; 32];
         hash[..8].copy_from_slice(&self.ledger.revision().0.to_le_bytes());
 
@@ -181,7 +234,7 @@ impl GeneratedCountry {
     }
 
     /// Returns a random slot for a study or for a consultation. It may be full.
-    fn random_slot(&mut self, is_study: bool) -> io::Result<OutpatientSlot> {
+    pub(super) fn random_slot(&mut self, is_study: bool) -> io::Result<OutpatientSlot> {
         let draw = |_| {
             let id = *self.rng.pick(&self.free);
             let service = self.ledger.service(self.ledger.agenda(id.agenda)?.service)?;

@@ -4,6 +4,7 @@
 mod care;
 pub mod instructions;
 pub mod patients;
+pub mod workplaces;
 
 use super::test_bed::SEED;
 use crate::arguments::CountryArgs;

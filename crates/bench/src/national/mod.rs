@@ -198,7 +198,7 @@ impl NationalCluster<'_> {
 }
 
 /// Waits until a node has loaded its data and knows its leader.
-async fn wait_until_ready(node: &Connections) -> Result<(), DemoError> {
+pub async fn wait_until_ready(node: &Connections) -> Result<(), DemoError> {
     let started = Instant::now();
     loop {
         match wait_for_server(&node.channel(0), true).await {
