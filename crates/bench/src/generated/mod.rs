@@ -5,6 +5,7 @@ mod care;
 pub mod instructions;
 pub mod patients;
 mod scratch;
+pub mod workplaces;
 
 use super::test_bed::SEED;
 use crate::arguments::CountryArgs;

@@ -79,7 +79,7 @@ impl Ledger {
 
     /// Iterates over the people who are registered at a facility or at one merged into it.
     pub fn registered_patients(&self, facility: FacilityId) -> impl Iterator<Item = PersonId> {
-        let facilities = self.state().facility_and_duplicates(facility);
+        let facilities = self.facility_and_duplicates(facility);
         facilities.into_iter().flat_map(|id| self.state().details.patients_of(id))
     }
 
