@@ -135,6 +135,13 @@ impl ClientError {
         if let Self::Rejected { status, .. } = self { reason_of(status) } else { None }
     }
 
+    /// Returns how much of its checkpoint the server has loaded, if it is still starting.
+    #[must_use]
+    pub fn loaded_percent(&self) -> Option<u64> {
+        let Self::Rejected { status, .. } = self else { return None };
+        crate::status::loaded_percent(status)
+    }
+
     /// Returns the description of a server for which no error is known.
     #[must_use]
     pub fn no_response() -> Texts<String> {

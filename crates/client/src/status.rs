@@ -13,6 +13,9 @@ use tonic_types::StatusExt;
 
 /// Describes a failure: the server's own message, or the connection error.
 pub(super) fn describe(status: &Status) -> Texts<String> {
+    if let Some(percent) = loaded_percent(status) {
+        return t!("output-loading", percent);
+    }
     if let Some(localized) = status.get_details_localized_message() {
         return Texts { es: localized.message.clone(), en: localized.message };
     }
@@ -27,6 +30,11 @@ pub(super) fn describe(status: &Status) -> Texts<String> {
     }
     let message = status.message();
     t!("client-connection-lost", message)
+}
+
+/// Returns how much of its checkpoint a node has loaded, if it is still starting.
+pub(super) fn loaded_percent(status: &Status) -> Option<u64> {
+    status.get_details_error_info()?.metadata.get(api::health::LOADED_PERCENT_KEY)?.parse().ok()
 }
 
 /// Returns the description of a server that timed out.
@@ -55,6 +63,12 @@ pub(super) fn is_connection_refused(status: &Status) -> bool {
 /// Returns whether a membership change was rejected, which needs an operator's intervention.
 pub(super) fn is_membership_rejected(status: &Status) -> bool {
     reason_of(status) == Some(ErrorReason::MembershipRefused)
+}
+
+/// Returns whether a server could not pass a call on: it is down, or knows no leader.
+pub(super) fn is_out_of_service(status: &Status) -> bool {
+    is_connection_refused(status)
+        || matches!(reason_of(status), Some(ErrorReason::NoQuorum | ErrorReason::NotReady))
 }
 
 /// Returns the delay before the next attempt, or `None` if a retry would not help. The delay is

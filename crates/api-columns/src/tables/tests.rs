@@ -222,7 +222,7 @@ fn loading_node_shows_its_progress_instead_of_a_lost_quorum_and_no_bookings() {
     let server = ServerStatus::Member { member: &v1::Member::default(), status: &status };
 
     let row = member("h:3", &server, Language::En);
-    assert!(row.contains(&Cell::text("loading the leader's checkpoint: 40 %")), "{row:?}");
+    assert!(row.contains(&Cell::text("loading a checkpoint: 40 %")), "{row:?}");
     assert!(!row.contains(&Cell::Count(0)), "{row:?}");
 }
 

@@ -29,6 +29,8 @@ pub(super) struct Failover<'a> {
     no_quorum: bool,
     /// A node waits for its index before it reports this, so the last retry usually times out.
     history_error: Option<ClientError>,
+    /// The leader's last rejection of a membership change.
+    membership_error: Option<Status>,
     /// The number of consecutive failures that a retry is unlikely to fix.
     futile_attempts: usize,
 }
@@ -46,6 +48,7 @@ impl<'a> Failover<'a> {
             abandoned_attempt: false,
             no_quorum: false,
             history_error: None,
+            membership_error: None,
             futile_attempts: 0,
         }
     }
@@ -104,6 +107,16 @@ impl<'a> Failover<'a> {
     }
 
     async fn handle_error(&mut self, status: Status) -> Result<(), ClientError> {
+        let failure = status::describe(&status);
+        // The node to replace is down, and the new one has not joined. Neither may hide the
+        // leader's answer.
+        if status::is_membership_rejected(&status) {
+            self.membership_error = Some(status.clone());
+        }
+        let rejection =
+            self.membership_error.clone().filter(|_| status::is_out_of_service(&status));
+        let status = rejection.unwrap_or(status);
+
         if let Some(reason) = reason_of(&status) {
             let lacks_history =
                 self.purpose == CallKind::Read && reason == ErrorReason::HistoryUnavailable;
@@ -126,7 +139,7 @@ impl<'a> Failover<'a> {
         };
 
         let address = self.address();
-        record_failure(&mut self.unresponsive, address, status::describe(&status));
+        record_failure(&mut self.unresponsive, address, failure);
         tokio::time::sleep(pause).await;
         Ok(())
     }

@@ -275,6 +275,19 @@ async fn rejected_membership_change_is_not_retried() {
 }
 
 #[tokio::test]
+async fn node_that_has_not_joined_does_not_hide_a_rejected_membership_change() {
+    let leader = MockServer::new(|| rejection(Code::Unavailable, "MEMBERSHIP_REFUSED")).await;
+    let new = MockServer::new(|| rejection(Code::Unavailable, "NO_QUORUM")).await;
+    for servers in [[&leader, &new], [&new, &leader]] {
+        let start = Instant::now();
+        let (_, error) =
+            send_with_kind(CallKind::Membership, &servers, Duration::from_secs(20)).await;
+        assert_eq!(error.explain().reason, "MEMBERSHIP_REFUSED");
+        assert!(start.elapsed() < Duration::from_secs(10), "{:?}", start.elapsed());
+    }
+}
+
+#[tokio::test]
 async fn timeout_then_unreachable_gives_unknown_outcome() {
     let (_held, unresponsive) = unresponsive_server().await;
     let unreachable = MockServer { address: "127.0.0.1:9".into(), requests: Arc::default() };

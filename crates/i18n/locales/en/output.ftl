@@ -8,7 +8,7 @@ output-clock-skew = clock skew
 # A node's problem in `cluster status`.
 output-state-diverged = state differs from another node's
 output-no-quorum = no quorum
-output-loading = loading the leader's checkpoint: { $percent } %
+output-loading = loading a checkpoint: { $percent } %
 # About a background task; inserted as $state in output-task-failures.
 output-stalled = is stalled
 # About a background task; inserted as $state in output-task-failures.
