@@ -576,6 +576,19 @@ tests:
         exp_samples:
           - {labels: '{alertname="CupoNodeLoading", instance="a"}', value: 1}
 
+  - name: a corrupt checkpoint was replaced
+    interval: 1m
+    input_series:
+      - series: 'cupo_checkpoint_repaired{job="cupo", instance="a"}'
+        values: _x10 1x14 stale
+    promql_expr_test:
+      - {expr: *firing, eval_time: 9m, exp_samples: []}
+      - expr: *firing
+        eval_time: 11m
+        exp_samples:
+          - {labels: '{alertname="CupoCheckpointRepaired", instance="a"}', value: 1}
+      - {expr: *firing, eval_time: 27m, exp_samples: []}
+
   - name: a corrupt checkpoint is not replaced
     interval: 1m
     input_series:

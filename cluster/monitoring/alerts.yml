@@ -117,7 +117,7 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: '{{ $labels.instance }}: The node is loading the leader''s checkpoint: {{ $value | humanizePercentage }}'
+          summary: '{{ $labels.instance }}: The node is loading a checkpoint: {{ $value | humanizePercentage }}'
           description: 'Wait, and do not stop another node meanwhile.'
           runbook: cluster/docs/runbook.md#cuponodeloading
 
@@ -218,6 +218,15 @@ groups:
           summary: '{{ $labels.instance }}: The node''s {{ $labels.part }} is corrupt'
           description: 'Do not restart the node. It replaces a checkpoint by itself. If this lasts, or it is the journal, replace the node.'
           runbook: cluster/docs/runbook.md#cupodatacorrupt
+
+      - alert: CupoCheckpointRepaired
+        expr: cupo_checkpoint_repaired > 0
+        labels:
+          severity: warning
+        annotations:
+          summary: '{{ $labels.instance }}: The node found its checkpoint corrupt, and has replaced it'
+          description: 'No data was lost, and the node can restart. Check its disk, and replace the node if this recurs.'
+          runbook: cluster/docs/runbook.md#cupocheckpointrepaired
 
       - alert: CupoIndexLagging
         expr: cupo_journal_index_lag_seconds > 300

@@ -66,6 +66,7 @@ pub use document_store::DocumentStore;
 pub use json::{Facade, FacadeCall, RequestIds, parse_json};
 pub use key_ring::KeyRing;
 pub use message_sweeps::MessageSweeps;
+pub use monitoring::loading::LoadingResponder;
 // Public only for the benchmark.
 #[doc(hidden)]
 pub use monitoring::requests::MetricsLayer;

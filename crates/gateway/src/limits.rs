@@ -554,3 +554,10 @@ pub(crate) const BED_ALERT_INTERVAL: Duration = Duration::from_secs(15);
 
 /// Maximum suspensions in a response about a region: about 200 kB.
 pub const LISTED_SUSPENSIONS_MAX: usize = 1_000;
+
+/// How long callers wait for a starting node before it answers with its progress.
+pub(crate) const LOADING_NOTICE_DELAY: Duration = Duration::from_secs(1);
+
+/// The most connections that a starting node answers at once. It has not raised its limit of file
+/// descriptors yet, and needs some for its data.
+pub(crate) const LOADING_CONNECTIONS_MAX: usize = 256;

@@ -7,7 +7,7 @@ use crate::monitoring::{catalogue as metric, process, service};
 use crate::state::GatewayState;
 use ledger::model::Moment;
 use prost::Message;
-use replica::{Role, Status};
+use replica::{CHECKPOINT_CHECK_TASK, Role, Status};
 use std::collections::BTreeMap;
 use std::sync::atomic::Ordering::Relaxed;
 use std::time::{Duration, UNIX_EPOCH};
@@ -195,6 +195,11 @@ fn add_task_metrics(samples: &mut Samples, gateway: &GatewayState, status: &Stat
     let failures = gateway.replica.failures();
     samples.set(metric::TASK_FAILURES, failures.total());
     for failure in failures.recent().into_iter().filter(|failure| failure.node == status.node.0) {
+        if failure.task == CHECKPOINT_CHECK_TASK && !gateway.replica.is_checkpoint_damaged() {
+            samples.set(metric::CHECKPOINT_REPAIRED, true);
+            continue;
+        }
+
         let gauge = if failure.stalled { metric::TASK_STALLED } else { metric::TASK_FAILING };
         samples.add(gauge, &[&failure.task], true).detail = failure.item;
     }

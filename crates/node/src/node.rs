@@ -15,13 +15,15 @@ use crate::limits;
 use crate::notice::Notice;
 use crate::transport::{PeerClient, PeerIdentity, PeerServer};
 use audit::Signer;
-use auth::{Authenticator, Tls};
+use auth::{Acceptor, Authenticator, Tls};
 use configuration::Configuration;
 use errors::Exit;
 use futures::FutureExt;
-use gateway::{Gateway, KeyRing, SigningIdentity};
+use gateway::{Gateway, KeyRing, LoadingResponder, SigningIdentity};
 use i18n::process;
-use replica::{ClusterIdentity, Dependencies, ElectionTiming, Fatal, NodeId, Replica, Residency};
+use replica::{
+    ClusterIdentity, Dependencies, ElectionTiming, Fatal, LoadProgress, NodeId, Replica, Residency,
+};
 use std::net::SocketAddr;
 use std::sync::Arc;
 use std::time::Duration;
@@ -63,8 +65,10 @@ pub(super) async fn serve(loaded: &Configuration) -> Result<Exit, StartError> {
     let network = Arc::new(peer_client(config).with_tls(tls.clone()));
     let dependencies =
         Dependencies::new(disk.clone(), index, network.clone(), Arc::new(on_fatal_error));
+    let acceptor = tls.as_ref().map(|tls| tls.caller_acceptor().with_public_certificate(public));
+    let (progress, responder) = report_progress(config, &client_listener, acceptor.clone())?;
     let (replica, key_record) =
-        start_replica(config, store_id, &shared, &identity_keys, dependencies).await?;
+        start_replica(config, store_id, &shared, &identity_keys, dependencies, &progress).await?;
     let key_switching = identity_keys.follow_cluster(replica.clone()).await;
 
     let stop_peers = CancellationToken::new();
@@ -83,7 +87,7 @@ pub(super) async fn serve(loaded: &Configuration) -> Result<Exit, StartError> {
         jitsi,
         documents,
         authenticator: authenticator.clone(),
-        acceptor: tls.as_ref().map(|tls| tls.caller_acceptor().with_public_certificate(public)),
+        acceptor,
         ..backups::start(config, archive, &replica, gateway_settings(config, signer))?
     };
     let gateway = Gateway::new(replica.clone(), replica.clock(), gateway_settings)
@@ -107,6 +111,7 @@ pub(super) async fn serve(loaded: &Configuration) -> Result<Exit, StartError> {
     let controller = Controller::start(parts, loaded, shared).await;
     gateway.set_control(controller.clone());
     let peer_server = Server::spawn("peer-server", peer_server.serve(peer_listener), stop_peers);
+    drop(responder);
     let serving = gateway.serve(client_listener, stop_clients.clone().cancelled_owned());
     let gateway = Server::spawn("gateway", serving, stop_clients);
     announce_listening(config, peers, authenticator.as_deref());
@@ -151,6 +156,21 @@ async fn run_until_stopped(
     Ok(Exit::Success)
 }
 
+/// Answers callers with the progress of the start, until the responder is dropped.
+fn report_progress(
+    config: &Configuration,
+    listener: &TcpListener,
+    acceptor: Option<Acceptor>,
+) -> Result<(Arc<LoadProgress>, LoadingResponder), StartError> {
+    let progress = Arc::new(LoadProgress::default());
+    let shared = Arc::clone(&progress);
+    let responder =
+        LoadingResponder::spawn(listener, acceptor, move || shared.start_percent()).map_err(
+            |error| StartError::BindFailed { address: config.node.listen.to_string(), error },
+        )?;
+    Ok((progress, responder))
+}
+
 /// Starts the replica, and checks that the identity keys fit its data.
 async fn start_replica(
     config: &Configuration,
@@ -158,6 +178,7 @@ async fn start_replica(
     shared: &SettingsRecord,
     keys: &KeyRing,
     dependencies: Dependencies,
+    progress: &LoadProgress,
 ) -> Result<(Replica, KeyFingerprints), StartError> {
     let identity_keys = keys.get().map(|keys| keys.fingerprints()).unwrap_or_default();
     let key_record = KeyFingerprints::open(dependencies.disk.clone(), identity_keys.clone());
@@ -166,7 +187,7 @@ async fn start_replica(
         transition_fingerprint: shared.transition_settings().map(shared_record::fingerprint),
         ..replica_settings(config, store_id)
     };
-    let replica = Replica::start(settings, dependencies).await?;
+    let replica = Replica::start_with_progress(settings, dependencies, progress).await?;
     key_record.check(&replica, &config.node.data)?;
     Ok((replica, key_record))
 }

@@ -55,7 +55,9 @@ pub use error::{
 pub use histogram::{DurationCounts, DurationHistogram};
 pub use journal::leaves::{LeafBatch, LeafBatches};
 pub use maintenance::integrity::IntegrityReport;
+pub use maintenance::scrubber::TASK_NAME as CHECKPOINT_CHECK_TASK;
 pub use member::{ClusterIdentity, Member, MemberLevel, NodeId, Residency};
+pub use raft::load_progress::LoadProgress;
 pub use raft::submission::Priority;
 pub use read::Consistency;
 pub use runtime::background::{

@@ -111,6 +111,8 @@ metrics! {
             "The size of the node's newest checkpoint. Absent before the first.";
         DATA_CORRUPT: Gauge "cupo_data_corrupt" [part]
             "1 if the node has found its checkpoint or its journal corrupt.";
+        CHECKPOINT_REPAIRED: Gauge "cupo_checkpoint_repaired" []
+            "1 if the node replaced a corrupt checkpoint in the last 15 minutes; otherwise absent.";
         REVISION: Gauge "cupo_revision" []
             "The revision of the last applied command.";
         INDEXED_REVISION: Gauge "cupo_journal_indexed_revision" []

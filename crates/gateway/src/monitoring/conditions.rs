@@ -156,7 +156,7 @@ pub(crate) const CONDITIONS: &[Condition] = &[
         ..WARNING
     },
     Condition {
-        name: "CupoNodeLoading",
+        name: api::health::NODE_LOADING,
         measure: Value(metric::LOAD_PROGRESS),
         threshold: Below(1.0),
         pending_seconds: INSTALL_SECONDS,
@@ -269,6 +269,13 @@ pub(crate) const CONDITIONS: &[Condition] = &[
         cause: |part, _| t!("health-data-corrupt", part),
         remedy: t!("health-data-corrupt-remedy"),
         ..CRITICAL
+    },
+    Condition {
+        name: "CupoCheckpointRepaired",
+        measure: Value(metric::CHECKPOINT_REPAIRED),
+        cause: |_, _| t!("health-checkpoint-repaired").into(),
+        remedy: t!("health-checkpoint-repaired-remedy"),
+        ..WARNING
     },
     Condition {
         name: "CupoIndexLagging",

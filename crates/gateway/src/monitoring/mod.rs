@@ -11,6 +11,7 @@ pub(crate) mod check;
 pub(crate) mod condition;
 pub(crate) mod conditions;
 pub(crate) mod deployment;
+pub(crate) mod loading;
 #[cfg(target_os = "linux")]
 mod memory_limit;
 mod policy;

@@ -36,6 +36,12 @@ impl Replica {
         self.inner.load_progress.percent(self.inner.core.published.position().index)
     }
 
+    /// Returns whether this node has found damage in its checkpoint, and not yet replaced it.
+    #[must_use]
+    pub fn is_checkpoint_damaged(&self) -> bool {
+        self.inner.readers.checkpoints.damage().is_some()
+    }
+
     /// Sets the health report that gossip carries to the peers. The replica treats the report as
     /// opaque bytes.
     pub fn set_health_report(&self, report: Bytes) {

@@ -24,6 +24,7 @@ use crate::limits::{CALL_BYTES_MAX, CALL_COMMANDS_MAX, NO_QUORUM_RETRY_DELAY};
 use crate::maintenance::integrity::IntegrityReport;
 use crate::member::{Member, MemberLevel, NodeId};
 use crate::membership::{Change, levels};
+use crate::raft::load_progress::LoadProgress;
 use crate::raft::submission::Priority;
 use crate::read::Consistency;
 use crate::runtime::Instant;
@@ -61,7 +62,19 @@ impl Replica {
     /// # Errors
     /// Fails if that data cannot be used.
     pub async fn start(settings: Settings, dependencies: Dependencies) -> Result<Self, StartError> {
-        let inner = start::start(settings, dependencies).await?;
+        Self::start_with_progress(settings, dependencies, &LoadProgress::default()).await
+    }
+
+    /// Like [`Replica::start`], and reports how much of its checkpoint the node has loaded.
+    ///
+    /// # Errors
+    /// Same as [`Replica::start`].
+    pub async fn start_with_progress(
+        settings: Settings,
+        dependencies: Dependencies,
+        progress: &LoadProgress,
+    ) -> Result<Self, StartError> {
+        let inner = start::start(settings, dependencies, progress).await?;
         Ok(Self { inner: Arc::new(inner) })
     }
 

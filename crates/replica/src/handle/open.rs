@@ -48,12 +48,13 @@ pub(crate) fn open(
     settings: &Settings,
     dependencies: &Dependencies,
     tasks: &Supervisor,
+    progress: &LoadProgress,
 ) -> Result<(Ledger, OpenedStores), StartError> {
     let segment_bytes = settings.segment_bytes;
     let log_options = LogOptions { segment_bytes, ..LogOptions::default() };
     let log = check_compatibility(settings, dependencies, &log_options)?.open()?;
     let checkpoints = Checkpoints::open(dependencies.disk.clone(), "checkpoints")?;
-    let (ledger, meta) = restore(settings, &checkpoints.reader())?;
+    let (ledger, meta) = restore(settings, &checkpoints.reader(), progress)?;
     let journal_options = JournalOptions { segment_bytes };
     let mut journal = Journal::open(dependencies.disk.clone(), "journal", &journal_options)?;
     rewind_journal(&mut journal, &ledger)?;
@@ -125,19 +126,22 @@ fn check_compatibility(
 fn restore(
     settings: &Settings,
     checkpoints: &CheckpointReader,
+    progress: &LoadProgress,
 ) -> Result<(Ledger, Meta), StartError> {
     let Some(newest) = checkpoints.latest() else {
         return Ok((Ledger::new(settings.incarnation), Meta::default()));
     };
     let to_error = |reason| StartError::UnusableCheckpoint { number: newest.number, reason };
     let metadata = CheckpointMetaMessage::from_checkpoint(&newest).map_err(to_error)?;
+    let index = metadata.meta().last_log_id.map_or(0, |last| last.index);
+    progress.begin_own(index, newest.chunks.len());
+
     let ledger =
-        checkpoint_worker::restore(checkpoints, &metadata, &newest.chunks).map_err(|error| {
-            match error {
+        checkpoint_worker::restore_with_progress(checkpoints, &metadata, &newest.chunks, progress)
+            .map_err(|error| match error {
                 LoadError::Read(error) => StartError::Store(error),
                 LoadError::Invalid(error) => to_error(error.to_string()),
-            }
-        })?;
+            })?;
     Ok((ledger, metadata.meta()))
 }
 

@@ -25,6 +25,7 @@ use crate::peers::health_reports::HealthReports;
 use crate::propose::Proposer;
 use crate::raft::config::{self, Raft};
 use crate::raft::early_send::EarlyAppendStreams;
+use crate::raft::load_progress::LoadProgress;
 use crate::raft::log::LogStore;
 use crate::raft::network::NetworkFactory;
 use crate::raft::pending::PendingProposals;
@@ -53,9 +54,10 @@ use tokio::sync::{mpsc, watch};
 pub(crate) async fn start(
     settings: Settings,
     dependencies: Dependencies,
+    progress: &LoadProgress,
 ) -> Result<Inner, StartError> {
     let tasks = new_supervisor(&settings, &dependencies);
-    let (ledger, opened) = open(&settings, &dependencies, &tasks)?;
+    let (ledger, opened) = open(&settings, &dependencies, &tasks, progress)?;
     let (pending, requeued) = PendingProposals::new();
     let context = state_machine_context(&settings, &dependencies, &opened, ledger, pending);
     let checkpointed_index = context.checkpointed_index.subscribe();

@@ -11,7 +11,7 @@ use store::checkpoint::CheckpointReader;
 use tokio::sync::{mpsc, oneshot};
 
 /// The name of the task in logs and status.
-pub(crate) const TASK_NAME: &str = "checkpoint-check";
+pub const TASK_NAME: &str = "checkpoint-check";
 
 pub(crate) struct Scrubber {
     pub raft: Raft,

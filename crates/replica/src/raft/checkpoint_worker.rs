@@ -229,7 +229,8 @@ pub(crate) fn restore(
     restore_with_progress(reader, metadata, chunks, &LoadProgress::default())
 }
 
-fn restore_with_progress(
+/// Like [`restore`], and counts the chunks that it loads.
+pub(crate) fn restore_with_progress(
     reader: &CheckpointReader,
     metadata: &CheckpointMetaMessage,
     chunks: &[Chunk],

@@ -4,7 +4,7 @@
 
 use crate::commands::{CommandError, Context};
 use api::Order as _;
-use api::health::{NODE_DOWN, QUORUM_LOST, REQUEST_FLOOR_FIGURE, TIME_FIGURE};
+use api::health::{NODE_DOWN, NODE_LOADING, QUORUM_LOST, REQUEST_FLOOR_FIGURE, TIME_FIGURE};
 use api::v1::health_service_client::HealthServiceClient;
 use api::v1::{GetHealthRequest, GetHealthResponse, HealthProblem, HealthSeverity, Member};
 use clap::{Args, ValueEnum};
@@ -58,7 +58,8 @@ pub async fn run(context: &Context, args: HealthArgs) -> Result<Exit, CommandErr
     // Report a rejection of the caller's credentials as such, instead of reporting the nodes as
     // down.
     let is_rejection = |(_, reply): &Reply| {
-        matches!(reply, Err(ClientError::Rejected { .. } | ClientError::TlsFailed { .. }))
+        matches!(reply, Err(error @ (ClientError::Rejected { .. } | ClientError::TlsFailed { .. }))
+            if error.loaded_percent().is_none())
     };
     if replies.iter().all(|(_, reply)| reply.is_err())
         && let Some(position) = replies.iter().position(is_rejection)
@@ -168,10 +169,13 @@ fn merge_problems(members: &[Member], replies: &[Reply], language: Language) -> 
                 may_have_leader = true;
                 problems.push(unchecked_node_problem(node_id, language));
             }
-            Some(Err(error)) => {
-                let error = error.summary().into_language(language);
-                problems.push(node_down_problem(node_id, address, &error, language));
-            }
+            Some(Err(error)) => problems.push(match error.loaded_percent() {
+                Some(percent) => node_loading_problem(node_id, address, percent, language),
+                None => {
+                    let error = error.summary().into_language(language);
+                    node_down_problem(node_id, address, &error, language)
+                }
+            }),
             None => {
                 let error = t!(language, "health-other-node-responds");
                 problems.push(node_down_problem(node_id, address, error, language));
@@ -180,7 +184,12 @@ fn merge_problems(members: &[Member], replies: &[Reply], language: Language) -> 
     }
     if !may_have_leader {
         let has_response = replies.iter().any(|(_, reply)| reply.is_ok());
-        problems.push(quorum_lost_problem(has_response, language));
+        let mut lost = quorum_lost_problem(has_response, language);
+        if problems.iter().any(|problem| problem.condition == NODE_LOADING) {
+            lost.cause = t!(language, "health-quorum-lost").to_owned();
+            lost.remedy = t!(language, "health-quorum-loading-remedy").to_owned();
+        }
+        problems.push(lost);
     }
     problems.extend(non_member_warnings(members, replies, language));
     problems.extend(
@@ -245,6 +254,22 @@ fn node_down_problem(
     }
 }
 
+fn node_loading_problem(
+    node_id: Option<u64>,
+    address: &str,
+    percent: u64,
+    language: Language,
+) -> HealthProblem {
+    HealthProblem {
+        condition: NODE_LOADING.to_owned(),
+        severity: HealthSeverity::Warning.into(),
+        node_id,
+        subject: address.to_owned(),
+        cause: t!(language, "health-node-loading", share = format!("{percent} %")),
+        remedy: t!(language, "health-node-loading-remedy").to_owned(),
+    }
+}
+
 fn unchecked_node_problem(node_id: Option<u64>, language: Language) -> HealthProblem {
     HealthProblem {
         condition: NODE_NOT_CHECKED.to_owned(),
@@ -285,6 +310,7 @@ fn exit_code(problems: &[HealthProblem], fail_on: FailOn) -> Exit {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use tonic_types::{ErrorDetails, StatusExt};
     use uuid::Uuid;
 
     fn warning(condition: &str, node_id: Option<u64>) -> HealthProblem {
@@ -304,6 +330,13 @@ mod tests {
     fn down_reply(id: u64) -> Reply {
         let error = ClientError::Unreachable { servers: Vec::new(), request: Uuid::nil() };
         (format!("h:{id}"), Err(error))
+    }
+
+    fn loading_reply(id: u64) -> Reply {
+        let metadata = [(api::health::LOADED_PERCENT_KEY.to_owned(), "40".to_owned())];
+        let details = ErrorDetails::with_error_info("NOT_READY", "cupo.mx", metadata);
+        let status = Box::new(tonic::Status::with_error_details(Code::Unavailable, "", details));
+        (format!("h:{id}"), Err(ClientError::Rejected { status, request: Uuid::nil() }))
     }
 
     fn old_release_reply(id: u64) -> Reply {
@@ -332,6 +365,10 @@ mod tests {
         check(&[response(1, false, &[]), down_reply(2), down_reply(3)], &lost, [Exit::NoQuorum; 2]);
         let down = ["CupoNodeDown 0", "CupoNodeDown 0", "CupoQuorumLost 0"];
         check(&[down_reply(1), down_reply(2)], &down, [Exit::NoQuorum; 2]);
+        let replies = [healthy(1), loading_reply(2), healthy(3)];
+        check(&replies, &["CupoNodeLoading 2"], [Exit::Other, Exit::Success]);
+        let starting = ["CupoNodeDown 0", "CupoQuorumLost 0", "CupoNodeLoading 0"];
+        check(&[loading_reply(1), down_reply(2)], &starting, [Exit::NoQuorum; 2]);
         let replies = [healthy(1), old_release_reply(2), healthy(3)];
         check(&replies, &["CupoNodeNotChecked 2"], [Exit::Success; 2]);
         let replies = [1, 2, 3, 4].map(healthy);

@@ -21,8 +21,10 @@ pub async fn run(context: &Context) -> Result<Exit, CommandError> {
     if responses.iter().all(|(_, response)| response.is_err()) {
         // Every call failed. If a server rejected the call, it is reachable, so report that
         // rejection instead of reporting the cluster as unreachable.
-        let is_rejection =
-            |(_, response): &StatusResult| matches!(response, Err(ClientError::Rejected { .. }));
+        let is_rejection = |(_, response): &StatusResult| {
+            matches!(response, Err(error @ ClientError::Rejected { .. })
+                if error.loaded_percent().is_none())
+        };
         if let Some(at) = responses.iter().position(is_rejection)
             && let (_, Err(rejection)) = responses.swap_remove(at)
         {
