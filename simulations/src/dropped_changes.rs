@@ -15,7 +15,7 @@ pub fn check(restored: &Ledger, latest: &Ledger, events: &[Event]) -> Vec<String
     let mut problems = lost_restrictions(restored, latest);
 
     let items = restored.recovery_items(None);
-    let listed: Vec<_> = items.iter().filter_map(|item| item.changes.0).collect();
+    let listed: Vec<_> = items.iter().filter_map(|item| item.changes.0.as_ref()).collect();
     let topic_of = |event: &Event| RestoreRule::of(&event.kind).topic();
     for (topic, difference) in differences(restored, latest) {
         // cupo made this change by itself, or its caller was anonymous.

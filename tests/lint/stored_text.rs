@@ -19,6 +19,8 @@ const IMPERSONAL: &str = "
     OfflineDevice.name PutOfflineDevice.name OfflineDevicePut.name
     OnCall.entrance OnCallPhone.label OnCallPhone.number IssueCrewLink.unit Crew.unit
     RecoveryItem.facility RecoveryItem.service
+    SettingEntry.setting ServiceEntry.service BedsEntry.service IntakeEntry.service
+    SuspensionEntry.service
     ServiceProfile.preparation SetPreparation.text PreparationSet.text
     Bed.label Contact.link Contact.telephone FacilityProfile.name FacilityProfile.telephone
     FacilityProfile.address Holiday.name Holiday.source Institution.name Medicine.name

@@ -9,6 +9,7 @@
 //! Must not use: openraft, storage, sockets, clocks.
 
 pub mod convert;
+pub mod edits;
 pub mod free_text;
 pub mod health;
 pub mod in_process;

@@ -29,6 +29,7 @@ use store::identity::{DirectoryLock, Identity, claim_identity, read_identity};
 
 pub use crate::key_mismatch::KeyMismatch;
 pub use key_check::{KeyCheckOptions, KeyWarning};
+pub use replica::restore::RestoredPolicies;
 
 /// The subdirectory that holds a backup. No node stores its own data there, so writing a backup
 /// into a node's directory by mistake overwrites nothing.

@@ -34,7 +34,8 @@ pub fn describe_effect(effect: &v1::ChangeEffect) -> Option<Texts<String>> {
         Effect::ServicesOpened => t!("change-services-opened", count),
         Effect::BedsChanged => t!("change-beds-changed", count),
         Effect::InstitutionsRenamed => t!("change-institutions-renamed", count),
-        Effect::HolidaysChanged => t!("change-holidays-changed", count),
+        Effect::HolidaysAdded => t!("change-holidays-added", dates = effect.dates.join(", ")),
+        Effect::HolidaysRemoved => t!("change-holidays-removed", dates = effect.dates.join(", ")),
         Effect::HoursChanged => t!("change-hours-changed", count),
         Effect::SlotsOpened => t!("change-slots-opened", count),
         Effect::SlotsRemoved => t!("change-slots-removed", count),
@@ -67,6 +68,9 @@ pub fn describe_kept(record: &v1::KeptRecord, subject: &str) -> Texts<String> {
 fn record_label(record: &v1::KeptRecord) -> Texts<String> {
     let label = match record.kind() {
         Kind::Coverages => return t!("change-record-coverages", count = record.count),
+        Kind::Policy if !record.settings.is_empty() => {
+            return t!("change-record-settings", settings = record.settings.join(", "));
+        }
         Kind::Policy => t!("change-record-policy"),
         Kind::Institution => t!("change-record-institution"),
         Kind::Medicine => t!("change-record-medicine"),
@@ -81,7 +85,7 @@ fn record_label(record: &v1::KeptRecord) -> Texts<String> {
     label.into()
 }
 
-fn field_label(field: Field) -> Option<Texts<String>> {
+pub(crate) fn field_label(field: Field) -> Option<Texts<String>> {
     let label = match field {
         Field::Unspecified => return None,
         Field::Name => t!("change-field-name"),

@@ -10,6 +10,7 @@
 pub mod changes;
 pub mod documents;
 pub mod drawing;
+pub mod edits;
 mod formats;
 
 pub use api_columns::{Cell, Column, Row, Rows, TableSchema, sheet, tables};

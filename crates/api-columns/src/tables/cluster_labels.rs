@@ -66,5 +66,6 @@ pub const fn dropped_topic(topic: Topic) -> (&'static str, Message) {
         Topic::Medicines => ("medicines", t!("recovery-topic-medicines")),
         Topic::Documents => ("documents", t!("recovery-topic-documents")),
         Topic::Staff => ("staff", t!("recovery-topic-staff")),
+        Topic::Institutions => ("institutions", t!("recovery-topic-institutions")),
     }
 }

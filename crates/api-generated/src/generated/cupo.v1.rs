@@ -12364,6 +12364,2727 @@ pub mod audit_service_server {
     }
 }
 #[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct Medicine {
+    #[prost(string, tag = "1")]
+    pub clave: ::prost::alloc::string::String,
+    #[prost(string, tag = "2")]
+    pub description: ::prost::alloc::string::String,
+    #[prost(uint32, tag = "3")]
+    pub group: u32,
+    #[prost(bool, tag = "4")]
+    pub controlled: bool,
+}
+#[derive(Clone, PartialEq, ::prost::Message)]
+pub struct ImportMedicinesRequest {
+    #[prost(message, repeated, tag = "1")]
+    pub medicines: ::prost::alloc::vec::Vec<Medicine>,
+    #[prost(uint32, optional, tag = "13")]
+    pub policy_version: ::core::option::Option<u32>,
+    #[prost(message, optional, tag = "14")]
+    pub author: ::core::option::Option<Author>,
+    #[prost(string, tag = "15")]
+    pub request_id: ::prost::alloc::string::String,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct ListMedicinesRequest {
+    #[prost(string, tag = "1")]
+    pub query: ::prost::alloc::string::String,
+    #[prost(int32, tag = "2")]
+    pub page_size: i32,
+    #[prost(string, tag = "3")]
+    pub page_token: ::prost::alloc::string::String,
+    #[prost(message, optional, tag = "4")]
+    pub consistency: ::core::option::Option<Consistency>,
+    #[prost(message, optional, tag = "14")]
+    pub author: ::core::option::Option<Author>,
+}
+#[derive(Clone, PartialEq, ::prost::Message)]
+pub struct ListMedicinesResponse {
+    #[prost(message, repeated, tag = "1")]
+    pub medicines: ::prost::alloc::vec::Vec<Medicine>,
+    #[prost(string, tag = "2")]
+    pub next_page_token: ::prost::alloc::string::String,
+    #[prost(uint64, tag = "3")]
+    pub revision: u64,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct StockCount {
+    #[prost(string, tag = "1")]
+    pub clave: ::prost::alloc::string::String,
+    #[prost(uint32, tag = "2")]
+    pub packs: u32,
+}
+#[derive(Clone, PartialEq, ::prost::Message)]
+pub struct ReportStockRequest {
+    #[prost(string, tag = "1")]
+    pub facility: ::prost::alloc::string::String,
+    #[prost(message, repeated, tag = "2")]
+    pub counts: ::prost::alloc::vec::Vec<StockCount>,
+    #[prost(bool, tag = "3")]
+    pub complete: bool,
+    #[prost(message, optional, tag = "4")]
+    pub count_time: ::core::option::Option<::prost_types::Timestamp>,
+    #[prost(uint64, tag = "5")]
+    pub sequence: u64,
+    #[prost(uint64, tag = "6")]
+    pub accounted_through: u64,
+    #[prost(uint64, repeated, tag = "7")]
+    pub exceptions: ::prost::alloc::vec::Vec<u64>,
+    #[prost(uint32, optional, tag = "13")]
+    pub policy_version: ::core::option::Option<u32>,
+    #[prost(message, optional, tag = "14")]
+    pub author: ::core::option::Option<Author>,
+    #[prost(string, tag = "15")]
+    pub request_id: ::prost::alloc::string::String,
+}
+#[derive(Clone, PartialEq, ::prost::Message)]
+pub struct ReportStockResponse {
+    #[prost(string, repeated, tag = "1")]
+    pub unknown_claves: ::prost::alloc::vec::Vec<::prost::alloc::string::String>,
+    #[prost(uint64, optional, tag = "2")]
+    pub newest_sequence: ::core::option::Option<u64>,
+    #[prost(message, repeated, tag = "3")]
+    pub unaccounted: ::prost::alloc::vec::Vec<Dispensing>,
+    #[prost(uint64, tag = "4")]
+    pub revision: u64,
+}
+#[derive(Clone, PartialEq, ::prost::Message)]
+pub struct PreviewStockRequest {
+    #[prost(message, optional, tag = "1")]
+    pub report: ::core::option::Option<ReportStockRequest>,
+    #[prost(message, optional, tag = "14")]
+    pub author: ::core::option::Option<Author>,
+}
+#[derive(Clone, PartialEq, ::prost::Message)]
+pub struct PreviewStockResponse {
+    #[prost(message, repeated, tag = "1")]
+    pub changes: ::prost::alloc::vec::Vec<StockChange>,
+    #[prost(uint32, tag = "2")]
+    pub unchanged_count: u32,
+    #[prost(string, repeated, tag = "3")]
+    pub unknown_claves: ::prost::alloc::vec::Vec<::prost::alloc::string::String>,
+    #[prost(uint64, tag = "4")]
+    pub revision: u64,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct StockChange {
+    #[prost(message, optional, tag = "1")]
+    pub stock: ::core::option::Option<Stock>,
+    #[prost(uint32, tag = "2")]
+    pub packs: u32,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct Dispensing {
+    #[prost(uint64, tag = "1")]
+    pub number: u64,
+    #[prost(string, tag = "2")]
+    pub clave: ::prost::alloc::string::String,
+    #[prost(uint32, tag = "3")]
+    pub packs: u32,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct ListStockRequest {
+    #[prost(string, tag = "1")]
+    pub facility: ::prost::alloc::string::String,
+    #[prost(int32, tag = "2")]
+    pub page_size: i32,
+    #[prost(string, tag = "3")]
+    pub page_token: ::prost::alloc::string::String,
+    #[prost(message, optional, tag = "4")]
+    pub consistency: ::core::option::Option<Consistency>,
+    #[prost(message, optional, tag = "14")]
+    pub author: ::core::option::Option<Author>,
+}
+#[derive(Clone, PartialEq, ::prost::Message)]
+pub struct ListStockResponse {
+    #[prost(message, repeated, tag = "1")]
+    pub stock: ::prost::alloc::vec::Vec<Stock>,
+    #[prost(string, tag = "2")]
+    pub next_page_token: ::prost::alloc::string::String,
+    #[prost(uint64, tag = "3")]
+    pub revision: u64,
+    #[prost(message, optional, tag = "4")]
+    pub report_time: ::core::option::Option<::prost_types::Timestamp>,
+    #[prost(bool, tag = "5")]
+    pub stale: bool,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct Stock {
+    #[prost(message, optional, tag = "1")]
+    pub medicine: ::core::option::Option<Medicine>,
+    #[prost(uint32, tag = "2")]
+    pub packs: u32,
+    #[prost(uint32, tag = "3")]
+    pub reserved_packs: u32,
+}
+#[derive(Clone, PartialEq, ::prost::Message)]
+pub struct Line {
+    #[prost(string, tag = "1")]
+    pub name: ::prost::alloc::string::String,
+    #[prost(bytes = "bytes", tag = "2")]
+    pub person: ::prost::bytes::Bytes,
+    #[prost(message, optional, tag = "3")]
+    pub medicine: ::core::option::Option<Medicine>,
+    #[prost(string, tag = "4")]
+    pub folio: ::prost::alloc::string::String,
+    #[prost(uint32, tag = "5")]
+    pub packs: u32,
+    #[prost(uint32, tag = "6")]
+    pub owed_packs: u32,
+    #[prost(enumeration = "LineStatus", tag = "7")]
+    pub status: i32,
+    #[prost(message, optional, tag = "8")]
+    pub issuer: ::core::option::Option<FacilitySummary>,
+    #[prost(message, optional, tag = "9")]
+    pub enter_time: ::core::option::Option<::prost_types::Timestamp>,
+    #[prost(message, optional, tag = "10")]
+    pub expire_time: ::core::option::Option<::prost_types::Timestamp>,
+    #[prost(message, optional, tag = "11")]
+    pub reservation: ::core::option::Option<Reservation>,
+    #[prost(message, repeated, tag = "12")]
+    pub supplies: ::prost::alloc::vec::Vec<Supply>,
+    #[prost(string, tag = "13")]
+    pub pickup_code: ::prost::alloc::string::String,
+    #[prost(message, optional, tag = "14")]
+    pub resume_time: ::core::option::Option<::prost_types::Timestamp>,
+    #[prost(bool, tag = "15")]
+    pub message_failed: bool,
+}
+#[derive(Clone, PartialEq, ::prost::Message)]
+pub struct Reservation {
+    #[prost(message, optional, tag = "1")]
+    pub pharmacy: ::core::option::Option<FacilitySummary>,
+    #[prost(uint32, tag = "2")]
+    pub packs: u32,
+    #[prost(message, optional, tag = "3")]
+    pub expire_time: ::core::option::Option<::prost_types::Timestamp>,
+    #[prost(message, optional, tag = "4")]
+    pub basis: ::core::option::Option<Basis>,
+}
+#[derive(Clone, PartialEq, ::prost::Message)]
+pub struct Supply {
+    #[prost(message, optional, tag = "1")]
+    pub pharmacy: ::core::option::Option<FacilitySummary>,
+    #[prost(uint64, tag = "2")]
+    pub number: u64,
+    #[prost(uint32, tag = "3")]
+    pub packs: u32,
+    #[prost(message, optional, tag = "4")]
+    pub time: ::core::option::Option<::prost_types::Timestamp>,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct EnterLineRequest {
+    #[prost(message, optional, tag = "1")]
+    pub person: ::core::option::Option<PersonReference>,
+    #[prost(string, tag = "2")]
+    pub facility: ::prost::alloc::string::String,
+    #[prost(string, tag = "3")]
+    pub folio: ::prost::alloc::string::String,
+    #[prost(string, tag = "4")]
+    pub clave: ::prost::alloc::string::String,
+    #[prost(uint32, tag = "5")]
+    pub packs: u32,
+    #[prost(string, tag = "6")]
+    pub last_date: ::prost::alloc::string::String,
+    #[prost(uint32, optional, tag = "13")]
+    pub policy_version: ::core::option::Option<u32>,
+    #[prost(message, optional, tag = "14")]
+    pub author: ::core::option::Option<Author>,
+    #[prost(string, tag = "15")]
+    pub request_id: ::prost::alloc::string::String,
+}
+#[derive(Clone, PartialEq, ::prost::Message)]
+pub struct LineResponse {
+    #[prost(message, optional, tag = "1")]
+    pub line: ::core::option::Option<Line>,
+    #[prost(uint64, tag = "2")]
+    pub revision: u64,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct GetLineRequest {
+    #[prost(string, tag = "1")]
+    pub name: ::prost::alloc::string::String,
+    #[prost(message, optional, tag = "2")]
+    pub consistency: ::core::option::Option<Consistency>,
+    #[prost(message, optional, tag = "14")]
+    pub author: ::core::option::Option<Author>,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct ListLinesRequest {
+    #[prost(message, optional, tag = "1")]
+    pub person: ::core::option::Option<PersonReference>,
+    #[prost(string, tag = "2")]
+    pub facility: ::prost::alloc::string::String,
+    #[prost(enumeration = "LineStatus", repeated, tag = "3")]
+    pub statuses: ::prost::alloc::vec::Vec<i32>,
+    #[prost(string, tag = "4")]
+    pub pickup_code: ::prost::alloc::string::String,
+    #[prost(int32, tag = "5")]
+    pub page_size: i32,
+    #[prost(string, tag = "6")]
+    pub page_token: ::prost::alloc::string::String,
+    #[prost(message, optional, tag = "7")]
+    pub consistency: ::core::option::Option<Consistency>,
+    #[prost(message, optional, tag = "14")]
+    pub author: ::core::option::Option<Author>,
+    #[prost(bool, tag = "8")]
+    pub include_unreached: bool,
+}
+#[derive(Clone, PartialEq, ::prost::Message)]
+pub struct ListLinesResponse {
+    #[prost(message, repeated, tag = "1")]
+    pub lines: ::prost::alloc::vec::Vec<Line>,
+    #[prost(string, tag = "2")]
+    pub next_page_token: ::prost::alloc::string::String,
+    #[prost(uint64, tag = "3")]
+    pub revision: u64,
+}
+#[derive(Clone, PartialEq, ::prost::Message)]
+pub struct SearchPharmaciesRequest {
+    #[prost(string, tag = "1")]
+    pub line: ::prost::alloc::string::String,
+    #[prost(string, tag = "2")]
+    pub clave: ::prost::alloc::string::String,
+    #[prost(message, optional, tag = "3")]
+    pub near: ::core::option::Option<Position>,
+    #[prost(uint32, tag = "4")]
+    pub radius_metres: u32,
+    #[prost(int32, tag = "5")]
+    pub limit: i32,
+    #[prost(message, optional, tag = "6")]
+    pub consistency: ::core::option::Option<Consistency>,
+    #[prost(message, optional, tag = "14")]
+    pub author: ::core::option::Option<Author>,
+}
+#[derive(Clone, PartialEq, ::prost::Message)]
+pub struct SearchPharmaciesResponse {
+    #[prost(message, repeated, tag = "1")]
+    pub pharmacies: ::prost::alloc::vec::Vec<PharmacyCandidate>,
+    #[prost(uint64, tag = "2")]
+    pub revision: u64,
+}
+#[derive(Clone, PartialEq, ::prost::Message)]
+pub struct PharmacyCandidate {
+    #[prost(message, optional, tag = "1")]
+    pub pharmacy: ::core::option::Option<FacilitySummary>,
+    #[prost(uint32, tag = "2")]
+    pub distance_metres: u32,
+    #[prost(uint32, tag = "3")]
+    pub available_packs: u32,
+    #[prost(message, optional, tag = "4")]
+    pub report_time: ::core::option::Option<::prost_types::Timestamp>,
+    #[prost(enumeration = "ErrorReason", tag = "5")]
+    pub denial: i32,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct ReserveLineRequest {
+    #[prost(string, tag = "1")]
+    pub name: ::prost::alloc::string::String,
+    #[prost(string, repeated, tag = "2")]
+    pub pharmacies: ::prost::alloc::vec::Vec<::prost::alloc::string::String>,
+    #[prost(uint32, optional, tag = "13")]
+    pub policy_version: ::core::option::Option<u32>,
+    #[prost(message, optional, tag = "14")]
+    pub author: ::core::option::Option<Author>,
+    #[prost(string, tag = "15")]
+    pub request_id: ::prost::alloc::string::String,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct ReleaseLineRequest {
+    #[prost(string, tag = "1")]
+    pub name: ::prost::alloc::string::String,
+    #[prost(string, tag = "2")]
+    pub out_of_stock: ::prost::alloc::string::String,
+    #[prost(uint32, optional, tag = "13")]
+    pub policy_version: ::core::option::Option<u32>,
+    #[prost(message, optional, tag = "14")]
+    pub author: ::core::option::Option<Author>,
+    #[prost(string, tag = "15")]
+    pub request_id: ::prost::alloc::string::String,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct DispenseLineRequest {
+    #[prost(string, tag = "1")]
+    pub name: ::prost::alloc::string::String,
+    #[prost(string, tag = "2")]
+    pub facility: ::prost::alloc::string::String,
+    #[prost(uint32, tag = "3")]
+    pub packs: u32,
+    #[prost(string, tag = "4")]
+    pub pickup_code: ::prost::alloc::string::String,
+    #[prost(message, optional, tag = "5")]
+    pub collector: ::core::option::Option<PersonReference>,
+    #[prost(uint32, optional, tag = "13")]
+    pub policy_version: ::core::option::Option<u32>,
+    #[prost(message, optional, tag = "14")]
+    pub author: ::core::option::Option<Author>,
+    #[prost(string, tag = "15")]
+    pub request_id: ::prost::alloc::string::String,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct UndoDispenseRequest {
+    #[prost(string, tag = "1")]
+    pub name: ::prost::alloc::string::String,
+    #[prost(string, tag = "2")]
+    pub facility: ::prost::alloc::string::String,
+    #[prost(uint64, tag = "3")]
+    pub number: u64,
+    #[prost(uint32, optional, tag = "13")]
+    pub policy_version: ::core::option::Option<u32>,
+    #[prost(message, optional, tag = "14")]
+    pub author: ::core::option::Option<Author>,
+    #[prost(string, tag = "15")]
+    pub request_id: ::prost::alloc::string::String,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct CancelLineRequest {
+    #[prost(string, tag = "1")]
+    pub name: ::prost::alloc::string::String,
+    #[prost(uint32, optional, tag = "13")]
+    pub policy_version: ::core::option::Option<u32>,
+    #[prost(message, optional, tag = "14")]
+    pub author: ::core::option::Option<Author>,
+    #[prost(string, tag = "15")]
+    pub request_id: ::prost::alloc::string::String,
+}
+#[derive(Clone, Copy, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct GetShortagesRequest {
+    #[prost(uint32, tag = "1")]
+    pub state: u32,
+    #[prost(int32, tag = "2")]
+    pub limit: i32,
+    #[prost(message, optional, tag = "3")]
+    pub consistency: ::core::option::Option<Consistency>,
+    #[prost(message, optional, tag = "14")]
+    pub author: ::core::option::Option<Author>,
+}
+#[derive(Clone, PartialEq, ::prost::Message)]
+pub struct GetShortagesResponse {
+    #[prost(message, repeated, tag = "1")]
+    pub shortages: ::prost::alloc::vec::Vec<Shortage>,
+    #[prost(uint32, tag = "2")]
+    pub min_lines: u32,
+    #[prost(uint64, tag = "3")]
+    pub revision: u64,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct Shortage {
+    #[prost(message, optional, tag = "1")]
+    pub medicine: ::core::option::Option<Medicine>,
+    #[prost(uint32, tag = "2")]
+    pub state: u32,
+    #[prost(uint32, tag = "3")]
+    pub lines: u32,
+    #[prost(uint32, tag = "4")]
+    pub packs: u32,
+}
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, PartialOrd, Ord, ::prost::Enumeration)]
+#[repr(i32)]
+pub enum LineStatus {
+    Unspecified = 0,
+    Waiting = 1,
+    Reserved = 2,
+    Supplied = 3,
+    Cancelled = 4,
+    Expired = 5,
+}
+impl LineStatus {
+    /// String value of the enum field names used in the ProtoBuf definition.
+    ///
+    /// The values are not transformed in any way and thus are considered stable
+    /// (if the ProtoBuf definition does not change) and safe for programmatic use.
+    pub fn as_str_name(&self) -> &'static str {
+        match self {
+            Self::Unspecified => "LINE_STATUS_UNSPECIFIED",
+            Self::Waiting => "LINE_STATUS_WAITING",
+            Self::Reserved => "LINE_STATUS_RESERVED",
+            Self::Supplied => "LINE_STATUS_SUPPLIED",
+            Self::Cancelled => "LINE_STATUS_CANCELLED",
+            Self::Expired => "LINE_STATUS_EXPIRED",
+        }
+    }
+    /// Creates an enum from field names used in the ProtoBuf definition.
+    pub fn from_str_name(value: &str) -> ::core::option::Option<Self> {
+        match value {
+            "LINE_STATUS_UNSPECIFIED" => Some(Self::Unspecified),
+            "LINE_STATUS_WAITING" => Some(Self::Waiting),
+            "LINE_STATUS_RESERVED" => Some(Self::Reserved),
+            "LINE_STATUS_SUPPLIED" => Some(Self::Supplied),
+            "LINE_STATUS_CANCELLED" => Some(Self::Cancelled),
+            "LINE_STATUS_EXPIRED" => Some(Self::Expired),
+            _ => None,
+        }
+    }
+}
+/// Generated client implementations.
+pub mod medicine_service_client {
+    #![allow(
+        unused_variables,
+        dead_code,
+        missing_docs,
+        clippy::wildcard_imports,
+        clippy::let_unit_value,
+    )]
+    use tonic::codegen::*;
+    use tonic::codegen::http::Uri;
+    #[derive(Debug, Clone)]
+    pub struct MedicineServiceClient<T> {
+        inner: tonic::client::Grpc<T>,
+    }
+    impl MedicineServiceClient<tonic::transport::Channel> {
+        /// Attempt to create a new client by connecting to a given endpoint.
+        pub async fn connect<D>(dst: D) -> Result<Self, tonic::transport::Error>
+        where
+            D: TryInto<tonic::transport::Endpoint>,
+            D::Error: Into<StdError>,
+        {
+            let conn = tonic::transport::Endpoint::new(dst)?.connect().await?;
+            Ok(Self::new(conn))
+        }
+    }
+    impl<T> MedicineServiceClient<T>
+    where
+        T: tonic::client::GrpcService<tonic::body::Body>,
+        T::Error: Into<StdError>,
+        T::ResponseBody: Body<Data = Bytes> + std::marker::Send + 'static,
+        <T::ResponseBody as Body>::Error: Into<StdError> + std::marker::Send,
+    {
+        pub fn new(inner: T) -> Self {
+            let inner = tonic::client::Grpc::new(inner);
+            Self { inner }
+        }
+        pub fn with_origin(inner: T, origin: Uri) -> Self {
+            let inner = tonic::client::Grpc::with_origin(inner, origin);
+            Self { inner }
+        }
+        pub fn with_interceptor<F>(
+            inner: T,
+            interceptor: F,
+        ) -> MedicineServiceClient<InterceptedService<T, F>>
+        where
+            F: tonic::service::Interceptor,
+            T::ResponseBody: Default,
+            T: tonic::codegen::Service<
+                http::Request<tonic::body::Body>,
+                Response = http::Response<
+                    <T as tonic::client::GrpcService<tonic::body::Body>>::ResponseBody,
+                >,
+            >,
+            <T as tonic::codegen::Service<
+                http::Request<tonic::body::Body>,
+            >>::Error: Into<StdError> + std::marker::Send + std::marker::Sync,
+        {
+            MedicineServiceClient::new(InterceptedService::new(inner, interceptor))
+        }
+        /// Compress requests with the given encoding.
+        ///
+        /// This requires the server to support it otherwise it might respond with an
+        /// error.
+        #[must_use]
+        pub fn send_compressed(mut self, encoding: CompressionEncoding) -> Self {
+            self.inner = self.inner.send_compressed(encoding);
+            self
+        }
+        /// Enable decompressing responses.
+        #[must_use]
+        pub fn accept_compressed(mut self, encoding: CompressionEncoding) -> Self {
+            self.inner = self.inner.accept_compressed(encoding);
+            self
+        }
+        /// Limits the maximum size of a decoded message.
+        ///
+        /// Default: `4MB`
+        #[must_use]
+        pub fn max_decoding_message_size(mut self, limit: usize) -> Self {
+            self.inner = self.inner.max_decoding_message_size(limit);
+            self
+        }
+        /// Limits the maximum size of an encoded message.
+        ///
+        /// Default: `usize::MAX`
+        #[must_use]
+        pub fn max_encoding_message_size(mut self, limit: usize) -> Self {
+            self.inner = self.inner.max_encoding_message_size(limit);
+            self
+        }
+        pub async fn import_medicines(
+            &mut self,
+            request: impl tonic::IntoRequest<super::ImportMedicinesRequest>,
+        ) -> std::result::Result<tonic::Response<super::ChangeResponse>, tonic::Status> {
+            let request = crate::unary::encode_request(request.into_request());
+            let path = "/cupo.v1.MedicineService/ImportMedicines";
+            crate::unary::decode_response(crate::unary::send(&mut self.inner, path, request).await)
+        }
+        pub async fn list_medicines(
+            &mut self,
+            request: impl tonic::IntoRequest<super::ListMedicinesRequest>,
+        ) -> std::result::Result<
+            tonic::Response<super::ListMedicinesResponse>,
+            tonic::Status,
+        > {
+            let request = crate::unary::encode_request(request.into_request());
+            let path = "/cupo.v1.MedicineService/ListMedicines";
+            crate::unary::decode_response(crate::unary::send(&mut self.inner, path, request).await)
+        }
+        pub async fn report_stock(
+            &mut self,
+            request: impl tonic::IntoRequest<super::ReportStockRequest>,
+        ) -> std::result::Result<
+            tonic::Response<super::ReportStockResponse>,
+            tonic::Status,
+        > {
+            let request = crate::unary::encode_request(request.into_request());
+            let path = "/cupo.v1.MedicineService/ReportStock";
+            crate::unary::decode_response(crate::unary::send(&mut self.inner, path, request).await)
+        }
+        pub async fn preview_stock(
+            &mut self,
+            request: impl tonic::IntoRequest<super::PreviewStockRequest>,
+        ) -> std::result::Result<
+            tonic::Response<super::PreviewStockResponse>,
+            tonic::Status,
+        > {
+            let request = crate::unary::encode_request(request.into_request());
+            let path = "/cupo.v1.MedicineService/PreviewStock";
+            crate::unary::decode_response(crate::unary::send(&mut self.inner, path, request).await)
+        }
+        pub async fn stream_stock(
+            &mut self,
+            request: impl tonic::IntoStreamingRequest<
+                Message = super::ReportStockRequest,
+            >,
+        ) -> std::result::Result<
+            tonic::Response<tonic::codec::Streaming<super::ReportStockResponse>>,
+            tonic::Status,
+        > {
+            self.inner
+                .ready()
+                .await
+                .map_err(|e| {
+                    tonic::Status::unknown(
+                        format!("Service was not ready: {}", e.into()),
+                    )
+                })?;
+            let codec = tonic_prost::ProstCodec::default();
+            let path = http::uri::PathAndQuery::from_static(
+                "/cupo.v1.MedicineService/StreamStock",
+            );
+            let mut req = request.into_streaming_request();
+            req.extensions_mut()
+                .insert(GrpcMethod::new("cupo.v1.MedicineService", "StreamStock"));
+            self.inner.streaming(req, path, codec).await
+        }
+        pub async fn list_stock(
+            &mut self,
+            request: impl tonic::IntoRequest<super::ListStockRequest>,
+        ) -> std::result::Result<
+            tonic::Response<super::ListStockResponse>,
+            tonic::Status,
+        > {
+            let request = crate::unary::encode_request(request.into_request());
+            let path = "/cupo.v1.MedicineService/ListStock";
+            crate::unary::decode_response(crate::unary::send(&mut self.inner, path, request).await)
+        }
+        pub async fn enter_line(
+            &mut self,
+            request: impl tonic::IntoRequest<super::EnterLineRequest>,
+        ) -> std::result::Result<tonic::Response<super::LineResponse>, tonic::Status> {
+            let request = crate::unary::encode_request(request.into_request());
+            let path = "/cupo.v1.MedicineService/EnterLine";
+            crate::unary::decode_response(crate::unary::send(&mut self.inner, path, request).await)
+        }
+        pub async fn get_line(
+            &mut self,
+            request: impl tonic::IntoRequest<super::GetLineRequest>,
+        ) -> std::result::Result<tonic::Response<super::LineResponse>, tonic::Status> {
+            let request = crate::unary::encode_request(request.into_request());
+            let path = "/cupo.v1.MedicineService/GetLine";
+            crate::unary::decode_response(crate::unary::send(&mut self.inner, path, request).await)
+        }
+        pub async fn list_lines(
+            &mut self,
+            request: impl tonic::IntoRequest<super::ListLinesRequest>,
+        ) -> std::result::Result<
+            tonic::Response<super::ListLinesResponse>,
+            tonic::Status,
+        > {
+            let request = crate::unary::encode_request(request.into_request());
+            let path = "/cupo.v1.MedicineService/ListLines";
+            crate::unary::decode_response(crate::unary::send(&mut self.inner, path, request).await)
+        }
+        pub async fn search_pharmacies(
+            &mut self,
+            request: impl tonic::IntoRequest<super::SearchPharmaciesRequest>,
+        ) -> std::result::Result<
+            tonic::Response<super::SearchPharmaciesResponse>,
+            tonic::Status,
+        > {
+            let request = crate::unary::encode_request(request.into_request());
+            let path = "/cupo.v1.MedicineService/SearchPharmacies";
+            crate::unary::decode_response(crate::unary::send(&mut self.inner, path, request).await)
+        }
+        pub async fn reserve_line(
+            &mut self,
+            request: impl tonic::IntoRequest<super::ReserveLineRequest>,
+        ) -> std::result::Result<tonic::Response<super::LineResponse>, tonic::Status> {
+            let request = crate::unary::encode_request(request.into_request());
+            let path = "/cupo.v1.MedicineService/ReserveLine";
+            crate::unary::decode_response(crate::unary::send(&mut self.inner, path, request).await)
+        }
+        pub async fn release_line(
+            &mut self,
+            request: impl tonic::IntoRequest<super::ReleaseLineRequest>,
+        ) -> std::result::Result<tonic::Response<super::LineResponse>, tonic::Status> {
+            let request = crate::unary::encode_request(request.into_request());
+            let path = "/cupo.v1.MedicineService/ReleaseLine";
+            crate::unary::decode_response(crate::unary::send(&mut self.inner, path, request).await)
+        }
+        pub async fn dispense_line(
+            &mut self,
+            request: impl tonic::IntoRequest<super::DispenseLineRequest>,
+        ) -> std::result::Result<tonic::Response<super::LineResponse>, tonic::Status> {
+            let request = crate::unary::encode_request(request.into_request());
+            let path = "/cupo.v1.MedicineService/DispenseLine";
+            crate::unary::decode_response(crate::unary::send(&mut self.inner, path, request).await)
+        }
+        pub async fn undo_dispense(
+            &mut self,
+            request: impl tonic::IntoRequest<super::UndoDispenseRequest>,
+        ) -> std::result::Result<tonic::Response<super::LineResponse>, tonic::Status> {
+            let request = crate::unary::encode_request(request.into_request());
+            let path = "/cupo.v1.MedicineService/UndoDispense";
+            crate::unary::decode_response(crate::unary::send(&mut self.inner, path, request).await)
+        }
+        pub async fn cancel_line(
+            &mut self,
+            request: impl tonic::IntoRequest<super::CancelLineRequest>,
+        ) -> std::result::Result<tonic::Response<super::LineResponse>, tonic::Status> {
+            let request = crate::unary::encode_request(request.into_request());
+            let path = "/cupo.v1.MedicineService/CancelLine";
+            crate::unary::decode_response(crate::unary::send(&mut self.inner, path, request).await)
+        }
+        pub async fn get_shortages(
+            &mut self,
+            request: impl tonic::IntoRequest<super::GetShortagesRequest>,
+        ) -> std::result::Result<
+            tonic::Response<super::GetShortagesResponse>,
+            tonic::Status,
+        > {
+            let request = crate::unary::encode_request(request.into_request());
+            let path = "/cupo.v1.MedicineService/GetShortages";
+            crate::unary::decode_response(crate::unary::send(&mut self.inner, path, request).await)
+        }
+    }
+}
+/// Generated server implementations.
+pub mod medicine_service_server {
+    #![allow(
+        unused_variables,
+        dead_code,
+        missing_docs,
+        clippy::wildcard_imports,
+        clippy::let_unit_value,
+    )]
+    use tonic::codegen::*;
+    /// Generated trait containing gRPC methods that should be implemented for use with MedicineServiceServer.
+    pub trait MedicineService: std::marker::Send + std::marker::Sync + 'static {
+        fn import_medicines(
+            &self,
+            request: tonic::Request<super::ImportMedicinesRequest>,
+        ) -> impl Future<Output = std::result::Result<tonic::Response<super::ChangeResponse>, tonic::Status>> + Send;
+        fn list_medicines(
+            &self,
+            request: tonic::Request<super::ListMedicinesRequest>,
+        ) -> impl Future<Output = std::result::Result<
+            tonic::Response<super::ListMedicinesResponse>,
+            tonic::Status,
+        >> + Send;
+        fn report_stock(
+            &self,
+            request: tonic::Request<super::ReportStockRequest>,
+        ) -> impl Future<Output = std::result::Result<
+            tonic::Response<super::ReportStockResponse>,
+            tonic::Status,
+        >> + Send;
+        fn preview_stock(
+            &self,
+            request: tonic::Request<super::PreviewStockRequest>,
+        ) -> impl Future<Output = std::result::Result<
+            tonic::Response<super::PreviewStockResponse>,
+            tonic::Status,
+        >> + Send;
+        /// Server streaming response type for the StreamStock method.
+        type StreamStockStream: tonic::codegen::tokio_stream::Stream<
+                Item = std::result::Result<super::ReportStockResponse, tonic::Status>,
+            >
+            + std::marker::Send
+            + 'static;
+        fn stream_stock(
+            &self,
+            request: tonic::Request<tonic::Streaming<super::ReportStockRequest>>,
+        ) -> impl Future<Output = std::result::Result<
+            tonic::Response<Self::StreamStockStream>,
+            tonic::Status,
+        >> + Send;
+        fn list_stock(
+            &self,
+            request: tonic::Request<super::ListStockRequest>,
+        ) -> impl Future<Output = std::result::Result<
+            tonic::Response<super::ListStockResponse>,
+            tonic::Status,
+        >> + Send;
+        fn enter_line(
+            &self,
+            request: tonic::Request<super::EnterLineRequest>,
+        ) -> impl Future<Output = std::result::Result<tonic::Response<super::LineResponse>, tonic::Status>> + Send;
+        fn get_line(
+            &self,
+            request: tonic::Request<super::GetLineRequest>,
+        ) -> impl Future<Output = std::result::Result<tonic::Response<super::LineResponse>, tonic::Status>> + Send;
+        fn list_lines(
+            &self,
+            request: tonic::Request<super::ListLinesRequest>,
+        ) -> impl Future<Output = std::result::Result<
+            tonic::Response<super::ListLinesResponse>,
+            tonic::Status,
+        >> + Send;
+        fn search_pharmacies(
+            &self,
+            request: tonic::Request<super::SearchPharmaciesRequest>,
+        ) -> impl Future<Output = std::result::Result<
+            tonic::Response<super::SearchPharmaciesResponse>,
+            tonic::Status,
+        >> + Send;
+        fn reserve_line(
+            &self,
+            request: tonic::Request<super::ReserveLineRequest>,
+        ) -> impl Future<Output = std::result::Result<tonic::Response<super::LineResponse>, tonic::Status>> + Send;
+        fn release_line(
+            &self,
+            request: tonic::Request<super::ReleaseLineRequest>,
+        ) -> impl Future<Output = std::result::Result<tonic::Response<super::LineResponse>, tonic::Status>> + Send;
+        fn dispense_line(
+            &self,
+            request: tonic::Request<super::DispenseLineRequest>,
+        ) -> impl Future<Output = std::result::Result<tonic::Response<super::LineResponse>, tonic::Status>> + Send;
+        fn undo_dispense(
+            &self,
+            request: tonic::Request<super::UndoDispenseRequest>,
+        ) -> impl Future<Output = std::result::Result<tonic::Response<super::LineResponse>, tonic::Status>> + Send;
+        fn cancel_line(
+            &self,
+            request: tonic::Request<super::CancelLineRequest>,
+        ) -> impl Future<Output = std::result::Result<tonic::Response<super::LineResponse>, tonic::Status>> + Send;
+        fn get_shortages(
+            &self,
+            request: tonic::Request<super::GetShortagesRequest>,
+        ) -> impl Future<Output = std::result::Result<
+            tonic::Response<super::GetShortagesResponse>,
+            tonic::Status,
+        >> + Send;
+    }
+    #[derive(Debug)]
+    pub struct MedicineServiceServer<T> {
+        inner: Arc<T>,
+        accept_compression_encodings: EnabledCompressionEncodings,
+        send_compression_encodings: EnabledCompressionEncodings,
+        max_decoding_message_size: Option<usize>,
+        max_encoding_message_size: Option<usize>,
+    }
+    impl<T> MedicineServiceServer<T> {
+        pub fn new(inner: T) -> Self {
+            Self::from_arc(Arc::new(inner))
+        }
+        pub fn from_arc(inner: Arc<T>) -> Self {
+            Self {
+                inner,
+                accept_compression_encodings: Default::default(),
+                send_compression_encodings: Default::default(),
+                max_decoding_message_size: None,
+                max_encoding_message_size: None,
+            }
+        }
+        pub fn with_interceptor<F>(
+            inner: T,
+            interceptor: F,
+        ) -> InterceptedService<Self, F>
+        where
+            F: tonic::service::Interceptor,
+        {
+            InterceptedService::new(Self::new(inner), interceptor)
+        }
+        /// Enable decompressing requests with the given encoding.
+        #[must_use]
+        pub fn accept_compressed(mut self, encoding: CompressionEncoding) -> Self {
+            self.accept_compression_encodings.enable(encoding);
+            self
+        }
+        /// Compress responses with the given encoding, if the client supports it.
+        #[must_use]
+        pub fn send_compressed(mut self, encoding: CompressionEncoding) -> Self {
+            self.send_compression_encodings.enable(encoding);
+            self
+        }
+        /// Limits the maximum size of a decoded message.
+        ///
+        /// Default: `4MB`
+        #[must_use]
+        pub fn max_decoding_message_size(mut self, limit: usize) -> Self {
+            self.max_decoding_message_size = Some(limit);
+            self
+        }
+        /// Limits the maximum size of an encoded message.
+        ///
+        /// Default: `usize::MAX`
+        #[must_use]
+        pub fn max_encoding_message_size(mut self, limit: usize) -> Self {
+            self.max_encoding_message_size = Some(limit);
+            self
+        }
+    }
+    impl<T, B> tonic::codegen::Service<http::Request<B>> for MedicineServiceServer<T>
+    where
+        T: MedicineService,
+        B: Body + std::marker::Send + 'static,
+        B::Error: Into<StdError> + std::marker::Send + 'static,
+    {
+        type Response = http::Response<tonic::body::Body>;
+        type Error = std::convert::Infallible;
+        type Future = BoxFuture<Self::Response, Self::Error>;
+        fn poll_ready(
+            &mut self,
+            _cx: &mut Context<'_>,
+        ) -> Poll<std::result::Result<(), Self::Error>> {
+            Poll::Ready(Ok(()))
+        }
+        fn call(&mut self, req: http::Request<B>) -> Self::Future {
+            match req.uri().path() {
+                "/cupo.v1.MedicineService/ImportMedicines" => {
+                    let inner = Arc::clone(&self.inner);
+                    let limits = (self.max_decoding_message_size, self.max_encoding_message_size);
+                    crate::unary::serve(req, limits, Box::new(|request| Box::pin(async move {
+                        let request = crate::unary::decode_request(request)?;
+                        crate::unary::encode_response(T::import_medicines(&inner, request).await)
+                    })))
+                }
+                "/cupo.v1.MedicineService/ListMedicines" => {
+                    let inner = Arc::clone(&self.inner);
+                    let limits = (self.max_decoding_message_size, self.max_encoding_message_size);
+                    crate::unary::serve(req, limits, Box::new(|request| Box::pin(async move {
+                        let request = crate::unary::decode_request(request)?;
+                        crate::unary::encode_response(T::list_medicines(&inner, request).await)
+                    })))
+                }
+                "/cupo.v1.MedicineService/ReportStock" => {
+                    let inner = Arc::clone(&self.inner);
+                    let limits = (self.max_decoding_message_size, self.max_encoding_message_size);
+                    crate::unary::serve(req, limits, Box::new(|request| Box::pin(async move {
+                        let request = crate::unary::decode_request(request)?;
+                        crate::unary::encode_response(T::report_stock(&inner, request).await)
+                    })))
+                }
+                "/cupo.v1.MedicineService/PreviewStock" => {
+                    let inner = Arc::clone(&self.inner);
+                    let limits = (self.max_decoding_message_size, self.max_encoding_message_size);
+                    crate::unary::serve(req, limits, Box::new(|request| Box::pin(async move {
+                        let request = crate::unary::decode_request(request)?;
+                        crate::unary::encode_response(T::preview_stock(&inner, request).await)
+                    })))
+                }
+                "/cupo.v1.MedicineService/StreamStock" => {
+                    #[allow(non_camel_case_types)]
+                    struct StreamStockSvc<T: MedicineService>(pub Arc<T>);
+                    impl<
+                        T: MedicineService,
+                    > tonic::server::StreamingService<super::ReportStockRequest>
+                    for StreamStockSvc<T> {
+                        type Response = super::ReportStockResponse;
+                        type ResponseStream = T::StreamStockStream;
+                        type Future = BoxFuture<
+                            tonic::Response<Self::ResponseStream>,
+                            tonic::Status,
+                        >;
+                        fn call(
+                            &mut self,
+                            request: tonic::Request<
+                                tonic::Streaming<super::ReportStockRequest>,
+                            >,
+                        ) -> Self::Future {
+                            let inner = Arc::clone(&self.0);
+                            let fut = async move {
+                                <T as MedicineService>::stream_stock(&inner, request).await
+                            };
+                            Box::pin(fut)
+                        }
+                    }
+                    let accept_compression_encodings = self.accept_compression_encodings;
+                    let send_compression_encodings = self.send_compression_encodings;
+                    let max_decoding_message_size = self.max_decoding_message_size;
+                    let max_encoding_message_size = self.max_encoding_message_size;
+                    let inner = self.inner.clone();
+                    let fut = async move {
+                        let method = StreamStockSvc(inner);
+                        let codec = tonic_prost::ProstCodec::default();
+                        let mut grpc = tonic::server::Grpc::new(codec)
+                            .apply_compression_config(
+                                accept_compression_encodings,
+                                send_compression_encodings,
+                            )
+                            .apply_max_message_size_config(
+                                max_decoding_message_size,
+                                max_encoding_message_size,
+                            );
+                        let res = grpc.streaming(method, req).await;
+                        Ok(res)
+                    };
+                    Box::pin(fut)
+                }
+                "/cupo.v1.MedicineService/ListStock" => {
+                    let inner = Arc::clone(&self.inner);
+                    let limits = (self.max_decoding_message_size, self.max_encoding_message_size);
+                    crate::unary::serve(req, limits, Box::new(|request| Box::pin(async move {
+                        let request = crate::unary::decode_request(request)?;
+                        crate::unary::encode_response(T::list_stock(&inner, request).await)
+                    })))
+                }
+                "/cupo.v1.MedicineService/EnterLine" => {
+                    let inner = Arc::clone(&self.inner);
+                    let limits = (self.max_decoding_message_size, self.max_encoding_message_size);
+                    crate::unary::serve(req, limits, Box::new(|request| Box::pin(async move {
+                        let request = crate::unary::decode_request(request)?;
+                        crate::unary::encode_response(T::enter_line(&inner, request).await)
+                    })))
+                }
+                "/cupo.v1.MedicineService/GetLine" => {
+                    let inner = Arc::clone(&self.inner);
+                    let limits = (self.max_decoding_message_size, self.max_encoding_message_size);
+                    crate::unary::serve(req, limits, Box::new(|request| Box::pin(async move {
+                        let request = crate::unary::decode_request(request)?;
+                        crate::unary::encode_response(T::get_line(&inner, request).await)
+                    })))
+                }
+                "/cupo.v1.MedicineService/ListLines" => {
+                    let inner = Arc::clone(&self.inner);
+                    let limits = (self.max_decoding_message_size, self.max_encoding_message_size);
+                    crate::unary::serve(req, limits, Box::new(|request| Box::pin(async move {
+                        let request = crate::unary::decode_request(request)?;
+                        crate::unary::encode_response(T::list_lines(&inner, request).await)
+                    })))
+                }
+                "/cupo.v1.MedicineService/SearchPharmacies" => {
+                    let inner = Arc::clone(&self.inner);
+                    let limits = (self.max_decoding_message_size, self.max_encoding_message_size);
+                    crate::unary::serve(req, limits, Box::new(|request| Box::pin(async move {
+                        let request = crate::unary::decode_request(request)?;
+                        crate::unary::encode_response(T::search_pharmacies(&inner, request).await)
+                    })))
+                }
+                "/cupo.v1.MedicineService/ReserveLine" => {
+                    let inner = Arc::clone(&self.inner);
+                    let limits = (self.max_decoding_message_size, self.max_encoding_message_size);
+                    crate::unary::serve(req, limits, Box::new(|request| Box::pin(async move {
+                        let request = crate::unary::decode_request(request)?;
+                        crate::unary::encode_response(T::reserve_line(&inner, request).await)
+                    })))
+                }
+                "/cupo.v1.MedicineService/ReleaseLine" => {
+                    let inner = Arc::clone(&self.inner);
+                    let limits = (self.max_decoding_message_size, self.max_encoding_message_size);
+                    crate::unary::serve(req, limits, Box::new(|request| Box::pin(async move {
+                        let request = crate::unary::decode_request(request)?;
+                        crate::unary::encode_response(T::release_line(&inner, request).await)
+                    })))
+                }
+                "/cupo.v1.MedicineService/DispenseLine" => {
+                    let inner = Arc::clone(&self.inner);
+                    let limits = (self.max_decoding_message_size, self.max_encoding_message_size);
+                    crate::unary::serve(req, limits, Box::new(|request| Box::pin(async move {
+                        let request = crate::unary::decode_request(request)?;
+                        crate::unary::encode_response(T::dispense_line(&inner, request).await)
+                    })))
+                }
+                "/cupo.v1.MedicineService/UndoDispense" => {
+                    let inner = Arc::clone(&self.inner);
+                    let limits = (self.max_decoding_message_size, self.max_encoding_message_size);
+                    crate::unary::serve(req, limits, Box::new(|request| Box::pin(async move {
+                        let request = crate::unary::decode_request(request)?;
+                        crate::unary::encode_response(T::undo_dispense(&inner, request).await)
+                    })))
+                }
+                "/cupo.v1.MedicineService/CancelLine" => {
+                    let inner = Arc::clone(&self.inner);
+                    let limits = (self.max_decoding_message_size, self.max_encoding_message_size);
+                    crate::unary::serve(req, limits, Box::new(|request| Box::pin(async move {
+                        let request = crate::unary::decode_request(request)?;
+                        crate::unary::encode_response(T::cancel_line(&inner, request).await)
+                    })))
+                }
+                "/cupo.v1.MedicineService/GetShortages" => {
+                    let inner = Arc::clone(&self.inner);
+                    let limits = (self.max_decoding_message_size, self.max_encoding_message_size);
+                    crate::unary::serve(req, limits, Box::new(|request| Box::pin(async move {
+                        let request = crate::unary::decode_request(request)?;
+                        crate::unary::encode_response(T::get_shortages(&inner, request).await)
+                    })))
+                }
+                _ => {
+                    Box::pin(async move {
+                        let mut response = http::Response::new(
+                            tonic::body::Body::default(),
+                        );
+                        let headers = response.headers_mut();
+                        headers
+                            .insert(
+                                tonic::Status::GRPC_STATUS,
+                                (tonic::Code::Unimplemented as i32).into(),
+                            );
+                        headers
+                            .insert(
+                                http::header::CONTENT_TYPE,
+                                tonic::metadata::GRPC_CONTENT_TYPE,
+                            );
+                        Ok(response)
+                    })
+                }
+            }
+        }
+    }
+    impl<T> Clone for MedicineServiceServer<T> {
+        fn clone(&self) -> Self {
+            let inner = self.inner.clone();
+            Self {
+                inner,
+                accept_compression_encodings: self.accept_compression_encodings,
+                send_compression_encodings: self.send_compression_encodings,
+                max_decoding_message_size: self.max_decoding_message_size,
+                max_encoding_message_size: self.max_encoding_message_size,
+            }
+        }
+    }
+    /// Generated gRPC service name
+    pub const SERVICE_NAME: &str = "cupo.v1.MedicineService";
+    impl<T> tonic::server::NamedService for MedicineServiceServer<T> {
+        const NAME: &'static str = SERVICE_NAME;
+    }
+}
+#[derive(Clone, PartialEq, ::prost::Message)]
+pub struct Policy {
+    #[prost(string, tag = "1")]
+    pub source: ::prost::alloc::string::String,
+    #[prost(message, repeated, tag = "2")]
+    pub rules: ::prost::alloc::vec::Vec<Rule>,
+    #[prost(string, tag = "3")]
+    pub unaffiliated_institution_code: ::prost::alloc::string::String,
+    #[prost(message, optional, tag = "4")]
+    pub person_required_time: ::core::option::Option<::prost_types::Timestamp>,
+    #[prost(enumeration = "Triage", tag = "5")]
+    pub emergency_triage: i32,
+    #[prost(message, optional, tag = "6")]
+    pub answer_within: ::core::option::Option<::prost_types::Duration>,
+    #[prost(message, optional, tag = "7")]
+    pub decide_within: ::core::option::Option<::prost_types::Duration>,
+    #[prost(enumeration = "Disposal", tag = "8")]
+    pub undecided: i32,
+    #[prost(message, optional, tag = "9")]
+    pub justify_within: ::core::option::Option<::prost_types::Duration>,
+    #[prost(enumeration = "Role", repeated, tag = "10")]
+    pub order_roles: ::prost::alloc::vec::Vec<i32>,
+    #[prost(uint32, tag = "11")]
+    pub credential_days: u32,
+    #[prost(message, repeated, tag = "12")]
+    pub cohorts: ::prost::alloc::vec::Vec<Cohort>,
+    #[prost(uint32, tag = "13")]
+    pub journal_days: u32,
+    #[prost(message, optional, tag = "14")]
+    pub routing: ::core::option::Option<Routing>,
+    #[prost(message, optional, tag = "15")]
+    pub referral: ::core::option::Option<ReferralTimes>,
+    #[prost(message, optional, tag = "16")]
+    pub overdue_within: ::core::option::Option<::prost_types::Duration>,
+    #[prost(message, optional, tag = "17")]
+    pub evidence: ::core::option::Option<EvidenceRules>,
+    #[prost(message, repeated, tag = "18")]
+    pub affiliation_feeders: ::prost::alloc::vec::Vec<Author>,
+    #[prost(uint32, tag = "19")]
+    pub details_days: u32,
+    #[prost(string, repeated, tag = "30")]
+    pub capabilities: ::prost::alloc::vec::Vec<::prost::alloc::string::String>,
+    #[prost(message, repeated, tag = "31")]
+    pub pathways: ::prost::alloc::vec::Vec<PathwayRule>,
+    #[prost(uint32, tag = "53")]
+    pub ended_consent_days: u32,
+    #[prost(bool, optional, tag = "54")]
+    pub enforce_jobs: ::core::option::Option<bool>,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct EvidenceRules {
+    #[prost(enumeration = "Purpose", repeated, tag = "1")]
+    pub staff_statement: ::prost::alloc::vec::Vec<i32>,
+    #[prost(enumeration = "Purpose", repeated, tag = "2")]
+    pub countersigned: ::prost::alloc::vec::Vec<i32>,
+}
+#[derive(Clone, PartialEq, ::prost::Message)]
+pub struct ReferralTimes {
+    #[prost(message, optional, tag = "1")]
+    pub within: ::core::option::Option<TriageSeconds>,
+    #[prost(message, repeated, tag = "2")]
+    pub institutions: ::prost::alloc::vec::Vec<InstitutionTimes>,
+    #[prost(message, optional, tag = "3")]
+    pub answer: ::core::option::Option<TriageSeconds>,
+    #[prost(uint32, tag = "4")]
+    pub invitations: u32,
+    #[prost(uint32, tag = "5")]
+    pub triage_seconds: u32,
+    #[prost(uint32, tag = "6")]
+    pub return_seconds: u32,
+    #[prost(uint32, tag = "7")]
+    pub expire_seconds: u32,
+    #[prost(message, optional, tag = "8")]
+    pub reach: ::core::option::Option<Reach>,
+    #[prost(message, optional, tag = "9")]
+    pub overcapacity: ::core::option::Option<Overcapacity>,
+    #[prost(uint32, optional, tag = "10")]
+    pub routine_working_days: ::core::option::Option<u32>,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct Overcapacity {
+    #[prost(uint32, tag = "1")]
+    pub way_seconds: u32,
+    #[prost(string, tag = "2")]
+    pub reason: ::prost::alloc::string::String,
+    #[prost(uint32, tag = "3")]
+    pub beds: u32,
+}
+#[derive(Clone, Copy, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct Reach {
+    #[prost(message, optional, tag = "1")]
+    pub way: ::core::option::Option<TriageSeconds>,
+    #[prost(message, optional, tag = "2")]
+    pub stay: ::core::option::Option<TriageSeconds>,
+    #[prost(uint32, tag = "3")]
+    pub growth: u32,
+}
+#[derive(Clone, Copy, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct TriageSeconds {
+    #[prost(uint32, tag = "1")]
+    pub red_seconds: u32,
+    #[prost(uint32, tag = "2")]
+    pub orange_seconds: u32,
+    #[prost(uint32, tag = "3")]
+    pub yellow_seconds: u32,
+    #[prost(uint32, tag = "4")]
+    pub green_seconds: u32,
+    #[prost(uint32, tag = "5")]
+    pub blue_seconds: u32,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct InstitutionTimes {
+    #[prost(string, tag = "1")]
+    pub institution_code: ::prost::alloc::string::String,
+    #[prost(message, optional, tag = "2")]
+    pub within: ::core::option::Option<TriageSeconds>,
+}
+#[derive(Clone, PartialEq, ::prost::Message)]
+pub struct Routing {
+    #[prost(uint32, tag = "1")]
+    pub detour_permille: u32,
+    #[prost(message, repeated, tag = "2")]
+    pub detours: ::prost::alloc::vec::Vec<Detour>,
+    #[prost(uint32, tag = "3")]
+    pub town_kmh: u32,
+    #[prost(uint32, tag = "4")]
+    pub country_kmh: u32,
+    #[prost(uint32, tag = "5")]
+    pub highway_kmh: u32,
+    #[prost(uint32, tag = "6")]
+    pub night_permille: u32,
+    #[prost(uint32, tag = "7")]
+    pub wait_permille: u32,
+    #[prost(uint32, tag = "8")]
+    pub load_seconds: u32,
+    #[prost(uint32, tag = "9")]
+    pub age_permille: u32,
+    #[prost(uint32, tag = "10")]
+    pub refusal_seconds: u32,
+    #[prost(uint32, tag = "11")]
+    pub divergence_seconds: u32,
+    #[prost(uint32, tag = "12")]
+    pub crossing_seconds: u32,
+    #[prost(uint32, tag = "13")]
+    pub newcomer_seconds: u32,
+    #[prost(message, optional, tag = "30")]
+    pub queues: ::core::option::Option<QueueRule>,
+}
+#[derive(Clone, Copy, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct QueueRule {
+    #[prost(uint32, tag = "1")]
+    pub default_emergencies_per_hour: u32,
+}
+#[derive(Clone, Copy, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct Detour {
+    #[prost(uint32, tag = "1")]
+    pub state: u32,
+    #[prost(uint32, tag = "2")]
+    pub permille: u32,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct Rule {
+    #[prost(enumeration = "BasisKind", tag = "1")]
+    pub basis: i32,
+    #[prost(enumeration = "Deed", repeated, packed = "false", tag = "2")]
+    pub deeds: ::prost::alloc::vec::Vec<i32>,
+    #[prost(enumeration = "Purpose", repeated, packed = "false", tag = "3")]
+    pub purposes: ::prost::alloc::vec::Vec<i32>,
+    #[prost(message, optional, tag = "4")]
+    pub from_time: ::core::option::Option<::prost_types::Timestamp>,
+    #[prost(message, optional, tag = "5")]
+    pub until_time: ::core::option::Option<::prost_types::Timestamp>,
+}
+#[derive(Clone, Copy, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct Cohort {
+    #[prost(uint32, tag = "1")]
+    pub born_from: u32,
+    #[prost(uint32, tag = "2")]
+    pub born_through: u32,
+    #[prost(message, optional, tag = "3")]
+    pub open_time: ::core::option::Option<::prost_types::Timestamp>,
+}
+#[derive(Clone, PartialEq, ::prost::Message)]
+pub struct PutPolicyRequest {
+    #[prost(message, optional, tag = "1")]
+    pub policy: ::core::option::Option<Policy>,
+    #[prost(uint32, optional, tag = "13")]
+    pub policy_version: ::core::option::Option<u32>,
+    #[prost(message, optional, tag = "14")]
+    pub author: ::core::option::Option<Author>,
+    #[prost(string, tag = "15")]
+    pub request_id: ::prost::alloc::string::String,
+}
+#[derive(Clone, Copy, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct PutPolicyResponse {
+    #[prost(uint32, tag = "1")]
+    pub version: u32,
+    #[prost(uint64, tag = "2")]
+    pub revision: u64,
+}
+#[derive(Clone, Copy, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct GetPolicyRequest {
+    #[prost(uint32, tag = "1")]
+    pub version: u32,
+    #[prost(message, optional, tag = "2")]
+    pub consistency: ::core::option::Option<Consistency>,
+}
+#[derive(Clone, PartialEq, ::prost::Message)]
+pub struct GetPolicyResponse {
+    #[prost(message, optional, tag = "1")]
+    pub policy: ::core::option::Option<Policy>,
+    #[prost(uint32, tag = "2")]
+    pub version: u32,
+    #[prost(uint64, tag = "3")]
+    pub revision: u64,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct EnterOrderRequest {
+    #[prost(message, optional, tag = "1")]
+    pub person: ::core::option::Option<PersonReference>,
+    #[prost(message, optional, tag = "2")]
+    pub scope: ::core::option::Option<Scope>,
+    #[prost(string, tag = "3")]
+    pub issuer: ::prost::alloc::string::String,
+    #[prost(string, tag = "4")]
+    pub case_number: ::prost::alloc::string::String,
+    #[prost(uint32, optional, tag = "13")]
+    pub policy_version: ::core::option::Option<u32>,
+    #[prost(message, optional, tag = "14")]
+    pub author: ::core::option::Option<Author>,
+    #[prost(string, tag = "15")]
+    pub request_id: ::prost::alloc::string::String,
+}
+#[derive(Clone, Copy, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct EnterOrderResponse {
+    #[prost(uint64, tag = "1")]
+    pub id: u64,
+    #[prost(uint64, tag = "2")]
+    pub revision: u64,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct CountersignOrderRequest {
+    #[prost(uint64, tag = "1")]
+    pub id: u64,
+    #[prost(uint32, optional, tag = "13")]
+    pub policy_version: ::core::option::Option<u32>,
+    #[prost(message, optional, tag = "14")]
+    pub author: ::core::option::Option<Author>,
+    #[prost(string, tag = "15")]
+    pub request_id: ::prost::alloc::string::String,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct EndOrderRequest {
+    #[prost(uint64, tag = "1")]
+    pub id: u64,
+    #[prost(uint32, optional, tag = "13")]
+    pub policy_version: ::core::option::Option<u32>,
+    #[prost(message, optional, tag = "14")]
+    pub author: ::core::option::Option<Author>,
+    #[prost(string, tag = "15")]
+    pub request_id: ::prost::alloc::string::String,
+}
+#[derive(Clone, Copy, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct OrderChangeResponse {
+    #[prost(uint64, tag = "1")]
+    pub revision: u64,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct ListOrdersRequest {
+    #[prost(int32, tag = "1")]
+    pub page_size: i32,
+    #[prost(string, tag = "2")]
+    pub page_token: ::prost::alloc::string::String,
+    #[prost(message, optional, tag = "14")]
+    pub author: ::core::option::Option<Author>,
+}
+#[derive(Clone, PartialEq, ::prost::Message)]
+pub struct ListOrdersResponse {
+    #[prost(message, repeated, tag = "1")]
+    pub orders: ::prost::alloc::vec::Vec<Order>,
+    #[prost(string, tag = "2")]
+    pub next_page_token: ::prost::alloc::string::String,
+    #[prost(uint64, tag = "3")]
+    pub revision: u64,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct JustifyRequest {
+    #[prost(uint64, tag = "1")]
+    pub id: u64,
+    #[prost(enumeration = "JustificationReason", tag = "2")]
+    pub reason: i32,
+    #[prost(uint32, optional, tag = "13")]
+    pub policy_version: ::core::option::Option<u32>,
+    #[prost(message, optional, tag = "14")]
+    pub author: ::core::option::Option<Author>,
+    #[prost(string, tag = "15")]
+    pub request_id: ::prost::alloc::string::String,
+}
+#[derive(Clone, Copy, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct JustifyResponse {
+    #[prost(uint64, tag = "1")]
+    pub revision: u64,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct ListJustificationsRequest {
+    #[prost(int32, tag = "1")]
+    pub page_size: i32,
+    #[prost(string, tag = "2")]
+    pub page_token: ::prost::alloc::string::String,
+    #[prost(message, optional, tag = "14")]
+    pub author: ::core::option::Option<Author>,
+}
+#[derive(Clone, PartialEq, ::prost::Message)]
+pub struct ListJustificationsResponse {
+    #[prost(message, repeated, tag = "1")]
+    pub justifications: ::prost::alloc::vec::Vec<Justification>,
+    #[prost(string, tag = "2")]
+    pub next_page_token: ::prost::alloc::string::String,
+    #[prost(uint64, tag = "3")]
+    pub revision: u64,
+}
+/// Generated client implementations.
+pub mod policy_service_client {
+    #![allow(
+        unused_variables,
+        dead_code,
+        missing_docs,
+        clippy::wildcard_imports,
+        clippy::let_unit_value,
+    )]
+    use tonic::codegen::*;
+    use tonic::codegen::http::Uri;
+    #[derive(Debug, Clone)]
+    pub struct PolicyServiceClient<T> {
+        inner: tonic::client::Grpc<T>,
+    }
+    impl PolicyServiceClient<tonic::transport::Channel> {
+        /// Attempt to create a new client by connecting to a given endpoint.
+        pub async fn connect<D>(dst: D) -> Result<Self, tonic::transport::Error>
+        where
+            D: TryInto<tonic::transport::Endpoint>,
+            D::Error: Into<StdError>,
+        {
+            let conn = tonic::transport::Endpoint::new(dst)?.connect().await?;
+            Ok(Self::new(conn))
+        }
+    }
+    impl<T> PolicyServiceClient<T>
+    where
+        T: tonic::client::GrpcService<tonic::body::Body>,
+        T::Error: Into<StdError>,
+        T::ResponseBody: Body<Data = Bytes> + std::marker::Send + 'static,
+        <T::ResponseBody as Body>::Error: Into<StdError> + std::marker::Send,
+    {
+        pub fn new(inner: T) -> Self {
+            let inner = tonic::client::Grpc::new(inner);
+            Self { inner }
+        }
+        pub fn with_origin(inner: T, origin: Uri) -> Self {
+            let inner = tonic::client::Grpc::with_origin(inner, origin);
+            Self { inner }
+        }
+        pub fn with_interceptor<F>(
+            inner: T,
+            interceptor: F,
+        ) -> PolicyServiceClient<InterceptedService<T, F>>
+        where
+            F: tonic::service::Interceptor,
+            T::ResponseBody: Default,
+            T: tonic::codegen::Service<
+                http::Request<tonic::body::Body>,
+                Response = http::Response<
+                    <T as tonic::client::GrpcService<tonic::body::Body>>::ResponseBody,
+                >,
+            >,
+            <T as tonic::codegen::Service<
+                http::Request<tonic::body::Body>,
+            >>::Error: Into<StdError> + std::marker::Send + std::marker::Sync,
+        {
+            PolicyServiceClient::new(InterceptedService::new(inner, interceptor))
+        }
+        /// Compress requests with the given encoding.
+        ///
+        /// This requires the server to support it otherwise it might respond with an
+        /// error.
+        #[must_use]
+        pub fn send_compressed(mut self, encoding: CompressionEncoding) -> Self {
+            self.inner = self.inner.send_compressed(encoding);
+            self
+        }
+        /// Enable decompressing responses.
+        #[must_use]
+        pub fn accept_compressed(mut self, encoding: CompressionEncoding) -> Self {
+            self.inner = self.inner.accept_compressed(encoding);
+            self
+        }
+        /// Limits the maximum size of a decoded message.
+        ///
+        /// Default: `4MB`
+        #[must_use]
+        pub fn max_decoding_message_size(mut self, limit: usize) -> Self {
+            self.inner = self.inner.max_decoding_message_size(limit);
+            self
+        }
+        /// Limits the maximum size of an encoded message.
+        ///
+        /// Default: `usize::MAX`
+        #[must_use]
+        pub fn max_encoding_message_size(mut self, limit: usize) -> Self {
+            self.inner = self.inner.max_encoding_message_size(limit);
+            self
+        }
+        pub async fn put_policy(
+            &mut self,
+            request: impl tonic::IntoRequest<super::PutPolicyRequest>,
+        ) -> std::result::Result<
+            tonic::Response<super::PutPolicyResponse>,
+            tonic::Status,
+        > {
+            let request = crate::unary::encode_request(request.into_request());
+            let path = "/cupo.v1.PolicyService/PutPolicy";
+            crate::unary::decode_response(crate::unary::send(&mut self.inner, path, request).await)
+        }
+        pub async fn get_policy(
+            &mut self,
+            request: impl tonic::IntoRequest<super::GetPolicyRequest>,
+        ) -> std::result::Result<
+            tonic::Response<super::GetPolicyResponse>,
+            tonic::Status,
+        > {
+            let request = crate::unary::encode_request(request.into_request());
+            let path = "/cupo.v1.PolicyService/GetPolicy";
+            crate::unary::decode_response(crate::unary::send(&mut self.inner, path, request).await)
+        }
+        pub async fn enter_order(
+            &mut self,
+            request: impl tonic::IntoRequest<super::EnterOrderRequest>,
+        ) -> std::result::Result<
+            tonic::Response<super::EnterOrderResponse>,
+            tonic::Status,
+        > {
+            let request = crate::unary::encode_request(request.into_request());
+            let path = "/cupo.v1.PolicyService/EnterOrder";
+            crate::unary::decode_response(crate::unary::send(&mut self.inner, path, request).await)
+        }
+        pub async fn countersign_order(
+            &mut self,
+            request: impl tonic::IntoRequest<super::CountersignOrderRequest>,
+        ) -> std::result::Result<
+            tonic::Response<super::OrderChangeResponse>,
+            tonic::Status,
+        > {
+            let request = crate::unary::encode_request(request.into_request());
+            let path = "/cupo.v1.PolicyService/CountersignOrder";
+            crate::unary::decode_response(crate::unary::send(&mut self.inner, path, request).await)
+        }
+        pub async fn end_order(
+            &mut self,
+            request: impl tonic::IntoRequest<super::EndOrderRequest>,
+        ) -> std::result::Result<
+            tonic::Response<super::OrderChangeResponse>,
+            tonic::Status,
+        > {
+            let request = crate::unary::encode_request(request.into_request());
+            let path = "/cupo.v1.PolicyService/EndOrder";
+            crate::unary::decode_response(crate::unary::send(&mut self.inner, path, request).await)
+        }
+        pub async fn list_orders(
+            &mut self,
+            request: impl tonic::IntoRequest<super::ListOrdersRequest>,
+        ) -> std::result::Result<
+            tonic::Response<super::ListOrdersResponse>,
+            tonic::Status,
+        > {
+            let request = crate::unary::encode_request(request.into_request());
+            let path = "/cupo.v1.PolicyService/ListOrders";
+            crate::unary::decode_response(crate::unary::send(&mut self.inner, path, request).await)
+        }
+        pub async fn justify(
+            &mut self,
+            request: impl tonic::IntoRequest<super::JustifyRequest>,
+        ) -> std::result::Result<
+            tonic::Response<super::JustifyResponse>,
+            tonic::Status,
+        > {
+            let request = crate::unary::encode_request(request.into_request());
+            let path = "/cupo.v1.PolicyService/Justify";
+            crate::unary::decode_response(crate::unary::send(&mut self.inner, path, request).await)
+        }
+        pub async fn list_justifications(
+            &mut self,
+            request: impl tonic::IntoRequest<super::ListJustificationsRequest>,
+        ) -> std::result::Result<
+            tonic::Response<super::ListJustificationsResponse>,
+            tonic::Status,
+        > {
+            let request = crate::unary::encode_request(request.into_request());
+            let path = "/cupo.v1.PolicyService/ListJustifications";
+            crate::unary::decode_response(crate::unary::send(&mut self.inner, path, request).await)
+        }
+    }
+}
+/// Generated server implementations.
+pub mod policy_service_server {
+    #![allow(
+        unused_variables,
+        dead_code,
+        missing_docs,
+        clippy::wildcard_imports,
+        clippy::let_unit_value,
+    )]
+    use tonic::codegen::*;
+    /// Generated trait containing gRPC methods that should be implemented for use with PolicyServiceServer.
+    pub trait PolicyService: std::marker::Send + std::marker::Sync + 'static {
+        fn put_policy(
+            &self,
+            request: tonic::Request<super::PutPolicyRequest>,
+        ) -> impl Future<Output = std::result::Result<
+            tonic::Response<super::PutPolicyResponse>,
+            tonic::Status,
+        >> + Send;
+        fn get_policy(
+            &self,
+            request: tonic::Request<super::GetPolicyRequest>,
+        ) -> impl Future<Output = std::result::Result<
+            tonic::Response<super::GetPolicyResponse>,
+            tonic::Status,
+        >> + Send;
+        fn enter_order(
+            &self,
+            request: tonic::Request<super::EnterOrderRequest>,
+        ) -> impl Future<Output = std::result::Result<
+            tonic::Response<super::EnterOrderResponse>,
+            tonic::Status,
+        >> + Send;
+        fn countersign_order(
+            &self,
+            request: tonic::Request<super::CountersignOrderRequest>,
+        ) -> impl Future<Output = std::result::Result<
+            tonic::Response<super::OrderChangeResponse>,
+            tonic::Status,
+        >> + Send;
+        fn end_order(
+            &self,
+            request: tonic::Request<super::EndOrderRequest>,
+        ) -> impl Future<Output = std::result::Result<
+            tonic::Response<super::OrderChangeResponse>,
+            tonic::Status,
+        >> + Send;
+        fn list_orders(
+            &self,
+            request: tonic::Request<super::ListOrdersRequest>,
+        ) -> impl Future<Output = std::result::Result<
+            tonic::Response<super::ListOrdersResponse>,
+            tonic::Status,
+        >> + Send;
+        fn justify(
+            &self,
+            request: tonic::Request<super::JustifyRequest>,
+        ) -> impl Future<Output = std::result::Result<tonic::Response<super::JustifyResponse>, tonic::Status>> + Send;
+        fn list_justifications(
+            &self,
+            request: tonic::Request<super::ListJustificationsRequest>,
+        ) -> impl Future<Output = std::result::Result<
+            tonic::Response<super::ListJustificationsResponse>,
+            tonic::Status,
+        >> + Send;
+    }
+    #[derive(Debug)]
+    pub struct PolicyServiceServer<T> {
+        inner: Arc<T>,
+        accept_compression_encodings: EnabledCompressionEncodings,
+        send_compression_encodings: EnabledCompressionEncodings,
+        max_decoding_message_size: Option<usize>,
+        max_encoding_message_size: Option<usize>,
+    }
+    impl<T> PolicyServiceServer<T> {
+        pub fn new(inner: T) -> Self {
+            Self::from_arc(Arc::new(inner))
+        }
+        pub fn from_arc(inner: Arc<T>) -> Self {
+            Self {
+                inner,
+                accept_compression_encodings: Default::default(),
+                send_compression_encodings: Default::default(),
+                max_decoding_message_size: None,
+                max_encoding_message_size: None,
+            }
+        }
+        pub fn with_interceptor<F>(
+            inner: T,
+            interceptor: F,
+        ) -> InterceptedService<Self, F>
+        where
+            F: tonic::service::Interceptor,
+        {
+            InterceptedService::new(Self::new(inner), interceptor)
+        }
+        /// Enable decompressing requests with the given encoding.
+        #[must_use]
+        pub fn accept_compressed(mut self, encoding: CompressionEncoding) -> Self {
+            self.accept_compression_encodings.enable(encoding);
+            self
+        }
+        /// Compress responses with the given encoding, if the client supports it.
+        #[must_use]
+        pub fn send_compressed(mut self, encoding: CompressionEncoding) -> Self {
+            self.send_compression_encodings.enable(encoding);
+            self
+        }
+        /// Limits the maximum size of a decoded message.
+        ///
+        /// Default: `4MB`
+        #[must_use]
+        pub fn max_decoding_message_size(mut self, limit: usize) -> Self {
+            self.max_decoding_message_size = Some(limit);
+            self
+        }
+        /// Limits the maximum size of an encoded message.
+        ///
+        /// Default: `usize::MAX`
+        #[must_use]
+        pub fn max_encoding_message_size(mut self, limit: usize) -> Self {
+            self.max_encoding_message_size = Some(limit);
+            self
+        }
+    }
+    impl<T, B> tonic::codegen::Service<http::Request<B>> for PolicyServiceServer<T>
+    where
+        T: PolicyService,
+        B: Body + std::marker::Send + 'static,
+        B::Error: Into<StdError> + std::marker::Send + 'static,
+    {
+        type Response = http::Response<tonic::body::Body>;
+        type Error = std::convert::Infallible;
+        type Future = BoxFuture<Self::Response, Self::Error>;
+        fn poll_ready(
+            &mut self,
+            _cx: &mut Context<'_>,
+        ) -> Poll<std::result::Result<(), Self::Error>> {
+            Poll::Ready(Ok(()))
+        }
+        fn call(&mut self, req: http::Request<B>) -> Self::Future {
+            match req.uri().path() {
+                "/cupo.v1.PolicyService/PutPolicy" => {
+                    let inner = Arc::clone(&self.inner);
+                    let limits = (self.max_decoding_message_size, self.max_encoding_message_size);
+                    crate::unary::serve(req, limits, Box::new(|request| Box::pin(async move {
+                        let request = crate::unary::decode_request(request)?;
+                        crate::unary::encode_response(T::put_policy(&inner, request).await)
+                    })))
+                }
+                "/cupo.v1.PolicyService/GetPolicy" => {
+                    let inner = Arc::clone(&self.inner);
+                    let limits = (self.max_decoding_message_size, self.max_encoding_message_size);
+                    crate::unary::serve(req, limits, Box::new(|request| Box::pin(async move {
+                        let request = crate::unary::decode_request(request)?;
+                        crate::unary::encode_response(T::get_policy(&inner, request).await)
+                    })))
+                }
+                "/cupo.v1.PolicyService/EnterOrder" => {
+                    let inner = Arc::clone(&self.inner);
+                    let limits = (self.max_decoding_message_size, self.max_encoding_message_size);
+                    crate::unary::serve(req, limits, Box::new(|request| Box::pin(async move {
+                        let request = crate::unary::decode_request(request)?;
+                        crate::unary::encode_response(T::enter_order(&inner, request).await)
+                    })))
+                }
+                "/cupo.v1.PolicyService/CountersignOrder" => {
+                    let inner = Arc::clone(&self.inner);
+                    let limits = (self.max_decoding_message_size, self.max_encoding_message_size);
+                    crate::unary::serve(req, limits, Box::new(|request| Box::pin(async move {
+                        let request = crate::unary::decode_request(request)?;
+                        crate::unary::encode_response(T::countersign_order(&inner, request).await)
+                    })))
+                }
+                "/cupo.v1.PolicyService/EndOrder" => {
+                    let inner = Arc::clone(&self.inner);
+                    let limits = (self.max_decoding_message_size, self.max_encoding_message_size);
+                    crate::unary::serve(req, limits, Box::new(|request| Box::pin(async move {
+                        let request = crate::unary::decode_request(request)?;
+                        crate::unary::encode_response(T::end_order(&inner, request).await)
+                    })))
+                }
+                "/cupo.v1.PolicyService/ListOrders" => {
+                    let inner = Arc::clone(&self.inner);
+                    let limits = (self.max_decoding_message_size, self.max_encoding_message_size);
+                    crate::unary::serve(req, limits, Box::new(|request| Box::pin(async move {
+                        let request = crate::unary::decode_request(request)?;
+                        crate::unary::encode_response(T::list_orders(&inner, request).await)
+                    })))
+                }
+                "/cupo.v1.PolicyService/Justify" => {
+                    let inner = Arc::clone(&self.inner);
+                    let limits = (self.max_decoding_message_size, self.max_encoding_message_size);
+                    crate::unary::serve(req, limits, Box::new(|request| Box::pin(async move {
+                        let request = crate::unary::decode_request(request)?;
+                        crate::unary::encode_response(T::justify(&inner, request).await)
+                    })))
+                }
+                "/cupo.v1.PolicyService/ListJustifications" => {
+                    let inner = Arc::clone(&self.inner);
+                    let limits = (self.max_decoding_message_size, self.max_encoding_message_size);
+                    crate::unary::serve(req, limits, Box::new(|request| Box::pin(async move {
+                        let request = crate::unary::decode_request(request)?;
+                        crate::unary::encode_response(T::list_justifications(&inner, request).await)
+                    })))
+                }
+                _ => {
+                    Box::pin(async move {
+                        let mut response = http::Response::new(
+                            tonic::body::Body::default(),
+                        );
+                        let headers = response.headers_mut();
+                        headers
+                            .insert(
+                                tonic::Status::GRPC_STATUS,
+                                (tonic::Code::Unimplemented as i32).into(),
+                            );
+                        headers
+                            .insert(
+                                http::header::CONTENT_TYPE,
+                                tonic::metadata::GRPC_CONTENT_TYPE,
+                            );
+                        Ok(response)
+                    })
+                }
+            }
+        }
+    }
+    impl<T> Clone for PolicyServiceServer<T> {
+        fn clone(&self) -> Self {
+            let inner = self.inner.clone();
+            Self {
+                inner,
+                accept_compression_encodings: self.accept_compression_encodings,
+                send_compression_encodings: self.send_compression_encodings,
+                max_decoding_message_size: self.max_decoding_message_size,
+                max_encoding_message_size: self.max_encoding_message_size,
+            }
+        }
+    }
+    /// Generated gRPC service name
+    pub const SERVICE_NAME: &str = "cupo.v1.PolicyService";
+    impl<T> tonic::server::NamedService for PolicyServiceServer<T> {
+        const NAME: &'static str = SERVICE_NAME;
+    }
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct RecentChange {
+    #[prost(uint64, tag = "1")]
+    pub id: u64,
+    #[prost(enumeration = "recent_change::Kind", tag = "2")]
+    pub kind: i32,
+    #[prost(string, tag = "3")]
+    pub subject: ::prost::alloc::string::String,
+    #[prost(message, optional, tag = "4")]
+    pub author: ::core::option::Option<Author>,
+    #[prost(bool, tag = "5")]
+    pub own: bool,
+    #[prost(message, optional, tag = "6")]
+    pub create_time: ::core::option::Option<::prost_types::Timestamp>,
+    #[prost(message, optional, tag = "7")]
+    pub expire_time: ::core::option::Option<::prost_types::Timestamp>,
+    #[prost(uint32, tag = "8")]
+    pub remaining: u32,
+    #[prost(uint32, tag = "9")]
+    pub restored: u32,
+    #[prost(uint32, tag = "10")]
+    pub lost: u32,
+    #[prost(bool, tag = "11")]
+    pub undoing: bool,
+    #[prost(uint64, tag = "900")]
+    pub undoes: u64,
+    #[prost(bool, tag = "901")]
+    pub reversal: bool,
+    #[prost(string, repeated, tag = "902")]
+    pub services: ::prost::alloc::vec::Vec<::prost::alloc::string::String>,
+}
+/// Nested message and enum types in `RecentChange`.
+pub mod recent_change {
+    #[derive(
+        Clone,
+        Copy,
+        Debug,
+        PartialEq,
+        Eq,
+        Hash,
+        PartialOrd,
+        Ord,
+        ::prost::Enumeration
+    )]
+    #[repr(i32)]
+    pub enum Kind {
+        Unspecified = 0,
+        Policy = 1,
+        Institution = 2,
+        Feed = 3,
+        Catalogue = 4,
+        Beds = 5,
+        Medicines = 6,
+        Closure = 7,
+        Merge = 8,
+        Hours = 900,
+    }
+    impl Kind {
+        /// String value of the enum field names used in the ProtoBuf definition.
+        ///
+        /// The values are not transformed in any way and thus are considered stable
+        /// (if the ProtoBuf definition does not change) and safe for programmatic use.
+        pub fn as_str_name(&self) -> &'static str {
+            match self {
+                Self::Unspecified => "KIND_UNSPECIFIED",
+                Self::Policy => "KIND_POLICY",
+                Self::Institution => "KIND_INSTITUTION",
+                Self::Feed => "KIND_FEED",
+                Self::Catalogue => "KIND_CATALOGUE",
+                Self::Beds => "KIND_BEDS",
+                Self::Medicines => "KIND_MEDICINES",
+                Self::Closure => "KIND_CLOSURE",
+                Self::Merge => "KIND_MERGE",
+                Self::Hours => "KIND_HOURS",
+            }
+        }
+        /// Creates an enum from field names used in the ProtoBuf definition.
+        pub fn from_str_name(value: &str) -> ::core::option::Option<Self> {
+            match value {
+                "KIND_UNSPECIFIED" => Some(Self::Unspecified),
+                "KIND_POLICY" => Some(Self::Policy),
+                "KIND_INSTITUTION" => Some(Self::Institution),
+                "KIND_FEED" => Some(Self::Feed),
+                "KIND_CATALOGUE" => Some(Self::Catalogue),
+                "KIND_BEDS" => Some(Self::Beds),
+                "KIND_MEDICINES" => Some(Self::Medicines),
+                "KIND_CLOSURE" => Some(Self::Closure),
+                "KIND_MERGE" => Some(Self::Merge),
+                "KIND_HOURS" => Some(Self::Hours),
+                _ => None,
+            }
+        }
+    }
+}
+#[derive(Clone, PartialEq, ::prost::Message)]
+pub struct KeptRecord {
+    #[prost(enumeration = "kept_record::Kind", tag = "1")]
+    pub kind: i32,
+    #[prost(string, tag = "2")]
+    pub subject: ::prost::alloc::string::String,
+    #[prost(enumeration = "kept_record::Field", repeated, tag = "3")]
+    pub fields: ::prost::alloc::vec::Vec<i32>,
+    #[prost(enumeration = "kept_record::Obstacle", tag = "4")]
+    pub obstacle: i32,
+    #[prost(uint64, tag = "5")]
+    pub held_by: u64,
+    #[prost(uint32, tag = "6")]
+    pub count: u32,
+    #[prost(string, repeated, tag = "950")]
+    pub settings: ::prost::alloc::vec::Vec<::prost::alloc::string::String>,
+    #[prost(message, repeated, tag = "951")]
+    pub appointments: ::prost::alloc::vec::Vec<BlockingAppointment>,
+    #[prost(uint32, tag = "952")]
+    pub appointment_count: u32,
+}
+/// Nested message and enum types in `KeptRecord`.
+pub mod kept_record {
+    #[derive(
+        Clone,
+        Copy,
+        Debug,
+        PartialEq,
+        Eq,
+        Hash,
+        PartialOrd,
+        Ord,
+        ::prost::Enumeration
+    )]
+    #[repr(i32)]
+    pub enum Kind {
+        Unspecified = 0,
+        Policy = 1,
+        Institution = 2,
+        Medicine = 3,
+        Codes = 4,
+        Profile = 5,
+        Beds = 6,
+        Registration = 7,
+        Closure = 8,
+        Coverages = 9,
+        Hours = 10,
+        Slots = 11,
+    }
+    impl Kind {
+        /// String value of the enum field names used in the ProtoBuf definition.
+        ///
+        /// The values are not transformed in any way and thus are considered stable
+        /// (if the ProtoBuf definition does not change) and safe for programmatic use.
+        pub fn as_str_name(&self) -> &'static str {
+            match self {
+                Self::Unspecified => "KIND_UNSPECIFIED",
+                Self::Policy => "KIND_POLICY",
+                Self::Institution => "KIND_INSTITUTION",
+                Self::Medicine => "KIND_MEDICINE",
+                Self::Codes => "KIND_CODES",
+                Self::Profile => "KIND_PROFILE",
+                Self::Beds => "KIND_BEDS",
+                Self::Registration => "KIND_REGISTRATION",
+                Self::Closure => "KIND_CLOSURE",
+                Self::Coverages => "KIND_COVERAGES",
+                Self::Hours => "KIND_HOURS",
+                Self::Slots => "KIND_SLOTS",
+            }
+        }
+        /// Creates an enum from field names used in the ProtoBuf definition.
+        pub fn from_str_name(value: &str) -> ::core::option::Option<Self> {
+            match value {
+                "KIND_UNSPECIFIED" => Some(Self::Unspecified),
+                "KIND_POLICY" => Some(Self::Policy),
+                "KIND_INSTITUTION" => Some(Self::Institution),
+                "KIND_MEDICINE" => Some(Self::Medicine),
+                "KIND_CODES" => Some(Self::Codes),
+                "KIND_PROFILE" => Some(Self::Profile),
+                "KIND_BEDS" => Some(Self::Beds),
+                "KIND_REGISTRATION" => Some(Self::Registration),
+                "KIND_CLOSURE" => Some(Self::Closure),
+                "KIND_COVERAGES" => Some(Self::Coverages),
+                "KIND_HOURS" => Some(Self::Hours),
+                "KIND_SLOTS" => Some(Self::Slots),
+                _ => None,
+            }
+        }
+    }
+    #[derive(
+        Clone,
+        Copy,
+        Debug,
+        PartialEq,
+        Eq,
+        Hash,
+        PartialOrd,
+        Ord,
+        ::prost::Enumeration
+    )]
+    #[repr(i32)]
+    pub enum Obstacle {
+        Unspecified = 0,
+        Change = 1,
+        Edit = 2,
+        Use = 3,
+        Bookings = 4,
+    }
+    impl Obstacle {
+        /// String value of the enum field names used in the ProtoBuf definition.
+        ///
+        /// The values are not transformed in any way and thus are considered stable
+        /// (if the ProtoBuf definition does not change) and safe for programmatic use.
+        pub fn as_str_name(&self) -> &'static str {
+            match self {
+                Self::Unspecified => "OBSTACLE_UNSPECIFIED",
+                Self::Change => "OBSTACLE_CHANGE",
+                Self::Edit => "OBSTACLE_EDIT",
+                Self::Use => "OBSTACLE_USE",
+                Self::Bookings => "OBSTACLE_BOOKINGS",
+            }
+        }
+        /// Creates an enum from field names used in the ProtoBuf definition.
+        pub fn from_str_name(value: &str) -> ::core::option::Option<Self> {
+            match value {
+                "OBSTACLE_UNSPECIFIED" => Some(Self::Unspecified),
+                "OBSTACLE_CHANGE" => Some(Self::Change),
+                "OBSTACLE_EDIT" => Some(Self::Edit),
+                "OBSTACLE_USE" => Some(Self::Use),
+                "OBSTACLE_BOOKINGS" => Some(Self::Bookings),
+                _ => None,
+            }
+        }
+    }
+    #[derive(
+        Clone,
+        Copy,
+        Debug,
+        PartialEq,
+        Eq,
+        Hash,
+        PartialOrd,
+        Ord,
+        ::prost::Enumeration
+    )]
+    #[repr(i32)]
+    pub enum Field {
+        Unspecified = 0,
+        Name = 1,
+        Institution = 2,
+        Level = 3,
+        Position = 4,
+        Municipality = 5,
+        TimeZone = 6,
+        Telephone = 7,
+        Address = 8,
+        Capabilities = 9,
+        Holidays = 10,
+        Group = 11,
+        Shifts = 12,
+        Horizon = 13,
+        Release = 14,
+        Overbooking = 15,
+        Contact = 16,
+    }
+    impl Field {
+        /// String value of the enum field names used in the ProtoBuf definition.
+        ///
+        /// The values are not transformed in any way and thus are considered stable
+        /// (if the ProtoBuf definition does not change) and safe for programmatic use.
+        pub fn as_str_name(&self) -> &'static str {
+            match self {
+                Self::Unspecified => "FIELD_UNSPECIFIED",
+                Self::Name => "FIELD_NAME",
+                Self::Institution => "FIELD_INSTITUTION",
+                Self::Level => "FIELD_LEVEL",
+                Self::Position => "FIELD_POSITION",
+                Self::Municipality => "FIELD_MUNICIPALITY",
+                Self::TimeZone => "FIELD_TIME_ZONE",
+                Self::Telephone => "FIELD_TELEPHONE",
+                Self::Address => "FIELD_ADDRESS",
+                Self::Capabilities => "FIELD_CAPABILITIES",
+                Self::Holidays => "FIELD_HOLIDAYS",
+                Self::Group => "FIELD_GROUP",
+                Self::Shifts => "FIELD_SHIFTS",
+                Self::Horizon => "FIELD_HORIZON",
+                Self::Release => "FIELD_RELEASE",
+                Self::Overbooking => "FIELD_OVERBOOKING",
+                Self::Contact => "FIELD_CONTACT",
+            }
+        }
+        /// Creates an enum from field names used in the ProtoBuf definition.
+        pub fn from_str_name(value: &str) -> ::core::option::Option<Self> {
+            match value {
+                "FIELD_UNSPECIFIED" => Some(Self::Unspecified),
+                "FIELD_NAME" => Some(Self::Name),
+                "FIELD_INSTITUTION" => Some(Self::Institution),
+                "FIELD_LEVEL" => Some(Self::Level),
+                "FIELD_POSITION" => Some(Self::Position),
+                "FIELD_MUNICIPALITY" => Some(Self::Municipality),
+                "FIELD_TIME_ZONE" => Some(Self::TimeZone),
+                "FIELD_TELEPHONE" => Some(Self::Telephone),
+                "FIELD_ADDRESS" => Some(Self::Address),
+                "FIELD_CAPABILITIES" => Some(Self::Capabilities),
+                "FIELD_HOLIDAYS" => Some(Self::Holidays),
+                "FIELD_GROUP" => Some(Self::Group),
+                "FIELD_SHIFTS" => Some(Self::Shifts),
+                "FIELD_HORIZON" => Some(Self::Horizon),
+                "FIELD_RELEASE" => Some(Self::Release),
+                "FIELD_OVERBOOKING" => Some(Self::Overbooking),
+                "FIELD_CONTACT" => Some(Self::Contact),
+                _ => None,
+            }
+        }
+    }
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct BlockingAppointment {
+    #[prost(string, tag = "1")]
+    pub name: ::prost::alloc::string::String,
+    #[prost(message, optional, tag = "2")]
+    pub slot_start_time: ::core::option::Option<::prost_types::Timestamp>,
+    #[prost(string, tag = "3")]
+    pub time_zone: ::prost::alloc::string::String,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct ChangeEffect {
+    #[prost(enumeration = "change_effect::Kind", tag = "1")]
+    pub kind: i32,
+    #[prost(uint64, tag = "2")]
+    pub count: u64,
+    #[prost(message, optional, tag = "3")]
+    pub time: ::core::option::Option<::prost_types::Timestamp>,
+    #[prost(string, repeated, tag = "950")]
+    pub dates: ::prost::alloc::vec::Vec<::prost::alloc::string::String>,
+}
+/// Nested message and enum types in `ChangeEffect`.
+pub mod change_effect {
+    #[derive(
+        Clone,
+        Copy,
+        Debug,
+        PartialEq,
+        Eq,
+        Hash,
+        PartialOrd,
+        Ord,
+        ::prost::Enumeration
+    )]
+    #[repr(i32)]
+    pub enum Kind {
+        Unspecified = 0,
+        CoveragesEnded = 1,
+        CoveragesStarted = 2,
+        BookingsUncovered = 3,
+        DetailsDestroyed = 4,
+        DetailsExpired = 5,
+        ConsentsEvicted = 6,
+        JournalPruned = 7,
+        FacilitiesClosed = 8,
+        ServicesClosed = 9,
+        SchedulesRemoved = 10,
+        ReservationsReleased = 11,
+        DocumentsDeclined = 12,
+        MedicinesChanged = 13,
+        ControlsLifted = 14,
+        PathwaysRemoved = 900,
+        FacilitiesOpened = 901,
+        FacilitiesChanged = 902,
+        FacilitiesMoved = 903,
+        ServicesOpened = 904,
+        BedsChanged = 905,
+        InstitutionsRenamed = 906,
+        HoursChanged = 908,
+        SlotsOpened = 909,
+        SlotsRemoved = 910,
+        BookingsStranded = 911,
+        BookingsRestored = 912,
+        HolidaysAdded = 950,
+        HolidaysRemoved = 951,
+    }
+    impl Kind {
+        /// String value of the enum field names used in the ProtoBuf definition.
+        ///
+        /// The values are not transformed in any way and thus are considered stable
+        /// (if the ProtoBuf definition does not change) and safe for programmatic use.
+        pub fn as_str_name(&self) -> &'static str {
+            match self {
+                Self::Unspecified => "KIND_UNSPECIFIED",
+                Self::CoveragesEnded => "KIND_COVERAGES_ENDED",
+                Self::CoveragesStarted => "KIND_COVERAGES_STARTED",
+                Self::BookingsUncovered => "KIND_BOOKINGS_UNCOVERED",
+                Self::DetailsDestroyed => "KIND_DETAILS_DESTROYED",
+                Self::DetailsExpired => "KIND_DETAILS_EXPIRED",
+                Self::ConsentsEvicted => "KIND_CONSENTS_EVICTED",
+                Self::JournalPruned => "KIND_JOURNAL_PRUNED",
+                Self::FacilitiesClosed => "KIND_FACILITIES_CLOSED",
+                Self::ServicesClosed => "KIND_SERVICES_CLOSED",
+                Self::SchedulesRemoved => "KIND_SCHEDULES_REMOVED",
+                Self::ReservationsReleased => "KIND_RESERVATIONS_RELEASED",
+                Self::DocumentsDeclined => "KIND_DOCUMENTS_DECLINED",
+                Self::MedicinesChanged => "KIND_MEDICINES_CHANGED",
+                Self::ControlsLifted => "KIND_CONTROLS_LIFTED",
+                Self::PathwaysRemoved => "KIND_PATHWAYS_REMOVED",
+                Self::FacilitiesOpened => "KIND_FACILITIES_OPENED",
+                Self::FacilitiesChanged => "KIND_FACILITIES_CHANGED",
+                Self::FacilitiesMoved => "KIND_FACILITIES_MOVED",
+                Self::ServicesOpened => "KIND_SERVICES_OPENED",
+                Self::BedsChanged => "KIND_BEDS_CHANGED",
+                Self::InstitutionsRenamed => "KIND_INSTITUTIONS_RENAMED",
+                Self::HoursChanged => "KIND_HOURS_CHANGED",
+                Self::SlotsOpened => "KIND_SLOTS_OPENED",
+                Self::SlotsRemoved => "KIND_SLOTS_REMOVED",
+                Self::BookingsStranded => "KIND_BOOKINGS_STRANDED",
+                Self::BookingsRestored => "KIND_BOOKINGS_RESTORED",
+                Self::HolidaysAdded => "KIND_HOLIDAYS_ADDED",
+                Self::HolidaysRemoved => "KIND_HOLIDAYS_REMOVED",
+            }
+        }
+        /// Creates an enum from field names used in the ProtoBuf definition.
+        pub fn from_str_name(value: &str) -> ::core::option::Option<Self> {
+            match value {
+                "KIND_UNSPECIFIED" => Some(Self::Unspecified),
+                "KIND_COVERAGES_ENDED" => Some(Self::CoveragesEnded),
+                "KIND_COVERAGES_STARTED" => Some(Self::CoveragesStarted),
+                "KIND_BOOKINGS_UNCOVERED" => Some(Self::BookingsUncovered),
+                "KIND_DETAILS_DESTROYED" => Some(Self::DetailsDestroyed),
+                "KIND_DETAILS_EXPIRED" => Some(Self::DetailsExpired),
+                "KIND_CONSENTS_EVICTED" => Some(Self::ConsentsEvicted),
+                "KIND_JOURNAL_PRUNED" => Some(Self::JournalPruned),
+                "KIND_FACILITIES_CLOSED" => Some(Self::FacilitiesClosed),
+                "KIND_SERVICES_CLOSED" => Some(Self::ServicesClosed),
+                "KIND_SCHEDULES_REMOVED" => Some(Self::SchedulesRemoved),
+                "KIND_RESERVATIONS_RELEASED" => Some(Self::ReservationsReleased),
+                "KIND_DOCUMENTS_DECLINED" => Some(Self::DocumentsDeclined),
+                "KIND_MEDICINES_CHANGED" => Some(Self::MedicinesChanged),
+                "KIND_CONTROLS_LIFTED" => Some(Self::ControlsLifted),
+                "KIND_PATHWAYS_REMOVED" => Some(Self::PathwaysRemoved),
+                "KIND_FACILITIES_OPENED" => Some(Self::FacilitiesOpened),
+                "KIND_FACILITIES_CHANGED" => Some(Self::FacilitiesChanged),
+                "KIND_FACILITIES_MOVED" => Some(Self::FacilitiesMoved),
+                "KIND_SERVICES_OPENED" => Some(Self::ServicesOpened),
+                "KIND_BEDS_CHANGED" => Some(Self::BedsChanged),
+                "KIND_INSTITUTIONS_RENAMED" => Some(Self::InstitutionsRenamed),
+                "KIND_HOURS_CHANGED" => Some(Self::HoursChanged),
+                "KIND_SLOTS_OPENED" => Some(Self::SlotsOpened),
+                "KIND_SLOTS_REMOVED" => Some(Self::SlotsRemoved),
+                "KIND_BOOKINGS_STRANDED" => Some(Self::BookingsStranded),
+                "KIND_BOOKINGS_RESTORED" => Some(Self::BookingsRestored),
+                "KIND_HOLIDAYS_ADDED" => Some(Self::HolidaysAdded),
+                "KIND_HOLIDAYS_REMOVED" => Some(Self::HolidaysRemoved),
+                _ => None,
+            }
+        }
+    }
+}
+#[derive(Clone, PartialEq, ::prost::Message)]
+pub struct PreviewChangeRequest {
+    #[prost(message, optional, tag = "14")]
+    pub author: ::core::option::Option<Author>,
+    #[prost(oneof = "preview_change_request::Change", tags = "1, 2, 3, 4, 5, 6, 7")]
+    pub change: ::core::option::Option<preview_change_request::Change>,
+}
+/// Nested message and enum types in `PreviewChangeRequest`.
+pub mod preview_change_request {
+    #[derive(Clone, PartialEq, ::prost::Oneof)]
+    pub enum Change {
+        #[prost(message, tag = "1")]
+        PutPolicy(super::PutPolicyRequest),
+        #[prost(message, tag = "2")]
+        FeedAffiliations(super::FeedAffiliationsRequest),
+        #[prost(message, tag = "3")]
+        CloseFacility(super::CloseFacilityRequest),
+        #[prost(message, tag = "4")]
+        CloseFacilityService(super::CloseFacilityServiceRequest),
+        #[prost(message, tag = "5")]
+        MergeFacility(super::MergeFacilityRequest),
+        #[prost(message, tag = "6")]
+        ImportMedicines(super::ImportMedicinesRequest),
+        #[prost(message, tag = "7")]
+        UndoChange(super::UndoChangeRequest),
+    }
+}
+#[derive(Clone, PartialEq, ::prost::Message)]
+pub struct PreviewChangeResponse {
+    #[prost(message, repeated, tag = "1")]
+    pub effects: ::prost::alloc::vec::Vec<ChangeEffect>,
+    #[prost(message, optional, tag = "2")]
+    pub undone: ::core::option::Option<RecentChange>,
+    #[prost(uint64, tag = "3")]
+    pub revision: u64,
+    #[prost(message, repeated, tag = "900")]
+    pub kept: ::prost::alloc::vec::Vec<KeptRecord>,
+    #[prost(message, optional, tag = "901")]
+    pub policy: ::core::option::Option<Policy>,
+    #[prost(uint64, repeated, tag = "950")]
+    pub finished_undos: ::prost::alloc::vec::Vec<u64>,
+    #[prost(message, repeated, tag = "951")]
+    pub schedules: ::prost::alloc::vec::Vec<Schedule>,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct StartChangeRequest {
+    #[prost(uint32, optional, tag = "13")]
+    pub policy_version: ::core::option::Option<u32>,
+    #[prost(message, optional, tag = "14")]
+    pub author: ::core::option::Option<Author>,
+    #[prost(string, tag = "15")]
+    pub request_id: ::prost::alloc::string::String,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct ListChangesRequest {
+    #[prost(int32, tag = "1")]
+    pub page_size: i32,
+    #[prost(string, tag = "2")]
+    pub page_token: ::prost::alloc::string::String,
+    #[prost(message, optional, tag = "3")]
+    pub consistency: ::core::option::Option<Consistency>,
+    #[prost(enumeration = "recent_change::Kind", tag = "950")]
+    pub kind: i32,
+    #[prost(string, tag = "951")]
+    pub service: ::prost::alloc::string::String,
+    #[prost(message, optional, tag = "14")]
+    pub author: ::core::option::Option<Author>,
+}
+#[derive(Clone, PartialEq, ::prost::Message)]
+pub struct ListChangesResponse {
+    #[prost(message, repeated, tag = "1")]
+    pub changes: ::prost::alloc::vec::Vec<RecentChange>,
+    #[prost(string, tag = "2")]
+    pub next_page_token: ::prost::alloc::string::String,
+    #[prost(uint64, tag = "3")]
+    pub revision: u64,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct UndoChangeRequest {
+    #[prost(uint64, tag = "1")]
+    pub id: u64,
+    #[prost(uint32, optional, tag = "13")]
+    pub policy_version: ::core::option::Option<u32>,
+    #[prost(message, optional, tag = "14")]
+    pub author: ::core::option::Option<Author>,
+    #[prost(string, tag = "15")]
+    pub request_id: ::prost::alloc::string::String,
+    #[prost(bool, tag = "900")]
+    pub strand: bool,
+}
+#[derive(Clone, PartialEq, ::prost::Message)]
+pub struct UndoChangeResponse {
+    #[prost(message, optional, tag = "1")]
+    pub change: ::core::option::Option<RecentChange>,
+    #[prost(uint64, tag = "2")]
+    pub revision: u64,
+    #[prost(message, repeated, tag = "900")]
+    pub kept: ::prost::alloc::vec::Vec<KeptRecord>,
+}
+/// Generated client implementations.
+pub mod change_service_client {
+    #![allow(
+        unused_variables,
+        dead_code,
+        missing_docs,
+        clippy::wildcard_imports,
+        clippy::let_unit_value,
+    )]
+    use tonic::codegen::*;
+    use tonic::codegen::http::Uri;
+    #[derive(Debug, Clone)]
+    pub struct ChangeServiceClient<T> {
+        inner: tonic::client::Grpc<T>,
+    }
+    impl ChangeServiceClient<tonic::transport::Channel> {
+        /// Attempt to create a new client by connecting to a given endpoint.
+        pub async fn connect<D>(dst: D) -> Result<Self, tonic::transport::Error>
+        where
+            D: TryInto<tonic::transport::Endpoint>,
+            D::Error: Into<StdError>,
+        {
+            let conn = tonic::transport::Endpoint::new(dst)?.connect().await?;
+            Ok(Self::new(conn))
+        }
+    }
+    impl<T> ChangeServiceClient<T>
+    where
+        T: tonic::client::GrpcService<tonic::body::Body>,
+        T::Error: Into<StdError>,
+        T::ResponseBody: Body<Data = Bytes> + std::marker::Send + 'static,
+        <T::ResponseBody as Body>::Error: Into<StdError> + std::marker::Send,
+    {
+        pub fn new(inner: T) -> Self {
+            let inner = tonic::client::Grpc::new(inner);
+            Self { inner }
+        }
+        pub fn with_origin(inner: T, origin: Uri) -> Self {
+            let inner = tonic::client::Grpc::with_origin(inner, origin);
+            Self { inner }
+        }
+        pub fn with_interceptor<F>(
+            inner: T,
+            interceptor: F,
+        ) -> ChangeServiceClient<InterceptedService<T, F>>
+        where
+            F: tonic::service::Interceptor,
+            T::ResponseBody: Default,
+            T: tonic::codegen::Service<
+                http::Request<tonic::body::Body>,
+                Response = http::Response<
+                    <T as tonic::client::GrpcService<tonic::body::Body>>::ResponseBody,
+                >,
+            >,
+            <T as tonic::codegen::Service<
+                http::Request<tonic::body::Body>,
+            >>::Error: Into<StdError> + std::marker::Send + std::marker::Sync,
+        {
+            ChangeServiceClient::new(InterceptedService::new(inner, interceptor))
+        }
+        /// Compress requests with the given encoding.
+        ///
+        /// This requires the server to support it otherwise it might respond with an
+        /// error.
+        #[must_use]
+        pub fn send_compressed(mut self, encoding: CompressionEncoding) -> Self {
+            self.inner = self.inner.send_compressed(encoding);
+            self
+        }
+        /// Enable decompressing responses.
+        #[must_use]
+        pub fn accept_compressed(mut self, encoding: CompressionEncoding) -> Self {
+            self.inner = self.inner.accept_compressed(encoding);
+            self
+        }
+        /// Limits the maximum size of a decoded message.
+        ///
+        /// Default: `4MB`
+        #[must_use]
+        pub fn max_decoding_message_size(mut self, limit: usize) -> Self {
+            self.inner = self.inner.max_decoding_message_size(limit);
+            self
+        }
+        /// Limits the maximum size of an encoded message.
+        ///
+        /// Default: `usize::MAX`
+        #[must_use]
+        pub fn max_encoding_message_size(mut self, limit: usize) -> Self {
+            self.inner = self.inner.max_encoding_message_size(limit);
+            self
+        }
+        pub async fn preview_change(
+            &mut self,
+            request: impl tonic::IntoRequest<super::PreviewChangeRequest>,
+        ) -> std::result::Result<
+            tonic::Response<super::PreviewChangeResponse>,
+            tonic::Status,
+        > {
+            let request = crate::unary::encode_request(request.into_request());
+            let path = "/cupo.v1.ChangeService/PreviewChange";
+            crate::unary::decode_response(crate::unary::send(&mut self.inner, path, request).await)
+        }
+        pub async fn start_change(
+            &mut self,
+            request: impl tonic::IntoRequest<super::StartChangeRequest>,
+        ) -> std::result::Result<tonic::Response<super::ChangeResponse>, tonic::Status> {
+            let request = crate::unary::encode_request(request.into_request());
+            let path = "/cupo.v1.ChangeService/StartChange";
+            crate::unary::decode_response(crate::unary::send(&mut self.inner, path, request).await)
+        }
+        pub async fn list_changes(
+            &mut self,
+            request: impl tonic::IntoRequest<super::ListChangesRequest>,
+        ) -> std::result::Result<
+            tonic::Response<super::ListChangesResponse>,
+            tonic::Status,
+        > {
+            let request = crate::unary::encode_request(request.into_request());
+            let path = "/cupo.v1.ChangeService/ListChanges";
+            crate::unary::decode_response(crate::unary::send(&mut self.inner, path, request).await)
+        }
+        pub async fn undo_change(
+            &mut self,
+            request: impl tonic::IntoRequest<super::UndoChangeRequest>,
+        ) -> std::result::Result<
+            tonic::Response<super::UndoChangeResponse>,
+            tonic::Status,
+        > {
+            let request = crate::unary::encode_request(request.into_request());
+            let path = "/cupo.v1.ChangeService/UndoChange";
+            crate::unary::decode_response(crate::unary::send(&mut self.inner, path, request).await)
+        }
+    }
+}
+/// Generated server implementations.
+pub mod change_service_server {
+    #![allow(
+        unused_variables,
+        dead_code,
+        missing_docs,
+        clippy::wildcard_imports,
+        clippy::let_unit_value,
+    )]
+    use tonic::codegen::*;
+    /// Generated trait containing gRPC methods that should be implemented for use with ChangeServiceServer.
+    pub trait ChangeService: std::marker::Send + std::marker::Sync + 'static {
+        fn preview_change(
+            &self,
+            request: tonic::Request<super::PreviewChangeRequest>,
+        ) -> impl Future<Output = std::result::Result<
+            tonic::Response<super::PreviewChangeResponse>,
+            tonic::Status,
+        >> + Send;
+        fn start_change(
+            &self,
+            request: tonic::Request<super::StartChangeRequest>,
+        ) -> impl Future<Output = std::result::Result<tonic::Response<super::ChangeResponse>, tonic::Status>> + Send;
+        fn list_changes(
+            &self,
+            request: tonic::Request<super::ListChangesRequest>,
+        ) -> impl Future<Output = std::result::Result<
+            tonic::Response<super::ListChangesResponse>,
+            tonic::Status,
+        >> + Send;
+        fn undo_change(
+            &self,
+            request: tonic::Request<super::UndoChangeRequest>,
+        ) -> impl Future<Output = std::result::Result<
+            tonic::Response<super::UndoChangeResponse>,
+            tonic::Status,
+        >> + Send;
+    }
+    #[derive(Debug)]
+    pub struct ChangeServiceServer<T> {
+        inner: Arc<T>,
+        accept_compression_encodings: EnabledCompressionEncodings,
+        send_compression_encodings: EnabledCompressionEncodings,
+        max_decoding_message_size: Option<usize>,
+        max_encoding_message_size: Option<usize>,
+    }
+    impl<T> ChangeServiceServer<T> {
+        pub fn new(inner: T) -> Self {
+            Self::from_arc(Arc::new(inner))
+        }
+        pub fn from_arc(inner: Arc<T>) -> Self {
+            Self {
+                inner,
+                accept_compression_encodings: Default::default(),
+                send_compression_encodings: Default::default(),
+                max_decoding_message_size: None,
+                max_encoding_message_size: None,
+            }
+        }
+        pub fn with_interceptor<F>(
+            inner: T,
+            interceptor: F,
+        ) -> InterceptedService<Self, F>
+        where
+            F: tonic::service::Interceptor,
+        {
+            InterceptedService::new(Self::new(inner), interceptor)
+        }
+        /// Enable decompressing requests with the given encoding.
+        #[must_use]
+        pub fn accept_compressed(mut self, encoding: CompressionEncoding) -> Self {
+            self.accept_compression_encodings.enable(encoding);
+            self
+        }
+        /// Compress responses with the given encoding, if the client supports it.
+        #[must_use]
+        pub fn send_compressed(mut self, encoding: CompressionEncoding) -> Self {
+            self.send_compression_encodings.enable(encoding);
+            self
+        }
+        /// Limits the maximum size of a decoded message.
+        ///
+        /// Default: `4MB`
+        #[must_use]
+        pub fn max_decoding_message_size(mut self, limit: usize) -> Self {
+            self.max_decoding_message_size = Some(limit);
+            self
+        }
+        /// Limits the maximum size of an encoded message.
+        ///
+        /// Default: `usize::MAX`
+        #[must_use]
+        pub fn max_encoding_message_size(mut self, limit: usize) -> Self {
+            self.max_encoding_message_size = Some(limit);
+            self
+        }
+    }
+    impl<T, B> tonic::codegen::Service<http::Request<B>> for ChangeServiceServer<T>
+    where
+        T: ChangeService,
+        B: Body + std::marker::Send + 'static,
+        B::Error: Into<StdError> + std::marker::Send + 'static,
+    {
+        type Response = http::Response<tonic::body::Body>;
+        type Error = std::convert::Infallible;
+        type Future = BoxFuture<Self::Response, Self::Error>;
+        fn poll_ready(
+            &mut self,
+            _cx: &mut Context<'_>,
+        ) -> Poll<std::result::Result<(), Self::Error>> {
+            Poll::Ready(Ok(()))
+        }
+        fn call(&mut self, req: http::Request<B>) -> Self::Future {
+            match req.uri().path() {
+                "/cupo.v1.ChangeService/PreviewChange" => {
+                    let inner = Arc::clone(&self.inner);
+                    let limits = (self.max_decoding_message_size, self.max_encoding_message_size);
+                    crate::unary::serve(req, limits, Box::new(|request| Box::pin(async move {
+                        let request = crate::unary::decode_request(request)?;
+                        crate::unary::encode_response(T::preview_change(&inner, request).await)
+                    })))
+                }
+                "/cupo.v1.ChangeService/StartChange" => {
+                    let inner = Arc::clone(&self.inner);
+                    let limits = (self.max_decoding_message_size, self.max_encoding_message_size);
+                    crate::unary::serve(req, limits, Box::new(|request| Box::pin(async move {
+                        let request = crate::unary::decode_request(request)?;
+                        crate::unary::encode_response(T::start_change(&inner, request).await)
+                    })))
+                }
+                "/cupo.v1.ChangeService/ListChanges" => {
+                    let inner = Arc::clone(&self.inner);
+                    let limits = (self.max_decoding_message_size, self.max_encoding_message_size);
+                    crate::unary::serve(req, limits, Box::new(|request| Box::pin(async move {
+                        let request = crate::unary::decode_request(request)?;
+                        crate::unary::encode_response(T::list_changes(&inner, request).await)
+                    })))
+                }
+                "/cupo.v1.ChangeService/UndoChange" => {
+                    let inner = Arc::clone(&self.inner);
+                    let limits = (self.max_decoding_message_size, self.max_encoding_message_size);
+                    crate::unary::serve(req, limits, Box::new(|request| Box::pin(async move {
+                        let request = crate::unary::decode_request(request)?;
+                        crate::unary::encode_response(T::undo_change(&inner, request).await)
+                    })))
+                }
+                _ => {
+                    Box::pin(async move {
+                        let mut response = http::Response::new(
+                            tonic::body::Body::default(),
+                        );
+                        let headers = response.headers_mut();
+                        headers
+                            .insert(
+                                tonic::Status::GRPC_STATUS,
+                                (tonic::Code::Unimplemented as i32).into(),
+                            );
+                        headers
+                            .insert(
+                                http::header::CONTENT_TYPE,
+                                tonic::metadata::GRPC_CONTENT_TYPE,
+                            );
+                        Ok(response)
+                    })
+                }
+            }
+        }
+    }
+    impl<T> Clone for ChangeServiceServer<T> {
+        fn clone(&self) -> Self {
+            let inner = self.inner.clone();
+            Self {
+                inner,
+                accept_compression_encodings: self.accept_compression_encodings,
+                send_compression_encodings: self.send_compression_encodings,
+                max_decoding_message_size: self.max_decoding_message_size,
+                max_encoding_message_size: self.max_encoding_message_size,
+            }
+        }
+    }
+    /// Generated gRPC service name
+    pub const SERVICE_NAME: &str = "cupo.v1.ChangeService";
+    impl<T> tonic::server::NamedService for ChangeServiceServer<T> {
+        const NAME: &'static str = SERVICE_NAME;
+    }
+}
+#[derive(Clone, PartialEq, ::prost::Message)]
 pub struct RecoveryItem {
     #[prost(string, tag = "1")]
     pub name: ::prost::alloc::string::String,
@@ -12450,7 +15171,7 @@ pub mod recovery_item {
         }
     }
 }
-#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+#[derive(Clone, PartialEq, ::prost::Message)]
 pub struct DroppedChanges {
     #[prost(enumeration = "dropped_changes::Topic", tag = "1")]
     pub topic: i32,
@@ -12464,6 +15185,10 @@ pub struct DroppedChanges {
     pub first_time: ::core::option::Option<::prost_types::Timestamp>,
     #[prost(message, optional, tag = "6")]
     pub last_time: ::core::option::Option<::prost_types::Timestamp>,
+    #[prost(message, repeated, tag = "950")]
+    pub edits: ::prost::alloc::vec::Vec<DroppedEdit>,
+    #[prost(bool, tag = "951")]
+    pub more_edits: bool,
 }
 /// Nested message and enum types in `DroppedChanges`.
 pub mod dropped_changes {
@@ -12495,6 +15220,7 @@ pub mod dropped_changes {
         Medicines = 12,
         Documents = 13,
         Staff = 14,
+        Institutions = 95,
     }
     impl Topic {
         /// String value of the enum field names used in the ProtoBuf definition.
@@ -12518,6 +15244,7 @@ pub mod dropped_changes {
                 Self::Medicines => "TOPIC_MEDICINES",
                 Self::Documents => "TOPIC_DOCUMENTS",
                 Self::Staff => "TOPIC_STAFF",
+                Self::Institutions => "TOPIC_INSTITUTIONS",
             }
         }
         /// Creates an enum from field names used in the ProtoBuf definition.
@@ -12538,9 +15265,68 @@ pub mod dropped_changes {
                 "TOPIC_MEDICINES" => Some(Self::Medicines),
                 "TOPIC_DOCUMENTS" => Some(Self::Documents),
                 "TOPIC_STAFF" => Some(Self::Staff),
+                "TOPIC_INSTITUTIONS" => Some(Self::Institutions),
                 _ => None,
             }
         }
+    }
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct DroppedEdit {
+    #[prost(bool, tag = "1")]
+    pub removal: bool,
+    #[prost(oneof = "dropped_edit::Entry", tags = "2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12")]
+    pub entry: ::core::option::Option<dropped_edit::Entry>,
+}
+/// Nested message and enum types in `DroppedEdit`.
+pub mod dropped_edit {
+    #[derive(Clone, Copy, PartialEq, Eq, Hash, ::prost::Message)]
+    pub struct BlockedSlots {
+        #[prost(message, optional, tag = "1")]
+        pub start_time: ::core::option::Option<::prost_types::Timestamp>,
+        #[prost(message, optional, tag = "2")]
+        pub end_time: ::core::option::Option<::prost_types::Timestamp>,
+        #[prost(uint32, tag = "3")]
+        pub practitioner: u32,
+    }
+    #[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+    pub struct InstitutionHoliday {
+        #[prost(string, tag = "1")]
+        pub institution_code: ::prost::alloc::string::String,
+        #[prost(message, optional, tag = "2")]
+        pub holiday: ::core::option::Option<super::Holiday>,
+    }
+    #[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+    pub struct WardBeds {
+        #[prost(string, tag = "1")]
+        pub service_code: ::prost::alloc::string::String,
+        #[prost(uint32, tag = "2")]
+        pub beds: u32,
+    }
+    #[derive(Clone, PartialEq, Eq, Hash, ::prost::Oneof)]
+    pub enum Entry {
+        #[prost(message, tag = "2")]
+        Shift(super::Shift),
+        #[prost(message, tag = "3")]
+        Exception(super::ScheduleException),
+        #[prost(uint32, tag = "4")]
+        CalendarPractitioner(u32),
+        #[prost(message, tag = "5")]
+        BlockedSlots(BlockedSlots),
+        #[prost(message, tag = "6")]
+        Holiday(InstitutionHoliday),
+        #[prost(string, tag = "7")]
+        PolicySetting(::prost::alloc::string::String),
+        #[prost(enumeration = "super::kept_record::Field", tag = "8")]
+        Field(i32),
+        #[prost(string, tag = "9")]
+        ServiceCode(::prost::alloc::string::String),
+        #[prost(message, tag = "10")]
+        Beds(WardBeds),
+        #[prost(string, tag = "11")]
+        IntakeServiceCode(::prost::alloc::string::String),
+        #[prost(string, tag = "12")]
+        SuspendedServiceCode(::prost::alloc::string::String),
     }
 }
 #[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
@@ -16377,2699 +19163,6 @@ pub mod capacity_service_server {
     /// Generated gRPC service name
     pub const SERVICE_NAME: &str = "cupo.v1.CapacityService";
     impl<T> tonic::server::NamedService for CapacityServiceServer<T> {
-        const NAME: &'static str = SERVICE_NAME;
-    }
-}
-#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
-pub struct Medicine {
-    #[prost(string, tag = "1")]
-    pub clave: ::prost::alloc::string::String,
-    #[prost(string, tag = "2")]
-    pub description: ::prost::alloc::string::String,
-    #[prost(uint32, tag = "3")]
-    pub group: u32,
-    #[prost(bool, tag = "4")]
-    pub controlled: bool,
-}
-#[derive(Clone, PartialEq, ::prost::Message)]
-pub struct ImportMedicinesRequest {
-    #[prost(message, repeated, tag = "1")]
-    pub medicines: ::prost::alloc::vec::Vec<Medicine>,
-    #[prost(uint32, optional, tag = "13")]
-    pub policy_version: ::core::option::Option<u32>,
-    #[prost(message, optional, tag = "14")]
-    pub author: ::core::option::Option<Author>,
-    #[prost(string, tag = "15")]
-    pub request_id: ::prost::alloc::string::String,
-}
-#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
-pub struct ListMedicinesRequest {
-    #[prost(string, tag = "1")]
-    pub query: ::prost::alloc::string::String,
-    #[prost(int32, tag = "2")]
-    pub page_size: i32,
-    #[prost(string, tag = "3")]
-    pub page_token: ::prost::alloc::string::String,
-    #[prost(message, optional, tag = "4")]
-    pub consistency: ::core::option::Option<Consistency>,
-    #[prost(message, optional, tag = "14")]
-    pub author: ::core::option::Option<Author>,
-}
-#[derive(Clone, PartialEq, ::prost::Message)]
-pub struct ListMedicinesResponse {
-    #[prost(message, repeated, tag = "1")]
-    pub medicines: ::prost::alloc::vec::Vec<Medicine>,
-    #[prost(string, tag = "2")]
-    pub next_page_token: ::prost::alloc::string::String,
-    #[prost(uint64, tag = "3")]
-    pub revision: u64,
-}
-#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
-pub struct StockCount {
-    #[prost(string, tag = "1")]
-    pub clave: ::prost::alloc::string::String,
-    #[prost(uint32, tag = "2")]
-    pub packs: u32,
-}
-#[derive(Clone, PartialEq, ::prost::Message)]
-pub struct ReportStockRequest {
-    #[prost(string, tag = "1")]
-    pub facility: ::prost::alloc::string::String,
-    #[prost(message, repeated, tag = "2")]
-    pub counts: ::prost::alloc::vec::Vec<StockCount>,
-    #[prost(bool, tag = "3")]
-    pub complete: bool,
-    #[prost(message, optional, tag = "4")]
-    pub count_time: ::core::option::Option<::prost_types::Timestamp>,
-    #[prost(uint64, tag = "5")]
-    pub sequence: u64,
-    #[prost(uint64, tag = "6")]
-    pub accounted_through: u64,
-    #[prost(uint64, repeated, tag = "7")]
-    pub exceptions: ::prost::alloc::vec::Vec<u64>,
-    #[prost(uint32, optional, tag = "13")]
-    pub policy_version: ::core::option::Option<u32>,
-    #[prost(message, optional, tag = "14")]
-    pub author: ::core::option::Option<Author>,
-    #[prost(string, tag = "15")]
-    pub request_id: ::prost::alloc::string::String,
-}
-#[derive(Clone, PartialEq, ::prost::Message)]
-pub struct ReportStockResponse {
-    #[prost(string, repeated, tag = "1")]
-    pub unknown_claves: ::prost::alloc::vec::Vec<::prost::alloc::string::String>,
-    #[prost(uint64, optional, tag = "2")]
-    pub newest_sequence: ::core::option::Option<u64>,
-    #[prost(message, repeated, tag = "3")]
-    pub unaccounted: ::prost::alloc::vec::Vec<Dispensing>,
-    #[prost(uint64, tag = "4")]
-    pub revision: u64,
-}
-#[derive(Clone, PartialEq, ::prost::Message)]
-pub struct PreviewStockRequest {
-    #[prost(message, optional, tag = "1")]
-    pub report: ::core::option::Option<ReportStockRequest>,
-    #[prost(message, optional, tag = "14")]
-    pub author: ::core::option::Option<Author>,
-}
-#[derive(Clone, PartialEq, ::prost::Message)]
-pub struct PreviewStockResponse {
-    #[prost(message, repeated, tag = "1")]
-    pub changes: ::prost::alloc::vec::Vec<StockChange>,
-    #[prost(uint32, tag = "2")]
-    pub unchanged_count: u32,
-    #[prost(string, repeated, tag = "3")]
-    pub unknown_claves: ::prost::alloc::vec::Vec<::prost::alloc::string::String>,
-    #[prost(uint64, tag = "4")]
-    pub revision: u64,
-}
-#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
-pub struct StockChange {
-    #[prost(message, optional, tag = "1")]
-    pub stock: ::core::option::Option<Stock>,
-    #[prost(uint32, tag = "2")]
-    pub packs: u32,
-}
-#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
-pub struct Dispensing {
-    #[prost(uint64, tag = "1")]
-    pub number: u64,
-    #[prost(string, tag = "2")]
-    pub clave: ::prost::alloc::string::String,
-    #[prost(uint32, tag = "3")]
-    pub packs: u32,
-}
-#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
-pub struct ListStockRequest {
-    #[prost(string, tag = "1")]
-    pub facility: ::prost::alloc::string::String,
-    #[prost(int32, tag = "2")]
-    pub page_size: i32,
-    #[prost(string, tag = "3")]
-    pub page_token: ::prost::alloc::string::String,
-    #[prost(message, optional, tag = "4")]
-    pub consistency: ::core::option::Option<Consistency>,
-    #[prost(message, optional, tag = "14")]
-    pub author: ::core::option::Option<Author>,
-}
-#[derive(Clone, PartialEq, ::prost::Message)]
-pub struct ListStockResponse {
-    #[prost(message, repeated, tag = "1")]
-    pub stock: ::prost::alloc::vec::Vec<Stock>,
-    #[prost(string, tag = "2")]
-    pub next_page_token: ::prost::alloc::string::String,
-    #[prost(uint64, tag = "3")]
-    pub revision: u64,
-    #[prost(message, optional, tag = "4")]
-    pub report_time: ::core::option::Option<::prost_types::Timestamp>,
-    #[prost(bool, tag = "5")]
-    pub stale: bool,
-}
-#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
-pub struct Stock {
-    #[prost(message, optional, tag = "1")]
-    pub medicine: ::core::option::Option<Medicine>,
-    #[prost(uint32, tag = "2")]
-    pub packs: u32,
-    #[prost(uint32, tag = "3")]
-    pub reserved_packs: u32,
-}
-#[derive(Clone, PartialEq, ::prost::Message)]
-pub struct Line {
-    #[prost(string, tag = "1")]
-    pub name: ::prost::alloc::string::String,
-    #[prost(bytes = "bytes", tag = "2")]
-    pub person: ::prost::bytes::Bytes,
-    #[prost(message, optional, tag = "3")]
-    pub medicine: ::core::option::Option<Medicine>,
-    #[prost(string, tag = "4")]
-    pub folio: ::prost::alloc::string::String,
-    #[prost(uint32, tag = "5")]
-    pub packs: u32,
-    #[prost(uint32, tag = "6")]
-    pub owed_packs: u32,
-    #[prost(enumeration = "LineStatus", tag = "7")]
-    pub status: i32,
-    #[prost(message, optional, tag = "8")]
-    pub issuer: ::core::option::Option<FacilitySummary>,
-    #[prost(message, optional, tag = "9")]
-    pub enter_time: ::core::option::Option<::prost_types::Timestamp>,
-    #[prost(message, optional, tag = "10")]
-    pub expire_time: ::core::option::Option<::prost_types::Timestamp>,
-    #[prost(message, optional, tag = "11")]
-    pub reservation: ::core::option::Option<Reservation>,
-    #[prost(message, repeated, tag = "12")]
-    pub supplies: ::prost::alloc::vec::Vec<Supply>,
-    #[prost(string, tag = "13")]
-    pub pickup_code: ::prost::alloc::string::String,
-    #[prost(message, optional, tag = "14")]
-    pub resume_time: ::core::option::Option<::prost_types::Timestamp>,
-    #[prost(bool, tag = "15")]
-    pub message_failed: bool,
-}
-#[derive(Clone, PartialEq, ::prost::Message)]
-pub struct Reservation {
-    #[prost(message, optional, tag = "1")]
-    pub pharmacy: ::core::option::Option<FacilitySummary>,
-    #[prost(uint32, tag = "2")]
-    pub packs: u32,
-    #[prost(message, optional, tag = "3")]
-    pub expire_time: ::core::option::Option<::prost_types::Timestamp>,
-    #[prost(message, optional, tag = "4")]
-    pub basis: ::core::option::Option<Basis>,
-}
-#[derive(Clone, PartialEq, ::prost::Message)]
-pub struct Supply {
-    #[prost(message, optional, tag = "1")]
-    pub pharmacy: ::core::option::Option<FacilitySummary>,
-    #[prost(uint64, tag = "2")]
-    pub number: u64,
-    #[prost(uint32, tag = "3")]
-    pub packs: u32,
-    #[prost(message, optional, tag = "4")]
-    pub time: ::core::option::Option<::prost_types::Timestamp>,
-}
-#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
-pub struct EnterLineRequest {
-    #[prost(message, optional, tag = "1")]
-    pub person: ::core::option::Option<PersonReference>,
-    #[prost(string, tag = "2")]
-    pub facility: ::prost::alloc::string::String,
-    #[prost(string, tag = "3")]
-    pub folio: ::prost::alloc::string::String,
-    #[prost(string, tag = "4")]
-    pub clave: ::prost::alloc::string::String,
-    #[prost(uint32, tag = "5")]
-    pub packs: u32,
-    #[prost(string, tag = "6")]
-    pub last_date: ::prost::alloc::string::String,
-    #[prost(uint32, optional, tag = "13")]
-    pub policy_version: ::core::option::Option<u32>,
-    #[prost(message, optional, tag = "14")]
-    pub author: ::core::option::Option<Author>,
-    #[prost(string, tag = "15")]
-    pub request_id: ::prost::alloc::string::String,
-}
-#[derive(Clone, PartialEq, ::prost::Message)]
-pub struct LineResponse {
-    #[prost(message, optional, tag = "1")]
-    pub line: ::core::option::Option<Line>,
-    #[prost(uint64, tag = "2")]
-    pub revision: u64,
-}
-#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
-pub struct GetLineRequest {
-    #[prost(string, tag = "1")]
-    pub name: ::prost::alloc::string::String,
-    #[prost(message, optional, tag = "2")]
-    pub consistency: ::core::option::Option<Consistency>,
-    #[prost(message, optional, tag = "14")]
-    pub author: ::core::option::Option<Author>,
-}
-#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
-pub struct ListLinesRequest {
-    #[prost(message, optional, tag = "1")]
-    pub person: ::core::option::Option<PersonReference>,
-    #[prost(string, tag = "2")]
-    pub facility: ::prost::alloc::string::String,
-    #[prost(enumeration = "LineStatus", repeated, tag = "3")]
-    pub statuses: ::prost::alloc::vec::Vec<i32>,
-    #[prost(string, tag = "4")]
-    pub pickup_code: ::prost::alloc::string::String,
-    #[prost(int32, tag = "5")]
-    pub page_size: i32,
-    #[prost(string, tag = "6")]
-    pub page_token: ::prost::alloc::string::String,
-    #[prost(message, optional, tag = "7")]
-    pub consistency: ::core::option::Option<Consistency>,
-    #[prost(message, optional, tag = "14")]
-    pub author: ::core::option::Option<Author>,
-    #[prost(bool, tag = "8")]
-    pub include_unreached: bool,
-}
-#[derive(Clone, PartialEq, ::prost::Message)]
-pub struct ListLinesResponse {
-    #[prost(message, repeated, tag = "1")]
-    pub lines: ::prost::alloc::vec::Vec<Line>,
-    #[prost(string, tag = "2")]
-    pub next_page_token: ::prost::alloc::string::String,
-    #[prost(uint64, tag = "3")]
-    pub revision: u64,
-}
-#[derive(Clone, PartialEq, ::prost::Message)]
-pub struct SearchPharmaciesRequest {
-    #[prost(string, tag = "1")]
-    pub line: ::prost::alloc::string::String,
-    #[prost(string, tag = "2")]
-    pub clave: ::prost::alloc::string::String,
-    #[prost(message, optional, tag = "3")]
-    pub near: ::core::option::Option<Position>,
-    #[prost(uint32, tag = "4")]
-    pub radius_metres: u32,
-    #[prost(int32, tag = "5")]
-    pub limit: i32,
-    #[prost(message, optional, tag = "6")]
-    pub consistency: ::core::option::Option<Consistency>,
-    #[prost(message, optional, tag = "14")]
-    pub author: ::core::option::Option<Author>,
-}
-#[derive(Clone, PartialEq, ::prost::Message)]
-pub struct SearchPharmaciesResponse {
-    #[prost(message, repeated, tag = "1")]
-    pub pharmacies: ::prost::alloc::vec::Vec<PharmacyCandidate>,
-    #[prost(uint64, tag = "2")]
-    pub revision: u64,
-}
-#[derive(Clone, PartialEq, ::prost::Message)]
-pub struct PharmacyCandidate {
-    #[prost(message, optional, tag = "1")]
-    pub pharmacy: ::core::option::Option<FacilitySummary>,
-    #[prost(uint32, tag = "2")]
-    pub distance_metres: u32,
-    #[prost(uint32, tag = "3")]
-    pub available_packs: u32,
-    #[prost(message, optional, tag = "4")]
-    pub report_time: ::core::option::Option<::prost_types::Timestamp>,
-    #[prost(enumeration = "ErrorReason", tag = "5")]
-    pub denial: i32,
-}
-#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
-pub struct ReserveLineRequest {
-    #[prost(string, tag = "1")]
-    pub name: ::prost::alloc::string::String,
-    #[prost(string, repeated, tag = "2")]
-    pub pharmacies: ::prost::alloc::vec::Vec<::prost::alloc::string::String>,
-    #[prost(uint32, optional, tag = "13")]
-    pub policy_version: ::core::option::Option<u32>,
-    #[prost(message, optional, tag = "14")]
-    pub author: ::core::option::Option<Author>,
-    #[prost(string, tag = "15")]
-    pub request_id: ::prost::alloc::string::String,
-}
-#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
-pub struct ReleaseLineRequest {
-    #[prost(string, tag = "1")]
-    pub name: ::prost::alloc::string::String,
-    #[prost(string, tag = "2")]
-    pub out_of_stock: ::prost::alloc::string::String,
-    #[prost(uint32, optional, tag = "13")]
-    pub policy_version: ::core::option::Option<u32>,
-    #[prost(message, optional, tag = "14")]
-    pub author: ::core::option::Option<Author>,
-    #[prost(string, tag = "15")]
-    pub request_id: ::prost::alloc::string::String,
-}
-#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
-pub struct DispenseLineRequest {
-    #[prost(string, tag = "1")]
-    pub name: ::prost::alloc::string::String,
-    #[prost(string, tag = "2")]
-    pub facility: ::prost::alloc::string::String,
-    #[prost(uint32, tag = "3")]
-    pub packs: u32,
-    #[prost(string, tag = "4")]
-    pub pickup_code: ::prost::alloc::string::String,
-    #[prost(message, optional, tag = "5")]
-    pub collector: ::core::option::Option<PersonReference>,
-    #[prost(uint32, optional, tag = "13")]
-    pub policy_version: ::core::option::Option<u32>,
-    #[prost(message, optional, tag = "14")]
-    pub author: ::core::option::Option<Author>,
-    #[prost(string, tag = "15")]
-    pub request_id: ::prost::alloc::string::String,
-}
-#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
-pub struct UndoDispenseRequest {
-    #[prost(string, tag = "1")]
-    pub name: ::prost::alloc::string::String,
-    #[prost(string, tag = "2")]
-    pub facility: ::prost::alloc::string::String,
-    #[prost(uint64, tag = "3")]
-    pub number: u64,
-    #[prost(uint32, optional, tag = "13")]
-    pub policy_version: ::core::option::Option<u32>,
-    #[prost(message, optional, tag = "14")]
-    pub author: ::core::option::Option<Author>,
-    #[prost(string, tag = "15")]
-    pub request_id: ::prost::alloc::string::String,
-}
-#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
-pub struct CancelLineRequest {
-    #[prost(string, tag = "1")]
-    pub name: ::prost::alloc::string::String,
-    #[prost(uint32, optional, tag = "13")]
-    pub policy_version: ::core::option::Option<u32>,
-    #[prost(message, optional, tag = "14")]
-    pub author: ::core::option::Option<Author>,
-    #[prost(string, tag = "15")]
-    pub request_id: ::prost::alloc::string::String,
-}
-#[derive(Clone, Copy, PartialEq, Eq, Hash, ::prost::Message)]
-pub struct GetShortagesRequest {
-    #[prost(uint32, tag = "1")]
-    pub state: u32,
-    #[prost(int32, tag = "2")]
-    pub limit: i32,
-    #[prost(message, optional, tag = "3")]
-    pub consistency: ::core::option::Option<Consistency>,
-    #[prost(message, optional, tag = "14")]
-    pub author: ::core::option::Option<Author>,
-}
-#[derive(Clone, PartialEq, ::prost::Message)]
-pub struct GetShortagesResponse {
-    #[prost(message, repeated, tag = "1")]
-    pub shortages: ::prost::alloc::vec::Vec<Shortage>,
-    #[prost(uint32, tag = "2")]
-    pub min_lines: u32,
-    #[prost(uint64, tag = "3")]
-    pub revision: u64,
-}
-#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
-pub struct Shortage {
-    #[prost(message, optional, tag = "1")]
-    pub medicine: ::core::option::Option<Medicine>,
-    #[prost(uint32, tag = "2")]
-    pub state: u32,
-    #[prost(uint32, tag = "3")]
-    pub lines: u32,
-    #[prost(uint32, tag = "4")]
-    pub packs: u32,
-}
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, PartialOrd, Ord, ::prost::Enumeration)]
-#[repr(i32)]
-pub enum LineStatus {
-    Unspecified = 0,
-    Waiting = 1,
-    Reserved = 2,
-    Supplied = 3,
-    Cancelled = 4,
-    Expired = 5,
-}
-impl LineStatus {
-    /// String value of the enum field names used in the ProtoBuf definition.
-    ///
-    /// The values are not transformed in any way and thus are considered stable
-    /// (if the ProtoBuf definition does not change) and safe for programmatic use.
-    pub fn as_str_name(&self) -> &'static str {
-        match self {
-            Self::Unspecified => "LINE_STATUS_UNSPECIFIED",
-            Self::Waiting => "LINE_STATUS_WAITING",
-            Self::Reserved => "LINE_STATUS_RESERVED",
-            Self::Supplied => "LINE_STATUS_SUPPLIED",
-            Self::Cancelled => "LINE_STATUS_CANCELLED",
-            Self::Expired => "LINE_STATUS_EXPIRED",
-        }
-    }
-    /// Creates an enum from field names used in the ProtoBuf definition.
-    pub fn from_str_name(value: &str) -> ::core::option::Option<Self> {
-        match value {
-            "LINE_STATUS_UNSPECIFIED" => Some(Self::Unspecified),
-            "LINE_STATUS_WAITING" => Some(Self::Waiting),
-            "LINE_STATUS_RESERVED" => Some(Self::Reserved),
-            "LINE_STATUS_SUPPLIED" => Some(Self::Supplied),
-            "LINE_STATUS_CANCELLED" => Some(Self::Cancelled),
-            "LINE_STATUS_EXPIRED" => Some(Self::Expired),
-            _ => None,
-        }
-    }
-}
-/// Generated client implementations.
-pub mod medicine_service_client {
-    #![allow(
-        unused_variables,
-        dead_code,
-        missing_docs,
-        clippy::wildcard_imports,
-        clippy::let_unit_value,
-    )]
-    use tonic::codegen::*;
-    use tonic::codegen::http::Uri;
-    #[derive(Debug, Clone)]
-    pub struct MedicineServiceClient<T> {
-        inner: tonic::client::Grpc<T>,
-    }
-    impl MedicineServiceClient<tonic::transport::Channel> {
-        /// Attempt to create a new client by connecting to a given endpoint.
-        pub async fn connect<D>(dst: D) -> Result<Self, tonic::transport::Error>
-        where
-            D: TryInto<tonic::transport::Endpoint>,
-            D::Error: Into<StdError>,
-        {
-            let conn = tonic::transport::Endpoint::new(dst)?.connect().await?;
-            Ok(Self::new(conn))
-        }
-    }
-    impl<T> MedicineServiceClient<T>
-    where
-        T: tonic::client::GrpcService<tonic::body::Body>,
-        T::Error: Into<StdError>,
-        T::ResponseBody: Body<Data = Bytes> + std::marker::Send + 'static,
-        <T::ResponseBody as Body>::Error: Into<StdError> + std::marker::Send,
-    {
-        pub fn new(inner: T) -> Self {
-            let inner = tonic::client::Grpc::new(inner);
-            Self { inner }
-        }
-        pub fn with_origin(inner: T, origin: Uri) -> Self {
-            let inner = tonic::client::Grpc::with_origin(inner, origin);
-            Self { inner }
-        }
-        pub fn with_interceptor<F>(
-            inner: T,
-            interceptor: F,
-        ) -> MedicineServiceClient<InterceptedService<T, F>>
-        where
-            F: tonic::service::Interceptor,
-            T::ResponseBody: Default,
-            T: tonic::codegen::Service<
-                http::Request<tonic::body::Body>,
-                Response = http::Response<
-                    <T as tonic::client::GrpcService<tonic::body::Body>>::ResponseBody,
-                >,
-            >,
-            <T as tonic::codegen::Service<
-                http::Request<tonic::body::Body>,
-            >>::Error: Into<StdError> + std::marker::Send + std::marker::Sync,
-        {
-            MedicineServiceClient::new(InterceptedService::new(inner, interceptor))
-        }
-        /// Compress requests with the given encoding.
-        ///
-        /// This requires the server to support it otherwise it might respond with an
-        /// error.
-        #[must_use]
-        pub fn send_compressed(mut self, encoding: CompressionEncoding) -> Self {
-            self.inner = self.inner.send_compressed(encoding);
-            self
-        }
-        /// Enable decompressing responses.
-        #[must_use]
-        pub fn accept_compressed(mut self, encoding: CompressionEncoding) -> Self {
-            self.inner = self.inner.accept_compressed(encoding);
-            self
-        }
-        /// Limits the maximum size of a decoded message.
-        ///
-        /// Default: `4MB`
-        #[must_use]
-        pub fn max_decoding_message_size(mut self, limit: usize) -> Self {
-            self.inner = self.inner.max_decoding_message_size(limit);
-            self
-        }
-        /// Limits the maximum size of an encoded message.
-        ///
-        /// Default: `usize::MAX`
-        #[must_use]
-        pub fn max_encoding_message_size(mut self, limit: usize) -> Self {
-            self.inner = self.inner.max_encoding_message_size(limit);
-            self
-        }
-        pub async fn import_medicines(
-            &mut self,
-            request: impl tonic::IntoRequest<super::ImportMedicinesRequest>,
-        ) -> std::result::Result<tonic::Response<super::ChangeResponse>, tonic::Status> {
-            let request = crate::unary::encode_request(request.into_request());
-            let path = "/cupo.v1.MedicineService/ImportMedicines";
-            crate::unary::decode_response(crate::unary::send(&mut self.inner, path, request).await)
-        }
-        pub async fn list_medicines(
-            &mut self,
-            request: impl tonic::IntoRequest<super::ListMedicinesRequest>,
-        ) -> std::result::Result<
-            tonic::Response<super::ListMedicinesResponse>,
-            tonic::Status,
-        > {
-            let request = crate::unary::encode_request(request.into_request());
-            let path = "/cupo.v1.MedicineService/ListMedicines";
-            crate::unary::decode_response(crate::unary::send(&mut self.inner, path, request).await)
-        }
-        pub async fn report_stock(
-            &mut self,
-            request: impl tonic::IntoRequest<super::ReportStockRequest>,
-        ) -> std::result::Result<
-            tonic::Response<super::ReportStockResponse>,
-            tonic::Status,
-        > {
-            let request = crate::unary::encode_request(request.into_request());
-            let path = "/cupo.v1.MedicineService/ReportStock";
-            crate::unary::decode_response(crate::unary::send(&mut self.inner, path, request).await)
-        }
-        pub async fn preview_stock(
-            &mut self,
-            request: impl tonic::IntoRequest<super::PreviewStockRequest>,
-        ) -> std::result::Result<
-            tonic::Response<super::PreviewStockResponse>,
-            tonic::Status,
-        > {
-            let request = crate::unary::encode_request(request.into_request());
-            let path = "/cupo.v1.MedicineService/PreviewStock";
-            crate::unary::decode_response(crate::unary::send(&mut self.inner, path, request).await)
-        }
-        pub async fn stream_stock(
-            &mut self,
-            request: impl tonic::IntoStreamingRequest<
-                Message = super::ReportStockRequest,
-            >,
-        ) -> std::result::Result<
-            tonic::Response<tonic::codec::Streaming<super::ReportStockResponse>>,
-            tonic::Status,
-        > {
-            self.inner
-                .ready()
-                .await
-                .map_err(|e| {
-                    tonic::Status::unknown(
-                        format!("Service was not ready: {}", e.into()),
-                    )
-                })?;
-            let codec = tonic_prost::ProstCodec::default();
-            let path = http::uri::PathAndQuery::from_static(
-                "/cupo.v1.MedicineService/StreamStock",
-            );
-            let mut req = request.into_streaming_request();
-            req.extensions_mut()
-                .insert(GrpcMethod::new("cupo.v1.MedicineService", "StreamStock"));
-            self.inner.streaming(req, path, codec).await
-        }
-        pub async fn list_stock(
-            &mut self,
-            request: impl tonic::IntoRequest<super::ListStockRequest>,
-        ) -> std::result::Result<
-            tonic::Response<super::ListStockResponse>,
-            tonic::Status,
-        > {
-            let request = crate::unary::encode_request(request.into_request());
-            let path = "/cupo.v1.MedicineService/ListStock";
-            crate::unary::decode_response(crate::unary::send(&mut self.inner, path, request).await)
-        }
-        pub async fn enter_line(
-            &mut self,
-            request: impl tonic::IntoRequest<super::EnterLineRequest>,
-        ) -> std::result::Result<tonic::Response<super::LineResponse>, tonic::Status> {
-            let request = crate::unary::encode_request(request.into_request());
-            let path = "/cupo.v1.MedicineService/EnterLine";
-            crate::unary::decode_response(crate::unary::send(&mut self.inner, path, request).await)
-        }
-        pub async fn get_line(
-            &mut self,
-            request: impl tonic::IntoRequest<super::GetLineRequest>,
-        ) -> std::result::Result<tonic::Response<super::LineResponse>, tonic::Status> {
-            let request = crate::unary::encode_request(request.into_request());
-            let path = "/cupo.v1.MedicineService/GetLine";
-            crate::unary::decode_response(crate::unary::send(&mut self.inner, path, request).await)
-        }
-        pub async fn list_lines(
-            &mut self,
-            request: impl tonic::IntoRequest<super::ListLinesRequest>,
-        ) -> std::result::Result<
-            tonic::Response<super::ListLinesResponse>,
-            tonic::Status,
-        > {
-            let request = crate::unary::encode_request(request.into_request());
-            let path = "/cupo.v1.MedicineService/ListLines";
-            crate::unary::decode_response(crate::unary::send(&mut self.inner, path, request).await)
-        }
-        pub async fn search_pharmacies(
-            &mut self,
-            request: impl tonic::IntoRequest<super::SearchPharmaciesRequest>,
-        ) -> std::result::Result<
-            tonic::Response<super::SearchPharmaciesResponse>,
-            tonic::Status,
-        > {
-            let request = crate::unary::encode_request(request.into_request());
-            let path = "/cupo.v1.MedicineService/SearchPharmacies";
-            crate::unary::decode_response(crate::unary::send(&mut self.inner, path, request).await)
-        }
-        pub async fn reserve_line(
-            &mut self,
-            request: impl tonic::IntoRequest<super::ReserveLineRequest>,
-        ) -> std::result::Result<tonic::Response<super::LineResponse>, tonic::Status> {
-            let request = crate::unary::encode_request(request.into_request());
-            let path = "/cupo.v1.MedicineService/ReserveLine";
-            crate::unary::decode_response(crate::unary::send(&mut self.inner, path, request).await)
-        }
-        pub async fn release_line(
-            &mut self,
-            request: impl tonic::IntoRequest<super::ReleaseLineRequest>,
-        ) -> std::result::Result<tonic::Response<super::LineResponse>, tonic::Status> {
-            let request = crate::unary::encode_request(request.into_request());
-            let path = "/cupo.v1.MedicineService/ReleaseLine";
-            crate::unary::decode_response(crate::unary::send(&mut self.inner, path, request).await)
-        }
-        pub async fn dispense_line(
-            &mut self,
-            request: impl tonic::IntoRequest<super::DispenseLineRequest>,
-        ) -> std::result::Result<tonic::Response<super::LineResponse>, tonic::Status> {
-            let request = crate::unary::encode_request(request.into_request());
-            let path = "/cupo.v1.MedicineService/DispenseLine";
-            crate::unary::decode_response(crate::unary::send(&mut self.inner, path, request).await)
-        }
-        pub async fn undo_dispense(
-            &mut self,
-            request: impl tonic::IntoRequest<super::UndoDispenseRequest>,
-        ) -> std::result::Result<tonic::Response<super::LineResponse>, tonic::Status> {
-            let request = crate::unary::encode_request(request.into_request());
-            let path = "/cupo.v1.MedicineService/UndoDispense";
-            crate::unary::decode_response(crate::unary::send(&mut self.inner, path, request).await)
-        }
-        pub async fn cancel_line(
-            &mut self,
-            request: impl tonic::IntoRequest<super::CancelLineRequest>,
-        ) -> std::result::Result<tonic::Response<super::LineResponse>, tonic::Status> {
-            let request = crate::unary::encode_request(request.into_request());
-            let path = "/cupo.v1.MedicineService/CancelLine";
-            crate::unary::decode_response(crate::unary::send(&mut self.inner, path, request).await)
-        }
-        pub async fn get_shortages(
-            &mut self,
-            request: impl tonic::IntoRequest<super::GetShortagesRequest>,
-        ) -> std::result::Result<
-            tonic::Response<super::GetShortagesResponse>,
-            tonic::Status,
-        > {
-            let request = crate::unary::encode_request(request.into_request());
-            let path = "/cupo.v1.MedicineService/GetShortages";
-            crate::unary::decode_response(crate::unary::send(&mut self.inner, path, request).await)
-        }
-    }
-}
-/// Generated server implementations.
-pub mod medicine_service_server {
-    #![allow(
-        unused_variables,
-        dead_code,
-        missing_docs,
-        clippy::wildcard_imports,
-        clippy::let_unit_value,
-    )]
-    use tonic::codegen::*;
-    /// Generated trait containing gRPC methods that should be implemented for use with MedicineServiceServer.
-    pub trait MedicineService: std::marker::Send + std::marker::Sync + 'static {
-        fn import_medicines(
-            &self,
-            request: tonic::Request<super::ImportMedicinesRequest>,
-        ) -> impl Future<Output = std::result::Result<tonic::Response<super::ChangeResponse>, tonic::Status>> + Send;
-        fn list_medicines(
-            &self,
-            request: tonic::Request<super::ListMedicinesRequest>,
-        ) -> impl Future<Output = std::result::Result<
-            tonic::Response<super::ListMedicinesResponse>,
-            tonic::Status,
-        >> + Send;
-        fn report_stock(
-            &self,
-            request: tonic::Request<super::ReportStockRequest>,
-        ) -> impl Future<Output = std::result::Result<
-            tonic::Response<super::ReportStockResponse>,
-            tonic::Status,
-        >> + Send;
-        fn preview_stock(
-            &self,
-            request: tonic::Request<super::PreviewStockRequest>,
-        ) -> impl Future<Output = std::result::Result<
-            tonic::Response<super::PreviewStockResponse>,
-            tonic::Status,
-        >> + Send;
-        /// Server streaming response type for the StreamStock method.
-        type StreamStockStream: tonic::codegen::tokio_stream::Stream<
-                Item = std::result::Result<super::ReportStockResponse, tonic::Status>,
-            >
-            + std::marker::Send
-            + 'static;
-        fn stream_stock(
-            &self,
-            request: tonic::Request<tonic::Streaming<super::ReportStockRequest>>,
-        ) -> impl Future<Output = std::result::Result<
-            tonic::Response<Self::StreamStockStream>,
-            tonic::Status,
-        >> + Send;
-        fn list_stock(
-            &self,
-            request: tonic::Request<super::ListStockRequest>,
-        ) -> impl Future<Output = std::result::Result<
-            tonic::Response<super::ListStockResponse>,
-            tonic::Status,
-        >> + Send;
-        fn enter_line(
-            &self,
-            request: tonic::Request<super::EnterLineRequest>,
-        ) -> impl Future<Output = std::result::Result<tonic::Response<super::LineResponse>, tonic::Status>> + Send;
-        fn get_line(
-            &self,
-            request: tonic::Request<super::GetLineRequest>,
-        ) -> impl Future<Output = std::result::Result<tonic::Response<super::LineResponse>, tonic::Status>> + Send;
-        fn list_lines(
-            &self,
-            request: tonic::Request<super::ListLinesRequest>,
-        ) -> impl Future<Output = std::result::Result<
-            tonic::Response<super::ListLinesResponse>,
-            tonic::Status,
-        >> + Send;
-        fn search_pharmacies(
-            &self,
-            request: tonic::Request<super::SearchPharmaciesRequest>,
-        ) -> impl Future<Output = std::result::Result<
-            tonic::Response<super::SearchPharmaciesResponse>,
-            tonic::Status,
-        >> + Send;
-        fn reserve_line(
-            &self,
-            request: tonic::Request<super::ReserveLineRequest>,
-        ) -> impl Future<Output = std::result::Result<tonic::Response<super::LineResponse>, tonic::Status>> + Send;
-        fn release_line(
-            &self,
-            request: tonic::Request<super::ReleaseLineRequest>,
-        ) -> impl Future<Output = std::result::Result<tonic::Response<super::LineResponse>, tonic::Status>> + Send;
-        fn dispense_line(
-            &self,
-            request: tonic::Request<super::DispenseLineRequest>,
-        ) -> impl Future<Output = std::result::Result<tonic::Response<super::LineResponse>, tonic::Status>> + Send;
-        fn undo_dispense(
-            &self,
-            request: tonic::Request<super::UndoDispenseRequest>,
-        ) -> impl Future<Output = std::result::Result<tonic::Response<super::LineResponse>, tonic::Status>> + Send;
-        fn cancel_line(
-            &self,
-            request: tonic::Request<super::CancelLineRequest>,
-        ) -> impl Future<Output = std::result::Result<tonic::Response<super::LineResponse>, tonic::Status>> + Send;
-        fn get_shortages(
-            &self,
-            request: tonic::Request<super::GetShortagesRequest>,
-        ) -> impl Future<Output = std::result::Result<
-            tonic::Response<super::GetShortagesResponse>,
-            tonic::Status,
-        >> + Send;
-    }
-    #[derive(Debug)]
-    pub struct MedicineServiceServer<T> {
-        inner: Arc<T>,
-        accept_compression_encodings: EnabledCompressionEncodings,
-        send_compression_encodings: EnabledCompressionEncodings,
-        max_decoding_message_size: Option<usize>,
-        max_encoding_message_size: Option<usize>,
-    }
-    impl<T> MedicineServiceServer<T> {
-        pub fn new(inner: T) -> Self {
-            Self::from_arc(Arc::new(inner))
-        }
-        pub fn from_arc(inner: Arc<T>) -> Self {
-            Self {
-                inner,
-                accept_compression_encodings: Default::default(),
-                send_compression_encodings: Default::default(),
-                max_decoding_message_size: None,
-                max_encoding_message_size: None,
-            }
-        }
-        pub fn with_interceptor<F>(
-            inner: T,
-            interceptor: F,
-        ) -> InterceptedService<Self, F>
-        where
-            F: tonic::service::Interceptor,
-        {
-            InterceptedService::new(Self::new(inner), interceptor)
-        }
-        /// Enable decompressing requests with the given encoding.
-        #[must_use]
-        pub fn accept_compressed(mut self, encoding: CompressionEncoding) -> Self {
-            self.accept_compression_encodings.enable(encoding);
-            self
-        }
-        /// Compress responses with the given encoding, if the client supports it.
-        #[must_use]
-        pub fn send_compressed(mut self, encoding: CompressionEncoding) -> Self {
-            self.send_compression_encodings.enable(encoding);
-            self
-        }
-        /// Limits the maximum size of a decoded message.
-        ///
-        /// Default: `4MB`
-        #[must_use]
-        pub fn max_decoding_message_size(mut self, limit: usize) -> Self {
-            self.max_decoding_message_size = Some(limit);
-            self
-        }
-        /// Limits the maximum size of an encoded message.
-        ///
-        /// Default: `usize::MAX`
-        #[must_use]
-        pub fn max_encoding_message_size(mut self, limit: usize) -> Self {
-            self.max_encoding_message_size = Some(limit);
-            self
-        }
-    }
-    impl<T, B> tonic::codegen::Service<http::Request<B>> for MedicineServiceServer<T>
-    where
-        T: MedicineService,
-        B: Body + std::marker::Send + 'static,
-        B::Error: Into<StdError> + std::marker::Send + 'static,
-    {
-        type Response = http::Response<tonic::body::Body>;
-        type Error = std::convert::Infallible;
-        type Future = BoxFuture<Self::Response, Self::Error>;
-        fn poll_ready(
-            &mut self,
-            _cx: &mut Context<'_>,
-        ) -> Poll<std::result::Result<(), Self::Error>> {
-            Poll::Ready(Ok(()))
-        }
-        fn call(&mut self, req: http::Request<B>) -> Self::Future {
-            match req.uri().path() {
-                "/cupo.v1.MedicineService/ImportMedicines" => {
-                    let inner = Arc::clone(&self.inner);
-                    let limits = (self.max_decoding_message_size, self.max_encoding_message_size);
-                    crate::unary::serve(req, limits, Box::new(|request| Box::pin(async move {
-                        let request = crate::unary::decode_request(request)?;
-                        crate::unary::encode_response(T::import_medicines(&inner, request).await)
-                    })))
-                }
-                "/cupo.v1.MedicineService/ListMedicines" => {
-                    let inner = Arc::clone(&self.inner);
-                    let limits = (self.max_decoding_message_size, self.max_encoding_message_size);
-                    crate::unary::serve(req, limits, Box::new(|request| Box::pin(async move {
-                        let request = crate::unary::decode_request(request)?;
-                        crate::unary::encode_response(T::list_medicines(&inner, request).await)
-                    })))
-                }
-                "/cupo.v1.MedicineService/ReportStock" => {
-                    let inner = Arc::clone(&self.inner);
-                    let limits = (self.max_decoding_message_size, self.max_encoding_message_size);
-                    crate::unary::serve(req, limits, Box::new(|request| Box::pin(async move {
-                        let request = crate::unary::decode_request(request)?;
-                        crate::unary::encode_response(T::report_stock(&inner, request).await)
-                    })))
-                }
-                "/cupo.v1.MedicineService/PreviewStock" => {
-                    let inner = Arc::clone(&self.inner);
-                    let limits = (self.max_decoding_message_size, self.max_encoding_message_size);
-                    crate::unary::serve(req, limits, Box::new(|request| Box::pin(async move {
-                        let request = crate::unary::decode_request(request)?;
-                        crate::unary::encode_response(T::preview_stock(&inner, request).await)
-                    })))
-                }
-                "/cupo.v1.MedicineService/StreamStock" => {
-                    #[allow(non_camel_case_types)]
-                    struct StreamStockSvc<T: MedicineService>(pub Arc<T>);
-                    impl<
-                        T: MedicineService,
-                    > tonic::server::StreamingService<super::ReportStockRequest>
-                    for StreamStockSvc<T> {
-                        type Response = super::ReportStockResponse;
-                        type ResponseStream = T::StreamStockStream;
-                        type Future = BoxFuture<
-                            tonic::Response<Self::ResponseStream>,
-                            tonic::Status,
-                        >;
-                        fn call(
-                            &mut self,
-                            request: tonic::Request<
-                                tonic::Streaming<super::ReportStockRequest>,
-                            >,
-                        ) -> Self::Future {
-                            let inner = Arc::clone(&self.0);
-                            let fut = async move {
-                                <T as MedicineService>::stream_stock(&inner, request).await
-                            };
-                            Box::pin(fut)
-                        }
-                    }
-                    let accept_compression_encodings = self.accept_compression_encodings;
-                    let send_compression_encodings = self.send_compression_encodings;
-                    let max_decoding_message_size = self.max_decoding_message_size;
-                    let max_encoding_message_size = self.max_encoding_message_size;
-                    let inner = self.inner.clone();
-                    let fut = async move {
-                        let method = StreamStockSvc(inner);
-                        let codec = tonic_prost::ProstCodec::default();
-                        let mut grpc = tonic::server::Grpc::new(codec)
-                            .apply_compression_config(
-                                accept_compression_encodings,
-                                send_compression_encodings,
-                            )
-                            .apply_max_message_size_config(
-                                max_decoding_message_size,
-                                max_encoding_message_size,
-                            );
-                        let res = grpc.streaming(method, req).await;
-                        Ok(res)
-                    };
-                    Box::pin(fut)
-                }
-                "/cupo.v1.MedicineService/ListStock" => {
-                    let inner = Arc::clone(&self.inner);
-                    let limits = (self.max_decoding_message_size, self.max_encoding_message_size);
-                    crate::unary::serve(req, limits, Box::new(|request| Box::pin(async move {
-                        let request = crate::unary::decode_request(request)?;
-                        crate::unary::encode_response(T::list_stock(&inner, request).await)
-                    })))
-                }
-                "/cupo.v1.MedicineService/EnterLine" => {
-                    let inner = Arc::clone(&self.inner);
-                    let limits = (self.max_decoding_message_size, self.max_encoding_message_size);
-                    crate::unary::serve(req, limits, Box::new(|request| Box::pin(async move {
-                        let request = crate::unary::decode_request(request)?;
-                        crate::unary::encode_response(T::enter_line(&inner, request).await)
-                    })))
-                }
-                "/cupo.v1.MedicineService/GetLine" => {
-                    let inner = Arc::clone(&self.inner);
-                    let limits = (self.max_decoding_message_size, self.max_encoding_message_size);
-                    crate::unary::serve(req, limits, Box::new(|request| Box::pin(async move {
-                        let request = crate::unary::decode_request(request)?;
-                        crate::unary::encode_response(T::get_line(&inner, request).await)
-                    })))
-                }
-                "/cupo.v1.MedicineService/ListLines" => {
-                    let inner = Arc::clone(&self.inner);
-                    let limits = (self.max_decoding_message_size, self.max_encoding_message_size);
-                    crate::unary::serve(req, limits, Box::new(|request| Box::pin(async move {
-                        let request = crate::unary::decode_request(request)?;
-                        crate::unary::encode_response(T::list_lines(&inner, request).await)
-                    })))
-                }
-                "/cupo.v1.MedicineService/SearchPharmacies" => {
-                    let inner = Arc::clone(&self.inner);
-                    let limits = (self.max_decoding_message_size, self.max_encoding_message_size);
-                    crate::unary::serve(req, limits, Box::new(|request| Box::pin(async move {
-                        let request = crate::unary::decode_request(request)?;
-                        crate::unary::encode_response(T::search_pharmacies(&inner, request).await)
-                    })))
-                }
-                "/cupo.v1.MedicineService/ReserveLine" => {
-                    let inner = Arc::clone(&self.inner);
-                    let limits = (self.max_decoding_message_size, self.max_encoding_message_size);
-                    crate::unary::serve(req, limits, Box::new(|request| Box::pin(async move {
-                        let request = crate::unary::decode_request(request)?;
-                        crate::unary::encode_response(T::reserve_line(&inner, request).await)
-                    })))
-                }
-                "/cupo.v1.MedicineService/ReleaseLine" => {
-                    let inner = Arc::clone(&self.inner);
-                    let limits = (self.max_decoding_message_size, self.max_encoding_message_size);
-                    crate::unary::serve(req, limits, Box::new(|request| Box::pin(async move {
-                        let request = crate::unary::decode_request(request)?;
-                        crate::unary::encode_response(T::release_line(&inner, request).await)
-                    })))
-                }
-                "/cupo.v1.MedicineService/DispenseLine" => {
-                    let inner = Arc::clone(&self.inner);
-                    let limits = (self.max_decoding_message_size, self.max_encoding_message_size);
-                    crate::unary::serve(req, limits, Box::new(|request| Box::pin(async move {
-                        let request = crate::unary::decode_request(request)?;
-                        crate::unary::encode_response(T::dispense_line(&inner, request).await)
-                    })))
-                }
-                "/cupo.v1.MedicineService/UndoDispense" => {
-                    let inner = Arc::clone(&self.inner);
-                    let limits = (self.max_decoding_message_size, self.max_encoding_message_size);
-                    crate::unary::serve(req, limits, Box::new(|request| Box::pin(async move {
-                        let request = crate::unary::decode_request(request)?;
-                        crate::unary::encode_response(T::undo_dispense(&inner, request).await)
-                    })))
-                }
-                "/cupo.v1.MedicineService/CancelLine" => {
-                    let inner = Arc::clone(&self.inner);
-                    let limits = (self.max_decoding_message_size, self.max_encoding_message_size);
-                    crate::unary::serve(req, limits, Box::new(|request| Box::pin(async move {
-                        let request = crate::unary::decode_request(request)?;
-                        crate::unary::encode_response(T::cancel_line(&inner, request).await)
-                    })))
-                }
-                "/cupo.v1.MedicineService/GetShortages" => {
-                    let inner = Arc::clone(&self.inner);
-                    let limits = (self.max_decoding_message_size, self.max_encoding_message_size);
-                    crate::unary::serve(req, limits, Box::new(|request| Box::pin(async move {
-                        let request = crate::unary::decode_request(request)?;
-                        crate::unary::encode_response(T::get_shortages(&inner, request).await)
-                    })))
-                }
-                _ => {
-                    Box::pin(async move {
-                        let mut response = http::Response::new(
-                            tonic::body::Body::default(),
-                        );
-                        let headers = response.headers_mut();
-                        headers
-                            .insert(
-                                tonic::Status::GRPC_STATUS,
-                                (tonic::Code::Unimplemented as i32).into(),
-                            );
-                        headers
-                            .insert(
-                                http::header::CONTENT_TYPE,
-                                tonic::metadata::GRPC_CONTENT_TYPE,
-                            );
-                        Ok(response)
-                    })
-                }
-            }
-        }
-    }
-    impl<T> Clone for MedicineServiceServer<T> {
-        fn clone(&self) -> Self {
-            let inner = self.inner.clone();
-            Self {
-                inner,
-                accept_compression_encodings: self.accept_compression_encodings,
-                send_compression_encodings: self.send_compression_encodings,
-                max_decoding_message_size: self.max_decoding_message_size,
-                max_encoding_message_size: self.max_encoding_message_size,
-            }
-        }
-    }
-    /// Generated gRPC service name
-    pub const SERVICE_NAME: &str = "cupo.v1.MedicineService";
-    impl<T> tonic::server::NamedService for MedicineServiceServer<T> {
-        const NAME: &'static str = SERVICE_NAME;
-    }
-}
-#[derive(Clone, PartialEq, ::prost::Message)]
-pub struct Policy {
-    #[prost(string, tag = "1")]
-    pub source: ::prost::alloc::string::String,
-    #[prost(message, repeated, tag = "2")]
-    pub rules: ::prost::alloc::vec::Vec<Rule>,
-    #[prost(string, tag = "3")]
-    pub unaffiliated_institution_code: ::prost::alloc::string::String,
-    #[prost(message, optional, tag = "4")]
-    pub person_required_time: ::core::option::Option<::prost_types::Timestamp>,
-    #[prost(enumeration = "Triage", tag = "5")]
-    pub emergency_triage: i32,
-    #[prost(message, optional, tag = "6")]
-    pub answer_within: ::core::option::Option<::prost_types::Duration>,
-    #[prost(message, optional, tag = "7")]
-    pub decide_within: ::core::option::Option<::prost_types::Duration>,
-    #[prost(enumeration = "Disposal", tag = "8")]
-    pub undecided: i32,
-    #[prost(message, optional, tag = "9")]
-    pub justify_within: ::core::option::Option<::prost_types::Duration>,
-    #[prost(enumeration = "Role", repeated, tag = "10")]
-    pub order_roles: ::prost::alloc::vec::Vec<i32>,
-    #[prost(uint32, tag = "11")]
-    pub credential_days: u32,
-    #[prost(message, repeated, tag = "12")]
-    pub cohorts: ::prost::alloc::vec::Vec<Cohort>,
-    #[prost(uint32, tag = "13")]
-    pub journal_days: u32,
-    #[prost(message, optional, tag = "14")]
-    pub routing: ::core::option::Option<Routing>,
-    #[prost(message, optional, tag = "15")]
-    pub referral: ::core::option::Option<ReferralTimes>,
-    #[prost(message, optional, tag = "16")]
-    pub overdue_within: ::core::option::Option<::prost_types::Duration>,
-    #[prost(message, optional, tag = "17")]
-    pub evidence: ::core::option::Option<EvidenceRules>,
-    #[prost(message, repeated, tag = "18")]
-    pub affiliation_feeders: ::prost::alloc::vec::Vec<Author>,
-    #[prost(uint32, tag = "19")]
-    pub details_days: u32,
-    #[prost(string, repeated, tag = "30")]
-    pub capabilities: ::prost::alloc::vec::Vec<::prost::alloc::string::String>,
-    #[prost(message, repeated, tag = "31")]
-    pub pathways: ::prost::alloc::vec::Vec<PathwayRule>,
-    #[prost(uint32, tag = "53")]
-    pub ended_consent_days: u32,
-    #[prost(bool, optional, tag = "54")]
-    pub enforce_jobs: ::core::option::Option<bool>,
-}
-#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
-pub struct EvidenceRules {
-    #[prost(enumeration = "Purpose", repeated, tag = "1")]
-    pub staff_statement: ::prost::alloc::vec::Vec<i32>,
-    #[prost(enumeration = "Purpose", repeated, tag = "2")]
-    pub countersigned: ::prost::alloc::vec::Vec<i32>,
-}
-#[derive(Clone, PartialEq, ::prost::Message)]
-pub struct ReferralTimes {
-    #[prost(message, optional, tag = "1")]
-    pub within: ::core::option::Option<TriageSeconds>,
-    #[prost(message, repeated, tag = "2")]
-    pub institutions: ::prost::alloc::vec::Vec<InstitutionTimes>,
-    #[prost(message, optional, tag = "3")]
-    pub answer: ::core::option::Option<TriageSeconds>,
-    #[prost(uint32, tag = "4")]
-    pub invitations: u32,
-    #[prost(uint32, tag = "5")]
-    pub triage_seconds: u32,
-    #[prost(uint32, tag = "6")]
-    pub return_seconds: u32,
-    #[prost(uint32, tag = "7")]
-    pub expire_seconds: u32,
-    #[prost(message, optional, tag = "8")]
-    pub reach: ::core::option::Option<Reach>,
-    #[prost(message, optional, tag = "9")]
-    pub overcapacity: ::core::option::Option<Overcapacity>,
-    #[prost(uint32, optional, tag = "10")]
-    pub routine_working_days: ::core::option::Option<u32>,
-}
-#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
-pub struct Overcapacity {
-    #[prost(uint32, tag = "1")]
-    pub way_seconds: u32,
-    #[prost(string, tag = "2")]
-    pub reason: ::prost::alloc::string::String,
-    #[prost(uint32, tag = "3")]
-    pub beds: u32,
-}
-#[derive(Clone, Copy, PartialEq, Eq, Hash, ::prost::Message)]
-pub struct Reach {
-    #[prost(message, optional, tag = "1")]
-    pub way: ::core::option::Option<TriageSeconds>,
-    #[prost(message, optional, tag = "2")]
-    pub stay: ::core::option::Option<TriageSeconds>,
-    #[prost(uint32, tag = "3")]
-    pub growth: u32,
-}
-#[derive(Clone, Copy, PartialEq, Eq, Hash, ::prost::Message)]
-pub struct TriageSeconds {
-    #[prost(uint32, tag = "1")]
-    pub red_seconds: u32,
-    #[prost(uint32, tag = "2")]
-    pub orange_seconds: u32,
-    #[prost(uint32, tag = "3")]
-    pub yellow_seconds: u32,
-    #[prost(uint32, tag = "4")]
-    pub green_seconds: u32,
-    #[prost(uint32, tag = "5")]
-    pub blue_seconds: u32,
-}
-#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
-pub struct InstitutionTimes {
-    #[prost(string, tag = "1")]
-    pub institution_code: ::prost::alloc::string::String,
-    #[prost(message, optional, tag = "2")]
-    pub within: ::core::option::Option<TriageSeconds>,
-}
-#[derive(Clone, PartialEq, ::prost::Message)]
-pub struct Routing {
-    #[prost(uint32, tag = "1")]
-    pub detour_permille: u32,
-    #[prost(message, repeated, tag = "2")]
-    pub detours: ::prost::alloc::vec::Vec<Detour>,
-    #[prost(uint32, tag = "3")]
-    pub town_kmh: u32,
-    #[prost(uint32, tag = "4")]
-    pub country_kmh: u32,
-    #[prost(uint32, tag = "5")]
-    pub highway_kmh: u32,
-    #[prost(uint32, tag = "6")]
-    pub night_permille: u32,
-    #[prost(uint32, tag = "7")]
-    pub wait_permille: u32,
-    #[prost(uint32, tag = "8")]
-    pub load_seconds: u32,
-    #[prost(uint32, tag = "9")]
-    pub age_permille: u32,
-    #[prost(uint32, tag = "10")]
-    pub refusal_seconds: u32,
-    #[prost(uint32, tag = "11")]
-    pub divergence_seconds: u32,
-    #[prost(uint32, tag = "12")]
-    pub crossing_seconds: u32,
-    #[prost(uint32, tag = "13")]
-    pub newcomer_seconds: u32,
-    #[prost(message, optional, tag = "30")]
-    pub queues: ::core::option::Option<QueueRule>,
-}
-#[derive(Clone, Copy, PartialEq, Eq, Hash, ::prost::Message)]
-pub struct QueueRule {
-    #[prost(uint32, tag = "1")]
-    pub default_emergencies_per_hour: u32,
-}
-#[derive(Clone, Copy, PartialEq, Eq, Hash, ::prost::Message)]
-pub struct Detour {
-    #[prost(uint32, tag = "1")]
-    pub state: u32,
-    #[prost(uint32, tag = "2")]
-    pub permille: u32,
-}
-#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
-pub struct Rule {
-    #[prost(enumeration = "BasisKind", tag = "1")]
-    pub basis: i32,
-    #[prost(enumeration = "Deed", repeated, packed = "false", tag = "2")]
-    pub deeds: ::prost::alloc::vec::Vec<i32>,
-    #[prost(enumeration = "Purpose", repeated, packed = "false", tag = "3")]
-    pub purposes: ::prost::alloc::vec::Vec<i32>,
-    #[prost(message, optional, tag = "4")]
-    pub from_time: ::core::option::Option<::prost_types::Timestamp>,
-    #[prost(message, optional, tag = "5")]
-    pub until_time: ::core::option::Option<::prost_types::Timestamp>,
-}
-#[derive(Clone, Copy, PartialEq, Eq, Hash, ::prost::Message)]
-pub struct Cohort {
-    #[prost(uint32, tag = "1")]
-    pub born_from: u32,
-    #[prost(uint32, tag = "2")]
-    pub born_through: u32,
-    #[prost(message, optional, tag = "3")]
-    pub open_time: ::core::option::Option<::prost_types::Timestamp>,
-}
-#[derive(Clone, PartialEq, ::prost::Message)]
-pub struct PutPolicyRequest {
-    #[prost(message, optional, tag = "1")]
-    pub policy: ::core::option::Option<Policy>,
-    #[prost(uint32, optional, tag = "13")]
-    pub policy_version: ::core::option::Option<u32>,
-    #[prost(message, optional, tag = "14")]
-    pub author: ::core::option::Option<Author>,
-    #[prost(string, tag = "15")]
-    pub request_id: ::prost::alloc::string::String,
-}
-#[derive(Clone, Copy, PartialEq, Eq, Hash, ::prost::Message)]
-pub struct PutPolicyResponse {
-    #[prost(uint32, tag = "1")]
-    pub version: u32,
-    #[prost(uint64, tag = "2")]
-    pub revision: u64,
-}
-#[derive(Clone, Copy, PartialEq, Eq, Hash, ::prost::Message)]
-pub struct GetPolicyRequest {
-    #[prost(uint32, tag = "1")]
-    pub version: u32,
-    #[prost(message, optional, tag = "2")]
-    pub consistency: ::core::option::Option<Consistency>,
-}
-#[derive(Clone, PartialEq, ::prost::Message)]
-pub struct GetPolicyResponse {
-    #[prost(message, optional, tag = "1")]
-    pub policy: ::core::option::Option<Policy>,
-    #[prost(uint32, tag = "2")]
-    pub version: u32,
-    #[prost(uint64, tag = "3")]
-    pub revision: u64,
-}
-#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
-pub struct EnterOrderRequest {
-    #[prost(message, optional, tag = "1")]
-    pub person: ::core::option::Option<PersonReference>,
-    #[prost(message, optional, tag = "2")]
-    pub scope: ::core::option::Option<Scope>,
-    #[prost(string, tag = "3")]
-    pub issuer: ::prost::alloc::string::String,
-    #[prost(string, tag = "4")]
-    pub case_number: ::prost::alloc::string::String,
-    #[prost(uint32, optional, tag = "13")]
-    pub policy_version: ::core::option::Option<u32>,
-    #[prost(message, optional, tag = "14")]
-    pub author: ::core::option::Option<Author>,
-    #[prost(string, tag = "15")]
-    pub request_id: ::prost::alloc::string::String,
-}
-#[derive(Clone, Copy, PartialEq, Eq, Hash, ::prost::Message)]
-pub struct EnterOrderResponse {
-    #[prost(uint64, tag = "1")]
-    pub id: u64,
-    #[prost(uint64, tag = "2")]
-    pub revision: u64,
-}
-#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
-pub struct CountersignOrderRequest {
-    #[prost(uint64, tag = "1")]
-    pub id: u64,
-    #[prost(uint32, optional, tag = "13")]
-    pub policy_version: ::core::option::Option<u32>,
-    #[prost(message, optional, tag = "14")]
-    pub author: ::core::option::Option<Author>,
-    #[prost(string, tag = "15")]
-    pub request_id: ::prost::alloc::string::String,
-}
-#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
-pub struct EndOrderRequest {
-    #[prost(uint64, tag = "1")]
-    pub id: u64,
-    #[prost(uint32, optional, tag = "13")]
-    pub policy_version: ::core::option::Option<u32>,
-    #[prost(message, optional, tag = "14")]
-    pub author: ::core::option::Option<Author>,
-    #[prost(string, tag = "15")]
-    pub request_id: ::prost::alloc::string::String,
-}
-#[derive(Clone, Copy, PartialEq, Eq, Hash, ::prost::Message)]
-pub struct OrderChangeResponse {
-    #[prost(uint64, tag = "1")]
-    pub revision: u64,
-}
-#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
-pub struct ListOrdersRequest {
-    #[prost(int32, tag = "1")]
-    pub page_size: i32,
-    #[prost(string, tag = "2")]
-    pub page_token: ::prost::alloc::string::String,
-    #[prost(message, optional, tag = "14")]
-    pub author: ::core::option::Option<Author>,
-}
-#[derive(Clone, PartialEq, ::prost::Message)]
-pub struct ListOrdersResponse {
-    #[prost(message, repeated, tag = "1")]
-    pub orders: ::prost::alloc::vec::Vec<Order>,
-    #[prost(string, tag = "2")]
-    pub next_page_token: ::prost::alloc::string::String,
-    #[prost(uint64, tag = "3")]
-    pub revision: u64,
-}
-#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
-pub struct JustifyRequest {
-    #[prost(uint64, tag = "1")]
-    pub id: u64,
-    #[prost(enumeration = "JustificationReason", tag = "2")]
-    pub reason: i32,
-    #[prost(uint32, optional, tag = "13")]
-    pub policy_version: ::core::option::Option<u32>,
-    #[prost(message, optional, tag = "14")]
-    pub author: ::core::option::Option<Author>,
-    #[prost(string, tag = "15")]
-    pub request_id: ::prost::alloc::string::String,
-}
-#[derive(Clone, Copy, PartialEq, Eq, Hash, ::prost::Message)]
-pub struct JustifyResponse {
-    #[prost(uint64, tag = "1")]
-    pub revision: u64,
-}
-#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
-pub struct ListJustificationsRequest {
-    #[prost(int32, tag = "1")]
-    pub page_size: i32,
-    #[prost(string, tag = "2")]
-    pub page_token: ::prost::alloc::string::String,
-    #[prost(message, optional, tag = "14")]
-    pub author: ::core::option::Option<Author>,
-}
-#[derive(Clone, PartialEq, ::prost::Message)]
-pub struct ListJustificationsResponse {
-    #[prost(message, repeated, tag = "1")]
-    pub justifications: ::prost::alloc::vec::Vec<Justification>,
-    #[prost(string, tag = "2")]
-    pub next_page_token: ::prost::alloc::string::String,
-    #[prost(uint64, tag = "3")]
-    pub revision: u64,
-}
-/// Generated client implementations.
-pub mod policy_service_client {
-    #![allow(
-        unused_variables,
-        dead_code,
-        missing_docs,
-        clippy::wildcard_imports,
-        clippy::let_unit_value,
-    )]
-    use tonic::codegen::*;
-    use tonic::codegen::http::Uri;
-    #[derive(Debug, Clone)]
-    pub struct PolicyServiceClient<T> {
-        inner: tonic::client::Grpc<T>,
-    }
-    impl PolicyServiceClient<tonic::transport::Channel> {
-        /// Attempt to create a new client by connecting to a given endpoint.
-        pub async fn connect<D>(dst: D) -> Result<Self, tonic::transport::Error>
-        where
-            D: TryInto<tonic::transport::Endpoint>,
-            D::Error: Into<StdError>,
-        {
-            let conn = tonic::transport::Endpoint::new(dst)?.connect().await?;
-            Ok(Self::new(conn))
-        }
-    }
-    impl<T> PolicyServiceClient<T>
-    where
-        T: tonic::client::GrpcService<tonic::body::Body>,
-        T::Error: Into<StdError>,
-        T::ResponseBody: Body<Data = Bytes> + std::marker::Send + 'static,
-        <T::ResponseBody as Body>::Error: Into<StdError> + std::marker::Send,
-    {
-        pub fn new(inner: T) -> Self {
-            let inner = tonic::client::Grpc::new(inner);
-            Self { inner }
-        }
-        pub fn with_origin(inner: T, origin: Uri) -> Self {
-            let inner = tonic::client::Grpc::with_origin(inner, origin);
-            Self { inner }
-        }
-        pub fn with_interceptor<F>(
-            inner: T,
-            interceptor: F,
-        ) -> PolicyServiceClient<InterceptedService<T, F>>
-        where
-            F: tonic::service::Interceptor,
-            T::ResponseBody: Default,
-            T: tonic::codegen::Service<
-                http::Request<tonic::body::Body>,
-                Response = http::Response<
-                    <T as tonic::client::GrpcService<tonic::body::Body>>::ResponseBody,
-                >,
-            >,
-            <T as tonic::codegen::Service<
-                http::Request<tonic::body::Body>,
-            >>::Error: Into<StdError> + std::marker::Send + std::marker::Sync,
-        {
-            PolicyServiceClient::new(InterceptedService::new(inner, interceptor))
-        }
-        /// Compress requests with the given encoding.
-        ///
-        /// This requires the server to support it otherwise it might respond with an
-        /// error.
-        #[must_use]
-        pub fn send_compressed(mut self, encoding: CompressionEncoding) -> Self {
-            self.inner = self.inner.send_compressed(encoding);
-            self
-        }
-        /// Enable decompressing responses.
-        #[must_use]
-        pub fn accept_compressed(mut self, encoding: CompressionEncoding) -> Self {
-            self.inner = self.inner.accept_compressed(encoding);
-            self
-        }
-        /// Limits the maximum size of a decoded message.
-        ///
-        /// Default: `4MB`
-        #[must_use]
-        pub fn max_decoding_message_size(mut self, limit: usize) -> Self {
-            self.inner = self.inner.max_decoding_message_size(limit);
-            self
-        }
-        /// Limits the maximum size of an encoded message.
-        ///
-        /// Default: `usize::MAX`
-        #[must_use]
-        pub fn max_encoding_message_size(mut self, limit: usize) -> Self {
-            self.inner = self.inner.max_encoding_message_size(limit);
-            self
-        }
-        pub async fn put_policy(
-            &mut self,
-            request: impl tonic::IntoRequest<super::PutPolicyRequest>,
-        ) -> std::result::Result<
-            tonic::Response<super::PutPolicyResponse>,
-            tonic::Status,
-        > {
-            let request = crate::unary::encode_request(request.into_request());
-            let path = "/cupo.v1.PolicyService/PutPolicy";
-            crate::unary::decode_response(crate::unary::send(&mut self.inner, path, request).await)
-        }
-        pub async fn get_policy(
-            &mut self,
-            request: impl tonic::IntoRequest<super::GetPolicyRequest>,
-        ) -> std::result::Result<
-            tonic::Response<super::GetPolicyResponse>,
-            tonic::Status,
-        > {
-            let request = crate::unary::encode_request(request.into_request());
-            let path = "/cupo.v1.PolicyService/GetPolicy";
-            crate::unary::decode_response(crate::unary::send(&mut self.inner, path, request).await)
-        }
-        pub async fn enter_order(
-            &mut self,
-            request: impl tonic::IntoRequest<super::EnterOrderRequest>,
-        ) -> std::result::Result<
-            tonic::Response<super::EnterOrderResponse>,
-            tonic::Status,
-        > {
-            let request = crate::unary::encode_request(request.into_request());
-            let path = "/cupo.v1.PolicyService/EnterOrder";
-            crate::unary::decode_response(crate::unary::send(&mut self.inner, path, request).await)
-        }
-        pub async fn countersign_order(
-            &mut self,
-            request: impl tonic::IntoRequest<super::CountersignOrderRequest>,
-        ) -> std::result::Result<
-            tonic::Response<super::OrderChangeResponse>,
-            tonic::Status,
-        > {
-            let request = crate::unary::encode_request(request.into_request());
-            let path = "/cupo.v1.PolicyService/CountersignOrder";
-            crate::unary::decode_response(crate::unary::send(&mut self.inner, path, request).await)
-        }
-        pub async fn end_order(
-            &mut self,
-            request: impl tonic::IntoRequest<super::EndOrderRequest>,
-        ) -> std::result::Result<
-            tonic::Response<super::OrderChangeResponse>,
-            tonic::Status,
-        > {
-            let request = crate::unary::encode_request(request.into_request());
-            let path = "/cupo.v1.PolicyService/EndOrder";
-            crate::unary::decode_response(crate::unary::send(&mut self.inner, path, request).await)
-        }
-        pub async fn list_orders(
-            &mut self,
-            request: impl tonic::IntoRequest<super::ListOrdersRequest>,
-        ) -> std::result::Result<
-            tonic::Response<super::ListOrdersResponse>,
-            tonic::Status,
-        > {
-            let request = crate::unary::encode_request(request.into_request());
-            let path = "/cupo.v1.PolicyService/ListOrders";
-            crate::unary::decode_response(crate::unary::send(&mut self.inner, path, request).await)
-        }
-        pub async fn justify(
-            &mut self,
-            request: impl tonic::IntoRequest<super::JustifyRequest>,
-        ) -> std::result::Result<
-            tonic::Response<super::JustifyResponse>,
-            tonic::Status,
-        > {
-            let request = crate::unary::encode_request(request.into_request());
-            let path = "/cupo.v1.PolicyService/Justify";
-            crate::unary::decode_response(crate::unary::send(&mut self.inner, path, request).await)
-        }
-        pub async fn list_justifications(
-            &mut self,
-            request: impl tonic::IntoRequest<super::ListJustificationsRequest>,
-        ) -> std::result::Result<
-            tonic::Response<super::ListJustificationsResponse>,
-            tonic::Status,
-        > {
-            let request = crate::unary::encode_request(request.into_request());
-            let path = "/cupo.v1.PolicyService/ListJustifications";
-            crate::unary::decode_response(crate::unary::send(&mut self.inner, path, request).await)
-        }
-    }
-}
-/// Generated server implementations.
-pub mod policy_service_server {
-    #![allow(
-        unused_variables,
-        dead_code,
-        missing_docs,
-        clippy::wildcard_imports,
-        clippy::let_unit_value,
-    )]
-    use tonic::codegen::*;
-    /// Generated trait containing gRPC methods that should be implemented for use with PolicyServiceServer.
-    pub trait PolicyService: std::marker::Send + std::marker::Sync + 'static {
-        fn put_policy(
-            &self,
-            request: tonic::Request<super::PutPolicyRequest>,
-        ) -> impl Future<Output = std::result::Result<
-            tonic::Response<super::PutPolicyResponse>,
-            tonic::Status,
-        >> + Send;
-        fn get_policy(
-            &self,
-            request: tonic::Request<super::GetPolicyRequest>,
-        ) -> impl Future<Output = std::result::Result<
-            tonic::Response<super::GetPolicyResponse>,
-            tonic::Status,
-        >> + Send;
-        fn enter_order(
-            &self,
-            request: tonic::Request<super::EnterOrderRequest>,
-        ) -> impl Future<Output = std::result::Result<
-            tonic::Response<super::EnterOrderResponse>,
-            tonic::Status,
-        >> + Send;
-        fn countersign_order(
-            &self,
-            request: tonic::Request<super::CountersignOrderRequest>,
-        ) -> impl Future<Output = std::result::Result<
-            tonic::Response<super::OrderChangeResponse>,
-            tonic::Status,
-        >> + Send;
-        fn end_order(
-            &self,
-            request: tonic::Request<super::EndOrderRequest>,
-        ) -> impl Future<Output = std::result::Result<
-            tonic::Response<super::OrderChangeResponse>,
-            tonic::Status,
-        >> + Send;
-        fn list_orders(
-            &self,
-            request: tonic::Request<super::ListOrdersRequest>,
-        ) -> impl Future<Output = std::result::Result<
-            tonic::Response<super::ListOrdersResponse>,
-            tonic::Status,
-        >> + Send;
-        fn justify(
-            &self,
-            request: tonic::Request<super::JustifyRequest>,
-        ) -> impl Future<Output = std::result::Result<tonic::Response<super::JustifyResponse>, tonic::Status>> + Send;
-        fn list_justifications(
-            &self,
-            request: tonic::Request<super::ListJustificationsRequest>,
-        ) -> impl Future<Output = std::result::Result<
-            tonic::Response<super::ListJustificationsResponse>,
-            tonic::Status,
-        >> + Send;
-    }
-    #[derive(Debug)]
-    pub struct PolicyServiceServer<T> {
-        inner: Arc<T>,
-        accept_compression_encodings: EnabledCompressionEncodings,
-        send_compression_encodings: EnabledCompressionEncodings,
-        max_decoding_message_size: Option<usize>,
-        max_encoding_message_size: Option<usize>,
-    }
-    impl<T> PolicyServiceServer<T> {
-        pub fn new(inner: T) -> Self {
-            Self::from_arc(Arc::new(inner))
-        }
-        pub fn from_arc(inner: Arc<T>) -> Self {
-            Self {
-                inner,
-                accept_compression_encodings: Default::default(),
-                send_compression_encodings: Default::default(),
-                max_decoding_message_size: None,
-                max_encoding_message_size: None,
-            }
-        }
-        pub fn with_interceptor<F>(
-            inner: T,
-            interceptor: F,
-        ) -> InterceptedService<Self, F>
-        where
-            F: tonic::service::Interceptor,
-        {
-            InterceptedService::new(Self::new(inner), interceptor)
-        }
-        /// Enable decompressing requests with the given encoding.
-        #[must_use]
-        pub fn accept_compressed(mut self, encoding: CompressionEncoding) -> Self {
-            self.accept_compression_encodings.enable(encoding);
-            self
-        }
-        /// Compress responses with the given encoding, if the client supports it.
-        #[must_use]
-        pub fn send_compressed(mut self, encoding: CompressionEncoding) -> Self {
-            self.send_compression_encodings.enable(encoding);
-            self
-        }
-        /// Limits the maximum size of a decoded message.
-        ///
-        /// Default: `4MB`
-        #[must_use]
-        pub fn max_decoding_message_size(mut self, limit: usize) -> Self {
-            self.max_decoding_message_size = Some(limit);
-            self
-        }
-        /// Limits the maximum size of an encoded message.
-        ///
-        /// Default: `usize::MAX`
-        #[must_use]
-        pub fn max_encoding_message_size(mut self, limit: usize) -> Self {
-            self.max_encoding_message_size = Some(limit);
-            self
-        }
-    }
-    impl<T, B> tonic::codegen::Service<http::Request<B>> for PolicyServiceServer<T>
-    where
-        T: PolicyService,
-        B: Body + std::marker::Send + 'static,
-        B::Error: Into<StdError> + std::marker::Send + 'static,
-    {
-        type Response = http::Response<tonic::body::Body>;
-        type Error = std::convert::Infallible;
-        type Future = BoxFuture<Self::Response, Self::Error>;
-        fn poll_ready(
-            &mut self,
-            _cx: &mut Context<'_>,
-        ) -> Poll<std::result::Result<(), Self::Error>> {
-            Poll::Ready(Ok(()))
-        }
-        fn call(&mut self, req: http::Request<B>) -> Self::Future {
-            match req.uri().path() {
-                "/cupo.v1.PolicyService/PutPolicy" => {
-                    let inner = Arc::clone(&self.inner);
-                    let limits = (self.max_decoding_message_size, self.max_encoding_message_size);
-                    crate::unary::serve(req, limits, Box::new(|request| Box::pin(async move {
-                        let request = crate::unary::decode_request(request)?;
-                        crate::unary::encode_response(T::put_policy(&inner, request).await)
-                    })))
-                }
-                "/cupo.v1.PolicyService/GetPolicy" => {
-                    let inner = Arc::clone(&self.inner);
-                    let limits = (self.max_decoding_message_size, self.max_encoding_message_size);
-                    crate::unary::serve(req, limits, Box::new(|request| Box::pin(async move {
-                        let request = crate::unary::decode_request(request)?;
-                        crate::unary::encode_response(T::get_policy(&inner, request).await)
-                    })))
-                }
-                "/cupo.v1.PolicyService/EnterOrder" => {
-                    let inner = Arc::clone(&self.inner);
-                    let limits = (self.max_decoding_message_size, self.max_encoding_message_size);
-                    crate::unary::serve(req, limits, Box::new(|request| Box::pin(async move {
-                        let request = crate::unary::decode_request(request)?;
-                        crate::unary::encode_response(T::enter_order(&inner, request).await)
-                    })))
-                }
-                "/cupo.v1.PolicyService/CountersignOrder" => {
-                    let inner = Arc::clone(&self.inner);
-                    let limits = (self.max_decoding_message_size, self.max_encoding_message_size);
-                    crate::unary::serve(req, limits, Box::new(|request| Box::pin(async move {
-                        let request = crate::unary::decode_request(request)?;
-                        crate::unary::encode_response(T::countersign_order(&inner, request).await)
-                    })))
-                }
-                "/cupo.v1.PolicyService/EndOrder" => {
-                    let inner = Arc::clone(&self.inner);
-                    let limits = (self.max_decoding_message_size, self.max_encoding_message_size);
-                    crate::unary::serve(req, limits, Box::new(|request| Box::pin(async move {
-                        let request = crate::unary::decode_request(request)?;
-                        crate::unary::encode_response(T::end_order(&inner, request).await)
-                    })))
-                }
-                "/cupo.v1.PolicyService/ListOrders" => {
-                    let inner = Arc::clone(&self.inner);
-                    let limits = (self.max_decoding_message_size, self.max_encoding_message_size);
-                    crate::unary::serve(req, limits, Box::new(|request| Box::pin(async move {
-                        let request = crate::unary::decode_request(request)?;
-                        crate::unary::encode_response(T::list_orders(&inner, request).await)
-                    })))
-                }
-                "/cupo.v1.PolicyService/Justify" => {
-                    let inner = Arc::clone(&self.inner);
-                    let limits = (self.max_decoding_message_size, self.max_encoding_message_size);
-                    crate::unary::serve(req, limits, Box::new(|request| Box::pin(async move {
-                        let request = crate::unary::decode_request(request)?;
-                        crate::unary::encode_response(T::justify(&inner, request).await)
-                    })))
-                }
-                "/cupo.v1.PolicyService/ListJustifications" => {
-                    let inner = Arc::clone(&self.inner);
-                    let limits = (self.max_decoding_message_size, self.max_encoding_message_size);
-                    crate::unary::serve(req, limits, Box::new(|request| Box::pin(async move {
-                        let request = crate::unary::decode_request(request)?;
-                        crate::unary::encode_response(T::list_justifications(&inner, request).await)
-                    })))
-                }
-                _ => {
-                    Box::pin(async move {
-                        let mut response = http::Response::new(
-                            tonic::body::Body::default(),
-                        );
-                        let headers = response.headers_mut();
-                        headers
-                            .insert(
-                                tonic::Status::GRPC_STATUS,
-                                (tonic::Code::Unimplemented as i32).into(),
-                            );
-                        headers
-                            .insert(
-                                http::header::CONTENT_TYPE,
-                                tonic::metadata::GRPC_CONTENT_TYPE,
-                            );
-                        Ok(response)
-                    })
-                }
-            }
-        }
-    }
-    impl<T> Clone for PolicyServiceServer<T> {
-        fn clone(&self) -> Self {
-            let inner = self.inner.clone();
-            Self {
-                inner,
-                accept_compression_encodings: self.accept_compression_encodings,
-                send_compression_encodings: self.send_compression_encodings,
-                max_decoding_message_size: self.max_decoding_message_size,
-                max_encoding_message_size: self.max_encoding_message_size,
-            }
-        }
-    }
-    /// Generated gRPC service name
-    pub const SERVICE_NAME: &str = "cupo.v1.PolicyService";
-    impl<T> tonic::server::NamedService for PolicyServiceServer<T> {
-        const NAME: &'static str = SERVICE_NAME;
-    }
-}
-#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
-pub struct RecentChange {
-    #[prost(uint64, tag = "1")]
-    pub id: u64,
-    #[prost(enumeration = "recent_change::Kind", tag = "2")]
-    pub kind: i32,
-    #[prost(string, tag = "3")]
-    pub subject: ::prost::alloc::string::String,
-    #[prost(message, optional, tag = "4")]
-    pub author: ::core::option::Option<Author>,
-    #[prost(bool, tag = "5")]
-    pub own: bool,
-    #[prost(message, optional, tag = "6")]
-    pub create_time: ::core::option::Option<::prost_types::Timestamp>,
-    #[prost(message, optional, tag = "7")]
-    pub expire_time: ::core::option::Option<::prost_types::Timestamp>,
-    #[prost(uint32, tag = "8")]
-    pub remaining: u32,
-    #[prost(uint32, tag = "9")]
-    pub restored: u32,
-    #[prost(uint32, tag = "10")]
-    pub lost: u32,
-    #[prost(bool, tag = "11")]
-    pub undoing: bool,
-    #[prost(uint64, tag = "900")]
-    pub undoes: u64,
-    #[prost(bool, tag = "901")]
-    pub reversal: bool,
-    #[prost(string, repeated, tag = "902")]
-    pub services: ::prost::alloc::vec::Vec<::prost::alloc::string::String>,
-}
-/// Nested message and enum types in `RecentChange`.
-pub mod recent_change {
-    #[derive(
-        Clone,
-        Copy,
-        Debug,
-        PartialEq,
-        Eq,
-        Hash,
-        PartialOrd,
-        Ord,
-        ::prost::Enumeration
-    )]
-    #[repr(i32)]
-    pub enum Kind {
-        Unspecified = 0,
-        Policy = 1,
-        Institution = 2,
-        Feed = 3,
-        Catalogue = 4,
-        Beds = 5,
-        Medicines = 6,
-        Closure = 7,
-        Merge = 8,
-        Hours = 900,
-    }
-    impl Kind {
-        /// String value of the enum field names used in the ProtoBuf definition.
-        ///
-        /// The values are not transformed in any way and thus are considered stable
-        /// (if the ProtoBuf definition does not change) and safe for programmatic use.
-        pub fn as_str_name(&self) -> &'static str {
-            match self {
-                Self::Unspecified => "KIND_UNSPECIFIED",
-                Self::Policy => "KIND_POLICY",
-                Self::Institution => "KIND_INSTITUTION",
-                Self::Feed => "KIND_FEED",
-                Self::Catalogue => "KIND_CATALOGUE",
-                Self::Beds => "KIND_BEDS",
-                Self::Medicines => "KIND_MEDICINES",
-                Self::Closure => "KIND_CLOSURE",
-                Self::Merge => "KIND_MERGE",
-                Self::Hours => "KIND_HOURS",
-            }
-        }
-        /// Creates an enum from field names used in the ProtoBuf definition.
-        pub fn from_str_name(value: &str) -> ::core::option::Option<Self> {
-            match value {
-                "KIND_UNSPECIFIED" => Some(Self::Unspecified),
-                "KIND_POLICY" => Some(Self::Policy),
-                "KIND_INSTITUTION" => Some(Self::Institution),
-                "KIND_FEED" => Some(Self::Feed),
-                "KIND_CATALOGUE" => Some(Self::Catalogue),
-                "KIND_BEDS" => Some(Self::Beds),
-                "KIND_MEDICINES" => Some(Self::Medicines),
-                "KIND_CLOSURE" => Some(Self::Closure),
-                "KIND_MERGE" => Some(Self::Merge),
-                "KIND_HOURS" => Some(Self::Hours),
-                _ => None,
-            }
-        }
-    }
-}
-#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
-pub struct KeptRecord {
-    #[prost(enumeration = "kept_record::Kind", tag = "1")]
-    pub kind: i32,
-    #[prost(string, tag = "2")]
-    pub subject: ::prost::alloc::string::String,
-    #[prost(enumeration = "kept_record::Field", repeated, tag = "3")]
-    pub fields: ::prost::alloc::vec::Vec<i32>,
-    #[prost(enumeration = "kept_record::Obstacle", tag = "4")]
-    pub obstacle: i32,
-    #[prost(uint64, tag = "5")]
-    pub held_by: u64,
-    #[prost(uint32, tag = "6")]
-    pub count: u32,
-}
-/// Nested message and enum types in `KeptRecord`.
-pub mod kept_record {
-    #[derive(
-        Clone,
-        Copy,
-        Debug,
-        PartialEq,
-        Eq,
-        Hash,
-        PartialOrd,
-        Ord,
-        ::prost::Enumeration
-    )]
-    #[repr(i32)]
-    pub enum Kind {
-        Unspecified = 0,
-        Policy = 1,
-        Institution = 2,
-        Medicine = 3,
-        Codes = 4,
-        Profile = 5,
-        Beds = 6,
-        Registration = 7,
-        Closure = 8,
-        Coverages = 9,
-        Hours = 10,
-        Slots = 11,
-    }
-    impl Kind {
-        /// String value of the enum field names used in the ProtoBuf definition.
-        ///
-        /// The values are not transformed in any way and thus are considered stable
-        /// (if the ProtoBuf definition does not change) and safe for programmatic use.
-        pub fn as_str_name(&self) -> &'static str {
-            match self {
-                Self::Unspecified => "KIND_UNSPECIFIED",
-                Self::Policy => "KIND_POLICY",
-                Self::Institution => "KIND_INSTITUTION",
-                Self::Medicine => "KIND_MEDICINE",
-                Self::Codes => "KIND_CODES",
-                Self::Profile => "KIND_PROFILE",
-                Self::Beds => "KIND_BEDS",
-                Self::Registration => "KIND_REGISTRATION",
-                Self::Closure => "KIND_CLOSURE",
-                Self::Coverages => "KIND_COVERAGES",
-                Self::Hours => "KIND_HOURS",
-                Self::Slots => "KIND_SLOTS",
-            }
-        }
-        /// Creates an enum from field names used in the ProtoBuf definition.
-        pub fn from_str_name(value: &str) -> ::core::option::Option<Self> {
-            match value {
-                "KIND_UNSPECIFIED" => Some(Self::Unspecified),
-                "KIND_POLICY" => Some(Self::Policy),
-                "KIND_INSTITUTION" => Some(Self::Institution),
-                "KIND_MEDICINE" => Some(Self::Medicine),
-                "KIND_CODES" => Some(Self::Codes),
-                "KIND_PROFILE" => Some(Self::Profile),
-                "KIND_BEDS" => Some(Self::Beds),
-                "KIND_REGISTRATION" => Some(Self::Registration),
-                "KIND_CLOSURE" => Some(Self::Closure),
-                "KIND_COVERAGES" => Some(Self::Coverages),
-                "KIND_HOURS" => Some(Self::Hours),
-                "KIND_SLOTS" => Some(Self::Slots),
-                _ => None,
-            }
-        }
-    }
-    #[derive(
-        Clone,
-        Copy,
-        Debug,
-        PartialEq,
-        Eq,
-        Hash,
-        PartialOrd,
-        Ord,
-        ::prost::Enumeration
-    )]
-    #[repr(i32)]
-    pub enum Obstacle {
-        Unspecified = 0,
-        Change = 1,
-        Edit = 2,
-        Use = 3,
-        Bookings = 4,
-    }
-    impl Obstacle {
-        /// String value of the enum field names used in the ProtoBuf definition.
-        ///
-        /// The values are not transformed in any way and thus are considered stable
-        /// (if the ProtoBuf definition does not change) and safe for programmatic use.
-        pub fn as_str_name(&self) -> &'static str {
-            match self {
-                Self::Unspecified => "OBSTACLE_UNSPECIFIED",
-                Self::Change => "OBSTACLE_CHANGE",
-                Self::Edit => "OBSTACLE_EDIT",
-                Self::Use => "OBSTACLE_USE",
-                Self::Bookings => "OBSTACLE_BOOKINGS",
-            }
-        }
-        /// Creates an enum from field names used in the ProtoBuf definition.
-        pub fn from_str_name(value: &str) -> ::core::option::Option<Self> {
-            match value {
-                "OBSTACLE_UNSPECIFIED" => Some(Self::Unspecified),
-                "OBSTACLE_CHANGE" => Some(Self::Change),
-                "OBSTACLE_EDIT" => Some(Self::Edit),
-                "OBSTACLE_USE" => Some(Self::Use),
-                "OBSTACLE_BOOKINGS" => Some(Self::Bookings),
-                _ => None,
-            }
-        }
-    }
-    #[derive(
-        Clone,
-        Copy,
-        Debug,
-        PartialEq,
-        Eq,
-        Hash,
-        PartialOrd,
-        Ord,
-        ::prost::Enumeration
-    )]
-    #[repr(i32)]
-    pub enum Field {
-        Unspecified = 0,
-        Name = 1,
-        Institution = 2,
-        Level = 3,
-        Position = 4,
-        Municipality = 5,
-        TimeZone = 6,
-        Telephone = 7,
-        Address = 8,
-        Capabilities = 9,
-        Holidays = 10,
-        Group = 11,
-        Shifts = 12,
-        Horizon = 13,
-        Release = 14,
-        Overbooking = 15,
-        Contact = 16,
-    }
-    impl Field {
-        /// String value of the enum field names used in the ProtoBuf definition.
-        ///
-        /// The values are not transformed in any way and thus are considered stable
-        /// (if the ProtoBuf definition does not change) and safe for programmatic use.
-        pub fn as_str_name(&self) -> &'static str {
-            match self {
-                Self::Unspecified => "FIELD_UNSPECIFIED",
-                Self::Name => "FIELD_NAME",
-                Self::Institution => "FIELD_INSTITUTION",
-                Self::Level => "FIELD_LEVEL",
-                Self::Position => "FIELD_POSITION",
-                Self::Municipality => "FIELD_MUNICIPALITY",
-                Self::TimeZone => "FIELD_TIME_ZONE",
-                Self::Telephone => "FIELD_TELEPHONE",
-                Self::Address => "FIELD_ADDRESS",
-                Self::Capabilities => "FIELD_CAPABILITIES",
-                Self::Holidays => "FIELD_HOLIDAYS",
-                Self::Group => "FIELD_GROUP",
-                Self::Shifts => "FIELD_SHIFTS",
-                Self::Horizon => "FIELD_HORIZON",
-                Self::Release => "FIELD_RELEASE",
-                Self::Overbooking => "FIELD_OVERBOOKING",
-                Self::Contact => "FIELD_CONTACT",
-            }
-        }
-        /// Creates an enum from field names used in the ProtoBuf definition.
-        pub fn from_str_name(value: &str) -> ::core::option::Option<Self> {
-            match value {
-                "FIELD_UNSPECIFIED" => Some(Self::Unspecified),
-                "FIELD_NAME" => Some(Self::Name),
-                "FIELD_INSTITUTION" => Some(Self::Institution),
-                "FIELD_LEVEL" => Some(Self::Level),
-                "FIELD_POSITION" => Some(Self::Position),
-                "FIELD_MUNICIPALITY" => Some(Self::Municipality),
-                "FIELD_TIME_ZONE" => Some(Self::TimeZone),
-                "FIELD_TELEPHONE" => Some(Self::Telephone),
-                "FIELD_ADDRESS" => Some(Self::Address),
-                "FIELD_CAPABILITIES" => Some(Self::Capabilities),
-                "FIELD_HOLIDAYS" => Some(Self::Holidays),
-                "FIELD_GROUP" => Some(Self::Group),
-                "FIELD_SHIFTS" => Some(Self::Shifts),
-                "FIELD_HORIZON" => Some(Self::Horizon),
-                "FIELD_RELEASE" => Some(Self::Release),
-                "FIELD_OVERBOOKING" => Some(Self::Overbooking),
-                "FIELD_CONTACT" => Some(Self::Contact),
-                _ => None,
-            }
-        }
-    }
-}
-#[derive(Clone, Copy, PartialEq, Eq, Hash, ::prost::Message)]
-pub struct ChangeEffect {
-    #[prost(enumeration = "change_effect::Kind", tag = "1")]
-    pub kind: i32,
-    #[prost(uint64, tag = "2")]
-    pub count: u64,
-    #[prost(message, optional, tag = "3")]
-    pub time: ::core::option::Option<::prost_types::Timestamp>,
-}
-/// Nested message and enum types in `ChangeEffect`.
-pub mod change_effect {
-    #[derive(
-        Clone,
-        Copy,
-        Debug,
-        PartialEq,
-        Eq,
-        Hash,
-        PartialOrd,
-        Ord,
-        ::prost::Enumeration
-    )]
-    #[repr(i32)]
-    pub enum Kind {
-        Unspecified = 0,
-        CoveragesEnded = 1,
-        CoveragesStarted = 2,
-        BookingsUncovered = 3,
-        DetailsDestroyed = 4,
-        DetailsExpired = 5,
-        ConsentsEvicted = 6,
-        JournalPruned = 7,
-        FacilitiesClosed = 8,
-        ServicesClosed = 9,
-        SchedulesRemoved = 10,
-        ReservationsReleased = 11,
-        DocumentsDeclined = 12,
-        MedicinesChanged = 13,
-        ControlsLifted = 14,
-        PathwaysRemoved = 900,
-        FacilitiesOpened = 901,
-        FacilitiesChanged = 902,
-        FacilitiesMoved = 903,
-        ServicesOpened = 904,
-        BedsChanged = 905,
-        InstitutionsRenamed = 906,
-        HolidaysChanged = 907,
-        HoursChanged = 908,
-        SlotsOpened = 909,
-        SlotsRemoved = 910,
-        BookingsStranded = 911,
-        BookingsRestored = 912,
-    }
-    impl Kind {
-        /// String value of the enum field names used in the ProtoBuf definition.
-        ///
-        /// The values are not transformed in any way and thus are considered stable
-        /// (if the ProtoBuf definition does not change) and safe for programmatic use.
-        pub fn as_str_name(&self) -> &'static str {
-            match self {
-                Self::Unspecified => "KIND_UNSPECIFIED",
-                Self::CoveragesEnded => "KIND_COVERAGES_ENDED",
-                Self::CoveragesStarted => "KIND_COVERAGES_STARTED",
-                Self::BookingsUncovered => "KIND_BOOKINGS_UNCOVERED",
-                Self::DetailsDestroyed => "KIND_DETAILS_DESTROYED",
-                Self::DetailsExpired => "KIND_DETAILS_EXPIRED",
-                Self::ConsentsEvicted => "KIND_CONSENTS_EVICTED",
-                Self::JournalPruned => "KIND_JOURNAL_PRUNED",
-                Self::FacilitiesClosed => "KIND_FACILITIES_CLOSED",
-                Self::ServicesClosed => "KIND_SERVICES_CLOSED",
-                Self::SchedulesRemoved => "KIND_SCHEDULES_REMOVED",
-                Self::ReservationsReleased => "KIND_RESERVATIONS_RELEASED",
-                Self::DocumentsDeclined => "KIND_DOCUMENTS_DECLINED",
-                Self::MedicinesChanged => "KIND_MEDICINES_CHANGED",
-                Self::ControlsLifted => "KIND_CONTROLS_LIFTED",
-                Self::PathwaysRemoved => "KIND_PATHWAYS_REMOVED",
-                Self::FacilitiesOpened => "KIND_FACILITIES_OPENED",
-                Self::FacilitiesChanged => "KIND_FACILITIES_CHANGED",
-                Self::FacilitiesMoved => "KIND_FACILITIES_MOVED",
-                Self::ServicesOpened => "KIND_SERVICES_OPENED",
-                Self::BedsChanged => "KIND_BEDS_CHANGED",
-                Self::InstitutionsRenamed => "KIND_INSTITUTIONS_RENAMED",
-                Self::HolidaysChanged => "KIND_HOLIDAYS_CHANGED",
-                Self::HoursChanged => "KIND_HOURS_CHANGED",
-                Self::SlotsOpened => "KIND_SLOTS_OPENED",
-                Self::SlotsRemoved => "KIND_SLOTS_REMOVED",
-                Self::BookingsStranded => "KIND_BOOKINGS_STRANDED",
-                Self::BookingsRestored => "KIND_BOOKINGS_RESTORED",
-            }
-        }
-        /// Creates an enum from field names used in the ProtoBuf definition.
-        pub fn from_str_name(value: &str) -> ::core::option::Option<Self> {
-            match value {
-                "KIND_UNSPECIFIED" => Some(Self::Unspecified),
-                "KIND_COVERAGES_ENDED" => Some(Self::CoveragesEnded),
-                "KIND_COVERAGES_STARTED" => Some(Self::CoveragesStarted),
-                "KIND_BOOKINGS_UNCOVERED" => Some(Self::BookingsUncovered),
-                "KIND_DETAILS_DESTROYED" => Some(Self::DetailsDestroyed),
-                "KIND_DETAILS_EXPIRED" => Some(Self::DetailsExpired),
-                "KIND_CONSENTS_EVICTED" => Some(Self::ConsentsEvicted),
-                "KIND_JOURNAL_PRUNED" => Some(Self::JournalPruned),
-                "KIND_FACILITIES_CLOSED" => Some(Self::FacilitiesClosed),
-                "KIND_SERVICES_CLOSED" => Some(Self::ServicesClosed),
-                "KIND_SCHEDULES_REMOVED" => Some(Self::SchedulesRemoved),
-                "KIND_RESERVATIONS_RELEASED" => Some(Self::ReservationsReleased),
-                "KIND_DOCUMENTS_DECLINED" => Some(Self::DocumentsDeclined),
-                "KIND_MEDICINES_CHANGED" => Some(Self::MedicinesChanged),
-                "KIND_CONTROLS_LIFTED" => Some(Self::ControlsLifted),
-                "KIND_PATHWAYS_REMOVED" => Some(Self::PathwaysRemoved),
-                "KIND_FACILITIES_OPENED" => Some(Self::FacilitiesOpened),
-                "KIND_FACILITIES_CHANGED" => Some(Self::FacilitiesChanged),
-                "KIND_FACILITIES_MOVED" => Some(Self::FacilitiesMoved),
-                "KIND_SERVICES_OPENED" => Some(Self::ServicesOpened),
-                "KIND_BEDS_CHANGED" => Some(Self::BedsChanged),
-                "KIND_INSTITUTIONS_RENAMED" => Some(Self::InstitutionsRenamed),
-                "KIND_HOLIDAYS_CHANGED" => Some(Self::HolidaysChanged),
-                "KIND_HOURS_CHANGED" => Some(Self::HoursChanged),
-                "KIND_SLOTS_OPENED" => Some(Self::SlotsOpened),
-                "KIND_SLOTS_REMOVED" => Some(Self::SlotsRemoved),
-                "KIND_BOOKINGS_STRANDED" => Some(Self::BookingsStranded),
-                "KIND_BOOKINGS_RESTORED" => Some(Self::BookingsRestored),
-                _ => None,
-            }
-        }
-    }
-}
-#[derive(Clone, PartialEq, ::prost::Message)]
-pub struct PreviewChangeRequest {
-    #[prost(message, optional, tag = "14")]
-    pub author: ::core::option::Option<Author>,
-    #[prost(oneof = "preview_change_request::Change", tags = "1, 2, 3, 4, 5, 6, 7")]
-    pub change: ::core::option::Option<preview_change_request::Change>,
-}
-/// Nested message and enum types in `PreviewChangeRequest`.
-pub mod preview_change_request {
-    #[derive(Clone, PartialEq, ::prost::Oneof)]
-    pub enum Change {
-        #[prost(message, tag = "1")]
-        PutPolicy(super::PutPolicyRequest),
-        #[prost(message, tag = "2")]
-        FeedAffiliations(super::FeedAffiliationsRequest),
-        #[prost(message, tag = "3")]
-        CloseFacility(super::CloseFacilityRequest),
-        #[prost(message, tag = "4")]
-        CloseFacilityService(super::CloseFacilityServiceRequest),
-        #[prost(message, tag = "5")]
-        MergeFacility(super::MergeFacilityRequest),
-        #[prost(message, tag = "6")]
-        ImportMedicines(super::ImportMedicinesRequest),
-        #[prost(message, tag = "7")]
-        UndoChange(super::UndoChangeRequest),
-    }
-}
-#[derive(Clone, PartialEq, ::prost::Message)]
-pub struct PreviewChangeResponse {
-    #[prost(message, repeated, tag = "1")]
-    pub effects: ::prost::alloc::vec::Vec<ChangeEffect>,
-    #[prost(message, optional, tag = "2")]
-    pub undone: ::core::option::Option<RecentChange>,
-    #[prost(uint64, tag = "3")]
-    pub revision: u64,
-    #[prost(message, repeated, tag = "900")]
-    pub kept: ::prost::alloc::vec::Vec<KeptRecord>,
-    #[prost(message, optional, tag = "901")]
-    pub policy: ::core::option::Option<Policy>,
-}
-#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
-pub struct StartChangeRequest {
-    #[prost(uint32, optional, tag = "13")]
-    pub policy_version: ::core::option::Option<u32>,
-    #[prost(message, optional, tag = "14")]
-    pub author: ::core::option::Option<Author>,
-    #[prost(string, tag = "15")]
-    pub request_id: ::prost::alloc::string::String,
-}
-#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
-pub struct ListChangesRequest {
-    #[prost(int32, tag = "1")]
-    pub page_size: i32,
-    #[prost(string, tag = "2")]
-    pub page_token: ::prost::alloc::string::String,
-    #[prost(message, optional, tag = "3")]
-    pub consistency: ::core::option::Option<Consistency>,
-    #[prost(message, optional, tag = "14")]
-    pub author: ::core::option::Option<Author>,
-}
-#[derive(Clone, PartialEq, ::prost::Message)]
-pub struct ListChangesResponse {
-    #[prost(message, repeated, tag = "1")]
-    pub changes: ::prost::alloc::vec::Vec<RecentChange>,
-    #[prost(string, tag = "2")]
-    pub next_page_token: ::prost::alloc::string::String,
-    #[prost(uint64, tag = "3")]
-    pub revision: u64,
-}
-#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
-pub struct UndoChangeRequest {
-    #[prost(uint64, tag = "1")]
-    pub id: u64,
-    #[prost(uint32, optional, tag = "13")]
-    pub policy_version: ::core::option::Option<u32>,
-    #[prost(message, optional, tag = "14")]
-    pub author: ::core::option::Option<Author>,
-    #[prost(string, tag = "15")]
-    pub request_id: ::prost::alloc::string::String,
-    #[prost(bool, tag = "900")]
-    pub strand: bool,
-}
-#[derive(Clone, PartialEq, ::prost::Message)]
-pub struct UndoChangeResponse {
-    #[prost(message, optional, tag = "1")]
-    pub change: ::core::option::Option<RecentChange>,
-    #[prost(uint64, tag = "2")]
-    pub revision: u64,
-    #[prost(message, repeated, tag = "900")]
-    pub kept: ::prost::alloc::vec::Vec<KeptRecord>,
-}
-/// Generated client implementations.
-pub mod change_service_client {
-    #![allow(
-        unused_variables,
-        dead_code,
-        missing_docs,
-        clippy::wildcard_imports,
-        clippy::let_unit_value,
-    )]
-    use tonic::codegen::*;
-    use tonic::codegen::http::Uri;
-    #[derive(Debug, Clone)]
-    pub struct ChangeServiceClient<T> {
-        inner: tonic::client::Grpc<T>,
-    }
-    impl ChangeServiceClient<tonic::transport::Channel> {
-        /// Attempt to create a new client by connecting to a given endpoint.
-        pub async fn connect<D>(dst: D) -> Result<Self, tonic::transport::Error>
-        where
-            D: TryInto<tonic::transport::Endpoint>,
-            D::Error: Into<StdError>,
-        {
-            let conn = tonic::transport::Endpoint::new(dst)?.connect().await?;
-            Ok(Self::new(conn))
-        }
-    }
-    impl<T> ChangeServiceClient<T>
-    where
-        T: tonic::client::GrpcService<tonic::body::Body>,
-        T::Error: Into<StdError>,
-        T::ResponseBody: Body<Data = Bytes> + std::marker::Send + 'static,
-        <T::ResponseBody as Body>::Error: Into<StdError> + std::marker::Send,
-    {
-        pub fn new(inner: T) -> Self {
-            let inner = tonic::client::Grpc::new(inner);
-            Self { inner }
-        }
-        pub fn with_origin(inner: T, origin: Uri) -> Self {
-            let inner = tonic::client::Grpc::with_origin(inner, origin);
-            Self { inner }
-        }
-        pub fn with_interceptor<F>(
-            inner: T,
-            interceptor: F,
-        ) -> ChangeServiceClient<InterceptedService<T, F>>
-        where
-            F: tonic::service::Interceptor,
-            T::ResponseBody: Default,
-            T: tonic::codegen::Service<
-                http::Request<tonic::body::Body>,
-                Response = http::Response<
-                    <T as tonic::client::GrpcService<tonic::body::Body>>::ResponseBody,
-                >,
-            >,
-            <T as tonic::codegen::Service<
-                http::Request<tonic::body::Body>,
-            >>::Error: Into<StdError> + std::marker::Send + std::marker::Sync,
-        {
-            ChangeServiceClient::new(InterceptedService::new(inner, interceptor))
-        }
-        /// Compress requests with the given encoding.
-        ///
-        /// This requires the server to support it otherwise it might respond with an
-        /// error.
-        #[must_use]
-        pub fn send_compressed(mut self, encoding: CompressionEncoding) -> Self {
-            self.inner = self.inner.send_compressed(encoding);
-            self
-        }
-        /// Enable decompressing responses.
-        #[must_use]
-        pub fn accept_compressed(mut self, encoding: CompressionEncoding) -> Self {
-            self.inner = self.inner.accept_compressed(encoding);
-            self
-        }
-        /// Limits the maximum size of a decoded message.
-        ///
-        /// Default: `4MB`
-        #[must_use]
-        pub fn max_decoding_message_size(mut self, limit: usize) -> Self {
-            self.inner = self.inner.max_decoding_message_size(limit);
-            self
-        }
-        /// Limits the maximum size of an encoded message.
-        ///
-        /// Default: `usize::MAX`
-        #[must_use]
-        pub fn max_encoding_message_size(mut self, limit: usize) -> Self {
-            self.inner = self.inner.max_encoding_message_size(limit);
-            self
-        }
-        pub async fn preview_change(
-            &mut self,
-            request: impl tonic::IntoRequest<super::PreviewChangeRequest>,
-        ) -> std::result::Result<
-            tonic::Response<super::PreviewChangeResponse>,
-            tonic::Status,
-        > {
-            let request = crate::unary::encode_request(request.into_request());
-            let path = "/cupo.v1.ChangeService/PreviewChange";
-            crate::unary::decode_response(crate::unary::send(&mut self.inner, path, request).await)
-        }
-        pub async fn start_change(
-            &mut self,
-            request: impl tonic::IntoRequest<super::StartChangeRequest>,
-        ) -> std::result::Result<tonic::Response<super::ChangeResponse>, tonic::Status> {
-            let request = crate::unary::encode_request(request.into_request());
-            let path = "/cupo.v1.ChangeService/StartChange";
-            crate::unary::decode_response(crate::unary::send(&mut self.inner, path, request).await)
-        }
-        pub async fn list_changes(
-            &mut self,
-            request: impl tonic::IntoRequest<super::ListChangesRequest>,
-        ) -> std::result::Result<
-            tonic::Response<super::ListChangesResponse>,
-            tonic::Status,
-        > {
-            let request = crate::unary::encode_request(request.into_request());
-            let path = "/cupo.v1.ChangeService/ListChanges";
-            crate::unary::decode_response(crate::unary::send(&mut self.inner, path, request).await)
-        }
-        pub async fn undo_change(
-            &mut self,
-            request: impl tonic::IntoRequest<super::UndoChangeRequest>,
-        ) -> std::result::Result<
-            tonic::Response<super::UndoChangeResponse>,
-            tonic::Status,
-        > {
-            let request = crate::unary::encode_request(request.into_request());
-            let path = "/cupo.v1.ChangeService/UndoChange";
-            crate::unary::decode_response(crate::unary::send(&mut self.inner, path, request).await)
-        }
-    }
-}
-/// Generated server implementations.
-pub mod change_service_server {
-    #![allow(
-        unused_variables,
-        dead_code,
-        missing_docs,
-        clippy::wildcard_imports,
-        clippy::let_unit_value,
-    )]
-    use tonic::codegen::*;
-    /// Generated trait containing gRPC methods that should be implemented for use with ChangeServiceServer.
-    pub trait ChangeService: std::marker::Send + std::marker::Sync + 'static {
-        fn preview_change(
-            &self,
-            request: tonic::Request<super::PreviewChangeRequest>,
-        ) -> impl Future<Output = std::result::Result<
-            tonic::Response<super::PreviewChangeResponse>,
-            tonic::Status,
-        >> + Send;
-        fn start_change(
-            &self,
-            request: tonic::Request<super::StartChangeRequest>,
-        ) -> impl Future<Output = std::result::Result<tonic::Response<super::ChangeResponse>, tonic::Status>> + Send;
-        fn list_changes(
-            &self,
-            request: tonic::Request<super::ListChangesRequest>,
-        ) -> impl Future<Output = std::result::Result<
-            tonic::Response<super::ListChangesResponse>,
-            tonic::Status,
-        >> + Send;
-        fn undo_change(
-            &self,
-            request: tonic::Request<super::UndoChangeRequest>,
-        ) -> impl Future<Output = std::result::Result<
-            tonic::Response<super::UndoChangeResponse>,
-            tonic::Status,
-        >> + Send;
-    }
-    #[derive(Debug)]
-    pub struct ChangeServiceServer<T> {
-        inner: Arc<T>,
-        accept_compression_encodings: EnabledCompressionEncodings,
-        send_compression_encodings: EnabledCompressionEncodings,
-        max_decoding_message_size: Option<usize>,
-        max_encoding_message_size: Option<usize>,
-    }
-    impl<T> ChangeServiceServer<T> {
-        pub fn new(inner: T) -> Self {
-            Self::from_arc(Arc::new(inner))
-        }
-        pub fn from_arc(inner: Arc<T>) -> Self {
-            Self {
-                inner,
-                accept_compression_encodings: Default::default(),
-                send_compression_encodings: Default::default(),
-                max_decoding_message_size: None,
-                max_encoding_message_size: None,
-            }
-        }
-        pub fn with_interceptor<F>(
-            inner: T,
-            interceptor: F,
-        ) -> InterceptedService<Self, F>
-        where
-            F: tonic::service::Interceptor,
-        {
-            InterceptedService::new(Self::new(inner), interceptor)
-        }
-        /// Enable decompressing requests with the given encoding.
-        #[must_use]
-        pub fn accept_compressed(mut self, encoding: CompressionEncoding) -> Self {
-            self.accept_compression_encodings.enable(encoding);
-            self
-        }
-        /// Compress responses with the given encoding, if the client supports it.
-        #[must_use]
-        pub fn send_compressed(mut self, encoding: CompressionEncoding) -> Self {
-            self.send_compression_encodings.enable(encoding);
-            self
-        }
-        /// Limits the maximum size of a decoded message.
-        ///
-        /// Default: `4MB`
-        #[must_use]
-        pub fn max_decoding_message_size(mut self, limit: usize) -> Self {
-            self.max_decoding_message_size = Some(limit);
-            self
-        }
-        /// Limits the maximum size of an encoded message.
-        ///
-        /// Default: `usize::MAX`
-        #[must_use]
-        pub fn max_encoding_message_size(mut self, limit: usize) -> Self {
-            self.max_encoding_message_size = Some(limit);
-            self
-        }
-    }
-    impl<T, B> tonic::codegen::Service<http::Request<B>> for ChangeServiceServer<T>
-    where
-        T: ChangeService,
-        B: Body + std::marker::Send + 'static,
-        B::Error: Into<StdError> + std::marker::Send + 'static,
-    {
-        type Response = http::Response<tonic::body::Body>;
-        type Error = std::convert::Infallible;
-        type Future = BoxFuture<Self::Response, Self::Error>;
-        fn poll_ready(
-            &mut self,
-            _cx: &mut Context<'_>,
-        ) -> Poll<std::result::Result<(), Self::Error>> {
-            Poll::Ready(Ok(()))
-        }
-        fn call(&mut self, req: http::Request<B>) -> Self::Future {
-            match req.uri().path() {
-                "/cupo.v1.ChangeService/PreviewChange" => {
-                    let inner = Arc::clone(&self.inner);
-                    let limits = (self.max_decoding_message_size, self.max_encoding_message_size);
-                    crate::unary::serve(req, limits, Box::new(|request| Box::pin(async move {
-                        let request = crate::unary::decode_request(request)?;
-                        crate::unary::encode_response(T::preview_change(&inner, request).await)
-                    })))
-                }
-                "/cupo.v1.ChangeService/StartChange" => {
-                    let inner = Arc::clone(&self.inner);
-                    let limits = (self.max_decoding_message_size, self.max_encoding_message_size);
-                    crate::unary::serve(req, limits, Box::new(|request| Box::pin(async move {
-                        let request = crate::unary::decode_request(request)?;
-                        crate::unary::encode_response(T::start_change(&inner, request).await)
-                    })))
-                }
-                "/cupo.v1.ChangeService/ListChanges" => {
-                    let inner = Arc::clone(&self.inner);
-                    let limits = (self.max_decoding_message_size, self.max_encoding_message_size);
-                    crate::unary::serve(req, limits, Box::new(|request| Box::pin(async move {
-                        let request = crate::unary::decode_request(request)?;
-                        crate::unary::encode_response(T::list_changes(&inner, request).await)
-                    })))
-                }
-                "/cupo.v1.ChangeService/UndoChange" => {
-                    let inner = Arc::clone(&self.inner);
-                    let limits = (self.max_decoding_message_size, self.max_encoding_message_size);
-                    crate::unary::serve(req, limits, Box::new(|request| Box::pin(async move {
-                        let request = crate::unary::decode_request(request)?;
-                        crate::unary::encode_response(T::undo_change(&inner, request).await)
-                    })))
-                }
-                _ => {
-                    Box::pin(async move {
-                        let mut response = http::Response::new(
-                            tonic::body::Body::default(),
-                        );
-                        let headers = response.headers_mut();
-                        headers
-                            .insert(
-                                tonic::Status::GRPC_STATUS,
-                                (tonic::Code::Unimplemented as i32).into(),
-                            );
-                        headers
-                            .insert(
-                                http::header::CONTENT_TYPE,
-                                tonic::metadata::GRPC_CONTENT_TYPE,
-                            );
-                        Ok(response)
-                    })
-                }
-            }
-        }
-    }
-    impl<T> Clone for ChangeServiceServer<T> {
-        fn clone(&self) -> Self {
-            let inner = self.inner.clone();
-            Self {
-                inner,
-                accept_compression_encodings: self.accept_compression_encodings,
-                send_compression_encodings: self.send_compression_encodings,
-                max_decoding_message_size: self.max_decoding_message_size,
-                max_encoding_message_size: self.max_encoding_message_size,
-            }
-        }
-    }
-    /// Generated gRPC service name
-    pub const SERVICE_NAME: &str = "cupo.v1.ChangeService";
-    impl<T> tonic::server::NamedService for ChangeServiceServer<T> {
         const NAME: &'static str = SERVICE_NAME;
     }
 }

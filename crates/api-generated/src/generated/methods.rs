@@ -90,6 +90,39 @@ calls! {
         get_findings(GetFindingsRequest) -> GetFindingsResponse = "/cupo.v1.AuditService/GetFindings";
         review_finding(ReviewFindingRequest) -> ChangeResponse = "/cupo.v1.AuditService/ReviewFinding";
     }
+    medicine_service_client::MedicineServiceClient {
+        import_medicines(ImportMedicinesRequest) -> ChangeResponse = "/cupo.v1.MedicineService/ImportMedicines";
+        list_medicines(ListMedicinesRequest) -> ListMedicinesResponse = "/cupo.v1.MedicineService/ListMedicines";
+        report_stock(ReportStockRequest) -> ReportStockResponse = "/cupo.v1.MedicineService/ReportStock";
+        preview_stock(PreviewStockRequest) -> PreviewStockResponse = "/cupo.v1.MedicineService/PreviewStock";
+        list_stock(ListStockRequest) -> ListStockResponse = "/cupo.v1.MedicineService/ListStock";
+        enter_line(EnterLineRequest) -> LineResponse = "/cupo.v1.MedicineService/EnterLine";
+        get_line(GetLineRequest) -> LineResponse = "/cupo.v1.MedicineService/GetLine";
+        list_lines(ListLinesRequest) -> ListLinesResponse = "/cupo.v1.MedicineService/ListLines";
+        search_pharmacies(SearchPharmaciesRequest) -> SearchPharmaciesResponse = "/cupo.v1.MedicineService/SearchPharmacies";
+        reserve_line(ReserveLineRequest) -> LineResponse = "/cupo.v1.MedicineService/ReserveLine";
+        release_line(ReleaseLineRequest) -> LineResponse = "/cupo.v1.MedicineService/ReleaseLine";
+        dispense_line(DispenseLineRequest) -> LineResponse = "/cupo.v1.MedicineService/DispenseLine";
+        undo_dispense(UndoDispenseRequest) -> LineResponse = "/cupo.v1.MedicineService/UndoDispense";
+        cancel_line(CancelLineRequest) -> LineResponse = "/cupo.v1.MedicineService/CancelLine";
+        get_shortages(GetShortagesRequest) -> GetShortagesResponse = "/cupo.v1.MedicineService/GetShortages";
+    }
+    policy_service_client::PolicyServiceClient {
+        put_policy(PutPolicyRequest) -> PutPolicyResponse = "/cupo.v1.PolicyService/PutPolicy";
+        get_policy(GetPolicyRequest) -> GetPolicyResponse = "/cupo.v1.PolicyService/GetPolicy";
+        enter_order(EnterOrderRequest) -> EnterOrderResponse = "/cupo.v1.PolicyService/EnterOrder";
+        countersign_order(CountersignOrderRequest) -> OrderChangeResponse = "/cupo.v1.PolicyService/CountersignOrder";
+        end_order(EndOrderRequest) -> OrderChangeResponse = "/cupo.v1.PolicyService/EndOrder";
+        list_orders(ListOrdersRequest) -> ListOrdersResponse = "/cupo.v1.PolicyService/ListOrders";
+        justify(JustifyRequest) -> JustifyResponse = "/cupo.v1.PolicyService/Justify";
+        list_justifications(ListJustificationsRequest) -> ListJustificationsResponse = "/cupo.v1.PolicyService/ListJustifications";
+    }
+    change_service_client::ChangeServiceClient {
+        preview_change(PreviewChangeRequest) -> PreviewChangeResponse = "/cupo.v1.ChangeService/PreviewChange";
+        start_change(StartChangeRequest) -> ChangeResponse = "/cupo.v1.ChangeService/StartChange";
+        list_changes(ListChangesRequest) -> ListChangesResponse = "/cupo.v1.ChangeService/ListChanges";
+        undo_change(UndoChangeRequest) -> UndoChangeResponse = "/cupo.v1.ChangeService/UndoChange";
+    }
     backup_service_client::BackupServiceClient {
         get_backup_status(GetBackupStatusRequest) -> GetBackupStatusResponse = "/cupo.v1.BackupService/GetBackupStatus";
         list_backups(ListBackupsRequest) -> ListBackupsResponse = "/cupo.v1.BackupService/ListBackups";
@@ -157,39 +190,6 @@ calls! {
         block_slots(BlockSlotsRequest) -> ChangeResponse = "/cupo.v1.CapacityService/BlockSlots";
         withdraw_agenda(WithdrawAgendaRequest) -> ChangeResponse = "/cupo.v1.CapacityService/WithdrawAgenda";
         list_slots(ListSlotsRequest) -> ListSlotsResponse = "/cupo.v1.CapacityService/ListSlots";
-    }
-    medicine_service_client::MedicineServiceClient {
-        import_medicines(ImportMedicinesRequest) -> ChangeResponse = "/cupo.v1.MedicineService/ImportMedicines";
-        list_medicines(ListMedicinesRequest) -> ListMedicinesResponse = "/cupo.v1.MedicineService/ListMedicines";
-        report_stock(ReportStockRequest) -> ReportStockResponse = "/cupo.v1.MedicineService/ReportStock";
-        preview_stock(PreviewStockRequest) -> PreviewStockResponse = "/cupo.v1.MedicineService/PreviewStock";
-        list_stock(ListStockRequest) -> ListStockResponse = "/cupo.v1.MedicineService/ListStock";
-        enter_line(EnterLineRequest) -> LineResponse = "/cupo.v1.MedicineService/EnterLine";
-        get_line(GetLineRequest) -> LineResponse = "/cupo.v1.MedicineService/GetLine";
-        list_lines(ListLinesRequest) -> ListLinesResponse = "/cupo.v1.MedicineService/ListLines";
-        search_pharmacies(SearchPharmaciesRequest) -> SearchPharmaciesResponse = "/cupo.v1.MedicineService/SearchPharmacies";
-        reserve_line(ReserveLineRequest) -> LineResponse = "/cupo.v1.MedicineService/ReserveLine";
-        release_line(ReleaseLineRequest) -> LineResponse = "/cupo.v1.MedicineService/ReleaseLine";
-        dispense_line(DispenseLineRequest) -> LineResponse = "/cupo.v1.MedicineService/DispenseLine";
-        undo_dispense(UndoDispenseRequest) -> LineResponse = "/cupo.v1.MedicineService/UndoDispense";
-        cancel_line(CancelLineRequest) -> LineResponse = "/cupo.v1.MedicineService/CancelLine";
-        get_shortages(GetShortagesRequest) -> GetShortagesResponse = "/cupo.v1.MedicineService/GetShortages";
-    }
-    policy_service_client::PolicyServiceClient {
-        put_policy(PutPolicyRequest) -> PutPolicyResponse = "/cupo.v1.PolicyService/PutPolicy";
-        get_policy(GetPolicyRequest) -> GetPolicyResponse = "/cupo.v1.PolicyService/GetPolicy";
-        enter_order(EnterOrderRequest) -> EnterOrderResponse = "/cupo.v1.PolicyService/EnterOrder";
-        countersign_order(CountersignOrderRequest) -> OrderChangeResponse = "/cupo.v1.PolicyService/CountersignOrder";
-        end_order(EndOrderRequest) -> OrderChangeResponse = "/cupo.v1.PolicyService/EndOrder";
-        list_orders(ListOrdersRequest) -> ListOrdersResponse = "/cupo.v1.PolicyService/ListOrders";
-        justify(JustifyRequest) -> JustifyResponse = "/cupo.v1.PolicyService/Justify";
-        list_justifications(ListJustificationsRequest) -> ListJustificationsResponse = "/cupo.v1.PolicyService/ListJustifications";
-    }
-    change_service_client::ChangeServiceClient {
-        preview_change(PreviewChangeRequest) -> PreviewChangeResponse = "/cupo.v1.ChangeService/PreviewChange";
-        start_change(StartChangeRequest) -> ChangeResponse = "/cupo.v1.ChangeService/StartChange";
-        list_changes(ListChangesRequest) -> ListChangesResponse = "/cupo.v1.ChangeService/ListChanges";
-        undo_change(UndoChangeRequest) -> UndoChangeResponse = "/cupo.v1.ChangeService/UndoChange";
     }
     clinic_service_client::ClinicServiceClient {
         set_consultation(SetConsultationRequest) -> ChangeResponse = "/cupo.v1.ClinicService/SetConsultation";

@@ -330,26 +330,15 @@ pub const fn time_span(extra: &Shift) -> Closure {
 /// unset.
 #[must_use]
 pub fn message(schedule: &Schedule) -> v1::Schedule {
-    let exception = |period: Closure, slot_minutes: u16, capacity: u8| v1::ScheduleException {
-        first_date: time::day_text(period.first),
-        last_date: time::day_text(period.last),
-        from_minute: period.from_minute.into(),
-        until_minute: period.until_minute.into(),
-        slot_minutes: slot_minutes.into(),
-        capacity: capacity.into(),
-        practitioner: period.practitioner.0.unwrap_or(0),
-        imported: false,
-    };
     let imports = schedule.absence_imports().iter();
-    let imported = imports
-        .clone()
-        .flat_map(|import| &import.absences)
-        .map(|absence| v1::ScheduleException { imported: true, ..exception(*absence, 0, 0) });
-    let closures = schedule.closures.iter().map(|closure| exception(*closure, 0, 0));
+    let imported = imports.clone().flat_map(|import| &import.absences).map(|absence| {
+        v1::ScheduleException { imported: true, ..exception_message(*absence, 0, 0) }
+    });
+    let closures = schedule.closures.iter().map(|closure| exception_message(*closure, 0, 0));
     let extras = schedule
         .extras
         .iter()
-        .map(|item| exception(time_span(item), item.slot_minutes, item.capacity));
+        .map(|item| exception_message(time_span(item), item.slot_minutes, item.capacity));
     v1::Schedule {
         shifts: schedule.shifts.iter().map(shift_message).collect(),
         exceptions: closures.chain(extras).chain(imported).collect(),
@@ -363,7 +352,24 @@ pub fn message(schedule: &Schedule) -> v1::Schedule {
     }
 }
 
-fn shift_message(shift: &Shift) -> v1::Shift {
+pub(crate) fn exception_message(
+    period: Closure,
+    slot_minutes: u16,
+    capacity: u8,
+) -> v1::ScheduleException {
+    v1::ScheduleException {
+        first_date: time::day_text(period.first),
+        last_date: time::day_text(period.last),
+        from_minute: period.from_minute.into(),
+        until_minute: period.until_minute.into(),
+        slot_minutes: slot_minutes.into(),
+        capacity: capacity.into(),
+        practitioner: period.practitioner.0.unwrap_or(0),
+        imported: false,
+    }
+}
+
+pub(crate) fn shift_message(shift: &Shift) -> v1::Shift {
     v1::Shift {
         weekdays: bits_to_numbers(shift.weekdays),
         from_minute: shift.from_minute.into(),

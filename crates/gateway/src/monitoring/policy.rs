@@ -5,13 +5,10 @@ use super::samples::Samples;
 use ledger::View;
 use ledger::model::{Feature, FeatureLevel, Moment, Pathway, Policy};
 
-/// The settings of the policy file, in the order of [`Policy::retention`].
-const RETENTION_SETTINGS: [&str; 3] = ["details_days", "ended_consent_days", "journal_days"];
-
 /// Adds the retentions that are about to get shorter, and the missing safety settings.
 pub(super) fn add(samples: &mut Samples, view: &View, now: Moment) {
     let Some((_, policy)) = view.policy() else { return };
-    for (setting, start) in RETENTION_SETTINGS.into_iter().zip(view.retention_cuts(now)) {
+    for (setting, start) in Policy::RETENTION_SETTINGS.into_iter().zip(view.retention_cuts(now)) {
         let Some(start) = start else { continue };
         samples.add(RETENTION_GRACE, &[setting], start.seconds_since(now)).detail =
             api::time::text(Moment::from_seconds(start.seconds()));

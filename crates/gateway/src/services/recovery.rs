@@ -72,11 +72,11 @@ fn item_message(view: &View, item: &RecoveryItem) -> v1::RecoveryItem {
         time_zone: record.map(|it| it.profile.zone.to_string()).unwrap_or_default(),
         dismissed: item.dismissed,
         booking_missing: item.reason.is_some_and(RecoveryReason::is_missing_booking),
-        changes: item.changes.0.map(|changes| changes_message(view, changes)),
+        changes: item.changes.0.as_ref().map(|changes| changes_message(view, changes)),
     }
 }
 
-fn changes_message(view: &View, changes: DroppedChanges) -> v1::DroppedChanges {
+fn changes_message(view: &View, changes: &DroppedChanges) -> v1::DroppedChanges {
     let name = changes.author.and_then(|author| view.display_name(StaffMember::Login { author }));
     v1::DroppedChanges {
         topic: changes.topic as i32,
@@ -85,6 +85,8 @@ fn changes_message(view: &View, changes: DroppedChanges) -> v1::DroppedChanges {
         event_count: changes.count,
         first_time: time::timestamp(changes.first),
         last_time: time::timestamp(changes.last),
+        edits: changes.edits.iter().map(api::edits::message).collect(),
+        more_edits: changes.has_more_edits,
     }
 }
 

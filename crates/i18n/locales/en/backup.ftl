@@ -118,5 +118,6 @@ backup-column-reapplied = applied again
 backup-reapplied-prescriptions = handovers and cancellations of prescription lines
 backup-reapplied-envelope-keys = new envelope keys
 backup-reapplied-suspensions = suspensions
-backup-reapplied-closures = closures of facilities, services and slots
+backup-reapplied-closures = closures of facilities, services, days and slots, absences and holidays
+backup-reapplied-retention = longer retentions
 backup-reapplied-admission = lost beds and capabilities, and stricter admission

@@ -748,8 +748,8 @@ column-restored-unconfirmed-entries = of these, unconfirmed
 column-restored-journal-revisions = revisions from the journal
 column-restored-revision = up to revision
 column-restored-last-time = up to time
-column-restored-lost-bookings = known bookings missing
-column-restored-lost-events = other changes missing
+column-restored-lost-bookings = IDs of the missing bookings
+column-restored-lost-events = other changes lost
 # Yes if the audit journal from before the restore was recovered.
 column-restored-has-history = with the earlier journal
 column-restored-first-number = new IDs start at

@@ -22,12 +22,28 @@ recovery-column-author = author
 recovery-column-events = events
 recovery-column-first = first change
 recovery-column-last = last change
+recovery-column-edits = to enter again
 recovery-column-settled = settled
 recovery-column-problem = problem
 recovery-column-entered = bookings entered again
 recovery-column-ended = bookings ended again
 recovery-column-open = items on the worklist
 recovery-notice-open = items on the worklist: { $count }; once the cluster runs, list them with: cupo snapshot worklist
+recovery-column-missing = bookings missing
+
+recovery-rollback-loss = the state goes back to { $until }. The later changes are kept or dropped as listed above, and any after { $known } are unknown and lost
+recovery-preview-dropped = dropped, and listed for their authors to repeat: { $kind }: { $count }
+recovery-preview-policy = The restore changes the policy in force:
+recovery-retention-none = no storage
+recovery-retention-for-ever = no limit
+recovery-retention-days = { $days ->
+        [one] one day
+       *[other] { $days } days
+    }
+recovery-retention-longer = Warning: { $setting } goes from { $old } back to { $new }, so data is kept for longer. If the shorter retention was right, put that policy again.
+recovery-retention-shorter = Warning: { $setting } falls from { $old } to { $new }, so data that the newest policy keeps is lost. If the longer retention was right, put that policy again at once.
+recovery-retention-kept = Warning: { $setting } stays at { $new }, and does not return to { $old }, because destroyed data cannot come back. To shorten it, put a policy after the restore.
+recovery-retention-cut = Warning: the restored policy has a shorter { $setting } ({ $new }) than the one before it, and destroys data from { $start }. To prevent that, undo that policy before then.
 
 recovery-reason-unknown = unknown
 recovery-reason-report-due = has not reported
@@ -55,6 +71,60 @@ recovery-topic-representatives = representatives
 recovery-topic-medicines = medicines and prescriptions
 recovery-topic-documents = studies and documents
 recovery-topic-staff = accounts, devices and calendars
+recovery-topic-institutions = institutions' holidays and names
+
+recovery-edit-shift = { $action ->
+        [remove] Remove the shift
+       *[add] Add the shift
+    }: { $what }
+recovery-edit-closure = { $action ->
+        [remove] Remove the closure
+       *[add] Add the closure
+    }: { $what }
+recovery-edit-absence = { $action ->
+        [remove] Remove the absence
+       *[add] Add the absence
+    }: { $what }
+recovery-edit-session = { $action ->
+        [remove] Remove the extra session
+       *[add] Add the extra session
+    }: { $what }
+recovery-edit-slots = { $action ->
+        [remove] Reopen the slots
+       *[add] Close the slots
+    }: { $what }
+recovery-edit-holiday = { $action ->
+        [remove] Remove the holiday
+       *[add] Add the holiday
+    }: { $what }
+recovery-edit-setting = { $action ->
+        [remove] Remove from the policy
+       *[add] Set in the policy
+    }: { $what }
+recovery-edit-service = { $action ->
+        [remove] Close the service
+       *[add] Add or reopen the service
+    }: { $what }
+recovery-edit-ward-suspension = { $action ->
+        [remove] Lift the suspension
+       *[add] Suspend
+    }: { $what }
+recovery-edit-suspension = { $action ->
+        [remove] Lift the suspension of the facility or of a capability
+       *[add] Suspend the facility or a capability
+    }
+recovery-edit-calendar = Import the absences again: { $what }
+recovery-edit-field = Change: { $what }
+recovery-edit-beds = Set the beds of { $what } to { $beds }
+recovery-edit-intake = Change the rules of admission: { $what }
+recovery-edit-more = There are more differences than these.
+recovery-edit-practitioner = staff number { $number }
+recovery-edit-from = from { $day }
+recovery-edit-until = until { $day }
+recovery-edit-visits = { $capacity ->
+        [one] { $minutes } min slots
+       *[other] { $minutes } min slots for { $capacity } patients
+    }
 
 recovery-error-not-listed = the worklist of the restore has no such open item
 recovery-error-not-listed-hint = it may have been settled already; read the list again
@@ -81,3 +151,4 @@ recovery-web-rebooked = This booking was lost, and the patient now has another a
 recovery-web-dropped-title = Changes lost: { $topic }
 recovery-web-by-patients = Made by patients
 recovery-web-dropped = The restore dropped changes that were made at these times. Check how things stand now, and repeat those that are still needed.
+recovery-web-dropped-edits = The restore dropped these changes. Repeat those that are still needed:

@@ -95,5 +95,6 @@ backup-column-reapplied = se vuelven a aplicar
 backup-reapplied-prescriptions = entregas y cancelaciones de medicamentos pendientes
 backup-reapplied-envelope-keys = llaves nuevas para sobres
 backup-reapplied-suspensions = suspensiones
-backup-reapplied-closures = cierres de unidades, servicios y horarios
+backup-reapplied-closures = cierres de unidades, servicios, días y horarios, ausencias y días de descanso
+backup-reapplied-retention = plazos de conservación más largos
 backup-reapplied-admission = camas y capacidades retiradas, y restricciones de ingreso

@@ -629,8 +629,8 @@ column-restored-unconfirmed-entries = de ellas sin confirmar
 column-restored-journal-revisions = revisiones de la bitácora
 column-restored-revision = hasta la revisión
 column-restored-last-time = hasta la hora
-column-restored-lost-bookings = reservas conocidas que faltan
-column-restored-lost-events = otros cambios que faltan
+column-restored-lost-bookings = folios de las reservas que faltan
+column-restored-lost-events = otros cambios que se pierden
 column-restored-has-history = con la bitácora anterior
 column-restored-first-number = ID nuevos desde
 

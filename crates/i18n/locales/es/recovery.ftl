@@ -22,12 +22,28 @@ recovery-column-author = autor
 recovery-column-events = eventos
 recovery-column-first = primer cambio
 recovery-column-last = último cambio
+recovery-column-edits = por capturar de nuevo
 recovery-column-settled = resuelto
 recovery-column-problem = problema
 recovery-column-entered = reservas registradas de nuevo
 recovery-column-ended = reservas terminadas de nuevo
 recovery-column-open = pendientes
 recovery-notice-open = pendientes: { $count }; cuando el clúster esté en marcha, consúltalos con: cupo snapshot worklist
+recovery-column-missing = reservas que faltan
+
+recovery-rollback-loss = el estado regresa al { $until }. Los cambios posteriores se conservan o se descartan como se indica arriba, y los que haya después del { $known } no se conocen y se pierden
+recovery-preview-dropped = se descartan y quedan en la lista para que su autor los repita: { $kind }: { $count }
+recovery-preview-policy = La restauración cambia la política vigente:
+recovery-retention-none = no guardar nada
+recovery-retention-for-ever = tiempo indefinido
+recovery-retention-days = { $days ->
+        [one] un día
+       *[other] { $days } días
+    }
+recovery-retention-longer = Atención: { $setting } regresa de { $old } a { $new }, así que los datos se conservan más tiempo. Si el plazo corto era el correcto, vuelve a instalar esa política.
+recovery-retention-shorter = Atención: { $setting } baja de { $old } a { $new }, así que se pierden datos que la política más reciente conserva. Si el plazo largo era el correcto, vuelve a instalar esa política de inmediato.
+recovery-retention-kept = Atención: { $setting } se queda en { $new } y no regresa a { $old }, porque los datos destruidos no se recuperan. Para acortarlo, instala una política después de restaurar.
+recovery-retention-cut = Atención: la política restaurada tiene un { $setting } más corto ({ $new }) que la anterior, y destruye datos a partir del { $start }. Para evitarlo, deshaz esa política antes.
 
 recovery-reason-unknown = desconocido
 recovery-reason-report-due = no ha reportado
@@ -55,6 +71,60 @@ recovery-topic-representatives = representantes
 recovery-topic-medicines = medicamentos y recetas
 recovery-topic-documents = estudios y documentos
 recovery-topic-staff = cuentas, dispositivos y calendarios
+recovery-topic-institutions = días de descanso y nombres de las instituciones
+
+recovery-edit-shift = { $action ->
+        [remove] Quitar el turno
+       *[add] Agregar el turno
+    }: { $what }
+recovery-edit-closure = { $action ->
+        [remove] Quitar el cierre
+       *[add] Agregar el cierre
+    }: { $what }
+recovery-edit-absence = { $action ->
+        [remove] Quitar la ausencia
+       *[add] Agregar la ausencia
+    }: { $what }
+recovery-edit-session = { $action ->
+        [remove] Quitar la sesión extra
+       *[add] Agregar la sesión extra
+    }: { $what }
+recovery-edit-slots = { $action ->
+        [remove] Reabrir los horarios
+       *[add] Cerrar los horarios
+    }: { $what }
+recovery-edit-holiday = { $action ->
+        [remove] Quitar el día de descanso
+       *[add] Agregar el día de descanso
+    }: { $what }
+recovery-edit-setting = { $action ->
+        [remove] Quitar de la política
+       *[add] Poner en la política
+    }: { $what }
+recovery-edit-service = { $action ->
+        [remove] Cerrar el servicio
+       *[add] Agregar o reabrir el servicio
+    }: { $what }
+recovery-edit-ward-suspension = { $action ->
+        [remove] Levantar la suspensión
+       *[add] Suspender
+    }: { $what }
+recovery-edit-suspension = { $action ->
+        [remove] Levantar la suspensión de la unidad o de una capacidad
+       *[add] Suspender la unidad o una capacidad
+    }
+recovery-edit-calendar = Volver a importar las ausencias: { $what }
+recovery-edit-field = Cambiar: { $what }
+recovery-edit-beds = Dejar en { $beds } las camas de { $what }
+recovery-edit-intake = Cambiar las reglas de admisión: { $what }
+recovery-edit-more = Hay más diferencias además de estas.
+recovery-edit-practitioner = matrícula { $number }
+recovery-edit-from = desde el { $day }
+recovery-edit-until = hasta el { $day }
+recovery-edit-visits = { $capacity ->
+        [one] citas de { $minutes } min
+       *[other] citas de { $minutes } min para { $capacity } pacientes
+    }
 
 recovery-error-not-listed = ese asunto no está entre los pendientes de la restauración
 recovery-error-not-listed-hint = quizá ya se resolvió; consulta la lista de nuevo
@@ -81,3 +151,4 @@ recovery-web-rebooked = Esta reserva se perdió, y el paciente ya tiene otra cit
 recovery-web-dropped-title = Cambios perdidos: { $topic }
 recovery-web-by-patients = Hechos por pacientes
 recovery-web-dropped = La restauración descartó cambios hechos en este horario. Revisa cómo quedó todo y repite los que aún hagan falta.
+recovery-web-dropped-edits = La restauración descartó estos cambios. Repite los que aún hagan falta:

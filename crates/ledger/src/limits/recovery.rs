@@ -16,3 +16,7 @@ pub const RECOVERY_RETRIES_MAX: usize = 1_024;
 /// The most facilities for which one author's dropped changes of one topic get separate items. More
 /// are an import, which its author repeats as a whole.
 pub const DROPPED_FACILITIES_MAX: usize = 10;
+
+/// The most edits that one item about dropped changes spells out: a week of shifts for a few
+/// doctors, and still a row that fits on a screen.
+pub const DROPPED_EDITS_MAX: usize = 24;

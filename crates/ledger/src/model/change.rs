@@ -280,6 +280,8 @@ pub struct KeptRecord {
     pub subject: UndoSubject,
     /// The fields that stay; empty for the whole record.
     pub fields: Vec<RecordField>,
+    /// For the policy, the keys of the settings that stay; empty for all of it.
+    pub settings: Vec<&'static str>,
     /// Why it stays.
     pub obstacle: Obstacle,
 }

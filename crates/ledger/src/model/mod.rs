@@ -10,6 +10,7 @@ pub(crate) mod cluster;
 mod commitment;
 pub(crate) mod consent;
 mod day;
+mod dropped_edit;
 mod ids;
 mod messages;
 mod moment;
@@ -82,11 +83,13 @@ pub use consent::basis::{
 };
 pub use consent::evidence::{Attestation, ConsentDispute, ConsentReview, Evidence, EvidenceRules};
 pub use consent::policy::{Cohort, Feeders, JournalDays, Policy, Rule};
+pub(crate) use consent::policy_settings::{SETTINGS, Setting};
 pub use consent::records::{
     Channel, Consent, ConsentRequest, Disposition, JudicialOrder, Justification,
     JustificationReason, Scope,
 };
 pub use day::Day;
+pub use dropped_edit::{DroppedEdit, DroppedEntry};
 pub use ids::{
     AgendaId, AttachmentId, CommitmentId, ConsentId, ConsentRequestId, DocumentId,
     DocumentRequestId, FacilityId, IncidentId, JustificationId, LineId, MedicineId, OrderId,

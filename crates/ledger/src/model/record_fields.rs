@@ -1,29 +1,51 @@
 //! The fields of the records that an undo restores one field at a time.
 
+use super::numbered::numbered;
 use super::{FacilityProfile, Institution, Medicine, Schedule};
 use alloc::vec::Vec;
 
 /// A field of a facility, an institution, a medicine or a schedule.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[allow(missing_docs, reason = "each variant names a field")]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Digestible)]
+#[repr(u8)]
 pub enum RecordField {
-    Name,
-    Institution,
-    Level,
-    Position,
-    Municipality,
-    Zone,
-    Telephone,
-    Address,
-    Capabilities,
-    Holidays,
-    Group,
-    Shifts,
-    Horizon,
-    Release,
-    Overbooking,
-    Contact,
+    /// The name.
+    Name = 1,
+    /// A facility's institution.
+    Institution = 2,
+    /// A facility's level of care.
+    Level = 3,
+    /// A facility's position.
+    Position = 4,
+    /// A facility's municipality.
+    Municipality = 5,
+    /// A facility's time zone.
+    Zone = 6,
+    /// A facility's telephone.
+    Telephone = 7,
+    /// A facility's address.
+    Address = 8,
+    /// A facility's capabilities.
+    Capabilities = 9,
+    /// An institution's holidays.
+    Holidays = 10,
+    /// A medicine's group.
+    Group = 11,
+    /// A clinic's shifts.
+    Shifts = 12,
+    /// How many days ahead a clinic can be booked.
+    Horizon = 13,
+    /// The time at which a clinic opens another day.
+    Release = 14,
+    /// A clinic's overbooking.
+    Overbooking = 15,
+    /// A clinic's video link and telephone.
+    Contact = 16,
 }
+
+numbered!(RecordField:
+    Name, Institution, Level, Position, Municipality, Zone, Telephone, Address, Capabilities,
+    Holidays, Group, Shifts, Horizon, Release, Overbooking, Contact,
+);
 
 /// A record whose fields are independent of each other.
 pub(crate) trait Fields: Clone + PartialEq {

@@ -5,11 +5,14 @@ use super::catalogue::clues::Clues;
 use super::catalogue::service::ServiceCode;
 use super::cluster::author::Author;
 use super::commitment::Commitment;
+use super::dropped_edit::DroppedEdit;
 use super::ids::{CommitmentId, ReferralId, ServiceId};
 use super::moment::Moment;
 use super::numbered::numbered;
 use super::people::person::PersonId;
+use crate::limits::DROPPED_EDITS_MAX;
 use alloc::sync::Arc;
+use alloc::vec::Vec;
 
 /// What an item of the worklist is about.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Digestible, RequiredLevel)]
@@ -127,15 +130,17 @@ pub enum ChangeTopic {
     Documents = 13,
     /// Staff accounts, names, devices and calendar feeds.
     Staff = 14,
+    /// Institutions' holidays and names.
+    Institutions = 95,
 }
 
 numbered!(ChangeTopic:
     Closures, Policy, Facilities, Schedules, Bookings, WaitingLists, Referrals, Patients, Coverage,
-    Consents, Representatives, Medicines, Documents, Staff,
+    Consents, Representatives, Medicines, Documents, Staff, Institutions,
 );
 
 /// One author's dropped changes of one topic. The journal has their events.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Digestible)]
+#[derive(Clone, Debug, PartialEq, Eq, Digestible)]
 pub struct DroppedChanges {
     /// What they were about.
     pub topic: ChangeTopic,
@@ -147,17 +152,29 @@ pub struct DroppedChanges {
     pub first: Moment,
     /// The time of the last.
     pub last: Moment,
+    /// What to enter again, up to [`DROPPED_EDITS_MAX`]. It is empty for topics about people.
+    pub edits: Vec<DroppedEdit>,
+    /// Whether edits were left out.
+    pub has_more_edits: bool,
 }
 
 impl DroppedChanges {
-    /// Adds other changes of the same author and topic.
-    #[must_use]
-    pub fn plus(self, other: Self) -> Self {
-        Self {
-            count: self.count + other.count,
-            first: self.first.min(other.first),
-            last: self.last.max(other.last),
-            ..self
+    /// Counts other changes of the same author and topic, without their edits.
+    pub(crate) fn absorb(&mut self, other: &Self) {
+        self.count += other.count;
+        self.first = self.first.min(other.first);
+        self.last = self.last.max(other.last);
+    }
+
+    /// Adds an edit, unless it is listed already.
+    pub(crate) fn add_edit(&mut self, edit: DroppedEdit) {
+        if self.edits.contains(&edit) {
+            return;
+        }
+        if self.edits.len() < DROPPED_EDITS_MAX {
+            self.edits.push(edit);
+        } else {
+            self.has_more_edits = true;
         }
     }
 }

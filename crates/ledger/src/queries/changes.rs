@@ -6,6 +6,7 @@ use crate::model::{
     RecentChange, Revision, Schedule, ServiceId, Status, UndoSubject,
 };
 use crate::state::changes::FIRST_SUBJECT;
+use alloc::vec::Vec;
 
 impl Ledger {
     /// Returns a change, if it can still be undone.
@@ -27,6 +28,30 @@ impl Ledger {
     #[must_use]
     pub fn next_undo_schedule(&self, id: Revision) -> Option<(ServiceId, Schedule)> {
         self.state().next_undo_schedule(id)
+    }
+
+    /// Like [`Self::next_undo_schedule`], for any record of the change.
+    #[must_use]
+    pub fn undo_schedule(
+        &self,
+        id: Revision,
+        subject: UndoSubject,
+    ) -> Option<(ServiceId, Schedule)> {
+        self.state().undo_schedule(subject, self.state().changes.step(id, subject)?)
+    }
+
+    /// Returns the change that finished undoing this one, then the one that finished undoing that,
+    /// and so on.
+    #[must_use]
+    pub fn finished_undos(&self, id: Revision) -> Vec<Revision> {
+        let changes = &self.state().changes;
+        let undo_of = |id: &Revision| {
+            changes.get(*id).filter(|it| it.remaining == 0 && it.cursor.is_none())?;
+            let mut all = changes.newest_first(self.revision());
+            let undo = all.find(|(_, it)| it.origin.0.is_some_and(|origin| origin.change == *id));
+            undo.map(|(undo, _)| undo)
+        };
+        core::iter::successors(undo_of(&id), undo_of).collect()
     }
 
     /// Iterates over the clinics whose hours an undo of this change has yet to restore.

@@ -1,5 +1,6 @@
 //! Lists the changes that a restore drops, for their authors.
 
+use super::edits::edits_of;
 use super::rules::RestoreRule;
 use crate::limits::{DROPPED_FACILITIES_MAX, RECOVERY_ITEM_SECONDS};
 use crate::model::{
@@ -25,12 +26,14 @@ impl State {
     /// Puts dropped events on the worklist, with one item for each author, topic and facility, and
     /// for each clinic whose schedule changed.
     ///
-    /// Events without an author are left out, because cupo repeats them by itself.
+    /// Events without an author are left out, because cupo repeats them by itself. Returns the
+    /// number of dropped commands of each topic.
     pub(super) fn list_dropped<'a>(
         &mut self,
         events: impl Iterator<Item = &'a Event>,
         latest: &Self,
-    ) {
+    ) -> BTreeMap<ChangeTopic, u64> {
+        let mut commands = BTreeSet::new();
         let mut groups = BTreeMap::<(ChangeTopic, Option<Author>), ByPlace>::new();
         for event in events {
             let (Some(topic), Some(author)) = (RestoreRule::of(&event.kind).topic(), event.author)
@@ -47,10 +50,20 @@ impl State {
             let clinic = clinic.and_then(|id| latest.services.get(id.0.into()));
             let code = clinic.filter(|it| Some(it.facility) == facility).map(|it| it.code.clone());
 
-            let (first, last) = (event.moment, event.moment);
-            let change = DroppedChanges { topic, author, count: 1, first, last };
+            let change = DroppedChanges {
+                topic,
+                author,
+                count: 1,
+                first: event.moment,
+                last: event.moment,
+                edits: Vec::new(),
+                has_more_edits: false,
+            };
             let group = groups.entry((topic, author)).or_default();
-            group.entry((clues, code)).and_modify(|all| *all = all.plus(change)).or_insert(change);
+            let all =
+                group.entry((clues, code)).and_modify(|it| it.absorb(&change)).or_insert(change);
+            edits_of(event, self, latest).into_iter().for_each(|edit| all.add_edit(edit));
+            commands.insert((topic, event.revision));
         }
 
         let first = self.restorations.last().map_or(0, |restoration| restoration.first);
@@ -66,6 +79,12 @@ impl State {
                 ..RecoveryItem::closed(RecoverySubject::AboutChanges { number }, until)
             });
         }
+
+        let mut counts = BTreeMap::new();
+        for (topic, _) in commands {
+            *counts.entry(topic).or_default() += 1;
+        }
+        counts
     }
 
     /// Returns the clinic whose schedule an event changed, if either state knows it.
@@ -74,6 +93,7 @@ impl State {
             EventKind::Schedule(ScheduleEvent::Put { service, .. })
             | EventKind::AgendaPublished { service, .. } => Some(service),
             EventKind::AgendaWithdrawn { agenda }
+            | EventKind::SlotsBlocked { agenda, .. }
             | EventKind::Schedule(
                 ScheduleEvent::SlotsDropped { agenda, .. }
                 | ScheduleEvent::KeptClosed { agenda, .. }
@@ -92,12 +112,13 @@ fn join_bulk_changes(group: ByPlace) -> Vec<(Location, DroppedChanges)> {
     if facilities.len() <= DROPPED_FACILITIES_MAX || !has_author {
         return group.into_iter().collect();
     }
-    group
-        .into_values()
-        .reduce(DroppedChanges::plus)
-        .map(|all| ((None, None), all))
-        .into_iter()
-        .collect()
+
+    // An edit makes no sense without its facility.
+    let joined = group.into_values().reduce(|mut all, other| {
+        all.absorb(&other);
+        DroppedChanges { edits: Vec::new(), has_more_edits: false, ..all }
+    });
+    Vec::from_iter(joined.map(|all| ((None, None), all)))
 }
 
 /// The restored state, after everything that a restore repeats, and the newest state.

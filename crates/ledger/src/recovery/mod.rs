@@ -4,6 +4,7 @@
 pub(crate) mod bookings;
 mod clinics;
 mod dropped;
+mod edits;
 pub(crate) mod incarnation;
 mod later;
 pub(crate) mod repeat;

@@ -5,7 +5,7 @@ use super::dropped::Comparison;
 use super::later::Later;
 use super::rules::{RestoreRule, Withdrawal};
 use crate::ledger::Ledger;
-use crate::model::{Moment, Stage};
+use crate::model::{ChangeTopic, Moment, Stage};
 use crate::{Event, EventKind, ReferralEvent};
 use alloc::collections::BTreeMap;
 use alloc::vec::Vec;
@@ -44,6 +44,8 @@ pub struct RepeatedChanges {
     pub withdrawals: BTreeMap<Withdrawal, u64>,
     /// The bookings.
     pub bookings: Reconciliation,
+    /// How many commands of each topic it listed instead.
+    pub dropped: BTreeMap<ChangeTopic, u64>,
 }
 
 impl LaterChanges<'_> {
@@ -120,7 +122,7 @@ impl Ledger {
         let dropped: Vec<_> =
             changes.changes.iter().filter(|it| comparison.is_dropped(it)).collect();
         let lost = changes.unreplayed.iter().filter(|it| !LaterChanges::is_about_booking(it));
-        self.state_mut().list_dropped(lost.chain(dropped), latest.state());
-        RepeatedChanges { withdrawals, bookings }
+        let dropped = self.state_mut().list_dropped(lost.chain(dropped), latest.state());
+        RepeatedChanges { withdrawals, bookings, dropped }
     }
 }

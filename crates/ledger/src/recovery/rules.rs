@@ -55,8 +55,10 @@ pub enum Withdrawal {
     /// patients were marked as different people.
     Identifier,
     /// Personal data was corrected or removed: details, a summary, an envelope, a document or a
-    /// display name. It also covers a longer retention, because destruction cannot be undone.
+    /// display name.
     PersonalData,
+    /// A retention got longer. Destruction under the shorter one could not be undone.
+    Retention,
     /// A death was recorded, or its record was undone.
     Death,
     /// Packs were handed over or a line was cancelled, so the line must not be supplied again.
@@ -101,6 +103,7 @@ impl Withdrawal {
             Self::Representation => Topic::Representatives,
             Self::Login | Self::Calendar => Topic::Staff,
             Self::Prescription => Topic::Medicines,
+            Self::Retention => Topic::Policy,
             Self::EnvelopeKey | Self::Admission => Topic::Facilities,
             Self::Suspension | Self::Closure => Topic::Closures,
         }
@@ -127,9 +130,9 @@ impl RestoreRule {
             E::FacilityClosed { .. }
             | E::ServiceClosed { .. }
             | E::SlotsBlocked { blocked: true, .. } => Kept(Withdrawal::Closure),
-            E::InstitutionPut { .. } => PartlyKept(Withdrawal::Closure, Topic::Facilities),
+            E::InstitutionPut { .. } => PartlyKept(Withdrawal::Closure, Topic::Institutions),
             E::IntakeSet { .. } | E::CapacityConfirmed { .. } => Kept(Withdrawal::Admission),
-            E::PolicyPut { .. } => PartlyKept(Withdrawal::PersonalData, Topic::Policy),
+            E::PolicyPut { .. } => PartlyKept(Withdrawal::Retention, Topic::Policy),
             E::EnvelopeKeyPublished { .. } => Kept(Withdrawal::EnvelopeKey),
             E::PersonErased { .. } => Kept(Withdrawal::Erasure),
             E::ConsentRevoked { .. }

@@ -28,7 +28,7 @@ use crate::journal::Page;
 use crate::raft::checkpoint_worker::{LoadError, restore};
 use crate::raft::config::LogId;
 use crate::raft::snapshot::CheckpointMetaMessage;
-use ledger::model::{CommitmentId, Moment, Revision};
+use ledger::model::{ChangeTopic, CommitmentId, Moment, Policy, RecoveryItem, Revision};
 use ledger::{Event, Ledger, Reconciliation, Withdrawal};
 use rollback::Rollback;
 use std::collections::BTreeMap;
@@ -160,8 +160,15 @@ pub struct RecoveryReport {
     /// The number of open items on the worklist.
     pub open_items: u64,
     /// The number of journal events, other than bookings, that could not be replayed because the
-    /// journal has too little detail about them: events about people, consents and referrals.
+    /// journal has too little detail about them: events about people, consents and referrals. In
+    /// a restore to an earlier time, it is the sum of `dropped` instead.
     pub lost_events: u64,
+    /// The number of commands of each topic that are dropped and listed.
+    pub dropped: BTreeMap<ChangeTopic, u64>,
+    /// The open items about dropped changes.
+    pub dropped_items: Vec<RecoveryItem>,
+    /// In a restore to an earlier time: what becomes of the policy, if there is one.
+    pub policies: Option<RestoredPolicies>,
     /// Whether the journal before the checkpoint was recovered too.
     pub has_history: bool,
     /// Whether the nodes download the older part of that journal after they start.
@@ -175,6 +182,20 @@ pub struct RecoveryReport {
     pub identity_keys: Fingerprints,
     /// The errors that occurred while reading the backups and data directories.
     pub problems: Vec<String>,
+}
+
+/// The policies around a restore to an earlier time.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct RestoredPolicies {
+    /// The policy at the restore point.
+    pub earlier: Policy,
+    /// The policy of the newest state, which the restore replaces.
+    pub latest: Policy,
+    /// The policy after the restore.
+    pub restored: Policy,
+    /// For each retention of [`Policy::retention`], when a shorter one of `restored` starts to
+    /// destroy data, if its grace period has not ended.
+    pub retention_cuts: [Option<Moment>; 3],
 }
 
 /// An opened recovery source.

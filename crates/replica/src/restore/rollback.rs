@@ -5,7 +5,7 @@
 //! bookings must be repeated.
 
 use super::logs::catch_panic;
-use super::{Recovery, RecoveryError, decode_error, journals};
+use super::{Recovery, RecoveryError, RestoredPolicies, decode_error, journals};
 use crate::codec;
 use crate::journal::{Page, split_and_chain_events};
 use ledger::model::{Moment, RecoverySubject};
@@ -84,7 +84,13 @@ impl Recovery {
         self.report.open_items = open.len() as u64;
         self.report.reapplied = repeated.withdrawals;
         self.report.bookings = repeated.bookings;
+        let about_changes = open.into_iter().filter(|item| item.changes.0.is_some());
+        self.report.dropped_items = about_changes.cloned().collect();
+        self.report.dropped = repeated.dropped;
+
         if let Some(rollback) = &mut self.rollback {
+            self.report.lost_events = self.report.dropped.values().sum();
+            self.report.policies = compare_policies(&self.ledger, &rollback.latest, &rehearsal);
             rollback.rehearsal = rehearsal;
         }
         Ok(())
@@ -172,6 +178,19 @@ impl Recovery {
         let is_complete = position == journals::journal_end_of(&self.ledger);
         is_complete.then_some(needed).ok_or(RecoveryError::WithdrawalsUnknown)
     }
+}
+
+fn compare_policies(
+    earlier: &Ledger,
+    latest: &Ledger,
+    restored: &Ledger,
+) -> Option<RestoredPolicies> {
+    Some(RestoredPolicies {
+        earlier: earlier.policy()?.1.clone(),
+        latest: latest.policy()?.1.clone(),
+        restored: restored.policy()?.1.clone(),
+        retention_cuts: restored.retention_cuts(restored.moment()),
+    })
 }
 
 /// Returns whether a timer removed the data, and not a caller.

@@ -2,6 +2,7 @@
 
 use super::layout;
 use super::patients::PatientsByCase;
+use super::staff::FacilityLabels;
 use crate::limits::ROWS_MAX;
 use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult, none_if_forbidden};
@@ -15,6 +16,7 @@ use api::v1::settle_recovery_item_request::Action;
 use api::v1::{self, RecoveryItem};
 use i18n::{Message, t};
 use maud::{Markup, html};
+use output::edits::{Labels, describe_all};
 use output::tables;
 use serde::Deserialize;
 
@@ -95,10 +97,20 @@ pub async fn render(context: &RequestContext<'_>, part: Part) -> (Markup, bool) 
             context.optional(t!("web-unavailable-facility"), Box::pin(context.own_facility()).await)
         }
     };
+    let has_edits = items.iter().flat_map(|it| &it.changes).any(|it| !it.edits.is_empty());
+    let practitioners = Vec::from_iter(has_edits.then(|| context.caller.facility.clone()));
+    let names = Box::pin(context.fetch_staff_names(practitioners)).await;
 
     let rows = items.iter().map(|item| {
         let row = match &item.changes {
-            Some(changes) => changes_row(context, changes, &item.time_zone),
+            Some(changes) => {
+                let (facility, zone) = (facility.as_ref(), &item.time_zone);
+                changes_row(
+                    &FacilityLabels { context, facility, names: &names, zone },
+                    item,
+                    changes,
+                )
+            }
             None => case_row(context, &patients, facility.as_ref(), item),
         };
         with_actions(context, row, item, part)
@@ -115,7 +127,12 @@ pub async fn render(context: &RequestContext<'_>, part: Part) -> (Markup, bool) 
     (markup, is_open)
 }
 
-fn changes_row(context: &RequestContext<'_>, changes: &v1::DroppedChanges, zone: &str) -> Item {
+fn changes_row(
+    labels: &FacilityLabels<'_>,
+    item: &RecoveryItem,
+    changes: &v1::DroppedChanges,
+) -> Item {
+    let context = labels.context;
     let topic = context.translate(tables::dropped_topic(changes.topic()).1);
     let author = match &changes.author {
         None => t!(context, "recovery-web-by-patients").to_owned(),
@@ -123,10 +140,24 @@ fn changes_row(context: &RequestContext<'_>, changes: &v1::DroppedChanges, zone:
         Some(_) => changes.author_display_name.clone(),
     };
     let times = [changes.first_time, changes.last_time].into_iter().flatten();
-    let mut times: Vec<_> = times.map(|time| context.date_time(time, zone)).collect();
+    let mut times: Vec<_> = times.map(|time| labels.time(time)).collect();
     times.dedup();
+    let clinic = (!item.service.is_empty()).then(|| labels.service(last_segment(&item.service)));
 
-    Item::new(t!(context, "recovery-web-dropped-title", topic)).meta(&[&author, &times.join(" – ")])
+    let row = Item::new(t!(context, "recovery-web-dropped-title", topic)).meta(&[
+        &ui::optional(clinic.map(|it| html! { b { (it) } })),
+        &author,
+        &times.join(" – "),
+    ]);
+    let edits = describe_all(&changes.edits, changes.more_edits, labels);
+    if item.dismissed {
+        row
+    } else if edits.is_empty() {
+        row.line(t!(context, "recovery-web-dropped"))
+    } else {
+        let list = html! { ul.bulleted { @for edit in edits { li { (edit) } } } };
+        row.line(t!(context, "recovery-web-dropped-edits")).below(list)
+    }
 }
 
 fn case_row(
@@ -178,7 +209,7 @@ fn with_actions(context: &RequestContext<'_>, row: Item, item: &RecoveryItem, pa
 /// Returns what staff must do about an item.
 const fn advice(reason: Reason) -> Option<Message> {
     match reason {
-        Reason::Unspecified | Reason::ReportDue => None,
+        Reason::Unspecified | Reason::ReportDue | Reason::Dropped => None,
         Reason::NoPlace => Some(t!("recovery-web-no-place")),
         Reason::PlaceTaken => Some(t!("recovery-web-place-taken")),
         Reason::NoBasis => Some(t!("recovery-web-no-basis")),
@@ -187,7 +218,6 @@ const fn advice(reason: Reason) -> Option<Message> {
         Reason::Revived => Some(t!("recovery-web-revived")),
         Reason::Rebooked => Some(t!("recovery-web-rebooked")),
         Reason::ReferralLost => Some(t!("recovery-web-referral-lost")),
-        Reason::Dropped => Some(t!("recovery-web-dropped")),
     }
 }
 

@@ -2,9 +2,11 @@
 
 use crate::request::context::RequestContext;
 use api::limits::DISPLAY_NAMES_PER_CALL_MAX;
-use api::names::{Name, NameField};
+use api::names::{Name, NameField, last_segment};
 use api::v1;
-use i18n::t;
+use i18n::{Language, t};
+use output::edits::Labels;
+use prost_types::Timestamp;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// Display names, by the resource name of a login or practitioner.
@@ -62,5 +64,44 @@ impl RequestContext<'_> {
             fetched.0.extend(response.into_iter().flat_map(|it| it.display_names));
         }
         fetched
+    }
+}
+
+/// The names by which a facility's staff know its practitioners, services and days.
+pub struct FacilityLabels<'a> {
+    pub context: &'a RequestContext<'a>,
+    /// The facility; `None` if it could not be read, and codes are shown instead.
+    pub facility: Option<&'a v1::Facility>,
+    pub names: &'a StaffNames,
+    pub zone: &'a str,
+}
+
+impl Labels for FacilityLabels<'_> {
+    fn language(&self) -> Language {
+        self.context.language
+    }
+
+    fn day(&self, date: &str) -> String {
+        self.context.format_iso_day(date).unwrap_or_else(|| date.to_owned())
+    }
+
+    fn time(&self, time: Timestamp) -> String {
+        self.context.date_time(time, self.zone)
+    }
+
+    fn practitioner(&self, number: u32) -> String {
+        let name = self.facility.and_then(|it| self.names.practitioner(&it.name, number));
+        match name.filter(|name| !name.text.is_empty()) {
+            Some(name) => name.text.clone(),
+            None => t!(self.context, "web-clinic-practitioner-number", number),
+        }
+    }
+
+    fn service(&self, code: &str) -> String {
+        let label = self.facility.and_then(|facility| {
+            let service = facility.services.iter().find(|it| last_segment(&it.name) == code)?;
+            Some(self.context.service_label(facility, &service.name))
+        });
+        label.unwrap_or_else(|| code.to_owned())
     }
 }

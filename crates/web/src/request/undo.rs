@@ -16,17 +16,17 @@ pub async fn start_change(context: &RequestContext<'_>) -> Result<(), PageError>
     Ok(())
 }
 
-/// Fetches the recent changes of one kind to a facility or a service, newest first.
+/// Fetches a service's recent changes of one kind, newest first.
 pub async fn fetch_changes(
     context: &RequestContext<'_>,
     kind: Kind,
-    subject: &str,
+    service: &str,
 ) -> Result<Vec<v1::RecentChange>, PageError> {
-    let consistency = linearizable();
-    let mut changes: Vec<v1::RecentChange> =
-        rpc_list!(context, Changes.list_changes(ListChangesRequest { consistency }).changes);
-    changes.retain(|change| change.kind() == kind && change.subject == subject);
-    Ok(changes)
+    let (kind, service, consistency) = (kind.into(), service.to_owned(), linearizable());
+    Ok(rpc_list!(
+        context,
+        Changes.list_changes(ListChangesRequest { kind, service, consistency }).changes
+    ))
 }
 
 /// Undoes a change to its end, with the form's steps from 1 on.

@@ -104,7 +104,7 @@ routes! {
     GET "schedule" => clinic::schedule::page;
     POST "schedule" => clinic::schedule::page;
     POST "reopen" => clinic::schedule::reopen;
-    GET "schedule-undo" => clinic::schedule_undo::confirm;
+    GET "schedule-undo" => clinic::schedule_undo::page;
     POST "schedule-undo" => clinic::schedule_undo::apply;
     POST "move" => clinic::stranded::move_bookings;
     POST "move-all" => clinic::stranded::move_bookings;

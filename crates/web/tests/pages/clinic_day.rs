@@ -152,19 +152,40 @@ fn closing_the_day_leaves_a_waiting_patient_open_unless_they_left() {
     assert_eq!(status(), "COMMITMENT_STATUS_ARRIVED");
 }
 
+const UNDO_HOURS: &str = "Deshacer un cambio de horario";
+const CONFIRM_UNDO: &str = "Deshacer el cambio de horario";
+
 #[test]
 fn wrong_hours_are_undone_after_a_preview_and_the_undo_too() {
     let world = World::start();
     let mut manager = world.staff(Role::Facility, OWN);
     let schedule = format!("schedule?service=facilities/{OWN}/services/family");
-    let undo = "Deshacer el último cambio de horario";
     manager.open(&schedule).click("Cambiar este turno").fill("minutes", "45").click("Guardar");
 
-    manager.shows("45 min").click(undo).shows("Consultorios que cambian de horario: 1");
+    manager.shows("45 min").click(UNDO_HOURS).click("Deshacer");
+    manager.shows("Consultorios que cambian de horario: 1").shows("citas de 60 min");
     manager.shows("Consultorios que abarca este cambio");
-    manager.shows("Espacios que se abren").click(undo).shows("60 min");
-    manager.click(undo).shows("¿Volver a aplicarlo?");
+    manager.shows("Espacios que se abren").click(CONFIRM_UNDO).shows("60 min");
+    manager.click(UNDO_HOURS).click("Rehacer").shows("¿Volver a aplicarlo?");
     manager.click("Rehacer el cambio de horario").shows("45 min");
+}
+
+#[test]
+fn older_change_of_hours_is_undone_after_the_one_that_holds_it() {
+    let world = World::start();
+    let mut manager = world.staff(Role::Facility, OWN);
+    let service = format!("service=facilities/{OWN}/services/family");
+    for minutes in ["45", "30"] {
+        manager.open(&format!("schedule?{service}")).click("Cambiar este turno");
+        manager.fill("minutes", minutes).click("Guardar");
+    }
+    let changes = world.call(Role::Facility, &format!("changes?kind=KIND_HOURS&{service}"), None);
+    let older = changes["changes"][1]["id"].as_str().expect("an ID");
+    let older = format!("schedule-undo?{service}&change={older}");
+
+    manager.open(&older).shows("El horario volvió a cambiar").click("Revisar ese cambio");
+    manager.click(CONFIRM_UNDO).shows("45 min");
+    manager.open(&older).click(CONFIRM_UNDO).shows("60 min");
 }
 
 #[test]
@@ -182,7 +203,6 @@ fn undo_of_hours_skips_a_newer_change_of_another_clinic() {
     let schedule = json!({ "shifts": [shift], "horizonDays": 7 });
     world.post(&format!("{services}/annex/schedule:publish"), &schedule);
 
-    let undo = "Deshacer el último cambio de horario";
-    manager.click(undo).click(undo).shows("60 min");
+    manager.click(UNDO_HOURS).click("Deshacer").click(CONFIRM_UNDO).shows("60 min");
     manager.open(&format!("schedule?service={services}/annex")).shows("20 min");
 }

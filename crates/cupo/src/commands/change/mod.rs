@@ -13,8 +13,9 @@ use api::v1;
 use clap::Subcommand;
 use client::{ClientError, LATEST};
 use errors::Exit;
-use i18n::{localize, t};
+use i18n::{Texts, localize, t};
 use output::changes::{describe_effect, describe_kept};
+use output::edits::{PlainLabels, describe_hours};
 use output::tables::{NO_FACILITY, time};
 use output::{Cell, progress, sheet};
 use uuid::Uuid;
@@ -95,7 +96,13 @@ async fn list(
     page_token: String,
 ) -> Result<v1::ListChangesResponse, ClientError> {
     let author = context.session.author();
-    let request = v1::ListChangesRequest { page_size, page_token, consistency: LATEST, author };
+    let request = v1::ListChangesRequest {
+        page_size,
+        page_token,
+        consistency: LATEST,
+        author,
+        ..Default::default()
+    };
     request!(context, read, ChangeServiceClient::list_changes, request)
 }
 
@@ -111,7 +118,11 @@ async fn undo(
     let preview = preview::fetch(context, Change::UndoChange(request.clone())).await?;
     print_effects(context, &preview).await?;
 
-    let (change, kept) = if dry_run {
+    let is_finished = !preview.finished_undos.is_empty();
+    let (change, kept) = if is_finished {
+        print_finished_undos(context, id, &preview.finished_undos);
+        (preview.undone, preview.kept)
+    } else if dry_run {
         context.print_notice(t!("change-dry-run").into());
         (preview.undone, preview.kept)
     } else {
@@ -128,7 +139,7 @@ async fn undo(
     if change.lost > 0 {
         context.print_notice(t!("change-undo-lost", count = change.lost));
     }
-    if !dry_run {
+    if !dry_run && !is_finished {
         if preview
             .effects
             .iter()
@@ -155,12 +166,40 @@ async fn print_effects(
         print_policy_differences(context, &active, restored)?;
     }
     preview.effects.iter().filter_map(describe_effect).for_each(|it| context.print_notice(it));
+    let labels = PlainLabels { language: context.language, zone: NO_FACILITY };
+    for schedule in &preview.schedules {
+        for line in describe_hours(schedule, &labels) {
+            context.print_notice(Texts::untranslated(line));
+        }
+    }
     Ok(())
+}
+
+fn print_finished_undos(context: &Context, id: u64, undos: &[u64]) {
+    let (Some(undo), Some(last)) = (undos.first(), undos.last()) else { return };
+    let [id, undo, last] = [id, *undo, *last].map(|id| id.to_string());
+    context.print_notice(if undos.len().is_multiple_of(2) {
+        t!("change-undone-and-redone", id, undo, last)
+    } else {
+        t!("change-undone-already", id, undo, last)
+    });
+}
+
+fn print_appointments(context: &Context, record: &v1::KeptRecord) {
+    for v1::BlockingAppointment { name, slot_start_time, time_zone } in &record.appointments {
+        let when = time(slot_start_time.as_ref(), time_zone).to_display_text(context.language);
+        context.print_notice(t!("change-undo-appointment", name, when));
+    }
+    let listed = record.appointments.len() as u64;
+    if let count @ 1.. = u64::from(record.appointment_count).saturating_sub(listed) {
+        context.print_notice(t!("change-undo-more-appointments", count));
+    }
 }
 
 fn print_kept(context: &Context, kept: &[v1::KeptRecord], remaining: u32) {
     for record in kept {
         context.print_notice(describe_kept(record, &record.subject));
+        print_appointments(context, record);
     }
     context.print_notice(t!("change-undo-remaining", count = remaining));
 

@@ -49,7 +49,7 @@ impl Preview {
         };
 
         for effect in response.effects {
-            let empty = v1::ChangeEffect { count: 0, ..effect };
+            let empty = v1::ChangeEffect { count: 0, ..effect.clone() };
             self.effects.entry(effect.kind()).or_insert(empty).count += effect.count;
         }
         Ok(())

@@ -4,6 +4,7 @@ pub(crate) mod backup;
 mod continuous;
 mod drill;
 pub(crate) mod restore;
+mod restore_effects;
 mod worklist;
 
 use super::snapshot::backup::BackupDirectory;

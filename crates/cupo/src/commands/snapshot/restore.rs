@@ -2,6 +2,7 @@
 //! directories. The result is a new incarnation, distinct from the old cluster.
 
 use super::continuous::time_cell;
+use super::restore_effects::{print_effects, withdrawal_label};
 use crate::commands::options::person_args;
 use crate::commands::server::NodeFiles;
 use crate::commands::{CommandError, Context, config};
@@ -10,11 +11,11 @@ use client::Attempt;
 use configuration::Configuration;
 use configuration::limits::CONNECT_TIMEOUT;
 use errors::{Exit, Explain, Explanation};
-use i18n::{Message, Texts, localize, t};
+use i18n::{Texts, localize, t};
 use identity::Curp;
 use input::values;
+use ledger::UndoneChanges;
 use ledger::model::Moment;
-use ledger::{UndoneChanges, Withdrawal};
 use node::restore::{self, KeyCheckOptions, RestoreSources, RestoreSummary};
 use output::{Cell, sheet};
 use std::path::PathBuf;
@@ -91,28 +92,8 @@ sheet! {
             Cell::Count(recovered.bookings.entered);
         "bookings_ended" t!("recovery-column-ended") => Cell::Count(recovered.bookings.ended);
         "open_items" t!("recovery-column-open") => Cell::Count(recovered.open_items);
-    }
-}
-
-/// Returns the code and the label for a kind of withdrawal: a change, such as an erasure or a
-/// revoked consent, that a restore must not undo.
-const fn withdrawal_label(kind: Withdrawal) -> (&'static str, Message) {
-    match kind {
-        Withdrawal::Erasure => ("erasures", t!("backup-reapplied-erasures")),
-        Withdrawal::Consent => ("consents", t!("backup-reapplied-consents")),
-        Withdrawal::Order => ("orders", t!("backup-reapplied-orders")),
-        Withdrawal::Login => ("logins", t!("backup-reapplied-logins")),
-        Withdrawal::Representation => ("representations", t!("backup-reapplied-representations")),
-        Withdrawal::Calendar => ("calendars", t!("backup-reapplied-calendars")),
-        Withdrawal::Credential => ("credentials", t!("backup-reapplied-credentials")),
-        Withdrawal::Identifier => ("identifiers", t!("backup-reapplied-identifiers")),
-        Withdrawal::PersonalData => ("personal_data", t!("backup-reapplied-personal-data")),
-        Withdrawal::Death => ("deaths", t!("backup-reapplied-deaths")),
-        Withdrawal::Prescription => ("prescriptions", t!("backup-reapplied-prescriptions")),
-        Withdrawal::EnvelopeKey => ("envelope_keys", t!("backup-reapplied-envelope-keys")),
-        Withdrawal::Suspension => ("suspensions", t!("backup-reapplied-suspensions")),
-        Withdrawal::Closure => ("closures", t!("backup-reapplied-closures")),
-        Withdrawal::Admission => ("admission", t!("backup-reapplied-admission")),
+        "lost_booking_count" t!("recovery-column-missing") =>
+            Cell::Count(recovered.lost_commitments.len() as u64);
     }
 }
 
@@ -142,6 +123,14 @@ pub enum RestoreRejection {
     LossNotAccepted {
         /// The time up to which the data is complete.
         until: String,
+    },
+    /// The operator has not accepted the effects of a restore to an earlier time.
+    #[error("changes after {until} are dropped")]
+    RollbackNotAccepted {
+        /// The time of the last change before the restore point.
+        until: String,
+        /// The time of the last known change.
+        known: String,
     },
 }
 
@@ -177,10 +166,7 @@ pub async fn run(context: &Context, args: &RestoreArgs) -> Result<Exit, CommandE
         restoration.predicted_summary()
     };
     context.print_record(&RESTORED, &outcome(&configuration, &restored, accepted))?;
-    for (kind, count) in &restored.recovered.reapplied {
-        let kind = Texts::from(withdrawal_label(*kind).1);
-        context.print_notice(t!("backup-reapplied", kind, count));
-    }
+    print_effects(context, &restored)?;
     for problem in &restored.recovered.problems {
         context.print_notice(t!("notice-could-not-read", problem));
     }
@@ -195,7 +181,15 @@ pub async fn run(context: &Context, args: &RestoreArgs) -> Result<Exit, CommandE
     }
     if !accepted {
         let until = last_time_cell(&restored).to_display_text(context.language);
-        return Err(RestoreRejection::LossNotAccepted { until }.into());
+        let rejection = match restored.recovered.undone_until {
+            Some(known) => {
+                let known =
+                    time_cell(api::time::timestamp(known)).to_display_text(context.language);
+                RestoreRejection::RollbackNotAccepted { until, known }
+            }
+            None => RestoreRejection::LossNotAccepted { until },
+        };
+        return Err(rejection.into());
     }
     if !args.skip_continuous
         && let Some(warning) = node::backups::restore_road_table(&configuration)
@@ -265,6 +259,13 @@ impl Explain for RestoreRejection {
                 "LOSS_NOT_ACCEPTED",
                 t!("cli-nothing-written"),
                 t!("cli-writes-acknowledged-after", until),
+                t!("cli-another-disk-newer-backup"),
+            ),
+            Self::RollbackNotAccepted { until, known } => Explanation::new(
+                Exit::Usage,
+                "LOSS_NOT_ACCEPTED",
+                t!("cli-nothing-written"),
+                t!("recovery-rollback-loss", until, known),
                 t!("cli-another-disk-newer-backup"),
             ),
         }

@@ -11,9 +11,10 @@ use api::v1::{self, ErrorReason, RecoveryItem};
 use clap::Args;
 use client::ClientError;
 use errors::{Exit, Explain};
-use i18n::{Message, localize, t};
+use i18n::{Language, Message, localize, t};
 use input::values;
 use ledger::model::Clues;
+use output::edits::{PlainLabels, describe_all};
 use output::{Cell, sheet, tables};
 use uuid::Uuid;
 
@@ -52,10 +53,12 @@ pub struct SettleArgs {
 
 sheet! {
     /// A table row for an item of the worklist.
-    ITEM item(item: &RecoveryItem) {
+    ITEM item(item: &RecoveryItem, language: Language) {
         let (code, label) = reason_label(item.reason());
         let changes = item.changes.as_ref();
         let topic = changes.map(|it| tables::dropped_topic(it.topic()));
+        let labels = PlainLabels { language, zone: &item.time_zone };
+        let edits = changes.map(|it| describe_all(&it.edits, it.more_edits, &labels).join("; "));
         "name" t!("recovery-column-name") => Cell::text(&item.name);
         "reason" t!("recovery-column-reason") => Cell::Label { code, names: label };
         "facility" t!("recovery-column-facility") => Cell::text(&item.facility);
@@ -75,6 +78,7 @@ sheet! {
             tables::time(changes.and_then(|it| it.first_time.as_ref()), &item.time_zone);
         "last_time" t!("recovery-column-last") =>
             tables::time(changes.and_then(|it| it.last_time.as_ref()), &item.time_zone);
+        "edits" t!("recovery-column-edits") => edits.map_or(Cell::Empty, Cell::text);
     }
 }
 
@@ -116,7 +120,8 @@ pub(super) async fn list(context: &Context, args: &WorklistArgs) -> Result<Exit,
         consistency: None,
     };
     let page = request!(context, read, Client::list_recovery_items, request)?;
-    context.print_page(&ITEM, page.items.iter().map(item), page.next_page_token)
+    let rows = page.items.iter().map(|it| item(it, context.language));
+    context.print_page(&ITEM, rows, page.next_page_token)
 }
 
 /// Settles each item, even if another is rejected. Succeeds only if none is.

@@ -87,7 +87,7 @@ impl<'a> Comparison<'a> {
 
     fn add(&mut self, kind: Kind, count: u64) {
         if count > 0 {
-            let empty = v1::ChangeEffect { kind: kind.into(), count: 0, time: None };
+            let empty = v1::ChangeEffect { kind: kind.into(), ..Default::default() };
             self.effects.entry(kind).or_insert(empty).count += count;
         }
     }
@@ -118,7 +118,12 @@ impl<'a> Comparison<'a> {
             [old, new].map(|it| it.holidays().iter().map(|it| it.day).collect::<BTreeSet<_>>());
 
         self.add(Kind::InstitutionsRenamed, (old.name != new.name).into());
-        self.add(Kind::HolidaysChanged, old_days.symmetric_difference(&new_days).count() as u64);
+        let added = new_days.difference(&old_days).map(|day| (Kind::HolidaysAdded, day));
+        let removed = old_days.difference(&new_days).map(|day| (Kind::HolidaysRemoved, day));
+        for (kind, day) in added.chain(removed) {
+            self.add(kind, 1);
+            self.effects.entry(kind).and_modify(|effect| effect.dates.push(time::day_text(*day)));
+        }
     }
 
     fn compare_facility(&mut self, id: FacilityId) {
@@ -202,8 +207,12 @@ impl<'a> Comparison<'a> {
         let [details, consents, journal] = new.retention();
 
         let mut add = |kind: Kind, count| {
-            let effect =
-                v1::ChangeEffect { kind: kind.into(), count, time: time::timestamp(start) };
+            let effect = v1::ChangeEffect {
+                kind: kind.into(),
+                count,
+                time: time::timestamp(start),
+                dates: Vec::new(),
+            };
             self.effects.insert(kind, effect);
         };
         if details == 0 && old_details > 0 {

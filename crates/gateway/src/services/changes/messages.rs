@@ -1,23 +1,23 @@
 //! Converts changes, and the records that an undo leaves, to their messages.
 
+use super::obstacles;
 use api::convert::request;
 use api::{names, time, v1};
 use ledger::View;
 use ledger::model::{
-    Author, ChangeKind, KeptRecord, Obstacle, RecentChange, RecordField, Revision, UndoSubject,
+    Author, ChangeKind, KeptRecord, Obstacle, RecentChange, Revision, UndoSubject,
 };
 
 /// The most records that a response lists as kept, so that it stays below the size limit.
 const KEPT_RECORDS_MAX: usize = 20_000;
 
-pub(super) fn change(
-    view: &View,
-    id: Revision,
-    change: &RecentChange,
-    caller: Option<Author>,
-) -> v1::RecentChange {
+/// The most kept clinics whose appointments are named, because that generates their slots again.
+const EXPLAINED_CLINICS_MAX: usize = 100;
+
+/// Returns a change's kind, and the name of its subject.
+pub(super) fn kind_and_subject(view: &View, kind: ChangeKind) -> (v1::recent_change::Kind, String) {
     use v1::recent_change::Kind;
-    let (kind, subject) = match change.kind {
+    match kind {
         ChangeKind::PolicyReplaced => (Kind::Policy, String::new()),
         ChangeKind::CatalogueImported => (Kind::Catalogue, String::new()),
         ChangeKind::BedsConfirmed => (Kind::Beds, String::new()),
@@ -40,7 +40,16 @@ pub(super) fn change(
         ChangeKind::HoursPublished { facility } => {
             (Kind::Hours, names::facility_name(view, facility))
         }
-    };
+    }
+}
+
+pub(super) fn change(
+    view: &View,
+    id: Revision,
+    change: &RecentChange,
+    caller: Option<Author>,
+) -> v1::RecentChange {
+    let (kind, subject) = kind_and_subject(view, change.kind);
     v1::RecentChange {
         id: id.0,
         kind: kind.into(),
@@ -66,8 +75,16 @@ pub(super) fn kept(view: &View, id: Revision) -> Vec<v1::KeptRecord> {
     }
 
     let mut all: Vec<v1::KeptRecord> = Vec::new();
-    let records = view.kept_records(id).take(KEPT_RECORDS_MAX);
-    for record in records.filter_map(|record| kept_record(view, &record)) {
+    let mut explained = 0;
+    for kept in view.kept_records(id).take(KEPT_RECORDS_MAX) {
+        let Some(mut record) = kept_record(view, &kept) else { continue };
+        if kept.obstacle == Obstacle::Bookings && explained < EXPLAINED_CLINICS_MAX {
+            explained += 1;
+            if let Some(found) = obstacles::blocking_appointments(view, id, kept.subject) {
+                (record.appointments, record.appointment_count) = found;
+            }
+        }
+
         let is_same = |it: &&mut v1::KeptRecord| {
             (it.obstacle, it.held_by) == (record.obstacle, record.held_by)
         };
@@ -118,31 +135,11 @@ fn kept_record(view: &View, record: &KeptRecord) -> Option<v1::KeptRecord> {
     Some(v1::KeptRecord {
         kind: kind.into(),
         subject,
-        fields: record.fields.iter().map(|it| field(*it).into()).collect(),
+        fields: record.fields.iter().map(|it| api::edits::field(*it).into()).collect(),
         obstacle: obstacle.into(),
         held_by,
         count: 1,
+        settings: record.settings.iter().map(ToString::to_string).collect(),
+        ..Default::default()
     })
-}
-
-const fn field(field: RecordField) -> v1::kept_record::Field {
-    use v1::kept_record::Field;
-    match field {
-        RecordField::Name => Field::Name,
-        RecordField::Institution => Field::Institution,
-        RecordField::Level => Field::Level,
-        RecordField::Position => Field::Position,
-        RecordField::Municipality => Field::Municipality,
-        RecordField::Zone => Field::TimeZone,
-        RecordField::Telephone => Field::Telephone,
-        RecordField::Address => Field::Address,
-        RecordField::Capabilities => Field::Capabilities,
-        RecordField::Holidays => Field::Holidays,
-        RecordField::Group => Field::Group,
-        RecordField::Shifts => Field::Shifts,
-        RecordField::Horizon => Field::Horizon,
-        RecordField::Release => Field::Release,
-        RecordField::Overbooking => Field::Overbooking,
-        RecordField::Contact => Field::Contact,
-    }
 }

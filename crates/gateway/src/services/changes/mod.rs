@@ -1,11 +1,13 @@
 //! The change service: lists, previews and undoes changes that destroy data or affect many people.
 
+mod copy;
 mod effects;
 mod messages;
+mod obstacles;
 mod preview;
 mod undo;
 
-pub(super) use preview::apply_to_copy;
+pub(super) use copy::apply_to_copy;
 
 use super::catalogue::encode_page_token;
 use crate::access::operations::change_resource;
@@ -14,13 +16,14 @@ use crate::errors::ApiError;
 use crate::limits::PAGE_SIZE_MAX;
 use crate::pagination;
 use crate::state::GatewayState;
-use api::v1;
-use ledger::model::{RecentChange, Revision};
+use api::{FieldError, Problem, names, v1};
+use ledger::model::{ChangeKind, RecentChange, Revision};
 use ledger::operations::StartChange;
 use ledger::{Operation, View};
 use replica::Consistency;
 use std::sync::Arc;
 use v1::change_service_server::ChangeService;
+use v1::recent_change::Kind;
 
 /// The change service.
 pub(crate) struct ChangeHandler(pub Arc<GatewayState>);
@@ -58,13 +61,31 @@ async fn list(
 ) -> Result<v1::ListChangesResponse, ApiError> {
     let author = call.caller.resolve_author(input.author.as_ref())?;
     let size = pagination::page_size(input.page_size, PAGE_SIZE_MAX)?;
-    let filter = pagination::filter_fingerprint(&"changes".to_owned());
+    let problem = Problem::UndefinedEnumValue { actual: input.kind };
+    let kind = Kind::try_from(input.kind).map_err(|_| FieldError::new("kind", problem))?;
+    // Without filters, the fingerprint is that of earlier releases, so that their tokens work.
+    let kind_name = if kind == Kind::Unspecified { "" } else { kind.as_str_name() };
+    let filter = pagination::filter_fingerprint(&format!("changes{kind_name}{}", input.service));
     let page = gateway.page_view_and_start(call, &input.page_token, filter, input.consistency);
     let (view, from): (_, u64) = page.await?;
 
+    let service = match &*input.service {
+        "" => None,
+        name => Some(names::service(&view, "service", name)?),
+    };
+    let is_selected = |id, change: &RecentChange| {
+        let is_about = |service| {
+            change.kind == ChangeKind::ServiceClosure { service }
+                || view.clinics_of_change(id).any(|clinic| clinic == service)
+        };
+        (kind == Kind::Unspecified || messages::kind_and_subject(&view, change.kind).0 == kind)
+            && service.is_none_or(is_about)
+    };
+
     let last = if from == 0 { view.revision() } else { Revision(from) };
-    let mut visible = view.recent_changes(last, gateway.now(&view)).filter(|(_, change)| {
-        gateway.check_access(call, &view, &change_resource(&view, change.kind)).is_ok()
+    let mut visible = view.recent_changes(last, gateway.now(&view)).filter(|(id, change)| {
+        is_selected(*id, change)
+            && gateway.check_access(call, &view, &change_resource(&view, change.kind)).is_ok()
     });
     let page = visible.by_ref().take(size);
     let changes = page.map(|(id, change)| messages::change(&view, id, change, author)).collect();

@@ -1,5 +1,6 @@
 //! Previews a change by applying its own operation to a copy of the ledger.
 
+use super::copy::apply_to_copy;
 use super::effects::Comparison;
 use super::{messages, undo};
 use crate::access::operations::accessed_resources;
@@ -9,11 +10,11 @@ use crate::errors::ApiError;
 use crate::services::{catalogue, people, policies};
 use crate::state::GatewayState;
 use api::convert::care::medicine;
-use api::convert::policy;
-use api::{FieldError, Problem, v1};
+use api::convert::{policy, schedule};
+use api::{FieldError, Problem, names, v1};
 use ledger::model::{Moment, Revision, Role};
 use ledger::operations::{PutMedicines, UndoChange};
-use ledger::{Command, Event, Ledger, Operation, Outcome, Rejection, View};
+use ledger::{Command, Event, Ledger, Operation, Rejection, View};
 use replica::Consistency;
 use v1::preview_change_request::Change;
 
@@ -23,6 +24,9 @@ const UNDO_BATCHES_MAX: usize = 200;
 
 /// The most clinics of an undo that are previewed, for the same reason.
 const UNDO_CLINICS_MAX: usize = 2_000;
+
+/// The most clinics whose resulting hours a preview shows.
+const SHOWN_SCHEDULES_MAX: usize = 20;
 
 pub(super) async fn run(
     gateway: &GatewayState,
@@ -89,6 +93,8 @@ fn preview(
         response.undone = Some(messages::change(&after, id, change, command.author));
         response.kept = messages::kept(&after, id);
         response.policy = restored.map(|(_, restored)| policy::message(restored));
+        response.finished_undos = before.finished_undos(id).into_iter().map(|it| it.0).collect();
+        response.schedules = restored_hours(&before, &after, id);
     } else {
         apply_to_copy(&mut after, command, now, &mut events)?;
     }
@@ -96,6 +102,20 @@ fn preview(
     let sees_all_bookings = command.author.is_some_and(|author| author.role == Role::Operator);
     response.effects = Comparison::new(&before, &after, sees_all_bookings).effects(&events);
     Ok(response)
+}
+
+/// Returns the hours that an undo gives to the first clinics whose hours it changes.
+fn restored_hours(before: &View, after: &View, id: Revision) -> Vec<v1::Schedule> {
+    let changed = before.clinics_of_change(id).filter_map(|clinic| {
+        let [old, new] = [before, after]
+            .map(|view| Some(view.service(clinic)?.timetable.0.as_ref()?.schedule.hours()));
+        let hours = new.filter(|new| old.as_ref() != Some(new))?;
+        Some(v1::Schedule {
+            service: names::service_name(after, clinic),
+            ..schedule::message(&hours)
+        })
+    });
+    changed.take(SHOWN_SCHEDULES_MAX).collect()
 }
 
 /// Applies an undo's commands, as the author of `command`, until it ends or reaches a limit.
@@ -123,17 +143,4 @@ fn undo_on_copy(
         }
     }
     Ok(())
-}
-
-/// Applies a command to a copy of the ledger, which is never stored.
-pub(in crate::services) fn apply_to_copy(
-    ledger: &mut Ledger,
-    command: &Command,
-    now: Moment,
-    events: &mut Vec<Event>,
-) -> Result<(), Rejection> {
-    match ledger.apply(now, std::slice::from_ref(command), events).pop().map(|it| it.outcome) {
-        Some(Outcome::Rejected(rejection)) => Err(rejection),
-        _ => Ok(()),
-    }
 }

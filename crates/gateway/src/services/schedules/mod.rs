@@ -391,7 +391,7 @@ pub(super) fn unblocked_future_slots(view: &View, id: ServiceId, now: Moment) ->
 /// Returns the future appointments whose local time has changed, because `zone` now has a different
 /// UTC offset than the schedule in `before` assumed. Each appointment is mapped to the timestamp at
 /// which it would have its original local time.
-fn shifted_appointments(
+pub(super) fn shifted_appointments(
     before: &View,
     view: &View,
     id: ServiceId,

@@ -97,7 +97,8 @@ impl Facts {
         add(Kind::CoveragesStarted, new_active.saturating_sub(old_active));
         for (old, new) in self.institutions.iter().zip(&new.institutions) {
             add(Kind::InstitutionsRenamed, (old.0 != new.0).into());
-            add(Kind::HolidaysChanged, old.1.symmetric_difference(&new.1).count());
+            add(Kind::HolidaysAdded, new.1.difference(&old.1).count());
+            add(Kind::HolidaysRemoved, old.1.difference(&new.1).count());
         }
         for (old, new) in self.medicines.iter().zip(&new.medicines) {
             add(Kind::MedicinesChanged, (old != new).into());

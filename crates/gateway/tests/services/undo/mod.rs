@@ -4,11 +4,12 @@ mod facts;
 mod operator;
 mod property;
 
-use crate::people::consent::HOSPITAL;
+use crate::people::consent::{HOSPITAL, policy};
 use crate::world::hospital;
 use api::v1;
 use facts::Facts;
 use input::policy::example_pathways;
+use ledger::model::CommitmentId;
 use operator::{Operator, room};
 use v1::change_effect::Kind;
 use v1::kept_record::{Field, Kind as Record, Obstacle};
@@ -23,9 +24,53 @@ fn kept(kind: Record, subject: &str, fields: &[Field], obstacle: Obstacle) -> v1
         subject: subject.into(),
         fields: fields.iter().map(|field| (*field).into()).collect(),
         obstacle: obstacle.into(),
-        held_by: 0,
         count: 1,
+        ..Default::default()
     }
+}
+
+/// Adds the newest booking to a record, as the one appointment in its way.
+fn blocked_by_last_booking(operator: &Operator, record: v1::KeptRecord) -> v1::KeptRecord {
+    let view = operator.view();
+    let (id, booking) = view.commitments_from(CommitmentId(0)).last().expect("a booking");
+    let appointment = v1::BlockingAppointment {
+        name: api::names::booking_name(id),
+        slot_start_time: api::time::timestamp(view.slot_start_of(booking.place)),
+        time_zone: "America/Mexico_City".into(),
+    };
+    v1::KeptRecord { appointments: vec![appointment], appointment_count: 1, ..record }
+}
+
+#[tokio::test]
+async fn finished_undo_names_the_changes_that_undid_and_redid_it() {
+    let mut operator = Operator::start().await;
+    let id = operator.put_policy(example_pathways()).await;
+    assert_eq!(operator.preview(id, false).await.finished_undos, [0; 0]);
+
+    let undo = operator.undo(id, false).await.revision;
+    assert_eq!(operator.preview(id, false).await.finished_undos, [undo]);
+    let redo = operator.undo(undo, false).await.revision;
+    assert_eq!(operator.preview(id, false).await.finished_undos, [undo, redo]);
+}
+
+#[tokio::test]
+async fn partial_undo_of_a_policy_names_each_setting_with_its_holder() {
+    let mut operator = Operator::start().await;
+    let with =
+        |credential_days, journal_days| v1::Policy { credential_days, journal_days, ..policy() };
+    let wrong = operator
+        .replace_policy(v1::Policy { pathways: example_pathways(), ..with(10, 4_000) })
+        .await;
+    let first = operator
+        .replace_policy(v1::Policy { pathways: example_pathways(), ..with(20, 4_000) })
+        .await;
+    let second = operator
+        .replace_policy(v1::Policy { pathways: example_pathways(), ..with(20, 5_000) })
+        .await;
+
+    let kept = operator.undo(wrong, false).await.kept;
+    let held = Vec::from_iter(kept.iter().map(|it| (it.settings.concat(), it.held_by)));
+    assert_eq!(held, [("credential_days".into(), first), ("journal_days".into(), second)]);
 }
 
 #[tokio::test]
@@ -81,14 +126,15 @@ async fn undo_of_a_holiday_gives_its_appointments_their_slots_back() {
 
     let preview = operator.preview(id, false).await;
     let expected =
-        [(Kind::HolidaysChanged, 1), (Kind::SlotsOpened, 2), (Kind::BookingsRestored, 1)];
+        [(Kind::SlotsOpened, 2), (Kind::BookingsRestored, 1), (Kind::HolidaysRemoved, 1)];
     assert_eq!(effects(&preview), expected);
+    assert_eq!(preview.effects[2].dates, [operator.date(3)]);
     operator.undo(id, false).await;
     assert_eq!(Facts::of(&operator.view()), before);
 
     let undo = operator.list().await[0].id;
     let slots = kept(Record::Slots, &room(HOSPITAL), &[], Obstacle::Bookings);
-    assert_eq!(operator.undo(undo, false).await.kept, [slots]);
+    assert_eq!(operator.undo(undo, false).await.kept, [blocked_by_last_booking(&operator, slots)]);
     let preview = operator.preview(undo, true).await;
     assert_eq!(effects(&preview), [(Kind::SlotsRemoved, 2), (Kind::BookingsStranded, 1)]);
 }
@@ -116,7 +162,7 @@ async fn undo_of_hours_strands_no_appointment_unless_it_is_told_to() {
     operator.book_first_slot(HOSPITAL).await.expect("a free slot");
 
     let hours = kept(Record::Hours, &room(HOSPITAL), &[Field::Shifts], Obstacle::Bookings);
-    assert_eq!(operator.undo(wrong, false).await.kept, [hours]);
+    assert_eq!(operator.undo(wrong, false).await.kept, [blocked_by_last_booking(&operator, hours)]);
 
     let preview = effects(&operator.preview(wrong, true).await);
     assert_eq!(preview[3..], [(Kind::BookingsStranded, 1), (Kind::BookingsRestored, 1)]);

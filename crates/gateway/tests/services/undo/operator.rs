@@ -37,7 +37,7 @@ impl Operator {
         self.scenario.world.nodes[0].replica.view()
     }
 
-    fn date(&self, days_ahead: u16) -> String {
+    pub fn date(&self, days_ahead: u16) -> String {
         self.today.plus_days(days_ahead).expect("a day").to_string()
     }
 
@@ -139,8 +139,12 @@ impl Operator {
     }
 
     pub async fn put_policy(&self, pathways: Vec<v1::PathwayRule>) -> u64 {
+        self.replace_policy(v1::Policy { pathways, ..policy() }).await
+    }
+
+    pub async fn replace_policy(&self, policy: v1::Policy) -> u64 {
         let request = v1::PutPolicyRequest {
-            policy: Some(v1::Policy { pathways, ..policy() }),
+            policy: Some(policy),
             policy_version: self.view().policy().map(|(version, _)| version.0),
             author: Some(OPERATOR),
             request_id: request_id(),

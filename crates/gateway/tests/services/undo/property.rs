@@ -11,14 +11,15 @@ use crate::world::{hospital, request_id, ward};
 use api::v1;
 use input::policy::example_pathways;
 use rand::rngs::StdRng;
-use rand::seq::IndexedRandom;
+use rand::seq::{IndexedRandom, SliceRandom};
 use rand::{Rng, SeedableRng};
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use v1::medicine_service_client::MedicineServiceClient;
 use v1::recent_change::Kind;
 
 const SEED_COUNT: u64 = 4;
 const STEPS_PER_SEED: usize = 250;
+const POLICY_ROUNDS: usize = 40;
 const CODES: [&str; 5] =
     ["OCIMB000010", "OCIMB000022", "OCIMB000034", "OCIMB000046", "OCIMB000058"];
 
@@ -39,6 +40,35 @@ fn random_row(rng: &mut StdRng) -> v1::FacilityRecord {
         row.aliases.push(v1::Alias { clues: pick(rng, &CODES).into(), ..Default::default() });
     }
     row
+}
+
+/// Changes about `share` of three settings of the policy in force, and returns the change's ID.
+async fn change_policy(operator: &Operator, rng: &mut StdRng, share: f64) -> u64 {
+    let mut policy = active_policy(operator);
+    if rng.random_bool(share) {
+        policy.pathways = if policy.pathways.is_empty() { example_pathways() } else { Vec::new() };
+    }
+    if rng.random_bool(share) {
+        policy.credential_days = pick(rng, &[100, 200, 300]);
+    }
+    if rng.random_bool(share) {
+        policy.source = pick(rng, &["Acuerdo 1", "Acuerdo 2", "Acuerdo 3"]).into();
+    }
+    operator.replace_policy(policy).await
+}
+
+fn active_policy(operator: &Operator) -> v1::Policy {
+    api::convert::policy::message(operator.view().policy().expect("there is a policy").1)
+}
+
+/// Returns the values of the settings that [`change_policy`] changes, by their keys.
+fn settings(operator: &Operator) -> BTreeMap<&'static str, String> {
+    let policy = active_policy(operator);
+    BTreeMap::from([
+        ("pathways, capabilities", policy.pathways.len().to_string()),
+        ("credential_days", policy.credential_days.to_string()),
+        ("source", policy.source),
+    ])
 }
 
 /// Makes a change of any kind. The ledger may reject it, as when its facility is closed.
@@ -66,10 +96,7 @@ async fn make_change(operator: &mut Operator, rng: &mut StdRng) {
             operator.put_institution(pick(rng, &["Bienestar", "Salud"]), holiday).await;
             operator.recompute_all().await;
         }
-        9 => {
-            let pathways = if rng.random() { example_pathways() } else { Vec::new() };
-            operator.put_policy(pathways).await;
-        }
+        9 => _ = change_policy(operator, rng, 0.5).await,
         10 => _ = operator.feed(pick(rng, &[v1::Coverage::Active, v1::Coverage::Suspended])).await,
         11 => {
             operator.start_change().await;
@@ -170,4 +197,41 @@ async fn each_undo_equals_its_preview_and_can_be_undone() {
 
     let all = (1..1_000).filter_map(|number| Kind::try_from(number).ok());
     assert_eq!(kinds, all.collect());
+}
+
+#[tokio::test]
+async fn undo_of_a_policy_restores_each_setting_or_names_it() {
+    let rng = &mut StdRng::seed_from_u64(0);
+    let mut operator = Operator::start().await;
+    let mut partial_undos = 0;
+
+    for _ in 0..POLICY_ROUNDS {
+        // A change of most settings, and then two that hold a few of them.
+        let mut changes = Vec::new();
+        for share in [0.9, 0.3, 0.3] {
+            let old = settings(&operator);
+            let id = change_policy(&operator, rng, share).await;
+            let new = settings(&operator);
+            changes.extend((old != new).then_some((id, old, new)));
+        }
+        changes.shuffle(rng);
+
+        for (id, old, new) in changes {
+            let before = settings(&operator);
+            let kept = operator.preview(id, false).await.kept;
+            let undo = undo_as_previewed(&mut operator, id, false).await;
+            for (key, value) in settings(&operator) {
+                let is_kept = kept.iter().flat_map(|it| &it.settings).any(|kept| kept == key);
+                let expected = if is_kept || old[key] == new[key] { &before } else { &old };
+                assert_eq!(value, expected[key], "{key} of {id}");
+            }
+            partial_undos += usize::from(undo.is_some() && !kept.is_empty());
+
+            if let Some(undo) = undo.filter(|_| rng.random()) {
+                undo_as_previewed(&mut operator, undo, false).await;
+                assert_eq!(settings(&operator), before, "the undo of {id}");
+            }
+        }
+    }
+    assert!(partial_undos >= 5, "only {partial_undos} undos were partial");
 }

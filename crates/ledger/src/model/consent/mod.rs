@@ -3,4 +3,5 @@
 pub(crate) mod basis;
 pub(crate) mod evidence;
 pub(crate) mod policy;
+pub(crate) mod policy_settings;
 pub(crate) mod records;

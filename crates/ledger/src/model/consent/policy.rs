@@ -100,6 +100,10 @@ impl Policy {
         self.retention().into_iter().zip(other.retention()).any(|(own, other)| own < other)
     }
 
+    /// The keys of the policy file, in the order of [`Self::retention`].
+    pub const RETENTION_SETTINGS: [&str; 3] =
+        ["details_days", "ended_consent_days", "journal_days"];
+
     /// Returns the days for which it retains details, ended consents and the journal; `u32::MAX`
     /// for ever.
     #[must_use]

@@ -18,11 +18,21 @@ impl State {
     /// Returns the clinic whose slots the next command of an undo replaces, and its schedule then.
     pub(crate) fn next_undo_schedule(&self, id: Revision) -> Option<(ServiceId, Schedule)> {
         let first = self.changes.get(id)?.cursor.unwrap_or(FIRST_SUBJECT);
-        match self.changes.steps_from(id, first).next()? {
-            (UndoSubject::ClinicSlots { service }, _) => {
+        let (subject, step) = self.changes.steps_from(id, first).next()?;
+        self.undo_schedule(subject, step)
+    }
+
+    /// Returns the clinic whose slots a step replaces, and its schedule then.
+    pub(crate) fn undo_schedule(
+        &self,
+        subject: UndoSubject,
+        step: &UndoStep,
+    ) -> Option<(ServiceId, Schedule)> {
+        match subject {
+            UndoSubject::ClinicSlots { service } => {
                 Some((service, self.timetable_of(service)?.schedule.clone()))
             }
-            (subject @ UndoSubject::ClinicHours { service }, step) => {
+            UndoSubject::ClinicHours { service } => {
                 let plan = self.plan_hours(subject, step).filter(FieldPlan::writes)?;
                 Some((service, plan.restored))
             }

@@ -90,28 +90,36 @@ impl State {
         step: &UndoStep,
     ) -> Vec<KeptRecord> {
         let obstacle = |field| self.obstacle(id, subject, step, field);
-        let fields = match step.action.fields() {
-            Some(fields) => fields,
+        let mut all: Vec<KeptRecord> = Vec::new();
+        let mut add = |obstacle, field: Option<RecordField>, setting: Option<&'static str>| {
+            let index = all.iter().position(|it| it.obstacle == obstacle).unwrap_or_else(|| {
+                all.push(KeptRecord {
+                    subject,
+                    fields: Vec::new(),
+                    settings: Vec::new(),
+                    obstacle,
+                });
+                all.len() - 1
+            });
+            all[index].fields.extend(field);
+            all[index].settings.extend(setting);
+        };
+
+        let settings = self.kept_settings(step);
+        match step.action.fields() {
+            Some(fields) => {
+                fields.into_iter().for_each(|it| add(obstacle(Some(it)), Some(it), None))
+            }
             // An agenda stays with its service, and a repeated value has nothing to restore.
             None if matches!(
                 step.action,
                 UndoAction::KeepValue | UndoAction::RestoreAgenda { .. }
-            ) =>
-            {
-                return Vec::new();
-            }
+            ) => {}
+            None if settings.is_empty() => add(obstacle(None), None, None),
             None => {
-                return [KeptRecord { subject, fields: Vec::new(), obstacle: obstacle(None) }]
-                    .into();
-            }
-        };
-
-        let mut all: Vec<KeptRecord> = Vec::new();
-        for field in fields {
-            let obstacle = obstacle(Some(field));
-            match all.iter_mut().find(|it| it.obstacle == obstacle) {
-                Some(entry) => entry.fields.push(field),
-                None => all.push(KeptRecord { subject, fields: [field].into(), obstacle }),
+                for (key, holder) in settings {
+                    add(holder.map_or_else(|| obstacle(None), Obstacle::Change), None, Some(key));
+                }
             }
         }
         all
@@ -127,8 +135,7 @@ impl State {
         if step.action == UndoAction::RecomputeSlots {
             return Obstacle::Bookings;
         }
-        if let Some(holder) = self.policy_holder(step).or_else(|| self.holder(subject, step, field))
-        {
+        if let Some(holder) = self.holder(subject, step, field) {
             return Obstacle::Change(holder);
         }
         if self

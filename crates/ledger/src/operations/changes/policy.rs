@@ -6,53 +6,26 @@
 use super::restored::Restored;
 use crate::limits::POLICIES_MAX;
 use crate::model::{
-    AddedField, Feature, Policy, PolicyVersion, Revision, UndoAction, UndoStep, UndoSubject,
+    AddedField, Feature, Policy, PolicyVersion, Revision, SETTINGS, Setting, UndoAction, UndoStep,
+    UndoSubject,
 };
 use crate::operations::consent::put_policy::validate;
 use crate::state::{ApplyContext, State};
 use alloc::vec::Vec;
 
-/// A part of the policy that is valid whatever the other parts are.
-struct Setting {
-    differs: fn(&Policy, &Policy) -> bool,
-    copy: fn(&mut Policy, &Policy),
-}
-
-/// Defines [`SETTINGS`]. A member of the policy that is not listed fails to compile.
-macro_rules! settings {
-    ($($($member:ident)&+),*) => {
-        const _: fn(&Policy) = |Policy { $($($member: _,)+)* }| {};
-
-        const SETTINGS: &[Setting] = &[$(Setting {
-            differs: |one, other| $(one.$member != other.$member)||+,
-            copy: |target, source| { $(target.$member.clone_from(&source.$member);)+ },
-        }),*];
-    };
-}
-
-// A pathway can require an added capability, so the two are restored together.
-settings! {
-    source, rules, unaffiliated, person_required, emergency, answer_seconds, decide_seconds,
-    default_disposition, justify_seconds, order_roles, credential_days, cohorts, routing, referral,
-    journal_days, overdue_seconds, evidence, feeders, details_days, capabilities & pathways,
-    ended_consent_days, enforce_jobs
-}
-
 /// How much of a change to the policy an undo can restore.
 struct PolicyPlan {
     /// The policy afterwards.
     restored: Policy,
-    /// For each setting that stays, the change that gave it its value, if there is one.
-    kept: Vec<Option<Revision>>,
+    /// The key of each setting that stays, with the change that gave it its value, if any.
+    kept: Vec<(&'static str, Option<Revision>)>,
 }
 
 impl State {
-    /// Returns the newest change that holds a setting of a step about the policy.
-    pub(super) fn policy_holder(&self, step: &UndoStep) -> Option<Revision> {
-        if !self.level.supports(Feature::ReversibleUndo) {
-            return None;
-        }
-        self.plan_policy(step)?.kept.into_iter().flatten().max()
+    /// Returns the key of each setting of a step that stays, with the change that holds it.
+    pub(super) fn kept_settings(&self, step: &UndoStep) -> Vec<(&'static str, Option<Revision>)> {
+        let plan = self.plan_policy(step).filter(|_| self.level.supports(Feature::ReversibleUndo));
+        plan.map_or_else(Vec::new, |plan| plan.kept)
     }
 
     /// Returns the policies before and after a step; `None` for a step about another record.
@@ -79,14 +52,14 @@ impl State {
             .collect();
 
         let mut plan = PolicyPlan { restored: current.clone(), kept: Vec::new() };
-        for Setting { differs, copy } in SETTINGS {
+        for Setting { key, differs, copy, .. } in SETTINGS {
             if !differs(before, after) || !differs(before, current) {
                 continue;
             }
             let holder =
                 later.iter().find(|(_, [old, new])| differs(old, new) && !differs(new, current));
             if holder.is_some() || differs(after, current) {
-                plan.kept.push(holder.map(|(id, _)| *id));
+                plan.kept.push((key, holder.map(|(id, _)| *id)));
             } else {
                 copy(&mut plan.restored, before);
             }

@@ -4,8 +4,8 @@ use super::bookings::restore_with;
 use crate::limits::DROPPED_FACILITIES_MAX;
 use crate::model::{
     AddedField, AgendaId, Author, Capability, CapabilityHours, ChangeTopic, CommitmentId,
-    DeclaredCapability, DroppedChanges, FacilityCapabilities, FacilityEdit, FacilityId,
-    FacilityStatus, Moment, RecoveryAction, ServiceId, Sex, Status, ZoneOffset,
+    DeclaredCapability, DroppedChanges, DroppedEntry, FacilityCapabilities, FacilityEdit,
+    FacilityId, FacilityStatus, Moment, RecoveryAction, ServiceId, Sex, Status, Text, ZoneOffset,
 };
 use crate::operations::{EditFacility, SetBeds, SettleRecoveryItem};
 use crate::tests::check;
@@ -44,11 +44,17 @@ pub(super) fn restored_after(
 pub(super) fn dropped(ledger: &Ledger) -> Vec<String> {
     let open = ledger.recovery_items(None).into_iter().filter(|item| !item.dismissed);
     open.filter_map(|item| {
-        let changes = item.changes.0?;
+        let changes = item.changes.0.as_ref()?;
         let facility = item.facility.map_or(String::from("-"), |clues| clues.to_string());
         Some(format!("{:?} {} {facility} {}", changes.topic, changes.author?, changes.count))
     })
     .collect()
+}
+
+/// Returns the edits of all items, each with whether it is a removal.
+pub(super) fn edits(ledger: &Ledger) -> Vec<(DroppedEntry, bool)> {
+    let all = ledger.recovery_items(None).into_iter().filter_map(|item| item.changes.0.as_ref());
+    all.flat_map(|it| &it.edits).map(|edit| (edit.entry.clone(), edit.is_removal)).collect()
 }
 
 fn suspension_ends(script: &Script, facility: u32) -> Vec<u64> {
@@ -236,6 +242,37 @@ fn longer_retention_stays_and_a_shorter_one_is_listed() {
 }
 
 #[test]
+fn partly_kept_policy_names_only_its_dropped_settings() {
+    let script = restored(
+        "0 o1 policy consent:all:all details=30 => policy 1",
+        "1 o1 policy consent:all:all emergency:all:all details=400 replaces=1 => policy 2",
+        KEEP,
+    );
+    let setting = Text::new("rules").unwrap();
+    assert_eq!(edits(&script.ledger), [(DroppedEntry::SettingEntry { setting }, false)]);
+}
+
+#[test]
+fn dropped_beds_retention_and_end_of_a_suspension_are_spelled_out() {
+    let before = format!("0 o1 policy consent:all:all details=30 => policy 1\n{CLOSE_BUILDING}");
+    let after = |script: &mut Script| {
+        script.lines("3 f3 resume OCIMB000023 all => ok");
+        script.lines("3 o1 policy consent:all:all details=7 replaces=1 => policy 2");
+        let resize = SetBeds { service: ServiceId(0), beds: 90, expected: None };
+        apply(script, Operation::SetBeds(resize));
+    };
+    let script = restored_after(&before, after, KEEP);
+
+    let service = script.ledger.service(ServiceId(0)).unwrap().code.clone();
+    let expected = [
+        (DroppedEntry::SuspensionEntry { service: None }, true),
+        (DroppedEntry::SettingEntry { setting: Text::new("details_days = 7").unwrap() }, false),
+        (DroppedEntry::BedsEntry { service, beds: 90 }, false),
+    ];
+    assert_eq!(edits(&script.ledger), expected);
+}
+
+#[test]
 fn suspension_that_only_a_wrong_clock_ended_stays() {
     let mut script = check("0 o1 level 12 => ok");
     let (mut ledger, count) = (script.ledger.clone(), script.events.len());
@@ -263,8 +300,9 @@ fn large_import_is_one_item_that_can_be_dismissed_and_reopened() {
     assert_eq!(dropped(&script.ledger), ["Facilities operator:1 - 11"]);
 
     let items = script.ledger.recovery_items(None);
-    let is_import = |changes: DroppedChanges| changes.topic == ChangeTopic::Facilities;
-    let subject = items.iter().find(|it| it.changes.0.is_some_and(is_import)).unwrap().subject;
+    let is_import = |changes: &DroppedChanges| changes.topic == ChangeTopic::Facilities;
+    let subject =
+        items.iter().find(|it| it.changes.0.as_ref().is_some_and(is_import)).unwrap().subject;
     for (action, open) in [(RecoveryAction::Dismiss, 0), (RecoveryAction::Reopen, 1)] {
         apply(&mut script, Operation::SettleRecoveryItem(SettleRecoveryItem { subject, action }));
         assert_eq!(dropped(&script.ledger).len(), open);

@@ -1,13 +1,16 @@
 //! What a restore does about a clinic's later closures. Slots are given as hours since the start of
 //! the test, which is a midnight in the clinic's time.
 
-use super::changes::{KEEP, UNDO_CLOSURES, apply, dropped, restored, restored_after};
+use super::bookings::restore_with;
+use super::changes::{KEEP, UNDO_CLOSURES, apply, dropped, edits, restored, restored_after};
 use crate::Operation;
 use crate::model::{
-    AbsenceImport, AbsenceImports, AddedField, AgendaShape, Closure, CommitmentId, Day, Holiday,
-    Holidays, Institution, Moment, PlannedSlot, Practitioners, Prehashed, Schedule, Text,
+    AbsenceImport, AbsenceImports, AddedField, AgendaShape, Closure, CommitmentId, Day,
+    DroppedEntry, Holiday, Holidays, Institution, InstitutionCode, Moment, PlannedSlot,
+    Practitioners, Prehashed, Schedule, Text,
 };
 use crate::operations::{PutInstitution, PutSchedule};
+use crate::tests::check;
 use crate::tests::schedules::publishing::free_slots;
 use crate::tests::script::{START_SECONDS, Script};
 use alloc::format;
@@ -56,6 +59,22 @@ fn publish(script: &mut Script, schedule: Schedule, absent: &[u32]) {
     apply(script, Operation::PutSchedule(put));
 }
 
+fn holiday() -> Holiday {
+    let name = Text::new("Aniversario").unwrap();
+    Holiday { day: second_day(None).first, name: name.clone(), source: name }
+}
+
+/// Replaces the holidays of the clinic's institution, and returns its code.
+fn put_holidays(script: &mut Script, days: Vec<Holiday>) -> InstitutionCode {
+    let facility = script.ledger.service(script.service(CLINIC)).unwrap().facility;
+    let code = script.ledger.facility(facility).unwrap().profile.institution;
+    let holidays = AddedField(Some(Arc::new(Holidays { days })));
+    let institution = Institution { holidays, ..script.ledger.state().institutions[&code].clone() };
+    let put = PutInstitution { code, institution, expected: AddedField(None) };
+    apply(script, Operation::PutInstitution(put));
+    code
+}
+
 fn free_hours(script: &Script) -> Vec<u64> {
     free_slots(script).into_iter().map(|(hour, _)| hour).collect()
 }
@@ -95,15 +114,7 @@ fn holiday_stays_and_closes_only_the_clinics_that_were_recomputed() {
     {
         let add_holiday = |script: &mut Script| {
             publish(script, Schedule::default(), &[]);
-            let facility = script.ledger.service(script.service(CLINIC)).unwrap().facility;
-            let code = script.ledger.facility(facility).unwrap().profile.institution;
-            let name = Text::new("Aniversario").unwrap();
-            let day = Holiday { day: second_day(None).first, name: name.clone(), source: name };
-            let holidays = AddedField(Some(Arc::new(Holidays { days: [day].into() })));
-            let institution =
-                Institution { holidays, ..script.ledger.state().institutions[&code].clone() };
-            let put = PutInstitution { code, institution, expected: AddedField(None) };
-            apply(script, Operation::PutInstitution(put));
+            put_holidays(script, [holiday()].into());
             if is_recomputed {
                 publish(script, Schedule::default(), &[7, 8]);
             }
@@ -154,4 +165,23 @@ fn dropped_hours_are_listed_for_each_clinic() {
     let listed = items.iter().filter(|it| it.changes.0.is_some());
     let clinics: Vec<_> = listed.map(|it| format!("{}", it.service.as_ref().unwrap())).collect();
     assert_eq!(clinics, ["card", "tele"]);
+}
+
+#[test]
+fn dropped_removals_of_an_absence_and_a_holiday_name_the_day_and_the_doctor() {
+    let mut script = check(&format!("0 o1 level 12 => ok\n{HOURS}"));
+    let closure = second_day(Some(7));
+    publish(&mut script, Schedule { closures: [closure].into(), ..Schedule::default() }, &[7]);
+    let institution = put_holidays(&mut script, [holiday()].into());
+    let (earlier, count) = (script.ledger.clone(), script.events.len());
+    put_holidays(&mut script, Vec::new());
+    publish(&mut script, Schedule::default(), &[]);
+
+    let ledger = restore_with(&earlier, &script.events[count..], Some(&script.ledger), KEEP);
+    let expected = [
+        (DroppedEntry::ClosureEntry { closure }, true),
+        (DroppedEntry::HolidayEntry { institution, holiday: holiday() }, true),
+    ];
+    assert_eq!(edits(&ledger), expected);
+    assert_eq!(dropped(&ledger).last().unwrap(), "Institutions operator:1 - 1");
 }

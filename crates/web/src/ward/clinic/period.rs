@@ -1,7 +1,7 @@
 //! Fetches a facility's schedules, and its slots and appointments on a range of days.
 
 use crate::components::datetime;
-use crate::components::staff::StaffNames;
+use crate::components::staff::{FacilityLabels, StaffNames};
 use crate::request::calls::allow_stale;
 use crate::request::context::RequestContext;
 use crate::request::error::PageError;
@@ -15,6 +15,7 @@ use calendar::schedule::moment_at_minute;
 use calendar::{LocalDate, Zone};
 use i18n::t;
 use ledger::model::Day;
+use output::edits::Labels as _;
 use prost_types::Timestamp;
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::RangeInclusive;
@@ -104,10 +105,13 @@ impl<'a> Clinic<'a> {
 
     /// Returns a practitioner's name or, if they have none, their staff number.
     pub fn practitioner_label(&self, number: u32) -> String {
-        match self.practitioner(number).filter(|name| !name.text.is_empty()) {
-            Some(name) => name.text.clone(),
-            None => t!(self.context, "web-clinic-practitioner-number", number),
-        }
+        self.labels().practitioner(number)
+    }
+
+    /// Returns the facility's labels for descriptions of edits.
+    pub fn labels(&self) -> FacilityLabels<'_> {
+        let Self { context, facility, names, .. } = self;
+        FacilityLabels { context, facility: Some(facility), names, zone: &facility.time_zone }
     }
 
     /// Names the practitioner of a slot or booking or, if it has none, its service.
