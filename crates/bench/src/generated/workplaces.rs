@@ -10,7 +10,8 @@ use ledger::model::{
     Need, NeedKind, PersonId, Place, Registered, ServiceId, Specialty, Triage,
 };
 use ledger::operations::{
-    ConfirmCapacity, CountBeds, Hold, HoldOrBook, PutDetails, PutRegistration, SetRegulationCentre,
+    Arrive, ConfirmCapacity, CountBeds, Hold, HoldOrBook, PutDetails, PutRegistration,
+    SetRegulationCentre,
 };
 use ledger::{Done, Operation};
 use router::ServiceIndex;
@@ -60,11 +61,12 @@ impl GeneratedCountry {
 
         self.count_beds(ServiceId(0))?;
         let index = ServiceIndex::build(&self.ledger);
+        let hospitals = self.covered_hospitals();
         let transfers = self.size.people / PEOPLE_PER_TRANSFER;
         self.repeat(transfers.into(), |country| {
-            let after = FacilityId(country.rng.below(country.size.facilities));
+            let near = *country.rng.pick(&hospitals);
             let person = person_id(country.rng.below(country.size.people), country.size.people);
-            country.transfer(&index, keys, country.next_covered_facility(after), person)
+            country.transfer(&index, keys, (country.next_covered_facility(near), person), near)
         })?;
 
         let first_service = ServiceId(self.ledger.service_count() as u32);
@@ -82,10 +84,36 @@ impl GeneratedCountry {
             let name = format!("{} {SURNAME}", patient(number).full_name);
             self.register(keys, hospital_id, number, &name)?;
         }
-        let visit = self.fill_hospital(&index, keys, hospital_id)?;
+        self.repeat_for_patients(REFERRALS, |country, person| {
+            let slot = country.random_slot(false)?;
+            if !country.is_covered(slot.facility) {
+                return Err(io::Error::other("too few slots need no consent"));
+            }
+            let near = country.ledger.facility(slot.facility).map(|it| it.profile.position);
+            let need = appointment_need(slot.specialty, near, country.now);
+            country.refer(&index, keys, (hospital_id, person), need, Triage::Green)
+        })?;
+        self.repeat_for_patients(TRANSFERS, |country, person| {
+            let near = *country.rng.pick(&hospitals);
+            country.transfer(&index, keys, (hospital_id, person), near)
+        })?;
+        let visit = self.fill_hospital(keys, hospital_id)?;
+        let index = ServiceIndex::build(&self.ledger);
+        self.repeat_for_patients(TRANSFERS, |country, person| {
+            country.transfer(&index, keys, (clinic_id, person), hospital_id)
+        })?;
 
         let date = zone.to_local(visit).date.to_string();
         Ok(Workplaces { hospital: codes[0], clinic: codes[1], date })
+    }
+
+    /// Returns the facilities with wards that may treat everyone without a consent.
+    fn covered_hospitals(&self) -> Vec<FacilityId> {
+        let wards = self.ledger.services_from(ServiceId(0)).filter(|(_, it)| it.ward.is_some());
+        let mut ids: Vec<_> =
+            wards.map(|(_, ward)| ward.facility).filter(|id| self.is_covered(*id)).collect();
+        ids.dedup();
+        ids
     }
 
     /// Reports that three quarters of the beds are occupied, in each ward from `first` on.
@@ -99,7 +127,8 @@ impl GeneratedCountry {
 
         for (service, total) in wards.collect::<Vec<_>>() {
             let free = total.div_ceil(4);
-            let beds = Some(BedCount { free, occupied: total - free, ..BedCount::default() });
+            let occupied = total - free;
+            let beds = Some(BedCount { free, occupied, open: total, ..BedCount::default() });
             self.apply(Operation::ConfirmCapacity(ConfirmCapacity { service, beds: total }))?;
             let count = CountBeds { service, beds, available: free, counted: None };
             self.apply(Operation::CountBeds(count))?;
@@ -107,18 +136,19 @@ impl GeneratedCountry {
         Ok(())
     }
 
+    /// Refers a patient from their facility to a bed, as `near` to a facility as possible.
     fn transfer(
         &mut self,
         index: &ServiceIndex,
         keys: &Keys,
-        origin: FacilityId,
-        person: PersonId,
+        patient: (FacilityId, PersonId),
+        near: FacilityId,
     ) -> io::Result<Done> {
         let (area, age) = (BedArea::General, AgeGroup::Adult);
         let kind = NeedKind::Bed { area, age, isolation: false, ventilator: false };
-        let near = self.ledger.facility(origin).map(|it| it.profile.position);
+        let near = self.ledger.facility(near).map(|it| it.profile.position);
         let need = Need { kind, ..appointment_need(Specialty(0), near, self.now) };
-        self.refer(index, keys, (origin, person), need, Triage::Yellow)
+        self.refer(index, keys, patient, need, Triage::Yellow)
     }
 
     fn register(
@@ -145,14 +175,8 @@ impl GeneratedCountry {
         self.apply(Operation::PutRegistration(registration)).map(drop)
     }
 
-    /// Adds the hospital's records, and returns the start of the [`citizen`]'s visit. `index` has
-    /// only the other facilities.
-    fn fill_hospital(
-        &mut self,
-        index: &ServiceIndex,
-        keys: &Keys,
-        hospital: FacilityId,
-    ) -> io::Result<Moment> {
+    /// Adds the records at the hospital, and returns the start of the [`citizen`]'s visit.
+    fn fill_hospital(&mut self, keys: &Keys, hospital: FacilityId) -> io::Result<Moment> {
         self.list_free_places();
         let ledger = &self.ledger;
         self.free
@@ -161,7 +185,6 @@ impl GeneratedCountry {
         self.free.truncate(BOOKED_PLACES);
 
         let record = ledger.facility(hospital).ok_or_else(|| io::Error::other("no hospital"))?;
-        let near = Some(record.profile.position);
         let is_ward = |id: &ServiceId| ledger.service(*id).is_some_and(|it| it.ward.is_some());
         let wards: Vec<_> = record.services.iter().map(|(_, id)| *id).filter(is_ward).collect();
 
@@ -175,16 +198,16 @@ impl GeneratedCountry {
             let slot = country.random_slot(false)?;
             country.book_place(Place::Slot(slot.id), person)
         })?;
-        self.repeat_for_patients(INPATIENTS, |country, person| {
+        self.repeat_for_patients(TRANSFERS, |country, person| {
             let ward = *country.rng.pick(&wards);
             country.book_place(Place::Bed(ward), person)
         })?;
-        self.repeat_for_patients(REFERRALS, |country, person| {
-            let need = appointment_need(country.random_slot(false)?.specialty, near, country.now);
-            country.refer(index, keys, (hospital, person), need, Triage::Green)
-        })?;
-        self.repeat_for_patients(TRANSFERS, |it, person| {
-            it.transfer(index, keys, hospital, person)
+        self.repeat_for_patients(INPATIENTS, |country, person| {
+            let ward = *country.rng.pick(&wards);
+            let Done::Granted(bed) = country.book_place(Place::Bed(ward), person)? else {
+                return Err(io::Error::other("no bed was granted"));
+            };
+            country.apply(Operation::Arrive(Arrive::now(bed.first)))
         })?;
         self.repeat_for_patients(LINES, |it, person| it.enter_line(person, hospital))?;
         self.repeat_for_patients(DOCUMENTS, |it, person| it.publish_document(person, hospital))?;

@@ -17,7 +17,7 @@ use tonic::transport::Channel;
 use tower::ServiceExt;
 
 /// The characters of a wrong page that its error quotes.
-const QUOTED_CHARS_MAX: usize = 1_500;
+const QUOTED_CHARS_MAX: usize = 500;
 
 /// One connection to a node.
 pub struct Browser {
@@ -58,8 +58,7 @@ impl Browser {
         } else {
             return Ok(());
         };
-        let main = text.split_once("<main").map_or(text, |(_, main)| main);
-        let quoted: String = main.chars().take(QUOTED_CHARS_MAX).collect();
+        let quoted = quote(text);
         let Page { name, path, .. } = page;
         Err(io::Error::other(format!(
             "{name} ({path}), with {} people, {problem}: {quoted}",
@@ -137,6 +136,14 @@ impl Browser {
         self.tokens.borrow_mut().insert(user, token.clone());
         Ok(token)
     }
+}
+
+/// Returns the start of a page's main text, without its tags.
+fn quote(page: &str) -> String {
+    let main = page.split_once("<main").map_or(page, |(_, main)| main);
+    let texts = main.split('<').map(|part| part.split_once('>').map_or(part, |(_, text)| text));
+    let words: Vec<_> = texts.flat_map(str::split_whitespace).collect();
+    words.join(" ").chars().take(QUOTED_CHARS_MAX).collect()
 }
 
 const fn job(user: User) -> Job {

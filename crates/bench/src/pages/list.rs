@@ -55,7 +55,7 @@ pub fn everyday(Workplaces { hospital, date, .. }: &Workplaces) -> Vec<Page> {
     let nurse = User::Staff(Nurse);
 
     vec![
-        Page::new("front-page", User::Public, "/web/", "Camas libres"),
+        Page::new("front-page", User::Public, "/web/", "camas libres"),
         Page::new("emergency-rooms", User::Public, "/web/emergency?near=68000", "id=\"rooms\""),
         Page::new("citizen-home", User::Citizen, "/web/citizen/", "booking?id="),
         Page::new("citizen-visits", User::Citizen, "/web/citizen/visits", "booking?id="),
@@ -70,7 +70,7 @@ pub fn everyday(Workplaces { hospital, date, .. }: &Workplaces) -> Vec<Page> {
         ward("reception-calls", Receptionist, "calls", SURNAME),
         search("reception-search", User::Staff(Receptionist), "/web/ward/find", "query"),
         ward("pharmacist-medicines", Pharmacist, "medicines", "Medicamento de ejemplo"),
-        ward("laboratory-studies", Laboratory, "studies", "study?id="),
+        ward("laboratory-studies", Laboratory, "studies", SURNAME),
         ward("administrator-hospital", Administrator, "hospital", "bed-general-adult"),
         ward(DIRECTOR_REPORT, Director, "report", "report.csv"),
         call("api-referrals", User::Desk, format!("/v1/referrals?origin={own}"), "referrals/"),

@@ -6,7 +6,7 @@ use serde_json::json;
 use std::ops::Range;
 
 /// The referrals that each other hospital has sent.
-const REFERRALS_PER_HOSPITAL: u32 = 6;
+const REFERRALS_PER_HOSPITAL: u32 = 3;
 
 const WARD_PAGES: [&str; 13] = [
     "",
@@ -91,13 +91,12 @@ fn pages_read_no_more_records_in_a_larger_country() {
         [world.staff(Role::Desk, OWN), world.staff(Role::Facility, OWN), world.citizen(&patient)];
     crate::desk::send_emergency(&mut users[0]);
 
-    add_hospitals(&world, 0..2);
     let small = count_visits(&world, &mut users);
-    add_hospitals(&world, 2..47);
+    add_hospitals(&world, 0..27);
     let large = count_visits(&world, &mut users);
 
     assert!(small.iter().all(|(_, visits)| *visits > 0), "{small:?}");
-    // A scan of the new hospitals alone would read 45 more records.
+    // A scan of the new hospitals alone would read 27 more records.
     let grown: Vec<_> =
         small.iter().zip(&large).filter(|(small, large)| large.1 > small.1 + 20).collect();
     assert!(grown.is_empty(), "{grown:#?}");

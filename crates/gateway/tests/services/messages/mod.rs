@@ -259,7 +259,9 @@ async fn deliveries_of_selected_bookings_are_only_the_facilitys_own() {
     let clinic = Clinic::start().await;
     let mut names = Vec::new();
     for index in [1, 2] {
-        let booking = clinic.book(clinic.register().await, &[index]).await;
+        let patient = clinic.register().await;
+        clinic.grant_consent(patient).await;
+        let booking = clinic.book(patient, &[index]).await;
         names.push(api::names::booking_name(booking));
     }
     let list = async |parent: &str, bookings: Vec<String>| {

@@ -50,7 +50,7 @@ macro_rules! columns {
 
 columns!(State {
     commitments next_commitment commitments_by_person series ended next_ended => [Booking],
-    envelopes envelope_bytes envelopes_by_person => [Booking],
+    beds_by_sender envelopes envelope_bytes envelopes_by_person => [Booking],
     referrals => [Referral, Emergency],
     waiting => [WaitingEntry],
     // Listed field by field below.
@@ -71,7 +71,7 @@ columns!(State {
     // These concern no patient.
     moment revision incarnation level journal restorations catalogue_revision presence => [],
     display_names accounts revocations deadlines requests opt_outs replies => [],
-    regulation_centres => [],
+    regulation_centres merged_facilities => [],
 });
 
 columns!(Care {

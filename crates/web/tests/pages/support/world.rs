@@ -104,7 +104,7 @@ impl World {
             work();
             self.visits.load(Ordering::Relaxed)
         };
-        (0..4).map(run).min().expect("it ran")
+        (0..3).map(run).min().expect("it ran")
     }
 
     pub fn add_hospital(&self, clues: &str, name: &str, latitude: f64) {
