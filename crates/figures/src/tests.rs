@@ -166,7 +166,7 @@ const BOTH_DAYS: WaitSummary =
 
 #[test]
 fn waiting_patient_counts_once_and_corrections_cross_midnight() {
-    let mut recorder = recorded(&night());
+    let recorder = recorded(&night());
     let mut period = totals(&recorder, 0, 0);
     let evening = WaitSummary { waiting: 1, median: Some(10), p90: Some(100), ..BOTH_DAYS };
     assert_eq!(period.wait(Wait::Bed, None), evening);
@@ -195,7 +195,7 @@ fn restart_resumes_within_a_busy_day() {
     for revision in [saved, saved + 1] {
         recorder.record(&Country, Revision(revision), &[], &[]).expect("record");
     }
-    let mut restarted = open();
+    let restarted = open();
     assert_eq!(restarted.revision(), Revision(saved));
     assert_eq!(totals(&restarted, 0, 1).wait(Wait::Bed, None), BOTH_DAYS);
 }
@@ -212,7 +212,7 @@ fn day_is_deleted_once_the_journal_has_none_of_it() {
     assert!(exists(FIRST));
     recorder.prune(Revision(DAY_MINUTES - 8)).expect("prune");
     assert!(!exists(FIRST));
-    let mut restarted = open();
+    let restarted = open();
     assert_eq!(restarted.first_day(), Some(Day(FIRST + 1)));
     assert_eq!(totals(&restarted, 0, 1).wait(Wait::Bed, None), BOTH_DAYS);
 }
@@ -351,8 +351,7 @@ fn overlapping_suspensions_count_once_in_each_day() {
         (from * 60, EventKind::Suspended { facility: FacilityId(1), suspension })
     };
     let ward = SuspensionTarget::Ward(ServiceId(1));
-    let mut recorder =
-        recorded(&[suspend(SuspensionTarget::AllIntake, 20, 30), suspend(ward, 26, 51)]);
+    let recorder = recorded(&[suspend(SuspensionTarget::AllIntake, 20, 30), suspend(ward, 26, 51)]);
     let hours = [0, 1, 2, 3].map(|day| totals(&recorder, day, day).diversion_seconds() / 3_600);
     assert_eq!(hours, [4, 24, 3, 0]);
 }

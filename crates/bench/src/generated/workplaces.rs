@@ -16,7 +16,7 @@ use ledger::operations::{
 use ledger::{Done, Operation};
 use router::ServiceIndex;
 use std::io;
-use synthetic::{ESTABLISHMENTS_MAX, Establishment, SyntheticCountry};
+use synthetic::{ESTABLISHMENTS_MAX, Establishment, SeededRng, SyntheticCountry};
 
 /// The last surname of the hospital's patients, by which a page shows that it lists them.
 pub const SURNAME: &str = "Zubieta";
@@ -177,6 +177,8 @@ impl GeneratedCountry {
 
     /// Adds the records at the hospital, and returns the start of the [`citizen`]'s visit.
     fn fill_hospital(&mut self, keys: &Keys, hospital: FacilityId) -> io::Result<Moment> {
+        // The same draws fill the same slots, whatever the country's size.
+        self.rng = SeededRng::new(SEED, 4);
         self.list_free_places();
         let ledger = &self.ledger;
         self.free

@@ -53,6 +53,8 @@ pub fn everyday(Workplaces { hospital, date, .. }: &Workplaces) -> Vec<Page> {
     let call = |name, user, path: String, expected| Page::new(name, user, path, expected);
     let own = format!("facilities/{hospital}");
     let nurse = User::Staff(Nurse);
+    // A synthetic facility's name has the serial number of its code.
+    let serial = &hospital.as_str()[5..10];
 
     vec![
         Page::new("front-page", User::Public, "/web/", "camas libres"),
@@ -76,13 +78,8 @@ pub fn everyday(Workplaces { hospital, date, .. }: &Workplaces) -> Vec<Page> {
         call("api-referrals", User::Desk, format!("/v1/referrals?origin={own}"), "referrals/"),
         call("api-capacities", nurse, format!("/v1/{own}/capacities"), "bed-general-adult"),
         call("api-bookings", nurse, format!("/v1/{own}/bookings"), "bookings/"),
-        Page::new("regulator-console", User::Regulator, "/web/desk/regulation", "Referencia"),
-        Page::new(
-            "regulator-board",
-            User::Regulator,
-            "/web/desk/regulation-board",
-            hospital.as_str(),
-        ),
+        Page::new("regulator-console", User::Regulator, "/web/desk/regulation", serial),
+        Page::new("regulator-board", User::Regulator, "/web/desk/regulation-board", serial),
         Page::new("wall", User::Operator, "/web/operator/", "state="),
         Page::new("auditor-home", User::Auditor, "/web/auditor/", "<form"),
     ]

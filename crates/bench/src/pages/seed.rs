@@ -105,7 +105,8 @@ fn time_entries(country: &mut GeneratedCountry, now: Moment) -> io::Result<Value
     }
 
     let tomorrow = now.plus_seconds(86_400);
-    let (timers, _) = longest_apply(&mut ledger, tomorrow, vec![Vec::new(); TIMED_ENTRIES]);
+    let tick = vec![Command::without_request_id(Operation::Tick)];
+    let (timers, _) = longest_apply(&mut ledger, tomorrow, vec![tick; TIMED_ENTRIES]);
     Ok(json!({
         "bookings": booking, "cancellations": cancellation, "undo": correction, "timers": timers,
     }))

@@ -46,7 +46,7 @@ fn slot_booking_is_restored_unless_slot_was_rebooked() {
         18100 f3 correct 0 noshow => Forgotten
         ",
     );
-    let corrections: alloc::vec::Vec<_> = script
+    let corrections: Vec<_> = script
         .events
         .iter()
         .filter_map(|event| match &event.kind {
@@ -111,7 +111,7 @@ const TWO_REFERRALS: &str = "
 fn check_stages(table: &str, stages: [Stage; 2]) {
     let script = check(&alloc::format!("{TWO_REFERRALS}\n{table}"));
     let actual = script.ledger.referrals_from(ReferralId(0)).map(|(_, referral)| referral.stage);
-    assert_eq!(actual.collect::<alloc::vec::Vec<_>>(), stages);
+    assert_eq!(actual.collect::<Vec<_>>(), stages);
 }
 
 #[test]

@@ -67,6 +67,7 @@ columns!(State {
     offline => [],
     // The changes themselves are made to these.
     people details calendars legal_bases institutions directory facilities changes => [],
+    justifications_by_author => [],
     agendas next_agenda agendas_by_practitioner availability clinic_work_due called_off_beds => [],
     // These concern no patient.
     moment revision incarnation level journal restorations catalogue_revision presence => [],
