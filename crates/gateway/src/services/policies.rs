@@ -4,7 +4,7 @@
 use super::catalogue::encode_page_token;
 use crate::admission::CallContext;
 use crate::errors::ApiError;
-use crate::limits::{PAGE_SIZE_MAX, SCANNED_PER_PAGE_MAX};
+use crate::limits::PAGE_SIZE_MAX;
 use crate::pagination;
 use crate::state::GatewayState;
 use api::convert::{person, policy};
