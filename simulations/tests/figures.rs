@@ -445,7 +445,8 @@ fn figures_match_a_recount_of_the_journal() {
                     .filter(|(at, _)| at.is_some_and(|id| members.contains(&id)))
                     .map(|(_, fact)| *fact)
                     .collect();
-                let totals = recorder.totals(&ledger, &scope, first..=last, now).expect("add up");
+                let reading = recorder.read(&ledger, &scope, first..=last, now);
+                let totals = reading.totals().expect("add up");
                 compare(&totals, &own, &format!("seed {seed}, day {last}, {scope:?}"));
                 seen.extend(own);
             }
