@@ -1,5 +1,6 @@
 //! A node's bed totals: a cached snapshot of all wards, and the history that is sampled from it.
 
+mod locations;
 pub(crate) mod snapshot;
 
 use crate::blocking::run_blocking;

@@ -1,5 +1,6 @@
 //! The beds of every open ward at one revision.
 
+use super::locations::Locations;
 use api::convert::capacity::freshness;
 use api::v1::{Freshness, GetOccupancyResponse};
 use ledger::View;
@@ -96,8 +97,12 @@ pub(crate) struct Snapshot {
     pub revision_time: Moment,
     /// When the snapshot was taken.
     pub time: Moment,
-    /// The open wards of open facilities.
+    /// The open wards of open facilities, by facility.
     pub wards: Vec<WardRow>,
+    /// Where their facilities are.
+    pub locations: Locations,
+    /// Those of their facilities that have a suspension.
+    pub suspended: Vec<FacilityId>,
     /// The number of facilities that have published appointment slots.
     pub clinics: u32,
     /// The number of referrals still searching for a bed, by bed area. Key 0 holds the total.
@@ -112,6 +117,13 @@ pub(crate) struct Snapshot {
 }
 
 impl Snapshot {
+    /// Returns one facility's wards.
+    pub fn wards_of(&self, facility: FacilityId) -> &[WardRow] {
+        let start = self.wards.partition_point(|ward| ward.facility < facility);
+        let count = self.wards[start..].iter().take_while(|ward| ward.facility == facility).count();
+        &self.wards[start..start + count]
+    }
+
     /// Returns a region's summary, which only the first caller has to `build`.
     pub fn summary(
         &self,
@@ -127,6 +139,8 @@ impl Snapshot {
     pub fn take(view: &View, now: Moment) -> Self {
         let mut wards = Vec::new();
         let mut clinics = 0;
+        let mut positions = Vec::new();
+        let mut suspended = Vec::new();
         let facilities = view.facilities_from(FacilityId(0));
         for (id, facility) in facilities.filter(|(_, item)| item.status == FacilityStatus::Open) {
             let ids = facility.services.iter().map(|(_, id)| *id);
@@ -150,6 +164,11 @@ impl Snapshot {
                     });
                 }
             }
+
+            if wards.last().is_some_and(|ward| ward.facility == id) {
+                positions.push((facility.profile.position, id));
+                suspended.extend((!facility.suspensions().is_empty()).then_some(id));
+            }
             clinics += u32::from(ids.clone().any(|id| view.has_agendas(id)));
         }
 
@@ -162,6 +181,8 @@ impl Snapshot {
             revision_time: view.moment(),
             time: now,
             wards,
+            locations: Locations::new(positions),
+            suspended,
             clinics,
             searching: count_referrals(searching.into_iter()),
             travelling: count_referrals(on_the_way.iter().copied()),

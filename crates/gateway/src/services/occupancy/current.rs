@@ -174,19 +174,15 @@ impl Selection {
 
     fn nearest_hospitals(&self, index: &ServiceIndex, near: Position) -> Vec<v1::RegionOccupancy> {
         let Selection { view, snapshot, .. } = self;
-        let with_distance = |id: &FacilityId| {
-            Some((*id, router::distance_metres(near, view.facility(*id)?.profile.position)))
+        let by_distance =
+            snapshot.locations.nearest(near).filter(|(id, _)| self.totals_of(*id).is_some());
+        let by_time = router::order_by_travel_time(index, view, near, snapshot.time, by_distance);
+        let message = |(id, metres): (FacilityId, u32)| {
+            let hospital = self.hospital(id, self.totals_of(id)?);
+            Some(v1::RegionOccupancy { distance_metres: Some(metres), ..hospital })
         };
-        let sums = self.sum_by(|ward| ward.facility);
-        let mut by_distance: Vec<_> = sums.keys().filter_map(with_distance).collect();
-        by_distance.order_by_key(|(_, metres)| *metres);
-        let by_time =
-            router::order_by_travel_time(index, view, near, snapshot.time, by_distance.into_iter());
-        let message = |(id, metres): (FacilityId, u32)| v1::RegionOccupancy {
-            distance_metres: Some(metres),
-            ..self.hospital(id, sums[&id])
-        };
-        let mut nearest: Vec<_> = by_time.take(NEAREST_HOSPITALS).map(message).collect();
+
+        let mut nearest: Vec<_> = by_time.take(NEAREST_HOSPITALS).filter_map(message).collect();
         nearest.order_by_key(|hospital| hospital.out_of_service || hospital.intake_closed);
         nearest
     }

@@ -82,16 +82,36 @@ impl Selection {
 
     /// Returns all wards of the region, ignoring the requested bed area.
     pub fn all_wards(&self) -> impl Iterator<Item = &WardRow> {
-        self.snapshot.wards.iter().filter(|ward| match &self.region {
+        let wards = match self.facility {
+            Some(id) => self.snapshot.wards_of(id),
+            None => &self.snapshot.wards,
+        };
+        wards.iter().filter(|ward| self.is_in_region(ward))
+    }
+
+    /// Whether a ward is in the region.
+    pub fn is_in_region(&self, ward: &WardRow) -> bool {
+        match &self.region {
             Region::Country => true,
             Region::State(code) => ward.clues.state() == code,
             Region::Hospital(_) => Some(ward.facility) == self.facility,
-        })
+        }
+    }
+
+    /// Sums the bed counts of a hospital's selected wards, if it has any.
+    pub fn totals_of(&self, hospital: FacilityId) -> Option<Totals> {
+        let wards = self.snapshot.wards_of(hospital).iter();
+        sum(wards.filter(|ward| self.is_in_region(ward) && self.is_in_area(ward)), |_| ())
+            .remove(&())
+    }
+
+    const fn is_in_area(&self, ward: &WardRow) -> bool {
+        self.area == 0 || ward.area == self.area
     }
 
     /// Sums the bed counts of the selected wards, grouped by `key`.
     pub fn sum_by<'a, K: Ord>(&'a self, key: impl Fn(&'a WardRow) -> K) -> BTreeMap<K, Totals> {
-        sum(self.all_wards().filter(|ward| self.area == 0 || ward.area == self.area), key)
+        sum(self.all_wards().filter(|ward| self.is_in_area(ward)), key)
     }
 }
 

@@ -9,18 +9,20 @@ use ledger::model::{
     Facility, FacilityId, ServiceId, ServiceKind, ServiceStatus, Suspension, SuspensionTarget,
 };
 use std::cmp::Reverse;
-use std::collections::BTreeSet;
+use std::slice;
 
 impl Selection {
     /// Returns the region's suspensions, newest first.
     pub fn suspensions(&self) -> Vec<v1::Suspension> {
-        let hospitals: BTreeSet<_> = self
-            .all_wards()
-            .map(|ward| ward.facility)
-            .filter(|id| !self.stored_suspensions(*id).is_empty())
-            .collect();
+        // A hospital's own page shows its suspension at once, even if the snapshot lacks it.
+        let hospitals =
+            self.facility.as_ref().map_or(&self.snapshot.suspended[..], slice::from_ref);
+        let is_selected = |id: &FacilityId| {
+            self.snapshot.wards_of(*id).first().is_some_and(|ward| self.is_in_region(ward))
+        };
+
         let mut all = Vec::new();
-        for id in hospitals {
+        for id in hospitals.iter().copied().filter(is_selected) {
             all.extend(self.stored_suspensions(id).iter().map(|suspension| (id, suspension)));
         }
         all.order_by_key(|(_, suspension)| Reverse(suspension.revision));
