@@ -66,6 +66,8 @@ pub enum Fault {
     ReadOnly,
     /// A stored bit flips.
     BitFlip,
+    /// A bit flips in the stored details of a patient.
+    DetailsBitFlip,
     /// A checkpoint is taken.
     Checkpoint,
 }
@@ -81,7 +83,7 @@ pub struct FaultCounts {
 }
 
 /// Each kind of fault, with its relative probability of being injected.
-pub(super) const FAULT_WEIGHTS: [(Fault, u32); 31] = [
+pub(super) const FAULT_WEIGHTS: [(Fault, u32); 32] = [
     (Fault::PowerCut, 8),
     (Fault::LeaderPowerCut, 6),
     (Fault::Blackout, 2),
@@ -112,6 +114,7 @@ pub(super) const FAULT_WEIGHTS: [(Fault, u32); 31] = [
     (Fault::SyncFails, 2),
     (Fault::ReadOnly, 1),
     (Fault::BitFlip, 1),
+    (Fault::DetailsBitFlip, 4),
     (Fault::Checkpoint, 6),
 ];
 

@@ -17,7 +17,7 @@ use replica::{
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::sync::{Arc, Mutex, PoisonError};
 use std::time::Duration;
-use store::disk::{Disk, FaultCounters, MemoryDisk, Operation};
+use store::disk::{Disk, FaultCounters, MemoryDisk, Operation, read_whole};
 use store::identity::{Identity, IdentityError, claim_identity};
 
 /// The cluster identity shared by all nodes of a run.
@@ -370,6 +370,24 @@ impl Machine {
         let offset = seed.random_range(0..size);
         let bit = seed.random_range(0..8);
         self.disk.corrupt(file, offset, 1 << bit).is_ok()
+    }
+
+    /// Flips a bit in the last value of the newest checkpoint's first chunk of patients' details.
+    /// Returns false if the node is not running, or has no such chunk.
+    pub fn corrupt_details(&mut self) -> bool {
+        let find = || {
+            let checkpoint = self.replica()?.newest_checkpoint().ok()??;
+            let index = checkpoint.chunks().iter().position(|chunk| chunk.name == "values-0")?;
+            let (_, chunk) = checkpoint.chunk(index)?.ok()?;
+
+            self.disk.list("checkpoints").ok()?.into_iter().rev().find_map(|name| {
+                let file = format!("checkpoints/{name}");
+                let bytes = read_whole(&self.disk, &file, u64::MAX).ok()?;
+                let start = bytes.windows(chunk.len()).position(|window| window == chunk)?;
+                Some((file, (start + chunk.len() - 1) as u64))
+            })
+        };
+        find().is_some_and(|(file, offset)| self.disk.corrupt(&file, offset, 1).is_ok())
     }
 
     /// Silently replaces the disk with an empty one, keeping the node's identity.

@@ -3,7 +3,7 @@
 use super::clock::{DRIFT_MAX_PARTS_PER_MILLION, FAR_AHEAD_SECONDS, HOUR_SECONDS, YEAR_SECONDS};
 use super::counters::{Activity, CallResult};
 use super::fault::{FAULT_WEIGHTS, Fault, FaultCounts};
-use super::machine::HEALTHY_SYNC_MICROS;
+use super::machine::{HEALTHY_SYNC_MICROS, Machine};
 use super::mesh::{HEALTHY_NETWORK, NetworkConditions};
 use super::mutant::Mutant;
 use super::world::World;
@@ -119,8 +119,9 @@ impl Nemesis {
             Fault::DiskRollback => self.roll_back_disk(world, any).await.into(),
             Fault::BitFlip => {
                 let seed = self.rng.random();
-                world.corrupt(any, seed).into()
+                world.corrupt(any, |machine| machine.corrupt(seed)).into()
             }
+            Fault::DetailsBitFlip => world.corrupt(any, Machine::corrupt_details).into(),
             Fault::Kill => {
                 let mesh = world.mesh.clone();
                 let was_running = world.machine(any).kill(&mesh);

@@ -153,10 +153,9 @@ impl World {
     /// Flips a bit in a file that is no longer written to, and returns whether a bit was flipped.
     /// Only one machine is corrupted at a time, because corruption on a majority is unrecoverable.
     /// The tail of a log is skipped, because corruption there looks like a torn write.
-    pub fn corrupt(&mut self, id: u64, seed: u64) -> bool {
-        let flipped = self.corrupted_machine.is_none()
-            && !self.operator.is_busy()
-            && self.machine(id).corrupt(seed);
+    pub fn corrupt(&mut self, id: u64, flip: impl FnOnce(&mut Machine) -> bool) -> bool {
+        let flipped =
+            self.corrupted_machine.is_none() && !self.operator.is_busy() && flip(self.machine(id));
         if flipped {
             self.corrupted_machine = Some(id);
         }

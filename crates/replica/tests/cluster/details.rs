@@ -1,6 +1,6 @@
 //! The values of patients' details are on disk, and a node never serves a damaged one.
 
-use crate::world::{World, deadline_in, pause, propose};
+use crate::world::{World, pause, propose};
 use ledger::model::{
     AddedField, Author, Detail, DetailField, Encrypted, FeatureLevel, PersonId, PersonStatus,
     Policy, Role,
@@ -162,7 +162,7 @@ async fn values_stay_in_their_records_until_the_level_is_raised() {
     assert_eq!(world.node(1).view().unsaved_details_count(), u64::from(PEOPLE));
 
     world.leader().await;
-    world.node(1).raise_level(None, deadline_in(10)).await.unwrap();
+    apply(&world, [Operation::RaiseLevel(RaiseLevel { to: FeatureLevel::NEWEST })]).await;
     checkpoint_all(&world).await;
 
     assert_eq!(world.node(1).view().unsaved_details_count(), 0);
