@@ -150,12 +150,11 @@ impl CheckpointWorker {
     ///
     /// Once a day it leaves no dead chunk, because those hold erased details.
     fn collect_garbage(&mut self, today: Day) {
-        let is_new_day = self.last_collection.is_some_and(|day| day < today);
-        let result = if is_new_day {
-            self.checkpoints.collect_all_garbage()
-        } else {
-            self.checkpoints.collect_garbage()
-        };
+        // The usual collection comes first, because it needs less free space.
+        let mut result = self.checkpoints.collect_garbage();
+        if result.is_ok() && self.last_collection.is_some_and(|day| day < today) {
+            result = self.checkpoints.collect_all_garbage();
+        }
 
         match result {
             Ok(_) => self.last_collection = Some(today),

@@ -2,7 +2,7 @@
 
 use super::Checkpoints;
 use super::manifest::{Hash, manifest_name};
-use super::pack::pack_file;
+use super::pack::{pack_file, unfinished_pack_file};
 use crate::disk::join;
 use crate::error::StoreError;
 use crate::limits::CHECKPOINTS_RETAINED;
@@ -145,11 +145,14 @@ impl Checkpoints {
             return Ok(());
         }
         let mut pack = self.new_pack()?;
-        for hash in moving {
-            let bytes = self.shared.chunk(&hash)?;
-            pack.add(hash, &bytes)?;
+        let copy = |hash| pack.add(hash, &self.shared.chunk(&hash)?);
+        let moved = moving.into_iter().try_for_each(copy).and_then(|()| self.seal(&mut pack));
+
+        // The copy may have filled the disk.
+        if moved.is_err() && self.failed_sync_file.is_none() {
+            self.remove_file(&unfinished_pack_file(&self.directory, pack.number()))?;
         }
-        self.seal(&mut pack)
+        moved
     }
 
     fn remove_packs(&mut self, packs: &[u64]) -> Result<(), StoreError> {

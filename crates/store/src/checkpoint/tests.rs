@@ -371,3 +371,31 @@ fn damage_to_any_file_is_found_and_replaced() {
         }
     }
 }
+
+#[test]
+fn full_collection_removes_every_dead_chunk_or_else_leaves_no_file() {
+    let disk = MemoryDisk::new(1);
+    let mut checkpoints = open(&disk).expect("empty");
+    for chunks in [&[1, 2, 3, 4][..], &[1, 2, 3], &[1, 2, 3]] {
+        write(&mut checkpoints, chunks).expect("sound");
+    }
+    assert_eq!(checkpoints.collect_garbage().expect("sound"), 0);
+
+    disk.set_capacity(Some(disk.used_bytes() + 100));
+    assert!(matches!(checkpoints.collect_all_garbage(), Err(StoreError::DiskFull { .. })));
+    assert_eq!(count_files(&disk, ".part"), 0);
+
+    disk.set_capacity(None);
+    assert_eq!(checkpoints.collect_all_garbage().expect("sound"), chunk(4).len() as u64);
+    expect_latest(&checkpoints, &[1, 2, 3]);
+}
+
+#[test]
+fn part_of_a_chunk_is_read_only_within_the_chunk() {
+    let mut checkpoints = open(&MemoryDisk::new(1)).expect("empty");
+    let hash = write(&mut checkpoints, &[1, 2]).expect("sound").chunks[0].hash;
+    let read = |range| checkpoints.reader().chunk_part(&hash, range);
+
+    assert_eq!(read(299..301).expect("sound"), [1, 1]);
+    assert!(matches!(read(299..302), Err(StoreError::Corrupt { .. })));
+}

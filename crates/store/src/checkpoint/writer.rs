@@ -50,8 +50,8 @@ impl<'a> CheckpointWriter<'a> {
         Ok(hash)
     }
 
-    /// Returns the checkpoint whose chunks this one may [reuse](Self::reuse), and a reader for them.
-    /// A replacement has none.
+    /// Returns the checkpoint whose chunks this one may [reuse](Self::reuse), and a reader for
+    /// them. A replacement has none.
     pub fn previous(&self) -> Option<(Arc<Checkpoint>, CheckpointReader)> {
         let reader = self.checkpoints.reader();
         Some((reader.latest().filter(|_| !self.is_replacement)?, reader))

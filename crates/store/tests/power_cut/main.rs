@@ -364,7 +364,10 @@ impl StorageUnderTest for CheckpointsUnderTest {
         let mut guarantees = vec![(disk.step_count(), CheckpointGuarantee { newest })];
         for _ in 0..rng.below(OPERATIONS_MAX / 4) {
             if rng.below(3) == 0 {
-                checkpoints.collect_garbage()?;
+                match newest % 2 {
+                    0 => checkpoints.collect_garbage()?,
+                    _ => checkpoints.collect_all_garbage()?,
+                };
                 continue;
             }
             newest += 1;
