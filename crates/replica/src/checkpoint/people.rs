@@ -14,6 +14,9 @@ const PEOPLE_PER_CHUNK: u64 = 4_096;
 const DETAILS_PER_CHUNK: u64 = 512;
 /// The same for details without their values, about 50 to 170 bytes each.
 const DETAILS_RECORDS_PER_CHUNK: u64 = 4_096;
+/// Beyond this many people the regions grow instead of doubling in number, because the manifest
+/// would be too long to send to a peer.
+const REGIONS_PEOPLE_MAX: u64 = (1 << 27) - 1;
 /// The number of consecutive case IDs whose summaries share one checkpoint chunk. It is large
 /// because few cases (referrals, holds and bookings) have a summary.
 const SUMMARY_IDS_PER_CHUNK: u64 = 16_384;
@@ -40,7 +43,7 @@ const SESSION_IDS_PER_REGION: u64 = 1 << 20;
 /// Returns a function from a person to their region. IDs are random and sparse, so the region is
 /// the leading bits of the ID: as many as give one to two times `per_region` of `count` people.
 pub(super) fn regions(count: u64, per_region: u64) -> impl Fn(PersonId) -> u128 {
-    let bits = (count / per_region).max(1).ilog2();
+    let bits = (count.min(REGIONS_PEOPLE_MAX) / per_region).max(1).ilog2();
     move |person| if bits == 0 { 0 } else { person.key() >> (u128::BITS - bits) }
 }
 
