@@ -20,7 +20,7 @@ use std::ffi::OsString;
 use std::io;
 use std::time::Duration;
 use synthetic::SeededRng;
-use tonic::Status;
+use tonic::{Code, Status};
 use uuid::Uuid;
 
 /// The hour has a tenth of a day's visits. For each, one booking ends and another is made.
@@ -41,9 +41,10 @@ impl NationalCluster<'_> {
         let visits = (country.people / PEOPLE_PER_VISIT).min(country.bookings);
         let mut rng = SeededRng::new(SEED, 4);
 
-        let ended: BTreeSet<_> = (0..visits).map(|_| rng.below(country.bookings)).collect();
-        let calls = stream::iter(&ended).map(|id| self.cancel(CommitmentId((*id).into())));
-        calls.buffer_unordered(CONCURRENT_CALLS).try_collect::<()>().await?;
+        let ids: BTreeSet<_> = (0..visits).map(|_| rng.below(country.bookings)).collect();
+        let calls = stream::iter(ids).map(|id| self.cancel(CommitmentId(id.into())));
+        let results: Vec<_> = calls.buffer_unordered(CONCURRENT_CALLS).try_collect().await?;
+        let ended = results.into_iter().filter(|has_ended| *has_ended).count();
 
         let edits = visits / VISITS_PER_EDIT;
         let patients = (0..edits).map(|_| consenting_person(&mut rng, country.people));
@@ -65,19 +66,24 @@ impl NationalCluster<'_> {
         }
 
         report(&json!({
-            "measurement": "hour", "ended": ended.len(), "booked": booked, "edits": edits,
+            "measurement": "hour", "ended": ended, "booked": booked, "edits": edits,
         }));
         Ok(())
     }
 
-    async fn cancel(&self, booking: CommitmentId) -> Result<(), Status> {
+    /// Returns `false` if the ID is that of a hold, or of a booking that has ended.
+    async fn cancel(&self, booking: CommitmentId) -> Result<bool, Status> {
         let request = v1::CancelBookingRequest {
             name: format!("bookings/{booking}"),
             author: Some(OPERATOR),
             request_id: Uuid::now_v7().to_string(),
             ..Default::default()
         };
-        BookingServiceClient::new(self.first.channel(0)).cancel_booking(request).await.map(drop)
+        match BookingServiceClient::new(self.first.channel(0)).cancel_booking(request).await {
+            Ok(_) => Ok(true),
+            Err(status) if status.code() == Code::FailedPrecondition => Ok(false),
+            Err(status) => Err(status),
+        }
     }
 
     async fn change_postcode(&self, person: PersonId) -> Result<(), Status> {
