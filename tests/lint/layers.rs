@@ -78,7 +78,7 @@ const CRATE_DEPENDENCY_RULES: [(&str, &str, &str); 40] = [
     (
         "bench",
         "agent api client configuration demo errors i18n identity input ledger node output \
-         replica router synthetic workers",
+         replica router store synthetic workers",
         "openraft sled",
     ),
     (

@@ -9,6 +9,9 @@ use replica::{Consistency, ProposeError, ReadError};
 use std::sync::{Arc, Mutex};
 use store::disk::Disk;
 
+/// Where the first chunk starts in a pack file, after the headers.
+const FIRST_CHUNK_OFFSET: u64 = 64;
+
 /// Returns a cluster, its leader, and an isolated follower whose next entry the others have purged.
 async fn with_lagging_follower() -> (World, u64, u64) {
     let (mut world, leader, followers) = start(3).await;
@@ -131,7 +134,7 @@ fn corrupt_checkpoint(world: &World, node: u64) {
     let disk = &world.disks[&node];
     for name in disk.list("checkpoints").unwrap().iter().filter(|name| name.ends_with(".pack")) {
         let file = format!("checkpoints/{name}");
-        disk.corrupt(&file, disk.size(&file).unwrap() - 1, 4).unwrap();
+        disk.corrupt(&file, FIRST_CHUNK_OFFSET, 4).unwrap();
     }
 }
 
