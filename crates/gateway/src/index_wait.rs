@@ -7,9 +7,9 @@ use std::time::Duration;
 
 /// The maximum number of polls while waiting for the index. With [`INDEX_POLL_INTERVAL`], the wait
 /// is two seconds in total.
-const INDEX_POLLS_MAX: u32 = 80;
+const INDEX_POLLS_MAX: u32 = 400;
 /// The interval between two polls while waiting for the history index to catch up.
-const INDEX_POLL_INTERVAL: Duration = Duration::from_millis(25);
+const INDEX_POLL_INTERVAL: Duration = Duration::from_millis(5);
 
 /// Waits briefly for the index to reach `revision`, and fails if it does not, because the result
 /// would be incomplete. A later page needs only the revision of its `token`.
@@ -40,6 +40,7 @@ pub(crate) async fn wait_for_index(gateway: &GatewayState, revision: Revision) {
             return;
         }
 
+        gateway.replica.hasten_journal(revision);
         gateway.replica.prioritize_indexing();
         tokio::time::sleep(INDEX_POLL_INTERVAL).await;
     }

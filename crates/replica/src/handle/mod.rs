@@ -314,6 +314,17 @@ impl Replica {
         self.inner.history.revision()
     }
 
+    /// Starts a sync of the journal if its readers do not see `revision` yet, so that a query need
+    /// not wait for the periodic one. It does nothing while the journal's writer has a backlog.
+    pub fn hasten_journal(&self, revision: Revision) {
+        let queue = &self.inner.journal;
+        let is_idle = queue.capacity() == queue.max_capacity();
+        if is_idle && self.inner.readers.journal.end().revision < revision.0 {
+            // If the queue has filled or closed meanwhile, the query waits or fails by itself.
+            drop(queue.try_send(crate::journal::Request::BackgroundSync));
+        }
+    }
+
     /// Briefly gives the history index more CPU, because a query is waiting for it.
     pub fn prioritize_indexing(&self) {
         self.inner.history.set_awaited();

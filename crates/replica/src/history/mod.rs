@@ -50,6 +50,7 @@ use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Mutex, PoisonError, RwLock, RwLockReadGuard};
 use store::index::Index;
 use store::journal::JournalReader;
+use tokio::sync::Notify;
 
 /// The maximum number of entries in a page.
 pub const PAGE_ENTRIES_MAX: usize = 500;
@@ -77,6 +78,8 @@ pub struct History {
     journal: Mutex<Option<JournalReader>>,
     /// Whether a query has waited for the index since the indexer last checked.
     is_awaited: AtomicBool,
+    /// Wakes an idle indexer for such a query.
+    pub(crate) awaited: Notify,
 }
 
 impl History {
@@ -92,6 +95,7 @@ impl History {
             revision,
             journal: Mutex::default(),
             is_awaited: AtomicBool::new(false),
+            awaited: Notify::new(),
         }
     }
 
@@ -106,6 +110,7 @@ impl History {
     /// Notes that a query is waiting for the index.
     pub(crate) fn set_awaited(&self) {
         self.is_awaited.store(true, Ordering::Relaxed);
+        self.awaited.notify_one();
     }
 
     /// Returns whether a query has waited since the previous call.

@@ -150,6 +150,8 @@ impl IndexScheduler {
             let Ok(delay) = step.await else { return };
             tokio::select! {
                 () = tokio::time::sleep(delay) => {}
+                // Any other delay is a rest after work, which a query must not shorten.
+                () = self.history.awaited.notified(), if delay == POLL_INTERVAL => {}
                 _ = stopping.wait_for(|stopping| *stopping) => return,
             }
         }

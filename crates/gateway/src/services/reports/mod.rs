@@ -113,12 +113,14 @@ async fn read_figures<T: Send + 'static>(
     read: impl FnOnce(&mut Recorder, &View) -> io::Result<T> + Clone + Send + 'static,
 ) -> Result<T, ApiError> {
     let data = gateway.settings.data_directory.as_deref();
-    let requested = view.revision().0;
+    let wanted = view.revision();
+    let requested = wanted.0;
     drop(view);
     require_whole_journal(gateway)?;
 
     let started = Instant::now();
     loop {
+        gateway.replica.hasten_journal(wanted);
         let read = read.clone();
         let step = gateway.figures.step(&gateway.replica, data, move |recorder, view| {
             let revision = recorder.revision().0;
