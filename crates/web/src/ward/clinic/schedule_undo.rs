@@ -77,7 +77,6 @@ async fn list(clinic: &Clinic<'_>, service: &str, changes: &[v1::RecentChange]) 
         let author = v1::StaffContact {
             login: change.author,
             display_name: name.map_or_else(String::new, |name| name.text.clone()),
-            ..Default::default()
         };
         let row = Item::new(title)
             .meta(&[&context.staff_label(Some(&author)), &clinics_of(clinic, change)])
