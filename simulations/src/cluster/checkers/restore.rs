@@ -6,7 +6,9 @@
 
 use crate::cluster::country::operator;
 use crate::dropped_changes;
-use ledger::model::{CommitmentId, Moment, RecoveryAction, RecoverySubject, ServiceId, Status};
+use ledger::model::{
+    CommitmentId, Moment, RecoveryAction, RecoverySubject, Revision, ServiceId, Status,
+};
 use ledger::operations::SettleRecoveryItem;
 use ledger::{Command, Event, Ledger, Operation, UndoneChanges};
 use replica::NodeId;
@@ -38,8 +40,8 @@ pub fn check(
 ) -> Option<Vec<String>> {
     let mut problems = Vec::new();
     for undo in [false, true] {
-        let mut restored = match restore(earlier, last, undo, latest.moment()) {
-            Ok(ledger) => ledger,
+        let (mut restored, intact) = match restore(earlier, last, undo, latest.moment()) {
+            Ok(result) => result,
             Err(RecoveryError::NothingThatOld | RecoveryError::WithdrawalsUnknown) => return None,
             Err(error) => return Some(vec![format!("the restore failed: {error}")]),
         };
@@ -47,36 +49,34 @@ pub fn check(
         problems.extend(restored.find_violation().map(|violation| violation.to_string()));
         problems.extend(compare_bookings(&restored, latest, events, undo));
         problems.extend(unlisted_wards(&restored, latest));
-        problems.extend(dropped_changes::check(&restored, latest, events_after(&restored, events)));
+        let later = &events[events.partition_point(|event| event.revision <= intact)..];
+        problems.extend(dropped_changes::check(&restored, latest, later));
         problems.extend(settle_all(&mut restored));
     }
     Some(problems)
 }
 
-fn events_after<'a>(restored: &Ledger, events: &'a [Event]) -> &'a [Event] {
-    let restoration = restored.restorations().last().expect("the ledger was restored");
-    &events[events.partition_point(|event| event.revision <= restoration.last)..]
-}
-
-/// Restores a node, and returns the state that it would start with.
+/// Restores a node. Returns the state that it would start with, and the last revision that came
+/// from a checkpoint or a log. The journal gives the others, and cannot replay every change.
 fn restore(
     earlier: &DiskImage,
     last: &MemoryDisk,
     undo: bool,
     now: Moment,
-) -> Result<Ledger, RecoveryError> {
+) -> Result<(Ledger, Revision), RecoveryError> {
     let sources = vec![source(&earlier.disk, 1), source(last, 1)];
     let mut recovery = recover_at(sources, &u128::from, Some(earlier.moment))?;
     if undo {
         recovery.undo(UndoneChanges { bookings: true, closures: false })?;
     }
 
+    let intact = Revision(recovery.ledger().revision().0 - recovery.report().journal_revisions);
     let disk = MemoryDisk::new(0);
     let shared: Arc<dyn Disk> = Arc::new(disk.clone());
     let address = String::from("restored");
     let bootstrap = Bootstrap { node: NodeId(1), address, store_id: 1, incarnation: 2, now };
     recovery.bootstrap(&shared, &bootstrap).expect("the disk has no faults");
-    Ok(recover(vec![source(&disk, 2)], &u128::from)?.ledger().clone())
+    Ok((recover(vec![source(&disk, 2)], &u128::from)?.ledger().clone(), intact))
 }
 
 /// Every booking must have the same service and time in both states, or else be on the worklist.
