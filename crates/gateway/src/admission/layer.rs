@@ -16,6 +16,8 @@ use crate::errors::ApiError;
 use crate::language;
 use crate::settings::Settings;
 use api::v1::ErrorReason;
+use futures::FutureExt;
+use replica::checkpoint::catch_lost_details;
 use replica::{Clock, Instant, Replica};
 use std::future::Future;
 use std::pin::Pin;
@@ -216,9 +218,9 @@ where
         let mut inner = std::mem::replace(&mut self.inner, next);
         let AdmissionLayer { admission, bytes_max } = self.layer.clone();
         let span = request_span(&request);
-        let call: Self::Future = Box::pin(async move {
-            let header = request.headers().get("accept-language");
-            let language = language::negotiate(header.and_then(|value| value.to_str().ok()));
+        let header = request.headers().get("accept-language");
+        let language = language::negotiate(header.and_then(|value| value.to_str().ok()));
+        let serve = catch_lost_details(async move {
             let permit = match admission.admit(&mut request).await {
                 Ok(permit) => permit,
                 Err(error) => return Ok(error.status(language).into_http()),
@@ -245,6 +247,12 @@ where
                 response
             })
         });
+
+        // Another node has the details, and this one is fetching them.
+        let not_ready =
+            move || Ok(ApiError::from(ErrorReason::NotReady).status(language).into_http());
+        let call: Self::Future =
+            Box::pin(serve.map(move |result| result.unwrap_or_else(not_ready)));
         if span.is_disabled() { call } else { Box::pin(run_in_span(span, call)) }
     }
 }

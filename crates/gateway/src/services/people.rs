@@ -121,6 +121,9 @@ async fn merge_persons(
     let operation = |view: &View, _: &v1::MergePersonsRequest| {
         let duplicate = duplicate.find("duplicate", view)?;
         let into = into.find("into", view)?;
+
+        // Damaged details fail only the call here. When the command is applied, they stop the node.
+        drop([duplicate, into].map(|person| view.details(person)));
         Ok(Operation::MergePersons(MergePersons { duplicate, into }))
     };
     deaths::check_confirmed(gateway, call, input.death_confirmed, &|view| operation(view, input))

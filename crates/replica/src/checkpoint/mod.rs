@@ -23,6 +23,7 @@ pub(crate) mod values;
 
 pub use save::move_details_to_disk;
 pub(crate) use save::{SaveError, save};
+pub use values::catch_lost_details;
 
 use crate::codec::limits::CHUNK_BYTES_TARGET;
 use crate::codec::{

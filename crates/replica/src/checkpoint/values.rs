@@ -7,10 +7,12 @@
 
 use super::save::SaveError;
 use crate::codec::limits::CHUNK_BYTES_MAX;
+use futures::FutureExt;
 use ledger::model::{PackedDetails, PersonId};
 use ledger::{Ledger, SavedValues, record_hash};
 use std::fmt;
 use std::ops::Range;
+use std::panic::{AssertUnwindSafe, resume_unwind};
 use std::sync::Arc;
 use store::StoreError;
 use store::checkpoint::{Checkpoint, CheckpointReader, CheckpointWriter, Chunk};
@@ -165,6 +167,15 @@ pub(crate) struct LostValues {
     pub reason: String,
 }
 
+/// Returns the result of `work`, or `None` if it needs details that are damaged on disk.
+pub fn catch_lost_details<T>(work: impl Future<Output = T>) -> impl Future<Output = Option<T>> {
+    AssertUnwindSafe(work).catch_unwind().map(|result| match result {
+        Ok(output) => Some(output),
+        Err(payload) if payload.is::<LostValues>() => None,
+        Err(payload) => resume_unwind(payload),
+    })
+}
+
 /// The values in one checkpoint.
 pub(crate) struct CheckpointValues {
     reader: CheckpointReader,
@@ -220,8 +231,10 @@ impl CheckpointValues {
         let (group, chunk) = self.group_of(wanted[0].0.key())?;
         let read = |range| {
             let part = self.reader.chunk_part(&chunk.hash, range);
-            part.inspect_err(|error| tracing::warn!(%error, "checkpoint: failed to read details"))
-                .ok()
+            part.inspect_err(|error| {
+                tracing::warn!(error = error.describe(), "checkpoint: a read failed")
+            })
+            .ok()
         };
 
         let entry_bytes = group.people.checked_mul(ENTRY_BYTES as u32)?;
@@ -255,13 +268,16 @@ impl SavedValues for CheckpointValues {
         // The store records the damage that it finds, and the scrubber then repairs it.
         let chunk = self.group_of(person.key()).map(|(_, chunk)| std::slice::from_ref(chunk));
         let reason = match chunk.map(|chunk| self.reader.verify_chunks(chunk)) {
-            Some(Err(error)) => error.to_string(),
+            Some(Err(error)) => error.describe(),
             _ => format!("checkpoint {} lacks a patient's details", self.checkpoint.number),
         };
-        tracing::error!(reason, "checkpoint: failed to read a patient's details");
+        tracing::error!(
+            reason,
+            "checkpoint: a patient's details are unreadable until their repair"
+        );
 
         // This is not a bug, so it skips the panic hook.
-        std::panic::resume_unwind(Box::new(LostValues { reason }))
+        resume_unwind(Box::new(LostValues { reason }))
     }
 }
 

@@ -8,6 +8,7 @@ use ledger::model::{
 use ledger::operations::{ErasePerson, PutDetails, PutPolicy, RaiseLevel, RegisterPerson};
 use ledger::{Command, Operation, Outcome, View};
 use replica::Fatal;
+use replica::checkpoint::catch_lost_details;
 use replica::limits::SCRUB_PAUSE;
 use std::num::NonZeroU128;
 use std::panic::{AssertUnwindSafe, catch_unwind};
@@ -232,7 +233,8 @@ async fn damaged_value_is_not_served_and_is_repaired_from_a_peer() {
     let world = cluster(3, FeatureLevel::NEWEST).await;
     corrupt_name(&world, 2, 7);
 
-    assert_eq!(read(&world.node(2).view(), 7), Err(()));
+    let call = async { world.node(2).view().details(person(7)) };
+    assert_eq!(catch_lost_details(call).await, None);
     assert_eq!(read(&world.node(2).view(), 8), Ok(Some(name(8, 1))));
     pause(3_000).await;
 
