@@ -127,14 +127,11 @@ fn explain(
     });
 
     let mut excluded = None;
-    let mut offered = None::<Candidate>;
+    let mut offered = Vec::new();
     for (entry, bed, metres) in wards {
         let checked = evaluator.prefilter().check(entry);
         match checked.and_then(|_| evaluator.evaluate(entry, Some(metres))) {
-            Ok(found) if offered.is_none_or(|it| found.sort_key() < it.sort_key()) => {
-                offered = Some(found);
-            }
-            Ok(_) => {}
+            Ok(found) => offered.push(found),
             Err(Exclusion::OtherType) => {
                 excluded.get_or_insert((entry.service, mismatch(patient, bed), fit(bed)));
             }
@@ -144,18 +141,15 @@ fn explain(
         }
     }
 
-    let (Some(found), Some(best)) = (offered, best) else {
+    // A ward has no reason if it is an intensive care bed that the patient does not need. The
+    // hospital's emergency ward then has one.
+    offered.sort_by_key(Candidate::sort_key);
+    let outranked = best.and_then(|best| {
+        let reason = |found| outranked_because(found, best, evaluator.query);
+        offered.iter().find_map(|found| Some((found.service, reason(found)?)))
+    });
+    let Some((service, reason)) = outranked else {
         return excluded.map(|(service, reason, _)| (service, reason));
-    };
-    let reason = match found.assessment.disadvantage(&best.assessment) {
-        Some(Exclusion::TooFar) => Exclusion::LongerWait,
-        Some(reason) => reason,
-        None if found.cost.offline > 0 => Exclusion::Offline,
-        None if found.cost.wait > best.cost.wait => Exclusion::LongerWait,
-        // Only an incident's rules are left: it matches casualties to hospitals by their surgery.
-        None if evaluator.query.yields_to_emergencies => Exclusion::Spared,
-        None if evaluator.query.casualty.is_some() => Exclusion::LacksCapability,
-        None => return None,
     };
 
     // A full or suspended ward for the needed care says more than the door that is left.
@@ -163,7 +157,21 @@ fn explain(
         Some((service, cause, Some(WardFit::Preferred))) if reason == Exclusion::LacksWard => {
             Some((service, cause))
         }
-        _ => Some((found.service, reason)),
+        _ => Some((service, reason)),
+    }
+}
+
+/// Returns why a ward that could take the patient ranks below `best`.
+fn outranked_because(found: &Candidate, best: &Candidate, query: &Query) -> Option<Exclusion> {
+    match found.assessment.disadvantage(&best.assessment) {
+        Some(Exclusion::TooFar) => Some(Exclusion::LongerWait),
+        Some(reason) => Some(reason),
+        None if found.cost.offline > 0 => Some(Exclusion::Offline),
+        None if found.cost.wait > best.cost.wait => Some(Exclusion::LongerWait),
+        // Only an incident's rules are left: it matches casualties to hospitals by their surgery.
+        None if query.yields_to_emergencies => Some(Exclusion::Spared),
+        None if query.casualty.is_some() => Some(Exclusion::LacksCapability),
+        None => None,
     }
 }
 

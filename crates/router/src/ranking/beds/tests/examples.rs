@@ -1,7 +1,7 @@
 //! Patients for whom the nearest free bed is the wrong answer.
 
 use super::region::{CAPABILITIES, Case, Hospital, Region, Ward, WardId};
-use crate::{Query, ServiceIndex, compare_own_ward};
+use crate::{Exclusion, Query, ServiceIndex, compare_own_ward, find_passed_over};
 use ledger::model::{
     AgeClass, AgeGroup, BedArea, Capability, CapabilitySet, FacilityId, NeedKind, Pathway,
     PatientTraits, Triage, WardFit,
@@ -102,4 +102,22 @@ fn ventilated_patient_gets_a_ventilator_where_no_ward_can_also_isolate() {
 
     assert_eq!(region.ward_id(best.service), WardId { hospital: 1, ward: 1 });
     assert_eq!(best.assessment.fit(), WardFit::Stabilising);
+}
+
+#[test]
+fn nearer_hospital_with_only_an_intensive_bed_free_is_passed_over_as_full() {
+    let unit = Ward { area: BedArea::Intensive, age: AgeGroup::Adult, ventilator: true, free: 1 };
+    let mut region = Region { hospitals: vec![hospital(28, 1, &[]), hospital(12, 0, &[])] };
+    for hospital in &mut region.hospitals {
+        hospital.wards[0].age = AgeGroup::Paediatric;
+    }
+    region.hospitals[1].wards.push(unit);
+    let world = region.build();
+    let index = ServiceIndex::build(&world.ledger);
+    let ranking = world.rank(&ADULT.query());
+
+    let passed = find_passed_over(&index, &world.ledger, &ADULT.query(), &ranking, world.now);
+
+    let reasons: Vec<_> = passed.iter().map(|it| (it.facility, it.reason)).collect();
+    assert_eq!(reasons, [(FacilityId(1), Exclusion::Full)]);
 }
