@@ -289,7 +289,8 @@ fn decrypt_details(
     let keys = gateway.details_keys().ok()?;
     let mut message = v1::PersonDetails::default();
     for Detail { field, value } in stored.fields.iter() {
-        let plaintext = decrypt_value(&keys, view, person, field, &value).unwrap_or_default();
+        // `decrypt_value` reports a failure to the operators. The other fields are still of use.
+        let Some(plaintext) = decrypt_value(&keys, view, person, field, &value) else { continue };
         let (text, tag) = split_tag(view, person, field, &plaintext);
         let counts = tag.is_none_or(|tag| match tag {
             ContactTag::Outsider(code) => accepts_tag(code),
