@@ -4,4 +4,5 @@ mod apps;
 mod examples;
 mod links;
 mod reference;
+mod rules;
 mod secure;

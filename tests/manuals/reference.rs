@@ -7,7 +7,8 @@ use std::collections::BTreeMap;
 use std::fs;
 use std::path::Path;
 
-const REGENERATE_COMMAND: &str = "CUPO_GENERATE=1 cargo test --workspace reference_is_current";
+pub(super) const REGENERATE_COMMAND: &str =
+    "CUPO_GENERATE=1 cargo test --workspace reference_is_current";
 
 /// Fails if the page differs from `parts`. With `CUPO_GENERATE`, rewrites the page instead.
 fn check_page(page: &str, parts: &[String]) {
@@ -22,7 +23,7 @@ fn check_page(page: &str, parts: &[String]) {
 }
 
 /// Formats a Markdown table.
-fn table<const N: usize>(header: [&str; N], rows: &[[String; N]]) -> String {
+pub(super) fn table<const N: usize>(header: [&str; N], rows: &[[String; N]]) -> String {
     let mut lines = vec![format!("| {} |", header.join(" | ")), format!("|{}", "---|".repeat(N))];
     for row in rows {
         let cells = row.each_ref().map(|cell| cell.replace('|', "\\|"));
@@ -147,7 +148,7 @@ fn default_settings() -> BTreeMap<String, String> {
 }
 
 /// Concatenates all source files under a directory.
-fn rust_source(folder: &Path) -> String {
+pub(super) fn rust_source(folder: &Path) -> String {
     let paths =
         fs::read_dir(folder).expect("a directory").map(|entry| entry.expect("a file").path());
     let read = |path: &Path| fs::read_to_string(path).expect("source files are text");

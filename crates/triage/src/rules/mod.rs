@@ -221,4 +221,6 @@ pub static RULES: [Rule; 64] = {
 const _: () = assert!(RULES.len() <= POLICY_RULES_MAX);
 
 #[cfg(test)]
+mod manual_tests;
+#[cfg(test)]
 mod tests;
