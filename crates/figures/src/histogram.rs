@@ -1,5 +1,7 @@
 //! Histograms that add up exactly. Values below 256 have their own bucket, and larger ones are
 //! rounded down by less than 1%.
+//!
+//! Days store histograms rather than percentiles, because percentiles cannot be added up.
 
 const SIGNIFICANT_BITS: u32 = 8;
 const BUCKETS_PER_DOUBLING: u32 = 1 << (SIGNIFICANT_BITS - 1);

@@ -1,4 +1,8 @@
 //! Records the journal day by day, and starts the readings of periods.
+//!
+//! Each node counts from its own journal, so figures add no work to a booking and need no feature
+//! level. Open cases are saved with each day, so a past period counts the patients who were still
+//! waiting, and a restart reads at most one day of the journal.
 
 use crate::catalogue::{Catalogue, Scope};
 use crate::counts::{Counts, Key};

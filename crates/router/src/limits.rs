@@ -88,6 +88,8 @@ const _: () = assert!(FREE_PLACES_COUNTED_MAX <= SLOTS_SCANNED_MAX);
 /// The penalty for a ward whose facility is offline: its beds may be gone, and it cannot prepare
 /// for the patient. It is about the time that being turned away at the door costs, and has no
 /// source.
+// An offline ward loses rank but is not excluded, so that clerks can still telephone it, and a
+// region without internet keeps its own hospitals.
 pub const OFFLINE_PENALTY_SECONDS: u32 = 20 * 60;
 
 /// The distance from a facility within which a patient counts as being there, in metres: about the

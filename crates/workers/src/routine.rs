@@ -1,4 +1,7 @@
 //! Fits a routine referral's offer to the working days of each candidate's facility.
+//!
+//! The search has already ranked the facilities by their first free slot. That order stays, even
+//! where the offer holds a later slot.
 
 use crate::limits::ROUTINE_NOTICE_SECONDS;
 use calendar::schedule::Calendar;

@@ -1,4 +1,7 @@
 //! Uploads the journal up to a snapshot.
+//!
+//! The journal is uploaded only with each snapshot, so that years of history take few, large
+//! objects.
 
 use crate::archive::{Archive, none_if_damaged};
 use crate::error::ArchiveError;

@@ -1,5 +1,8 @@
 //! Uploads committed log entries. They are the same on every node, so the objects of two leaders
 //! may overlap.
+//!
+//! A backup needs the log, because the journal's events omit personal data and cannot rebuild the
+//! state.
 
 use super::{Uploader, is_within};
 use crate::archive::none_if_damaged;

@@ -1,5 +1,8 @@
 //! The uploader: one thread for the log, and one for snapshots, so that a long snapshot never
 //! delays the log. Both run on every node, and work only while that node leads.
+//!
+//! The uploader does not run on the replica's tasks, so a slow destination cannot delay a booking,
+//! and the simulator stays deterministic.
 
 pub(crate) mod chunks;
 mod journal;

@@ -1,4 +1,7 @@
 //! A destination in an S3-compatible store.
+//!
+//! The client is `rusty-s3` with `ureq`. The `object_store` crate would add a second HTTP client,
+//! and falls back to the instance metadata service when it has no key.
 
 mod credentials;
 mod http;

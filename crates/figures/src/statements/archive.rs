@@ -1,6 +1,8 @@
 //! Stores lines by the hour in which their care ended. An hour stays in memory while it can be
 //! corrected, and then becomes an immutable file: an index, followed by blocks of lines. Totals
 //! read only the indexes, and a page only its own blocks.
+//!
+//! A stored line is therefore final, and no statement needs a line that reverses an earlier one.
 
 use super::line::{CareTotal, HOUR_SECONDS, Line, LineKey, Parties};
 use crate::storage::{Storage, corrupt};

@@ -1,4 +1,6 @@
 //! The participants of a teleconsultation, and their connection details.
+//!
+//! Joining a video visit is an ordinary arrival, so it gets the usual legal checks.
 
 use super::patient_zone::patient_zone;
 use crate::access::{CallerIdentity, CareParties, Resource};

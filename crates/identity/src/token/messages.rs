@@ -1,6 +1,8 @@
 //! Signatures of the links in messages to patients, one-time codes and pickup codes.
 //!
 //! A link or pickup code also covers `revoked`, the time at which the earlier ones were revoked.
+//!
+//! A pickup code is computed from its prescription line and patient, so it need not be stored.
 
 use super::Keys;
 use hmac::{Hmac, Mac};

@@ -1,5 +1,7 @@
 //! Events about studies, medicines and documents. No event names a medicine, because a medicine can
 //! reveal a diagnosis and the journal cannot be erased.
+//!
+//! The cost is that the journal cannot rebuild a lost prescription line.
 
 use crate::model::numbered::numbered;
 use crate::model::{Basis, DocumentId, PersonId};

@@ -1,4 +1,6 @@
 //! Lists the changes that a restore drops, for their authors.
+//!
+//! The list names no patient, because the journal already has each dropped event.
 
 use super::edits::edits_of;
 use super::rules::RestoreRule;

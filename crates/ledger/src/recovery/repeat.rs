@@ -1,4 +1,7 @@
 //! The steps that bring a restored state up to date, in order.
+//!
+//! Suspensions and closures are repeated after the bookings, so that a patient who was booked
+//! before one of them keeps the place.
 
 use super::bookings::{Reconciler, Reconciliation};
 use super::dropped::Comparison;

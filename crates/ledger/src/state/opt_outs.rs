@@ -1,5 +1,8 @@
 //! The phone numbers that have opted out of messages. An entry names no person, because families
 //! share phones and a mistyped number belongs to a stranger.
+//!
+//! The numbers are encrypted rather than hashed, so that a key rotation can move them to the new
+//! key.
 
 use crate::digest::{Digest, record_hash};
 use crate::model::Encrypted;

@@ -1,4 +1,7 @@
 //! The recent replies of patients. Providers repeat their callbacks, to any node and in any order.
+//!
+//! Request IDs cannot detect these repeats, because providers repeat a callback for longer than
+//! the ledger caches outcomes.
 
 use super::ApplyContext;
 use crate::Rejection;

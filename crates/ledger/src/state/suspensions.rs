@@ -1,4 +1,11 @@
 //! Stores suspensions, and applies them to offers, bookings and alerts.
+//!
+//! Whether a saturated hospital must still take a patient depends on the alternatives, which only
+//! a search knows. The ledger therefore rejects an offer whose search is older than the
+//! suspension, and the worker searches again.
+//!
+//! An offer is checked against the treatment that was chosen for it. For example, a suspended
+//! catheterisation laboratory does not affect a patient who is sent for thrombolysis.
 
 use super::{ApplyContext, State, Timer};
 use crate::events::{Event, EventKind};

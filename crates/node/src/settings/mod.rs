@@ -3,6 +3,9 @@
 //! The node that receives a call coordinates it (`coordinator`, `rollout`, `rotation`) by sending
 //! each member one `step` at a time. Every member validates and carries out its own steps
 //! (`reload`, `transition`, `key_file`). A coordinator keeps no state, so any node can take over.
+//!
+//! Settings and identity keys are not replicated through raft. A node needs its settings before it
+//! joins raft, and a key must never be in the log.
 
 mod coordinator;
 mod deployment;

@@ -6,6 +6,10 @@
 //!
 //! A base still has the records that were since replaced or erased, so it is patched for at most a
 //! day.
+//!
+//! Each node patches its own earlier checkpoints, so nodes have different chunks for the same
+//! state. A new leader's first backup is therefore larger. The values of details are never
+//! patched.
 
 use super::RestorationError;
 use crate::codec::limits::CHUNK_BYTES_MAX;

@@ -6,6 +6,9 @@
 //! of the Merkle tree. The keys of one byte name variables.
 //!
 //! Page tokens and the indexes of earlier releases contain these keys, so they must not change.
+//!
+//! Keys point into the journal, because a copy of an event under each of its keys would take
+//! several times the event's size.
 
 use super::AuditTrailKey;
 use ledger::model::{CommitmentId, FacilityId, Moment, PersonId, ReferralId, Revision};

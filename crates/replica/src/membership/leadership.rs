@@ -1,4 +1,7 @@
 //! Operator commands that control which node leads: transferring leadership, and draining a node.
+//!
+//! The raft membership records which members are drained, as it does for read replicas. Both marks
+//! therefore survive a restart, but not a restore, which starts a new membership.
 
 use super::MembershipManager;
 use super::quorum::check_quorum;

@@ -1,4 +1,13 @@
 //! Keeps calls and streams from using an unloaded ledger.
+//!
+//! A follower has memory for only one ledger, so it frees the old one before it loads the leader's
+//! checkpoint. It waits until raft has accepted that checkpoint, because until then another leader
+//! may send entries for the old ledger.
+//!
+//! During the load, readers get a stand-in. It has the policy, accounts and revocations, which an
+//! empty ledger would not enforce, but no patients' records. Calls must therefore run under a
+//! `LedgerGuard`, and a background task that reads those records on a follower must check
+//! `is_unloaded`.
 
 use std::future::poll_fn;
 use std::pin::pin;

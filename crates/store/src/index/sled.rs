@@ -1,4 +1,7 @@
 //! The parts of an index that sled stores, with workarounds for sled's failure modes.
+//!
+//! sled holds only the newest rows, because it costs time for each key and memory for each page.
+//! The window is never synced, because the journal restores what a power cut loses.
 
 use super::{IndexedPosition, KeyValue, LegacyIndex, WindowStore};
 use crate::error::StoreError;

@@ -1,5 +1,9 @@
 //! Compares the bed board with cupo's bookings: which patients have arrived or left, and which
 //! bookings a ward's count includes.
+//!
+//! If the agent cannot tell that a booking's patient is in one of the occupied beds, it reports
+//! the booking as not included. The ledger may then subtract that bed twice, once as occupied and
+//! once as booked, which is safer than offering a bed that is taken.
 
 use crate::event::{BedStatus, Location, Micros, Movement, SECOND};
 use crate::limits::CLOCK_SKEW_SECONDS;

@@ -1,5 +1,8 @@
 //! The folder from which `cupo document sync` answers requests. The cluster cannot read a result,
 //! so the folder keeps a receipt for each, by which a correction is told from an unchanged file.
+//!
+//! The ledger does not keep a hash of the plain result for this purpose, because a short result
+//! could be guessed from its hash.
 
 use super::{file_contents, open_files};
 use crate::limits::{

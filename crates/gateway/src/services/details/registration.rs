@@ -2,6 +2,9 @@
 //! of what it entered while another institution covered them, and its numbers for them.
 //!
 //! A copy is one facility's word. Others see it only in a case that this facility sends them.
+//!
+//! If the facility shared the person's own record instead, a clerk could read or replace a
+//! stranger's details by registering their CURP.
 
 use super::copy_encryption::decrypt_copy;
 use super::encryption::{decrypt_value, details_for_viewer, differ, fill};

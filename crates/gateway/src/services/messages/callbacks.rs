@@ -1,5 +1,8 @@
 //! The HTTP endpoint at which providers report deliveries and pass on patients' texts. Any node
 //! serves it. A provider has no login: its channel authenticates each request.
+//!
+//! A receipt's message ID and a patient's reply both name their booking. The cluster therefore
+//! needs no table of providers' message IDs, and no index from phones to people.
 
 use super::notices::{Source, confirm, resend};
 use super::opt_outs;

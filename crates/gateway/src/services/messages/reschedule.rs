@@ -1,4 +1,6 @@
 //! Moves an appointment through the link in a message, to another time of the same service.
+//!
+//! The move is an ordinary transfer, so it gets the usual legal checks.
 
 use super::links::{self, LINK_AUTHOR};
 use super::recipient::Recipient;

@@ -179,6 +179,7 @@ impl ParsedNeed {
 
     /// Returns those of the policy's pathways that the reason suggests, until staff choose one or
     /// decline them. No bed may be offered meanwhile.
+    // The services cannot check this, because a need in the API has no reason.
     #[must_use]
     pub fn unanswered_pathways(&self, rules: &[PathwayRule]) -> Vec<Pathway> {
         if self.pathway != 0 || self.declines_pathway || self.specialty != 0 {

@@ -1,4 +1,6 @@
 //! The care that follows a patient between facilities: studies, medicines and documents.
+//!
+//! These records are kept apart from bookings, so that a booking stays small.
 
 pub(crate) mod attachment;
 pub(crate) mod document;

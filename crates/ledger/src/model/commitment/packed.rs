@@ -1,5 +1,8 @@
 //! The form in which a commitment holds its extras. Most appointments have a message and a legal
 //! basis but nothing else, which takes less than a third of the memory of all the extras.
+//!
+//! The packed form has the same digest and stored bytes as the plain type, so its layout can
+//! change without a feature level.
 
 use super::CommitmentExtras;
 use crate::digest::{Digester, Digestible};

@@ -1,4 +1,6 @@
 //! What two records had before they were merged, so that the merge can be undone.
+//!
+//! An undo cannot take this from the journal, because the journal has no details.
 
 use crate::limits::MERGE_UNDO_SECONDS;
 use crate::model::{

@@ -1,4 +1,7 @@
 //! The audit record of a routing decision: the inputs that explain why a place was offered.
+//!
+//! The record includes the travel times that the search used, so explaining a decision does not
+//! need the table of travel times, and that table need not be replicated.
 
 use super::pathway::Treatment;
 use crate::limits::{DECISION_CANDIDATES_MAX, DECISION_EXCLUDED_WARDS_MAX, EXCLUSION_REASONS_MAX};

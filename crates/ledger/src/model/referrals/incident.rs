@@ -1,5 +1,7 @@
 //! Incidents: groups of referrals from one site. Each referral carries its incident, which
 //! therefore lasts until the last of them is evicted.
+//!
+//! An incident has no record of its own, so it needs no rules for expiry, erasure or a restore.
 
 use crate::limits::{INCIDENT_OPEN_SECONDS, INCIDENT_TITLE_BYTES_MAX};
 use crate::model::{Author, FacilityId, IncidentId, JustificationReason, Moment, Position, Text};

@@ -1,4 +1,7 @@
 //! A referral's clinical notes. The gateway encrypts them, and the ledger cannot read them.
+//!
+//! Notes are part of the referral's record, so they follow its merges and its eviction. The cost
+//! is that the journal cannot rebuild them.
 
 use crate::model::cluster::author::Author;
 use crate::model::ids::FacilityId;

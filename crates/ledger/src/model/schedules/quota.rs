@@ -1,4 +1,6 @@
 //! Slot quotas: which slots of a session are reserved for which kind of booking.
+//!
+//! Quotas and overbooking are stored apart from the slots, so changing them moves no booking.
 
 use crate::limits::{
     COUNTER_LATE_SECONDS_MAX, COUNTER_LEAD_SECONDS, SESSION_GAP_SECONDS, WALK_IN_LATE_SECONDS,

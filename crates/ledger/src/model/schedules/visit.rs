@@ -1,4 +1,7 @@
 //! The definition of a visit: the slots, booked together, that a patient attends in one sitting.
+//!
+//! Every visit occupies a slot, even if its patient was promised another time. The promised time
+//! is shown to people, but conflicts and closures use the time of the slot.
 
 use crate::model::{AddedField, Author, CommitmentId, Moment, ServiceId};
 use alloc::sync::Arc;

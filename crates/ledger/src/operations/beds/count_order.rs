@@ -1,4 +1,8 @@
 //! Which of a ward's counts is the newest, whatever the order in which they arrive.
+//!
+//! Counts are ordered by the times that they state, so that a delayed count cannot reopen a full
+//! ward. The cost is that a count from a source with a slow clock loses to a recent count from
+//! another source.
 
 use crate::limits::BED_COUNT_SKEW_SECONDS;
 use crate::model::{BedCount, Feature, Moment, Ward, WardReport};

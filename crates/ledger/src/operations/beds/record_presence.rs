@@ -1,4 +1,8 @@
 //! Record that facilities can reach the cluster.
+//!
+//! Clients report their presence explicitly, because a connection can stay open over a dead link.
+//! The reports are replicated, because the node that runs a search is rarely the one that the
+//! hospital calls.
 
 use crate::limits::PRESENCE_REPORTS_MAX;
 use crate::model::{PresenceReport, PresenceState};

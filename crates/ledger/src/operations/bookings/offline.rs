@@ -1,4 +1,8 @@
 //! Apply what staff recorded without a connection, and settle what could not be applied.
+//!
+//! The ledger records each entry's number instead of relying on request IDs, because a retry can
+//! come days later and from another login. An entry that cannot be applied is stored as a
+//! conflict, so that the device can delete its copy and colleagues can see it.
 
 use super::arrive::Arrive;
 use super::hold::{Hold, HoldOrBook};

@@ -1,4 +1,7 @@
 //! The options with which a facility books and moves visits in its own slots.
+//!
+//! The ledger itself tries the free slots before it overbooks a walk-in. If the caller chose, two
+//! counters could both see the last place as free, and neither would ask to overbook.
 
 use super::arrive::Arrive;
 use super::hold::{Hold, HoldOrBook};

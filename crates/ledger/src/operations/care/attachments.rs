@@ -1,4 +1,7 @@
 //! Attach, open, release and remove a file of the document store.
+//!
+//! A file that answers a document request is stored as an envelope that holds the file's ID. Files
+//! and sealed documents therefore share their statuses and their corrections.
 
 use super::document_requests::FetchDocument;
 use crate::limits::{

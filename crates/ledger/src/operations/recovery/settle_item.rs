@@ -1,4 +1,7 @@
 //! Settle an item of the worklist of a restore.
+//!
+//! A restore does not cancel a missing booking until staff decide. Its slot often returns when the
+//! schedule is entered again, and a message to the patient cannot be taken back.
 
 use crate::events::EventKind;
 use crate::model::{

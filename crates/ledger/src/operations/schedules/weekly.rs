@@ -1,6 +1,9 @@
 //! Packs rows of slots (one shift on one day) into weekly agendas. One agenda holds the same shift
 //! for consecutive weeks, and grows as the booking horizon advances. A holiday or a UTC offset
 //! change ends the agenda, and the next week starts a new one.
+//!
+//! An agenda is a grid, so its unbooked slots use no memory. The cost is that a service's agendas
+//! interleave in time: reading them one after another does not give the slots in time order.
 
 use crate::limits::{SLOTS_PER_AGENDA_MAX, WEEK_SECONDS};
 use crate::model::{AgendaId, AgendaShape, Moment};

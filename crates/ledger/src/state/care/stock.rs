@@ -1,4 +1,7 @@
 //! The stock of pharmacies, and its offer to the oldest waiting lines.
+//!
+//! Stock is offered in the commit that frees it, so that a later request cannot take it from an
+//! older line.
 
 use super::Care;
 use crate::limits::{STOCK_OFFER_BUDGET, STOCK_OFFER_METRES, STOCK_OFFER_SCAN_MAX};

@@ -1,4 +1,6 @@
 //! The sign-in codes of the last day, from which their limits are counted.
+//!
+//! They are kept apart from the other one-time codes, because anyone can request them.
 
 use crate::digest::{Digest, record_hash};
 use crate::model::{Moment, PersonId, SignInCode};

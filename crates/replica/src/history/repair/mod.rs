@@ -1,5 +1,8 @@
 //! Drives the index's background work, and fills its gaps from the journal. A gap is left by a
 //! damaged file, or by the index of an earlier release, so repair and migration are the same work.
+//!
+//! An earlier release's index keeps answering reads while it is migrated, and an interrupted
+//! migration resumes like any repair.
 
 use super::error::HistoryError;
 use super::follower::PendingChanges;

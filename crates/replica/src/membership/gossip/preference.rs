@@ -3,6 +3,8 @@
 //! Each node says for itself whether it is preferred, and a preferred leader never hands over. So
 //! nodes whose settings or releases differ cannot pass the leadership around. The preference plays
 //! no part in elections: any voter may win one.
+//!
+//! Sites are configuration rather than replicated state, so a reload can change them.
 
 use super::Gossip;
 use crate::limits::{

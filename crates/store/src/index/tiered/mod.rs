@@ -3,6 +3,9 @@
 //! A full window is *sealed*: its rows become a table, the manifest records the new position, and
 //! the window's store is cleared. The tables cover disjoint spans of revisions, so a lost table
 //! leaves a known gap, which the caller fills from the journal.
+//!
+//! Unlike in a general LSM tree, expiry also needs no tombstones, because the oldest rows are all
+//! in the oldest tables.
 
 mod layers;
 mod maintenance;

@@ -1,5 +1,10 @@
 //! Pairs rows with the visits that a facility has or had. A pair only prevents a booking: it never
 //! adds anything to a patient's record.
+//!
+//! A repeated row is recognised by its time and its patient. If two imports of one sheet start
+//! before either has committed a booking, a first row without a CURP can be booked twice. A person
+//! ID that is derived from the row would prevent that, but would still identify the patient after
+//! an erasure.
 
 use super::Import;
 use super::rows::Row;

@@ -1,5 +1,8 @@
 //! The progress of an upload or a download. The caller carries it in an encrypted token, so a node
 //! keeps nothing between two parts, and any node can handle the next.
+//!
+//! A transfer is a series of unary calls rather than a stream. Deadlines, rate limits, JSON and
+//! failover therefore apply unchanged, and a node buffers only one part.
 
 use crate::admission::CallContext;
 use crate::document_store::{DocumentStore, FileId, StoreResult};

@@ -1,4 +1,6 @@
 //! Receives a file in parts, and attaches it once the store has all of them.
+//!
+//! The ledger learns of a file only when it is complete, so a failed upload changes no record.
 
 use super::transfer::{Transfer, identity_keys, with_store};
 use super::{acting_facility, has_store, resolve_parent};

@@ -1,5 +1,8 @@
 //! Finds the people whose encrypted details may match, and decrypts few of the others. It checks no
 //! access, so its callers match again on what the viewer sees.
+//!
+//! There is no index of names, because names are stored only encrypted. A search scans one
+//! facility's patients instead, and uses a Bloom filter of each value to skip most decryptions.
 
 use super::query::{PHONE_DIGITS_MIN, numbers, suffix};
 use crate::blocking::run_blocking;

@@ -1,4 +1,7 @@
 //! The part of a person's details that a node keeps in memory.
+//!
+//! Facilities' copies of the details stay in memory too. Released digests hash them after the time
+//! of last use, which every visit changes, so every visit would have to read them from disk.
 
 use super::{DetailField, Encrypted, PackedDetails, PersonDetails, PhoneAttestation, Registration};
 use crate::collections::thin_slice::ThinSlice;
