@@ -10,8 +10,8 @@ use ledger::model::{
 };
 use ledger::operations::{
     BookSeries, ChangeCredential, CloseReferral, DecideBooking, Disclose, EarlyCloseReason,
-    ErasePerson, Hold, IdentifyPatient, IncidentTarget, LinkPerson, PatientIdentity, Transfer,
-    UnlinkPerson,
+    ErasePerson, Hold, IdentifyPatient, IncidentTarget, LinkPerson, PatientIdentity, RevokeConsent,
+    Transfer, UnlinkPerson,
 };
 use ledger::{Operation, Rejection, View};
 
@@ -103,7 +103,7 @@ pub(crate) fn accessed_resources(view: &View, op: &Operation) -> Result<Vec<Reso
         regulated_referral referral: RedirectReferral;
         sent_referral referral: RecordCaseCall IssueCrewLink RevokeCrewLink;
         regulation referral: AssignCase;
-        consent consent: RevokeConsent CountersignConsent;
+        consent consent: CountersignConsent;
         consent_request request: AnswerConsentRequest;
         pending_justification justification: Justify;
         facility facility: Heartbeat PublishEnvelopeKey ReadList AddService Suspend Resume;
@@ -142,6 +142,7 @@ pub(crate) fn accessed_resources(view: &View, op: &Operation) -> Result<Vec<Reso
         Operation::BookSeries(op) => read.new_series(op)?,
         Operation::JoinWaiting(op) => read.service_place(op.service, Some(op.person))?,
         Operation::DecideBooking(op) => read.decision(op)?,
+        Operation::RevokeConsent(op) => read.withdrawal(op)?,
         Operation::CloseReferral(op) => read.close_referral(op)?,
         Operation::LeaveWaiting(op) => vec![waiting_entry(view, op.service, op.person)?],
         Operation::RequestReferral(op) => referral_resources(op.origin, op.person),
@@ -445,6 +446,17 @@ impl ResourceResolver<'_> {
 
     const fn regulation(&self, id: ReferralId) -> Result<Resource, Rejection> {
         Ok(Resource::Regulation(id))
+    }
+
+    /// Returns the resources for withdrawing a consent. Keeping its bookings needs the same access
+    /// as a [later decision](Self::decision) to keep them.
+    fn withdrawal(&self, op: &RevokeConsent) -> Result<Vec<Resource>, Rejection> {
+        let mut resources = vec![self.consent(op.consent)?];
+        let mut dependents = self.0.commitments_with_basis(BasisKind::Consent, op.consent.0);
+        if op.bookings == Some(Disposition::Keep) && dependents.next().is_some() {
+            resources.push(self.consenting_person(op.consent)?);
+        }
+        Ok(resources)
     }
 
     /// Returns the resources for a decision about a booking whose consent was withdrawn. Keeping

@@ -360,6 +360,30 @@ async fn outsider_cannot_keep_a_booking_whose_consent_was_disputed() {
 }
 
 #[tokio::test]
+async fn outsider_cannot_keep_a_booking_by_withdrawing_its_consent() {
+    let scenario = Scenario::new().await;
+    let id = scenario.record_statement().await;
+    let bed = scenario.bed_request(v1::Triage::Green);
+    Bookings::new(scenario.outsider()).book(bed).await.expect("the statement covers it");
+
+    for (bookings, expected) in
+        [(v1::Disposal::Keep, "NOT_YOUR_INSTITUTION"), (v1::Disposal::Release, "")]
+    {
+        let request = v1::RevokeConsentRequest {
+            id,
+            bookings: bookings.into(),
+            given: counter_statement(),
+            request_id: request_id(),
+            ..Default::default()
+        };
+        let mut consents = Consents::new(scenario.outsider());
+        let response = consents.revoke_consent(scenario.with_patient(request)).await;
+
+        assert_eq!(outcome(response), expected);
+    }
+}
+
+#[tokio::test]
 async fn recording_a_death_needs_coverage_or_an_arrival() {
     let scenario = Scenario::new().await;
     let booked =
