@@ -228,7 +228,7 @@ impl ParsedNeed {
         let kind = if self.bed.area != 0 {
             Kind::Bed(BedNeed { age_group: self.age_group().into(), ..self.bed })
         } else if self.specialty == 0 {
-            return Err(invalid(t!("input-specify-bed-type-icu")));
+            return Err(invalid(t!("input-need-has-no-service")));
         } else if is_too_urgent_for_appointment(self.triage) {
             return Err(invalid(t!("input-red-orange-cannot-wait")));
         } else if self.is_remote {
