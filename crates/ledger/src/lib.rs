@@ -5,8 +5,9 @@
 //! These two, `state` and `tests` have the same domain folders.
 //!
 //! Invariants: every command gets an outcome with a revision, and a rejected command changes
-//! nothing; the same commands produce the same state, digest and events on every machine; no place
-//! is granted without free capacity, unless it is declared as overcapacity.
+//! nothing, with the one exception that [`Ledger::apply`] names; the same commands produce the same
+//! state, digest and events on every machine; no place is granted without free capacity, unless it
+//! is declared as overcapacity.
 //!
 //! This crate must not use clocks, random numbers, floats, hash iteration order, threads, files or
 //! logging. It is `no_std`, so the compiler enforces all of this except the ban on floats. It reads

@@ -223,7 +223,7 @@ pub const ARRIVAL_SECONDS_DEFAULT: u32 = 4 * 3_600;
 /// place: three days, to cover a weekend.
 pub const OUTCOME_WINDOW_SECONDS: u64 = 3 * 86_400;
 
-/// A ward ranks lower in searches once it has sent no bed report for this many seconds.
+/// Searches mark a ward's count as stale once it has sent no bed report for this many seconds.
 pub const STALE_AFTER_SECONDS: u64 = 30 * 60;
 
 /// A ward's beds cannot be held or booked once it has sent no bed report for this many seconds.

@@ -107,7 +107,7 @@ impl Model {
         self.reinstate(operation)
     }
 
-    /// Corrects a retained booking, whoever the caller is.
+    /// Corrects a retained booking, for any caller.
     pub(crate) fn reinstate(&mut self, operation: &Correct) -> Result<Done, Rejection> {
         let id = operation.commitment;
         let booking = self.commitments[&id].clone();

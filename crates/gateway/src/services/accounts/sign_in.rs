@@ -70,8 +70,8 @@ pub(super) async fn accept_invitation(
 }
 
 /// Signs a staff account in. Every failure returns the same error after the same password hashing
-/// work, so a caller cannot tell whether the account exists or is locked, or which factor was
-/// wrong.
+/// work, so the response does not say whether the account exists or is locked, or which factor
+/// was wrong. The threat model lists what a caller can still detect.
 pub(super) async fn sign_in(
     gateway: &GatewayState,
     call: &CallContext,

@@ -1,6 +1,6 @@
 //! The table of the wards that can receive a patient, in order of preference.
 //!
-//! The guide "Where an emergency goes" prints this table for physicians.
+//! The page "Clinical rules" prints this table for physicians.
 //!
 //! The table is in the ledger rather than the router, because the ledger also uses it to check
 //! redirects and to raise alerts.

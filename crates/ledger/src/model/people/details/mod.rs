@@ -114,7 +114,7 @@ pub struct Registration {
     pub facility: FacilityId,
     /// The details that it entered while another institution covered the person. They are separate,
     /// so that it can read and correct them without access to the person's own. Its chart numbers
-    /// and the patient's NSS are here too, whoever covers the person.
+    /// and the patient's NSS are here too, whatever the coverage.
     pub copy: Option<Encrypted>,
 }
 
