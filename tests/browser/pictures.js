@@ -21,9 +21,16 @@ try {
   await user.open("/?lang=en");
   await user.activate("Referral desk");
   await user.activate("Demo patient");
-  await user.submit("ICU adult with ventilator, red");
+  await user.submit("heart attack, red");
+  await user.activate("Yes, activate Code STEMI");
   assert.deepEqual(await user.page.evaluate(findIllegibleText), []);
   await user.page.screenshot({ path: join(root, "crates/web/desk.png") });
+
+  await user.open("/?lang=en");
+  await user.activate("Regulator");
+  await user.activate(/years/, "#cases tbody");
+  assert.deepEqual(await user.page.evaluate(findIllegibleText), []);
+  await user.page.screenshot({ path: join(root, "crates/web/regulator.png") });
 
   await user.page.setViewportSize({ width: 1920, height: 1080 });
   await user.open("/?lang=en");
