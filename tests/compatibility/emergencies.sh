@@ -24,6 +24,7 @@ pathway = "stroke"
 capabilities = ["ct"]
 within = "60m"
 within_onset = "270m"
+door_to_treatment = "30m"
 fallback = []
 approved = false
 END

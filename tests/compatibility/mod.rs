@@ -56,6 +56,7 @@ data_set_tests! {
     level_9_data_opens_and_accepts_writes: "level-9.tar.gz",
     level_10_data_opens_and_accepts_writes: "level-10.tar.gz",
     level_11_data_opens_and_accepts_writes: "level-11.tar.gz",
+    level_12_data_opens_and_accepts_writes: "level-12.tar.gz",
 }
 
 #[test]

@@ -16,6 +16,7 @@ http() {
 }
 
 from_hex() { tr -d ' \n-' | tr a-f A-F | basenc --base16 -d; }
+as_base64() { echo "$1" | from_hex | base64; }
 
 # One of the two rounds of HMAC-SHA-256 over stdin, with the gateway's secret and the given pad.
 hmac_round() {
@@ -72,7 +73,7 @@ verify_phone() {
 
 phones() {
   local number
-  number=$(echo "${phone_owners[$1]}" | from_hex | base64)
+  number=$(as_base64 "${phone_owners[$1]}")
   http "$(first_node)" POST /v1/caller:sendCode "{\"person\": {\"number\": \"$number\"}}" >/dev/null
 
   from_gateway "{\"id\": \"${message_ids[$1]}\", \"status\": \"undelivered\"}"

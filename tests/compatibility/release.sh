@@ -2,7 +2,8 @@
 # Records a release's interface, so that tests can check later versions against it: its commands and
 # columns, its messages, its digests, and a data set if it has a new format or feature level.
 #   tests/compatibility/release.sh PROGRAM [format-N | level-N]
-# PROGRAM must be built from this checkout.
+# PROGRAM must be built from this checkout. If a timer fires while a node stops, its log passes the
+# recorded position, and the data set's test reports a wrong root. Record it again then.
 set -euo pipefail
 program=$(realpath "$1") name=${2:-}
 if [[ ! $name =~ ^((format|level)-[0-9]+)?$ ]]; then

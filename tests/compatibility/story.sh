@@ -247,6 +247,7 @@ audited_reads() {
 . "$here/emergencies.sh"
 . "$here/phones.sh"
 . "$here/reception.sh"
+. "$here/regulation.sh"
 
 # The demo creates facilities, beds, agendas, ward reports and some bookings.
 demo=("$program" demo --facilities 32 --rate 4 --data "$data" --keep)
@@ -262,6 +263,7 @@ else
   sleep 6
   verify_phone 1
   verify_phone 2
+  start_session 1
   kill "$(cat demo.pid)"
   wait
   rm demo.pid
@@ -277,7 +279,8 @@ run_scenario() {
   for part in people permissions bookings referrals facilities schedules appointments families \
     wards patient_contact staff medicines studies diversion emergencies incidents \
     dependent_records results management facility_edits imported_appointments study_orders \
-    corrections statements devices audited_reads; do $part "$@"; done
+    corrections statements devices regulation patient_records clinic_day undone_hours \
+    audited_reads; do $part "$@"; done
 }
 final_queries=() # The queries to run at the end.
 run_scenario 1 HEGG560427MVZRRL04 # RENAPO's example CURP and the generic one for foreigners: no real person's.
@@ -320,7 +323,19 @@ position() {
   until cupo audit head --revision "$revision" 2>/dev/null; do sleep 0.1; done
   echo "root $(field root)"
 }
-position >"$folder/end"
+start_alone() {
+  "$program" server run "$@" 2>>1.log &
+  echo $! >1.pid
+  until "$program" cluster status >/dev/null 2>&1; do sleep 0.2; done
+}
+# Waits until the workers are idle, writes the position to a file, and stops the node.
+stop_at_position() {
+  until position >"$1" && sleep 2 && position | cmp -s - "$1"; do
+    echo 'waiting for the workers' >&2
+  done
+  kill "$(cat 1.pid)"
+  wait
+}
 sort -u columns | awk -F '\t' '
   $1 != command { printf "%s%s:", command ? "\n" : "", $1; command = $1 }
   { printf " %s", $2 }
@@ -328,6 +343,12 @@ sort -u columns | awk -F '\t' '
 
 for node in 1 2 3; do kill "$(cat $node.pid)"; done
 wait
+
+# The demo's SMS gateway and its secret are not part of the data set. Without a provider, no retries
+# of messages continue the log after the recorded position either.
+sed -i '/^\[messages\]/,/^$/d' "$data/cluster.toml"
+start_alone --config "$data/node-1.toml"
+stop_at_position "$folder/end"
 
 # Only a restored cluster has a restore record.
 if [ "${3:-}" != once ]; then
@@ -337,20 +358,11 @@ if [ "${3:-}" != once ]; then
   sed '/^incarnation = /d; 1i incarnation = 2' "$data/cluster.toml" >"$restored/cluster.toml"
   node=(--config "$data/node-1.toml" --cluster-file "$restored/cluster.toml" --data "$restored/node-1")
   cupo snapshot restore "${node[@]}" --from lost --accept-loss
-  "$program" server run "${node[@]}" 2>>1.log &
-  echo $! >1.pid
-  until "$program" cluster status >/dev/null 2>&1; do sleep 0.2; done
+  start_alone "${node[@]}"
   patient restored >/dev/null
-  # The workers react to the restore, and the log must not continue after the recorded position.
-  until position >"$folder/restored/end" && sleep 2 && position | cmp -s - "$folder/restored/end"; do
-    echo 'waiting for the workers' >&2
-  done
-  kill "$(cat 1.pid)"
-  wait
+  stop_at_position "$folder/restored/end"
   rm -r "$restored/node-1/index" # It is rebuilt from the journal; data/ keeps a stored one.
 fi
-# The demo's SMS gateway and its secret are not part of the data set.
-sed -i '/^\[messages\]/,/^$/d' "$data/cluster.toml" ${restored:+"$restored/cluster.toml"}
 # The data set keeps the document store's files, but not its absolute path.
 sed -i '/^\[documents\]/,/^$/d' "$data/cluster.toml" ${restored:+"$restored/cluster.toml"}
 rm -r "$data"/{demo.lock,logins,node-1.*,node-2*,node-3*}

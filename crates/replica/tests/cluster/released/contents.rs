@@ -56,6 +56,9 @@ const LEVEL_10_TABLES: [&str; 3] = ["attachments", "opt-outs", "signins"];
 /// The tables that level 11 adds, apart from `worklist`, which only a restored cluster has.
 const LEVEL_11_TABLES: [&str; 5] = ["changes", "devices", "offline", "presence", "replies"];
 
+/// The tables that level 12 adds.
+const LEVEL_12_TABLES: [&str; 2] = ["series", "sessions"];
+
 /// For each condition that no record in `$records` meets, adds the condition's source text to
 /// `$missing`.
 macro_rules! require {
@@ -108,6 +111,15 @@ pub fn missing_at_level_11(ledger: &Ledger) -> Vec<&'static str> {
         .iter()
         .flat_map(|missing| missing(ledger))
         .chain(tables(ledger, &LEVEL_11_TABLES))
+        .collect()
+}
+
+/// Like [`missing`], for what level 12 adds.
+pub fn missing_at_level_12(ledger: &Ledger) -> Vec<&'static str> {
+    [settings_at_level_12, patients_at_level_12, referrals_at_level_12]
+        .iter()
+        .flat_map(|missing| missing(ledger))
+        .chain(tables(ledger, &LEVEL_12_TABLES))
         .collect()
 }
 
@@ -348,6 +360,60 @@ fn patients_at_level_11(ledger: &Ledger) -> Vec<&'static str> {
     );
     require!(missing, study in ledger.studies().iter() => study.1.order.0.is_some());
     require!(missing, line in ledger.lines().iter() => line.1.follow_up.0.is_some());
+
+    missing
+}
+
+fn settings_at_level_12(ledger: &Ledger) -> Vec<&'static str> {
+    let mut missing = Vec::new();
+    let pathways = || ledger.policies().filter_map(|(_, policy)| policy.pathways.0.as_deref());
+
+    require!(missing, facility in ledger.facilities_from(FacilityId(0)).map(|(_, record)| record) =>
+        facility.on_call.0.is_some(),
+        facility.regulation.0.is_some(),
+    );
+    require!(missing, table in pathways() =>
+        table.rules.iter().any(|rule| rule.door_seconds.0.is_some()),
+    );
+    require!(missing, change in ledger.recent_changes(ledger.revision(), ledger.moment()) =>
+        change.1.origin.0.is_some(),
+    );
+
+    missing
+}
+
+fn patients_at_level_12(ledger: &Ledger) -> Vec<&'static str> {
+    let mut missing = Vec::new();
+    let people = || ledger.people_from(0).map(|(_, record)| record);
+    let commitments = || ledger.commitments_from(CommitmentId(0)).map(|(_, record)| record);
+
+    require!(missing, extras in people().filter_map(|record| record.extras.as_deref()) =>
+        extras.registrar.0.is_some(),
+        extras.different_people.0.is_some(),
+        extras.merge.0.is_some(),
+    );
+    require!(missing, extras in commitments().map(|record| record.extras()) =>
+        extras.consultation.0.is_some(),
+    );
+    require!(missing, series in ledger.pending_series().iter().map(|(_, record)| record) =>
+        series.cancelled.is_some(),
+        series.cancelled.is_none(),
+    );
+
+    missing
+}
+
+fn referrals_at_level_12(ledger: &Ledger) -> Vec<&'static str> {
+    let mut missing = Vec::new();
+    let referrals = || ledger.referrals_from(ReferralId(0)).map(|(_, record)| record);
+
+    require!(missing, referral in referrals() => referral.need.traits.0.is_some());
+    require!(missing, case in referrals().filter_map(|record| record.coordination.0.as_deref()) =>
+        case.assignment.is_some(),
+        !case.calls.is_empty(),
+        !case.texts.is_empty(),
+        case.crew.is_some(),
+    );
 
     missing
 }

@@ -120,6 +120,20 @@ async fn level_11_data_set_is_complete_and_keeps_its_digest() {
     assert_eq!(restored.digest(), Digest(0x12a5_abe1_4ff8_b7f2));
 }
 
+/// The digests were computed by release 1.2.0.
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn level_12_data_set_is_complete_and_keeps_its_digest() {
+    let set = unpack("level-12");
+    let ledger = replay(set.path()).await;
+    assert_eq!(ledger.level(), FeatureLevel(12));
+    assert_eq!(contents::missing_at_level_12(&ledger), [""; 0], "the data set lacks these");
+    assert_eq!(ledger.digest(), Digest(0x62b9_18d1_8a26_0b6c));
+
+    let restored = replay(&set.path().join("restored")).await;
+    assert_eq!(restored.meta().restorations.len(), 1);
+    assert_eq!(restored.digest(), Digest(0x0e97_2070_fcf2_62e6));
+}
+
 /// Unpacks a data set of `tests/compatibility/`.
 fn unpack(name: &str) -> TempDir {
     let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../tests/compatibility");
