@@ -38,7 +38,7 @@ prints 1 grep -c 'topologyKey: "example.mx/city"' "$work/spread"
 
 step 'a national pod reserves all the memory that it may use'
 render --values cluster/helm/cupo/values-national.yaml >"$work/national"
-prints 2 grep -c 'memory: 192Gi' "$work/national"
+prints 2 grep -c 'memory: 128Gi' "$work/national"
 
 step 'a node knows every variable that the chart sets'
 "$binary" server run --help >"$work/help"

@@ -11,9 +11,9 @@ storage:
 resources:
   requests:
     cpu: "4"
-    memory: 192Gi
+    memory: 128Gi
   limits:
-    memory: 192Gi
+    memory: 128Gi
 
 # A pod that is still loading its checkpoint after this time is killed, and starts over.
 startupSeconds: 3600
