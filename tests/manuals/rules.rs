@@ -94,7 +94,10 @@ fn every_detour_is_on_the_clinical_page() {
     let limits = read("crates/router/src/limits.rs");
     let (_, detours) = limits.split_once("mod detours").expect("the module exists");
 
-    for declaration in detours.split("pub const ").skip(1) {
+    let declarations: Vec<_> = detours.split("pub const ").skip(1).collect();
+    assert!(declarations.len() > 10, "only {} detours were found", declarations.len());
+
+    for declaration in declarations {
         let (name, _) = declaration.split_once(':').expect("a constant has a type");
         let marker = format!("<!-- value: detours::{name} -->");
         assert!(page.contains(&marker), "add a row with {marker} to {CLINICAL_PAGE}");
@@ -174,8 +177,11 @@ fn dotted_keys(source: &str, name: &str) -> Vec<String> {
             && !line.starts_with("//")
         {
             let key = renamed.take().unwrap_or(field);
-            let kind = kind.trim_start_matches("Option<").trim_start_matches("Vec<");
-            let nested = dotted_keys(source, kind.trim_end_matches([',', '>']));
+            let element_type = kind
+                .trim_start_matches("Option<")
+                .trim_start_matches("Vec<")
+                .trim_end_matches([',', '>']);
+            let nested = dotted_keys(source, element_type);
             if nested.is_empty() {
                 keys.push(key.to_owned());
             }
@@ -188,8 +194,8 @@ fn dotted_keys(source: &str, name: &str) -> Vec<String> {
 /// Evaluates a constant that is a sum of products of numbers and other constants.
 fn constant(source: &str, name: &str) -> u32 {
     let (_, rest) = source.split_once(&format!("const {name}: ")).expect(name);
-    let (_, rest) = rest.split_once(" = ").expect(name);
-    let (sum, _) = rest.split_once(';').expect(name);
+    let (declaration, _) = rest.split_once(';').expect(name);
+    let (_, sum) = declaration.split_once(" = ").expect(name);
 
     let factor = |text: &str| -> u32 {
         text.replace('_', "").parse().unwrap_or_else(|_| constant(source, text))
@@ -264,10 +270,10 @@ fn list_table<const N: usize>(list: &Value, columns: [(&str, &str); N]) -> Strin
     table(columns.map(|(heading, _)| heading), &rows.collect::<Vec<_>>())
 }
 
-/// Shows settings with a time for each triage level. Each row is a label, a setting, and what a
+/// Shows settings with a time for each triage level. Each entry is a label, a setting, and what a
 /// time of zero means.
-fn table_by_triage(policy: &Value, rows: [(&str, &str, &str); 2]) -> String {
-    let rows = rows.map(|(label, setting, zero)| {
+fn table_by_triage(policy: &Value, settings: [(&str, &str, &str); 2]) -> String {
+    let rows = settings.map(|(label, setting, zero)| {
         let times = lookup(policy, setting).and_then(Value::as_array).expect(setting);
         let time = |level: usize| match times[level].as_str().and_then(parse_seconds) {
             Some(0) => zero.to_owned(),
@@ -397,8 +403,13 @@ fn vocabulary() -> String {
         }
 
         if !effects.is_empty() {
-            let words = term["words"].as_str().expect("words are text").split([',', '\n']);
-            let words: Vec<_> = words.map(str::trim).filter(|word| !word.is_empty()).collect();
+            let words: Vec<_> = term["words"]
+                .as_str()
+                .expect("words are text")
+                .split([',', '\n'])
+                .map(str::trim)
+                .filter(|word| !word.is_empty())
+                .collect();
             rows.push([effects.join(". "), words.join(", ")]);
         }
     }
