@@ -295,8 +295,8 @@ help-server-node-files-cluster-file = The shared cluster file; by default the cl
 help-server-node-files-listen = The address to listen on
 help-server-node-files-data = The data directory
 
-help-snapshot-save = Save a verified backup on every server
-help-snapshot-save-to = Also copy the newest backup to this directory
+help-snapshot-save = Save and verify a snapshot on every server
+help-snapshot-save-to = Also copy the newest snapshot to this directory, as a backup
 help-snapshot-verify = Verify the servers' data and disks
 help-snapshot-verify-of = Verify the backup in this directory, offline
 help-snapshot-restore = Restore a lost cluster from the remaining backups and data

@@ -295,8 +295,8 @@ help-server-node-files-cluster-file = Archivo común del clúster; si se omite, 
 help-server-node-files-listen = Dirección de escucha
 help-server-node-files-data = Directorio de datos
 
-help-snapshot-save = Guarda un respaldo verificado en cada servidor
-help-snapshot-save-to = Copia también el respaldo más reciente a este directorio
+help-snapshot-save = Guarda y verifica una instantánea en cada servidor
+help-snapshot-save-to = Copia también la instantánea más reciente a este directorio, como respaldo
 help-snapshot-verify = Verifica los datos de los servidores y sus discos
 help-snapshot-verify-of = Verifica el respaldo de este directorio, sin conectarse a un servidor
 help-snapshot-restore = Restaura un clúster perdido a partir de los respaldos y datos que quedan
