@@ -5,7 +5,6 @@ use api::v1::service_kind::Kind;
 use api::v1::{
     BedArea, BedType, Facility, FacilityRecord, ServiceKind, ServiceRecord, ServiceStatus,
 };
-use i18n::{Texts, t};
 
 /// Builds the record of a ward with a confirmed number of beds. The beds are marked *censable*
 /// (counted in the official inpatient census) in general, burns and psychiatric wards.
@@ -41,22 +40,27 @@ pub fn record_with_service(facility: &Facility, service: ServiceRecord) -> Facil
     }
 }
 
-/// Returns an error message if the service already exists and importing it would succeed without
-/// any effect: an import neither reopens a closed service nor changes a ward's confirmed number of
-/// beds.
+/// Why importing a service would succeed without any effect.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum ServiceConflict {
+    /// The service is closed, and an import does not reopen it.
+    Closed,
+    /// The ward exists, and an import does not change its confirmed number of beds.
+    WardExists,
+}
+
+/// Returns the conflict between a new service and the facility's service with the same code.
 #[must_use]
 pub fn service_conflict(
     facility: &Facility,
     service: &str,
     is_ward: bool,
-) -> Option<Texts<String>> {
+) -> Option<ServiceConflict> {
     let existing = facility.services.iter().find(|entry| last_segment(&entry.name) == service)?;
-    let has_beds = matches!(existing.kind.and_then(|kind| kind.kind), Some(Kind::Bed(_)));
-    let clues = last_segment(&facility.name);
     if existing.status() == ServiceStatus::Closed {
-        let reopen = format!("cupo facility reopen {clues} {service}");
-        return Some(t!("client-service-already-exists", reopen));
+        return Some(ServiceConflict::Closed);
     }
-    let confirm = format!("cupo facility confirm {clues} {service} --beds N");
-    (is_ward && has_beds).then(|| t!("client-ward-already-exists", confirm))
+
+    let has_beds = matches!(existing.kind.and_then(|kind| kind.kind), Some(Kind::Bed(_)));
+    (is_ward && has_beds).then_some(ServiceConflict::WardExists)
 }

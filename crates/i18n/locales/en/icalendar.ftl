@@ -18,10 +18,10 @@ icalendar-not-events = { $name } is not supported; export the calendar's events 
 icalendar-unsupported = { $name } is not supported; split the series into separate events
 icalendar-bad-rule = the recurrence rule has no valid { $part }; correct how the event repeats
 icalendar-rule-too-frequent = the event repeats by the hour, minute or second, and the shortest interval is a day; make it one longer event
-icalendar-endless-rule = the event repeats forever, and every series must end; give it an end date, or choose a last day to import (--until)
-icalendar-rule-too-long = the recurrence rules cover more than { $max } days and repetitions; end this series sooner, or choose an earlier last day to import (--until)
-icalendar-too-many-occurrences = with this event, the calendar has more than { $max } upcoming occurrences; end its series sooner, or choose an earlier last day to import (--until)
-icalendar-too-many-absences = this event gives { $own } of the calendar's { $count } absences, and at most { $max } are allowed; choose an earlier last day to import (--until), or change the shift for an absence that recurs every week
+icalendar-endless-rule = the event repeats forever, and every series must end; give it an end date, or choose a last day to import
+icalendar-rule-too-long = the recurrence rules cover more than { $max } days and repetitions; end this series sooner, or choose an earlier last day to import
+icalendar-too-many-occurrences = with this event, the calendar has more than { $max } upcoming occurrences; end its series sooner, or choose an earlier last day to import
+icalendar-too-many-absences = this event gives { $own } of the calendar's { $count } absences, and at most { $max } are allowed; choose an earlier last day to import, or change the shift for an absence that recurs every week
 
 icalendar-skipped-free = the event is marked as free, so it closes no slots; if it is an absence, mark it as busy
 icalendar-skipped-no-start = the event has no start, so it closes no slots

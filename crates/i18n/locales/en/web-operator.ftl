@@ -3,7 +3,7 @@
 web-operator-holidays = Holidays
 web-operator-public-holidays-ley = The public holidays of the Ley Federal del Trabajo, art. 74, are already included. Add the institution's own here.
 web-operator-institution-own-holidays = The institution's own holidays
-web-operator-days-whose-slots-already = Days whose slots are already open change when the schedules are recomputed, on each clinic's page or with this command. With --dry-run it only shows the changes.
+web-operator-days-whose-slots-already = Days whose slots are already open change when the schedules are recomputed, on each clinic's page or with this command. As written, it only shows the changes: remove its last option to apply them.
 web-operator-date = Date
 web-operator-name = Name
 web-operator-source-contract-circular = Source: a contract or circular
@@ -117,5 +117,7 @@ web-operator-referral = Referral { $id }
 web-operator-next-step = Responsible for the next step: { $owner }
 web-operator-close-service = Close { $code }
 web-operator-reopen-service = Reopen { $code }
+web-operator-service-is-closed = This service already exists and is closed. Reopen it from the list below.
+web-operator-ward-exists = This ward already exists. Use another code, or ask the facility's manager to change its number of beds.
 web-operator-service-closed = Service { $code } was closed.
 web-operator-service-reopened = Service { $code } was reopened. The facility must report its beds or publish its schedule.

@@ -18,10 +18,10 @@ icalendar-not-events = no se admite { $name }; exporta los eventos del calendari
 icalendar-unsupported = no se admite { $name }; divide la serie en eventos separados
 icalendar-bad-rule = la regla de repetición no tiene un valor válido de { $part }; corrige cómo se repite el evento
 icalendar-rule-too-frequent = el evento se repite por horas, minutos o segundos, y el intervalo mínimo es un día; conviértelo en un solo evento más largo
-icalendar-endless-rule = el evento se repite sin fin, y toda serie debe terminar; ponle una fecha final, o elige el último día por importar (--until)
-icalendar-rule-too-long = las reglas de repetición abarcan más de { $max } días y repeticiones; termina antes esta serie, o elige un último día por importar más cercano (--until)
-icalendar-too-many-occurrences = con este evento, el calendario pasa de { $max } repeticiones próximas; termina antes sus series, o elige un último día por importar más cercano (--until)
-icalendar-too-many-absences = este evento genera { $own } de las { $count } ausencias del calendario, y se permiten { $max } como máximo; elige un último día por importar más cercano (--until), o cambia el turno si la ausencia se repite cada semana
+icalendar-endless-rule = el evento se repite sin fin, y toda serie debe terminar; ponle una fecha final, o elige el último día por importar
+icalendar-rule-too-long = las reglas de repetición abarcan más de { $max } días y repeticiones; termina antes esta serie, o elige un último día por importar más cercano
+icalendar-too-many-occurrences = con este evento, el calendario pasa de { $max } repeticiones próximas; termina antes sus series, o elige un último día por importar más cercano
+icalendar-too-many-absences = este evento genera { $own } de las { $count } ausencias del calendario, y se permiten { $max } como máximo; elige un último día por importar más cercano, o cambia el turno si la ausencia se repite cada semana
 
 icalendar-skipped-free = el evento está marcado como disponible, así que no cierra horarios; si es una ausencia, márcalo como ocupado
 icalendar-skipped-no-start = el evento no tiene inicio, así que no cierra horarios

@@ -3,7 +3,7 @@
 web-operator-holidays = Días festivos
 web-operator-public-holidays-ley = Los días de descanso obligatorio (art. 74 de la Ley Federal del Trabajo) ya están incluidos. Agrega aquí los propios de la institución.
 web-operator-institution-own-holidays = Días festivos de la institución
-web-operator-days-whose-slots-already = Los días que ya tienen citas abiertas cambian al recalcular los horarios, desde la página de cada clínica o con este comando. Con --dry-run solo muestra los cambios.
+web-operator-days-whose-slots-already = Los días que ya tienen citas abiertas cambian al recalcular los horarios, desde la página de cada clínica o con este comando. Tal como está, solo muestra los cambios: quítale la última opción para aplicarlos.
 web-operator-date = Fecha
 web-operator-name = Nombre
 web-operator-source-contract-circular = Fuente: contrato o circular
@@ -115,5 +115,7 @@ web-operator-referral = Referencia { $id }
 web-operator-next-step = Responsable del siguiente paso: { $owner }
 web-operator-close-service = Cerrar { $code }
 web-operator-reopen-service = Reabrir { $code }
+web-operator-service-is-closed = Ese servicio ya existe y está cerrado. Reábrelo desde la lista de abajo.
+web-operator-ward-exists = Esa sala ya existe. Usa otra clave, o pide a quien administra la unidad que cambie su número de camas.
 web-operator-service-closed = Se cerró el servicio { $code }.
 web-operator-service-reopened = Se reabrió el servicio { $code }. La unidad debe reportar sus camas o publicar su horario.

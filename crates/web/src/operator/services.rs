@@ -13,7 +13,8 @@ use crate::ui::{self, Button, Card, Field, Icon, Item, Notice, Tag};
 use api::names::{Name, NameField};
 use api::v1;
 use i18n::t;
-use input::{catalogue, values};
+use input::catalogue::{self, ServiceConflict};
+use input::values;
 use maud::{Markup, html};
 use serde::Deserialize;
 
@@ -130,7 +131,11 @@ async fn apply(
     let service = submitted_service(context)?;
     let is_ward = service.beds.is_some();
     if let Some(conflict) = catalogue::service_conflict(facility, &service.code, is_ward) {
-        return Err(PageError::InvalidInput(conflict.into_language(context.language)));
+        let message = match conflict {
+            ServiceConflict::Closed => t!(context, "web-operator-service-is-closed"),
+            ServiceConflict::WardExists => t!(context, "web-operator-ward-exists"),
+        };
+        return Err(PageError::InvalidInput(message.to_owned()));
     }
 
     let next = next.with("added", &service.code);

@@ -16,7 +16,7 @@ use clap::{ArgGroup, Args};
 use client::{ClientError, LATEST};
 use errors::Exit;
 use i18n::{localize, t};
-use input::catalogue;
+use input::catalogue::{self, ServiceConflict};
 use input::values;
 use ledger::limits::BEDS_PER_SERVICE_MAX;
 use ledger::model::Clues;
@@ -99,7 +99,17 @@ pub async fn add(context: &Context, new: &NewService) -> Result<Exit, CommandErr
     let facility = current.facility.unwrap_or_default();
     if let Some(conflict) = catalogue::service_conflict(&facility, &new.service, new.beds.is_some())
     {
-        context.print_notice(conflict);
+        let service = format!("{} {}", facility.name.clues(), new.service.as_str());
+        context.print_notice(match conflict {
+            ServiceConflict::Closed => {
+                let reopen = format!("cupo facility reopen {service}");
+                t!("client-service-already-exists", reopen)
+            }
+            ServiceConflict::WardExists => {
+                let confirm = format!("cupo facility confirm {service} --beds N");
+                t!("client-ward-already-exists", confirm)
+            }
+        });
         return Ok(Exit::Conflict);
     }
     let name =
