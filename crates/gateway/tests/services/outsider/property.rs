@@ -5,10 +5,11 @@
 //!
 //! `CUPO_SEED=N` adds another seed.
 
-use super::random_request::RequestGenerator;
+use super::random_request::{RequestGenerator, unidentified_patient};
 use super::{ANA_CURP_PREFIX, Bookings, Consents, HOSPITAL, People, Referrals, Scenario, outcome};
 use crate::callers::Connection;
 use crate::people::registry::{by_curp, curp};
+use crate::world::request_id;
 use api::v1;
 use http_body_util::{BodyExt, Full};
 use ledger::View;
@@ -169,6 +170,13 @@ async fn make_random_calls(seed: u64, role: Role) -> BTreeSet<String> {
         people.push(Bytes::copy_from_slice(number.as_bytes()));
         assert_eq!(phone.enrol(&outsider, sample).await, Ok(()), "the outsider covers them");
     }
+    let unidentified = v1::RegisterPersonRequest {
+        person: Some(unidentified_patient(0)),
+        request_id: request_id(),
+        ..Default::default()
+    };
+    People::new(outsider.clone()).register_person(unidentified).await.expect("register");
+
     for _ in 0..CALLS_PER_SEED {
         let method = methods.choose(&mut rng).expect("there are methods");
         let request = RequestGenerator::request(method, &*view().await, &people, &mut rng);

@@ -19,6 +19,16 @@ use rand::Rng;
 use rand::rngs::StdRng;
 use rand::seq::IndexedRandom;
 
+/// Refers to an unidentified patient of the outsider's hospital.
+pub fn unidentified_patient(number: u8) -> v1::PersonReference {
+    let person = Person::Temporary(v1::TemporaryIdentifier {
+        kind: v1::Standing::Unidentified.into(),
+        clues: HOSPITAL.into(),
+        label: format!("W-{number}"),
+    });
+    v1::PersonReference { person: Some(person), ..Default::default() }
+}
+
 /// The values that one request is filled with.
 pub struct RequestGenerator<'a> {
     rng: &'a mut StdRng,
@@ -100,7 +110,10 @@ impl<'a> RequestGenerator<'a> {
             "Timestamp" if field == "until_time" => from_now(30 * 86_400).encode_to_vec(),
             "Timestamp" => return None,
             "Need" => need().encode_to_vec(),
-            // Two random people can rarely be merged, so often choose the caller's own records.
+            // One caller can merge only an unidentified patient, into a record that it may change.
+            "PersonReference" if field == "duplicate" && self.rng.random() => {
+                unidentified_patient(0).encode_to_vec()
+            }
             "PersonReference" if matches!(field, "duplicate" | "into") && self.rng.random() => {
                 let person = Person::Number(self.people[1..].choose(self.rng)?.clone());
                 v1::PersonReference { person: Some(person), ..Default::default() }.encode_to_vec()
@@ -136,11 +149,7 @@ impl<'a> RequestGenerator<'a> {
         let person = match self.rng.random_range(0..8) {
             0 => return by_curp(&curp(ANA_CURP_PREFIX)).expect("a reference"),
             1 => return by_curp(&curp("XEXB400413HOCXXXA")).expect("a reference"),
-            2 => Person::Temporary(v1::TemporaryIdentifier {
-                kind: v1::Standing::Unidentified.into(),
-                clues: HOSPITAL.into(),
-                label: format!("W-{}", self.rng.random_range(0..3)),
-            }),
+            2 => return unidentified_patient(self.rng.random_range(0..3)),
             _ => Person::Number(self.person()),
         };
         v1::PersonReference { person: Some(person), ..Default::default() }
