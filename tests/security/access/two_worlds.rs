@@ -130,8 +130,9 @@ impl Story<'_> {
         // A search also finds the facilities of earlier worlds, which are farther away.
         let is_far =
             |path: &str| path.starts_with("candidates.") && !path.starts_with("candidates.0.");
-        let fields =
-            reply.fields.iter().filter(|(path, _)| !path.ends_with("time") && !is_far(path));
+        // The first world has place 0, and protobuf omits a zero.
+        let varies = |path: &str| path.ends_with("time") || path.ends_with("place_number");
+        let fields = reply.fields.iter().filter(|(path, _)| !varies(path) && !is_far(path));
         let mut lines: Vec<_> = fields
             .map(|(path, value)| {
                 let text = if value.starts_with("\\x") { "an ID" } else { value };
