@@ -66,9 +66,9 @@ export async function viewShortSlots({ demo, ward }) {
   assert.ok(room.has >= room.needs, `three hours do not fit: ${JSON.stringify(room)}`);
 
   await ward.open(`/web/ward/day?view=list&date=${firstDate}&service=z-short-15`);
-  assert.doesNotMatch(await page.innerText("main"), /5550000177|rodilla/);
+  assert.doesNotMatch(await page.innerText("main"), /555 ?000 ?0177|rodilla/);
   await page.emulateMedia({ media: "print" });
-  assert.match(await page.innerText("main"), /Irene Modelo Paz.*5550000177.*Dolor de rodilla/s);
+  assert.match(await page.innerText("main"), /Irene Modelo Paz.*555 000 0177.*Dolor de rodilla/s);
 }
 
 /** Registers a patient in the open panel. @param {Visitor} user @param {string} name */

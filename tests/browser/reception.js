@@ -94,7 +94,7 @@ export const receptionTasks = {
     await ward.expectText("«Celular (10 dígitos)»", "clinic-details");
     await ward.page.fill("[name=phone]", "5550000101");
     await ward.submit();
-    await ward.expectText(/Se guardaron.*Inés <b>Muestra.*5550000101/);
+    await ward.expectText(/Se guardaron.*Inés <b>Muestra.*555 000 0101/);
     await ward.activate("Capturar o corregir datos");
     await ward.page.fill("[name=full_name]", `Inés ${surname}`);
     await ward.page.fill("[name=phone]", "");
@@ -211,13 +211,13 @@ export const receptionTasks = {
     await ward.expectText("Olga Ejemplo");
     await ward.activate("Falta un médico");
     await ward.activate("Cerrar sus horarios");
-    await ward.expectText(/perderían su horario.*Olga Ejemplo .*5550000102/, "clinic-closing");
+    await ward.expectText(/perderían su horario.*Olga Ejemplo .*555 000 0102/, "clinic-closing");
     await ward.activate("Sí, hacer el cambio");
     await ward.open(week);
     await ward.expectText("1 por reprogramar", "clinic-week-closed");
     await ward.open(`/web/ward/schedule?service=${service}`);
     await ward.activate("Reprogramar para el", 'li:has-text("Olga Ejemplo")');
-    await ward.expectText(/Olga Ejemplo .*5550000102.*ahora es el \d+/);
+    await ward.expectText(/Olga Ejemplo .*555 000 0102.*ahora es el \d+/);
     await ward.open(week);
     assert.match(await ward.page.locator(row).innerText(), /Ausente/);
     await ward.activate("Semana siguiente");
