@@ -91,7 +91,7 @@ export const clinicTasks = {
     await ward.activate(`Folio ${first}`);
     await ward.expand("Cancelar la cita");
     await ward.activate("Cancelar esta y las siguientes");
-    await ward.expectText("Cita cancelada", "ward-cancelled");
+    await ward.expectText(`Folio ${first}: se canceló la serie`, "ward-cancelled");
     assert.equal((await getBooking(demo, last)).status, "COMMITMENT_STATUS_CANCELLED");
     await ward.activate("Deshacer");
     assert.equal((await getBooking(demo, last)).status, "COMMITMENT_STATUS_BOOKED");
