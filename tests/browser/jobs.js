@@ -150,7 +150,7 @@ export const jobTasks = {
     await clerk.expectText(/2\s+canceladas.*No falta ninguna respuesta/);
     await clerk.activate("Agendar 2 citas");
     await clerk.expectText("Se importaron 2 citas", "import-visits-result");
-    await clerk.activate("Más");
+    await clerk.expand("Más", "main");
     assert.match(await clerk.download("Descargar el resultado"), /Ana Muestra.*cita nueva,\d/);
 
     await clerk.activate("Terminar");
