@@ -17,6 +17,8 @@ import { createVisitor } from "./visitor.js";
  */
 
 const HOUR_MS = 3_600_000;
+/** `ward.js` takes a click on a form's button this soon after the page loads for a double tap. */
+const DOUBLE_TAP_MS = 700;
 const OUTSIDER = "Ximena Modelo Quiroga";
 const NAMES = ["Delia Prueba Mar", "José Ejemplo Nava", "Luz Muestra Peña", "Noé Modelo Campos"];
 
@@ -158,6 +160,10 @@ const press = (page, name, label) =>
     .getByRole("button", { name: new RegExp(`^${label}`) })
     .click();
 
+/** @param {import("playwright-core").Page} page @param {string} name */
+const clickSubmit = (page, name) =>
+  page.getByRole("button", { name }).click({ delay: DOUBLE_TAP_MS });
+
 /** @param {import("playwright-core").Page} page @param {string} text */
 const expectBanner = (page, text) =>
   page.locator("#link .connection:visible", { hasText: text }).waitFor();
@@ -168,7 +174,7 @@ async function addWalkIn({ page }, service, name, consents = true) {
   await page.getByLabel("Fecha de nacimiento").fill("1990-05-06");
   if (await page.locator("#host").isVisible()) await page.selectOption("#host", `${service} 0`);
   await page.getByLabel("Autoriza").setChecked(consents);
-  await page.getByRole("button", { name: "Anotar en la lista" }).click();
+  await clickSubmit(page, "Anotar en la lista");
   await rowOf(page, name).waitFor();
 }
 
@@ -178,7 +184,7 @@ async function countBeds({ page }, ward, free, occupied) {
   await page.selectOption("#ward", ward);
   const counts = { free, occupied, dirty: 0, cleaning: 0, blocked: 0, broken: 0 };
   for (const [name, beds] of Object.entries(counts)) await page.fill(`#${name}`, `${beds}`);
-  await page.getByRole("button", { name: "Guardar conteo" }).click();
+  await clickSubmit(page, "Guardar conteo");
   await page.locator("#counts li", { hasText: `libres: ${free}` }).waitFor();
 }
 
@@ -409,7 +415,7 @@ export const offlineTasks = {
     await page.getByRole("link", { name: "Conservar los registros" }).click();
     await rowOf(page, "Eva Salida").getByText("Pendiente de enviar").waitFor();
     await pressSignOut(clerk);
-    await page.getByRole("button", { name: "Borrar y cerrar sesión" }).click();
+    await clickSubmit(page, "Borrar y cerrar sesión");
     await page.getByText("Se borraron los datos").waitFor();
     await waitUntil(async () => !(await readStore(clerk)).lists, "the lists are deleted");
 
