@@ -63,14 +63,17 @@ async function setUp(manager, specialty, doctors) {
     await fill(manager, { [`text-${index + 1}`]: name });
 }
 
-/** @param {Visitor} manager @param {Visitor} user @param {string} username @param {RegExp} job */
-async function hire(manager, user, username, job) {
+/**
+ * @param {Visitor} manager @param {Visitor} user @param {string} username @param {RegExp} job
+ * @param {string} startPage
+ */
+async function hire(manager, user, username, job, startPage) {
   await manager.activate(/Mi (unidad|hospital)/, "header");
   await manager.activate("Invitar");
   const jobs = manager.page.locator("#one [name=job]");
   await jobs.selectOption({ label: await jobs.locator("option", { hasText: job }).innerText() });
   await fill(manager, { name: "Eva Muestra", new: username });
-  await register(user, (await shownLinks(manager))[0], "day");
+  await register(user, (await shownLinks(manager))[0], startPage);
 }
 
 /** Returns the rows of the clinic's appointment book. @param {string} timeZone */
@@ -235,7 +238,7 @@ export async function runClinicDay(context, browser, script) {
   await context.test("a manager sets up the clinic, and imports its appointments", async () => {
     await register(manager, await inviteManager(pilot, CLINIC.clues, "FACILITY"), "hospital");
     await setUp(manager, "Medicina familiar", DOCTORS);
-    await hire(manager, clerk, "recepcion", /Recepci/);
+    await hire(manager, clerk, "recepcion", /Recepci/, "day");
     await moveIn(manager, paperAppointments(timeZone));
   });
   await context.test("reception takes walk-ins and telephone bookings", () => workCounter(clerk));
@@ -248,7 +251,7 @@ export async function runClinicDay(context, browser, script) {
     const desk = await visit();
     await register(director, await inviteManager(pilot, HOSPITAL.clues, "FACILITY"), "hospital");
     await setUp(director, "Urología", [{ name: "Dr. Iván Modelo", hours: "7:00,13:00" }]);
-    await hire(director, specialist, "urologia", /consulta/i);
+    await hire(director, specialist, "urologia", /consulta/i, "consultations");
     await register(desk, await inviteManager(pilot, CLINIC.clues, "DESK"), "", "desk");
 
     const folio = await referAndAttend(desk, specialist);
