@@ -100,7 +100,7 @@ async function moveIn(manager, sheet) {
   await manager.activate(/Mi (unidad|hospital)/, "header");
   await manager.activate("Importar las citas ya dadas");
   await preview(manager, ...sheet);
-  await manager.activate("Confirmar e importar");
+  await manager.activate(`Agendar ${APPOINTMENTS} citas`);
   await manager.expectText(`Se importaron ${APPOINTMENTS} citas`);
 }
 
