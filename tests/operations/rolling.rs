@@ -22,15 +22,7 @@ async fn rolling_restart_under_load_rejects_no_request() {
         assert!(granted > 0, "nothing was booked while node {} was restarted", index + 1);
     }
     let records = check_final_state(&mut cluster, &desk, load, "rolling restart").await;
-    // A stopping node sends its clients to another node. No client may see a "no leader" error.
-    for reason in records.transient_errors.keys() {
-        let harmless = ["Stopping", "(Unavailable)", "(Unknown)", "(Cancelled)"];
-        assert!(
-            harmless.contains(&reason.as_str()),
-            "unexpected transient errors: {:?}",
-            records.transient_errors
-        );
-    }
+    records.assert_only_restart_errors();
     assert!(
         records.max_latency < REQUEST_DEADLINE,
         "the slowest request took {:?}",

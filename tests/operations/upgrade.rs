@@ -90,14 +90,7 @@ async fn upgrade(release: &str) {
 
     let records =
         check_final_state(&mut cluster, &desk, load, "rolling upgrade from a release").await;
-    for reason in records.transient_errors.keys() {
-        let harmless = ["Stopping", "(Unavailable)", "(Unknown)", "(Cancelled)", "(Internal)"];
-        assert!(
-            harmless.contains(&reason.as_str()),
-            "unexpected transient errors: {:?}",
-            records.transient_errors
-        );
-    }
+    records.assert_only_restart_errors();
     assert!(
         records.max_latency < REQUEST_DEADLINE,
         "the slowest request took {:?}",

@@ -55,6 +55,18 @@ pub struct HistoryRecords {
     pub max_latency: Duration,
 }
 
+impl HistoryRecords {
+    /// Asserts that clients only met a stopping node, and never a cluster without a leader.
+    pub fn assert_only_restart_errors(&self) {
+        // A code without a reason comes from the transport. tonic reports a connection that the
+        // server closes in the middle of a call as `Internal`.
+        let harmless = ["Stopping", "(Unavailable)", "(Unknown)", "(Cancelled)", "(Internal)"];
+        let errors = &self.transient_errors;
+        let is_harmless = |reason: &String| harmless.contains(&reason.as_str());
+        assert!(errors.keys().all(is_harmless), "unexpected transient errors: {errors:?}");
+    }
+}
+
 impl History {
     /// Records the outcome of a request.
     pub fn record(&self, person: &[u8], outcome: Outcome) {
