@@ -1,6 +1,7 @@
 //! Audit logging of reads of personal data. A disclosure is committed and journalled before the
 //! data is returned, so that the person can see who accessed their data.
 
+use crate::access::living_patient::LivingPatient;
 use crate::access::{CallerIdentity, Journal, Resource, decide};
 use crate::admission::CallContext;
 use crate::errors::ApiError;
@@ -175,7 +176,7 @@ impl GatewayState {
     pub(crate) fn record_revealing_rejection(
         &self,
         caller: &CallerIdentity,
-        person: PersonId,
+        patient: LivingPatient,
         rejection: &Rejection,
         deadline: Instant,
     ) {
@@ -184,6 +185,7 @@ impl GatewayState {
             return;
         }
 
+        let Some(person) = self.replica.with_latest_view(|view| patient.find(view)) else { return };
         let view = self.replica.view();
         let institution = caller.own_institution(&view);
         let is_outsider = institution.is_some_and(|own| {

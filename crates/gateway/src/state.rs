@@ -1,6 +1,7 @@
 //! The state shared by all gRPC services, and the methods with which they propose commands and read
 //! the ledger.
 
+use crate::access::living_patient::LivingPatient;
 use crate::access::{Authentication, CallerIdentity, Resource, decide, operations, permissions};
 use crate::admission::{Admission, Admitted, CallContext, InvalidCredentials, Quotas};
 use crate::bed_monitor::BedMonitor;
@@ -201,8 +202,7 @@ impl GatewayState {
             let mut verdicts = errors.iter();
             commands.retain(|_| verdicts.next().is_some_and(Option::is_none));
         }
-        let patients: Vec<_> =
-            commands.iter().map(|it| operations::living_person(&it.operation)).collect();
+        let patients: Vec<_> = commands.iter().map(|it| LivingPatient::of(&it.operation)).collect();
         let applied = match priority {
             _ if commands.is_empty() => Vec::new(),
             Some(priority) => {
@@ -210,9 +210,9 @@ impl GatewayState {
             }
             None => self.replica.propose(commands, deadline).await?,
         };
-        for (person, result) in patients.into_iter().zip(&applied) {
-            if let (Some(person), Outcome::Rejected(rejection)) = (person, &result.outcome) {
-                self.record_revealing_rejection(caller, person, rejection, deadline);
+        for (patient, result) in patients.into_iter().zip(&applied) {
+            if let (Some(patient), Outcome::Rejected(rejection)) = (patient, &result.outcome) {
+                self.record_revealing_rejection(caller, patient, rejection, deadline);
             }
         }
 

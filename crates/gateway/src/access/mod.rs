@@ -10,6 +10,7 @@ mod case;
 mod decision;
 mod denial;
 mod grounds;
+pub(crate) mod living_patient;
 pub(crate) mod methods;
 pub(crate) mod operations;
 pub(crate) mod permissions;

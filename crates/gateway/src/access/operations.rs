@@ -186,20 +186,6 @@ pub(crate) fn accessed_resources(view: &View, op: &Operation) -> Result<Vec<Reso
     ))
 }
 
-/// Returns the person whom any staff member may name in an operation, and who must be alive.
-pub(crate) fn living_person(op: &Operation) -> Option<PersonId> {
-    match op {
-        Operation::Hold(op) => op.person,
-        Operation::BookSeries(op) => op.person,
-        Operation::RequestReferral(op) => op.person,
-        Operation::JoinWaiting(op) => Some(op.person),
-        Operation::BookStudy(op) => Some(op.person),
-        Operation::EnterLine(op) => Some(op.person),
-        Operation::Represent(op) => Some(op.representative),
-        _ => None,
-    }
-}
-
 /// Returns the resource for adding patients to an incident.
 pub(crate) fn incident(view: &View, target: &IncidentTarget) -> Result<Resource, Rejection> {
     Ok(match target {

@@ -1,13 +1,15 @@
 //! A citizen's session proves no more than what opened it, and ends with that.
 
 use super::{
-    ANA_CURP_PREFIX, Bookings, Consents, PATIENT_HOSPITAL, People, Scenario, grant, outcome,
+    ANA_CURP_PREFIX, Bookings, Consents, PATIENT_HOSPITAL, People, Referrals, Scenario, grant,
+    outcome,
 };
 use crate::authorization::wait_for_disclosure;
 use crate::callers::Connection;
 use crate::messages::clinic::NEW_PHONE;
 use crate::people::phone::{put_phone, sign_in};
 use crate::people::registry::{by_curp, curp};
+use crate::tokens::token_claims;
 use crate::world::{book, reason, request_id, ward};
 use api::v1;
 use api::v1::access_service_client::AccessServiceClient as Access;
@@ -121,6 +123,48 @@ async fn errors_hide_coverage_and_journal_a_revealed_death() {
     let emergency = outsider.book(scenario.bed_request(v1::Triage::Red)).await;
     assert_eq!(outcome(emergency), "PERSON_DIED");
     wait_for_disclosure(&scenario.node.world, scenario.ana, v1::Role::Desk).await;
+}
+
+#[tokio::test]
+async fn death_that_rejects_an_undo_is_journalled() {
+    for name in ["bookings/0", "referrals/0"] {
+        let (scenario, _) = Scenario::with_phone().await;
+        let cancel = v1::CancelBookingRequest {
+            name: "bookings/0".into(),
+            request_id: request_id(),
+            ..Default::default()
+        };
+        Bookings::new(scenario.own.clone()).cancel_booking(cancel).await.expect("cancel");
+        let close = v1::CloseReferralRequest {
+            name: "referrals/0".into(),
+            reason: v1::CloseReason::Withdrawn.into(),
+            request_id: request_id(),
+            ..Default::default()
+        };
+        Referrals::new(scenario.own.clone()).close_referral(close).await.expect("withdraw");
+        let operator = |id| scenario.node.connect_with_claims(&token_claims(id, Role::Operator));
+        assert_eq!(scenario.record_death(&operator(1)).await, "");
+
+        let (name, request_id) = (name.to_owned(), request_id());
+        let undone = if name.starts_with("bookings/") {
+            let correct = v1::CorrectBookingRequest {
+                name,
+                recorded: v1::CommitmentStatus::Cancelled.into(),
+                reason: "sample".into(),
+                request_id,
+                ..Default::default()
+            };
+            outcome(Bookings::new(operator(77)).correct_booking(correct).await)
+        } else {
+            let reopen = v1::ReopenReferralRequest { name, request_id, ..Default::default() };
+            outcome(Referrals::new(operator(77)).reopen_referral(reopen).await)
+        };
+
+        assert_eq!(undone, "PERSON_DIED");
+        let world = &scenario.node.world;
+        let read = wait_for_disclosure(world, scenario.ana, v1::Role::Operator).await;
+        assert_eq!(read.author.map(|author| author.principal), Some(77));
+    }
 }
 
 #[tokio::test]

@@ -4,6 +4,7 @@ use super::comparison::has_curp;
 use super::enrolment::{registration, statement};
 use super::entry::FIELDS;
 use super::roster::Roster;
+use crate::access::living_patient::LivingPatient;
 use crate::access::{CallerIdentity, Resource, Viewer};
 use crate::admission::CallContext;
 use crate::errors::ApiError;
@@ -67,7 +68,7 @@ pub(super) async fn apply(
     {
         gateway.record_revealing_rejection(
             &call.caller,
-            holder,
+            LivingPatient::Named(holder),
             &Rejection::PersonDied,
             call.deadline,
         );
