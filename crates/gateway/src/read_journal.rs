@@ -171,6 +171,15 @@ impl GatewayState {
         self.record_reads_async(call, commands.collect());
     }
 
+    /// Returns the error that one of these people has died, and journals that the caller was told.
+    pub(crate) fn reject_for_death(&self, call: &CallContext, people: &[PersonId]) -> ApiError {
+        let rejection = Rejection::PersonDied;
+        for patient in people.iter().copied().map(LivingPatient::Named) {
+            self.record_revealing_rejection(&call.caller, patient, &rejection, call.deadline);
+        }
+        rejection.into()
+    }
+
     /// Journals that a rejection told an authenticated caller of a person's death, or told another
     /// institution's staff of their other bookings.
     pub(crate) fn record_revealing_rejection(

@@ -202,19 +202,7 @@ impl GatewayState {
             let mut verdicts = errors.iter();
             commands.retain(|_| verdicts.next().is_some_and(Option::is_none));
         }
-        let patients: Vec<_> = commands.iter().map(|it| LivingPatient::of(&it.operation)).collect();
-        let applied = match priority {
-            _ if commands.is_empty() => Vec::new(),
-            Some(priority) => {
-                self.replica.propose_with_priority(commands, priority, deadline).await?
-            }
-            None => self.replica.propose(commands, deadline).await?,
-        };
-        for (patient, result) in patients.into_iter().zip(&applied) {
-            if let (Some(patient), Outcome::Rejected(rejection)) = (patient, &result.outcome) {
-                self.record_revealing_rejection(caller, patient, rejection, deadline);
-            }
-        }
+        let applied = self.propose_authorized(caller, commands, priority, deadline).await?;
 
         if errors.is_empty() {
             return Ok(applied.into_iter().map(Ok).collect());
@@ -226,6 +214,33 @@ impl GatewayState {
             None => applied.next().ok_or_else(unknown),
         };
         Ok(errors.into_iter().map(item).collect())
+    }
+
+    /// Proposes commands whose access has been checked, and journals what their rejections reveal.
+    pub(crate) async fn propose_authorized(
+        &self,
+        caller: &CallerIdentity,
+        commands: Vec<Command>,
+        priority: Option<Priority>,
+        deadline: Instant,
+    ) -> Result<Vec<Applied>, ApiError> {
+        let patients: Vec<_> =
+            commands.iter().map(|it| LivingPatient::all_of(&it.operation)).collect();
+        let applied = match priority {
+            _ if commands.is_empty() => Vec::new(),
+            Some(priority) => {
+                self.replica.propose_with_priority(commands, priority, deadline).await?
+            }
+            None => self.replica.propose(commands, deadline).await?,
+        };
+
+        for (patients, result) in patients.into_iter().zip(&applied) {
+            let Outcome::Rejected(rejection) = &result.outcome else { continue };
+            for patient in patients {
+                self.record_revealing_rejection(caller, patient, rejection, deadline);
+            }
+        }
+        Ok(applied)
     }
 
     /// Returns what the background workers need from this node.

@@ -1,6 +1,7 @@
-//! Finds the patient whose death or other bookings an operation's rejection can reveal.
+//! Finds the patients whose death or other bookings an operation's rejection can reveal.
 
 use ledger::model::{CommitmentId, PersonId, ReferralId};
+use ledger::operations::PatientIdentity;
 use ledger::{Operation, View};
 
 /// How an operation refers to a patient who must be alive.
@@ -12,21 +13,35 @@ pub(crate) enum LivingPatient {
 }
 
 impl LivingPatient {
-    pub(crate) fn of(operation: &Operation) -> Option<Self> {
-        match operation {
-            Operation::Hold(op) => op.person.map(Self::Named),
-            Operation::BookSeries(op) => op.person.map(Self::Named),
-            Operation::RequestReferral(op) => op.person.map(Self::Named),
-            Operation::JoinWaiting(op) => Some(Self::Named(op.person)),
-            Operation::BookStudy(op) => Some(Self::Named(op.person)),
-            Operation::EnterLine(op) => Some(Self::Named(op.person)),
-            Operation::Represent(op) => Some(Self::Named(op.representative)),
-            Operation::Correct(op) => Some(Self::OfBooking(op.commitment)),
-            Operation::Transfer(op) => Some(Self::OfBooking(op.commitment)),
-            Operation::TransferSeries(op) => Some(Self::OfBooking(op.commitment)),
-            Operation::ReopenReferral(op) => Some(Self::OfReferral(op.referral)),
-            _ => None,
-        }
+    /// Returns the operation's patients, of whom there are at most two.
+    pub(crate) fn all_of(operation: &Operation) -> impl Iterator<Item = Self> + use<> {
+        let named = |person: Option<PersonId>| [person.map(Self::Named), None];
+        let one = |patient| [Some(patient), None];
+        let two = |people: [PersonId; 2]| people.map(|person| Some(Self::Named(person)));
+
+        let patients = match operation {
+            Operation::Hold(op) => named(op.person),
+            Operation::BookSeries(op) => named(op.person),
+            Operation::RequestReferral(op) => named(op.person),
+            Operation::JoinWaiting(op) => one(Self::Named(op.person)),
+            Operation::BookStudy(op) => one(Self::Named(op.person)),
+            Operation::EnterLine(op) => one(Self::Named(op.person)),
+            Operation::ReplaceCurp(op) => one(Self::Named(op.person)),
+            Operation::UndoMerge(op) => one(Self::Named(op.duplicate)),
+            Operation::IdentifyPatient(op) => match op.identity {
+                PatientIdentity::Known(person) => one(Self::Named(person)),
+                PatientIdentity::Unregistered(_) => [None, None],
+            },
+            Operation::Correct(op) => one(Self::OfBooking(op.commitment)),
+            Operation::Transfer(op) => one(Self::OfBooking(op.commitment)),
+            Operation::TransferSeries(op) => one(Self::OfBooking(op.commitment)),
+            Operation::ReopenReferral(op) => one(Self::OfReferral(op.referral)),
+            Operation::Represent(op) => two([op.person, op.representative]),
+            Operation::MergePatients(op) => two([op.duplicate, op.into]),
+            Operation::MergePersons(op) => two([op.duplicate, op.into]),
+            _ => [None, None],
+        };
+        patients.into_iter().flatten()
     }
 
     pub(crate) fn find(self, view: &View) -> Option<PersonId> {

@@ -90,9 +90,6 @@ impl GatewayState {
         let command =
             |operation| Command { request, not_after, author, caller, policy: None, operation };
         let commands: Vec<Command> = operations.into_iter().map(command).collect();
-        if commands.is_empty() {
-            return Ok(Vec::new());
-        }
-        Ok(self.replica.propose(commands, call.deadline).await?)
+        self.propose_authorized(&call.caller, commands, None, call.deadline).await
     }
 }

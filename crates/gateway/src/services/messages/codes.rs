@@ -56,10 +56,10 @@ impl CodeContext {
         let (person, record) = view.person(person)?;
         if record.has_died() {
             // Anyone can ask for a consent code, but only the person's institution may learn this.
-            let is_covered = gateway.check_access(call, view, &Resource::Record(person)).is_ok();
-            let reason =
-                if is_covered { ErrorReason::PersonDied } else { ErrorReason::PhoneUnverified };
-            return Err(reason.into());
+            if gateway.check_access(call, view, &Resource::Record(person)).is_err() {
+                return Err(ErrorReason::PhoneUnverified.into());
+            }
+            return Err(gateway.reject_for_death(call, &[person]));
         }
         let details = stored_details(gateway, view, person).unwrap_or_default();
         if code_use == Use::Consent && !details.phone_verified {

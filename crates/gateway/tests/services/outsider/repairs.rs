@@ -1,9 +1,11 @@
 //! Reception keeps one record for each patient, and repairs its mistakes.
 
 use super::patients::{change, register, search, submit, update};
-use super::{ANA_CURP_PREFIX, PATIENT_HOSPITAL, Scenario, outcome};
+use super::{ANA_CURP_PREFIX, PATIENT_HOSPITAL, People, Scenario, outcome};
+use crate::authorization::wait_for_disclosure;
 use crate::callers::{Connection, HOSPITAL};
-use crate::people::registry::curp;
+use crate::people::registry::{by_curp, curp};
+use crate::tokens::token_claims;
 use crate::world::request_id;
 use api::v1;
 use api::v1::details_service_client::DetailsServiceClient as Details;
@@ -125,6 +127,28 @@ async fn twins_are_asked_about_once() {
 }
 
 #[tokio::test]
+async fn death_that_prevents_removing_a_curp_is_journalled() {
+    let scenario = Scenario::with_name().await;
+    let rosa = v1::RegisterPatientRequest { curp: curp(ROSA), ..form("Rosa Muestra Ejemplo", "") };
+    let rosa = register(&scenario.outsider(), rosa).await.person;
+    let death = v1::RecordDeathRequest {
+        person: by_curp(&curp(ROSA)),
+        request_id: request_id(),
+        ..Default::default()
+    };
+    let operator = scenario.node.connect_with_claims(&token_claims(1, Role::Operator));
+    People::new(operator).record_death(death).await.expect("record her death");
+
+    let colleague = scenario.staff(77, Role::Facility, HOSPITAL);
+    let removal = v1::UpdatePatientRequest { replace_curp: true, ..change(&rosa) };
+    assert_eq!(update(&colleague, removal).await, "PERSON_DIED");
+
+    let rosa = uuid::Uuid::from_slice(&rosa).expect("a person ID");
+    let read = wait_for_disclosure(&scenario.node.world, rosa, v1::Role::Facility).await;
+    assert_eq!(read.author.map(|author| author.principal), Some(77));
+}
+
+#[tokio::test]
 async fn boy_takes_his_mothers_curp_only_if_staff_insist_and_can_return_it() {
     let scenario = Scenario::with_name().await;
     let clerk = scenario.outsider();
@@ -195,7 +219,7 @@ async fn patient_sees_who_keeps_a_copy_and_removes_it() {
         },
     )
     .await;
-    let person = crate::people::registry::by_curp(&curp(ANA_CURP_PREFIX));
+    let person = by_curp(&curp(ANA_CURP_PREFIX));
     let list = v1::GetDetailsCopiesRequest { person: person.clone(), author: None };
     assert_eq!(
         outcome(Details::new(clerk.clone()).get_details_copies(list.clone()).await),

@@ -4,7 +4,6 @@ use super::comparison::has_curp;
 use super::enrolment::{registration, statement};
 use super::entry::FIELDS;
 use super::roster::Roster;
-use crate::access::living_patient::LivingPatient;
 use crate::access::{CallerIdentity, Resource, Viewer};
 use crate::admission::CallContext;
 use crate::errors::ApiError;
@@ -66,13 +65,7 @@ pub(super) async fn apply(
     if let Some(holder) = holder
         && (view.person(person)?.1.has_died() || view.person(holder)?.1.has_died())
     {
-        gateway.record_revealing_rejection(
-            &call.caller,
-            LivingPatient::Named(holder),
-            &Rejection::PersonDied,
-            call.deadline,
-        );
-        return Err(Rejection::PersonDied.into());
+        return Err(gateway.reject_for_death(call, &[person, holder]));
     }
     if !stays_covered && (is_chosen_pair || is_confirmed(&viewer, request)) {
         let operations = details_to_copy(gateway, &viewer, person, facility)?;
