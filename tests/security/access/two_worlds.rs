@@ -130,8 +130,10 @@ impl Story<'_> {
         // A search also finds the facilities of earlier worlds, which are farther away.
         let is_far =
             |path: &str| path.starts_with("candidates.") && !path.starts_with("candidates.0.");
-        // The first world has place 0, and protobuf omits a zero.
-        let varies = |path: &str| path.ends_with("time") || path.ends_with("place_number");
+        // Protobuf omits a zero, such as the first place's number or a fresh report's age.
+        let varies = |path: &str| {
+            ["time", "place_number", "age_seconds"].iter().any(|field| path.ends_with(field))
+        };
         let fields = reply.fields.iter().filter(|(path, _)| !varies(path) && !is_far(path));
         let mut lines: Vec<_> = fields
             .map(|(path, value)| {
