@@ -171,7 +171,7 @@ impl GatewayState {
         self.record_reads_async(call, commands.collect());
     }
 
-    /// Returns the error that one of these people has died, and journals that the caller was told.
+    /// Returns `PERSON_DIED`, and records that disclosure in the access log of each person.
     pub(crate) fn reject_for_death(&self, call: &CallContext, people: &[PersonId]) -> ApiError {
         let rejection = Rejection::PersonDied;
         for patient in people.iter().copied().map(LivingPatient::Named) {
