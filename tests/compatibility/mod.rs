@@ -8,7 +8,7 @@
 use crate::support::machine::{first_free_port, reserve_core};
 use crate::support::node::Node;
 use crate::support::program::{CommandOutput, cupo, isolated_command, root, run};
-use serde_json::{Map, Value};
+use serde_json::Value;
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -229,17 +229,6 @@ fn json_field(out: &str, key: &str) -> Option<String> {
     value.get(0).unwrap_or(&value)[key].as_str().map(str::to_owned)
 }
 
-/// An `extended` event stores no status, so it names a hold once its booking has been evicted.
-fn is_extension_of_evicted_booking(before: &Map<String, Value>, now: &Map<String, Value>) -> bool {
-    let id = |row: &Map<String, Value>, collection: &str| {
-        Some(row.get("name")?.as_str()?.strip_prefix(collection)?.to_owned())
-    };
-
-    before.get("kind").is_some_and(|kind| kind == "extended")
-        && now.get("place").is_some_and(Value::is_null)
-        && id(before, "bookings/").is_some_and(|booking| id(now, "holds/") == Some(booking))
-}
-
 /// Checks that `now` contains everything in `before`: the same fields in records, and the same
 /// elements in the same order in lists. Additions are allowed, and `revision` may be higher.
 fn check_contains(before: &Value, now: &Value) -> Result<(), String> {
@@ -254,8 +243,7 @@ fn check_contains(before: &Value, now: &Value) -> Result<(), String> {
                     || AGENDA_EVENTS.iter().any(|kind| before.get("kind") == Some(&(*kind).into()));
                 let evicted = found.is_null()
                     && (EVICTABLE_FIELDS.contains(&key.as_str()) || key == "name" && of_agenda());
-                let renamed = key == "name" && is_extension_of_evicted_booking(before, now);
-                if !later && !evicted && !renamed {
+                if !later && !evicted {
                     check_contains(value, found).map_err(|missing| format!("{key}: {missing}"))?;
                 }
             }

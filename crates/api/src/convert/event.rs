@@ -350,8 +350,10 @@ fn commitment_change(
                 change_from_view(view, Kind::Booked, *commitment, Status::Booked, *deadline);
             with_crossing(booked, crossing.as_ref())
         }
-        EventKind::Extended { commitment, deadline } => {
-            let status = status_when_extended(view, *commitment);
+        EventKind::Extended { commitment, deadline, is_booking } => {
+            // Below feature level 12, the event does not say. All nodes must describe it alike, and
+            // releases up to 1.1.0 report a hold.
+            let status = if is_booking.0 == Some(true) { Status::Booked } else { Status::Held };
             change_from_view(view, Kind::Extended, *commitment, status, *deadline)
         }
         EventKind::Arrived { commitment, crossing, .. } => {
@@ -410,23 +412,6 @@ fn commitment_change(
         }
         granted => grant_change(decryptor, view, granted),
     }
-}
-
-/// Only a referral extends a booking, when its patient departs. The event has no status, so the
-/// extension of a referral's hold also reads as a booking's once the hold is accepted.
-///
-/// Releases up to 1.1.0 report every extension as a hold's. All nodes of a cluster must describe an
-/// event alike, so that stays until the cluster is beyond their feature level.
-fn status_when_extended(view: &View, id: CommitmentId) -> Status {
-    const RELEASED_LEVEL: u16 = 11;
-    if view.level().0 <= RELEASED_LEVEL {
-        return Status::Held;
-    }
-
-    let is_referrals_booking = view
-        .commitment(id)
-        .is_some_and(|entry| entry.referral().is_some() && !names::is_hold(entry.status));
-    if is_referrals_booking { Status::Booked } else { Status::Held }
 }
 
 fn correction_change(

@@ -160,10 +160,9 @@ async fn own_ward_is_named_but_only_staff_can_choose_it() {
     }
 }
 
-#[tokio::test]
-async fn departure_extends_a_booking_and_not_a_hold() {
-    let (world, mut client) = set_up_newest_level().await;
-    let (name, _) = book(&mut client, request(HOSPITALS[1], Triage::Red)).await;
+/// Books a bed and records the departure. Returns the event that moves the booking's deadline.
+async fn extend_by_departure(world: &World, client: &mut Client) -> v1::CommitmentChange {
+    let (name, _) = book(client, request(HOSPITALS[1], Triage::Red)).await;
     let departure = advance(&name, ReferralStage::Departed);
     let departed = client.advance_referral(departure).await.expect("depart").into_inner();
 
@@ -183,9 +182,25 @@ async fn departure_extends_a_booking_and_not_a_hold() {
         }
         _ => None,
     });
-    let extended = extended.expect("the departure moves the deadline");
+    extended.expect("the departure moves the deadline")
+}
+
+#[tokio::test]
+async fn departure_extends_a_booking_and_not_a_hold() {
+    let (world, mut client) = set_up_newest_level().await;
+
+    let extended = extend_by_departure(&world, &mut client).await;
     assert_eq!(extended.status(), v1::CommitmentStatus::Booked);
     assert!(extended.name.starts_with("bookings/"), "{}", extended.name);
+}
+
+#[tokio::test]
+async fn extension_below_level_12_is_reported_as_released() {
+    let (world, mut client) = set_up().await;
+
+    let extended = extend_by_departure(&world, &mut client).await;
+    assert_eq!(extended.status(), v1::CommitmentStatus::Held);
+    assert!(extended.name.starts_with("holds/"), "{}", extended.name);
 }
 
 #[tokio::test]

@@ -205,6 +205,8 @@ pub enum EventKind {
         1 one commitment: CommitmentId,
         /// Its new deadline.
         2 one deadline: Moment,
+        /// Set if it is a booking.
+        3 added is_booking: AddedField<bool>,
     },
     /// The patient arrived.
     33 Arrived {

@@ -32,7 +32,7 @@ fn apply(event: &Event, held: &mut BTreeMap<CommitmentId, Moment>) -> Option<Str
             held.insert(commitment, deadline);
             None
         }
-        EventKind::Extended { commitment, deadline } => {
+        EventKind::Extended { commitment, deadline, .. } => {
             // A booking also gets an `Extended` event, when its patient departs. Bookings are not
             // in `held` and are ignored here.
             if let Some(stored) = held.get_mut(&commitment) {

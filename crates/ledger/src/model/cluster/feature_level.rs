@@ -357,6 +357,8 @@ features! {
     /// A checkpoint has the values of details apart from their records, so that they need not be in
     /// memory. It has patches for the chunks that changed little.
     DetailsOnDisk = 12,
+    /// The event of an extension says whether it extended a booking or a hold.
+    BookingExtensions = 12,
 }
 
 impl Default for FeatureLevel {

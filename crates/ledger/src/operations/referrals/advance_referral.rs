@@ -4,7 +4,9 @@ use crate::events::EventKind;
 use crate::events::referral::ReferralEvent;
 use crate::limit_kind::Limit;
 use crate::limits::{ARRIVAL_MARGIN_SECONDS, ARRIVAL_SECONDS_MAX};
-use crate::model::{AddedField, Commitment, CommitmentId, Moment, Place, ReferralId, Stage};
+use crate::model::{
+    AddedField, Commitment, CommitmentId, Feature, Moment, Place, ReferralId, Stage,
+};
 use crate::outcome::Done;
 use crate::rejection::Rejection;
 use crate::state::ApplyContext;
@@ -146,8 +148,12 @@ impl ApplyContext<'_> {
         let deadline = if overdue { announced } else { announced.max(minimum) };
         self.state.set_deadline(booking, deadline);
         self.state.commitments.update(booking.0, |booking| booking.overdue = false);
+
         let facility = self.locate_place(place).1;
-        self.emit(Some(facility), EventKind::Extended { commitment: booking, deadline });
+        let is_booking =
+            AddedField(self.state.level.supports(Feature::BookingExtensions).then_some(true));
+        let extended = EventKind::Extended { commitment: booking, deadline, is_booking };
+        self.emit(Some(facility), extended);
         Some(deadline)
     }
 }

@@ -195,7 +195,8 @@ impl ApplyContext<'_> {
             if let OfferKind::Held(hold) = kind {
                 self.state.set_deadline(hold, deadline);
                 let at = self.facility_of(hold);
-                self.emit(at, EventKind::Extended { commitment: hold, deadline });
+                let is_booking = AddedField(None);
+                self.emit(at, EventKind::Extended { commitment: hold, deadline, is_booking });
             }
             self.emit_offer(id, number);
         }
