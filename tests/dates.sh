@@ -49,7 +49,8 @@ processes() {
     messages:: &&
     tests --test tests -- --ignored commands_succeed the_shell_example reminders:: agent::stress::
 }
-browser() { tests --test tests -- --ignored browser::; }
+# Every task, with and without JavaScript. Firefox is omitted: it does not start under libfaketime.
+browser() { tests --test tests -- --ignored browser::every_role; }
 demo() { shifted run --quiet -- demo --facilities 128 --rate 10 --for 20s --check; }
 
 cargo build --locked
