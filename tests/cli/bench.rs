@@ -52,7 +52,8 @@ async fn emergencies_are_booked_during_the_overload_benchmark() {
 async fn national_benchmark_restarts_a_node_and_replaces_another_under_load() {
     let _permit = reserve_all_cores().await;
     let mut command = cupo(&["bench", "national", "--replicate", "--for=1s", "--rate=10"]);
-    command.args(["--facilities=100", "--days=7", "--people=2000", "--bookings=500"]);
+    // In a smaller country, most searches find no slot, and a short step may book nothing.
+    command.args(["--facilities=400", "--days=7", "--people=20000", "--bookings=500"]);
     command.arg("--realistic");
     let output = run(command).expect_success();
     let results: Vec<Value> =
@@ -61,10 +62,10 @@ async fn national_benchmark_restarts_a_node_and_replaces_another_under_load() {
         let found = results.iter().find(|result| result["measurement"] == name);
         found.unwrap_or_else(|| panic!("{name} is missing from {output}"))
     };
-    assert_eq!(result("generated")["people"], 2_000);
+    assert_eq!(result("generated")["people"], 20_000);
     assert_eq!(result("generated")["live_bookings"], 500);
-    assert_eq!(result("generated")["people_with_details"], 1_000);
-    assert_eq!(result("generated")["consents"], 700);
+    assert_eq!(result("generated")["people_with_details"], 10_000);
+    assert_eq!(result("generated")["consents"], 7_000);
     assert_eq!(result("generated")["messages"], 500);
     assert!(result("restart")["seconds"].is_number());
     assert!(result("install-memory")["peak_megabytes"].is_number());
