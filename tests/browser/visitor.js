@@ -175,7 +175,7 @@ export async function createVisitor(browser, address, options = {}) {
     /** Reloads the page until it shows `text`. @param {string | RegExp} text */
     async reloadUntil(text, name = "", timeout = TIMEOUT_MS) {
       const found = page.locator("main").filter({ hasText: text });
-      for (const until = Date.now() + timeout; !(await isPresent(found)) && Date.now() < until; ) {
+      for (const until = Date.now() + timeout; !(await isPresent(found)) && Date.now() < until;) {
         await page.waitForTimeout(300);
         await page.reload();
       }

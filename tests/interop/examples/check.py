@@ -2,7 +2,7 @@
 """Follows proto/examples/README.md in a copy of proto/, lints both apps, and kills the leader while
 each books. Keeps the TypeScript app signed in while the cluster's clocks advance a month. Then runs
 `cupo conformance` on the hospital client, with and without typical mistakes.
-Needs venv, Node.js 20, libfaketime, a package index, and the binary's path in CUPO."""
+Needs venv, Node.js 26, libfaketime, a package index, and the binary's path in CUPO."""
 
 import json
 import os

@@ -1,7 +1,7 @@
 #!/bin/sh
 # Books through fhirclient and Medplum's client, and validates resources with @medplum/core, fhir and
 # fhir.resources. tests/fhir/interop.rs starts the cluster, sets the FHIR_ variables and runs this.
-# Needs python3 with venv, Node.js 20 and a package index.
+# Needs python3 with venv, Node.js 26 and a package index.
 set -eu
 here=$(cd "$(dirname "$0")" && pwd)
 work=$(mktemp -d)

@@ -1,7 +1,7 @@
 #!/bin/sh
 # Tests npm clients and tools against a demo: buf lints the protos, a gRPC-Web client books from a
 # browser, the manual's streaming example resumes with a new token, dpop proves possession of a key,
-# oidc-provider signs a clerk in, and standardwebhooks verifies reminders. Needs Node.js 20, a
+# oidc-provider signs a clerk in, and standardwebhooks verifies reminders. Needs Node.js 26, a
 # package index, chromium (or CHROMIUM), and the built binary (cargo build).
 set -eu
 here=$(cd "$(dirname "$0")" && pwd)
