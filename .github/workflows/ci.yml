@@ -23,7 +23,7 @@ jobs:
     timeout-minutes: 180
     # The scripts install Debian's packages, and the binary must not need a newer glibc.
     container: &debian
-      image: rust:1.95-bookworm
+      image: rust:1.100-bookworm
       # The fault and deployment tests create namespaces and mounts.
       options: --init --privileged --shm-size 1g
     steps:

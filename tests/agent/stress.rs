@@ -6,7 +6,7 @@ use crate::support::scenario::seed;
 use crate::support::wait::wait_until;
 use api::v1::Capacity;
 use rand::rngs::StdRng;
-use rand::{Rng, SeedableRng};
+use rand::{RngExt, SeedableRng};
 use std::fmt::Write;
 use std::time::{Duration, SystemTime};
 

@@ -8,7 +8,7 @@ use crate::support::mail::MailServer;
 use crate::support::{Cluster, Desk, SyntheticCountry, wait_until};
 use prost_types::Timestamp;
 use rand::rngs::StdRng;
-use rand::{Rng, SeedableRng};
+use rand::{RngExt, SeedableRng};
 use serde_json::Value;
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;

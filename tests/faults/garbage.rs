@@ -11,7 +11,7 @@ use api::v1::booking_service_client::BookingServiceClient;
 use bytes::Bytes;
 use h2::client::SendRequest;
 use rand::rngs::StdRng;
-use rand::{Rng, RngCore, SeedableRng};
+use rand::{Rng, RngExt, SeedableRng};
 use std::time::{Duration, Instant};
 use tokio::io::{AsyncReadExt, AsyncWriteExt};
 use tokio::net::TcpStream;
@@ -91,8 +91,8 @@ async fn node_survives_malformed_input_and_keeps_booking() {
     );
     let history = desk.history.records().clone();
     cluster.wait_until_converged().await;
-    for node_index in 0..3 {
-        let log = cluster.nodes[node_index].read_log();
+    for (node_index, node) in cluster.nodes.iter().enumerate() {
+        let log = node.read_log();
         assert!(!log.contains("panicked"), "seed {seed}: {log}");
         let violations = check_history(&desk.client, node_index, &desk.country, &history).await;
         assert!(

@@ -3,7 +3,7 @@
 use crate::support::scenario::{env_number, seed};
 use crate::support::{Cluster, Desk, Load, SyntheticCountry, check_final_state};
 use rand::rngs::StdRng;
-use rand::{Rng, SeedableRng};
+use rand::{RngExt, SeedableRng};
 use std::time::Duration;
 
 /// Default number of kills. Set `CUPO_KILLS` for more.

@@ -4,7 +4,7 @@
 use crate::support::proxy::Links;
 use crate::support::scenario::random_node_pair;
 use crate::support::{Cluster, Scenario};
-use rand::Rng;
+use rand::RngExt;
 use rand::rngs::StdRng;
 use std::time::Duration;
 

@@ -223,9 +223,9 @@ impl Cluster {
         }
         let client = self.client();
         let deadline = Instant::now() + READY_TIMEOUT;
-        for index in 0..self.nodes.len() {
+        for (index, node) in self.nodes.iter().enumerate() {
             while client.status(index).await.is_err() {
-                assert!(Instant::now() < deadline, "{}", self.nodes[index].log_tail());
+                assert!(Instant::now() < deadline, "{}", node.log_tail());
                 tokio::time::sleep(Duration::from_millis(50)).await;
             }
         }

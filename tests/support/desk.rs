@@ -17,7 +17,7 @@ use api::v1::{
 use bytes::Bytes;
 use rand::rngs::StdRng;
 use rand::seq::IndexedRandom;
-use rand::{Rng, SeedableRng};
+use rand::{RngExt, SeedableRng};
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::{Duration, Instant};
@@ -196,7 +196,7 @@ impl Desk {
         let pool =
             if rng.random_bool(0.5) { &all[..CONTENDED_PLACES.min(all.len())] } else { &all };
         let count = rng.random_range(1..=4);
-        booking_items(pool.choose_multiple(rng, count).copied())
+        booking_items(pool.sample(rng, count).copied())
     }
 
     /// Books the first candidate that has free capacity.

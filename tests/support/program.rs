@@ -112,8 +112,9 @@ fn program() -> &'static Path {
     PROGRAM.get_or_init(|| {
         let test_exe =
             std::env::current_exe().expect("the path of the test executable is available");
-        let folder = test_exe.ancestors().nth(2).expect("tests are built into target/PROFILE/deps");
-        let path = folder.join("cupo");
+        let build = test_exe.ancestors().find(|folder| folder.ends_with("build"));
+        let path =
+            build.expect("tests are built under target/PROFILE/build").with_file_name("cupo");
         if !path.exists() {
             let cargo = std::env::var_os("CARGO").unwrap_or_else(|| "cargo".into());
             let built = Command::new(cargo)

@@ -3,7 +3,7 @@
 use super::{Cluster, Desk, Load, SyntheticCountry, check_final_state};
 use rand::rngs::StdRng;
 use rand::seq::SliceRandom;
-use rand::{Rng, SeedableRng};
+use rand::{RngExt, SeedableRng};
 use std::fmt::Debug;
 use std::str::FromStr;
 use std::time::{Duration, Instant};

@@ -91,7 +91,7 @@ fn starts_with_grouped_identifier(words: &[&[u8]]) -> bool {
         joined.extend(word.to_ascii_uppercase());
     }
     let has_sex_and_state = || {
-        let is_state = CURP_STATES.chunks_exact(2).any(|state| state == &joined[11..13]);
+        let is_state = CURP_STATES.as_chunks().0.contains(&[joined[11], joined[12]]);
         b"HMX".contains(&joined[10]) && is_state
     };
     let groups = words.get(..NSS_GROUPS.len());

@@ -7,11 +7,11 @@ use axum::Router;
 use axum::body::Bytes;
 use axum::extract::State;
 use axum::http::{HeaderMap, StatusCode, header};
-use axum::response::{Html, IntoResponse};
+use axum::response::{self, IntoResponse};
 use axum::routing::{get, post};
 use futures::FutureExt;
 use i18n::{Language, t};
-use maud::{DOCTYPE, Markup, html};
+use maud::{DOCTYPE, Html, html};
 use std::collections::VecDeque;
 use std::io;
 use std::net::{Ipv4Addr, SocketAddr};
@@ -92,7 +92,7 @@ async fn screen(State(inbox): State<Arc<Inbox>>) -> impl IntoResponse {
         (header::CONTENT_SECURITY_POLICY, CONTENT_SECURITY_POLICY),
         (header::CACHE_CONTROL, "no-store"),
     ];
-    (headers, Html(inbox.render().into_string()))
+    (headers, response::Html(inbox.render().into_string()))
 }
 
 impl Inbox {
@@ -116,7 +116,7 @@ impl Inbox {
         Some(())
     }
 
-    fn render(&self) -> Markup {
+    fn render(&self) -> Html {
         let language = self.language;
         let messages = self.messages();
         html! {
@@ -148,7 +148,7 @@ impl Inbox {
         }
     }
 
-    fn linkify(&self, text: &str) -> Markup {
+    fn linkify(&self, text: &str) -> Html {
         html! {
             @for word in text.split_inclusive(' ') {
                 @if word.starts_with(&self.link_prefix) {

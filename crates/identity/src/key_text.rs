@@ -32,7 +32,7 @@ impl SecretText {
 pub(crate) fn decode_key(text: &str) -> Option<Zeroizing<[u8; KEY_BYTES]>> {
     let mut key = Zeroizing::new([0; KEY_BYTES]);
     if text.len() == 2 * KEY_BYTES {
-        for (byte, pair) in key.iter_mut().zip(text.as_bytes().chunks_exact(2)) {
+        for (byte, pair) in key.iter_mut().zip(text.as_bytes().as_chunks::<2>().0) {
             *byte = nibble(pair[0])? << 4 | nibble(pair[1])?;
         }
         return Some(key);

@@ -47,9 +47,9 @@ fn append(file: &Path, line: &str) -> io::Result<()> {
         OpenOptions::new().read(true).append(true).create(true).mode(0o600).open(file)?;
     // If a crash or a full disk left the file's last line incomplete, start a new line first, so
     // that this one is not corrupted.
-    let mut last = [b'\n'];
+    let mut last = *b"\n";
     open.read_at(&mut last, open.metadata()?.len().saturating_sub(1))?;
-    let prefix = if last == [b'\n'] { "" } else { "\n" };
+    let prefix = if last == *b"\n" { "" } else { "\n" };
     open.write_all(format!("{prefix}{line}\n").as_bytes())?;
     open.sync_all()
 }

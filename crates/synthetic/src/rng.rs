@@ -1,7 +1,7 @@
 //! A seeded, integer-only RNG that gives the same values on every machine.
 
 use rand_chacha::ChaCha8Rng;
-use rand_chacha::rand_core::{RngCore, SeedableRng};
+use rand_chacha::rand_core::{Rng, SeedableRng};
 
 /// A deterministic random stream. `ChaCha8` is fully specified and the sampling methods are
 /// implemented here, so neither the platform nor a library update changes the generated data.

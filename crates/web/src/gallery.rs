@@ -7,7 +7,7 @@ use crate::request::error::{PageError, PageResult};
 use crate::request::fields::Fields;
 use crate::ui::*;
 use i18n::{Language, t};
-use maud::{Markup, Render, html};
+use maud::{Html, ToHtml, html};
 
 /// Where the specimens' links and forms lead.
 const HERE: &str = "components";
@@ -23,15 +23,15 @@ pub fn page(context: &RequestContext<'_>) -> PageResult {
     Page::new(t!(context, "web-gallery-title")).wide().render(context, body)
 }
 
-fn specimen(name: &str, content: impl Render) -> Markup {
+fn specimen(name: &str, content: impl ToHtml) -> Html {
     html! { section.stack.tight { h2 lang="en" { (name) } (content) } }
 }
 
-fn wide_specimen(name: &str, content: impl Render) -> Markup {
+fn wide_specimen(name: &str, content: impl ToHtml) -> Html {
     html! { div.wide { (specimen(name, content)) } }
 }
 
-fn controls() -> Markup {
+fn controls() -> Html {
     let links = || {
         [
             TabLink::new("En camino", HERE, true).icon(Icon::Ambulance).count(2, false),
@@ -55,7 +55,7 @@ fn controls() -> Markup {
     }
 }
 
-fn tags() -> Markup {
+fn tags() -> Html {
     html! {
         p.chips { @for level in 1..=5 { (triage(SPANISH, level)) } }
         p.chips {
@@ -65,11 +65,11 @@ fn tags() -> Markup {
     }
 }
 
-fn progress() -> Markup {
+fn progress() -> Html {
     let actions = html! { (Button::print("Imprimir")) hr; (Button::link("Cancelar…", HERE)) };
     let banner = PatientBanner {
         name: "María Ejemplo López",
-        chips: Tag::warning("Alergia a la penicilina").render(),
+        chips: Tag::warning("Alergia a la penicilina").to_html(),
         facts: Facts::default().with("Edad", "58 años").with("Sexo", "Mujer"),
         end: action_menu(SPANISH, "actions", actions),
     };
@@ -77,12 +77,12 @@ fn progress() -> Markup {
         turn: "Te toca a ti",
         title: "Avisa cuando salga la ambulancia",
         detail: html! {},
-        action: Button::submit("Ya salió").icon(Icon::Ambulance).main().large().render(),
+        action: Button::submit("Ya salió").icon(Icon::Ambulance).main().large().to_html(),
     };
 
     let times =
         [("Solicitud", "10:40"), ("Reserva", "10:42"), ("Salida", "10:50"), ("Llegada", "")];
-    let all = times.map(|(label, time)| Step { label: label.into(), note: time.render() });
+    let all = times.map(|(label, time)| Step { label: label.into(), note: time.to_html() });
     let tasks = times.map(|(label, time)| Task {
         label,
         url: time.is_empty().then(|| HERE.into()),
@@ -91,11 +91,11 @@ fn progress() -> Markup {
     let history = times[..3].iter().rev().map(|&(title, time)| TimelineEntry {
         time: time.into(),
         title: title.into(),
-        note: "Dra. Elena Muestra".render(),
+        note: "Dra. Elena Muestra".to_html(),
     });
     let countdown = |label, is_late| Countdown {
         label,
-        duration: "12 min".render(),
+        duration: "12 min".to_html(),
         clock: "a las 11:26".into(),
         is_late,
     };
@@ -129,31 +129,31 @@ fn destination(rank: usize, name: &str, travel: u32, capability: Tag) -> Destina
         is_recommended: rank == 1,
         name,
         meta: meta(&[&"IMSS", &"Reportó hace 2 min"]),
-        chips: capability.render(),
-        time_bar: time_bar.render(),
+        chips: capability.to_html(),
+        time_bar: time_bar.to_html(),
         time: format!("11:{}", travel + wait),
-        caption: "Tratamiento".render(),
-        action: Button::submit("Enviar aquí").main_if(rank == 1).render(),
+        caption: "Tratamiento".to_html(),
+        action: Button::submit("Enviar aquí").main_if(rank == 1).to_html(),
     }
 }
 
-fn recommendation() -> Markup {
+fn recommendation() -> Html {
     let recommendation = Recommendation {
         label: "Recomendado",
         name: "Hospital Regional Muestra",
-        chips: Tag::good("Hemodinamia").icon(Icon::Ok).render(),
+        chips: Tag::good("Hemodinamia").icon(Icon::Ok).to_html(),
         reason: "Es el traslado más rápido con hemodinamia.".to_owned(),
-        warnings: Notice::warning("Servicio lleno. Avisa por teléfono.").render(),
+        warnings: Notice::warning("Servicio lleno. Avisa por teléfono.").to_html(),
         times: Facts::default().with("Traslado", "35 min").with("Tratamiento", "12:05"),
-        action: Button::submit("Enviar aquí").main().render(),
-        note: "Al enviar se reserva la cama.".render(),
+        action: Button::submit("Enviar aquí").main().to_html(),
+        note: "Al enviar se reserva la cama.".to_html(),
     };
     let sex = correctable("Hombre", "Corregir", Button::link("Mujer", HERE));
 
     html! { div.stack { div.card.chips.understood { (sex) } (recommendation) } }
 }
 
-fn data() -> Markup {
+fn data() -> Html {
     let legend = html! { (legend_entry("mark", "Traslado")) (legend_entry("queue", "Espera")) };
     let destinations = Card::new("2 hospitales cercanos").aside(legend).list([
         destination(1, "Hospital General Muestra", 30, Tag::good("Hemodinamia").icon(Icon::Ok)),
@@ -183,7 +183,7 @@ fn data() -> Markup {
     }
 }
 
-fn messages() -> Markup {
+fn messages() -> Html {
     let confirmation = Confirmation {
         question: "¿Cancelar la referencia de José Ejemplo Ruiz?",
         consequences: &[&"Su cama queda libre para otro paciente.", &"No se puede deshacer."],
@@ -202,7 +202,7 @@ fn messages() -> Markup {
     }
 }
 
-fn notices() -> Markup {
+fn notices() -> Html {
     html! {
         (Notice::success("Cita agendada."))
         (Notice::warning("Sin reporte hace 3 h.").advice("Llama antes de enviar al paciente."))
@@ -210,7 +210,7 @@ fn notices() -> Markup {
     }
 }
 
-fn forms() -> Markup {
+fn forms() -> Html {
     let patients = ["María Ejemplo López", "María Ejemplo Santos"].into_iter().enumerate();
     let drawer = Drawer {
         title: "Nueva cita",
@@ -241,7 +241,7 @@ fn forms() -> Markup {
     }
 }
 
-fn tokens() -> Markup {
+fn tokens() -> Html {
     html! {
         (specimen("Type, occupancy_meter", panel(html! {
             p.display { "41 min" } p.big { "Cifra o título" } small { "Dato de apoyo" }

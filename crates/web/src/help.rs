@@ -8,7 +8,7 @@ use crate::request::error::{PageError, PageResult};
 use crate::ui::{Button, Card, Icon, Item};
 use http::{HeaderValue, header};
 use i18n::{Language, t};
-use maud::{PreEscaped, html};
+use maud::{Html, html};
 
 /// Serves the index, a guide or a picture, by its path below [`guides::PATH`].
 pub fn page(context: &RequestContext<'_>, path: &str) -> PageResult {
@@ -33,7 +33,7 @@ pub fn page(context: &RequestContext<'_>, path: &str) -> PageResult {
     };
     let body = html! {
         article.card.pad.prose lang=(Language::Es.tag()) {
-            (PreEscaped(guides::to_html(guide.introduction)))
+            (Html::from_already_escaped(guides::to_html(guide.introduction)))
             nav aria-label=(t!(Language::Es, "web-guide-contents")) {
                 ol { @for section in &guide.sections {
                     li { a href={ "#" (section.anchor()) } { (section.title) } }
@@ -41,7 +41,7 @@ pub fn page(context: &RequestContext<'_>, path: &str) -> PageResult {
             }
             @for section in &guide.sections {
                 h2 id=(section.anchor()) { (section.title) }
-                (PreEscaped(guides::to_html(section.text)))
+                (Html::from_already_escaped(guides::to_html(section.text)))
             }
         }
     };

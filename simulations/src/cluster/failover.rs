@@ -9,7 +9,7 @@ use super::world::World;
 use ledger::model::{Author, Place, RequestId, Role};
 use ledger::operations::{Cancel, Hold, HoldItem, HoldOrBook};
 use ledger::{Command, Done, Operation, Outcome};
-use rand::Rng;
+use rand::RngExt;
 use rand::seq::IndexedRandom;
 use rand_chacha::ChaCha8Rng;
 use replica::{ElectionTiming, Instant};
@@ -160,7 +160,7 @@ async fn run_desk(number: u32, mesh: Arc<Mesh>, tracker: DowntimeTracker, mut rn
         let operation = match granted.take() {
             Some(commitment) => Operation::Cancel(Cancel { commitment }),
             None => Operation::Hold(Hold {
-                items: [HoldItem::new(slots.choose_multiple(&mut rng, 4).copied())].into(),
+                items: [HoldItem::new(slots.sample(&mut rng, 4).copied())].into(),
                 terms: HoldOrBook::Book,
                 arrival_seconds: 0,
                 person: None,

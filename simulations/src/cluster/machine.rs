@@ -7,7 +7,7 @@ use super::seed::Seed;
 use super::trace::Trace;
 use ledger::model::FeatureLevel;
 use rand::seq::IndexedRandom;
-use rand::{Rng, SeedableRng};
+use rand::{RngExt, SeedableRng};
 use rand_chacha::ChaCha8Rng;
 use replica::history::MemoryStorage;
 use replica::{

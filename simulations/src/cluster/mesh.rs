@@ -9,7 +9,7 @@ use super::mutant::Mutant;
 use super::trace::Trace;
 use bytes::Bytes;
 use ledger::model::FeatureLevel;
-use rand::Rng;
+use rand::RngExt;
 use rand::seq::IndexedRandom;
 use rand_chacha::ChaCha8Rng;
 use replica::{Instant, Member, Network, PeerCall, PeerError, Replica, TaskGroup, Unreachable};

@@ -8,7 +8,7 @@ use super::mesh::{HEALTHY_NETWORK, NetworkConditions};
 use super::mutant::Mutant;
 use super::world::World;
 use ledger::model::{Author, FeatureLevel};
-use rand::Rng;
+use rand::RngExt;
 use rand::seq::IndexedRandom;
 use rand_chacha::ChaCha8Rng;
 use replica::{Instant, RaiseLevelError, Replica, Role};

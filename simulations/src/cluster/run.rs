@@ -26,7 +26,7 @@ use super::trace::Trace;
 use super::world::World;
 use ledger::model::{Moment, ReferralId, Revision, Stage};
 use ledger::{Event, View};
-use rand::Rng;
+use rand::RngExt;
 use replica::limits::CLOCK_SAMPLE_WINDOW;
 use replica::{CheckpointPolicy, Consistency, Instant, IntegrityReport, LogStatus, Replica};
 use router::ServiceIndex;

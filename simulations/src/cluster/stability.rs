@@ -4,7 +4,7 @@ use super::checkers::{Checker, Violation};
 use super::mesh::is_older_release;
 use super::nemesis::sleep_and_supervise;
 use super::world::World;
-use rand::Rng;
+use rand::RngExt;
 use rand::seq::IndexedRandom;
 use rand_chacha::ChaCha8Rng;
 use std::time::Duration;

@@ -11,7 +11,7 @@ use super::observer::Observer;
 use super::seed::Seed;
 use super::trace::Trace;
 use ledger::model::FeatureLevel;
-use rand::Rng;
+use rand::RngExt;
 use rand_chacha::ChaCha8Rng;
 use replica::{Fatal, Instant, Replica, Role, StartError};
 use std::collections::BTreeMap;

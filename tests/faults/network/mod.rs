@@ -7,7 +7,7 @@ use crate::support::machine::reserve_all_cores;
 use crate::support::program::root;
 use crate::support::scenario::random_node_pair;
 use crate::support::{Cluster, Scenario};
-use rand::Rng;
+use rand::RngExt;
 use rand::rngs::StdRng;
 use std::net::Ipv4Addr;
 use std::process::Command;

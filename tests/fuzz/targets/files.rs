@@ -16,7 +16,7 @@ const CHUNKS: [&[u8]; 3] = [b"facilities", b"", b"bookings"];
 
 /// Applies changes of three bytes each: an offset, and a mask to XOR. A zero mask truncates.
 fn modify(mut bytes: Vec<u8>, changes: &[u8]) -> Vec<u8> {
-    for change in changes.chunks_exact(3) {
+    for change in changes.as_chunks::<3>().0 {
         let offset = usize::from(u16::from_le_bytes([change[0], change[1]])) % (bytes.len() + 1);
         let mask = change[2];
 

@@ -25,7 +25,7 @@ fuzz_target!(|input: &[u8]| {
     journal.sync().expect("the disk syncs");
     drop(journal);
     let files = disk.list("journal").unwrap_or_default();
-    for change in changes.chunks_exact(4) {
+    for change in changes.as_chunks::<4>().0 {
         let file = format!("journal/{}", files[usize::from(change[0]) % files.len()]);
         let size = disk.size(&file).unwrap_or(0).max(1);
         let offset = u64::from(u16::from_le_bytes([change[1], change[2]])) % size;

@@ -3,7 +3,7 @@
 use super::files::{self, Table};
 use super::rpcs::Reply;
 use prost_reflect::{FieldDescriptor, Kind, MessageDescriptor, MethodDescriptor};
-use rand::Rng;
+use rand::RngExt;
 use rand::rngs::StdRng;
 use rand::seq::{IndexedRandom, IteratorRandom};
 use std::collections::BTreeMap;

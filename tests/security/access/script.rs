@@ -7,7 +7,7 @@ use super::story::{Call, Login, Story, Suspect, person_uuid};
 use crate::support::secrets::TestPerson;
 use crate::support::tokens::{citizen_claims, claims, staff_claims, token};
 use auth::accounts::AuthenticatorKey;
-use rand::Rng;
+use rand::RngExt;
 use std::sync::atomic::{AtomicUsize, Ordering};
 use std::time::{Duration, Instant, SystemTime};
 

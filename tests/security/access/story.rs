@@ -11,7 +11,7 @@ use crate::support::tokens::{staff_claims, token};
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use prost_reflect::MethodDescriptor;
-use rand::Rng;
+use rand::RngExt;
 use rand::rngs::StdRng;
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::{Duration, Instant};

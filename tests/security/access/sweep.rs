@@ -4,7 +4,7 @@ use super::files;
 use super::requests::Generator;
 use super::rpcs::{self, RPCS};
 use super::story::{Call, Story};
-use rand::Rng;
+use rand::RngExt;
 use rand::seq::{IndexedRandom, SliceRandom};
 
 impl Story<'_> {

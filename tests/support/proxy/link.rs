@@ -1,7 +1,7 @@
 //! The faults (delay, throttling, blocking, resets) applied to each one-way link between two nodes.
 
 use rand::rngs::StdRng;
-use rand::{Rng, SeedableRng};
+use rand::{RngExt, SeedableRng};
 use std::sync::{Arc, Mutex, PoisonError};
 use std::time::Duration;
 use tokio::sync::watch;

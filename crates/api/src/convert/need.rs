@@ -101,7 +101,7 @@ fn parse_age_class(input: &v1::Need, bed: &v1::BedNeed) -> Result<Option<AgeClas
     }
 
     // An adolescent for whom the caller names an adult bed is sent as an adult.
-    Ok(Some(class).filter(|_| bed.age_group() != v1::AgeGroup::Adult))
+    Ok((bed.age_group() != v1::AgeGroup::Adult).then_some(class))
 }
 
 /// Returns the class of an age in years. An infant counts as a newborn only if staff name a cot.

@@ -494,7 +494,8 @@ async fn revoked_credentials(
 ) -> Result<v1::ListVoidCredentialsResponse, ApiError> {
     let size = pagination::page_size(input.page_size, PAGE_SIZE_MAX)?;
     let filter = pagination::filter_fingerprint(&v1::ListVoidCredentialsRequest::default());
-    let (view, from) = gateway.page_view_and_start(call, &input.page_token, filter, None).await?;
+    let (view, from): (_, [u64; 4]) =
+        gateway.page_view_and_start(call, &input.page_token, filter, None).await?;
     let key = |(until, person, generation): &(Day, PersonId, u16)| -> [u64; 4] {
         let number = person.0.get();
         [until.0.into(), (number >> 64) as u64, number as u64, (*generation).into()]

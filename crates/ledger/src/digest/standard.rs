@@ -6,7 +6,7 @@ use alloc::collections::{BTreeMap, BTreeSet, VecDeque};
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 use core::num::{NonZeroU8, NonZeroU16, NonZeroU32, NonZeroU64, NonZeroU128};
-use smallvec::{Array, SmallVec};
+use smallvec::SmallVec;
 use smol_str::SmolStr;
 
 macro_rules! integers {
@@ -114,7 +114,7 @@ impl<T: Digestible> Digestible for Vec<T> {
     }
 }
 
-impl<A: Array<Item: Digestible>> Digestible for SmallVec<A> {
+impl<T: Digestible, const N: usize> Digestible for SmallVec<T, N> {
     fn feed(&self, digester: &mut Digester) {
         self[..].feed(digester);
     }

@@ -30,7 +30,7 @@ pub type AgendaOpening = (Moment, AgendaId);
 
 /// The openings of a service's agendas. A service usually has one agenda for each working day, so
 /// six are stored inline.
-pub(crate) type AgendaOpenings = SmallVec<[AgendaOpening; 6]>;
+pub(crate) type AgendaOpenings = SmallVec<AgendaOpening, 6>;
 
 /// A service's earliest opening, and where the service is listed in `AvailabilityIndex::by_region`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

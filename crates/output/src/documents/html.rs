@@ -2,7 +2,7 @@
 //! paper.
 
 use i18n::Language;
-use maud::{DOCTYPE, Markup, PreEscaped, html};
+use maud::{DOCTYPE, Html, html};
 
 /// The style sheet of printable pages: one typeface, black on white. Table headers repeat on each
 /// page, and no row is split across pages.
@@ -29,7 +29,7 @@ th, td { padding: .15em .8em .15em 0; }
 ";
 
 /// Renders a complete HTML document.
-pub(super) fn render_page(language: Language, title: &str, body: &Markup) -> String {
+pub(super) fn render_page(language: Language, title: &str, body: &Html) -> String {
     let document = html! {
         (DOCTYPE)
         html lang=(language.tag()) {
@@ -37,7 +37,7 @@ pub(super) fn render_page(language: Language, title: &str, body: &Markup) -> Str
                 meta charset="utf-8";
                 meta name="viewport" content="width=device-width";
                 title { (title) }
-                style { (PreEscaped(STYLE)) }
+                style { (Html::from_already_escaped_const(STYLE)) }
             }
             body { (body) }
         }

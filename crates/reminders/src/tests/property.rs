@@ -11,7 +11,7 @@ use notifications::channels::DeliveryError;
 use notifications::timing::parse_zone_or_default;
 use rand::rngs::StdRng;
 use rand::seq::IndexedRandom;
-use rand::{Rng, SeedableRng};
+use rand::{RngExt, SeedableRng};
 use std::path::PathBuf;
 
 const SEED_COUNT: u64 = 60;
@@ -134,7 +134,8 @@ impl World {
         ];
         let mut generate = |_| faults.get(self.rng.random_range(0..12)).cloned();
         self.fake.faults.replace((0..2 * PATIENT_COUNT).map(&mut generate).collect());
-        self.round(self.rng.clone().random_range(0..self.outboxes.len()));
+        let outbox = self.rng.random_range(0..self.outboxes.len());
+        self.round(outbox);
         self.fake.faults.take();
     }
 

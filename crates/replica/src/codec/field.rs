@@ -7,7 +7,7 @@ use super::wire::{Input, check_wire_type, read_delimited, write_delimited, write
 use ledger::ThinSlice;
 use ledger::model::{Detail, PackedDetails};
 use prost::encoding::WireType;
-use smallvec::{Array, SmallVec};
+use smallvec::SmallVec;
 use std::collections::BTreeSet;
 
 /// Writes a field, even if its value is zero.
@@ -143,7 +143,7 @@ pub(super) mod list {
     }
 
     pub(in crate::codec) fn finish<L: ImmutableList>(
-        decoded: SmallVec<[L::Item; 8]>,
+        decoded: SmallVec<L::Item, 8>,
     ) -> Result<L, DecodeError> {
         Ok(L::from_items(&decoded))
     }
@@ -249,14 +249,14 @@ impl<V: Value> Collection for Vec<V> {
     }
 }
 
-impl<A: Array<Item: Value>> Collection for SmallVec<A> {
-    type Item = A::Item;
+impl<T: Value, const N: usize> Collection for SmallVec<T, N> {
+    type Item = T;
 
-    fn items(&self) -> impl Iterator<Item = &A::Item> {
+    fn items(&self) -> impl Iterator<Item = &T> {
         self.iter()
     }
 
-    fn add(&mut self, item: A::Item) {
+    fn add(&mut self, item: T) {
         self.push(item);
     }
 }

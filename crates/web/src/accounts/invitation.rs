@@ -11,7 +11,7 @@ use auth::accounts::{INVITATION_PATH, InvitationSecret};
 use auth::limits::PASSWORD_CHARS_MIN;
 use http::{HeaderValue, header};
 use i18n::t;
-use maud::{PreEscaped, html};
+use maud::{Html, html};
 use output::drawing::QrImage;
 
 /// The size of one dot of the QR code, in micrometres. The code then fits a phone's screen.
@@ -131,7 +131,7 @@ fn key_card(context: &RequestContext<'_>, invitation: &v1::GetInvitationResponse
         p { (t!(context, "web-account-scan")) }
         @if let Some(qr) = QrImage::encode_uri(&invitation.authenticator_uri) {
             div.row.center role="img" aria-label=(t!(context, "web-account-qr")) {
-                (PreEscaped(qr.drawing(QR_MODULE_UM).svg()))
+                (Html::from_already_escaped(qr.drawing(QR_MODULE_UM).svg()))
             }
         }
         p { (t!(context, "web-account-type-key")) }

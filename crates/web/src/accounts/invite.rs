@@ -10,7 +10,7 @@ use api::v1::{self, Role};
 use errors::Explain;
 use i18n::t;
 use input::table::Warnings;
-use maud::{Markup, html};
+use maud::{Html, html};
 use output::tables::accounts as labels;
 
 #[derive(Default, serde::Deserialize)]
@@ -29,7 +29,7 @@ pub(super) fn forms(
     context: &RequestContext<'_>,
     is_first: bool,
     error: Option<PageError>,
-) -> Result<Markup, PageError> {
+) -> Result<Html, PageError> {
     let typed: InvitationForm = context.form()?;
     let own_role = context.caller.author.required("author")?.role();
     let is_table = !typed.table.is_empty();

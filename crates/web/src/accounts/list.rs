@@ -14,7 +14,7 @@ use api::convert::request::author_text;
 use api::names::Name;
 use api::v1::{Account, Role, account::State};
 use i18n::t;
-use maud::{Markup, html};
+use maud::{Html, html};
 use output::tables::accounts as labels;
 
 /// Returns the facility whose accounts are managed: the one that an operator selected, or else the
@@ -116,11 +116,7 @@ fn row(context: &RequestContext<'_>, account: &Account, zone: &str) -> Result<It
 }
 
 /// Renders the forms that change one account.
-fn drawer(
-    context: &RequestContext<'_>,
-    account: &Account,
-    role: Role,
-) -> Result<Markup, PageError> {
+fn drawer(context: &RequestContext<'_>, account: &Account, role: Role) -> Result<Html, PageError> {
     let fields = facility_fields(context).with("username", &account.username);
     let own_role = context.caller.author.required("author")?.role();
     let button = |label, action| Button::submit(label).post(action, fields.clone());

@@ -9,7 +9,7 @@ use api::v1;
 use i18n::t;
 use ledger::limits::TAKEN_PERMISSION_SECONDS;
 use ledger::model::{Permission, PermissionReason};
-use maud::{Markup, html};
+use maud::{Html, html};
 use output::tables::accounts as labels;
 
 fn permission_numbers() -> impl Iterator<Item = i32> {
@@ -25,7 +25,7 @@ fn redirect_to_list(context: &RequestContext<'_>) -> PageResult {
 }
 
 /// Renders the inputs that set an account's permissions.
-pub(super) fn inputs(context: &RequestContext<'_>, account: &v1::Account) -> Markup {
+pub(super) fn inputs(context: &RequestContext<'_>, account: &v1::Account) -> Html {
     let boxes = html! { @for number in permission_numbers() {
         @let label = context.cell_title(labels::permission(number));
         (ui::checkbox(&checkbox_name(number), label, account.permissions.contains(&number)))
@@ -60,7 +60,7 @@ pub(super) fn taken(
     context: &RequestContext<'_>,
     accounts: &[v1::Account],
     zone: &str,
-) -> Result<Markup, PageError> {
+) -> Result<Html, PageError> {
     let mut rows = Vec::new();
     for account in accounts {
         for taken in &account.taken_permissions {

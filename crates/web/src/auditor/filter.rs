@@ -10,7 +10,7 @@ use calendar::LocalDate;
 use i18n::t;
 use input::values;
 use ledger::model::Day;
-use maud::{Markup, html};
+use maud::{Html, html};
 use output::tables::accesses;
 
 /// The filter fields of the access summary and the access list.
@@ -53,7 +53,7 @@ pub fn form(
     context: &RequestContext<'_>,
     names: &[&str],
     coverage: Option<&v1::AccessCoverage>,
-) -> Markup {
+) -> Html {
     let typed = |name| context.fields.text(name);
     let date = |name, label, covered: Option<&str>| {
         (name, Field::input("date", name, label).value(covered.unwrap_or(typed(name))), None)
@@ -102,7 +102,7 @@ pub fn form(
     ui::disclosure("filter", summary, coverage.is_none(), form)
 }
 
-fn period_links(context: &RequestContext<'_>, names: &[&str]) -> Markup {
+fn period_links(context: &RequestContext<'_>, names: &[&str]) -> Html {
     let today = Day::from_moment(context.now);
     let url = |days: u16| {
         let first = LocalDate::from_day(Day(today.0.saturating_sub(days - 1)));
@@ -124,7 +124,7 @@ pub fn period(context: &RequestContext<'_>, coverage: &v1::AccessCoverage) -> Op
 }
 
 /// Renders a warning if a report does not cover its whole period.
-pub fn coverage_warning(context: &RequestContext<'_>, coverage: &v1::AccessCoverage) -> Markup {
+pub fn coverage_warning(context: &RequestContext<'_>, coverage: &v1::AccessCoverage) -> Html {
     let warning = accesses::incomplete_warning(Some(coverage));
     ui::optional(warning.map(|texts| Notice::warning(texts.into_language(context.language))))
 }

@@ -14,7 +14,7 @@ use crate::ui::{self, Button, Card, Field, Icon, Item, Notice};
 use api::convert::request::author_text;
 use i18n::t;
 use input::values;
-use maud::{Markup, Render, html};
+use maud::{Html, ToHtml, html};
 use output::tables::accesses;
 
 pub async fn page(context: &RequestContext<'_>) -> PageResult {
@@ -34,7 +34,7 @@ pub async fn render(context: &RequestContext<'_>, error: Option<&str>) -> PageRe
     let overview = if error.is_none() { overview(context).await } else { Ok(Default::default()) };
     let [findings, week] = overview.unwrap_or_else(|failure| {
         context.report_unavailable(t!("web-unavailable-accesses"));
-        [Notice::error(failure.message(context)).render(), html! {}]
+        [Notice::error(failure.message(context)).to_html(), html! {}]
     });
 
     let field = Field::text("what", t!(context, "web-auditor-person-booking-facility"))
@@ -58,7 +58,7 @@ pub async fn render(context: &RequestContext<'_>, error: Option<&str>) -> PageRe
 }
 
 /// Returns the last week's open findings, and its summary.
-async fn overview(context: &RequestContext<'_>) -> Result<[Markup; 2], PageError> {
+async fn overview(context: &RequestContext<'_>) -> Result<[Html; 2], PageError> {
     let summary = rpc!(context, Audit.get_access_summary(GetAccessSummaryRequest {}))?;
     let found = rpc!(context, Audit.get_findings(GetFindingsRequest {}))?;
     let viewers = reports::viewer_card(context, &summary, AUDIT_OVERVIEW_ROWS).await?;
@@ -81,7 +81,7 @@ async fn overview(context: &RequestContext<'_>) -> Result<[Markup; 2], PageError
         (reports::totals(context, &summary))
         (viewers.aside(Button::link(t!(context, "web-auditor-whole-summary"), "summary").quiet()))
     };
-    Ok([Card::new(title).list([rows]).render(), week])
+    Ok([Card::new(title).list([rows]).to_html(), week])
 }
 
 async fn resolve_query(context: &RequestContext<'_>, query: &str) -> Result<String, PageError> {

@@ -11,12 +11,12 @@ use api::convert::request::author_text;
 use api::names::NameField;
 use api::v1;
 use i18n::t;
-use maud::{Markup, Render, html};
+use maud::{Html, ToHtml, html};
 use output::Rows;
 use output::tables::{NO_FACILITY, accesses};
 
 /// A report's period and content.
-pub type Report = Result<(v1::AccessCoverage, Markup), PageError>;
+pub type Report = Result<(v1::AccessCoverage, Html), PageError>;
 
 /// Renders a report, or its error, with a filter that has these fields.
 pub fn render(
@@ -79,7 +79,7 @@ pub async fn accesses(context: &RequestContext<'_>) -> PageResult {
         )?;
         let fields = context.fields.only(filter::FIELDS);
         let card = view::event_card(context, &list.events, fields, &list.next_page_token).await?;
-        Ok((list.coverage.required("coverage")?, card.render()))
+        Ok((list.coverage.required("coverage")?, card.to_html()))
     };
 
     let count = context.format_count(ACCESSES_EXPORTED_MAX.unsigned_abs());
@@ -89,7 +89,7 @@ pub async fn accesses(context: &RequestContext<'_>) -> PageResult {
 }
 
 /// Renders a summary's totals.
-pub fn totals(context: &RequestContext<'_>, summary: &v1::GetAccessSummaryResponse) -> Markup {
+pub fn totals(context: &RequestContext<'_>, summary: &v1::GetAccessSummaryResponse) -> Html {
     let figure = |label, count| ui::key_figure(label, context.format_count(count), "", "");
     html! { div.tiles {
         (figure(t!(context, "web-auditor-total-viewers"), summary.viewer_count))

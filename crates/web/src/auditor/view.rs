@@ -11,7 +11,7 @@ use api::convert::request::author_text;
 use api::names::NameField;
 use api::v1::{self, event::Happening};
 use i18n::t;
-use maud::{Markup, html};
+use maud::{Html, html};
 use output::tables::accesses::event_person_id;
 
 pub fn booking_link(context: &RequestContext<'_>, id: u64) -> Button {
@@ -19,19 +19,14 @@ pub fn booking_link(context: &RequestContext<'_>, id: u64) -> Button {
 }
 
 /// Renders the button that opens a person's history, if `person` is an ID.
-pub fn person_button(context: &RequestContext<'_>, person: &[u8]) -> Markup {
+pub fn person_button(context: &RequestContext<'_>, person: &[u8]) -> Html {
     let button = Button::submit(t!(context, "web-auditor-see-person")).quiet();
     ui::optional(uuid::Uuid::from_slice(person).ok().map(|id| button.post(HOME, with("what", id))))
 }
 
 /// Renders a staff member as a link to `url`. The login is always shown, because staff choose
 /// their own display names.
-pub fn staff_link(
-    context: &RequestContext<'_>,
-    login: v1::Author,
-    name: &str,
-    url: &str,
-) -> Markup {
+pub fn staff_link(context: &RequestContext<'_>, login: v1::Author, name: &str, url: &str) -> Html {
     let login = events::login_label(context, login);
     html! {
         @if name.is_empty() { a href=(url) { (login) } }
@@ -44,7 +39,7 @@ pub fn author_link(
     context: &RequestContext<'_>,
     author: Option<v1::Author>,
     names: &StaffNames,
-) -> Markup {
+) -> Html {
     let Some(staff) = author.filter(|item| item.role() != v1::Role::Citizen) else {
         return html! { (events::role_label(context, author)) };
     };
@@ -52,7 +47,7 @@ pub fn author_link(
     staff_link(context, staff, name, &with("author", author_text(&staff)).to_url("journal"))
 }
 
-pub fn no_results(context: &RequestContext<'_>) -> Markup {
+pub fn no_results(context: &RequestContext<'_>) -> Html {
     ui::empty_state(Icon::Find, t!(context, "web-auditor-no-results"), "")
 }
 

@@ -7,7 +7,7 @@ use crate::request::error::{PageResult, Required};
 use crate::request::fields::{Fields, with};
 use crate::ui::{self, Button, Card, Facts, Item, TabLink};
 use i18n::t;
-use maud::{Markup, Render, html};
+use maud::{Html, ToHtml, html};
 use output::tables::NO_FACILITY;
 
 /// Creates a worklist's page, with the links to the others.
@@ -21,8 +21,8 @@ pub fn page<'a>(context: &RequestContext<'_>, title: &'a str) -> Page<'a> {
     Page::new(title).actions(ui::view_switch(t!(context, "web-auditor-open"), links))
 }
 
-fn render(context: &RequestContext<'_>, title: &str, rows: Markup, token: &str) -> PageResult {
-    let empty = ui::optional(rows.0.is_empty().then(|| view::no_results(context)));
+fn render(context: &RequestContext<'_>, title: &str, rows: Html, token: &str) -> PageResult {
+    let empty = ui::optional(ui::is_empty(&rows).then(|| view::no_results(context)));
     let more = ui::next_page(t!(context, "web-auditor-see-more"), Fields::default(), token);
     let card = Card::default().list([rows]).part(empty).foot(more);
     page(context, title).layout("worklist").render(context, card)
@@ -55,7 +55,7 @@ pub async fn disputes(context: &RequestContext<'_>) -> PageResult {
     let staff = |author: Option<_>| author.map(|_| author_link(context, author, &names));
     let rows = html! { @for (index, it) in page.consents.iter().enumerate() {
         @let witness = it.given.and_then(|given| given.witness);
-        @let witness = witness.map(|witness| t!(context, "web-auditor-witness", witness).render());
+        @let witness = witness.map(|witness| t!(context, "web-auditor-witness", witness).to_html());
         @let recorded = t!(context, "web-auditor-consent-recorded", id = it.id);
         @let review = Button::submit(t!(context, "web-auditor-mark-reviewed")).main_if(index == 0);
         li.stack {

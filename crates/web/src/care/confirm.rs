@@ -7,7 +7,7 @@ use crate::request::fields::Fields;
 use crate::request::portal::HOME;
 use crate::ui::{self, Button, Confirmation};
 use i18n::t;
-use maud::Markup;
+use maud::Html;
 use serde::Deserialize;
 
 #[derive(Deserialize)]
@@ -18,7 +18,7 @@ struct Step {
 }
 
 /// Renders a button that asks about `object` before it submits `fields` to `page`.
-pub fn button(label: &str, page: &str, fields: Fields, object: &str) -> Markup {
+pub fn button(label: &str, page: &str, fields: Fields, object: &str) -> Html {
     Button::submit(label).post("care-confirm", fields.with("to", page).with("object", object))
 }
 

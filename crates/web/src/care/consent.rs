@@ -10,7 +10,7 @@ use api::convert::consent_term::CARE_DAYS;
 use api::names::NameField;
 use api::v1::{self, Purpose};
 use i18n::{Message, t};
-use maud::{Markup, html};
+use maud::{Html, html};
 
 /// The fields of the page to which the form returns: its patient, and a study's search.
 const KEPT: &[&str] = &["case", "id", "kind", "visit"];
@@ -32,7 +32,7 @@ pub async fn form(
     context: &RequestContext<'_>,
     page: &str,
     is_needed: bool,
-) -> Result<Markup, PageError> {
+) -> Result<Html, PageError> {
     let (_, purpose) = terms(page).ok_or(PageError::NotFound)?;
     let consistency = allow_stale();
     let all = rpc!(context, Catalogue.list_institutions(ListInstitutionsRequest { consistency }))?;

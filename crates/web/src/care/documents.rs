@@ -11,7 +11,7 @@ use crate::ui::{self, Button, Card, Field, Icon, Item, Notice};
 use api::Order as _;
 use api::v1::{self, DocumentKind, DocumentRequestStatus as Status};
 use i18n::t;
-use maud::{Markup, html};
+use maud::{Html, html};
 use output::tables::labels;
 use prost::bytes::Bytes;
 use sha2::{Digest, Sha256};
@@ -48,7 +48,7 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
 async fn worklists(
     context: &RequestContext<'_>,
     patient: Option<&Bytes>,
-) -> Result<[Markup; 2], PageError> {
+) -> Result<[Html; 2], PageError> {
     let consistency = linearizable();
     let mut all = rpc_list!(
         context,
@@ -69,7 +69,7 @@ async fn worklists(
     let names = all.iter().map(|it| &it.name).chain(outdated.iter().map(|it| &it.request));
     let patients = frame::fetch_patients(context, names.collect()).await;
 
-    let list = |title, is_custodian| -> Result<Markup, PageError> {
+    let list = |title, is_custodian| -> Result<Html, PageError> {
         let listed = all.iter().filter(|it| is_own(context, &it.custodian) == is_custodian);
         let is_shown = patient.is_none() || listed.clone().next().is_some();
         let rows = listed.map(|it| requests::row(context, it, patients.name(&it.name)));
@@ -121,7 +121,7 @@ fn row(context: &RequestContext<'_>, document: &v1::Document) -> Result<Item, Pa
     Ok(item.line(parts::facility(&document.custodian)?).detail(readers).end(action))
 }
 
-fn publish_form(context: &RequestContext<'_>) -> Markup {
+fn publish_form(context: &RequestContext<'_>) -> Html {
     use DocumentKind::{Discharge, Laboratory, StudyReport, Summary};
     let kinds = [Summary, Laboratory, StudyReport, Discharge]
         .map(i32::from)

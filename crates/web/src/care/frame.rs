@@ -12,7 +12,7 @@ use crate::ui::{self, Button, Facts, Field, Notice, PatientBanner, TabLink};
 use api::names::NameField;
 use api::v1::Job;
 use i18n::{Message, t};
-use maud::{Markup, Render, html};
+use maud::{Html, ToHtml, html};
 use prost::bytes::Bytes;
 use uuid::Uuid;
 
@@ -62,7 +62,7 @@ pub fn requested_name(context: &RequestContext<'_>, collection: &str) -> Result<
 }
 
 /// Renders a button that opens the list `page` of a worklist entry's patient.
-pub fn patient_button(context: &RequestContext<'_>, person: &[u8], page: &str) -> Markup {
+pub fn patient_button(context: &RequestContext<'_>, person: &[u8], page: &str) -> Html {
     let person = Uuid::from_slice(person).ok().filter(|_| is_worklist(context));
     let button = Button::submit(t!(context, "web-care-open-patient"));
     ui::optional(person.map(|id| button.post("care-patient", with("to", page).with("card", id))))
@@ -90,7 +90,7 @@ pub struct Frame<'a> {
     /// The list that the page belongs to.
     section: &'static str,
     /// For staff, the patient's banner.
-    patient: Option<Markup>,
+    patient: Option<Html>,
     /// When the user's building, and so its pharmacy, reopens.
     closed_until: Option<String>,
 }
@@ -115,7 +115,7 @@ impl<'a> Frame<'a> {
                 (Button::link(t!(context, "web-care-other-patient"), section).quiet())
             } };
             let banner = patients::banner(context, &case, patient.as_ref());
-            frame.patient = Some(PatientBanner { end, ..banner }.render());
+            frame.patient = Some(PatientBanner { end, ..banner }.to_html());
         }
 
         if section == "medicines" && !context.caller.facility.is_empty() {
@@ -138,12 +138,12 @@ impl<'a> Frame<'a> {
                 .unwrap_or(t!(self.context, "web-desk-name-unavailable"));
             let end = patient_button(self.context, person, self.section);
             let banner = PatientBanner { name, chips: html! {}, facts: Facts::default(), end };
-            self.patient = Some(banner.render());
+            self.patient = Some(banner.to_html());
         }
     }
 
     /// Renders the page: in two columns for staff, and in one for a citizen.
-    pub fn render(self, title: Message, main: impl Render, side: impl Render) -> PageResult {
+    pub fn render(self, title: Message, main: impl ToHtml, side: impl ToHtml) -> PageResult {
         let Self { context, section, .. } = self;
         let is_list = context.page == section;
         let mut page = Page::new(context.translate(title));
@@ -174,7 +174,7 @@ impl<'a> Frame<'a> {
     }
 
     /// Renders the links to the three lists. A job has its own tabs, but they lose the patient.
-    fn links(&self) -> Markup {
+    fn links(&self) -> Html {
         let Self { context, section, .. } = *self;
         let has_job = tabs::current_job(context) != Job::Unspecified;
         if has_job && context.portal == Some(Portal::Ward) && self.patient.is_none() {
@@ -187,7 +187,7 @@ impl<'a> Frame<'a> {
         html! { div.screen { (ui::view_switch(t!(context, "web-care-all"), links)) } }
     }
 
-    fn patient_box(&self) -> Markup {
+    fn patient_box(&self) -> Html {
         let open = Button::submit(t!(self.context, "web-care-open-patient"));
         let card = Field::text("card", t!(self.context, "web-care-patient-box")).id("patient");
         let form = ui::form("care-patient", with("to", self.section), card.required().button(open));

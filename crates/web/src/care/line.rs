@@ -14,7 +14,7 @@ use api::names::NameField;
 use api::v1::{ErrorReason, Line, LineStatus, PharmacyCandidate};
 use i18n::t;
 use ledger::limits::CORRECTION_WINDOW_SECONDS;
-use maud::{Markup, html};
+use maud::{Html, html};
 use output::Cell;
 use output::tables::labels;
 use prost_types::Timestamp;
@@ -42,7 +42,7 @@ pub fn status(context: &RequestContext<'_>, line: &Line) -> Tag {
 }
 
 /// Tells staff to inform the patient, if the latest message did not arrive.
-fn unreached(context: &RequestContext<'_>, line: &Line) -> Markup {
+fn unreached(context: &RequestContext<'_>, line: &Line) -> Html {
     let text = match line.reservation {
         Some(_) => t!(context, "web-care-message-failed"),
         None => t!(context, "web-care-release-message-failed"),
@@ -119,7 +119,7 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
 }
 
 /// Renders the medicine with its actions, where to collect it, and its handovers.
-fn summary(context: &RequestContext<'_>, line: &Line) -> Result<Markup, PageError> {
+fn summary(context: &RequestContext<'_>, line: &Line) -> Result<Html, PageError> {
     let name = &line.medicine.as_ref().required("medicine")?.description;
     let button = |action, label| Button::submit(label).post("line", fields(context, line, action));
     let actions = html! { @if is_open(line) {
@@ -151,7 +151,7 @@ fn summary(context: &RequestContext<'_>, line: &Line) -> Result<Markup, PageErro
     })
 }
 
-fn pickup_code(context: &RequestContext<'_>, line: &Line) -> Markup {
+fn pickup_code(context: &RequestContext<'_>, line: &Line) -> Html {
     html! { @if !line.pickup_code.is_empty() { p.grow {
         small { (t!(context, "care-column-code")) }
         b.display id="pickup-code" { (line.pickup_code) }

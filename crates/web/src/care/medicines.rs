@@ -13,7 +13,7 @@ use api::Order as _;
 use api::v1::{self, LineStatus};
 use i18n::t;
 use ledger::limits::LINE_PACKS_MAX;
-use maud::{Markup, Render, html};
+use maud::{Html, ToHtml, html};
 use prost::bytes::Bytes;
 use serde::Deserialize;
 
@@ -74,12 +74,12 @@ impl MedicineForm {
     }
 
     /// Renders a choice among the matches or, without any, a text field.
-    pub fn medicine_field(&self, context: &RequestContext<'_>) -> Markup {
+    pub fn medicine_field(&self, context: &RequestContext<'_>) -> Html {
         let label = t!("web-care-medicine-input");
         let error = self.error_at(context, "medicine");
         if self.matches.is_empty() {
             let field = Field::text("medicine", context.translate(label));
-            return field.value(&self.medicine).required().error(error).render();
+            return field.value(&self.medicine).required().error(error).to_html();
         }
 
         let describe = |it: &v1::Medicine| format!("{} ({})", it.description, it.clave);
@@ -96,7 +96,7 @@ impl MedicineForm {
         field.required().error(self.error_at(context, "packs"))
     }
 
-    fn line_fields(&self, context: &RequestContext<'_>, packs_label: &str) -> Markup {
+    fn line_fields(&self, context: &RequestContext<'_>, packs_label: &str) -> Html {
         html! {
             (Field::text("folio", t!(context, "web-care-folio")).value(&self.folio).required()
                 .error(self.error_at(context, "folio")))
@@ -142,7 +142,7 @@ pub async fn prescribe(
     context: &RequestContext<'_>,
     person: &Bytes,
     fields: Fields,
-) -> Result<Markup, PageError> {
+) -> Result<Html, PageError> {
     let mut form: MedicineForm = context.form()?;
     let mut entered = None;
     if context.is_post() {
@@ -206,7 +206,7 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
 }
 
 /// Finds the lines of a pickup code, and renders each with its patient and its handover form.
-async fn find_by_code(context: &RequestContext<'_>) -> Result<Markup, PageError> {
+async fn find_by_code(context: &RequestContext<'_>) -> Result<Html, PageError> {
     let code: String = context.required_field("code")?;
     let lines = rpc_list!(
         context,
@@ -225,7 +225,7 @@ async fn find_by_code(context: &RequestContext<'_>) -> Result<Markup, PageError>
     } })
 }
 
-fn code_form(context: &RequestContext<'_>, error: Option<PageError>) -> Markup {
+fn code_form(context: &RequestContext<'_>, error: Option<PageError>) -> Html {
     let label = t!(context, "care-column-code");
     let is_next = !context.is_post() || error.is_some();
     let find = Button::submit(t!(context, "web-care-find")).icon(Icon::Find).main_if(is_next);

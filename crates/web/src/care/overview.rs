@@ -9,7 +9,7 @@ use crate::ui::{self, Button, Card, Icon, Item, NextStep};
 use api::Order as _;
 use api::v1::{self, StudyStatus};
 use i18n::{Message, t};
-use maud::{Render, html};
+use maud::{ToHtml, html};
 use output::tables::labels;
 use prost::bytes::Bytes;
 
@@ -115,6 +115,6 @@ fn next_step(context: &RequestContext<'_>, study: &v1::Study) -> Option<NextStep
     };
 
     let url = frame::query_for(context, &study.name).to_url("study");
-    let action = Button::link(t!(context, "web-care-see-study"), url).main().large().render();
+    let action = Button::link(t!(context, "web-care-see-study"), url).main().large().to_html();
     Some(NextStep { turn: t!(context, "web-patient-next-step"), title, detail: html! {}, action })
 }

@@ -7,7 +7,7 @@ use crate::ui::{self, Card, Field, Icon, Item};
 use api::v1::ErrorReason::{NeedsPermission, NotCountersigned, NotYetLawful};
 use api::v1::FacilitySummary;
 use i18n::{Message, t};
-use maud::{Markup, html};
+use maud::{Html, html};
 use prost_types::Timestamp;
 
 /// Returns how many options of one kind a page shows. A citizen's must stay under its size limit.
@@ -21,7 +21,7 @@ pub fn is_own(context: &RequestContext<'_>, facility: &Option<FacilitySummary>) 
 }
 
 /// Renders a facility that a response must have, with its institution and telephone number.
-pub fn facility(facility: &Option<FacilitySummary>) -> Result<Markup, PageError> {
+pub fn facility(facility: &Option<FacilitySummary>) -> Result<Html, PageError> {
     let it = facility.as_ref().required("facility")?;
     let institution = places::institution_label(&it.institution);
     Ok(html! { (it.display_name) (ui::meta(&[&institution, &ui::telephone(&it.telephone)])) })

@@ -14,7 +14,7 @@ use api::v1::{DocumentRequest, DocumentRequestStatus as Status};
 use i18n::t;
 use identity::RandomBytes;
 use identity::limits::ENVELOPE_PLAINTEXT_BYTES_MAX;
-use maud::{Markup, html};
+use maud::{Html, html};
 use output::documents::sealed;
 use output::tables::labels;
 use tokio::sync::Semaphore;
@@ -23,7 +23,7 @@ use uuid::Uuid;
 const PAGE: &str = "document-request";
 
 /// Renders the warning that a result was corrected or retracted, if it was.
-pub fn correction_notice(context: &RequestContext<'_>, number: u32, retracted: bool) -> Markup {
+pub fn correction_notice(context: &RequestContext<'_>, number: u32, retracted: bool) -> Html {
     html! {
         @if retracted { (Notice::warning(t!(context, "care-result-retracted"))) }
         @else if number > 0 { (Notice::warning(t!(context, "care-result-corrected", number))) }
@@ -91,7 +91,7 @@ pub fn row(
 }
 
 /// Renders the form with which the custodian sends or corrects the document, or why it cannot.
-fn upload(context: &RequestContext<'_>, request: &DocumentRequest) -> Markup {
+fn upload(context: &RequestContext<'_>, request: &DocumentRequest) -> Html {
     let is_result = !request.study.is_empty();
     let is_released = request.attachment.as_ref().is_some_and(|it| it.released);
     let send = Button::submit(t!(context, "web-care-send")).main_if(context.page == "study");
@@ -118,7 +118,7 @@ fn upload(context: &RequestContext<'_>, request: &DocumentRequest) -> Markup {
     }
 }
 
-fn actions(context: &RequestContext<'_>, request: &DocumentRequest) -> Markup {
+fn actions(context: &RequestContext<'_>, request: &DocumentRequest) -> Html {
     let is_custodian = is_own(context, &request.custodian);
     let is_reader = is_own(context, &request.reader) && request.status() != Status::Closed;
     let is_result = !request.study.is_empty();

@@ -14,7 +14,7 @@ use i18n::{Texts, t};
 use input::medicines::read_stock;
 use input::table::Warnings;
 use ledger::model::Moment;
-use maud::{Markup, html};
+use maud::{Html, html};
 use serde::Deserialize;
 use uuid::Uuid;
 
@@ -91,7 +91,7 @@ fn shelf(context: &RequestContext<'_>, stock: &v1::ListStockResponse) -> Result<
     Ok(Card::new(title).aside(age).part(table).foot(more))
 }
 
-fn file_form(context: &RequestContext<'_>, form: &StockForm, error: Option<String>) -> Markup {
+fn file_form(context: &RequestContext<'_>, form: &StockForm, error: Option<String>) -> Html {
     let fields = html! {
         (Button::link(t!(context, "web-care-stock-template"), "import?sheet=stock").quiet())
         (Field::file("file", t!(context, "web-care-file"), "")

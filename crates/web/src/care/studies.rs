@@ -15,7 +15,7 @@ use api::convert::care::study::result_window;
 use api::names::{Name, NameField};
 use api::v1::{self, CommitmentStatus, Study, StudyStatus};
 use i18n::t;
-use maud::{Markup, Render, html};
+use maud::{Html, ToHtml, html};
 use output::tables::labels;
 use prost_types::Timestamp;
 
@@ -45,7 +45,7 @@ fn awaits_repetition(study: &Study) -> bool {
     study.needs_rebooking && study.status() == StudyStatus::ResultDeclined
 }
 
-fn warnings(context: &RequestContext<'_>, study: &Study) -> Markup {
+fn warnings(context: &RequestContext<'_>, study: &Study) -> Html {
     html! {
         (requests::correction_notice(context, study.result_correction, study.result_retracted))
         @if awaits_repetition(study) { (Notice::warning(t!(context, "web-care-repeat-study"))) }
@@ -72,14 +72,14 @@ pub fn move_warning(
     context: &RequestContext<'_>,
     booking: &v1::Commitment,
     slot: [Option<Timestamp>; 2],
-) -> Option<Markup> {
+) -> Option<Html> {
     let [start, end] = [slot[0]?, slot[1]?].map(datetime::moment);
     if result_window(booking).contains(start, end) {
         return None;
     }
     let url = with("id", booking.study.id()).to_url("study-search");
     let search = Button::link(t!(context, "web-care-pairs"), url).quiet();
-    Some(Notice::warning(t!(context, "web-care-move-too-late")).action(search).render())
+    Some(Notice::warning(t!(context, "web-care-move-too-late")).action(search).to_html())
 }
 
 /// Whether a fetched result is wrong, and its reader has yet to fetch a correction.
@@ -104,7 +104,7 @@ pub fn row(context: &RequestContext<'_>, study: &Study, patient: Option<&str>) -
 pub async fn new_results(
     context: &RequestContext<'_>,
     practitioner: Option<u32>,
-) -> Result<Markup, PageError> {
+) -> Result<Html, PageError> {
     let fetch = async {
         let statuses = [StudyStatus::ResultReady.into()];
         Ok(rpc_list!(
@@ -129,7 +129,7 @@ pub async fn new_results(
             html! { a href="studies" { (t!(context, "web-consulting-other-results", count)) } },
         ),
     }
-    .render())
+    .to_html())
 }
 
 pub async fn list(context: &RequestContext<'_>) -> PageResult {
@@ -204,7 +204,7 @@ async fn render(context: &RequestContext<'_>, error: Option<&PageError>) -> Page
         } else if let Some(it) =
             none_if_forbidden(requests::fetch(context, study.result.clone()).await)?
         {
-            next.push(Card::default().list([requests::row(context, &it, None)?]).render());
+            next.push(Card::default().list([requests::row(context, &it, None)?]).to_html());
         }
     }
 
@@ -223,12 +223,12 @@ async fn render(context: &RequestContext<'_>, error: Option<&PageError>) -> Page
     frame.render(heading, main, html! { (order) (slots) (preparation) })
 }
 
-fn actions(context: &RequestContext<'_>, study: &Study) -> Markup {
+fn actions(context: &RequestContext<'_>, study: &Study) -> Html {
     let fields = frame::query_for(context, &study.name);
     let is_cancelled = study.status() == StudyStatus::Cancelled;
     let search = |label| Button::link(label, fields.to_url("study-search"));
     if is_cancelled && !study.needs_rebooking {
-        return search(t!(context, "web-care-book-again")).main().render();
+        return search(t!(context, "web-care-book-again")).main().to_html();
     }
 
     let name = title(context, study);

@@ -7,7 +7,7 @@ use crate::ui::{self, Button, Card, Facts, Field, Notice};
 use api::v1::{Study, StudyOrder, StudyStatus};
 use i18n::t;
 use ledger::limits::REASON_BYTES_MAX;
-use maud::{Markup, html};
+use maud::{Html, html};
 
 /// Returns the order in the submitted form, if it has one.
 pub fn submitted(context: &RequestContext<'_>) -> Option<StudyOrder> {
@@ -21,7 +21,7 @@ pub fn inputs(
     context: &RequestContext<'_>,
     stored: Option<&StudyOrder>,
     error: Option<&PageError>,
-) -> Markup {
+) -> Html {
     let typed = error.and_then(|_| submitted(context));
     let order = typed.as_ref().or(stored);
     let rejected = error.and_then(PageError::rejected_field);
@@ -46,7 +46,7 @@ pub fn inputs(
 }
 
 /// Renders a study's order and, until the study takes place, the form that replaces it.
-pub fn render(context: &RequestContext<'_>, study: &Study, error: Option<&PageError>) -> Markup {
+pub fn render(context: &RequestContext<'_>, study: &Study, error: Option<&PageError>) -> Html {
     let order = study.order.as_ref();
     if study.has_order && order.is_none() {
         return html! { small { (t!(context, "web-care-order-withheld")) } };

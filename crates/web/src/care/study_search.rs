@@ -17,7 +17,7 @@ use api::v1::{self, ExclusionReason, Specialty};
 use calendar::LocalDate;
 use i18n::t;
 use input::values::time::parse_time_of_day;
-use maud::{Markup, Render, html};
+use maud::{Html, ToHtml, html};
 use output::Cell;
 use output::tables::labels;
 use prost::bytes::Bytes;
@@ -44,13 +44,13 @@ pub async fn form(
     context: &RequestContext<'_>,
     person: &Bytes,
     is_open: bool,
-) -> Result<Markup, PageError> {
+) -> Result<Html, PageError> {
     let form = new_study_form(context, person, "").await?;
     Ok(ui::disclosure("book", t!(context, "web-care-book-study"), is_open, form))
 }
 
 /// Renders that form for a doctor, who usually needs no consultation for the result.
-pub async fn order_form(context: &RequestContext<'_>, person: &Bytes) -> Result<Markup, PageError> {
+pub async fn order_form(context: &RequestContext<'_>, person: &Bytes) -> Result<Html, PageError> {
     new_study_form(context, person, NO_VISIT).await
 }
 
@@ -58,7 +58,7 @@ async fn new_study_form(
     context: &RequestContext<'_>,
     person: &Bytes,
     visit: &str,
-) -> Result<Markup, PageError> {
+) -> Result<Html, PageError> {
     let mut visits = booked_visits(context, person, None).await?;
     if !frame::is_citizen(context) {
         visits.push((NO_VISIT.to_owned(), t!(context, "web-consulting-no-visit").to_owned()));
@@ -101,7 +101,7 @@ async fn booked_visits(
 }
 
 /// Warns staff who are about to book a second consultation in a specialty, and offers the first.
-async fn second_visit_warning(context: &RequestContext<'_>) -> Result<Markup, PageError> {
+async fn second_visit_warning(context: &RequestContext<'_>) -> Result<Html, PageError> {
     let is_new = !frame::is_citizen(context) && !context.fields.has("id");
     let specialty = context.fields.parsed("visit").filter(|_| is_new);
     let Some(person) = frame::patient(context)?.filter(|_| specialty.is_some()) else {
@@ -128,12 +128,7 @@ fn visit_field(context: &RequestContext<'_>, booked: Vec<(String, String)>) -> F
     parts::select(context, "visit", t!("web-care-visit-that-needs"), [booked, specialties].concat())
 }
 
-fn search_form(
-    context: &RequestContext<'_>,
-    kept: &Fields,
-    inputs: Markup,
-    is_main: bool,
-) -> Markup {
+fn search_form(context: &RequestContext<'_>, kept: &Fields, inputs: Html, is_main: bool) -> Html {
     let find = ui::action_bar(Button::submit(t!(context, "web-care-find-slots")).main_if(is_main));
     html! { form.stack action="study-search" { (ui::hidden_inputs(kept)) (inputs) (find) } }
 }
@@ -166,7 +161,7 @@ async fn origin(context: &RequestContext<'_>) -> Result<v1::Position, PageError>
 pub async fn search(
     context: &RequestContext<'_>,
     rejection: Option<&PageError>,
-) -> Result<[Markup; 2], PageError> {
+) -> Result<[Html; 2], PageError> {
     let mut search: Search = context.form()?;
     if frame::patient(context)?.is_none() && search.id.is_none() {
         return Err(PageError::NotFound);
@@ -187,12 +182,12 @@ pub async fn search(
         Err(error)
             if search.id.is_some() && error.rejected_field().as_deref() == Some("visit_need") =>
         {
-            let visit = visit_field(context, Vec::new()).render();
+            let visit = visit_field(context, Vec::new()).to_html();
             let form = search_form(context, &context.fields.only(&["case", "id"]), visit, true);
             return Ok([ui::panel(form), html! {}]);
         }
         Err(error) if error.is_retryable() => return Err(error),
-        Err(error) => Notice::error(error.message(context)).render(),
+        Err(error) => Notice::error(error.message(context)).to_html(),
         Ok(found) => {
             let first =
                 found.options.first().and_then(|it| it.visit.as_ref().or(it.study.as_ref()));
@@ -214,7 +209,7 @@ pub async fn search(
 async fn consent_form(
     context: &RequestContext<'_>,
     found: &v1::SearchStudySlotsResponse,
-) -> Result<Option<Markup>, PageError> {
+) -> Result<Option<Html>, PageError> {
     let person = frame::patient(context)?.filter(|_| !frame::is_citizen(context));
     let is_missing = !context.fields.has("consent")
         && found.exclusions.iter().any(|it| it.reason() == ExclusionReason::NeedsPermission);
@@ -257,7 +252,7 @@ impl Search {
     }
 
     /// Renders the form that repeats the search from a later time.
-    fn later_form(&self, context: &RequestContext<'_>, error: Option<PageError>) -> Markup {
+    fn later_form(&self, context: &RequestContext<'_>, error: Option<PageError>) -> Html {
         let kept = context.fields.only(&["case", "id", "kind", "visit"]).with("zone", &self.zone);
         let inputs = html! {
             (Field::input("date", "date", t!(context, "web-care-from-day")).value(&self.date))
@@ -290,7 +285,7 @@ fn options(
     found: &v1::SearchStudySlotsResponse,
     is_earlier: bool,
     rejection: Option<&PageError>,
-) -> Result<Markup, PageError> {
+) -> Result<Html, PageError> {
     let rows =
         found.options.iter().take(parts::options_max(context)).enumerate().map(|(index, it)| {
             let pair =
@@ -345,7 +340,7 @@ fn slot(
     context: &RequestContext<'_>,
     slot: &v1::Candidate,
     is_kept: bool,
-) -> Result<Markup, PageError> {
+) -> Result<Html, PageError> {
     let time = context.date_time(slot.start_time.required("start_time")?, &slot.time_zone);
     let distance = slot.distance_metres.map(|it| Cell::Distance { metres: it.into() });
     let distance = ui::optional(distance.map(|it| context.cell_text(it)));

@@ -13,7 +13,7 @@ use api::Order as _;
 use api::v1::{self, event::Happening};
 use client::limits::HISTORY_PAGE_MAX;
 use i18n::t;
-use maud::{Markup, html};
+use maud::{Html, html};
 use prost_types::Timestamp;
 use serde::Deserialize;
 use std::cmp::Reverse;
@@ -164,7 +164,7 @@ fn viewer_card(
     lines: &[LogEntry],
     directory: &FacilityDirectory,
     names: &StaffNames,
-) -> Markup {
+) -> Html {
     let latest = &lines[0].event;
     let mut workplaces = lines.iter().map(|line| &*line.event.author_facility);
     let workplace = workplaces.find(|name| !name.is_empty()).map(|name| directory.get(name));

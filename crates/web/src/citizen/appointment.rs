@@ -12,7 +12,7 @@ use crate::ui::{self, Button, Card, Icon, Item, NextStep, Notice};
 use api::names::NameField;
 use api::v1::{self, CommitmentStatus as Status, Disposal};
 use i18n::t;
-use maud::{Markup, html};
+use maud::{Html, html};
 use output::drawing::QrImage;
 use prost_types::Timestamp;
 
@@ -46,7 +46,7 @@ fn render(
     context: &RequestContext<'_>,
     booking: &BookingView,
     details: Option<&v1::PersonDetails>,
-    remote: &Markup,
+    remote: &Html,
 ) -> PageResult {
     let entry = &booking.commitment;
     let title = booking.title(context);
@@ -235,7 +235,7 @@ fn rare_actions(
     context: &RequestContext<'_>,
     booking: &BookingView,
     details: Option<&v1::PersonDetails>,
-) -> Markup {
+) -> Html {
     let BookingView { commitment: entry, facility, .. } = booking;
     let id = with("id", entry.id);
     let upcoming = entry.slot_start_time.filter(|start| context.now < datetime::moment(*start));

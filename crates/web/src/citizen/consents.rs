@@ -11,7 +11,7 @@ use crate::ui::{self, Button, Icon, Notice};
 use api::Order as _;
 use api::v1;
 use i18n::t;
-use maud::{Markup, html};
+use maud::{Html, html};
 use std::cmp::Reverse;
 
 /// Lists the user's consents and judicial orders. Consents in force come first, and among them
@@ -51,7 +51,7 @@ pub async fn list(context: &RequestContext<'_>) -> PageResult {
     context.page(t!(context, "web-citizen-consents"), body)
 }
 
-fn actions(context: &RequestContext<'_>, entry: &v1::Consent) -> Markup {
+fn actions(context: &RequestContext<'_>, entry: &v1::Consent) -> Html {
     let id = with("id", entry.id);
     let commitments_count = entry.commitments.len();
     let report = html! {

@@ -7,10 +7,10 @@ use crate::request::error::{PageError, PageResult, none_if_forbidden};
 use crate::request::fields::with;
 use crate::ui::{self, Button, Card, Item};
 use i18n::t;
-use maud::{Markup, html};
+use maud::{Html, html};
 
 /// Lists those facilities, if there are any and the session may see them.
-pub async fn render(context: &RequestContext<'_>) -> Result<Markup, PageError> {
+pub async fn render(context: &RequestContext<'_>) -> Result<Html, PageError> {
     let person = reference_by_id(&context.caller.person);
     let response = rpc!(context, Details.get_details_copies(GetDetailsCopiesRequest { person }));
     let Some(response) = none_if_forbidden(response)? else { return Ok(html! {}) };

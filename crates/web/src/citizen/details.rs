@@ -11,7 +11,7 @@ use crate::translation::capitalize;
 use crate::ui::{self, Button, Card, Field, Notice};
 use api::v1::{self, PersonDetails, Sex};
 use i18n::{Language, Message, t};
-use maud::{Markup, html};
+use maud::{Html, html};
 use output::tables::NO_FACILITY;
 
 /// The URL of this page with the notice that a change was saved.
@@ -150,7 +150,7 @@ fn clinic_card(context: &RequestContext<'_>, clinic: Option<&v1::Facility>) -> C
 }
 
 /// Renders the form, with the error beside the field that the service rejected.
-fn form(context: &RequestContext<'_>, values: &Fields, failure: Option<&PageError>) -> Markup {
+fn form(context: &RequestContext<'_>, values: &Fields, failure: Option<&PageError>) -> Html {
     let path = failure.and_then(PageError::rejected_field);
     let mut error = failure.map(|failure| failure.message(context));
     let mut input = |name, label, kind, autocomplete| {

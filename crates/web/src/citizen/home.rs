@@ -15,7 +15,7 @@ use crate::ui::{self, Button, Card, Icon, Item, Notice, Tag};
 use api::Order as _;
 use api::v1::{self, CommitmentStatus as Status};
 use i18n::{Message, t};
-use maud::{Markup, html};
+use maud::{Html, html};
 use output::tables::labels;
 
 /// One patient's part of the home page.
@@ -137,7 +137,7 @@ fn render(
     Page::new(title).own_heading().render(context, body)
 }
 
-fn limited_account_notice(context: &RequestContext<'_>) -> Markup {
+fn limited_account_notice(context: &RequestContext<'_>) -> Html {
     let advice =
         context.caller.code_sign_in_enabled.then(|| t!(context, "web-citizen-phone-limited"));
     html! { @if !context.caller.verified && context.acting_for.is_none() {
@@ -145,7 +145,7 @@ fn limited_account_notice(context: &RequestContext<'_>) -> Markup {
     } }
 }
 
-fn book_button(context: &RequestContext<'_>, visit_count: usize) -> Markup {
+fn book_button(context: &RequestContext<'_>, visit_count: usize) -> Html {
     let button = Button::link(t!(context, "web-citizen-book-appointment-2"), "book");
     let empty = ui::empty_state(Icon::Calendar, t!(context, "web-citizen-no-appointments"), "");
     html! {

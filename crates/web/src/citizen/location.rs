@@ -10,7 +10,7 @@ use api::names::NameField;
 use api::v1::{self, Position};
 use geography::{LocationMatches, State};
 use i18n::t;
-use maud::{Markup, html};
+use maud::{Html, html};
 
 /// Formats a position for the `near` field, to about a kilometre.
 pub fn format_position(position: Position) -> String {
@@ -24,7 +24,7 @@ pub fn form(
     fields: &Fields,
     details: Option<&v1::PersonDetails>,
     clinic: Option<Position>,
-) -> Markup {
+) -> Html {
     let url = |at| fields.clone().with("near", format_position(at)).to_url(&context.page);
     let clinic = clinic.map(|at| Item::link(t!(context, "web-citizen-near-usual-clinic"), url(at)));
     let postcode = details.map(|details| details.postcode.as_str());

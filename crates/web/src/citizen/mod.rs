@@ -29,7 +29,7 @@ use crate::request::error::{PageError, PageResult};
 use crate::ui::Button;
 use api::v1;
 use i18n::t;
-use maud::{Markup, html};
+use maud::{Html, html};
 use serde::Deserialize;
 
 routes! {
@@ -98,12 +98,7 @@ struct Paging {
 
 impl Paging {
     /// Returns this page's entries, and the link to the next page.
-    fn split<'a, T>(
-        &self,
-        context: &RequestContext,
-        all: &'a [T],
-        size: usize,
-    ) -> (&'a [T], Markup) {
+    fn split<'a, T>(&self, context: &RequestContext, all: &'a [T], size: usize) -> (&'a [T], Html) {
         let end = self.skip.saturating_add(size).min(all.len());
         let url = context.fields.only(&["near"]).with("skip", end).to_url(&context.page);
         let more = Button::link(t!(context, "web-citizen-see-more"), url);

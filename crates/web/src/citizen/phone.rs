@@ -10,10 +10,10 @@ use crate::ui::{self, Button, Card, Field, Icon, Tag};
 use api::v1::{self, send_code_request::Use};
 use i18n::t;
 use ledger::model::Moment;
-use maud::{Markup, html};
+use maud::{Html, html};
 
 /// Renders whether the phone is verified and, if it is not, the button that sends a code.
-pub fn status(context: &RequestContext<'_>, details: &v1::PersonDetails) -> Markup {
+pub fn status(context: &RequestContext<'_>, details: &v1::PersonDetails) -> Html {
     let Some(digits) = details::last_phone_digits(details) else { return html! {} };
     html! {
         @if details.phone_verified {

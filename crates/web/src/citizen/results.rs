@@ -12,7 +12,7 @@ use crate::ui::{self, Button, Card, Icon, Item, Notice, Tag};
 use api::Order as _;
 use api::v1::{self, BasisKind};
 use i18n::t;
-use maud::{Markup, html};
+use maud::{Html, html};
 use output::tables::labels;
 
 struct Results {
@@ -147,7 +147,7 @@ fn alternatives(
     links
 }
 
-fn place_facts(context: &RequestContext<'_>, place: &v1::Candidate) -> Markup {
+fn place_facts(context: &RequestContext<'_>, place: &v1::Candidate) -> Html {
     ui::meta(&[&places::institution_label(&place.institution), &context.travel_label(place)])
 }
 
@@ -155,7 +155,7 @@ fn place_card(
     context: &RequestContext<'_>,
     place: &v1::Candidate,
     part: Option<usize>,
-) -> Result<Markup, PageError> {
+) -> Result<Html, PageError> {
     let ask = (place.basis() == BasisKind::ConsentRequest).then_some(1);
     let query = context
         .fields

@@ -15,7 +15,7 @@ use crate::ui::{self, Button, Card, Icon, Item, Notice, Picker};
 use api::v1;
 use calendar::LocalDate;
 use i18n::{Localize, t};
-use maud::{Markup, html};
+use maud::{Html, html};
 
 struct FreeTimes {
     query: SlotQuery,
@@ -122,7 +122,7 @@ impl FreeTimes {
         context: &RequestContext<'_>,
         day: LocalDate,
         these_days: Fields,
-    ) -> Result<Markup, PageError> {
+    ) -> Result<Html, PageError> {
         let unit = self.moving.as_ref().and_then(BookingView::home_facility);
         let zone = &unit.unwrap_or(&self.facility).time_zone;
         let start = |slot: &v1::Slot| slot.start_time.map(datetime::moment).required("start_time");
@@ -152,7 +152,7 @@ impl FreeTimes {
     }
 
     /// Renders what else a patient can do when no time suits them.
-    fn alternatives(&self, context: &RequestContext<'_>) -> Markup {
+    fn alternatives(&self, context: &RequestContext<'_>) -> Html {
         let Self { query, facility, .. } = self;
         let mut links = Vec::new();
         let mut add = |icon: Icon, text, url| {

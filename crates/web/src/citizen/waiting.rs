@@ -12,7 +12,7 @@ use crate::request::fields::{Fields, with};
 use crate::ui::{self, Button, Card, Icon, Item, Notice, Tag};
 use api::v1;
 use i18n::t;
-use maud::{Markup, html};
+use maud::{Html, html};
 
 /// Asks which list to join, and then which days and hours suit the patient.
 pub async fn join_page(context: &RequestContext<'_>) -> PageResult {
@@ -134,7 +134,7 @@ fn card(context: &RequestContext, facility: &v1::Facility, name: &str, entry: &v
 }
 
 /// Renders the suggestion to call a facility, if it has a telephone.
-pub fn call_hint(context: &RequestContext<'_>, facility: &v1::Facility) -> Markup {
+pub fn call_hint(context: &RequestContext<'_>, facility: &v1::Facility) -> Html {
     html! { @if !facility.telephone.is_empty() { small {
         (t!(context, "web-citizen-call-facility")) " " (ui::telephone(&facility.telephone))
     } } }

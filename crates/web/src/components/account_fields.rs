@@ -5,7 +5,7 @@ use crate::request::fields::Fields;
 use crate::ui::{self, Button, Field};
 use api::v1::{Job, Role};
 use i18n::t;
-use maud::Markup;
+use maud::Html;
 use output::tables::accounts as labels;
 
 /// Creates a password field. Never give it a value: no response may contain a password.
@@ -39,7 +39,7 @@ pub fn job_form(
     hidden: &Fields,
     role: Role,
     selected: i32,
-) -> Markup {
+) -> Html {
     let save = Button::submit(t!(context, "web-account-save-job"));
     ui::form(action, hidden.clone(), job(context, role, selected).button(save))
 }

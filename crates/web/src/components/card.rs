@@ -10,7 +10,7 @@ use api::v1::person_reference::Person;
 use i18n::t;
 use identity::{Day, PresentationTime, SignedCredential};
 use input::values;
-use maud::{Markup, html};
+use maud::{Html, html};
 use prost::bytes::Bytes;
 use uuid::Uuid;
 
@@ -20,7 +20,7 @@ const TYPED_CHARACTERS_MAX: usize = 36;
 
 /// Renders the desk's home link and search box, once the user is signed in. It is a POST form,
 /// because what is typed may identify a person.
-pub fn search_box(context: &RequestContext<'_>, has_focus: bool) -> Markup {
+pub fn search_box(context: &RequestContext<'_>, has_focus: bool) -> Html {
     let label = t!(context, "web-desk-search-box");
     let home = context.home_path();
     let typed = context.fields.only(if has_focus { &["card", "need"] } else { &[] });

@@ -14,7 +14,7 @@ use api::time::timestamp;
 use api::v1::{self, Channel};
 use i18n::t;
 use ledger::model::Moment;
-use maud::{Markup, html};
+use maud::{Html, html};
 use output::tables::NO_FACILITY;
 use serde::Deserialize;
 use std::collections::BTreeSet;
@@ -60,7 +60,7 @@ pub fn is_usable(context: &RequestContext<'_>, consent: &v1::Consent) -> bool {
 }
 
 /// Renders the institutions, purposes and end date of a consent or a judicial order.
-pub fn render_scope(context: &RequestContext<'_>, scope: Option<&v1::Scope>) -> Markup {
+pub fn render_scope(context: &RequestContext<'_>, scope: Option<&v1::Scope>) -> Html {
     let Some(scope) = scope else { return html! {} };
     html! {
         h2 { (grantees(context, scope)) }
@@ -93,7 +93,7 @@ pub fn summary(
     context: &RequestContext<'_>,
     consent: &v1::Consent,
     directory: &FacilityDirectory,
-) -> Markup {
+) -> Html {
     let day = |time| context.format_date(time, NO_FACILITY);
     let granted = consent.grant_time.filter(|_| is_staff_recorded(consent)).map(day);
     let display_name = &directory.get(&consent.recorded_at).display_name;
@@ -139,7 +139,7 @@ pub fn requested_expiry(context: &RequestContext<'_>, hold: &BookingView) -> Mom
 
 /// Renders a hold's consent request, if it has one. Focus is on the question, not on a button, so
 /// that a stray key press cannot give consent.
-pub fn request_card(context: &RequestContext<'_>, hold: &BookingView) -> Markup {
+pub fn request_card(context: &RequestContext<'_>, hold: &BookingView) -> Html {
     let Some(number) = hold.pending_consent_request() else { return html! {} };
     let until = requested_expiry(context, hold);
     let day = context.format_day(datetime::zone(&hold.commitment.time_zone).to_local(until).date);

@@ -5,7 +5,7 @@ use crate::ui::Countdown;
 use calendar::{LocalDate, LocalDateTime, Zone};
 use i18n::t;
 use ledger::model::Moment;
-use maud::{Markup, html};
+use maud::{Html, html};
 use output::{Cell, tables};
 use prost_types::Timestamp;
 
@@ -88,7 +88,7 @@ impl RequestContext<'_> {
     }
 
     /// Renders the time of a live page's last update.
-    pub fn clock(&self, name: &str) -> Markup {
+    pub fn clock(&self, name: &str) -> Html {
         let minute = zone(name).to_local(self.now).time.second_of_day() / 60;
         html! { p.clock id="clock" data-live {
             small { (self.zone_label(name)) } " " b.big { (format_time_of_day(minute)) }
@@ -98,7 +98,7 @@ impl RequestContext<'_> {
     /// Renders a text that includes the time elapsed since `time`. The closure `text` builds the
     /// text around the placeholder that it is given. The page's script keeps the elapsed time up to
     /// date.
-    pub fn render_elapsed(&self, text: impl FnOnce(&str) -> String, time: Timestamp) -> Markup {
+    pub fn render_elapsed(&self, text: impl FnOnce(&str) -> String, time: Timestamp) -> Html {
         let text = text("{}");
         let (before, after) = text.split_once("{}").unwrap_or((&text, ""));
         let then = moment(time).seconds();
@@ -109,14 +109,14 @@ impl RequestContext<'_> {
     }
 
     /// Renders the time left until `time`, which the page's script counts down to zero.
-    pub fn render_countdown(&self, time: Timestamp) -> Markup {
+    pub fn render_countdown(&self, time: Timestamp) -> Html {
         let then = moment(time).seconds();
         let seconds = moment(time).seconds_since(self.now);
         html! { span data-until=(then) { (self.cell_text(Cell::Age { seconds })) } }
     }
 
     /// Renders how long ago something happened, as `hace 6 min`.
-    pub fn render_age(&self, time: Timestamp) -> Markup {
+    pub fn render_age(&self, time: Timestamp) -> Html {
         self.render_elapsed(|age| t!(self, "web-time-ago", age), time)
     }
 

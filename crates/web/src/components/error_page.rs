@@ -9,7 +9,7 @@ use crate::ui::{self, Button, Notice};
 use api::v1::ErrorReason;
 use http::Response;
 use i18n::t;
-use maud::{Markup, html};
+use maud::{Html, html};
 use tonic::body::Body;
 use tonic_types::StatusExt;
 
@@ -79,7 +79,7 @@ pub fn page(context: &RequestContext<'_>, failure: &PageError) -> Response<Body>
 pub fn page_with_action(
     context: &RequestContext<'_>,
     failure: &PageError,
-    action: &Markup,
+    action: &Html,
 ) -> Response<Body> {
     // The whole page failed, so naming some of its parts would mislead.
     context.clear_unavailable();

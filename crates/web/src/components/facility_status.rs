@@ -11,7 +11,7 @@ use api::names::{Name, NameField};
 use api::v1;
 use i18n::t;
 use ledger::model::SuspensionReason;
-use maud::{Markup, html};
+use maud::{Html, html};
 use output::Cell;
 use output::tables::diversion;
 use serde::Deserialize;
@@ -80,7 +80,7 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
 }
 
 /// Like [`page`], with `top` above the rest.
-pub async fn page_under(context: &RequestContext<'_>, top: Markup) -> PageResult {
+pub async fn page_under(context: &RequestContext<'_>, top: Html) -> PageResult {
     let facility = fetch_facility(context).await?;
     let mut nearby = rpc!(
         context,
@@ -126,7 +126,7 @@ fn targets_card(
     Card::new(t!(context, "diversion-what-we-treat")).list(rows)
 }
 
-fn render_target(context: &RequestContext<'_>, facility: &v1::Facility, target: &Target) -> Markup {
+fn render_target(context: &RequestContext<'_>, facility: &v1::Facility, target: &Target) -> Html {
     let Target { label, ward, capability } = target;
     let find = |ward: &str, capability: &str| {
         facility.suspensions.iter().find(|it| it.ward == ward && it.capability == capability)

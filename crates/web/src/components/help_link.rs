@@ -7,10 +7,10 @@ use crate::request::context::RequestContext;
 use crate::request::portal::Portal;
 use api::v1::Job;
 use i18n::t;
-use maud::{Markup, html};
+use maud::{Html, html};
 
 /// Renders the link to the section that explains the current page, preferably in the user's guide.
-pub fn render(context: &RequestContext<'_>) -> Markup {
+pub fn render(context: &RequestContext<'_>) -> Html {
     // The rest of a message's link is a secret.
     let page = context.page.split_once('/').map_or(&*context.page, |(first, _)| first);
     if page == "help" {
@@ -24,7 +24,7 @@ pub fn render(context: &RequestContext<'_>) -> Markup {
 }
 
 /// Renders the links to the downtime procedure and, for staff, to its sheet.
-pub fn render_downtime(context: &RequestContext<'_>) -> Markup {
+pub fn render_downtime(context: &RequestContext<'_>) -> Html {
     html! {
         a href={ (guides::PATH) "downtime" } target="_blank" { (t!(context, "web-guide-downtime")) }
         @if matches!(context.portal, Some(Portal::Desk | Portal::Ward | Portal::Operations)) {

@@ -14,7 +14,7 @@ use api::v1::{self, Quota, Weekday};
 use calendar::LocalDate;
 use i18n::{Message, t};
 use ledger::model::Moment;
-use maud::{Markup, html};
+use maud::{Html, html};
 use prost_types::Timestamp;
 use serde::{Deserialize, Deserializer};
 
@@ -105,7 +105,7 @@ impl SlotQuery {
     }
 
     /// Says that the chosen slot was taken, and what a move does to a series.
-    pub fn notices(&self, context: &RequestContext<'_>) -> Markup {
+    pub fn notices(&self, context: &RequestContext<'_>) -> Html {
         html! {
             @if self.taken.is_set() {
                 (Notice::error(t!(context, "web-time-no-longer-available")).advice(html! {
@@ -186,7 +186,7 @@ pub fn day_picker(
     query: &Fields,
     days: &[v1::FreeDay],
     selected: Option<LocalDate>,
-) -> Result<Markup, PageError> {
+) -> Result<Html, PageError> {
     Ok(Picker::Days.form("hours", query, day_buttons(context, days, selected)?))
 }
 
@@ -209,7 +209,7 @@ pub fn day_buttons(
 }
 
 /// Names a service and its facility.
-pub fn service_line(context: &RequestContext<'_>, facility: &v1::Facility, name: &str) -> Markup {
+pub fn service_line(context: &RequestContext<'_>, facility: &v1::Facility, name: &str) -> Html {
     let kind = context.kind_label(places::service_kind(facility, name));
     html! { b { (kind) } small { (facility.display_name) } }
 }
@@ -227,7 +227,7 @@ pub fn facility_row(facility: &v1::Facility, is_from_home: bool) -> Item {
 /// for one slot from its fields and label.
 pub async fn page(
     context: &RequestContext<'_>,
-    render_slot: fn(Fields, &str) -> Markup,
+    render_slot: fn(Fields, &str) -> Html,
 ) -> PageResult {
     let query: SlotQuery = context.form()?;
     let facility = context.facility(&query.service).await?;
@@ -254,8 +254,8 @@ fn render_free_slots(
     query: &SlotQuery,
     free: &v1::ListSlotsResponse,
     zone: &str,
-    render_slot: fn(Fields, &str) -> Markup,
-) -> Result<Markup, PageError> {
+    render_slot: fn(Fields, &str) -> Html,
+) -> Result<Html, PageError> {
     let mut controls = Vec::new();
     for slot @ &v1::Slot { start_time, practitioner, .. } in &free.slots {
         let fields = context.fields.only(&["service", "ask", "move", "following", "case", "need"]);

@@ -11,7 +11,7 @@ use crate::request::error::{PageError, PageResult};
 use api::v1::PresenceSignal;
 use futures::{StreamExt, stream};
 use i18n::t;
-use maud::{Markup, html};
+use maud::{Html, html};
 use std::convert::Infallible;
 use std::sync::Arc;
 use std::time::Duration;
@@ -44,7 +44,7 @@ pub fn console_stream(context: &RequestContext<'_>) -> PageResult {
 }
 
 /// Renders the button that switches the sound on and off. `sound.js` sets its label.
-pub fn sound_button(context: &RequestContext<'_>) -> Markup {
+pub fn sound_button(context: &RequestContext<'_>) -> Html {
     let enable = t!(context, "web-ward-sound-enable");
     html! {
         button.btn.scripted id="sound" type="button" data-enable=(enable)

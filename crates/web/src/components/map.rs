@@ -5,7 +5,7 @@ use crate::ui::{OCCUPANCY_THRESHOLDS, legend_entry, occupancy_class};
 use api::v1;
 use geography::{MAP_SIZE, Outline};
 use i18n::t;
-use maud::{Markup, html};
+use maud::{Html, html};
 
 /// The states that are too small to hold a label, each with the point over the sea where its label
 /// is drawn instead. A label east of its state starts at that point; one west of it ends there.
@@ -34,7 +34,7 @@ pub fn render(
     context: &RequestContext<'_>,
     states: &[v1::RegionOccupancy],
     link: impl Fn(&str) -> Option<String>,
-) -> Markup {
+) -> Html {
     let with_percent = |outline: Outline| {
         let state = states.iter().find(|state| state.name == outline.state.clues_prefix);
         (outline, state.and_then(|state| state.beds?.percent))
@@ -65,7 +65,7 @@ pub fn render(
     }
 }
 
-fn label(outline: &Outline, percent: Option<u32>) -> Markup {
+fn label(outline: &Outline, percent: Option<u32>) -> Html {
     let [x, y] = outline.centre;
     let code = outline.state.clues_prefix;
     let number = percent.map_or_else(|| "–".to_owned(), |percent| percent.to_string());
@@ -82,7 +82,7 @@ fn label(outline: &Outline, percent: Option<u32>) -> Markup {
 }
 
 /// Renders the key to the map's colours.
-pub fn legend(context: &RequestContext<'_>) -> Markup {
+pub fn legend(context: &RequestContext<'_>) -> Html {
     html! { ul.legend aria-hidden="true" {
         @for (index, from) in OCCUPANCY_THRESHOLDS.iter().enumerate().rev() {
             @let range = match OCCUPANCY_THRESHOLDS.get(index + 1) {

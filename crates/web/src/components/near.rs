@@ -8,7 +8,7 @@ use crate::ui::{self, Button, Field, Icon};
 use api::v1::Position;
 use i18n::t;
 use input::location;
-use maud::{Markup, html};
+use maud::{Html, html};
 
 /// Returns the requested position.
 pub fn position(context: &RequestContext<'_>) -> Result<Position, PageError> {
@@ -23,14 +23,14 @@ pub fn name(context: &RequestContext<'_>) -> Option<String> {
 }
 
 /// Renders a form that opens `page` with these fields plus `near`.
-pub fn form(context: &RequestContext<'_>, page: &str, fields: &Fields, button: &str) -> Markup {
+pub fn form(context: &RequestContext<'_>, page: &str, fields: &Fields, button: &str) -> Html {
     let hidden = ui::hidden_inputs(&fields.clone().with("near", ""));
     html! { form.stack action=(page) { (hidden) (field(context, button)) } }
 }
 
 /// Renders the field and its button. If the request's own `near` identifies no location, it says
 /// why, and has a button for each one that the user may mean.
-pub fn field(context: &RequestContext<'_>, button: &str) -> Markup {
+pub fn field(context: &RequestContext<'_>, button: &str) -> Html {
     let value = context.fields.text("near");
     let unresolved = if value.is_empty() { None } else { location::resolve(value).err() };
     let error =
@@ -51,7 +51,7 @@ pub fn field(context: &RequestContext<'_>, button: &str) -> Markup {
 }
 
 /// Renders the button that opens this page again with the device's position as `near`.
-pub fn locate_button(context: &RequestContext<'_>) -> Markup {
+pub fn locate_button(context: &RequestContext<'_>) -> Html {
     html! { button.btn type="button" data-locate=(t!(context, "web-citizen-we-could-not-get")) {
         (Icon::Pin) (t!(context, "web-citizen-use-my-location"))
     } }

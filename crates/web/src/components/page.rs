@@ -9,17 +9,17 @@ use crate::request::portal::{Portal, ROOT};
 use crate::ui::{self, Button, Icon, Notice, TabLink, Tag};
 use http::Response;
 use i18n::{Language, t};
-use maud::{DOCTYPE, Markup, Render, html};
+use maud::{DOCTYPE, Html, ToHtml, html};
 use tonic::body::Body;
 
 /// A page. By default it is one narrow column under its title, which suits a form.
 #[derive(Default)]
 pub struct Page<'a> {
     title: &'a str,
-    tab_alert: Markup,
-    subtitle: Markup,
-    actions: Markup,
-    header: Markup,
+    tab_alert: Html,
+    subtitle: Html,
+    actions: Html,
+    header: Html,
     back_url: Option<String>,
     stream: Option<&'a str>,
     script: Option<&'static str>,
@@ -30,7 +30,7 @@ pub struct Page<'a> {
 
 impl RequestContext<'_> {
     /// Renders a default [`Page`].
-    pub fn page(&self, title: &str, body: impl Render) -> PageResult {
+    pub fn page(&self, title: &str, body: impl ToHtml) -> PageResult {
         Page::new(title).render(self, body)
     }
 
@@ -61,13 +61,13 @@ impl<'a> Page<'a> {
     }
 
     /// Puts a line under the title.
-    pub fn subtitle(self, text: impl Render) -> Self {
+    pub fn subtitle(self, text: impl ToHtml) -> Self {
         Self { subtitle: html! { div.soft { (text) } }, ..self }
     }
 
     /// Puts buttons or figures beside the title.
-    pub fn actions(self, actions: impl Render) -> Self {
-        Self { actions: actions.render(), ..self }
+    pub fn actions(self, actions: impl ToHtml) -> Self {
+        Self { actions: actions.to_html(), ..self }
     }
 
     /// Leaves out the title and what goes with it, because the body has its own `h1`.
@@ -76,8 +76,8 @@ impl<'a> Page<'a> {
     }
 
     /// Adds content to the top bar. It replaces the desk's search box.
-    pub fn header(self, content: impl Render) -> Self {
-        Self { header: content.render(), ..self }
+    pub fn header(self, content: impl ToHtml) -> Self {
+        Self { header: content.to_html(), ..self }
     }
 
     /// Adds a link to the previous step.
@@ -96,12 +96,12 @@ impl<'a> Page<'a> {
     }
 
     /// Renders the page as a handler's result. It stacks the top-level elements of `body`.
-    pub fn render(self, context: &RequestContext<'_>, body: impl Render) -> PageResult {
-        Ok(self.response(context, &body.render()))
+    pub fn render(self, context: &RequestContext<'_>, body: impl ToHtml) -> PageResult {
+        Ok(self.response(context, &body.to_html()))
     }
 
     /// Renders the page.
-    pub fn response(self, context: &RequestContext<'_>, body: &Markup) -> Response<Body> {
+    pub fn response(self, context: &RequestContext<'_>, body: &Html) -> Response<Body> {
         let tabs = tabs::links(context);
         let content = html! {
             (self.top_bar(context, &tabs))
@@ -147,7 +147,7 @@ impl<'a> Page<'a> {
         content_response("text/html; charset=utf-8", document.into_string())
     }
 
-    fn top_bar(&self, context: &RequestContext<'_>, tabs: &[TabLink]) -> Markup {
+    fn top_bar(&self, context: &RequestContext<'_>, tabs: &[TabLink]) -> Html {
         html! { header.top.row.dark {
             a.skip href="#main" { (t!(context, "web-skip-content")) }
             (logo(context))
@@ -155,7 +155,7 @@ impl<'a> Page<'a> {
                 (Button::link(t!(context, "web-back"), url).icon(Icon::Back).quiet())
             }
             @if !tabs.is_empty() { (ui::top_tabs(context, t!(context, "web-sections"), tabs)) }
-            @if context.portal == Some(Portal::Desk) && self.header.0.is_empty() {
+            @if context.portal == Some(Portal::Desk) && ui::is_empty(&self.header) {
                 (card::search_box(context, false))
             }
             (self.header)
@@ -170,7 +170,7 @@ impl<'a> Page<'a> {
         } }
     }
 
-    fn main(&self, context: &RequestContext<'_>, body: &Markup) -> Markup {
+    fn main(&self, context: &RequestContext<'_>, body: &Html) -> Html {
         let review = context.home_path() + "accounts";
 
         html! {
@@ -199,7 +199,7 @@ impl<'a> Page<'a> {
     }
 }
 
-fn logo(context: &RequestContext<'_>) -> Markup {
+fn logo(context: &RequestContext<'_>) -> Html {
     html! { a.logo.row href=(ROOT) {
         @if context.site.settings.logo.is_some() {
             img src=(context.asset_url("logo.svg")) alt="";
@@ -213,7 +213,7 @@ fn logo(context: &RequestContext<'_>) -> Markup {
     } }
 }
 
-fn account_menu(context: &RequestContext<'_>) -> Markup {
+fn account_menu(context: &RequestContext<'_>) -> Html {
     let caller = &context.caller;
     let home = context.home_path();
     let name = match caller.display_name.as_str() {
@@ -238,7 +238,7 @@ fn account_menu(context: &RequestContext<'_>) -> Markup {
     } }
 }
 
-fn language_links(context: &RequestContext<'_>) -> Markup {
+fn language_links(context: &RequestContext<'_>) -> Html {
     // A POST's fields may identify a person, so they must never go into a URL.
     let url = |tag| {
         if context.is_post() {
@@ -258,7 +258,7 @@ fn language_links(context: &RequestContext<'_>) -> Markup {
 
 /// Renders the banner that `live.js` shows during an outage. It offers no reload, which would lose
 /// the page's contents.
-fn outage_banner(context: &RequestContext<'_>) -> Markup {
+fn outage_banner(context: &RequestContext<'_>) -> Html {
     let title = t!(context, "web-outage-title");
     let age = |age: &str| t!(context, "web-outage-advice", age);
     let now = api::time::timestamp(context.now);
@@ -271,7 +271,7 @@ fn outage_banner(context: &RequestContext<'_>) -> Markup {
 }
 
 /// Names the parts of the page that could not be read, if there are any.
-fn unavailable_notice(context: &RequestContext<'_>) -> Markup {
+fn unavailable_notice(context: &RequestContext<'_>) -> Html {
     let parts = context.unavailable_parts().join("; ");
 
     html! { @if !parts.is_empty() {
@@ -281,7 +281,7 @@ fn unavailable_notice(context: &RequestContext<'_>) -> Markup {
 }
 
 /// Renders the link that takes a permission, if the page reports that the user lacks one.
-fn permission_link(context: &RequestContext<'_>) -> Markup {
+fn permission_link(context: &RequestContext<'_>) -> Html {
     let Some(permission) = context.missing_permission.get() else { return html! {} };
     let query = with("permission", i32::from(*permission)).with("back", context.back_url());
     let url = context.home_path() + &query.to_url("permission");
@@ -289,7 +289,7 @@ fn permission_link(context: &RequestContext<'_>) -> Markup {
     ui::action_bar(Button::link(t!(context, "web-account-take-permission"), url))
 }
 
-fn footer(context: &RequestContext<'_>) -> Markup {
+fn footer(context: &RequestContext<'_>) -> Html {
     let config = &context.site.settings.config;
     // Only this machine can open a demo's simulated phone.
     let demo_phone = config.trial_phone.as_ref().filter(|_| context.is_local());

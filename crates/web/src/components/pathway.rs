@@ -6,7 +6,7 @@ use crate::ui::{Button, Notice, Tag};
 use api::v1;
 use i18n::t;
 use input::values::need::ParsedNeed;
-use maud::{Markup, html};
+use maud::{Html, html};
 use output::tables::{diversion, pathways};
 
 /// Renders a need's pathway and the treatment for which its patient is sent, if any.
@@ -14,7 +14,7 @@ pub fn render(
     context: &RequestContext<'_>,
     need: Option<&v1::Need>,
     treatment: Option<&v1::Treatment>,
-) -> Markup {
+) -> Html {
     html! { @if let Some(need) = need.filter(|need| need.pathway != 0) {
         " " (Tag::good(context.cell_text(pathways::pathway(need.pathway))))
         @if let Some(treatment) = treatment { (treatment_tag(context, treatment)) }
@@ -27,7 +27,7 @@ pub fn render_alternative(
     context: &RequestContext<'_>,
     ward: &v1::DecisionRow,
     facility: &v1::Facility,
-) -> Markup {
+) -> Html {
     let Some(treatment) = &ward.treatment else { return html! {} };
     let is_lesser = treatment.tier() != v1::TreatmentTier::Primary;
     let is_unknown = |code: &&String| facility.capabilities.iter().all(|it| it.code != **code);

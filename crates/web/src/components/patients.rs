@@ -9,7 +9,7 @@ use api::v1::{self, DeliveryStatus, Sex};
 use calendar::Zone;
 use i18n::t;
 use ledger::limits::DISCLOSURES_MAX;
-use maud::{Markup, html};
+use maud::{Html, html};
 use output::tables::schedules;
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -132,7 +132,7 @@ impl RequestContext<'_> {
     }
 
     /// Renders the delivery status of the latest message to a patient.
-    pub fn delivery_tag(&self, status: DeliveryStatus) -> Markup {
+    pub fn delivery_tag(&self, status: DeliveryStatus) -> Html {
         let tag = match status {
             DeliveryStatus::Unspecified => return html! {},
             DeliveryStatus::Pending => Tag::plain(t!(self, "web-patient-delivery-pending")),
@@ -198,7 +198,7 @@ pub fn chart(context: &RequestContext<'_>, details: &v1::PersonDetails) -> Optio
     Some(t!(context, "web-patient-chart-short", numbers))
 }
 
-pub fn death_tag(context: &RequestContext<'_>, patient: &v1::PatientMatch) -> Markup {
+pub fn death_tag(context: &RequestContext<'_>, patient: &v1::PatientMatch) -> Html {
     ui::optional(patient.deceased.then(|| Tag::warning(t!(context, "web-patient-deceased"))))
 }
 

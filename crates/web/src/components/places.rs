@@ -8,7 +8,7 @@ use api::v1;
 use api::v1::need::Kind as Needed;
 use api::v1::service_kind::Kind;
 use i18n::{Localize, t};
-use maud::{Markup, html};
+use maud::{Html, html};
 use output::Cell;
 use output::tables::{diversion, labels};
 
@@ -53,7 +53,7 @@ pub fn is_remote(kind: Option<v1::ServiceKind>) -> bool {
 }
 
 /// Renders a facility with its institution and phone number.
-pub fn facility_label(facility: &v1::Facility) -> Markup {
+pub fn facility_label(facility: &v1::Facility) -> Html {
     html! {
         (facility.display_name) " · " (institution_label(&facility.institution))
         @if !facility.telephone.is_empty() { " · " (ui::telephone(&facility.telephone)) }
@@ -61,7 +61,7 @@ pub fn facility_label(facility: &v1::Facility) -> Markup {
 }
 
 /// Renders the `state` field, whose value is a state's CLUES prefix.
-pub fn state_select(context: &RequestContext<'_>, selected: &str) -> Markup {
+pub fn state_select(context: &RequestContext<'_>, selected: &str) -> Html {
     let states = geography::STATES.iter().map(|state| (state.clues_prefix, state.name));
     html! { (Field::select("state", t!(context, "web-operator-state"), states).value(selected)) }
 }
@@ -152,7 +152,7 @@ impl RequestContext<'_> {
     }
 
     /// Renders an emergency's estimated wait at a hospital, if there is one.
-    pub fn wait_on_arrival(&self, seconds: u32) -> Markup {
+    pub fn wait_on_arrival(&self, seconds: u32) -> Html {
         html! { @if seconds > 0 {
             @let duration = datetime::format_duration(seconds.div_ceil(60));
             small { (t!(self, "web-desk-wait-on-arrival", duration)) }
@@ -164,7 +164,7 @@ impl RequestContext<'_> {
         &self,
         time: Option<prost_types::Timestamp>,
         freshness: v1::Freshness,
-    ) -> Markup {
+    ) -> Html {
         let Some(time) = time else {
             return html! { (Tag::warning(t!(self, "web-never-reported"))) };
         };

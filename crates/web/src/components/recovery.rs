@@ -15,7 +15,7 @@ use api::v1::recovery_item::Reason;
 use api::v1::settle_recovery_item_request::Action;
 use api::v1::{self, RecoveryItem};
 use i18n::{Message, t};
-use maud::{Markup, html};
+use maud::{Html, html};
 use output::edits::{Labels, describe_all};
 use output::tables;
 use serde::Deserialize;
@@ -70,7 +70,7 @@ async fn fetch(context: &RequestContext<'_>) -> Result<Vec<RecoveryItem>, PageEr
 /// Renders a part of the facility's worklist, and returns whether a patient's item is open. Wards
 /// and desks must keep working if the worklist cannot be read. It then counts as open, so that the
 /// call list does not say that no patient needs a call.
-pub async fn render(context: &RequestContext<'_>, part: Part) -> (Markup, bool) {
+pub async fn render(context: &RequestContext<'_>, part: Part) -> (Html, bool) {
     let fetched = none_if_forbidden(Box::pin(fetch(context)).await);
     let Some(items) = context.optional(t!("web-unavailable-recovery"), fetched) else {
         return (html! { div.column id="recovery" data-live {} }, true);

@@ -9,7 +9,7 @@ use crate::request::fields::Fields;
 use crate::ui::{self, Button};
 use api::v1::{self, RepresentationKind as Kind};
 use i18n::t;
-use maud::{Markup, html};
+use maud::{Html, html};
 use output::tables;
 use sha2::{Digest, Sha256};
 
@@ -70,7 +70,7 @@ pub fn card(
     title: &str,
     representation: &v1::Representation,
     fields: Fields,
-) -> Markup {
+) -> Html {
     let key = url_key(representation);
     let end = Button::submit(t!(context, "web-yes-end")).post("dismiss", fields.with("key", &key));
     let until = context.format_iso_day(&representation.until_date);

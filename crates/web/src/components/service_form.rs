@@ -8,7 +8,7 @@ use api::v1;
 use i18n::t;
 use input::catalogue;
 use ledger::limits::BEDS_PER_SERVICE_MAX;
-use maud::{Markup, html};
+use maud::{Html, html};
 use output::Cell;
 use output::tables::labels;
 use serde::Deserialize;
@@ -88,7 +88,7 @@ impl Kind {
     }
 
     /// Renders the form, which posts the `hidden` fields to `action`.
-    pub fn form(self, context: &RequestContext<'_>, action: &str, hidden: &Fields) -> Markup {
+    pub fn form(self, context: &RequestContext<'_>, action: &str, hidden: &Fields) -> Html {
         let name = self.name();
         let is_submitted = context.fields.text("form") == name;
         let code = Field::text("code", t!(context, "web-operator-code-lower-case"))
@@ -104,7 +104,7 @@ impl Kind {
     }
 }
 
-fn ward_inputs(context: &RequestContext<'_>, code: &Field) -> Markup {
+fn ward_inputs(context: &RequestContext<'_>, code: &Field) -> Html {
     let form = &context.fields;
     let areas = (1..)
         .take_while(|area| v1::BedArea::try_from(*area).is_ok())
@@ -129,7 +129,7 @@ fn ward_inputs(context: &RequestContext<'_>, code: &Field) -> Markup {
     }
 }
 
-fn clinic_inputs(context: &RequestContext<'_>, code: &Field) -> Markup {
+fn clinic_inputs(context: &RequestContext<'_>, code: &Field) -> Html {
     let all = (1..).take_while(|number| v1::Specialty::try_from(*number).is_ok());
     let specialties = all.map(|number| (number, context.cell_title(labels::specialty(number))));
 

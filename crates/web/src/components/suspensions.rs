@@ -5,7 +5,7 @@ use crate::request::context::RequestContext;
 use crate::ui::Tag;
 use api::v1::{self, BedAlert};
 use i18n::t;
-use maud::{Markup, html};
+use maud::{Html, html};
 use output::tables::{diversion, labels};
 
 /// Describes a suspension's end time and reason.
@@ -26,7 +26,7 @@ pub fn describe(context: &RequestContext<'_>, suspension: &v1::Suspension) -> St
 }
 
 /// Renders one line for each of a facility's suspensions.
-pub fn render_all(context: &RequestContext<'_>, suspensions: &[v1::Suspension]) -> Markup {
+pub fn render_all(context: &RequestContext<'_>, suspensions: &[v1::Suspension]) -> Html {
     html! { @for suspension in suspensions { p { (Tag::warning(describe(context, suspension))) } } }
 }
 

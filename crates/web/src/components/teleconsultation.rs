@@ -11,14 +11,14 @@ use crate::ui::{self, Button, Card, Icon, Item, Notice};
 use api::v1::{self, CommitmentStatus as Status, Modality};
 use http::{HeaderValue, header};
 use i18n::t;
-use maud::{Markup, html};
+use maud::{Html, html};
 use output::tables::schedules;
 
 /// Renders the teleconsultation details of a booking, if it is an active teleconsultation.
 pub async fn details(
     context: &RequestContext<'_>,
     booking: &BookingView,
-) -> Result<Markup, PageError> {
+) -> Result<Html, PageError> {
     let commitment = &booking.commitment;
     let Some(visit) = booking.teleconsultation.as_ref().filter(|_| commitment.end_time.is_none())
     else {
@@ -66,8 +66,8 @@ pub fn connection(
     visit: &v1::Teleconsultation,
     facility: &v1::Facility,
     zone: &str,
-    join: &Markup,
-) -> Result<Markup, PageError> {
+    join: &Html,
+) -> Result<Html, PageError> {
     Ok(html! {
         @if !visit.video_link.is_empty() { (join) }
         @if !visit.telephone.is_empty() {
@@ -91,12 +91,12 @@ pub fn join_button(context: &RequestContext<'_>) -> Button {
     Button::submit(t!(context, "web-join-video-call")).icon(Icon::Video).main()
 }
 
-fn room_link(context: &RequestContext<'_>, url: &str) -> Markup {
+fn room_link(context: &RequestContext<'_>, url: &str) -> Html {
     html! { (Button::link(t!(context, "web-join-video-call"), url).icon(Icon::Video).main()) }
 }
 
 /// Renders the doctor's button. It opens another tab, so that the day's list stays in view.
-pub fn connect_button(context: &RequestContext<'_>, id: u64, patient: &str) -> Markup {
+pub fn connect_button(context: &RequestContext<'_>, id: u64, patient: &str) -> Html {
     let label = html! {
         (t!(context, "web-video-connect")) @if !patient.is_empty() { span.sr { ": " (patient) } }
     };
@@ -138,7 +138,7 @@ pub fn enter_room(context: &RequestContext<'_>, url: &str) -> PageResult {
 }
 
 /// Renders the buttons with which staff change the modality.
-pub fn modality_buttons(context: &RequestContext<'_>, booking: &BookingView) -> Markup {
+pub fn modality_buttons(context: &RequestContext<'_>, booking: &BookingView) -> Html {
     let commitment = &booking.commitment;
     let all = [Modality::Video, Modality::Telephone, Modality::InPerson].map(i32::from);
     let is_active = matches!(commitment.status(), Status::Booked | Status::Arrived);

@@ -18,7 +18,7 @@ use api::time::timestamp;
 use api::v1::{self, ErrorReason};
 use i18n::t;
 use input::values;
-use maud::{Markup, html};
+use maud::{Html, html};
 use prost_types::Timestamp;
 
 /// Lists a state's hospitals, each with a button for every ward.
@@ -90,7 +90,7 @@ fn render_hospital(
     context: &RequestContext<'_>,
     case_need: &CaseWithNeed,
     hospital: &v1::Facility,
-) -> Markup {
+) -> Html {
     let is_open_ward = |it: &&v1::Service| is_ward(it) && it.status() == v1::ServiceStatus::Open;
     let fit = |ward: &v1::Service| ward_fit(&case_need.need, ward.kind, case_need.is_emergency);
     let open = hospital.services.iter().filter(is_open_ward);

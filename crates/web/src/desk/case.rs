@@ -20,7 +20,7 @@ use api::v1::person_reference::Person;
 use api::v1::{self, ErrorReason};
 use i18n::t;
 use input::values::need::ParsedNeed;
-use maud::{Markup, html};
+use maud::{Html, html};
 
 /// Opens a case from a scanned credential or a CURP, registering the patient if needed. The case
 /// continues the referral in the `referral` field, or else the patient's emergency pathway.
@@ -67,7 +67,7 @@ async fn find_pathway_referral(
 
 /// Renders links to the holds, bookings and referrals made for the same patient in earlier visits
 /// to the desk (cases) that this browser has saved.
-pub fn earlier_case_links(context: &RequestContext<'_>, case: &Case) -> Markup {
+pub fn earlier_case_links(context: &RequestContext<'_>, case: &Case) -> Html {
     let mut all = Case::all(context);
     all.retain(|other| {
         other.person() == case.person() && other.0.text("case") != case.0.text("case")
@@ -227,7 +227,7 @@ struct CaseView<'a> {
 
 impl CaseView<'_> {
     /// Returns the patient's banner, with `end` before its menu.
-    fn banner(&self, context: &RequestContext<'_>, end: &Markup) -> PatientBanner<'_> {
+    fn banner(&self, context: &RequestContext<'_>, end: &Html) -> PatientBanner<'_> {
         let Self { case, known, typed, .. } = *self;
         let link = |label, page| Button::link(label, case.query().to_url(page));
         let links = html! {
@@ -255,14 +255,14 @@ impl CaseView<'_> {
         banner
     }
 
-    fn credential_notice(&self, context: &RequestContext<'_>) -> Markup {
+    fn credential_notice(&self, context: &RequestContext<'_>) -> Html {
         html! { @if self.case.0.text("card") == "void" {
             (Notice::error(t!(context, "web-desk-credential-no-longer-valid")))
         } }
     }
 
     /// Renders the reasons to doubt that this patient needs a place.
-    fn review_notices(&self, context: &RequestContext<'_>, request: &CaseWithNeed) -> Markup {
+    fn review_notices(&self, context: &RequestContext<'_>, request: &CaseWithNeed) -> Html {
         html! {
             (self.credential_notice(context))
             @if let Some(stored) = request.contradicted.as_ref().map(|it| context.age_and_sex(it)) {
@@ -295,7 +295,7 @@ impl CaseView<'_> {
         context: &RequestContext<'_>,
         request: &CaseWithNeed,
         results: &Results<'_>,
-    ) -> Result<Markup, PageError> {
+    ) -> Result<Html, PageError> {
         let Self { case, known, text, typed } = *self;
         let search = Button::submit(html! { span { (t!(context, "web-decision-search-again")) } });
         let label = t!(context, "web-decision-typed");
@@ -331,7 +331,7 @@ impl CaseView<'_> {
         context: &RequestContext<'_>,
         request: &CaseWithNeed,
         results: &Results<'_>,
-    ) -> Result<Markup, PageError> {
+    ) -> Result<Html, PageError> {
         let onset = request.need.onset_time;
         let edit = |field| need::query(context).with("edit", field).to_url("case");
 
@@ -366,7 +366,7 @@ fn search_page(context: &RequestContext<'_>) -> Page<'static> {
 }
 
 /// Renders the time left for a pathway's treatment, if its start is known.
-fn render_time_limit(context: &RequestContext<'_>, request: &CaseWithNeed, zone: &str) -> Markup {
+fn render_time_limit(context: &RequestContext<'_>, request: &CaseWithNeed, zone: &str) -> Html {
     let limit = request.need.onset_time.zip(pathways::limit_seconds(request));
     let due = limit.and_then(|(onset, limit)| {
         api::time::timestamp(datetime::moment(onset).plus_seconds(limit.into()))
@@ -374,7 +374,7 @@ fn render_time_limit(context: &RequestContext<'_>, request: &CaseWithNeed, zone:
     ui::optional(due.map(|due| context.deadline(due, zone)))
 }
 
-fn render_created_item(context: &RequestContext<'_>, case: &Case, has_focus: bool) -> Markup {
+fn render_created_item(context: &RequestContext<'_>, case: &Case, has_focus: bool) -> Html {
     html! { @if let Some(url) = created_item_url(case) {
         @let link = Button::link(t!(context, "web-desk-see-place-already"), url);
         (Notice::success(link.quiet().autofocus(has_focus)))
@@ -382,7 +382,7 @@ fn render_created_item(context: &RequestContext<'_>, case: &Case, has_focus: boo
 }
 
 /// Explains the patient's coverage, and any doubt about their credential.
-fn render_coverage(context: &RequestContext<'_>, case: &Case) -> Markup {
+fn render_coverage(context: &RequestContext<'_>, case: &Case) -> Html {
     let own = places::institution_label(&context.caller.institution_code);
 
     html! { small {

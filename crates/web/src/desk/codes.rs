@@ -10,7 +10,7 @@ use crate::request::fields::{Fields, Flag, with};
 use crate::ui::{self, Button, Card, Field, Notice};
 use api::v1::send_code_request::Use;
 use i18n::t;
-use maud::{Markup, html};
+use maud::{Html, html};
 use serde::Deserialize;
 
 /// Renders a button that sends a code with the fields `send`, and a form that submits the code to
@@ -20,7 +20,7 @@ pub fn code_forms(
     send: Fields,
     (action, fields): (&str, Fields),
     label: &str,
-) -> Markup {
+) -> Html {
     let is_sent = context.fields.has("sent");
     let request = if is_sent { t!("web-desk-send-another-code") } else { t!("web-desk-send-code") };
     let entry = Field::text("otp", t!(context, "web-desk-code-received")).input_mode("numeric");
@@ -38,7 +38,7 @@ pub fn consent_card(
     send: Fields,
     action: &str,
     fields: Fields,
-) -> Markup {
+) -> Html {
     let card = Card::new(t!(context, "web-desk-consent-by-code")).body(html! {
         p.soft { (t!(context, "web-desk-consent-by-code-hint")) }
         (code_forms(context, send, (action, fields), t!(context, "web-desk-consent-with-code")))
@@ -47,7 +47,7 @@ pub fn consent_card(
 }
 
 /// Renders the forms for answering a hold's pending consent request with a one-time code.
-pub fn request_form(context: &RequestContext<'_>, hold: &BookingView) -> Markup {
+pub fn request_form(context: &RequestContext<'_>, hold: &BookingView) -> Html {
     let id = with("id", hold.commitment.id);
     let until = consent::requested_expiry(context, hold).seconds();
     html! { div.screen id="request-code" data-live {

@@ -9,7 +9,7 @@ use crate::request::fields::Fields;
 use crate::ui::{self, Button, Destination, Icon, Tag, TimeBar};
 use api::v1::{self, TreatmentTier};
 use i18n::t;
-use maud::{Markup, html};
+use maud::{Html, html};
 use output::tables::{diversion, pathways};
 
 /// A hospital that the clerk can choose.
@@ -87,11 +87,11 @@ pub struct SendForm<'a> {
 }
 
 impl SendForm<'_> {
-    fn label(&self, hospital: &Hospital<'_>) -> Markup {
+    fn label(&self, hospital: &Hospital<'_>) -> Html {
         html! { (self.label) span.sr { ": " (hospital.facility.display_name) } }
     }
 
-    fn render(&self, hospital: &Hospital<'_>, button: Button) -> Markup {
+    fn render(&self, hospital: &Hospital<'_>, button: Button) -> Html {
         let fields = self.fields.clone().with("tier", hospital.treatment.map_or(0, |it| it.tier));
         button.icon(Icon::Ambulance).main().post(self.action, fields)
     }
@@ -169,12 +169,12 @@ impl Comparison<'_> {
         all
     }
 
-    fn warning_tags(&self, hospital: &Hospital<'_>) -> Markup {
+    fn warning_tags(&self, hospital: &Hospital<'_>) -> Html {
         html! { @for text in self.warnings(hospital) { (Tag::warning(text)) } }
     }
 
     /// Renders the needed capabilities that a hospital has. A warning names those of a fallback.
-    pub fn capability_tags(&self, hospital: &Hospital<'_>) -> Markup {
+    pub fn capability_tags(&self, hospital: &Hospital<'_>) -> Html {
         html! { @for code in hospital.capabilities().0 {
             @if !hospital.is_fallback() || hospital.checked.contains(code) {
                 (Tag::good(self.context.cell_title(diversion::capability(code))).icon(Icon::Ok))
@@ -225,7 +225,7 @@ impl Comparison<'_> {
 
     /// Renders the button that sends the patient. It acts at once only for the recommended
     /// hospital, and only if there is no warning.
-    pub fn send_button(&self, hospital: &Hospital<'_>, form: &SendForm<'_>) -> Markup {
+    pub fn send_button(&self, hospital: &Hospital<'_>, form: &SendForm<'_>) -> Html {
         if !form.is_recommended || !self.warnings(hospital).is_empty() {
             return self.confirm_button(hospital, form);
         }
@@ -235,13 +235,13 @@ impl Comparison<'_> {
     }
 
     /// Renders a button that names the hospital and repeats its warnings before it sends.
-    pub fn confirm_button(&self, hospital: &Hospital<'_>, form: &SendForm<'_>) -> Markup {
+    pub fn confirm_button(&self, hospital: &Hospital<'_>, form: &SendForm<'_>) -> Html {
         let context = self.context;
         let name = &hospital.facility.display_name;
         let warnings = self.warning_tags(hospital);
         let question = html! {
             b { (t!(context, "web-desk-send-question", name)) }
-            @if !warnings.0.is_empty() {
+            @if !ui::is_empty(&warnings) {
                 p.chips { (warnings) }
                 p { (t!(context, "web-desk-send-ask-doctor")) }
             }
@@ -254,7 +254,7 @@ impl Comparison<'_> {
     }
 
     /// Renders the legend of the time bars.
-    pub fn legend(&self) -> Markup {
+    pub fn legend(&self) -> Html {
         let context = self.context;
 
         html! { div.row.wrap {

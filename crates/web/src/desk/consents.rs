@@ -13,7 +13,7 @@ use crate::ui::{self, Button, Card, Field, Notice};
 use api::convert::consent_term::BOOKING_DAYS;
 use api::v1::{self, Purpose};
 use i18n::t;
-use maud::{Markup, html};
+use maud::{Html, html};
 
 /// Renders the form that records a consent for the patient in `case`.
 pub async fn record_consent_page(context: &RequestContext<'_>) -> PageResult {
@@ -84,7 +84,7 @@ fn url(id: u64) -> String {
 }
 
 /// A link to a consent's page.
-pub fn link(context: &RequestContext<'_>, id: u64) -> Markup {
+pub fn link(context: &RequestContext<'_>, id: u64) -> Html {
     html! { a href=(url(id)) { (t!(context, "web-desk-consent-id", id)) } }
 }
 
@@ -124,7 +124,7 @@ pub async fn show(context: &RequestContext<'_>) -> PageResult {
     Page::new(&title).own_heading().render(context, body)
 }
 
-fn render_actions(context: &RequestContext<'_>, record: &v1::Consent, is_covered: bool) -> Markup {
+fn render_actions(context: &RequestContext<'_>, record: &v1::Consent, is_covered: bool) -> Html {
     let principal = |author: Option<v1::Author>| author.map(|author| author.principal);
     let is_mine = principal(record.recorded_by) == principal(context.caller.author);
     let is_in_force = consent::is_in_force(context, record);

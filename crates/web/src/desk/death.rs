@@ -13,7 +13,7 @@ use crate::ui::{Button, Card, Notice};
 use api::names::{Name, NameField};
 use api::v1::ErrorReason;
 use i18n::t;
-use maud::{Markup, html};
+use maud::{Html, html};
 
 /// Renders the form that records a death or, if one is recorded, undoes it.
 pub async fn page(context: &RequestContext<'_>) -> PageResult {
@@ -75,7 +75,7 @@ pub async fn undo(context: &RequestContext<'_>) -> PageResult {
     show(context, &case, body).await
 }
 
-async fn show(context: &RequestContext<'_>, case: &Case, content: Markup) -> PageResult {
+async fn show(context: &RequestContext<'_>, case: &Case, content: Html) -> PageResult {
     let banner = patient::case_card(context, case).await;
     let title = t!(context, "web-desk-death");
     let body = html! { (banner) (Card::new(title).body(content)) };

@@ -10,7 +10,7 @@ use crate::ui::{self, Button, Card, Item, Notice, Tag};
 use api::names::NameField;
 use api::v1::{self, BedAlert, ReferralStage as Stage};
 use i18n::t;
-use maud::{Markup, html};
+use maud::{Html, html};
 use output::tables::{diversion, labels};
 
 /// Renders the referral's alert and the wards to which the desk can redirect it. The `chosen` field
@@ -22,7 +22,7 @@ pub fn render(
     directory: &FacilityDirectory,
     preferred: &[String],
     chosen_tier: i32,
-) -> Markup {
+) -> Html {
     let button = |ward: &str, tier: i32, label: &str| {
         let fields = redirect_fields(item, ward).with("tier", tier);
         Button::submit(label).post("referral", fields)
@@ -51,7 +51,7 @@ pub fn render(
             let facility = directory.get(&offer.service);
             (facility, render_limitations(context, item, facility, &offer.service, preferred))
         })
-        .filter(|(_, limitations)| advice.is_some() || !limitations.0.is_empty())
+        .filter(|(_, limitations)| advice.is_some() || !ui::is_empty(limitations))
         .map(|(facility, limitations)| {
             Item::new(t!(context, "web-desk-current-destination"))
                 .meta(&[&ui::optional(advice.map(|_| &facility.display_name))])
@@ -92,7 +92,7 @@ fn render_ward_fit(
     context: &RequestContext<'_>,
     item: &v1::Referral,
     directory: &FacilityDirectory,
-) -> Markup {
+) -> Html {
     let Some((need, offer)) = item.need.as_ref().zip(referral::accepted_offer(item)) else {
         return html! {};
     };
@@ -169,7 +169,7 @@ fn render_limitations(
     facility: &v1::Facility,
     ward: &str,
     preferred: &[String],
-) -> Markup {
+) -> Html {
     let Some(need) = &item.need else { return html! {} };
     if item.stage() >= Stage::Arrived || !matches!(need.kind, Some(v1::need::Kind::Bed(_))) {
         return html! {};

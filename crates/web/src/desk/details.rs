@@ -13,7 +13,7 @@ use crate::translation::capitalize;
 use crate::ui::{self, Button, Card, Field, Notice, Tag};
 use api::v1::{self, Sex};
 use i18n::{Language, Message, t};
-use maud::{Markup, html};
+use maud::{Html, html};
 
 /// Renders the form with the stored details.
 pub async fn page(context: &RequestContext<'_>) -> PageResult {
@@ -66,7 +66,7 @@ fn inputs(
     case: &Case,
     values: &Fields,
     failure: Option<&PageError>,
-) -> Markup {
+) -> Html {
     let path = failure.and_then(PageError::rejected_field);
     let invalid = path.and_then(|path| INPUTS.iter().map(|it| it.0).find(|it| path.ends_with(it)));
     let [name, birth, phone, email, postcode] = INPUTS.map(|(name, kind, label)| {

@@ -14,7 +14,7 @@ use api::v1::{AgeClass, AgeGroup, BedArea, Sex, Triage};
 use i18n::t;
 use input::values::need::ParsedNeed;
 use ledger::model::Capability;
-use maud::{Markup, Render, html};
+use maud::{Html, ToHtml, html};
 use output::tables::{self, diversion, labels};
 use serde::Deserialize;
 
@@ -121,12 +121,12 @@ pub struct Editor<'a> {
     pub typed: &'a ParsedNeed,
     pub known: &'a PatientFacts,
     pub error: Option<String>,
-    pub onset: Option<Markup>,
+    pub onset: Option<Html>,
     pub has_focus: bool,
 }
 
 impl Editor<'_> {
-    pub fn render(&self, context: &RequestContext<'_>) -> Markup {
+    pub fn render(&self, context: &RequestContext<'_>) -> Html {
         let typed = self.typed;
         let rules = self.known.rules();
         let question = pathway::question(context, rules, typed);
@@ -188,14 +188,14 @@ impl Editor<'_> {
     }
 }
 
-fn button_group(legend: &str, buttons: impl ExactSizeIterator<Item = impl Render>) -> Markup {
+fn button_group(legend: &str, buttons: impl ExactSizeIterator<Item = impl ToHtml>) -> Html {
     html! { @if buttons.len() > 0 {
         fieldset { legend { (legend) } div.chips { @for button in buttons { (button) } } }
     } }
 }
 
 /// Renders the common types of bed, and the requirements of the chosen one.
-fn bed_buttons(context: &RequestContext<'_>, typed: &ParsedNeed) -> Markup {
+fn bed_buttons(context: &RequestContext<'_>, typed: &ParsedNeed) -> Html {
     let bed = typed.bed;
     let areas = [BedArea::Intensive, BedArea::Emergency, BedArea::General, BedArea::Labour];
     let areas = areas.into_iter().map(|area| {
@@ -227,7 +227,7 @@ fn bed_buttons(context: &RequestContext<'_>, typed: &ParsedNeed) -> Markup {
 }
 
 /// Renders what is searched for, and what was guessed from the clerk's words.
-pub fn summary(context: &RequestContext<'_>, typed: &ParsedNeed) -> Markup {
+pub fn summary(context: &RequestContext<'_>, typed: &ParsedNeed) -> Html {
     let need = typed.to_need().ok();
     let reason = &typed.summary.reason;
 
@@ -243,7 +243,7 @@ pub fn summary(context: &RequestContext<'_>, typed: &ParsedNeed) -> Markup {
 }
 
 /// Renders each misspelt word with the word that it was read as.
-pub fn corrections(context: &RequestContext<'_>, typed: &ParsedNeed) -> Markup {
+pub fn corrections(context: &RequestContext<'_>, typed: &ParsedNeed) -> Html {
     html! { @for (word, meant) in &typed.corrections {
         (Tag::warning(t!(context, "web-desk-read-as", word, meant)))
     } }

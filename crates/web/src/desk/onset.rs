@@ -17,7 +17,7 @@ use input::values::need::{ParsedNeed, mentions_time, read_onset};
 use input::values::pathways::check_onset_day;
 use input::values::time::{TimeInput, parse_past_time};
 use ledger::model::Moment;
-use maud::{Markup, html};
+use maud::{Html, html};
 use prost_types::Timestamp;
 use serde::Deserialize;
 
@@ -170,7 +170,7 @@ pub fn field(
     rule: &v1::PathwayRule,
     saved: Option<String>,
     error: Option<String>,
-) -> Markup {
+) -> Html {
     let mut hidden = with("onset_pathway", rule.pathway);
     let mut field = Field::text("onset", label(context, rule))
         .hint(t!(context, "pathway-onset-unknown"))

@@ -9,7 +9,7 @@ use crate::request::error::{PageError, PageResult, Required};
 use crate::ui::{Button, Notice};
 use api::v1::ErrorReason;
 use i18n::t;
-use maud::{Markup, html};
+use maud::{Html, html};
 
 /// The case's field with the ID of the request.
 pub const UNRESOLVED: &str = "unresolved";
@@ -55,7 +55,7 @@ pub async fn check(context: &RequestContext<'_>) -> PageResult {
 }
 
 /// Renders a warning for each request whose outcome this clerk has not learned.
-pub fn warnings(context: &RequestContext<'_>) -> Markup {
+pub fn warnings(context: &RequestContext<'_>) -> Html {
     html! { @for case in unresolved_cases(context) {
         (Notice::error(t!(context, "web-desk-outcome-unknown", patient = case.0.text("mark")))
             .action(check_button(context, &case)))
@@ -66,7 +66,7 @@ fn unresolved_cases(context: &RequestContext<'_>) -> Vec<Case> {
     Case::all(context).into_iter().filter(|case| case.0.has(UNRESOLVED)).collect()
 }
 
-fn check_button(context: &RequestContext<'_>, case: &Case) -> Markup {
+fn check_button(context: &RequestContext<'_>, case: &Case) -> Html {
     Button::submit(t!(context, "web-desk-outcome-check")).post("outcome", case.query())
 }
 

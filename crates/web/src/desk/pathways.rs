@@ -13,7 +13,7 @@ use api::v1::{self, BedArea, TreatmentTier, Triage};
 use i18n::t;
 use input::values::need::ParsedNeed;
 use ledger::model::Pathway;
-use maud::{Markup, html};
+use maud::{Html, html};
 use output::tables::pathways;
 
 /// Chooses a pathway, or drops the chosen one; `Unspecified` declines them all. It fills a missing
@@ -43,7 +43,7 @@ pub fn limit_seconds(request: &CaseWithNeed) -> Option<u32> {
 pub fn render_rule(
     context: &RequestContext<'_>,
     request: &CaseWithNeed,
-) -> Result<Markup, PageError> {
+) -> Result<Html, PageError> {
     let Some(rule) = &request.rule else { return Ok(html! {}) };
     let missing = || context.input_error(t!("pathway-limit-missing"));
     let duration = datetime::format_duration(limit_seconds(request).ok_or_else(missing)? / 60);
@@ -91,7 +91,7 @@ pub fn render_warnings(
     context: &RequestContext<'_>,
     request: &CaseWithNeed,
     directory: &FacilityDirectory,
-) -> Markup {
+) -> Html {
     let need = &request.need;
     let elapsed = onset::elapsed_seconds(context, need.onset_time).into();
     let pathway = Pathway::ALL.into_iter().find(|it| *it as i32 == need.pathway);
@@ -131,7 +131,7 @@ pub fn own_ward_notice<'a>(
 }
 
 /// Renders the two steps of a pathway whose time limit cannot be met.
-pub fn render_plan(context: &RequestContext<'_>, plan: Option<&v1::TreatmentPlan>) -> Markup {
+pub fn render_plan(context: &RequestContext<'_>, plan: Option<&v1::TreatmentPlan>) -> Html {
     let Some(plan) = plan else { return html! {} };
     let [first, next] = pathways::plan_steps(plan).map(|it| it.into_language(context.language));
 

@@ -6,7 +6,7 @@ use crate::request::fields::{Fields, with};
 use crate::ui::{self, Button, Facts, Icon, PatientBanner};
 use api::v1;
 use i18n::t;
-use maud::{Markup, html};
+use maud::{Html, html};
 use prost::bytes::Bytes;
 use uuid::Uuid;
 
@@ -56,7 +56,7 @@ pub fn fallback_name(context: &RequestContext<'_>, person: &[u8]) -> String {
 }
 
 /// Renders a button that opens a case for a known person.
-pub fn open_case_button(person: &[u8], fields: Fields, label: &str) -> Markup {
+pub fn open_case_button(person: &[u8], fields: Fields, label: &str) -> Html {
     html! { @if let Ok(person) = Uuid::from_slice(person) {
         (Button::submit(label).post("./", fields.with("card", person)))
     } }
@@ -67,7 +67,7 @@ pub fn banner<'a>(
     context: &RequestContext<'_>,
     case: &'a Case,
     details: Option<&'a v1::PersonDetails>,
-    end: Markup,
+    end: Html,
 ) -> PatientBanner<'a> {
     let name = details.map(|it| it.full_name.as_str()).filter(|name| !name.is_empty());
     let age = details.map(|it| context.age_and_sex(&to_case_summary(context, it)));
@@ -84,7 +84,7 @@ pub fn banner<'a>(
 }
 
 /// Renders the patient at the desk, with a link back to their case.
-pub async fn case_card(context: &RequestContext<'_>, case: &Case) -> Markup {
+pub async fn case_card(context: &RequestContext<'_>, case: &Case) -> Html {
     let details = fetch_details(context, &case.person()).await;
     render_case_card(context, case, details.as_ref())
 }
@@ -94,7 +94,7 @@ pub fn render_case_card(
     context: &RequestContext<'_>,
     case: &Case,
     details: Option<&v1::PersonDetails>,
-) -> Markup {
+) -> Html {
     let back = Button::link(t!(context, "web-desk-back-patient"), case.url()).icon(Icon::Back);
     html! { (banner(context, case, details, html! { (back.quiet()) })) }
 }

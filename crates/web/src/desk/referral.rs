@@ -7,7 +7,7 @@ use crate::request::context::RequestContext;
 use crate::ui::{self, Tag};
 use api::v1::{self, OfferAnswer, ReferralStage as Stage};
 use i18n::t;
-use maud::{Markup, html};
+use maud::{Html, html};
 use output::tables::labels;
 
 pub use crate::referrals::{fetch, fetch_referral, url};
@@ -39,7 +39,7 @@ pub fn status(
     context: &RequestContext<'_>,
     item: &v1::Referral,
     directory: &FacilityDirectory,
-) -> Markup {
+) -> Html {
     let awaits_consent = |it: &v1::Offer| it.answer() == OfferAnswer::Agreed && needs_consent(it);
     let owner = directory.get(&item.owner_facility);
 

@@ -10,7 +10,7 @@ use crate::ui::{self, Button, Card, Field, Notice};
 use api::v1::person_reference::Person;
 use api::v1::{self, RepresentationKind as Kind};
 use i18n::t;
-use maud::{Markup, html};
+use maud::{Html, html};
 use serde::Deserialize;
 
 #[derive(Default, Deserialize)]
@@ -60,7 +60,7 @@ fn identity_fields(context: &RequestContext<'_>, form: &Form) -> [Field; 2] {
     [card.value(&form.card), child.value(&form.curp)]
 }
 
-fn inputs(context: &RequestContext<'_>, form: &Form) -> Markup {
+fn inputs(context: &RequestContext<'_>, form: &Form) -> Html {
     let [card, child] = identity_fields(context, form);
     let kinds = [
         (String::new(), t!(context, "web-desk-choose")),

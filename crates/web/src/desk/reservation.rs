@@ -14,7 +14,7 @@ use api::Order as _;
 use api::names::NameField;
 use api::v1::{self, CommitmentStatus as Status, JustificationReason as Reason};
 use i18n::t;
-use maud::{Markup, Render, html};
+use maud::{Html, ToHtml, html};
 use serde::Deserialize;
 
 /// Renders the booking in the `id` field. The page updates live when the patient answers on their
@@ -64,7 +64,7 @@ pub fn case_number(context: &RequestContext<'_>, referral: &str, booking: u64) -
     }
 }
 
-fn banner(context: &RequestContext<'_>, booking: &BookingView) -> Markup {
+fn banner(context: &RequestContext<'_>, booking: &BookingView) -> Html {
     let BookingView { commitment, patients, .. } = booking;
     let alias = patient::fallback_name(context, &commitment.person);
     let name = patients.name(&commitment.name).unwrap_or(&alias);
@@ -72,10 +72,10 @@ fn banner(context: &RequestContext<'_>, booking: &BookingView) -> Markup {
     let facts = patients.add_facts(context, Facts::default(), &commitment.name);
     let end = ui::action_menu(context, "more", actions(context, booking));
 
-    PatientBanner { name, chips, facts, end }.render()
+    PatientBanner { name, chips, facts, end }.to_html()
 }
 
-fn alerts(context: &RequestContext<'_>, booking: &BookingView) -> Markup {
+fn alerts(context: &RequestContext<'_>, booking: &BookingView) -> Html {
     let commitment = &booking.commitment;
     html! {
         @if let Some(time) = commitment.undecided_time {
@@ -90,7 +90,7 @@ fn alerts(context: &RequestContext<'_>, booking: &BookingView) -> Markup {
     }
 }
 
-fn actions(context: &RequestContext<'_>, booking: &BookingView) -> Markup {
+fn actions(context: &RequestContext<'_>, booking: &BookingView) -> Html {
     let commitment = &booking.commitment;
     let change = with("service", &commitment.service).with("move", commitment.id);
     html! {
@@ -168,7 +168,7 @@ pub fn justification_row(
     entry: &v1::Justification,
     referral: &str,
     zone: &str,
-) -> Markup {
+) -> Html {
     let to = with("id", entry.id)
         .with("booking", entry.commitment_id)
         .with("referral", referral.id())
@@ -179,7 +179,7 @@ pub fn justification_row(
     }
 
     let overdue = entry.overdue.then(|| Tag::warning(t!(context, "web-desk-overdue")));
-    Item::link(text, to).end(ui::optional(overdue)).render()
+    Item::link(text, to).end(ui::optional(overdue)).to_html()
 }
 
 #[derive(Deserialize)]

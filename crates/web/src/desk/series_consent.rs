@@ -16,7 +16,7 @@ use api::v1::{self, Purpose};
 use i18n::t;
 use input::shifts;
 use ledger::model::Moment;
-use maud::{Markup, html};
+use maud::{Html, html};
 
 /// Returns the fields that reopen the series form with the consent card.
 pub fn query(context: &RequestContext<'_>) -> Fields {
@@ -35,7 +35,7 @@ fn expiry(context: &RequestContext<'_>) -> Result<Moment, PageError> {
 }
 
 /// Renders the forms that record the consent for `facility`'s institution.
-pub fn card(context: &RequestContext<'_>, facility: &v1::Facility) -> Result<Markup, PageError> {
+pub fn card(context: &RequestContext<'_>, facility: &v1::Facility) -> Result<Html, PageError> {
     let institution = places::institution_label(&facility.institution);
     let day =
         context.format_day(datetime::zone(&facility.time_zone).to_local(expiry(context)?).date);

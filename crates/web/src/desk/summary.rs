@@ -17,7 +17,7 @@ use api::v1::{self, CommitmentStatus as Status};
 use i18n::t;
 use input::values::need::ParsedNeed;
 use input::values::pathways::newly_suggested;
-use maud::{Markup, html};
+use maud::{Html, html};
 use output::tables;
 use prost::bytes::Bytes;
 use serde::Deserialize;
@@ -40,7 +40,7 @@ pub async fn put(
 }
 
 /// Renders a warning if the case summary could not be sent to the receiving facility.
-pub fn send_failure_alert(context: &RequestContext<'_>) -> Markup {
+pub fn send_failure_alert(context: &RequestContext<'_>) -> Html {
     html! { @if context.fields.has("unsent") {
         (Notice::error(t!(context, "web-desk-summary-not-sent")))
     } }
@@ -66,7 +66,7 @@ pub fn has_age_mismatch(
 }
 
 /// Renders the form that corrects the summary of `item`.
-pub fn form(context: &RequestContext<'_>, patients: &PatientsByCase, item: &str) -> Markup {
+pub fn form(context: &RequestContext<'_>, patients: &PatientsByCase, item: &str) -> Html {
     // The form would replace a summary that could not be read.
     if patients.is_incomplete() {
         return html! {};
@@ -149,7 +149,7 @@ async fn pathway_question(
     item: &str,
     summary: v1::CaseSummary,
     back: &str,
-) -> Result<Option<Markup>, PageError> {
+) -> Result<Option<Html>, PageError> {
     let policy = rpc!(context, Policies.get_policy(GetPolicyRequest {}))?.policy;
     let Some(policy) = policy else { return Ok(None) };
     let earlier = context.fields.text("was_reason");
@@ -213,7 +213,7 @@ impl AwaitedBed {
         context: &RequestContext<'_>,
         pathway: v1::Pathway,
         label: &str,
-    ) -> Markup {
+    ) -> Html {
         if let Some(id) = self.referral {
             return Button::submit(label)
                 .value("pathway", pathway as i32)

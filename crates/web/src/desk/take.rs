@@ -13,7 +13,7 @@ use api::convert::ward_table::describes_same_patient;
 use api::names::{NameField, last_segment};
 use api::v1::{self, ErrorReason, ReferralStage as Stage, need::Kind};
 use i18n::t;
-use maud::{Render, html};
+use maud::{ToHtml, html};
 use serde::Deserialize;
 
 #[derive(Deserialize)]
@@ -110,7 +110,7 @@ fn rejected(context: &RequestContext<'_>, failure: PageError) -> PageResult {
             let id = last_segment(&name);
             let link = Button::link(t!(context, "web-desk-referral-id", id), referral::url(id));
             let pending = context.input_error(t!("web-desk-agreed-referral"));
-            Ok(error_page::page_with_action(context, &pending, &link.render()))
+            Ok(error_page::page_with_action(context, &pending, &link.to_html()))
         }
         // The search has checked everything about the ward but the patient's age.
         Some(ErrorReason::InvalidArgument) if is_ward_invalid => {
@@ -242,7 +242,7 @@ async fn finish(
 /// Renders the days and times of one service.
 pub async fn hours_page(context: &RequestContext<'_>) -> PageResult {
     if context.fields.has("several") {
-        let link = |slot: Fields, hour: &str| Button::link(hour, slot.to_url("several")).render();
+        let link = |slot: Fields, hour: &str| Button::link(hour, slot.to_url("several")).to_html();
         return hours::page(context, link).await;
     }
 

@@ -18,7 +18,7 @@ use api::names::{Name, NameField};
 use api::v1::{self, BedAlert, ReferralStage as Stage, Triage};
 use i18n::t;
 use input::values::need::ParsedNeed;
-use maud::{Markup, html};
+use maud::{Html, html};
 use serde::Deserialize;
 
 /// The choices offered for the patient's remaining travel time, in minutes.
@@ -101,7 +101,7 @@ async fn update_basis(context: &RequestContext<'_>, item: &mut v1::Referral) {
     }
 }
 
-fn sender_parts(context: &RequestContext<'_>, view: &ReferralView, alerts: Markup) -> PortalParts {
+fn sender_parts(context: &RequestContext<'_>, view: &ReferralView, alerts: Html) -> PortalParts {
     let item = &view.item;
     let mut call = ward_call::task(context, view);
     let urgent_call = call.take_if(|call| call.is_urgent);
@@ -160,7 +160,7 @@ fn render_alerts(
     view: &ReferralView,
     query: &Query,
     preferred: &[String],
-) -> Markup {
+) -> Html {
     let ReferralView { item, patients, directory, .. } = view;
     let warn = |text: String, url: String| Notice::warning(html! { a href=(url) { (text) } });
 
@@ -219,7 +219,7 @@ fn next_task(context: &RequestContext<'_>, view: &ReferralView) -> Option<Task> 
 }
 
 /// Renders the button that records the departure for a bed, with the estimated travel time.
-fn departure(context: &RequestContext<'_>, view: &ReferralView, is_main: bool) -> Option<Markup> {
+fn departure(context: &RequestContext<'_>, view: &ReferralView, is_main: bool) -> Option<Html> {
     let item = &view.item;
     let is_waiting = view.is_for_bed() && item.stage() < Stage::Departed;
     let offer = referral::accepted_offer(item).filter(|_| is_waiting)?;
@@ -241,7 +241,7 @@ fn booking_link(item: &v1::Referral, label: &str) -> Option<Button> {
 
 /// Renders a button that opens a case for the referral's patient, with the same need. A colleague
 /// who takes over can thus correct the patient's details or choose another place.
-fn reopen_button(context: &RequestContext<'_>, view: &ReferralView) -> Option<Markup> {
+fn reopen_button(context: &RequestContext<'_>, view: &ReferralView) -> Option<Html> {
     let item = &view.item;
     let person = uuid::Uuid::from_slice(&item.person).ok()?;
     let mut need = ParsedNeed::from_need(item.need.as_ref()?, item.urgency);
@@ -277,7 +277,7 @@ fn find_form(
     context: &RequestContext<'_>,
     item: &v1::Referral,
     name: &str,
-) -> Option<(&'static str, Markup)> {
+) -> Option<(&'static str, Html)> {
     use Stage::{Accepted, Departed, TransportArranged};
     let id = with("id", item.id);
     let advance = |stage: Stage| {
@@ -304,7 +304,7 @@ fn find_form(
     Some((context.translate(title), form))
 }
 
-fn triage_form(context: &RequestContext<'_>, item: &v1::Referral) -> Markup {
+fn triage_form(context: &RequestContext<'_>, item: &v1::Referral) -> Html {
     let levels = (1..=Triage::Blue.into()).map(|level| (level, ui::triage(context, level)));
     html! {
         // The policy can make other levels an emergency, which then has an acknowledgement.

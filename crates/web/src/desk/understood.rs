@@ -11,7 +11,7 @@ use crate::ui::{self, Button, Icon, NextStep};
 use api::v1::{self, AgeClass, BedArea, Sex, Triage};
 use i18n::{Message, t};
 use input::values::need::ParsedNeed;
-use maud::{Markup, Render, html};
+use maud::{Html, Output, ToHtml, html};
 use output::tables::{diversion, labels, pathways};
 
 const AGE_CLASSES: [(AgeClass, Message); 4] = [
@@ -36,7 +36,7 @@ pub fn form_fields(context: &RequestContext<'_>) -> Fields {
 }
 
 /// Asks for the age class. No answer has the focus, so Enter alone decides nothing.
-pub fn age_question(context: &RequestContext<'_>, text: &str) -> Markup {
+pub fn age_question(context: &RequestContext<'_>, text: &str) -> Html {
     let answers = html! { div.chips { @for (class, label) in AGE_CLASSES {
         (Button::submit(context.translate(label)).large().value("age_class", class as i32))
     } } };
@@ -62,7 +62,7 @@ pub struct Understood<'a> {
 }
 
 impl Understood<'_> {
-    fn chip(&self, value: impl Render, corrections: &Markup) -> Markup {
+    fn chip(&self, value: impl ToHtml, corrections: &Html) -> Html {
         ui::correctable(value, t!(self.context, "web-decision-correct"), corrections)
     }
 
@@ -70,7 +70,7 @@ impl Understood<'_> {
         need::query(self.context).with("edit", field).to_url("case")
     }
 
-    fn triage(&self) -> Markup {
+    fn triage(&self) -> Html {
         let context = self.context;
         let levels = [Triage::Red, Triage::Orange, Triage::Yellow, Triage::Green, Triage::Blue];
         let others = levels.into_iter().map(i32::from).filter(|it| *it != self.typed.triage);
@@ -81,19 +81,19 @@ impl Understood<'_> {
         self.chip(ui::triage(context, self.typed.triage), &corrections)
     }
 
-    fn pathway(&self) -> Markup {
+    fn pathway(&self) -> Html {
         let name = |pathway| self.context.cell_title(pathways::pathway(pathway));
         let all = self.known.rules().iter().map(|rule| rule.pathway).chain([0]);
         let corrections = html! { @for pathway in all.filter(|it| *it != self.typed.pathway) {
             (Button::submit(name(pathway)).value("pathway", pathway))
         } };
 
-        html! { @if !corrections.0.is_empty() {
+        html! { @if !ui::is_empty(&corrections) {
             (self.chip(name(self.typed.pathway), &corrections))
         } }
     }
 
-    fn sex(&self) -> Markup {
+    fn sex(&self) -> Html {
         let context = self.context;
         let sex = self.typed.summary.sex();
         let name = |sex| match sex {
@@ -113,12 +113,13 @@ impl Understood<'_> {
         html! {
             (self.chip(name(sex), &corrections))
             @if self.typed.is_pregnant {
-                (self.chip(pregnant, &pregnancy(t!(context, "web-decision-not-pregnant")).render()))
+                @let correction = pregnancy(t!(context, "web-decision-not-pregnant"));
+                (self.chip(pregnant, &correction.to_html()))
             }
         }
     }
 
-    fn age(&self) -> Markup {
+    fn age(&self) -> Html {
         let context = self.context;
         let age_years = self.typed.summary.age_years;
         let class = AGE_CLASSES.into_iter().find(|(class, _)| *class == self.typed.age_class);
@@ -149,7 +150,7 @@ impl Understood<'_> {
         link_chip(onset::label(context, rule), time, self.editor_url("onset"))
     }
 
-    fn care(&self) -> Markup {
+    fn care(&self) -> Html {
         let context = self.context;
         let bed = self.typed.bed;
         let change = |name: &str, is_needed: bool| {
@@ -183,14 +184,14 @@ impl Understood<'_> {
     }
 }
 
-impl Render for Understood<'_> {
-    fn render(&self) -> Markup {
+impl ToHtml for Understood<'_> {
+    fn append_html_to(&self, output: &mut Output) {
         let Self { context, request, typed, .. } = *self;
         let title = t!(context, "web-decision-understood");
         let preferred = capability_names(context, &request.need.preferred_capabilities);
         let reason = &typed.summary.reason;
 
-        html! { div.chips.understood id="understood" role="group" aria-label=(title) {
+        output.push(html! { div.chips.understood id="understood" role="group" aria-label=(title) {
             span.soft aria-hidden="true" { (title) } " "
             (self.triage())
             (self.pathway())
@@ -210,11 +211,11 @@ impl Render for Understood<'_> {
                 }
             }
             (editor::corrections(context, typed))
-        } }
+        } });
     }
 }
 
 /// Returns a chip whose value is corrected elsewhere.
-fn link_chip(label: &str, value: impl Render, url: impl Into<String>) -> Button {
+fn link_chip(label: &str, value: impl ToHtml, url: impl Into<String>) -> Button {
     Button::link(html! { span.soft { (label) } " " (value) (Icon::Pen) }, url)
 }

@@ -14,7 +14,7 @@ use crate::request::portal::{Portal, ROOT};
 use crate::ui::{self, Button, Icon};
 use api::v1::{self, BedArea, Job};
 use i18n::{Message, t};
-use maud::{Markup, Render, html};
+use maud::{Html, ToHtml, html};
 
 /// A card's portal, job, icon and purpose.
 type Entry = (Portal, Option<Job>, Icon, Message);
@@ -50,7 +50,7 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
     page.layout("landing").own_heading().render(context, body)
 }
 
-fn hero(context: &RequestContext<'_>, country: Option<&v1::GetOccupancyResponse>) -> Markup {
+fn hero(context: &RequestContext<'_>, country: Option<&v1::GetOccupancyResponse>) -> Html {
     let slogan = t!(context, "web-front-slogan");
     let (start, last_word) = slogan.rsplit_once(' ').unwrap_or(("", slogan));
     let emergency = Button::link(t!(context, "web-front-emergency"), format!("{ROOT}emergency"));
@@ -77,7 +77,7 @@ fn hero(context: &RequestContext<'_>, country: Option<&v1::GetOccupancyResponse>
     } }
 }
 
-fn figures(context: &RequestContext<'_>, country: &v1::GetOccupancyResponse) -> Markup {
+fn figures(context: &RequestContext<'_>, country: &v1::GetOccupancyResponse) -> Html {
     let free = |area: Option<BedArea>| -> u32 {
         let areas = country.areas.iter().filter(|it| area.is_none_or(|area| area == it.area()));
         areas.filter_map(|it| Some(it.beds?.free)).sum()
@@ -100,7 +100,7 @@ fn figures(context: &RequestContext<'_>, country: &v1::GetOccupancyResponse) -> 
 }
 
 /// Renders the cards. Only a demo has one for each job, because a real account has its own job.
-fn entries(context: &RequestContext<'_>, is_demo: bool) -> Markup {
+fn entries(context: &RequestContext<'_>, is_demo: bool) -> Html {
     let is_shown = |(portal, job, ..): &Entry| match job {
         Some(_) => is_demo,
         None => *portal != Portal::Ward || !is_demo,
@@ -113,7 +113,7 @@ fn entries(context: &RequestContext<'_>, is_demo: bool) -> Markup {
         let control = if is_demo {
             Button::submit(name).quiet().post(&(portal.path() + "sign-in"), fields)
         } else {
-            Button::link(name, portal.path()).quiet().render()
+            Button::link(name, portal.path()).quiet().to_html()
         };
         ui::entry_card(icon, control, context.translate(purpose))
     };

@@ -12,7 +12,7 @@ use api::names::NameField;
 use api::v1;
 use i18n::{Message, t};
 use input::normalize::normalize;
-use maud::{Markup, html};
+use maud::{Html, html};
 use serde::Deserialize;
 
 /// A kind of sheet.
@@ -117,7 +117,7 @@ pub(super) async fn show(context: &RequestContext<'_>, failure: Option<&PageErro
 }
 
 /// Links to each service in which the import left appointments without a slot.
-fn stranded_notices(context: &RequestContext<'_>, facility: &v1::Facility, codes: &str) -> Markup {
+fn stranded_notices(context: &RequestContext<'_>, facility: &v1::Facility, codes: &str) -> Html {
     html! { @for v1::Service { name, .. } in &facility.services {
         @if codes.split(' ').any(|code| code == name.code()) {
             @let url = with("service", name).to_url("schedule");

@@ -16,7 +16,7 @@ use i18n::t;
 use input::shifts::read_shift_template;
 use input::table::{TableError, Warnings};
 use input::templates;
-use maud::{Markup, html};
+use maud::{Html, html};
 use std::collections::BTreeMap;
 
 /// Shifts by the resource name of their service.
@@ -138,7 +138,7 @@ async fn publish(
     })
 }
 
-fn render_shifts(context: &RequestContext<'_>, schedule: Option<&v1::Schedule>) -> Markup {
+fn render_shifts(context: &RequestContext<'_>, schedule: Option<&v1::Schedule>) -> Html {
     let Some(schedule) = schedule else { return html! { (t!(context, "web-import-no-hours")) } };
     html! { @for shift in &schedule.shifts { p {
         @let owner = t!(context, "web-clinic-practitioner-number", number = shift.practitioner);
@@ -146,7 +146,7 @@ fn render_shifts(context: &RequestContext<'_>, schedule: Option<&v1::Schedule>) 
     } } }
 }
 
-fn render_effect(context: &RequestContext<'_>, effect: &v1::ScheduleResponse) -> Markup {
+fn render_effect(context: &RequestContext<'_>, effect: &v1::ScheduleResponse) -> Html {
     let v1::ScheduleResponse { schedule, opened, removed, affected_total: count, .. } = effect;
     html! {
         (render_shifts(context, schedule.as_ref()))

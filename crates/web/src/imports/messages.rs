@@ -7,10 +7,10 @@ use crate::request::fields::with;
 use crate::ui::Button;
 use api::v1;
 use i18n::t;
-use maud::Markup;
+use maud::Html;
 
 /// Renders the button that turns an import's messages on, or off again.
-pub(super) fn button(context: &RequestContext<'_>, import: &v1::AppointmentImport) -> Markup {
+pub(super) fn button(context: &RequestContext<'_>, import: &v1::AppointmentImport) -> Html {
     let label =
         if import.notify { t!("web-messages-turn-off") } else { t!("web-messages-turn-on") };
     let fields =

@@ -14,7 +14,7 @@ use api::names::NameField;
 use base64::prelude::{BASE64_URL_SAFE_NO_PAD as BASE64, Engine};
 use i18n::t;
 use input::table::Warnings;
-use maud::{Markup, html};
+use maud::{Html, html};
 use prost::Message;
 
 /// What a sheet would change.
@@ -33,8 +33,8 @@ pub(super) struct Change {
     pub name: String,
     /// The facility, or the medicine's key.
     pub detail: String,
-    pub before: Markup,
-    pub after: Markup,
+    pub before: Html,
+    pub after: Html,
 }
 
 impl Preview {

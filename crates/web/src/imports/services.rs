@@ -16,7 +16,7 @@ use i18n::t;
 use input::import::{ConfirmedBeds, Verdict, compare, service_rows};
 use input::table::{LineErrors, TableError};
 use input::templates;
-use maud::{Markup, html};
+use maud::{Html, html};
 
 pub(super) async fn template(context: &RequestContext<'_>) -> Result<Vec<u8>, PageError> {
     let mut all = Vec::new();
@@ -126,7 +126,7 @@ fn describe(
     context: &RequestContext<'_>,
     facility: &v1::Facility,
     record: &v1::ServiceRecord,
-    before: Markup,
+    before: Html,
 ) -> Change {
     let after = html! {
         (context.kind_label(record.kind))

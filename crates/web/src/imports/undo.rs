@@ -9,7 +9,7 @@ use crate::request::fields::with;
 use crate::ui::{self, Button, Card, Confirmation, Icon, Item};
 use api::v1;
 use i18n::t;
-use maud::{Markup, html};
+use maud::{Html, html};
 use serde::Deserialize;
 
 const LIST_URL: &str = "import?sheet=appointments";
@@ -30,7 +30,7 @@ async fn fetch(context: &RequestContext<'_>) -> Result<Vec<v1::AppointmentImport
 }
 
 /// Renders the imports that can be undone, if there are any.
-pub(super) async fn card(context: &RequestContext<'_>) -> Result<Markup, PageError> {
+pub(super) async fn card(context: &RequestContext<'_>) -> Result<Html, PageError> {
     let mut items = Vec::new();
     for import in fetch(context).await? {
         let time = import.create_time.required("create_time")?;

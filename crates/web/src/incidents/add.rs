@@ -15,7 +15,7 @@ use api::v1::{self, JustificationReason as Reason, Pathway};
 use i18n::{Message, t};
 use input::values::need::ParsedNeed;
 use ledger::limits::{INCIDENT_PATIENTS_MAX, INCIDENT_TITLE_BYTES_MAX};
-use maud::{Markup, html};
+use maud::{Html, html};
 use output::tables::pathways;
 use serde::Deserialize;
 
@@ -224,7 +224,7 @@ impl<'a> View<'a> {
         page.render(context, ui::form("incident-add", keys, content))
     }
 
-    fn render_preview(&self, preview: &Distribution) -> Markup {
+    fn render_preview(&self, preview: &Distribution) -> Html {
         let context = self.context;
         let site = ui::optional(near::name(context));
 
@@ -253,7 +253,7 @@ impl<'a> View<'a> {
         field.value(self.context.fields.text(name)).autofocus(error.is_some()).error(error)
     }
 
-    fn opening_fields(&self) -> Markup {
+    fn opening_fields(&self) -> Html {
         let context = self.context;
         let reasons = [
             (Reason::LifeInDanger as i32, t!(context, "web-desk-patient-life-danger")),
@@ -274,7 +274,7 @@ impl<'a> View<'a> {
         }
     }
 
-    fn patient_fields(&self) -> Markup {
+    fn patient_fields(&self) -> Html {
         let context = self.context;
         let mut options = vec![(String::new(), t!(context, "incident-no-pathway").to_owned())];
         // The default is not an answer to a pathway that the typed bed suggests.
@@ -307,7 +307,7 @@ impl<'a> View<'a> {
     }
 
     /// Renders the buttons. An evacuation can be confirmed only after its preview.
-    fn buttons(&self) -> Markup {
+    fn buttons(&self) -> Html {
         let context = self.context;
         let book = |label: &str| Button::submit(label).value("book", 1);
         let book = match (&self.evacuated, &self.preview) {

@@ -15,7 +15,7 @@ use api::names::{Name, NameField};
 use api::v1;
 use i18n::t;
 use input::values::wristband::Wristband;
-use maud::{Markup, html};
+use maud::{Html, html};
 use serde::Deserialize;
 use std::collections::BTreeMap;
 
@@ -164,7 +164,7 @@ fn totals(context: &RequestContext<'_>, patients: &[v1::IncidentPatient]) -> Car
 
 /// Renders one page of the patients: those who have yet to arrive, the most urgent first, and then
 /// the others. A departure does not move its row, so a second tap cannot hit another patient.
-fn render_patients(context: &RequestContext<'_>, query: &Query, board: &Distribution) -> Markup {
+fn render_patients(context: &RequestContext<'_>, query: &Query, board: &Distribution) -> Html {
     let mut patients: Vec<_> = board.patients.iter().collect();
     if let Some(typed) = query.wristband.as_deref().map(str::trim) {
         let wanted = Wristband::parse(typed).map_or_else(|_| typed.to_owned(), |it| it.label);

@@ -14,7 +14,7 @@ use api::Order as _;
 use api::names::{Name, NameField};
 use api::v1::{BedAlert, IncidentPatient, ReferralStage as Stage};
 use i18n::t;
-use maud::{Markup, html};
+use maud::{Html, html};
 use serde::Deserialize;
 use std::collections::BTreeMap;
 
@@ -71,7 +71,7 @@ async fn render(context: &RequestContext<'_>, error: Option<&str>) -> PageResult
     page.back(board_url(&incident)).render(context, card)
 }
 
-fn form(context: &RequestContext<'_>, patients: &[&IncidentPatient]) -> Markup {
+fn form(context: &RequestContext<'_>, patients: &[&IncidentPatient]) -> Html {
     let mut minutes = Field::input("number", "minutes", t!(context, "incident-minutes"));
     if let Some(longest) = patients.iter().filter_map(|it| patient::travel_minutes(it)).max() {
         minutes = minutes.value(longest);
@@ -164,7 +164,7 @@ fn has_left(patient: &IncidentPatient) -> bool {
 }
 
 /// Reports the result of the form on the incident's board.
-pub(super) fn render_result(context: &RequestContext<'_>, patients: &[IncidentPatient]) -> Markup {
+pub(super) fn render_result(context: &RequestContext<'_>, patients: &[IncidentPatient]) -> Html {
     let ids: Vec<_> = context.fields.text("skipped").split('.').collect();
     let skipped = patients.iter().filter(|it| ids.contains(&it.referral.id()));
     let wristbands = skipped.map(|it| it.wristband.as_str()).collect::<Vec<_>>().join(", ");

@@ -9,7 +9,7 @@ use crate::ui::{self, Button, Card, Icon, Item, Notice, Tag};
 use api::Order as _;
 use api::v1::{self, IncidentPatient, Triage};
 use i18n::t;
-use maud::{Markup, html};
+use maud::{Html, html};
 use output::tables::{incidents, labels};
 use std::collections::BTreeMap;
 
@@ -74,7 +74,7 @@ impl Distribution {
         }))
     }
 
-    pub fn map(&self, context: &RequestContext<'_>) -> Markup {
+    pub fn map(&self, context: &RequestContext<'_>) -> Html {
         let pins: Vec<_> = self
             .by_hospital()
             .into_iter()
@@ -123,7 +123,7 @@ fn row(
         } })
 }
 
-fn count_chip(context: &RequestContext<'_>, level: Triage, count: u32) -> Markup {
+fn count_chip(context: &RequestContext<'_>, level: Triage, count: u32) -> Html {
     let text = match level {
         Triage::Red => t!(context, "incident-red-count", count),
         Triage::Orange => t!(context, "incident-orange-count", count),

@@ -16,7 +16,7 @@ use crate::ui::{self, Button, Card, Icon, Item, Tag};
 use api::names::{Name, NameField};
 use api::v1::{self, Triage};
 use i18n::t;
-use maud::Markup;
+use maud::Html;
 
 /// The levels that a coordinator can choose, with the names of their form fields.
 const LEVELS: [(Triage, &str); 4] = [
@@ -104,7 +104,7 @@ async fn stream(context: &RequestContext<'_>) -> PageResult {
     live::periodic_stream(context)
 }
 
-fn opened(context: &RequestContext<'_>, incident: &v1::Incident) -> Markup {
+fn opened(context: &RequestContext<'_>, incident: &v1::Incident) -> Html {
     let text = |age: &str| t!(context, "incident-opened-ago", age);
     ui::optional(incident.open_time.map(|time| context.render_elapsed(text, time)))
 }

@@ -14,7 +14,7 @@ use api::names::Name;
 use api::v1::AcknowledgementStatus as Status;
 use api::v1::{self, CloseReason, IncidentPatient, ReferralStage as Stage};
 use i18n::t;
-use maud::{Markup, html};
+use maud::{Html, html};
 use output::tables::labels;
 use serde::Deserialize;
 
@@ -65,7 +65,7 @@ pub(super) fn has_died(patient: &IncidentPatient) -> bool {
 }
 
 /// Renders the colour of the patient's triage tag.
-pub(super) fn render_level(context: &RequestContext<'_>, patient: &IncidentPatient) -> Markup {
+pub(super) fn render_level(context: &RequestContext<'_>, patient: &IncidentPatient) -> Html {
     if has_died(patient) {
         return ui::black_tag(t!(context, "incident-black"));
     }
@@ -76,7 +76,7 @@ pub(super) fn render_stage(
     context: &RequestContext<'_>,
     patient: &IncidentPatient,
     zone: &str,
-) -> Markup {
+) -> Html {
     html! { p.right { @match Phase::of(patient) {
         Phase::OnSite if patient.facility.is_empty() => {
             (Tag::warning(t!(context, "incident-no-bed")))
@@ -106,7 +106,7 @@ pub(super) fn warning(context: &RequestContext<'_>, patient: &IncidentPatient) -
     }
 }
 
-pub(super) fn render_tags(context: &RequestContext<'_>, patient: &IncidentPatient) -> Markup {
+pub(super) fn render_tags(context: &RequestContext<'_>, patient: &IncidentPatient) -> Html {
     let is_silent =
         patient.acknowledgement.as_ref().is_some_and(|it| it.status() == Status::Overdue);
 
@@ -210,7 +210,7 @@ fn render_identity(
     context: &RequestContext<'_>,
     patient: &IncidentPatient,
     error: Option<String>,
-) -> Markup {
+) -> Html {
     if patient.identified {
         let undo = Button::submit(t!(context, "incident-undo-identification"));
         let content = html! {
@@ -231,7 +231,7 @@ fn render_identity(
     ui::panel(ui::form(PAGE, keys(context), content))
 }
 
-fn render_actions(context: &RequestContext<'_>, patient: &IncidentPatient) -> Markup {
+fn render_actions(context: &RequestContext<'_>, patient: &IncidentPatient) -> Html {
     let label = match Phase::of(patient) {
         Phase::OnSite => t!(context, "incident-depart"),
         _ => t!(context, "web-desk-correct-arrival"),

@@ -8,10 +8,10 @@ use crate::request::portal::Portal;
 use crate::ui::{self, Button, Field};
 use api::v1;
 use i18n::t;
-use maud::{Markup, html};
+use maud::{Html, html};
 
 /// Renders the sign-in form.
-pub(super) fn form(context: &RequestContext<'_>, form: &Form, is_main: bool) -> Markup {
+pub(super) fn form(context: &RequestContext<'_>, form: &Form, is_main: bool) -> Html {
     let username = Field::text("username", t!(context, "web-account-username"));
     let label = t!(context, "web-account-password");
     let inputs = html! {

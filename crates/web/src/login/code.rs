@@ -12,7 +12,7 @@ use api::v1::person_reference::Person;
 use api::v1::sign_in_request::Proof;
 use i18n::t;
 use ledger::limits::{CODE_VALID_SECONDS, SIGN_IN_CODES_PER_PERSON_MAX};
-use maud::{Markup, html};
+use maud::{Html, html};
 
 /// Renders the form that asks for the CURP.
 pub(super) fn curp_form(
@@ -20,7 +20,7 @@ pub(super) fn curp_form(
     form: &Form,
     error: Option<String>,
     is_main: bool,
-) -> Markup {
+) -> Html {
     let field = Field::text("curp", t!(context, "web-login-curp"))
         .hint(t!(context, "web-login-curp-hint"))
         .button(Button::submit(t!(context, "web-citizen-send-code")).main_if(is_main))
@@ -56,7 +56,7 @@ pub(super) async fn submit(context: &RequestContext<'_>, form: &Form) -> PageRes
     }
 }
 
-fn code_form(context: &RequestContext<'_>, error: Option<String>) -> Markup {
+fn code_form(context: &RequestContext<'_>, error: Option<String>) -> Html {
     let fields = context.fields.only(&["next", "curp"]);
     let code = Field::text("code", t!(context, "web-login-code"))
         .hint(t!(context, "web-login-code-hint", minutes = CODE_VALID_SECONDS / 60))

@@ -15,7 +15,7 @@ use api::v1::answer_link_request::Answer;
 use api::v1::{CommitmentStatus as Status, ErrorReason, Modality};
 use http::StatusCode;
 use i18n::{Message, t};
-use maud::{Markup, Render, html};
+use maud::{Html, ToHtml, html};
 use serde::Deserialize;
 
 /// The step that the patient is at.
@@ -130,7 +130,7 @@ fn next_step(
     booking: &v1::Commitment,
     url: &str,
     asks_to_cancel: bool,
-) -> Result<(Message, Markup), PageError> {
+) -> Result<(Message, Html), PageError> {
     let confirm =
         |label| Button::submit(label).main().post(url, with("answer", Answer::Confirm as i32));
     let cancel = |label| Button::link(label, with("cancel", 1).to_url(url));
@@ -146,7 +146,7 @@ fn next_step(
 
     Ok(match booking.status() {
         Status::Arrived if booking.patient_waiting => {
-            (t!("web-message-title"), Notice::success(t!(context, "web-message-waiting")).render())
+            (t!("web-message-title"), Notice::success(t!(context, "web-message-waiting")).to_html())
         }
         Status::Booked if !is_changeable(context, booking) => {
             if booking.stranded {

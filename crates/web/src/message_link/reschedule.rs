@@ -8,7 +8,7 @@ use crate::request::fields::with;
 use crate::translation::capitalize;
 use crate::ui::{self, Button, Field, Notice, Picker};
 use i18n::{Message, t};
-use maud::{Markup, html};
+use maud::{Html, html};
 use prost_types::Timestamp;
 
 fn chosen_time(step: &Step) -> Option<Timestamp> {
@@ -21,7 +21,7 @@ pub async fn step(
     token: &str,
     step: &Step,
     zone: &str,
-) -> Result<(Message, Markup), PageError> {
+) -> Result<(Message, Html), PageError> {
     let url = page_url(token);
     let token = token.to_owned();
     let first_date = step.date.clone();

@@ -12,7 +12,7 @@ use api::Order as _;
 use api::names::{Name, NameField};
 use api::v1::{self, Referral, Suspension};
 use i18n::t;
-use maud::{Markup, Render, html};
+use maud::{Html, ToHtml, html};
 use output::tables::labels;
 use prost_types::Timestamp;
 use std::collections::BTreeSet;
@@ -95,7 +95,7 @@ impl Alerts {
     }
 
     /// Renders a card for each kind of alert.
-    pub fn render(&self, context: &RequestContext<'_>) -> Markup {
+    pub fn render(&self, context: &RequestContext<'_>) -> Html {
         let count = self.unacknowledged();
         let title =
             html! { (t!(context, "web-operator-unacknowledged")) (ui::badge(count, count > 0)) };
@@ -170,8 +170,8 @@ impl Alerts {
 }
 
 /// Marks a hospital that receives no patients.
-pub fn closed_tag(context: &RequestContext<'_>) -> Markup {
-    ui::Tag::warning(t!(context, "web-operator-hospital-closed")).render()
+pub fn closed_tag(context: &RequestContext<'_>) -> Html {
+    ui::Tag::warning(t!(context, "web-operator-hospital-closed")).to_html()
 }
 
 /// Whether a suspension stops all intake. One for saturation gives way in an emergency.

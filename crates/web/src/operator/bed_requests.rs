@@ -9,7 +9,7 @@ use crate::ui::{self, Button, Card, Item, Notice};
 use api::names::NameField;
 use api::v1;
 use i18n::t;
-use maud::{Markup, html};
+use maud::{Html, html};
 use serde::Deserialize;
 
 #[derive(Deserialize)]
@@ -19,7 +19,7 @@ struct Form {
 }
 
 /// Renders the requests, if there are any.
-pub async fn render(context: &RequestContext<'_>) -> Result<Markup, PageError> {
+pub async fn render(context: &RequestContext<'_>) -> Result<Html, PageError> {
     let wards = rpc_list!(
         context,
         Capacities

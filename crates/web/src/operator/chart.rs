@@ -8,7 +8,7 @@ use crate::ui::Card;
 use api::v1;
 use i18n::t;
 use ledger::model::Moment;
-use maud::{Markup, html};
+use maud::{Html, html};
 use std::fmt::Write;
 
 /// The time that a chart covers, up to now.
@@ -53,7 +53,7 @@ pub fn card(context: &RequestContext<'_>, period: Period, samples: &[v1::Occupan
     card.part(plot(context, period, &points))
 }
 
-fn plot(context: &RequestContext<'_>, period: Period, points: &[Point]) -> Markup {
+fn plot(context: &RequestContext<'_>, period: Period, points: &[Point]) -> Html {
     let (length, gap) = period.span_and_max_gap();
     let now = context.now.seconds();
     let values = points.iter().map(|(_, percent)| percent.round() as u32);

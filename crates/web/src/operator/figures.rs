@@ -6,7 +6,7 @@ use crate::request::context::RequestContext;
 use crate::ui::{self, OCCUPANCY_THRESHOLDS, Tag};
 use api::v1;
 use i18n::t;
-use maud::{Markup, html};
+use maud::{Html, html};
 
 /// Returns a region's occupancy in percent, or `None` if none of its wards is reporting.
 pub fn percent(region: &v1::RegionOccupancy) -> Option<u32> {
@@ -14,12 +14,12 @@ pub fn percent(region: &v1::RegionOccupancy) -> Option<u32> {
 }
 
 /// Renders a region's occupancy as a bar, or a dash if it is unknown.
-pub fn meter(region: &v1::RegionOccupancy) -> Markup {
+pub fn meter(region: &v1::RegionOccupancy) -> Html {
     percent(region).map_or_else(|| html! { (percent_text(None)) }, ui::occupancy_meter)
 }
 
 /// Renders the tiles of a region's occupancy and free beds.
-pub fn bed_tiles(context: &RequestContext<'_>, title: &str, region: &Region) -> Markup {
+pub fn bed_tiles(context: &RequestContext<'_>, title: &str, region: &Region) -> Html {
     let Region { total, beds, .. } = region;
     let before = total.day_before.and_then(|beds| beds.percent);
     let change = beds.percent.zip(before).and_then(|(now, before)| format_change(now, before));
@@ -59,7 +59,7 @@ pub fn format_forecast(state: &v1::RegionOccupancy) -> String {
 }
 
 /// Renders a tag if a state is near an occupancy limit or has reached one.
-pub fn limit_tag(context: &RequestContext<'_>, state: &v1::RegionOccupancy) -> Markup {
+pub fn limit_tag(context: &RequestContext<'_>, state: &v1::RegionOccupancy) -> Html {
     let is_fullest = percent(state) >= OCCUPANCY_THRESHOLDS.last().copied();
 
     html! {

@@ -6,7 +6,7 @@ use crate::request::error::{PageError, PageResult};
 use crate::ui::{self, Card, Icon, Item, Notice, Tag};
 use api::v1;
 use i18n::t;
-use maud::{Markup, html};
+use maud::{Html, html};
 use output::tables::health::severity;
 
 /// This node's status, and the problems of all nodes.
@@ -23,7 +23,7 @@ impl Health {
     }
 
     /// Renders whether the cluster takes bookings, and an alarm for each failure.
-    pub fn summary(&self, context: &RequestContext<'_>) -> Markup {
+    pub fn summary(&self, context: &RequestContext<'_>) -> Html {
         let Self { status, problems } = self;
         let node_id = status.node_id;
         let count = problems.iter().filter(|problem| needs_attention(problem)).count();

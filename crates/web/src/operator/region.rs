@@ -14,7 +14,7 @@ use crate::ui::{self, Button, Card, Icon, Table, Tag};
 use api::names::{Name, NameField, last_segment};
 use api::v1::{self, RegionOccupancy};
 use i18n::{Message, t};
-use maud::{Markup, html};
+use maud::{Html, html};
 use output::Rows;
 use output::tables::occupancy as tables;
 
@@ -34,7 +34,7 @@ pub async fn page(context: &RequestContext<'_>, selection: RegionSelection) -> P
         .render(context, render(context, &region, alerts))
 }
 
-fn render(context: &RequestContext<'_>, region: &Region, alerts: Option<Alerts>) -> Markup {
+fn render(context: &RequestContext<'_>, region: &Region, alerts: Option<Alerts>) -> Html {
     let Region { total, current, history, .. } = region;
     let is_hospital = total.position.is_some();
     let export = |label: Message, page| {
@@ -66,7 +66,7 @@ fn render(context: &RequestContext<'_>, region: &Region, alerts: Option<Alerts>)
     }
 }
 
-fn breadcrumbs(context: &RequestContext<'_>, total: &RegionOccupancy) -> Markup {
+fn breadcrumbs(context: &RequestContext<'_>, total: &RegionOccupancy) -> Html {
     let code = last_segment(&total.name);
 
     html! { @if let Some(state) = code.get(..2).and_then(geography::find_state) { p.row.wrap {
@@ -78,12 +78,12 @@ fn breadcrumbs(context: &RequestContext<'_>, total: &RegionOccupancy) -> Markup 
     } } }
 }
 
-fn contact(hospital: &RegionOccupancy) -> Markup {
+fn contact(hospital: &RegionOccupancy) -> Html {
     let institution = places::institution_label(&hospital.institution);
     ui::meta(&[&institution, &hospital.name.clues(), &ui::telephone(&hospital.telephone)])
 }
 
-fn tiles(context: &RequestContext<'_>, region: &Region) -> Markup {
+fn tiles(context: &RequestContext<'_>, region: &Region) -> Html {
     let total = &region.total;
 
     html! {
@@ -106,7 +106,7 @@ fn breakdown_tables(
     context: &RequestContext<'_>,
     found: &v1::GetOccupancyResponse,
     is_hospital: bool,
-) -> Markup {
+) -> Html {
     let link = |item: &RegionOccupancy| {
         html! {
             a href=(region_url(context, &item.name)) { (item.display_name) } " "
@@ -140,8 +140,8 @@ fn table(
     context: &RequestContext<'_>,
     title: Message,
     regions: &[RegionOccupancy],
-    name: &dyn Fn(&RegionOccupancy) -> Markup,
-) -> Markup {
+    name: &dyn Fn(&RegionOccupancy) -> Html,
+) -> Html {
     let has_outlook = regions.iter().any(|region| region.outlook.is_some());
     let mut headings = vec![
         t!(context, "web-operator-name-2"),

@@ -10,7 +10,7 @@ use crate::ui::{self, TabLink};
 use api::names::{Name, NameField};
 use api::v1::{self, BedArea};
 use i18n::t;
-use maud::{Markup, html};
+use maud::{Html, html};
 use output::tables::labels;
 use serde::Deserialize;
 
@@ -120,7 +120,7 @@ impl RegionSelection {
     }
 
     /// Renders the links to the same region in each area.
-    pub fn area_switch(&self, context: &RequestContext<'_>) -> Markup {
+    pub fn area_switch(&self, context: &RequestContext<'_>) -> Html {
         let tab = |area| {
             TabLink::new(area_label(context, area), area_url(context, area), area == self.area)
         };

@@ -15,7 +15,7 @@ use api::v1;
 use i18n::t;
 use input::catalogue::{self, ServiceConflict};
 use input::values;
-use maud::{Markup, html};
+use maud::{Html, html};
 use serde::Deserialize;
 
 #[derive(Deserialize)]
@@ -55,7 +55,7 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
 }
 
 /// Renders the forms that add a service, and the facility's services.
-fn render_services(context: &RequestContext<'_>, facility: &v1::Facility) -> Markup {
+fn render_services(context: &RequestContext<'_>, facility: &v1::Facility) -> Html {
     let hidden = context.fields.only(&["clues"]);
     let can_close = facility.status() == v1::FacilityStatus::Open;
     let rows = facility.services.iter().map(|it| row(context, it, can_close.then_some(&hidden)));

@@ -7,9 +7,9 @@ use crate::request::error::{PageResult, Required};
 use crate::ui::{self, Card, Icon, Item, Table};
 use api::v1;
 use i18n::t;
-use maud::{Markup, html};
+use maud::{Html, html};
 
-fn state_name(shortage: &v1::Shortage) -> Markup {
+fn state_name(shortage: &v1::Shortage) -> Html {
     let index = (shortage.state as usize).checked_sub(1);
     ui::optional(index.and_then(|index| geography::STATES.get(index)).map(|state| state.name))
 }

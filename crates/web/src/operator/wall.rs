@@ -11,7 +11,7 @@ use crate::request::error::PageResult;
 use crate::ui::{self, Card, Item, Table};
 use api::v1;
 use i18n::t;
-use maud::{Markup, html};
+use maud::{Html, html};
 
 /// The number of states in the dashboard's list of those with the highest occupancy.
 const FULLEST_STATES_SHOWN: usize = 5;
@@ -32,7 +32,7 @@ pub async fn page(context: &RequestContext<'_>, selection: RegionSelection) -> P
         .render(context, render(context, &country, alerts))
 }
 
-fn render(context: &RequestContext<'_>, country: &Region, alerts: Vec<Item>) -> Markup {
+fn render(context: &RequestContext<'_>, country: &Region, alerts: Vec<Item>) -> Html {
     let current = &country.current;
     let searching = context.format_count(current.searching_referrals);
     let stale = context.format_count(country.beds.stale);

@@ -14,14 +14,14 @@ use crate::ui::{self, Button, Card, Facts, Icon, Item, Step, Tag};
 use api::names::NameField;
 use api::v1::{self, CommitmentStatus as Status, ReferralStage as Stage};
 use i18n::t;
-use maud::{Markup, html};
+use maud::{Html, html};
 use prost::bytes::Bytes;
 
 /// Renders the coming appointments, and the past ones under a fold.
 pub async fn visits(
     context: &RequestContext<'_>,
     profile: Option<&v1::GetPatientProfileResponse>,
-) -> Result<Markup, PageError> {
+) -> Result<Html, PageError> {
     let Some(profile) = profile else { return Ok(html! {}) };
     let (coming, past): (Vec<_>, Vec<_>) = profile.visits.iter().cloned().partition(is_live);
     let coming = BookingView::group_into_visits(context, coming).await?;
@@ -49,10 +49,7 @@ pub async fn visits(
 }
 
 /// Renders the visits of the patient's series at this facility that have no slot yet.
-pub async fn pending_visits(
-    context: &RequestContext<'_>,
-    case: &Case,
-) -> Result<Markup, PageError> {
+pub async fn pending_visits(context: &RequestContext<'_>, case: &Case) -> Result<Html, PageError> {
     let all = none_if_rejected(series::fetch_pending(context, Some(&case.person())).await)?;
 
     let mut cards = Vec::new();
@@ -114,7 +111,7 @@ pub async fn waiting_lists(
     context: &RequestContext<'_>,
     case: &Case,
     record: Option<&v1::GetPermissionsResponse>,
-) -> Result<Markup, PageError> {
+) -> Result<Html, PageError> {
     let own = context.own_facility().await?;
     let services: Vec<&String> = match record {
         Some(record) => record.waiting_services.iter().collect(),
@@ -147,7 +144,7 @@ pub async fn waiting_lists(
 }
 
 /// Renders the open referrals, if there are any.
-pub async fn referrals(context: &RequestContext<'_>, person: &Bytes) -> Result<Markup, PageError> {
+pub async fn referrals(context: &RequestContext<'_>, person: &Bytes) -> Result<Html, PageError> {
     let person = person.clone();
     let found = rpc!(context, Referrals.list_referrals(ListReferralsRequest { person }));
     let found = none_if_rejected(found)?.filter(|it| !it.referrals.is_empty());
@@ -186,7 +183,7 @@ pub fn contact(
     case: &Case,
     patient: Option<&v1::PatientMatch>,
     person: Option<&v1::Person>,
-) -> Markup {
+) -> Html {
     let Some(patient) = patient.filter(|_| context.caller.details_enabled) else { return html! {} };
 
     let details = patient.details.as_ref();

@@ -15,7 +15,7 @@ use crate::ui::{self, Button, Field, Notice};
 use api::convert::details::NUMBER_FIELDS;
 use api::v1::{self, ErrorReason, Sex};
 use i18n::{Language, Message, t};
-use maud::{Markup, html};
+use maud::{Html, html};
 use prost::bytes::Bytes;
 
 /// The inputs: their field in the API, label and HTML type.
@@ -235,7 +235,7 @@ fn curp_fields(
     patient: &v1::PatientMatch,
     values: &Fields,
     failure: Option<&PageError>,
-) -> Markup {
+) -> Html {
     let institution = places::institution_label(&context.caller.institution_code);
     let question = t!(context, "web-patient-consent-question", institution);
     let needs_consent = failure.is_some_and(|it| lacks_consent(it, values));
@@ -269,7 +269,7 @@ pub fn curp_confirmation(
     context: &RequestContext<'_>,
     values: &Fields,
     failure: Option<&PageError>,
-) -> Markup {
+) -> Html {
     let is_asked = failure.and_then(PageError::reason) == Some(ErrorReason::CurpUnconfirmed);
     let is_confirmed = values.has("confirm_curp");
     html! { @if is_asked || is_confirmed {
@@ -309,7 +309,7 @@ pub fn input(
 }
 
 /// Renders a failure that no input shows.
-pub fn other_error(context: &RequestContext<'_>, failure: Option<&PageError>) -> Markup {
+pub fn other_error(context: &RequestContext<'_>, failure: Option<&PageError>) -> Html {
     let failure = failure.filter(|it| !INPUTS.iter().any(|(name, ..)| rejects(it, name)));
     ui::optional(failure.map(|it| Notice::error(it.message(context))))
 }

@@ -18,7 +18,7 @@ use crate::request::error::{PageError, PageResult};
 use crate::request::fields::with;
 use crate::request::portal::Portal;
 use crate::ui::{self, Button};
-use maud::Markup;
+use maud::Html;
 use uuid::Uuid;
 
 routes! {
@@ -54,7 +54,7 @@ pub fn handles(context: &RequestContext<'_>) -> bool {
 }
 
 /// Renders a button that opens a patient's page. It is a form, because no URL identifies a person.
-pub fn open_button(button: Button, person: &[u8]) -> Markup {
+pub fn open_button(button: Button, person: &[u8]) -> Html {
     ui::optional(Uuid::from_slice(person).ok().map(|id| button.post("find", with("pick", id))))
 }
 

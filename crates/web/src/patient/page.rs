@@ -15,7 +15,7 @@ use crate::ui::{self, Button, Icon, Notice, PatientBanner, Tag};
 use api::names::Name;
 use api::v1;
 use i18n::t;
-use maud::{Markup, Render, html};
+use maud::{Html, ToHtml, html};
 use uuid::Uuid;
 
 pub async fn render(context: &RequestContext<'_>) -> PageResult {
@@ -30,11 +30,11 @@ pub async fn render(context: &RequestContext<'_>) -> PageResult {
 pub struct PageParts {
     pub title: &'static str,
     /// The banner's buttons.
-    pub actions: Markup,
+    pub actions: Html,
     /// What comes before the records.
-    pub lead: Markup,
+    pub lead: Html,
     /// A panel in place of the contact details.
-    pub side: Option<Markup>,
+    pub side: Option<Html>,
 }
 
 /// Renders the page of a case's patient.
@@ -129,7 +129,7 @@ fn banner<'a>(
     PatientBanner { chips, facts, ..banner }
 }
 
-fn actions(context: &RequestContext<'_>, case: &Case, is_main: bool) -> Markup {
+fn actions(context: &RequestContext<'_>, case: &Case, is_main: bool) -> Html {
     let label = t!(context, "web-patient-book");
     let book = if context.portal == Some(Portal::Desk) {
         let button = Button::submit(label).icon(Icon::Calendar).main_if(is_main);
@@ -139,7 +139,7 @@ fn actions(context: &RequestContext<'_>, case: &Case, is_main: bool) -> Markup {
         Button::link(label, case.query().to_url("day"))
             .icon(Icon::Calendar)
             .main_if(is_main)
-            .render()
+            .to_html()
     };
 
     let more = html! {

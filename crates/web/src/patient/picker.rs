@@ -10,7 +10,7 @@ use crate::ui::{self, Button, Card, Choices, Field, Icon, Item, Notice, Tag};
 use api::v1::PatientMatch;
 use api::v1::person_reference::Person;
 use i18n::t;
-use maud::{Markup, html};
+use maud::{Html, html};
 use prost::bytes::Bytes;
 use uuid::Uuid;
 
@@ -167,7 +167,7 @@ impl PatientPicker {
 
     /// Renders the fields, with a radio button for each match. They must come first in their form,
     /// so that Enter and a scanner search.
-    pub fn render(&self, context: &RequestContext<'_>) -> Markup {
+    pub fn render(&self, context: &RequestContext<'_>) -> Html {
         let options = self.matches.iter().filter_map(|it| {
             let label = html! { b { (patients::name(context, it)) } (identity(context, it)) };
             Some((Uuid::from_slice(&it.person).ok()?, label))
@@ -182,12 +182,12 @@ impl PatientPicker {
     }
 
     /// Renders the fields for a form that has no other task, with a button for each match.
-    pub(super) fn render_alone(&self, context: &RequestContext<'_>) -> Markup {
+    pub(super) fn render_alone(&self, context: &RequestContext<'_>) -> Html {
         let list = match_list(context, &self.matches, t!(context, "web-open"));
         self.render_with(context, &html! { (list) }, true)
     }
 
-    fn render_with(&self, context: &RequestContext<'_>, matches: &Markup, is_main: bool) -> Markup {
+    fn render_with(&self, context: &RequestContext<'_>, matches: &Html, is_main: bool) -> Html {
         if let Some(form) = &self.registration {
             return form.render(context);
         }
@@ -237,7 +237,7 @@ pub(super) fn match_list(context: &RequestContext<'_>, all: &[PatientMatch], lab
 }
 
 /// Renders what tells apart patients with similar names.
-fn identity(context: &RequestContext<'_>, patient: &PatientMatch) -> Markup {
+fn identity(context: &RequestContext<'_>, patient: &PatientMatch) -> Html {
     let Some(details) = &patient.details else { return html! {} };
     let born =
         patients::birth_date(context, details).map(|date| t!(context, "web-patient-born", date));

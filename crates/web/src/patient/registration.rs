@@ -10,7 +10,7 @@ use crate::request::fields::{Fields, with};
 use crate::ui::{self, Button, Choices, Notice};
 use api::v1::{self, Channel, ErrorReason};
 use i18n::t;
-use maud::{Markup, html};
+use maud::{Html, html};
 use prost::bytes::Bytes;
 use uuid::Uuid;
 
@@ -152,7 +152,7 @@ impl Registration {
         Self { values: context.fields.only(&FIELDS), ..Self::default() }
     }
 
-    pub fn render(&self, context: &RequestContext<'_>) -> Markup {
+    pub fn render(&self, context: &RequestContext<'_>) -> Html {
         if !self.duplicates.is_empty() {
             return self.render_duplicates(context);
         }
@@ -184,7 +184,7 @@ impl Registration {
         }
     }
 
-    fn render_duplicates(&self, context: &RequestContext<'_>) -> Markup {
+    fn render_duplicates(&self, context: &RequestContext<'_>) -> Html {
         let warning = t!(context, "web-patient-duplicate", name = self.values.text("full_name"));
         let ids = self.duplicates.iter().filter_map(|it| Uuid::from_slice(&it.person).ok());
         let shown = ids.map(|id| id.to_string()).collect::<Vec<_>>().join(" ");

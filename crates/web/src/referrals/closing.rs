@@ -8,13 +8,13 @@ use crate::ui::{self, Button, Field, Notice};
 use api::v1;
 use api::v1::CloseReason::{Died, Improved, TakenElsewhere, Withdrawn};
 use i18n::t;
-use maud::{Markup, html};
+use maud::{Html, html};
 use output::tables::labels;
 use prost_types::Timestamp;
 
 /// Renders the reasons for closing, which are posted to `action` in the field `close`. A death
 /// also cancels the patient's other bookings, so it needs a confirmation.
-pub fn render(context: &RequestContext<'_>, action: &str, fields: Fields) -> Markup {
+pub fn render(context: &RequestContext<'_>, action: &str, fields: Fields) -> Html {
     let reasons = [Withdrawn, Improved, TakenElsewhere]
         .map(i32::from)
         .map(|reason| (reason, context.cell_title(labels::close_reason(reason))));
@@ -31,7 +31,7 @@ pub fn render_reopen(
     deadline: Option<Timestamp>,
     action: &str,
     fields: Fields,
-) -> Markup {
+) -> Html {
     let is_undoable = deadline.is_some_and(|time| context.now < datetime::moment(time));
     html! { @if is_undoable {
         @let reason = context.cell_text(labels::close_reason(reason));
@@ -49,19 +49,19 @@ pub async fn reopen(
 }
 
 /// Renders the form that closes a referral because its patient died.
-pub fn render_death(context: &RequestContext<'_>, action: &str, fields: Fields) -> Markup {
+pub fn render_death(context: &RequestContext<'_>, action: &str, fields: Fields) -> Html {
     let form = death_form(context, action, fields.with("close", i32::from(Died)));
     ui::disclosure("death", context.cell_title(labels::close_reason(Died.into())), false, form)
 }
 
 /// Renders a form that records a death.
-pub fn death_form(context: &RequestContext<'_>, action: &str, fields: Fields) -> Markup {
+pub fn death_form(context: &RequestContext<'_>, action: &str, fields: Fields) -> Html {
     let button = Button::submit(t!(context, "web-desk-death-record")).danger();
     ui::form(action, fields, html! { (death_confirmation(context)) (ui::action_bar(button)) })
 }
 
 /// Renders the effects of a death, and a checkbox that the user must tick to submit the form.
-pub fn death_confirmation(context: &RequestContext<'_>) -> Markup {
+pub fn death_confirmation(context: &RequestContext<'_>) -> Html {
     html! {
         p { (t!(context, "web-desk-death-effects")) }
         label.check {
@@ -77,14 +77,14 @@ pub fn is_death_confirmed(context: &RequestContext<'_>) -> bool {
 }
 
 /// Renders a form that undoes a death, and posts the reason in the field `mistake`.
-pub fn undo_death_form(context: &RequestContext<'_>, action: &str, fields: Fields) -> Markup {
+pub fn undo_death_form(context: &RequestContext<'_>, action: &str, fields: Fields) -> Html {
     let button = Button::submit(t!(context, "web-desk-death-undo")).main();
     let reason = Field::text("mistake", t!(context, "web-desk-death-mistake")).required();
     ui::form(action, fields, reason.button(button))
 }
 
 /// Renders that form for a referral that a death closed.
-pub fn render_undo_death(context: &RequestContext<'_>, action: &str, fields: Fields) -> Markup {
+pub fn render_undo_death(context: &RequestContext<'_>, action: &str, fields: Fields) -> Html {
     let form = undo_death_form(context, action, fields.with("alive", 1));
     ui::disclosure("alive", t!(context, "web-desk-death-patient-alive"), false, form)
 }
@@ -107,7 +107,7 @@ pub fn with_undone(fields: Fields, undone: &v1::UndoResponse) -> Fields {
 }
 
 /// Reports what undoing a death restored.
-pub fn render_undone(context: &RequestContext<'_>) -> Markup {
+pub fn render_undone(context: &RequestContext<'_>) -> Html {
     html! {
         @if let Some(count) = context.fields.parsed::<u32>("restored") {
             (Notice::success(t!(context, "web-desk-death-undone", count)))

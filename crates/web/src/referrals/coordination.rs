@@ -10,7 +10,7 @@ use api::convert::acknowledgement::awaited;
 use api::v1::transfer_text::{Kind, Status};
 use api::v1::{self, ReferralStage as Stage};
 use i18n::{Message, t};
-use maud::{Markup, Render, html};
+use maud::{Html, ToHtml, html};
 use output::tables::labels;
 use prost_types::Timestamp;
 
@@ -76,10 +76,10 @@ pub fn crew_name(context: &RequestContext<'_>, crew: &v1::Crew) -> String {
 }
 
 /// Renders the crew's latest report.
-pub fn crew_status(context: &RequestContext<'_>, crew: &v1::Crew, zone: &str) -> Markup {
+pub fn crew_status(context: &RequestContext<'_>, crew: &v1::Crew, zone: &str) -> Html {
     let clock = |time| context.format_short_time(time, zone);
     if crew.unconfirmed {
-        return Tag::warning(t!(context, "web-transfer-crew-unconfirmed")).render();
+        return Tag::warning(t!(context, "web-transfer-crew-unconfirmed")).to_html();
     }
 
     html! {
@@ -98,7 +98,7 @@ pub fn crew_status(context: &RequestContext<'_>, crew: &v1::Crew, zone: &str) ->
     }
 }
 
-fn render_time(context: &RequestContext<'_>, time: Option<Timestamp>, zone: &str) -> Markup {
+fn render_time(context: &RequestContext<'_>, time: Option<Timestamp>, zone: &str) -> Html {
     html! { @if let Some(time) = time {
         span.soft { (context.format_short_time(time, zone)) } " "
     } }
@@ -111,7 +111,7 @@ pub fn call_summary(context: &RequestContext<'_>, party: i32, result: i32) -> St
     t!(context, "web-transfer-call-summary", party, result)
 }
 
-pub fn describe_call(context: &RequestContext<'_>, call: &v1::CaseCall, zone: &str) -> Markup {
+pub fn describe_call(context: &RequestContext<'_>, call: &v1::CaseCall, zone: &str) -> Html {
     let hospital = call.facility.as_ref().map(|it| &it.display_name);
     html! {
         (render_time(context, call.record_time, zone))
@@ -134,7 +134,7 @@ fn has_failed(text: &v1::TransferText) -> bool {
     matches!(text.status(), Status::Failed | Status::Unknown)
 }
 
-pub fn describe_text(context: &RequestContext<'_>, text: &v1::TransferText, zone: &str) -> Markup {
+pub fn describe_text(context: &RequestContext<'_>, text: &v1::TransferText, zone: &str) -> Html {
     let summary = text_summary(context, text);
     html! {
         (render_time(context, text.send_time, zone))
@@ -149,7 +149,7 @@ fn is_coordinating(context: &RequestContext<'_>, view: &ReferralView) -> bool {
 }
 
 /// Renders what the sender must act on: a ward or a crew that has not heard of the patient.
-pub fn alerts(context: &RequestContext<'_>, view: &ReferralView) -> Markup {
+pub fn alerts(context: &RequestContext<'_>, view: &ReferralView) -> Html {
     let item = &view.item;
     let Some(coordination) = &item.coordination else { return html! {} };
     if item.stage() >= Stage::Arrived || !is_coordinating(context, view) {
@@ -219,7 +219,7 @@ pub fn card(context: &RequestContext<'_>, view: &ReferralView) -> Option<Card> {
     });
 
     let untexted =
-        lacks_on_call_text(item).then(|| t!(context, "web-transfer-no-on-call-text").render());
+        lacks_on_call_text(item).then(|| t!(context, "web-transfer-no-on-call-text").to_html());
 
     let card = Card::new(t!(context, "web-transfer-card"))
         .list(regulator.into_iter().chain(crew))

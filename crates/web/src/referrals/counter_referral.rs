@@ -18,7 +18,7 @@ use api::v1::{self, Quota, ReturnReason};
 use calendar::LocalDate;
 use i18n::{Message, t};
 use ledger::model::Moment;
-use maud::{Markup, html};
+use maud::{Html, html};
 use serde::Deserialize;
 
 const PAGE: &str = "referral-return";
@@ -99,7 +99,7 @@ fn render_services(
     context: &RequestContext<'_>,
     view: &ReferralView,
     mut wards: Vec<v1::Capacity>,
-) -> Markup {
+) -> Html {
     let id = with("id", view.item.id);
     let origin = view.directory.get(&view.item.origin);
     let mut clinics = Vec::new();

@@ -7,7 +7,7 @@ use crate::ui::{self, Card, Facts, Field, Tag};
 use api::convert::findings::sign_description;
 use api::v1;
 use i18n::{Language, Message, t};
-use maud::{Markup, html};
+use maud::{Html, html};
 
 /// The only measurement with a decimal. The API takes it in tenths.
 const TEMPERATURE: &str = "temperature_tenths";
@@ -194,7 +194,7 @@ pub fn add_rows(context: &RequestContext<'_>, rows: Facts, findings: &v1::Findin
 }
 
 /// Renders a suggested level with its reasons.
-pub fn render_suggestion(context: &RequestContext<'_>, suggestion: &v1::Suggestion) -> Markup {
+pub fn render_suggestion(context: &RequestContext<'_>, suggestion: &v1::Suggestion) -> Html {
     html! {
         (ui::triage(context, suggestion.triage))
         @for rule in &suggestion.reasons { small {

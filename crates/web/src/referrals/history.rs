@@ -12,7 +12,7 @@ use crate::ui::{self, Card, Step, TimelineEntry};
 use api::v1::referral_change::Kind;
 use api::v1::{self, CloseReason, ReferralStage as Stage};
 use i18n::{Message, t};
-use maud::{Markup, html};
+use maud::{Html, html};
 use output::tables::labels;
 
 /// A referral's events, oldest first; empty if the history is unavailable.
@@ -164,7 +164,7 @@ impl History {
     }
 
     /// Renders the steps from the request to the counter-referral, with the time of each.
-    pub fn render_progress(&self, context: &RequestContext<'_>, view: &ReferralView) -> Markup {
+    pub fn render_progress(&self, context: &RequestContext<'_>, view: &ReferralView) -> Html {
         let item = &view.item;
         let reached = match item.close_reason() {
             CloseReason::Unspecified => item.stage(),

@@ -7,20 +7,20 @@ use crate::request::fields::with;
 use crate::ui::{Button, Icon, NextStep};
 use api::v1::{NoteKind, ReferralStage as Stage};
 use i18n::{Message, t};
-use maud::{Markup, Render, html};
+use maud::{Html, ToHtml, html};
 
 /// Something that the user must do.
 pub struct Task {
     pub title: Message,
-    pub detail: Markup,
-    pub action: Markup,
+    pub detail: Html,
+    pub action: Html,
     /// Whether it comes before any paperwork.
     pub is_urgent: bool,
 }
 
 impl Task {
-    pub fn new(title: Message, action: impl Render) -> Self {
-        Self { title, detail: html! {}, action: action.render(), is_urgent: false }
+    pub fn new(title: Message, action: impl ToHtml) -> Self {
+        Self { title, detail: html! {}, action: action.to_html(), is_urgent: false }
     }
 }
 
@@ -73,7 +73,7 @@ pub(super) fn raise_button(
     context: &RequestContext<'_>,
     view: &ReferralView,
     is_main: bool,
-) -> Option<Markup> {
+) -> Option<Html> {
     let item = &view.item;
     let suggestion = latest(&view.notes, NoteKind::Transfer)?.suggestion.as_ref()?;
     let may_triage = item.stage() < Stage::Arrived && item.origin == context.caller.facility;
@@ -118,12 +118,12 @@ pub(super) fn render(
     context: &RequestContext<'_>,
     view: &ReferralView,
     own: Option<Task>,
-    exit: &Markup,
-) -> Markup {
+    exit: &Html,
+) -> Html {
     let (turn, task) = match choose(context, view, own) {
         Some(task) => (t!(context, "web-referral-your-turn"), task),
         None => (t!(context, "web-referral-now"), Task::new(stage_text(view), "")),
     };
     let action = html! { (task.action) (exit) };
-    NextStep { turn, title: context.translate(task.title), detail: task.detail, action }.render()
+    NextStep { turn, title: context.translate(task.title), detail: task.detail, action }.to_html()
 }

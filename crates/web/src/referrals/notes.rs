@@ -9,7 +9,7 @@ use crate::ui::{self, Card, Facts, Icon, Tag};
 use api::convert::care::note::{ALLERGIES, denies_allergies, fields, text};
 use api::v1::{self, NoteKind};
 use i18n::t;
-use maud::{Markup, html};
+use maud::{Html, html};
 use output::tables::labels;
 
 /// The longest list of allergies that fits in the patient's banner.
@@ -34,7 +34,7 @@ pub const fn is_versioned(kind: NoteKind) -> bool {
 }
 
 /// Renders the notes, newest first. A corrected note is folded away, and is not printed.
-pub fn render_all(context: &RequestContext<'_>, view: &ReferralView) -> Markup {
+pub fn render_all(context: &RequestContext<'_>, view: &ReferralView) -> Html {
     html! { @for (index, note) in view.notes.iter().enumerate().rev() {
         @let later = latest(&view.notes[index + 1..], note.kind());
         @if is_versioned(note.kind()) && later.is_some() {

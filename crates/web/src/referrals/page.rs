@@ -17,7 +17,7 @@ use crate::ui::{self, Button, Card, Facts, Icon, Notice, PatientBanner};
 use api::names::NameField;
 use api::v1::{self, NoteKind, OfferAnswer, ReferralStage as Stage};
 use i18n::t;
-use maud::{Markup, Render, html};
+use maud::{Html, ToHtml, html};
 
 /// A referral with its patient, facilities and notes.
 #[derive(Default)]
@@ -41,20 +41,20 @@ pub struct ReferralView {
 #[derive(Default)]
 pub struct PortalParts {
     /// What the user must see before the next step.
-    pub alerts: Markup,
+    pub alerts: Html,
     /// Whether the alerts ask for a decision, which replaces the steps.
     pub needs_decision: bool,
     pub task: Option<Task>,
     /// The link that leaves the referral.
-    pub exit: Markup,
+    pub exit: Html,
     /// Remarks under the status.
-    pub remarks: Markup,
+    pub remarks: Html,
     /// Cards under the status.
-    pub cards: Markup,
+    pub cards: Html,
     /// Forms that a live update must not clear.
-    pub forms: Markup,
+    pub forms: Html,
     /// Entries of the action menu.
-    pub menu: Markup,
+    pub menu: Html,
 }
 
 impl ReferralView {
@@ -156,7 +156,7 @@ impl ReferralView {
         }
     }
 
-    fn banner(&self, context: &RequestContext<'_>, end: Markup) -> PatientBanner<'_> {
+    fn banner(&self, context: &RequestContext<'_>, end: Html) -> PatientBanner<'_> {
         let item = &self.item;
         let chips = html! {
             (ui::triage(context, item.urgency))
@@ -187,7 +187,7 @@ impl ReferralView {
 
     /// Returns the banner of a form, which only identifies the patient.
     pub(super) fn short_banner(&self, context: &RequestContext<'_>) -> PatientBanner<'_> {
-        let banner = self.banner(context, self.back_link(context).render());
+        let banner = self.banner(context, self.back_link(context).to_html());
         let chips =
             html! { (t!(context, "web-desk-referral-id", id = self.item.id)) (banner.chips) };
         PatientBanner { chips, facts: Facts::default(), ..banner }
@@ -198,13 +198,13 @@ impl ReferralView {
         &self,
         context: &RequestContext<'_>,
         title: &str,
-        form: impl Render,
+        form: impl ToHtml,
     ) -> PageResult {
         let body = html! { (self.short_banner(context)) (form) };
         Page::new(title).own_heading().render(context, body)
     }
 
-    pub fn render_notes(&self, context: &RequestContext<'_>) -> Markup {
+    pub fn render_notes(&self, context: &RequestContext<'_>) -> Html {
         html! {
             @if let Some(error) = &self.notes_error {
                 (Notice::error(t!(context, "web-referral-notes-unavailable", error)))
@@ -214,7 +214,7 @@ impl ReferralView {
     }
 
     /// Renders the page's body around a portal's own parts.
-    pub fn render(&self, context: &RequestContext<'_>, parts: PortalParts) -> Markup {
+    pub fn render(&self, context: &RequestContext<'_>, parts: PortalParts) -> Html {
         let sheet = with("id", self.item.id).to_url("referral-print");
         let menu = html! {
             (Button::link(t!(context, "web-referral-sheet"), sheet).icon(Icon::Print))

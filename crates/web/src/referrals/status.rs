@@ -9,7 +9,7 @@ use api::names::NameField;
 use api::v1::{self, BedAlert, OfferAnswer, ReferralStage as Stage, TreatmentTier};
 use i18n::t;
 use ledger::model::Moment;
-use maud::{Markup, html};
+use maud::{Html, html};
 use output::tables::labels;
 
 /// Returns the nearest deadline that the patient's care depends on.
@@ -56,7 +56,7 @@ pub fn stage_label(context: &RequestContext<'_>, item: &v1::Referral) -> String 
 }
 
 /// Renders the status and the hospitals. `notes` are a portal's own remarks about them.
-pub fn card(context: &RequestContext<'_>, view: &ReferralView, notes: &Markup) -> Card {
+pub fn card(context: &RequestContext<'_>, view: &ReferralView, notes: &Html) -> Card {
     let item = &view.item;
     let title = match (item.stage(), item.alert()) {
         (Stage::Accepted, BedAlert::OutOfService | BedAlert::NoBed) => {
@@ -87,7 +87,7 @@ pub fn card(context: &RequestContext<'_>, view: &ReferralView, notes: &Markup) -
         .live("status")
         .aside(ui::optional(warning.map(Tag::warning)))
         .body(facts)
-        .part(html! { @if !notes.0.is_empty() { div.foot.chips { (notes) } } })
+        .part(html! { @if !ui::is_empty(notes) { div.foot.chips { (notes) } } })
 }
 
 /// Returns the hospitals and the booked place. It leaves out a sender that is the `reader`.
@@ -126,7 +126,7 @@ pub fn facts(context: &RequestContext<'_>, view: &ReferralView, reader: &str) ->
 }
 
 /// Renders the other hospitals: those that were asked, and the nearest that can stabilise.
-pub fn other_hospitals(context: &RequestContext<'_>, view: &ReferralView) -> Markup {
+pub fn other_hospitals(context: &RequestContext<'_>, view: &ReferralView) -> Html {
     let item = &view.item;
     let is_other = |ward: &str| !ward.is_empty() && ward.facility_name() != view.receiver();
     let row = |ward: &str| {

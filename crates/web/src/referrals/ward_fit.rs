@@ -4,7 +4,7 @@ use crate::request::context::RequestContext;
 use crate::ui::Tag;
 use api::v1::{self, AgeClass, BedArea, WardFit, service_kind::Kind};
 use i18n::t;
-use maud::{Markup, Render, html};
+use maud::{Html, Output, ToHtml, html};
 
 /// A way in which a ward falls short of a need, and what the sender can do about it.
 pub struct Drawback {
@@ -12,9 +12,9 @@ pub struct Drawback {
     pub advice: &'static str,
 }
 
-impl Render for Drawback {
-    fn render(&self) -> Markup {
-        html! { strong { (self.title) "." } " " (self.advice) }
+impl ToHtml for Drawback {
+    fn append_html_to(&self, output: &mut Output) {
+        output.push(html! { strong { (self.title) "." } " " (self.advice) });
     }
 }
 
@@ -71,7 +71,7 @@ pub fn receiver_warning(context: &RequestContext<'_>, fit: WardFit) -> Option<&'
 }
 
 /// Marks a newborn and a pregnant patient.
-pub fn patient_tags(context: &RequestContext<'_>, need: Option<&v1::Need>) -> Markup {
+pub fn patient_tags(context: &RequestContext<'_>, need: Option<&v1::Need>) -> Html {
     html! { @if let Some(need) = need {
         @if need.age_class() == AgeClass::Newborn {
             (Tag::good(t!(context, "web-decision-newborn")))

@@ -9,7 +9,7 @@ use crate::ui::{self, Button, Card, Icon, Item, Tag};
 use api::Order as _;
 use api::v1;
 use i18n::t;
-use maud::{Markup, html};
+use maud::{Html, html};
 use std::cmp::Reverse;
 
 /// Returns the returns that the facility owes, oldest first, and the replies to it, newest first.
@@ -36,7 +36,7 @@ async fn fetch_follow_ups(
 
 /// Renders links to the lists and to corrected results. It names no patient, so it records
 /// no access.
-pub async fn render_links(context: &RequestContext<'_>) -> Markup {
+pub async fn render_links(context: &RequestContext<'_>) -> Html {
     let follow_ups = Box::pin(fetch_follow_ups(context)).await;
     let documents = rpc!(
         context,

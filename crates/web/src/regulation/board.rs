@@ -11,7 +11,7 @@ use api::v1::intake_status::State;
 use api::v1::{self, HospitalStatus, IntakeStatus};
 use i18n::{Message, t};
 use ledger::model::Capability;
-use maud::{Markup, html};
+use maud::{Html, html};
 use output::tables::diversion;
 
 /// A capability or a kind of critical bed.
@@ -90,7 +90,7 @@ fn row(
     context: &RequestContext<'_>,
     hospital: &HospitalStatus,
     columns: &[Column],
-) -> Result<Markup, PageError> {
+) -> Result<Html, PageError> {
     let facility = hospital.facility.as_ref().required("facility")?;
     let report = match (hospital.offline_since_time, hospital.report_time) {
         (Some(time), _) => {
@@ -125,7 +125,7 @@ fn cell(
     context: &RequestContext<'_>,
     status: IntakeStatus,
     facility: &v1::FacilityContact,
-) -> Markup {
+) -> Html {
     let call_first = || Some(t!(context, "web-regulation-call-first").to_owned());
     let (class, title, detail) = match status.state() {
         State::Absent => {

@@ -17,7 +17,7 @@ use api::names::Name;
 use api::v1::regulated_case::Status;
 use api::v1::{self, ErrorReason};
 use i18n::t;
-use maud::{Markup, Render, html};
+use maud::{Html, ToHtml, html};
 use output::tables::{labels, pathways};
 use serde::Deserialize;
 
@@ -53,7 +53,7 @@ fn redirect_url(id: u64) -> String {
 }
 
 /// Renders a row's one button. Screen readers add the case's `title` to it.
-pub fn next_action(context: &RequestContext<'_>, case: &Case, title: &str) -> Markup {
+pub fn next_action(context: &RequestContext<'_>, case: &Case, title: &str) -> Html {
     let label = |text: &str| html! { (text) span.sr { " " (title) } };
     let id = case.referral.id;
     let is_free = assignment(&case.referral)
@@ -70,7 +70,7 @@ pub fn next_action(context: &RequestContext<'_>, case: &Case, title: &str) -> Ma
         _ if needs_destination(case) => (t!(context, "web-regulation-search"), redirect_url(id)),
         _ => (t!(context, "web-regulation-call"), coordination::call_url(id)),
     };
-    Button::link(label(text), url).render()
+    Button::link(label(text), url).to_html()
 }
 
 /// Renders the form that gives a case to `regulator`, as long as nobody has changed who has it.
@@ -79,7 +79,7 @@ fn assign_form(
     case: &Case,
     button: Button,
     regulator: Option<v1::Author>,
-) -> Markup {
+) -> Html {
     let current = assignment(&case.referral).and_then(|it| it.regulator.as_ref()?.login);
     let fields = list_fields(context)
         .with("id", case.referral.id)
@@ -94,7 +94,7 @@ pub async fn drawer(
     case: &Case,
     patients: &PatientsByCase,
     centre: Option<&v1::GetRegulationCentreResponse>,
-) -> Markup {
+) -> Html {
     let referral = &case.referral;
     let crew_number = match coordination::crew(referral) {
         Some(_) if has_case(context, referral) => {
@@ -158,7 +158,7 @@ fn facts(context: &RequestContext<'_>, case: &Case) -> Facts {
 }
 
 /// Says what the case is waiting for.
-fn situation(context: &RequestContext<'_>, case: &Case) -> Markup {
+fn situation(context: &RequestContext<'_>, case: &Case) -> Html {
     let referral = &case.referral;
     let asked = awaited(referral).and_then(|it| it.request_time);
     let text = match (case.details.status(), asked) {
@@ -192,9 +192,9 @@ fn situation(context: &RequestContext<'_>, case: &Case) -> Markup {
     }
 }
 
-fn contacts(context: &RequestContext<'_>, case: &Case, crew_number: Option<&str>) -> Markup {
+fn contacts(context: &RequestContext<'_>, case: &Case, crew_number: Option<&str>) -> Html {
     let referral = &case.referral;
-    let entry = |label: &str, end: Markup, text: &dyn Render| {
+    let entry = |label: &str, end: Html, text: &dyn ToHtml| {
         html! { li { p.row.between { small { (label) } " " b { (end) } } " " (text) } }
     };
     let facility = |label, contact: &v1::FacilityContact| {
@@ -230,7 +230,7 @@ fn actions(
     context: &RequestContext<'_>,
     case: &Case,
     centre: &v1::GetRegulationCentreResponse,
-) -> Markup {
+) -> Html {
     let referral = &case.referral;
     let user = context.caller.author;
     if !has_case(context, referral) {
@@ -291,8 +291,8 @@ pub fn referral_parts(context: &RequestContext<'_>, referral: &v1::Referral) -> 
         alerts: html! { @if referral.alert != 0 {
             (ui::Notice::error(context.cell_title(labels::bed_alert(referral.alert))))
         } },
-        exit: back.render(),
-        menu: redirect_button(context, referral).render(),
+        exit: back.to_html(),
+        menu: redirect_button(context, referral).to_html(),
         ..PortalParts::default()
     }
 }

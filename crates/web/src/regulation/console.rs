@@ -13,7 +13,7 @@ use crate::ui::{self, Icon, Notice, TabLink, Table, Tag};
 use api::v1::regulated_case::Status;
 use api::v1::{self, Triage};
 use i18n::{Message, t};
-use maud::{Markup, html};
+use maud::{Html, html};
 use output::tables::pathways;
 use serde::Deserialize;
 
@@ -107,7 +107,7 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
     night.render(context, body)
 }
 
-fn heading(context: &RequestContext<'_>, night: &Night, current: Filter) -> Markup {
+fn heading(context: &RequestContext<'_>, night: &Night, current: Filter) -> Html {
     let own = context.is_regulator().then_some(Filter::Mine);
     let filters = [Filter::All, Filter::Overdue, Filter::Unattended].into_iter().chain(own);
     let tabs = filters.map(|filter| {
@@ -142,7 +142,7 @@ fn heading(context: &RequestContext<'_>, night: &Night, current: Filter) -> Mark
     } }
 }
 
-fn table(context: &RequestContext<'_>, rows: Markup) -> Table {
+fn table(context: &RequestContext<'_>, rows: Html) -> Table {
     let headings = [
         t!(context, "web-regulation-column-triage"),
         t!(context, "web-regulation-column-patient"),
@@ -160,7 +160,7 @@ fn row(
     case: &Case,
     patients: &PatientsByCase,
     selected: Option<u64>,
-) -> Markup {
+) -> Html {
     let referral = &case.referral;
     let is_selected = selected == Some(referral.id);
     let pathway = referral.need.as_ref().map(|it| it.pathway).filter(|it| *it != 0);
@@ -232,7 +232,7 @@ const fn describe(status: Status) -> (Message, Message) {
     }
 }
 
-fn time_left(context: &RequestContext<'_>, case: &Case) -> Markup {
+fn time_left(context: &RequestContext<'_>, case: &Case) -> Html {
     html! { @if case.is_overdue {
         @let text = |age: &str| t!(context, "web-regulation-late", age);
         (Tag::warning(context.render_elapsed(text, case.due)))
@@ -241,7 +241,7 @@ fn time_left(context: &RequestContext<'_>, case: &Case) -> Markup {
     } }
 }
 
-fn holder(context: &RequestContext<'_>, case: &Case) -> Markup {
+fn holder(context: &RequestContext<'_>, case: &Case) -> Html {
     let Some(assignment) = assignment(&case.referral) else {
         return html! { b { (t!(context, "web-regulation-nobody")) } };
     };

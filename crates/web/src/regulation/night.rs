@@ -13,7 +13,7 @@ use crate::request::portal::HOME;
 use crate::ui::{self, Button, Icon, TabLink};
 use api::v1::{self, Triage};
 use i18n::t;
-use maud::{Markup, html};
+use maud::{Html, html};
 use prost_types::Timestamp;
 
 /// An open case.
@@ -86,7 +86,7 @@ impl Night {
     }
 
     /// Renders a view under the heading.
-    pub fn render(&self, context: &RequestContext<'_>, body: Markup) -> PageResult {
+    pub fn render(&self, context: &RequestContext<'_>, body: Html) -> PageResult {
         let zone = self.hospitals.iter().find_map(|it| it.facility.as_ref());
         let actions = html! {
             div.row.wrap.grow id="views" data-live { (self.views(context)) (self.alerts(context)) }
@@ -112,7 +112,7 @@ impl Night {
 
     /// Renders the keys from which `sound.js` detects a case that has become overdue, or was handed
     /// to the user. Its alarm repeats until someone takes each overdue red case.
-    fn sounds(&self, context: &RequestContext<'_>) -> Markup {
+    fn sounds(&self, context: &RequestContext<'_>) -> Html {
         let is_own = |case: &Case| {
             assignment(&case.referral).is_some_and(|it| is_assigned_to_user(context, it))
         };
@@ -129,7 +129,7 @@ impl Night {
         html! { span hidden data-background data-cases=(keys.join(" ")) data-alarm[has_alarm] {} }
     }
 
-    fn views(&self, context: &RequestContext<'_>) -> Markup {
+    fn views(&self, context: &RequestContext<'_>) -> Html {
         let is_board = context.page == BOARD_PAGE;
         let cases = t!(context, "web-regulation-cases");
         let hospitals = t!(context, "web-regulation-hospitals");
@@ -143,7 +143,7 @@ impl Night {
     }
 
     /// Renders a link to each thing that needs attention and that this view does not show.
-    fn alerts(&self, context: &RequestContext<'_>) -> Markup {
+    fn alerts(&self, context: &RequestContext<'_>) -> Html {
         let link = |icon, text: String, url: String| Button::link(text, url).icon(icon).quiet();
         let board = scope(context).to_url(BOARD_PAGE);
         let late = self.cases.iter().filter(|it| it.is_red_and_overdue()).count();

@@ -12,7 +12,7 @@ use api::v1;
 use api::v1::change_shift_notes_request::Change;
 use i18n::t;
 use ledger::limits::REASON_BYTES_MAX;
-use maud::{Markup, html};
+use maud::{Html, html};
 
 const PAGE: &str = "regulation-notes";
 
@@ -38,7 +38,7 @@ pub fn card(context: &RequestContext<'_>, centre: &v1::GetRegulationCentreRespon
     } } })
 }
 
-fn signature(context: &RequestContext<'_>, note: &v1::ShiftNote) -> Markup {
+fn signature(context: &RequestContext<'_>, note: &v1::ShiftNote) -> Html {
     let age = ui::optional(note.create_time.map(|time| context.render_age(time)));
     ui::meta(&[&context.staff_label(note.writer.as_ref()), &age])
 }

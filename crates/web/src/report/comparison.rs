@@ -16,7 +16,7 @@ use api::names::{NameField, last_segment};
 use api::v1::{self, FigureKind};
 use geography::STATES;
 use i18n::{Message, t};
-use maud::{Markup, html};
+use maud::{Html, html};
 use output::tables::labels;
 use output::tables::reports::comparison::{HOSPITAL, SortKey, hospital};
 
@@ -111,7 +111,7 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
     page.wide().subtitle(period).actions(actions).render(context, body)
 }
 
-fn filters(context: &RequestContext<'_>, View { query, table, fields, .. }: &View) -> Markup {
+fn filters(context: &RequestContext<'_>, View { query, table, fields, .. }: &View) -> Html {
     let mut places = vec![(COUNTRY, t!(context, "web-report-country"))];
     places.extend(STATES.iter().map(|state| (state.clues_prefix, state.name)));
 
@@ -203,7 +203,7 @@ fn ranking(context: &RequestContext<'_>, View { query, sort, table, fields }: &V
 }
 
 /// Renders a column's value, or says why there is none.
-fn cell(context: &RequestContext<'_>, key: SortKey, figures: &[v1::Figure]) -> Markup {
+fn cell(context: &RequestContext<'_>, key: SortKey, figures: &[v1::Figure]) -> Html {
     let figure = key.figure(figures);
     let cases = figure.and_then(|it| it.total.or(it.count));
 

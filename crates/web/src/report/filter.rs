@@ -11,7 +11,7 @@ use api::v1;
 use geography::STATES;
 use http::StatusCode;
 use i18n::{Message, t};
-use maud::{Markup, html};
+use maud::{Html, html};
 
 /// The `place` of the whole country. Other places are a state's two letters or a CLUES.
 pub const COUNTRY: &str = "MX";
@@ -132,7 +132,7 @@ impl Filter {
         )
     }
 
-    pub fn form(&self, context: &RequestContext<'_>, place_name: &str) -> Markup {
+    pub fn form(&self, context: &RequestContext<'_>, place_name: &str) -> Html {
         let Query { place, institution, from, until, .. } = &self.query;
         let own = self.own_facility.iter();
         let mut places = Vec::from_iter(own.map(|it| (it.name.clues(), &*it.display_name)));

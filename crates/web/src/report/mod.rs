@@ -21,7 +21,7 @@ use calendar::LocalDate;
 use filter::Filter;
 use i18n::t;
 use ledger::model::Day;
-use maud::{Markup, html};
+use maud::{Html, html};
 use output::tables::reports;
 
 routes! {
@@ -40,7 +40,7 @@ pub fn handles(context: &RequestContext<'_>) -> bool {
 }
 
 /// Renders the links between these pages.
-fn sections(context: &RequestContext<'_>) -> Markup {
+fn sections(context: &RequestContext<'_>) -> Html {
     let pages = [
         ("report", t!(context, "web-report-figures")),
         ("compare", t!(context, "web-report-compare")),
@@ -118,7 +118,7 @@ fn render(context: &RequestContext<'_>, view: &View) -> PageResult {
     Page::new(&title).wide().subtitle(period).actions(actions).render(context, body)
 }
 
-fn definitions(context: &RequestContext<'_>) -> Markup {
+fn definitions(context: &RequestContext<'_>) -> Html {
     let definitions = [
         (FigureKind::TimeToAcceptance, t!("web-report-define-acceptance")),
         (FigureKind::TimeToBed, t!("web-report-define-bed")),

@@ -13,7 +13,7 @@ use crate::ui::{self, Button, Card, Field, Icon, Item, Notice, Table, Tag};
 use api::names::{Name, NameField};
 use api::v1;
 use i18n::{Message, t};
-use maud::{Markup, html};
+use maud::{Html, html};
 use output::tables::reports::statements::{LINE, incomplete_days, line};
 use output::{Cell, Format, Printer};
 
@@ -142,7 +142,7 @@ fn export_form(
     context: &RequestContext<'_>,
     statement: &v1::GetStatementResponse,
     month: &str,
-) -> Markup {
+) -> Html {
     let codes = statement.totals.iter().map(|row| row.counterpart.code());
     let mut counterparts: Vec<_> =
         codes.filter(|code| !code.is_empty()).map(|code| (code, institution_label(code))).collect();

@@ -7,7 +7,7 @@ use crate::ui::{self, Card, Table};
 use api::Order as _;
 use api::v1::{Figure, FigureKind, GetReportResponse};
 use i18n::t;
-use maud::{Markup, html};
+use maud::{Html, html};
 use output::tables::reports;
 
 /// Returns the breakdown of one figure, highest value first.
@@ -22,23 +22,23 @@ fn rank(figure: &Figure) -> f64 {
 }
 
 /// Renders a figure's value, with a bar on which `most` fills the width.
-fn bar(context: &RequestContext<'_>, figure: &Figure, most: f64) -> Markup {
+fn bar(context: &RequestContext<'_>, figure: &Figure, most: f64) -> Html {
     let value = main_value(figure);
     ui::range_bar(bounded(context, figure, value), value, p90(figure), most)
 }
 
 /// Names the two series of a wait. `upper` is the class of the second.
-pub fn legend(context: &RequestContext<'_>, upper: &str) -> Markup {
+pub fn legend(context: &RequestContext<'_>, upper: &str) -> Html {
     let median = ui::legend_entry("mark", t!(context, "web-report-median"));
     html! { (median) (ui::legend_entry(upper, t!(context, "web-report-p90"))) }
 }
 
-fn card(title: &str, aside: Markup, headings: &[&str], rows: Markup) -> Markup {
+fn card(title: &str, aside: Html, headings: &[&str], rows: Html) -> Html {
     let card = Card::new(title).aside(aside);
-    html! { @if !rows.0.is_empty() { (card.part(Table::new(title, headings, rows))) } }
+    html! { @if !ui::is_empty(&rows) { (card.part(Table::new(title, headings, rows))) } }
 }
 
-pub fn specialties(context: &RequestContext<'_>, report: &GetReportResponse) -> Markup {
+pub fn specialties(context: &RequestContext<'_>, report: &GetReportResponse) -> Html {
     let figures = breakdown(report, FigureKind::TimeToAppointment);
     let most = figures.iter().copied().filter_map(p90).fold(0.0, f64::max);
     let headings = [
@@ -59,7 +59,7 @@ pub fn specialties(context: &RequestContext<'_>, report: &GetReportResponse) -> 
 }
 
 /// Renders the declines by reason, or the pathways.
-pub fn shares(context: &RequestContext<'_>, view: &View, kind: FigureKind) -> Markup {
+pub fn shares(context: &RequestContext<'_>, view: &View, kind: FigureKind) -> Html {
     let (title, group) = match kind {
         FigureKind::Declines => (t!("web-report-by-reason"), t!("web-report-reason")),
         _ => (t!("web-report-by-pathway"), t!("web-report-pathway")),

@@ -6,9 +6,9 @@ use crate::request::context::RequestContext;
 use crate::ui::{self, Tag};
 use api::v1::{Figure, FigureCount, FigureKind};
 use i18n::t;
-use maud::{Markup, html};
+use maud::{Html, html};
 
-pub fn render(context: &RequestContext<'_>, view: &View, kinds: [FigureKind; 4]) -> Markup {
+pub fn render(context: &RequestContext<'_>, view: &View, kinds: [FigureKind; 4]) -> Html {
     let find = |kind| view.report.figures.iter().find(|it| it.kind() == kind);
 
     html! { div.tiles { @for figure in kinds.into_iter().filter_map(find) {
@@ -22,7 +22,7 @@ pub fn render(context: &RequestContext<'_>, view: &View, kinds: [FigureKind; 4])
 }
 
 /// Says what a figure counts.
-fn base(context: &RequestContext<'_>, figure: &Figure) -> Markup {
+fn base(context: &RequestContext<'_>, figure: &Figure) -> Html {
     let p90 = amount(context, figure.kind(), p90(figure));
     let number = count(context, figure.count);
     let all =

@@ -13,7 +13,7 @@ use api::names::Name;
 use api::v1::get_alert_response::State;
 use api::v1::{self, ErrorReason};
 use i18n::t;
-use maud::{Markup, html};
+use maud::{Html, html};
 use output::tables::pathways;
 use serde::Deserialize;
 
@@ -110,10 +110,7 @@ async fn show(context: &RequestContext<'_>, token: &str, path: &str) -> PageResu
     Page::new(&title).layout("crew").own_heading().live(&stream).render(context, body)
 }
 
-fn details(
-    context: &RequestContext<'_>,
-    alert: &v1::GetAlertResponse,
-) -> Result<Markup, PageError> {
+fn details(context: &RequestContext<'_>, alert: &v1::GetAlertResponse) -> Result<Html, PageError> {
     let facility = alert.facility.as_ref().required("facility")?;
     let arrival = alert.announced_time.map(|it| context.format_short_time(it, &facility.time_zone));
     let facts = Facts::default()

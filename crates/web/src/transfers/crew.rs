@@ -13,7 +13,7 @@ use api::names::Name;
 use api::v1::report_transfer_request::Step;
 use api::v1::{self, ErrorReason, GetTransferResponse as Transfer};
 use i18n::t;
-use maud::{Markup, html};
+use maud::{Html, html};
 use output::tables::pathways;
 use serde::Deserialize;
 
@@ -120,7 +120,7 @@ impl Screen<'_> {
     }
 
     /// Renders the page of a crew that has nowhere to go.
-    fn stop(&self, title: &str, advice: &str) -> Markup {
+    fn stop(&self, title: &str, advice: &str) -> Html {
         let number = t!(self.context, "web-transfer-title", id = self.transfer.referral_id);
         html! { div.column.dark data-alarm {
             div.takeover role="alert" {
@@ -131,7 +131,7 @@ impl Screen<'_> {
     }
 
     /// Renders a new or restored destination, which stays until the crew confirms it.
-    fn redirected(&self, destination: &v1::FacilityContact) -> Markup {
+    fn redirected(&self, destination: &v1::FacilityContact) -> Html {
         let context = self.context;
         let id = self.transfer.referral_id;
         let (title, caption, confirm) = if self.transfer.resumed {
@@ -163,12 +163,7 @@ impl Screen<'_> {
         } }
     }
 
-    fn under_way(
-        &self,
-        destination: &v1::FacilityContact,
-        crew: &v1::Crew,
-        query: &Query,
-    ) -> Markup {
+    fn under_way(&self, destination: &v1::FacilityContact, crew: &v1::Crew, query: &Query) -> Html {
         let Self { context, transfer, .. } = self;
         let hour = |time| datetime::format_hour(time, &destination.time_zone);
         let step = |label: &str, time: Option<_>| ui::Step {
@@ -214,7 +209,7 @@ impl Screen<'_> {
         } }
     }
 
-    fn doubt(&self) -> Markup {
+    fn doubt(&self) -> Html {
         html! { @if self.transfer.in_doubt {
             (Notice::error(t!(self.context, "web-transfer-in-doubt"))
                 .advice(t!(self.context, "web-transfer-in-doubt-advice")))
@@ -253,7 +248,7 @@ impl Screen<'_> {
             })
     }
 
-    fn actions(&self, crew: &v1::Crew, asked: Option<Step>) -> Markup {
+    fn actions(&self, crew: &v1::Crew, asked: Option<Step>) -> Html {
         let Self { context, transfer, path } = self;
         let post = |button: Button, step| button.post(path, self.fields(step));
         let ask = |label, step: Step| Button::link(label, with("ask", step as i32).to_url(path));
@@ -303,7 +298,7 @@ impl Screen<'_> {
     }
 
     /// Renders the telephones of the regulation centre and the sender.
-    fn calls(&self, are_urgent: bool) -> Markup {
+    fn calls(&self, are_urgent: bool) -> Html {
         let Self { context, transfer, .. } = self;
         let contacts = [
             (t!(context, "web-transfer-centre"), &transfer.centre),

@@ -12,7 +12,7 @@ use api::names::Name;
 use api::v1;
 use i18n::t;
 use ledger::limits::CREW_UNIT_BYTES_MAX;
-use maud::{Markup, PreEscaped, html};
+use maud::{Html, html};
 use output::drawing::QrImage;
 use serde::Deserialize;
 
@@ -98,7 +98,7 @@ fn link_card(
             p { (t!(context, "web-transfer-scan")) }
             @if let Some(qr) = QrImage::encode_uri(&url) {
                 div.row.center role="img" aria-label=(t!(context, "web-transfer-qr")) {
-                    (PreEscaped(qr.drawing(QR_MODULE_UM).svg()))
+                    (Html::from_already_escaped(qr.drawing(QR_MODULE_UM).svg()))
                 }
             }
             p.n { a id="crew-url" href=(path) target="_blank" { code { (url) } } }
@@ -117,7 +117,7 @@ fn form(
     referral: &v1::Referral,
     link: &v1::GetCrewLinkResponse,
     failure: Option<&PageError>,
-) -> Markup {
+) -> Html {
     let rejected = failure.and_then(PageError::rejected_field);
     let field = |kind, name: &str, label: &str, stored: &str| {
         let failure = failure.filter(|_| rejected.as_deref() == Some(name));

@@ -12,7 +12,7 @@ use api::Order as _;
 use api::v1::{self, ErrorReason, OnCallPhone};
 use i18n::t;
 use ledger::limits::ON_CALL_PHONES_MAX;
-use maud::{Markup, html};
+use maud::{Html, html};
 use output::tables::pathways;
 
 const PAGE: &str = "on-call";
@@ -157,7 +157,7 @@ impl Form<'_> {
         Some(error.message_with_label(self.context, label))
     }
 
-    fn row(&self, index: usize, phone: &OnCallPhone) -> Markup {
+    fn row(&self, index: usize, phone: &OnCallPhone) -> Html {
         let context = self.context;
         let name = |field| format!("{field}-{index}");
         let input = |kind, field, label: &str, value: &str| {

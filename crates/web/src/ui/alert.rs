@@ -1,24 +1,24 @@
 //! The alert that announces an emergency.
 
-use maud::{Markup, Render, html};
+use maud::{Html, Output, ToHtml, html};
 
 /// A patient or an incident that waits to be acknowledged. It renders as a list item.
 pub struct Alert {
-    pub chips: Markup,
+    pub chips: Html,
     pub title: String,
-    pub subtitle: Markup,
+    pub subtitle: Html,
     /// The countdown to the arrival.
-    pub figure: Markup,
-    pub details: Markup,
+    pub figure: Html,
+    pub details: Html,
     /// The lesser actions.
-    pub links: Markup,
+    pub links: Html,
     /// The button that acknowledges it.
-    pub action: Markup,
+    pub action: Html,
 }
 
-impl Render for Alert {
-    fn render(&self) -> Markup {
-        html! { li.card.alert.summons {
+impl ToHtml for Alert {
+    fn append_html_to(&self, output: &mut Output) {
+        output.push(html! { li.card.alert.summons {
             div.who {
                 div.chips { (self.chips) }
                 div { h2.big { (self.title) } " " (self.subtitle) }
@@ -27,6 +27,6 @@ impl Render for Alert {
             div.about { (self.details) }
             div.response { (self.action) }
             div.chips { (self.links) }
-        } }
+        } });
     }
 }

@@ -2,7 +2,7 @@
 
 use crate::request::fields::Fields;
 use crate::ui::{Button, form};
-use maud::{Markup, Render, html};
+use maud::{Html, ToHtml, html};
 use std::fmt::Display;
 
 /// Renders a POST form with a button for each value of the field `name`.
@@ -10,8 +10,8 @@ pub fn answer_form(
     action: &str,
     fields: Fields,
     name: &'static str,
-    answers: impl IntoIterator<Item = (impl Display, impl Render)>,
-) -> Markup {
+    answers: impl IntoIterator<Item = (impl Display, impl ToHtml)>,
+) -> Html {
     let buttons = html! { div.chips {
         @for (value, label) in answers { (Button::submit(label).value(name, value)) }
     } };

@@ -2,7 +2,7 @@
 
 use crate::request::fields::Fields;
 use crate::ui::{Icon, hidden_inputs};
-use maud::{Markup, Render, html};
+use maud::{Html, Output, ToHtml, html};
 
 /// A date in its short parts, as in `mar 9 feb`. It renders as a calendar's leaf.
 pub struct DateTile {
@@ -13,14 +13,16 @@ pub struct DateTile {
 
 impl DateTile {
     /// Renders the label of a day in a [`Picker`].
-    pub fn with_note(&self, note: &str) -> Markup {
+    pub fn with_note(&self, note: &str) -> Html {
         html! { (self.weekday) " " span { b.big { (self.day) } " " (self.month) } " " (note) }
     }
 }
 
-impl Render for DateTile {
-    fn render(&self) -> Markup {
-        html! { p.date { (self.weekday) " " b.big { (self.day) } " " (self.month) " " } }
+impl ToHtml for DateTile {
+    fn append_html_to(&self, output: &mut Output) {
+        output.push(
+            html! { p.date { (self.weekday) " " b.big { (self.day) } " " (self.month) " " } },
+        );
     }
 }
 
@@ -33,7 +35,7 @@ pub enum Picker {
 }
 
 impl Picker {
-    pub fn render(self, buttons: impl IntoIterator<Item = impl Render>) -> Markup {
+    pub fn render(self, buttons: impl IntoIterator<Item = impl ToHtml>) -> Html {
         let class = match self {
             Self::Days => "days",
             Self::Hours => "hours",
@@ -48,13 +50,13 @@ impl Picker {
         self,
         action: &str,
         query: &Fields,
-        buttons: impl IntoIterator<Item = impl Render>,
-    ) -> Markup {
+        buttons: impl IntoIterator<Item = impl ToHtml>,
+    ) -> Html {
         html! { form action=(action) { (hidden_inputs(query)) (self.render(buttons)) } }
     }
 }
 
 /// Renders the end of a citizen's task. It has the page's heading.
-pub fn success_panel(title: &str, detail: impl Render) -> Markup {
+pub fn success_panel(title: &str, detail: impl ToHtml) -> Html {
     html! { div.panel.n { (Icon::Success) h1 { (title) } p { (detail) } } }
 }

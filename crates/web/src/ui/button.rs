@@ -2,13 +2,13 @@
 
 use crate::request::fields::Fields;
 use crate::ui::{Icon, optional, post_inputs};
-use maud::{Markup, Render, html};
+use maud::{Html, Output, ToHtml, html};
 use std::fmt::Display;
 
 /// A button. It is outlined unless it is the task's one [`main`](Self::main) action.
 #[derive(Default)]
 pub struct Button {
-    label: Markup,
+    label: Html,
     url: Option<String>,
     icon: Option<Icon>,
     class: &'static str,
@@ -25,12 +25,12 @@ pub struct Button {
 
 impl Button {
     /// Creates a button that submits its form.
-    pub fn submit(label: impl Render) -> Self {
-        Self { label: label.render(), class: "btn", ..Self::default() }
+    pub fn submit(label: impl ToHtml) -> Self {
+        Self { label: label.to_html(), class: "btn", ..Self::default() }
     }
 
     /// Creates a link.
-    pub fn link(label: impl Render, url: impl Into<String>) -> Self {
+    pub fn link(label: impl ToHtml, url: impl Into<String>) -> Self {
         Self { url: Some(url.into()), ..Self::submit(label) }
     }
 
@@ -46,7 +46,7 @@ impl Button {
     }
 
     /// Creates a button that prints the page. It is hidden without JavaScript.
-    pub fn print(label: impl Render) -> Self {
+    pub fn print(label: impl ToHtml) -> Self {
         Self { prints: true, ..Self::submit(label).icon(Icon::Print) }
     }
 
@@ -116,17 +116,17 @@ impl Button {
     }
 
     /// Renders a POST form that has only this button.
-    pub fn post(self, action: &str, fields: Fields) -> Markup {
+    pub fn post(self, action: &str, fields: Fields) -> Html {
         html! { form.inline method="post" action=(action) { (post_inputs(fields)) (self) } }
     }
 }
 
-impl Render for Button {
-    fn render(&self) -> Markup {
+impl ToHtml for Button {
+    fn append_html_to(&self, output: &mut Output) {
         let class = [self.class, self.size].concat();
         let content = html! { (optional(self.icon)) (self.label) };
 
-        html! {
+        output.push(html! {
             @if let Some(url) = &self.url {
                 a class=(class) href=(url) aria-current=[self.is_selected]
                     target=[self.opens_tab.then_some("_blank")] autofocus[self.has_focus]
@@ -137,12 +137,12 @@ impl Render for Button {
                     aria-pressed=[self.is_selected] autofocus[self.has_focus]
                     disabled[self.is_disabled] formnovalidate[self.skips_validation] { (content) }
             }
-        }
+        });
     }
 }
 
 /// Renders a phone number inside a text, as a link that dials it.
-pub fn telephone(number: &str) -> Markup {
+pub fn telephone(number: &str) -> Html {
     html! {
         @if let Some(url) = telephone_url(number) { a href=(url) { (format_phone(number)) } }
         @else { (number) }

@@ -3,23 +3,23 @@
 use crate::limits::ROWS_MAX;
 use crate::ui::{Button, Facts, Icon, badge, initials};
 use i18n::{Localize, t};
-use maud::{Markup, Render, html};
+use maud::{Html, Output, ToHtml, html};
 
 /// A card. Its parts appear in the order in which they are added. The default one has no title.
 #[derive(Default)]
 pub struct Card {
     id: Option<String>,
     is_live: bool,
-    title: Option<Markup>,
-    count: Markup,
-    aside: Markup,
-    content: Markup,
+    title: Option<Html>,
+    count: Html,
+    aside: Html,
+    content: Html,
 }
 
 impl Card {
     /// Creates a card with a heading.
-    pub fn new(title: impl Render) -> Self {
-        Self { title: Some(title.render()), ..Self::default() }
+    pub fn new(title: impl ToHtml) -> Self {
+        Self { title: Some(title.to_html()), ..Self::default() }
     }
 
     /// Sets the ID that links refer to.
@@ -33,29 +33,29 @@ impl Card {
     }
 
     /// Puts a note or an action beside the heading.
-    pub fn aside(self, aside: impl Render) -> Self {
-        Self { aside: aside.render(), ..self }
+    pub fn aside(self, aside: impl ToHtml) -> Self {
+        Self { aside: aside.to_html(), ..self }
     }
 
     /// Adds content that reaches the card's edges, such as a table or a map.
-    pub fn part(mut self, content: impl Render) -> Self {
-        content.render_to(&mut self.content.0);
+    pub fn part(mut self, content: impl ToHtml) -> Self {
+        super::append(&mut self.content, content);
         self
     }
 
     /// Adds padded, stacked content.
-    pub fn body(self, content: impl Render) -> Self {
+    pub fn body(self, content: impl ToHtml) -> Self {
         self.part(html! { div.body.stack { (content) } })
     }
 
     /// Adds rows. Each renders as a list item, as [`Item`](super::Item) does.
-    pub fn list(self, rows: impl IntoIterator<Item = impl Render>) -> Self {
+    pub fn list(self, rows: impl IntoIterator<Item = impl ToHtml>) -> Self {
         let rows = html! { @for row in rows { (row) } };
-        self.part(html! { @if !rows.0.is_empty() { ul.list { (rows) } } })
+        self.part(html! { @if !super::is_empty(&rows) { ul.list { (rows) } } })
     }
 
     /// Adds at most [`ROWS_MAX`] rows, and shows their number beside the heading.
-    pub fn counted_list(self, rows: impl ExactSizeIterator<Item = impl Render>) -> Self {
+    pub fn counted_list(self, rows: impl ExactSizeIterator<Item = impl ToHtml>) -> Self {
         let total = rows.len();
         let count = badge(html! { @if total > ROWS_MAX { (ROWS_MAX) " / " } (total) }, false);
 
@@ -63,30 +63,30 @@ impl Card {
     }
 
     /// Adds a last line of buttons or notes.
-    pub fn foot(self, content: impl Render) -> Self {
+    pub fn foot(self, content: impl ToHtml) -> Self {
         self.part(html! { div.foot.chips { (content) } })
     }
 }
 
-impl Render for Card {
-    fn render(&self) -> Markup {
-        html! { div.card id=[&self.id] data-live[self.is_live] {
+impl ToHtml for Card {
+    fn append_html_to(&self, output: &mut Output) {
+        output.push(html! { div.card id=[&self.id] data-live[self.is_live] {
             @if let Some(title) = &self.title {
                 div.head.row { h2.grow { (title) (self.count) } " " (self.aside) }
             }
             (self.content)
-        } }
+        } });
     }
 }
 
 /// Renders a card with padded, stacked content and no title.
-pub fn panel(content: impl Render) -> Markup {
+pub fn panel(content: impl ToHtml) -> Html {
     html! { div.card.pad.stack { (content) } }
 }
 
 /// Renders a card that shows only `summary` until the user opens it. A live update finds it by its
 /// ID, and keeps it open.
-pub fn disclosure(id: &str, summary: impl Render, is_open: bool, content: impl Render) -> Markup {
+pub fn disclosure(id: &str, summary: impl ToHtml, is_open: bool, content: impl ToHtml) -> Html {
     html! { details.card.fold id=(id) open[is_open] {
         summary { span.grow { (summary) } (Icon::Down) }
         div.body.stack { (content) }
@@ -97,22 +97,22 @@ pub fn disclosure(id: &str, summary: impl Render, is_open: bool, content: impl R
 pub struct PatientBanner<'a> {
     pub name: &'a str,
     /// The triage level and warnings.
-    pub chips: Markup,
+    pub chips: Html,
     pub facts: Facts,
     /// A countdown or an action menu.
-    pub end: Markup,
+    pub end: Html,
 }
 
-impl Render for PatientBanner<'_> {
-    fn render(&self) -> Markup {
-        html! { div.patient.card {
+impl ToHtml for PatientBanner<'_> {
+    fn append_html_to(&self, output: &mut Output) {
+        output.push(html! { div.patient.card {
             div.row {
                 (initials(self.name))
                 div { h1 { bdi { (self.name) } } " " p.chips { (self.chips) } }
             }
             (self.facts)
             (self.end)
-        } }
+        } });
     }
 }
 
@@ -122,11 +122,11 @@ pub struct Drawer<'a> {
     /// The URL of the page without the drawer.
     pub close_url: &'a str,
     pub facts: Facts,
-    pub content: Markup,
+    pub content: Html,
 }
 
 impl Drawer<'_> {
-    pub fn render(&self, language: &impl Localize) -> Markup {
+    pub fn render(&self, language: &impl Localize) -> Html {
         let close = Button::link(t!(language, "web-close"), self.close_url);
 
         html! { section.card.drawer aria-label=(self.title) {
@@ -139,11 +139,11 @@ impl Drawer<'_> {
 
 /// Renders a key figure. `trend` is a tag beside it, and `base` says what it counts.
 pub fn key_figure(
-    label: impl Render,
-    figure: impl Render,
-    trend: impl Render,
-    base: impl Render,
-) -> Markup {
+    label: impl ToHtml,
+    figure: impl ToHtml,
+    trend: impl ToHtml,
+    base: impl ToHtml,
+) -> Html {
     html! { div.card.kpi {
         h2 { (label) } " " p.row.wrap { span.big { (figure) } " " (trend) } small { (base) }
     } }

@@ -1,7 +1,7 @@
 //! Small charts. The content security policy forbids inline styles, so sizes are SVG attributes
 //! and colours are classes.
 
-use maud::{Markup, Render, html};
+use maud::{Html, Output, ToHtml, html};
 
 /// The percentages at which the colour of an occupancy changes.
 pub const OCCUPANCY_THRESHOLDS: [u32; 4] = [60, 70, 80, 90];
@@ -23,23 +23,23 @@ pub fn occupancy_class(percent: u32) -> &'static str {
 }
 
 /// Renders a figure beside a bar that fills this percentage of its scale.
-pub fn meter(figure: impl Render, percent: u32) -> Markup {
-    render_meter(figure.render(), percent, "mark")
+pub fn meter(figure: impl ToHtml, percent: u32) -> Html {
+    render_meter(figure.to_html(), percent, "mark")
 }
 
 /// Renders an occupancy as a percentage and a bar.
-pub fn occupancy_meter(percent: u32) -> Markup {
+pub fn occupancy_meter(percent: u32) -> Html {
     occupancy_figure(html! { (percent) " %" }, percent)
 }
 
 /// Like [`occupancy_meter`], with another figure in place of the percentage.
-pub fn occupancy_figure(figure: impl Render, percent: u32) -> Markup {
-    render_meter(figure.render(), percent, occupancy_class(percent))
+pub fn occupancy_figure(figure: impl ToHtml, percent: u32) -> Html {
+    render_meter(figure.to_html(), percent, occupancy_class(percent))
 }
 
 /// Renders opening hours beside a bar of the day. Unless the minute `until` is after `from`, they
 /// continue past midnight.
-pub fn hours_meter(text: &str, from: u32, until: u32) -> Markup {
+pub fn hours_meter(text: &str, from: u32, until: u32) -> Html {
     let position = |minute: u32| minute * 100 / u32::from(calendar::DAY_MINUTES);
     let open = if from < until {
         [position(from)..position(until), 0..0]
@@ -58,7 +58,7 @@ pub fn hours_meter(text: &str, from: u32, until: u32) -> Markup {
     } }
 }
 
-fn render_meter(figure: Markup, percent: u32, class: &str) -> Markup {
+fn render_meter(figure: Html, percent: u32, class: &str) -> Html {
     html! { span.meter {
         b.fig { (figure) }
         svg aria-hidden="true" {
@@ -69,7 +69,7 @@ fn render_meter(figure: Markup, percent: u32, class: &str) -> Markup {
 }
 
 /// Renders one entry of a chart's legend. `class` is that of the shapes that it explains.
-pub fn legend_entry(class: &str, label: impl Render) -> Markup {
+pub fn legend_entry(class: &str, label: impl ToHtml) -> Html {
     html! { small.row.tight {
         svg width="12" height="12" aria-hidden="true" {
             rect class=(class) width="12" height="12" rx="3" {}
@@ -79,7 +79,7 @@ pub fn legend_entry(class: &str, label: impl Render) -> Markup {
 }
 
 /// Renders amounts side by side, each with its class. The caller shows them as text too.
-pub fn stacked_bar(parts: &[(&str, u32)]) -> Markup {
+pub fn stacked_bar(parts: &[(&str, u32)]) -> Html {
     let sum = |end: usize| parts[..end].iter().map(|(_, amount)| amount).sum();
     let edge = |end| percent(sum(end), sum(parts.len()));
 
@@ -91,7 +91,7 @@ pub fn stacked_bar(parts: &[(&str, u32)]) -> Markup {
 }
 
 /// Defines the fills `held`, `clean` and `shut`, which differ in more than colour.
-pub fn fill_patterns() -> Markup {
+pub fn fill_patterns() -> Html {
     html! { svg.sr aria-hidden="true" {
         @for (id, ground, path) in [
             ("held", "o2", "M-1 1l2-2M0 6l6-6M5 7l2-2"),
@@ -127,7 +127,7 @@ impl TimeBar {
         percent(minutes, self.scale).map_or(0, |percent| percent.min(100))
     }
 
-    fn render_part(&self, class: &str, start: u32, minutes: u32) -> Markup {
+    fn render_part(&self, class: &str, start: u32, minutes: u32) -> Html {
         let left = self.position(start);
         let width = self.position(start.saturating_add(minutes)) - left;
 
@@ -142,11 +142,12 @@ impl TimeBar {
     }
 }
 
-impl Render for TimeBar {
-    fn render(&self) -> Markup {
+impl ToHtml for TimeBar {
+    fn append_html_to(&self, output: &mut Output) {
         let arrival = self.elapsed.saturating_add(self.travel);
 
-        html! { svg.timebar.fallback[self.is_fallback] role="img" aria-label=(self.description) {
+        output.push(html! { svg.timebar.fallback[self.is_fallback] role="img"
+            aria-label=(self.description) {
             rect.track width="100%" height="28" rx="3" {}
             (self.render_part("gone", 0, self.elapsed))
             (self.render_part("mark", self.elapsed, self.travel))
@@ -156,6 +157,6 @@ impl Render for TimeBar {
                 @let x = format!("{}%", self.position(limit));
                 line.limit x1=(x) x2=(x) y1="-4" y2="32" {}
             }
-        } }
+        } });
     }
 }

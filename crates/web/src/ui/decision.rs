@@ -1,25 +1,25 @@
 //! The parts of a page that recommends one destination for a typed text.
 
 use crate::ui::{Button, Facts, Icon};
-use maud::{Markup, Render, html};
+use maud::{Html, Output, ToHtml, html};
 
 /// The one destination that a page recommends.
 pub struct Recommendation<'a> {
     /// The word that marks it as recommended.
     pub label: &'a str,
     pub name: &'a str,
-    pub chips: Markup,
+    pub chips: Html,
     pub reason: String,
-    pub warnings: Markup,
+    pub warnings: Html,
     pub times: Facts,
-    pub action: Markup,
+    pub action: Html,
     /// What the action does.
-    pub note: Markup,
+    pub note: Html,
 }
 
-impl Render for Recommendation<'_> {
-    fn render(&self) -> Markup {
-        html! { div.next.recommendation id="recommendation" {
+impl ToHtml for Recommendation<'_> {
+    fn append_html_to(&self, output: &mut Output) {
+        output.push(html! { div.next.recommendation id="recommendation" {
             div.grow.stack.tight {
                 p.chips { b.own { (self.label) } " " (self.chips) }
                 h2 { (self.name) } " "
@@ -27,12 +27,12 @@ impl Render for Recommendation<'_> {
                 (self.warnings)
             }
             div.send { (self.times) (self.action) small { (self.note) } }
-        } }
+        } });
     }
 }
 
 /// Renders a value that was read from typed text. It opens a menu of `corrections`.
-pub fn correctable(value: impl Render, hint: &str, corrections: impl Render) -> Markup {
+pub fn correctable(value: impl ToHtml, hint: &str, corrections: impl ToHtml) -> Html {
     html! { details.more {
         summary.btn { (value) (Icon::Down) span.sr { " " (hint) } }
         div.card.menu { (corrections) }
@@ -41,7 +41,7 @@ pub fn correctable(value: impl Render, hint: &str, corrections: impl Render) -> 
 
 /// Renders the text that a page's results are for, in a form with `novalidate`. The field is
 /// invalid while it holds any other text, so [`while_unedited`] needs no script.
-pub fn searched_text(name: &str, label: &str, text: &str, search: Button) -> Markup {
+pub fn searched_text(name: &str, label: &str, text: &str, search: Button) -> Html {
     html! { div.searched {
         label.soft for=(name) { (label) }
         input.input id=(name) name=(name) value=(text) pattern=(literal_pattern(text)) required
@@ -51,7 +51,7 @@ pub fn searched_text(name: &str, label: &str, text: &str, search: Button) -> Mar
 }
 
 /// Renders results, which `notice` replaces while their [`searched_text`] is being edited.
-pub fn while_unedited(results: impl Render, notice: impl Render) -> Markup {
+pub fn while_unedited(results: impl ToHtml, notice: impl ToHtml) -> Html {
     html! { div.column.unedited { (results) } div.edited { (notice) } }
 }
 

@@ -1,7 +1,7 @@
 //! Form fields and choices.
 
 use crate::ui::{Button, Icon, optional};
-use maud::{Markup, Render, html};
+use maud::{Html, Output, ToHtml, html};
 use std::fmt::Display;
 
 #[derive(Default)]
@@ -9,7 +9,7 @@ enum Control {
     #[default]
     TextArea,
     Input(&'static str),
-    Select(Vec<(String, Markup)>),
+    Select(Vec<(String, Html)>),
 }
 
 /// A labelled control, with its hint and its error.
@@ -18,10 +18,10 @@ pub struct Field {
     control: Control,
     id: String,
     name: String,
-    label: Markup,
+    label: Html,
     value: Option<String>,
-    hint: Option<Markup>,
-    error: Option<Markup>,
+    hint: Option<Html>,
+    error: Option<Html>,
     button: Option<Button>,
     min: Option<String>,
     max: Option<String>,
@@ -39,23 +39,23 @@ pub struct Field {
 
 impl Field {
     /// Creates a field for several lines of text.
-    pub fn text_area(name: &str, label: impl Render) -> Self {
-        Self { id: name.into(), name: name.into(), label: label.render(), ..Self::default() }
+    pub fn text_area(name: &str, label: impl ToHtml) -> Self {
+        Self { id: name.into(), name: name.into(), label: label.to_html(), ..Self::default() }
     }
 
     /// Creates an input of an HTML type, such as `date`. The browser does not remember what is
     /// typed, because staff share computers.
-    pub fn input(kind: &'static str, name: &str, label: impl Render) -> Self {
+    pub fn input(kind: &'static str, name: &str, label: impl ToHtml) -> Self {
         Self { control: Control::Input(kind), ..Self::text_area(name, label).autocomplete("off") }
     }
 
     /// Creates a field for one line of text.
-    pub fn text(name: &str, label: impl Render) -> Self {
+    pub fn text(name: &str, label: impl ToHtml) -> Self {
         Self::input("text", name, label)
     }
 
     /// Creates a field for a file of the types in `accept`, or of any type if that is empty.
-    pub fn file(name: &str, label: impl Render, accept: &'static str) -> Self {
+    pub fn file(name: &str, label: impl ToHtml, accept: &'static str) -> Self {
         let accept = Some(accept).filter(|types| !types.is_empty());
         Self { accept, autocomplete: None, ..Self::input("file", name, label) }
     }
@@ -63,10 +63,10 @@ impl Field {
     /// Creates a drop-down list from values and their labels.
     pub fn select(
         name: &str,
-        label: impl Render,
-        options: impl IntoIterator<Item = (impl Display, impl Render)>,
+        label: impl ToHtml,
+        options: impl IntoIterator<Item = (impl Display, impl ToHtml)>,
     ) -> Self {
-        let options = options.into_iter().map(|(value, text)| (value.to_string(), text.render()));
+        let options = options.into_iter().map(|(value, text)| (value.to_string(), text.to_html()));
         Self { control: Control::Select(options.collect()), ..Self::text_area(name, label) }
     }
 
@@ -81,8 +81,8 @@ impl Field {
     }
 
     /// Explains what to enter.
-    pub fn hint(self, hint: impl Render) -> Self {
-        Self { hint: Some(hint.render()), ..self }
+    pub fn hint(self, hint: impl ToHtml) -> Self {
+        Self { hint: Some(hint.to_html()), ..self }
     }
 
     /// Shows a hint inside an empty input, for a field with a hidden label.
@@ -96,8 +96,8 @@ impl Field {
     }
 
     /// Shows why the value was rejected, if it was.
-    pub fn error(self, error: Option<impl Render>) -> Self {
-        Self { error: error.map(|text| text.render()), ..self }
+    pub fn error(self, error: Option<impl ToHtml>) -> Self {
+        Self { error: error.map(|text| text.to_html()), ..self }
     }
 
     /// Puts a button beside the control.
@@ -150,7 +150,7 @@ impl Field {
         Self { hides_label: true, ..self }
     }
 
-    fn render_control(&self) -> Markup {
+    fn render_control(&self) -> Html {
         let Self { id, name, value, .. } = self;
         let invalid = self.error.as_ref().map(|_| "true");
         let hint = self.hint.as_ref().map(|_| format!("{id}-hint"));
@@ -188,9 +188,9 @@ impl Field {
     }
 }
 
-impl Render for Field {
-    fn render(&self) -> Markup {
-        html! { div.control {
+impl ToHtml for Field {
+    fn append_html_to(&self, output: &mut Output) {
+        output.push(html! { div.control {
             label.sr[self.hides_label] for=(self.id) { (self.label) }
             @if let Some(hint) = &self.hint { small id={ (self.id) "-hint" } { (hint) } }
             @if let Some(button) = &self.button {
@@ -201,12 +201,12 @@ impl Render for Field {
             @if let Some(error) = &self.error {
                 p.invalid id={ (self.id) "-error" } role="alert" { (Icon::Error) (error) }
             }
-        } }
+        } });
     }
 }
 
 /// Renders a checkbox, which submits `1`.
-pub fn checkbox(name: &str, label: impl Render, is_checked: bool) -> Markup {
+pub fn checkbox(name: &str, label: impl ToHtml, is_checked: bool) -> Html {
     html! { label.check {
         input type="checkbox" name=(name) value="1" checked[is_checked]; span { (label) }
     } }
@@ -215,8 +215,8 @@ pub fn checkbox(name: &str, label: impl Render, is_checked: bool) -> Markup {
 /// A group of radio buttons, shown as chips.
 pub struct Choices {
     name: String,
-    legend: Markup,
-    options: Vec<(String, Markup)>,
+    legend: Html,
+    options: Vec<(String, Html)>,
     value: Option<String>,
     has_rows: bool,
     is_required: bool,
@@ -226,13 +226,13 @@ impl Choices {
     /// Creates a group from values and their labels.
     pub fn new(
         name: &str,
-        legend: impl Render,
-        options: impl IntoIterator<Item = (impl Display, impl Render)>,
+        legend: impl ToHtml,
+        options: impl IntoIterator<Item = (impl Display, impl ToHtml)>,
     ) -> Self {
-        let options = options.into_iter().map(|(value, text)| (value.to_string(), text.render()));
+        let options = options.into_iter().map(|(value, text)| (value.to_string(), text.to_html()));
         Self {
             name: name.into(),
-            legend: legend.render(),
+            legend: legend.to_html(),
             options: options.collect(),
             value: None,
             has_rows: false,
@@ -256,9 +256,9 @@ impl Choices {
     }
 }
 
-impl Render for Choices {
-    fn render(&self) -> Markup {
-        html! { fieldset {
+impl ToHtml for Choices {
+    fn append_html_to(&self, output: &mut Output) {
+        output.push(html! { fieldset {
             legend { (self.legend) }
             div class=(if self.has_rows { "picks" } else { "chips" }) {
                 @for (value, text) in &self.options {
@@ -269,6 +269,6 @@ impl Render for Choices {
                     }
                 }
             }
-        } }
+        } });
     }
 }

@@ -1,6 +1,6 @@
 //! Icons. A page embeds the symbols that it uses, so they need no request.
 
-use maud::{Markup, PreEscaped, Render, html};
+use maud::{Html, Output, ToHtml, html};
 
 const SYMBOLS: &str = include_str!("../../assets/icons.svg");
 
@@ -27,15 +27,16 @@ icons! {
     Phone Pin Home Chart
 }
 
-impl Render for Icon {
-    fn render(&self) -> Markup {
-        html! { svg.i aria-hidden="true" { use href={ "#" (self.name()) } {} } }
+impl ToHtml for Icon {
+    fn append_html_to(&self, output: &mut Output) {
+        output.push(html! { svg.i aria-hidden="true" { use href={ "#" (self.name()) } {} } });
     }
 }
 
 /// Renders the symbols of the icons in `content`.
-pub fn icon_symbols(content: &Markup) -> Markup {
-    let references = content.0.split("<use href=\"#").skip(1);
+pub fn icon_symbols(content: &Html) -> Html {
+    let content = content.clone().into_string();
+    let references = content.split("<use href=\"#").skip(1);
     let used: Vec<_> = references.filter_map(|rest| rest.split('"').next()).collect();
     let symbols = SYMBOLS.lines().filter_map(|line| {
         let name = line.strip_prefix("<symbol id=\"")?.split('"').next()?;
@@ -44,7 +45,7 @@ pub fn icon_symbols(content: &Markup) -> Markup {
 
     html! {
         svg.sr id="icons" aria-hidden="true" {
-            @for symbol in symbols { (PreEscaped(symbol)) }
+            @for symbol in symbols { (Html::from_already_escaped_const(symbol)) }
         }
     }
 }

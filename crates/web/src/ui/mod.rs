@@ -45,9 +45,22 @@ pub use table::*;
 pub use trend::*;
 pub use week::*;
 
-use maud::{Markup, Render, html};
+use maud::{Html, ToHtml, html};
 
 /// Renders a value if there is one.
-pub fn optional(value: Option<impl Render>) -> Markup {
+pub fn optional(value: Option<impl ToHtml>) -> Html {
     html! { @if let Some(value) = value { (value) } }
+}
+
+/// Returns whether `html` has no content.
+pub fn is_empty(html: &Html) -> bool {
+    // `Html` does not lend its text.
+    html.clone().into_string().is_empty()
+}
+
+/// Appends `content` without copying what `html` already has.
+fn append(html: &mut Html, content: impl ToHtml) {
+    let mut text = std::mem::take(html).into_string();
+    text.push_str(&content.to_html().into_string());
+    *html = Html::from_already_escaped(text);
 }

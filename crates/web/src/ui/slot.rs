@@ -1,7 +1,7 @@
 //! A day's grid, and the slots in it.
 
 use crate::ui::{Icon, optional};
-use maud::{Markup, Render, html};
+use maud::{Html, Output, ToHtml, html};
 
 /// How a slot looks.
 #[derive(Clone, Copy)]
@@ -17,23 +17,24 @@ pub enum SlotState {
 /// A slot or a visit in an agenda.
 pub struct Slot {
     state: SlotState,
-    title: Markup,
-    note: Markup,
+    title: Html,
+    note: Html,
     id: Option<String>,
     url: Option<String>,
     is_selected: bool,
 }
 
 impl Slot {
-    pub fn new(state: SlotState, title: impl Render) -> Self {
-        let title = title.render();
+    pub fn new(state: SlotState, title: impl ToHtml) -> Self {
+        let title = title.to_html();
         Self { state, title, note: html! {}, id: None, url: None, is_selected: false }
     }
 
     /// Names the state under the title, unless `text` is empty.
-    pub fn note(self, icon: Option<Icon>, text: impl Render) -> Self {
-        let text = text.render();
-        let note = html! { @if !text.0.is_empty() { small { (optional(icon)) span { (text) } } } };
+    pub fn note(self, icon: Option<Icon>, text: impl ToHtml) -> Self {
+        let text = text.to_html();
+        let note =
+            html! { @if !super::is_empty(&text) { small { (optional(icon)) span { (text) } } } };
         Self { note, ..self }
     }
 
@@ -53,8 +54,8 @@ impl Slot {
     }
 }
 
-impl Render for Slot {
-    fn render(&self) -> Markup {
+impl ToHtml for Slot {
+    fn append_html_to(&self, output: &mut Output) {
         let class = match self.state {
             SlotState::Free => "slot open",
             SlotState::Booked => "slot",
@@ -65,15 +66,17 @@ impl Render for Slot {
         };
         let current = self.is_selected.then_some("true");
 
-        html! { a class=(class) id=[&self.id] href=[&self.url] aria-current=[current] {
-            b { (self.title) } " " (self.note) " "
-        } }
+        output.push(
+            html! { a class=(class) id=[&self.id] href=[&self.url] aria-current=[current] {
+                b { (self.title) } " " (self.note) " "
+            } },
+        );
     }
 }
 
 /// Renders the grid from its `th` headings and `tr` rows. They stay in view while it scrolls. On a
 /// desk's screen, a dense grid gives each slot one line.
-pub fn day_grid(label: &str, is_dense: bool, headings: Markup, rows: Markup) -> Markup {
+pub fn day_grid(label: &str, is_dense: bool, headings: Html, rows: Html) -> Html {
     html! { div.scroll role="group" tabindex="0" aria-label=(label) {
         table.daygrid.dense[is_dense] { thead { tr { (headings) } } tbody { (rows) } }
     } }

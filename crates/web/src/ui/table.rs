@@ -1,7 +1,7 @@
 //! Data tables.
 
 use crate::ui::Icon;
-use maud::{Markup, Render, html};
+use maud::{Html, Output, ToHtml, html};
 
 /// The direction in which a column sorts a table.
 #[derive(Clone, Copy)]
@@ -13,15 +13,15 @@ pub enum SortOrder {
 /// A table, which goes inside a card. It scrolls sideways on a narrow screen.
 pub struct Table {
     label: String,
-    headings: Vec<Markup>,
-    rows: Markup,
-    footer: Option<Markup>,
+    headings: Vec<Html>,
+    rows: Html,
+    footer: Option<Html>,
     is_stacked: bool,
 }
 
 impl Table {
     /// Creates a table from its `tr` elements. `label` names it for screen readers.
-    pub fn new(label: &str, headings: &[&str], rows: Markup) -> Self {
+    pub fn new(label: &str, headings: &[&str], rows: Html) -> Self {
         let headings = headings.iter().map(|heading| html! { th scope="col" { (heading) } });
         Self {
             label: label.to_owned(),
@@ -52,7 +52,7 @@ impl Table {
     }
 
     /// Adds a row of totals, from its cells.
-    pub fn footer(self, cells: Markup) -> Self {
+    pub fn footer(self, cells: Html) -> Self {
         Self { footer: Some(cells), ..self }
     }
 
@@ -63,14 +63,14 @@ impl Table {
     }
 }
 
-impl Render for Table {
-    fn render(&self) -> Markup {
-        html! { div.scroll role="group" tabindex="0" aria-label=(self.label) {
+impl ToHtml for Table {
+    fn append_html_to(&self, output: &mut Output) {
+        output.push(html! { div.scroll role="group" tabindex="0" aria-label=(self.label) {
             table.stacked[self.is_stacked] {
                 thead { tr { @for heading in &self.headings { (heading) } } }
                 tbody { (self.rows) }
                 @if let Some(cells) = &self.footer { tfoot { tr { (cells) } } }
             }
-        } }
+        } });
     }
 }

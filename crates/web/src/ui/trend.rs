@@ -1,7 +1,7 @@
 //! Charts of a figure and its 90th percentile. Positions are percentages, so that the labels keep
 //! their size at any width.
 
-use maud::{Markup, Render, html};
+use maud::{Html, ToHtml, html};
 
 /// The dates that fit under a chart. A phone shows every other one.
 const DATE_LABELS_MAX: usize = 8;
@@ -16,7 +16,7 @@ pub struct TrendPoint {
 }
 
 /// Renders the values as a solid line and the upper values as a dashed one. `format` adds the unit.
-pub fn trend_chart(label: &str, points: &[TrendPoint], format: impl Fn(f64) -> String) -> Markup {
+pub fn trend_chart(label: &str, points: &[TrendPoint], format: impl Fn(f64) -> String) -> Html {
     let upper: Vec<_> = points.iter().map(|point| point.upper).collect();
     let values: Vec<_> = points.iter().map(|point| point.value).collect();
     let top = axis_top(upper.iter().chain(&values).flatten().copied().fold(0.0, f64::max));
@@ -58,7 +58,7 @@ fn axis_top(most: f64) -> f64 {
 }
 
 /// Renders a figure beside a bar, with a paler bar up to `upper`. `scale` fills the width.
-pub fn range_bar(text: impl Render, value: Option<f64>, upper: Option<f64>, scale: f64) -> Markup {
+pub fn range_bar(text: impl ToHtml, value: Option<f64>, upper: Option<f64>, scale: f64) -> Html {
     let width = |value: f64| format!("{:.0}%", 100.0 * value / scale.max(1.0));
 
     html! { span.meter.ranged {

@@ -14,7 +14,7 @@ use api::convert::acknowledgement::awaited;
 use api::names::{Name, NameField};
 use api::v1::{self, ErrorReason};
 use i18n::t;
-use maud::{Markup, Render, html};
+use maud::{Html, ToHtml, html};
 use std::collections::BTreeSet;
 
 /// Starts the field `seen-ID=URGENCY.WARD`, which states what an alert showed of one patient.
@@ -55,14 +55,14 @@ pub fn render(
     facility: &v1::Facility,
     incidents: &[Incident<'_>],
     incoming: &[Incoming<'_>],
-) -> Markup {
+) -> Html {
     let alerts = html! {
         @for incident in incidents { (render_incident(context, incident)) }
         @for one in incoming.iter().filter(|it| it.patient.has_own_alert()) {
             (patient_alert(context, facility, one))
         }
     };
-    html! { @if !alerts.0.is_empty() { ul.stack { (alerts) } } }
+    html! { @if !ui::is_empty(&alerts) { ul.stack { (alerts) } } }
 }
 
 fn patient_alert(
@@ -96,7 +96,7 @@ fn patient_alert(
 }
 
 /// Renders an incident's alert, or one line if none of its patients awaits an acknowledgement.
-fn render_incident(context: &RequestContext<'_>, incident: &Incident<'_>) -> Markup {
+fn render_incident(context: &RequestContext<'_>, incident: &Incident<'_>) -> Html {
     let Incident { name, record, referrals } = incident;
     let count = referrals.len();
     let title = t!(context, "web-ward-incident-patients", count);
@@ -123,15 +123,15 @@ fn render_incident(context: &RequestContext<'_>, incident: &Incident<'_>) -> Mar
 
     let button = Button::submit(t!(context, "web-ward-acknowledge-all", count));
     let alert = Alert {
-        chips: Tag::warning(kind).render(),
+        chips: Tag::warning(kind).to_html(),
         title,
         subtitle: html! { b { (description) } },
         figure: html! {},
-        details: triage_table(context, description, referrals).render(),
+        details: triage_table(context, description, referrals).to_html(),
         links,
         action: button.icon(Icon::Ok).main().giant().post("acknowledge-incident", seen),
     };
-    alert.render()
+    alert.to_html()
 }
 
 fn triage_table(context: &RequestContext<'_>, label: &str, referrals: &[&v1::Referral]) -> Table {

@@ -11,7 +11,7 @@ use crate::request::portal::HOME;
 use crate::ui::{self, Facts, Icon, Notice};
 use api::v1::BedState;
 use i18n::t;
-use maud::{Markup, html};
+use maud::{Html, html};
 use output::tables;
 
 /// The CSS class of each state, in the order of the page's summary.
@@ -46,7 +46,7 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
     page.render(context, ui::Card::default().live("bed-board").body(content))
 }
 
-fn render(context: &RequestContext<'_>, ward: &Ward) -> Markup {
+fn render(context: &RequestContext<'_>, ward: &Ward) -> Html {
     let board = &ward.capacity.board;
     let label = |state: BedState| context.cell_title(tables::bed_state(state.into()));
     let totals = STATE_CLASSES.iter().fold(Facts::default(), |facts, (state, _)| {

@@ -14,7 +14,7 @@ use crate::ui::{Button, Card, Item, Notice};
 use api::convert::acknowledgement::awaited;
 use api::v1::{self, CommitmentStatus};
 use i18n::t;
-use maud::{Markup, html};
+use maud::{Html, html};
 use output::tables::labels;
 
 /// How long a called-off case stays at the top: enough for staff to return from a bedside.
@@ -99,7 +99,7 @@ pub async fn status_page(context: &RequestContext<'_>) -> PageResult {
 /// Renders a link to the unacknowledged emergencies, or else to the requests for a place, and the
 /// keys from which `sound.js` detects a new patient. `data-background` keeps the page updating in a
 /// hidden tab.
-pub fn render_call(context: &RequestContext<'_>, cases: &Cases) -> Markup {
+pub fn render_call(context: &RequestContext<'_>, cases: &Cases) -> Html {
     let requests = cases.offers_by_patient();
     let offers_count = requests.len();
     // A patient keeps the same key when their offer is accepted or their hold is confirmed, so that
@@ -134,7 +134,7 @@ pub fn render_call(context: &RequestContext<'_>, cases: &Cases) -> Markup {
 }
 
 /// Announces the newest called-off cases in one line, because their list may be out of view.
-fn render_just_called_off(context: &RequestContext<'_>, cases: &Cases) -> Markup {
+fn render_just_called_off(context: &RequestContext<'_>, cases: &Cases) -> Html {
     let is_new = |time| context.now.seconds_since(datetime::moment(time)) < BANNER_SECONDS;
     let newest = cases.called_off.iter().filter(|bed| bed.end_time.is_some_and(is_new));
     let numbers: Vec<_> =
@@ -149,7 +149,7 @@ fn render_just_called_off(context: &RequestContext<'_>, cases: &Cases) -> Markup
 
 /// Lists the patients who are no longer coming, without the personal details that the facility no
 /// longer needs.
-pub fn render_called_off(context: &RequestContext<'_>, cases: &Cases) -> Markup {
+pub fn render_called_off(context: &RequestContext<'_>, cases: &Cases) -> Html {
     let row = |bed: &v1::Commitment| {
         let booked = context.format_short_time(bed.grant_time?, &bed.time_zone);
         let ended = context.format_short_time(bed.end_time?, &bed.time_zone);

@@ -10,7 +10,7 @@ use api::convert::acknowledgement;
 use api::names::NameField;
 use api::v1::{self, CommitmentStatus as Status};
 use i18n::t;
-use maud::{Markup, html};
+use maud::{Html, html};
 
 /// A facility's open offers and active bookings.
 pub struct Cases {
@@ -123,7 +123,7 @@ pub fn case_number(context: &RequestContext<'_>, referral: &str, booking: u64) -
 }
 
 /// Renders a case's number, linked to its referral's page if it has one.
-pub fn case_link(context: &RequestContext<'_>, referral: &str, booking: u64) -> Markup {
+pub fn case_link(context: &RequestContext<'_>, referral: &str, booking: u64) -> Html {
     let number = html! { strong { (case_number(context, referral, booking)) } };
     match referral.id() {
         "" => number,

@@ -18,7 +18,7 @@ use api::convert::need::required_age_group;
 use api::convert::ward_table::area_excludes;
 use api::v1::{self, CommitmentStatus};
 use i18n::{Message, t};
-use maud::{Markup, html};
+use maud::{Html, html};
 use output::tables::labels;
 use serde::Deserialize;
 
@@ -74,7 +74,7 @@ impl Stay {
         Card::default().list([patients::row(context, &self.facility, &self.bed, &self.patient)])
     }
 
-    fn page(&self, context: &RequestContext<'_>, title: Message, body: &Markup) -> PageResult {
+    fn page(&self, context: &RequestContext<'_>, title: Message, body: &Html) -> PageResult {
         let page = Page::new(context.translate(title)).back("patients");
         let transfers = ui::optional(self.transfers.as_ref().map(|it| it.render(context)));
         page.render(context, html! { (self.card(context)) (transfers) (body) })
@@ -143,7 +143,7 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
     stay.page(context, t!("web-ward-record-discharge"), &body)
 }
 
-fn undo_death_form(context: &RequestContext<'_>, stay: &Stay) -> Markup {
+fn undo_death_form(context: &RequestContext<'_>, stay: &Stay) -> Html {
     let form = closing::undo_death_form(context, "undo-death", stay.id());
     ui::disclosure("alive", t!(context, "web-desk-death-patient-alive"), false, form)
 }

@@ -11,7 +11,7 @@ use crate::ui::{self, Button, Card, Icon, Item, Notice, Tag};
 use api::Order as _;
 use api::v1::{self, CommitmentStatus as Status};
 use i18n::t;
-use maud::{Markup, html};
+use maud::{Html, html};
 
 /// Returns whether a patient is expected for a booking that the facility disputes.
 pub fn is_open(booking: &v1::Commitment) -> bool {
@@ -19,7 +19,7 @@ pub fn is_open(booking: &v1::Commitment) -> bool {
 }
 
 /// Renders a link to the worklist if any of these bookings is on it.
-pub fn render_alert(context: &RequestContext<'_>, bookings: &[v1::Commitment]) -> Markup {
+pub fn render_alert(context: &RequestContext<'_>, bookings: &[v1::Commitment]) -> Html {
     let count = bookings.iter().filter(|booking| is_open(booking)).count();
     let link = html! { a href="disputes" { (t!(context, "web-ward-disputes-count", count)) } };
     html! { div id="disputes" data-live { @if count > 0 { (Notice::warning(link)) } } }
@@ -82,7 +82,7 @@ fn render_actions(
     context: &RequestContext<'_>,
     booking: &v1::Commitment,
     slot: Option<v1::Slot>,
-) -> Markup {
+) -> Html {
     let id = || with("id", booking.id);
     let move_button = slot.and_then(|slot| {
         let time = context.date_time(slot.start_time?, &slot.time_zone);

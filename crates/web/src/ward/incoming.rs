@@ -14,7 +14,7 @@ use api::Order as _;
 use api::convert::acknowledgement::awaited;
 use api::v1::{self, CommitmentStatus as Status};
 use i18n::t;
-use maud::{Markup, Render, html};
+use maud::{Html, ToHtml, html};
 use output::tables::labels;
 
 /// An expected patient and their bed.
@@ -46,11 +46,7 @@ pub async fn fetch<'a>(
 }
 
 /// Lists the patients who have no alert of their own.
-pub fn render(
-    context: &RequestContext<'_>,
-    facility: &v1::Facility,
-    all: &[Incoming<'_>],
-) -> Markup {
+pub fn render(context: &RequestContext<'_>, facility: &v1::Facility, all: &[Incoming<'_>]) -> Html {
     let listed = all.iter().filter(|it| !it.patient.has_own_alert());
     let rows: Vec<_> = listed.map(|it| it.row(context, facility)).collect();
 
@@ -63,7 +59,7 @@ pub fn render(
 }
 
 /// Renders the button that acknowledges a patient, while the sender waits for it.
-pub fn acknowledge_button(context: &RequestContext<'_>, referral: &v1::Referral) -> Markup {
+pub fn acknowledge_button(context: &RequestContext<'_>, referral: &v1::Referral) -> Html {
     let Some(owed) = awaited(referral) else { return html! {} };
     let button = Button::submit(t!(context, "web-ward-acknowledge")).icon(Icon::Ok).main().giant();
     let waited = |age: &str| t!(context, "web-ward-sender-waits", age);
@@ -104,7 +100,7 @@ impl Incoming<'_> {
     }
 
     /// Renders the button that records the arrival, and a menu that starts with `more`.
-    pub fn actions(&self, context: &RequestContext<'_>, more: &Markup) -> Markup {
+    pub fn actions(&self, context: &RequestContext<'_>, more: &Html) -> Html {
         let bed = self.bed;
         let is_booked = bed.status() != Status::Held;
         let withdraw = match &self.patient.referral {
@@ -130,7 +126,7 @@ impl Incoming<'_> {
     }
 
     /// Renders the countdown to the arrival time that the sender announced.
-    pub fn arrival(&self, context: &RequestContext<'_>) -> Markup {
+    pub fn arrival(&self, context: &RequestContext<'_>) -> Html {
         if let Some(time) = self.patient.referral.as_ref().and_then(coordination::door_time) {
             return Countdown {
                 label: t!(context, "web-transfer-ambulance-at-door"),
@@ -138,21 +134,21 @@ impl Incoming<'_> {
                 clock: datetime::format_hour(time, &self.bed.time_zone),
                 is_late: true,
             }
-            .render();
+            .to_html();
         }
 
         if self.bed.status() == Status::Held {
-            return Tag::pending(t!(context, "web-ward-not-confirmed-yet")).render();
+            return Tag::pending(t!(context, "web-ward-not-confirmed-yet")).to_html();
         } else if self.bed.overdue {
-            return Tag::warning(t!(context, "web-ward-overdue")).render();
+            return Tag::warning(t!(context, "web-ward-overdue")).to_html();
         }
         let Some(time) = self.patient.announced_time() else {
-            return Tag::plain(t!(context, "web-ward-arrival-not-announced")).render();
+            return Tag::plain(t!(context, "web-ward-arrival-not-announced")).to_html();
         };
 
         let left = context.deadline(time, &self.bed.time_zone);
         let label = if left.is_late { t!("web-ward-late-by") } else { t!("web-ward-arrives-in") };
         let clock = datetime::format_hour(time, &self.bed.time_zone);
-        Countdown { label: context.translate(label), clock, ..left }.render()
+        Countdown { label: context.translate(label), clock, ..left }.to_html()
     }
 }

@@ -17,7 +17,7 @@ use crate::ui::{self, Button, Icon, Notice, Tag};
 use api::names::{Name, NameField};
 use api::v1;
 use i18n::t;
-use maud::{Markup, Render, html};
+use maud::{Html, ToHtml, html};
 use output::tables::labels;
 use serde::Deserialize;
 
@@ -26,7 +26,7 @@ use serde::Deserialize;
 pub async fn render_appointment_alert(
     context: &RequestContext<'_>,
     facility: &v1::Facility,
-) -> Markup {
+) -> Html {
     let offers = fetch_open(context, facility).await;
     let Some(mut offers) = context.optional(t!("web-unavailable-requests"), offers) else {
         return html! { div id="requests" data-live {} };
@@ -79,7 +79,7 @@ pub fn render_all(
     cases: &Cases,
     patients: &[Patient],
     wards: &[Ward],
-) -> Markup {
+) -> Html {
     let card = |(all, patient): (&[v1::AskedOffer], &Patient)| {
         let asked = &all[0];
         let offers: Vec<_> = all.iter().filter_map(|asked| asked.offer.as_ref()).collect();
@@ -131,7 +131,7 @@ pub fn render_answers(
     offers: &[&v1::Offer],
     facility: &v1::Facility,
     wards: &[Ward],
-) -> Markup {
+) -> Html {
     let id = referral.id();
     let mut buttons = offers.iter().enumerate().map(|(index, offer)| {
         let ward = wards.iter().find(|ward| ward.capacity.name == offer.service);
@@ -239,12 +239,12 @@ fn acceptance_fields(commitment: &str) -> Fields {
 }
 
 /// Describes the answer that the user has just given, and how to take it back.
-pub async fn fetch_notice(context: &RequestContext<'_>) -> Result<Markup, PageError> {
+pub async fn fetch_notice(context: &RequestContext<'_>) -> Result<Html, PageError> {
     let fields = &context.fields;
     let Some(id) = fields.parsed::<u64>("referral") else { return Ok(html! {}) };
     let case = t!(context, "web-ward-referral-id", id);
     let undo =
-        |to: String| Button::link(t!(context, "web-ward-undo"), to).icon(Icon::Undo).render();
+        |to: String| Button::link(t!(context, "web-ward-undo"), to).icon(Icon::Undo).to_html();
     let (text, remedy) = match fields.text("answer") {
         "accepted" => (
             t!(context, "web-ward-done-accepted", case),
@@ -260,7 +260,7 @@ pub async fn fetch_notice(context: &RequestContext<'_>) -> Result<Markup, PageEr
             let remedy = html! { @if !origin.is_empty() { span { (sender) } } };
             (t!(context, "web-ward-done-declined", case), remedy)
         }
-        "over" => return Ok(Notice::error(t!(context, "web-ward-offer-over", case)).render()),
+        "over" => return Ok(Notice::error(t!(context, "web-ward-offer-over", case)).to_html()),
         _ => return Ok(html! {}),
     };
     Ok(notice::render(context, &text, remedy))

@@ -14,7 +14,7 @@ use crate::ui::{self, Button, Field, Notice};
 use api::names::{Name, NameField};
 use api::v1::{self, ErrorReason, ReferralStage as Stage};
 use i18n::t;
-use maud::{Markup, html};
+use maud::{Html, html};
 use std::collections::{BTreeMap, BTreeSet};
 
 const PAGE: &str = "overflow";
@@ -160,7 +160,7 @@ pub async fn submit(context: &RequestContext<'_>) -> PageResult {
 }
 
 /// Reports the result of the form on the ward's board.
-pub fn render_result(context: &RequestContext<'_>) -> Markup {
+pub fn render_result(context: &RequestContext<'_>) -> Html {
     let count = |name| context.fields.parsed::<u32>(name).filter(|count| *count > 0);
 
     html! {

@@ -14,7 +14,7 @@ use api::convert::ward_table::ward_excludes_age;
 use api::v1;
 use futures::future::join_all;
 use i18n::t;
-use maud::{Markup, html};
+use maud::{Html, html};
 use prost_types::Timestamp;
 
 /// A patient who has a bed here or asks for a place. Whatever the user may not see is absent.
@@ -113,7 +113,7 @@ impl Patient {
     }
 
     /// Renders the triage level, the pathway and the treatment to prepare.
-    pub fn chips(&self, context: &RequestContext<'_>) -> Markup {
+    pub fn chips(&self, context: &RequestContext<'_>) -> Html {
         html! { @if let Some(referral) = &self.referral {
             (ui::triage(context, referral.urgency))
             (pathway::render(context, referral.need.as_ref(), referral.treatment.as_ref()))
@@ -138,7 +138,7 @@ impl Patient {
             .with(t!(context, "note-field-allergies"), allergies)
     }
 
-    pub fn files(&self, context: &RequestContext<'_>) -> Markup {
+    pub fn files(&self, context: &RequestContext<'_>) -> Html {
         html! { div.chips { @for file in &self.files {
             @if file.withdrawn { (Tag::warning(t!(context, "web-care-file-withdrawn"))) }
             @else { (attachments::open_link(context, file)) }
@@ -146,7 +146,7 @@ impl Patient {
     }
 
     /// Renders the name, the case's number and the wristband.
-    pub fn identity(&self, context: &RequestContext<'_>, bed: &v1::Commitment) -> Markup {
+    pub fn identity(&self, context: &RequestContext<'_>, bed: &v1::Commitment) -> Html {
         let casualty = self.referral.as_ref().filter(|it| !it.wristband.is_empty());
         let wristband = html! { @if let Some(referral) = casualty {
             a href=(incidents::patient_url(&referral.incident, &referral.name)) {
@@ -159,7 +159,7 @@ impl Patient {
     }
 
     /// Names the facility and the staff member that send the patient.
-    pub fn sent_by(&self, context: &RequestContext<'_>) -> Markup {
+    pub fn sent_by(&self, context: &RequestContext<'_>) -> Html {
         let origin = self
             .origin
             .iter()
@@ -171,7 +171,7 @@ impl Patient {
         } }
     }
 
-    pub fn call_button(&self) -> Markup {
+    pub fn call_button(&self) -> Html {
         ui::optional(self.origin.as_ref().and_then(|origin| Button::call(&origin.telephone)))
     }
 
@@ -186,7 +186,7 @@ impl Patient {
         context: &RequestContext<'_>,
         facility: &v1::Facility,
         bed: &v1::Commitment,
-    ) -> Markup {
+    ) -> Html {
         let is_wrong_age = self.is_wrong_age(facility, &bed.service);
         let age = is_wrong_age.then(|| t!(context, "web-ward-age-mismatch").to_owned());
         let fit = self

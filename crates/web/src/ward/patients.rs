@@ -15,7 +15,7 @@ use api::Order as _;
 use api::convert::acknowledgement::awaited;
 use api::v1::{self, CommitmentStatus as Status};
 use i18n::t;
-use maud::{Markup, Render, html};
+use maud::{Html, ToHtml, html};
 use output::tables::labels;
 use prost::bytes::Bytes;
 
@@ -47,7 +47,7 @@ impl Transfers {
         Ok(Self { referrals, names })
     }
 
-    pub fn render(&self, context: &RequestContext<'_>) -> Markup {
+    pub fn render(&self, context: &RequestContext<'_>) -> Html {
         let rows = self.referrals.iter().map(|it| {
             let status = match awaited(it) {
                 _ if it.alert != 0 => Tag::warning(context.cell_title(labels::bed_alert(it.alert))),
@@ -89,7 +89,7 @@ pub async fn admitted_page(context: &RequestContext<'_>) -> PageResult {
             let names = context.fetch_patients(ended.iter().map(|bed| &bed.name).collect()).await;
             record::render_recently_ended(context, &ended, &names)
         }
-        Err(_) => Notice::warning(t!(context, "web-ward-endings-unavailable")).render(),
+        Err(_) => Notice::warning(t!(context, "web-ward-endings-unavailable")).to_html(),
     };
 
     let rows = all.iter().map(|(patient, bed)| {

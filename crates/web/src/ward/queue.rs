@@ -8,7 +8,7 @@ use crate::request::fields::{Fields, with};
 use crate::ui::{self, Button, Field, Notice};
 use api::v1;
 use i18n::t;
-use maud::{Markup, html};
+use maud::{Html, html};
 
 /// Renders the queue and the form.
 pub async fn page(context: &RequestContext<'_>) -> PageResult {
@@ -66,7 +66,7 @@ async fn render(context: &RequestContext<'_>, error: Option<&str>) -> PageResult
     Page::new(t!(context, "web-ward-queue")).live("live").render(context, body)
 }
 
-fn summary(context: &RequestContext<'_>, queue: &v1::GetEmergencyQueueResponse) -> Markup {
+fn summary(context: &RequestContext<'_>, queue: &v1::GetEmergencyQueueResponse) -> Html {
     let facts = ui::Facts::default()
         .with(t!(context, "web-ward-way"), queue.incoming)
         .with(t!(context, "web-ward-arrived-last-hour"), queue.arrived_last_hour);

@@ -15,7 +15,7 @@ use api::v1::{self, CommitmentStatus as Status};
 use http::StatusCode;
 use i18n::{Message, t};
 use input::values::time::parse_time;
-use maud::{Markup, Render, html};
+use maud::{Html, ToHtml, html};
 use prost_types::Timestamp;
 use std::fmt::Display;
 
@@ -88,7 +88,7 @@ impl BookingAction {
 }
 
 /// Renders the button that records an action on a booking and returns to the current page.
-pub fn button(context: &RequestContext<'_>, bed: &v1::Commitment, step: BookingAction) -> Markup {
+pub fn button(context: &RequestContext<'_>, bed: &v1::Commitment, step: BookingAction) -> Html {
     let label = context.translate(step.texts().0);
     Button::submit(label).post("record", step.fields(bed.id, &context.page))
 }
@@ -100,10 +100,10 @@ pub fn main_button(
     booking: &str,
     step: BookingAction,
     back: &str,
-) -> Markup {
+) -> Html {
     if step == BookingAction::Discharge {
         let url = with("id", booking).with("page", back).to_url("discharge");
-        return Button::link(t!(context, "web-ward-record-discharge"), url).main().render();
+        return Button::link(t!(context, "web-ward-record-discharge"), url).main().to_html();
     }
     let label = context.translate(step.texts().0);
     Button::submit(label).main().post("record", step.fields(booking, back))
@@ -133,7 +133,7 @@ const DISCHARGE_TIME: TimeField = TimeField {
 };
 
 impl TimeField {
-    fn form(&self, context: &RequestContext<'_>, booking: impl Display, back: &str) -> Markup {
+    fn form(&self, context: &RequestContext<'_>, booking: impl Display, back: &str) -> Html {
         let field = Field::input("datetime-local", self.name, context.translate(self.label))
             .required()
             .button(Button::submit(t!(context, "web-ward-record-with-time")));
@@ -159,24 +159,24 @@ impl TimeField {
 }
 
 /// Renders the form that records an earlier arrival at a bed, and returns to the page `back`.
-pub fn earlier_arrival_form(context: &RequestContext<'_>, booking: &str, back: &str) -> Markup {
+pub fn earlier_arrival_form(context: &RequestContext<'_>, booking: &str, back: &str) -> Html {
     ARRIVAL_TIME.form(context, booking, back)
 }
 
 /// Renders the form that records an earlier discharge, and returns to the page `back`.
-pub fn earlier_discharge_form(context: &RequestContext<'_>, booking: u64, back: &str) -> Markup {
+pub fn earlier_discharge_form(context: &RequestContext<'_>, booking: u64, back: &str) -> Html {
     DISCHARGE_TIME.form(context, booking, back)
 }
 
 /// Renders the button that undoes an admitted patient's arrival.
-pub fn mistaken_arrival_button(context: &RequestContext<'_>, bed: &v1::Commitment) -> Markup {
+pub fn mistaken_arrival_button(context: &RequestContext<'_>, bed: &v1::Commitment) -> Html {
     let fields = with("id", bed.id).with("what", MISTAKEN_ARRIVAL);
     Button::submit(t!(context, "web-ward-arrival-recorded-mistake")).post("record", fields)
 }
 
 /// Returns the confirmation text for the action that `fields` describes, and the button that undoes
 /// the action.
-fn describe(context: &RequestContext<'_>, fields: &Fields) -> Option<(String, Markup)> {
+fn describe(context: &RequestContext<'_>, fields: &Fields) -> Option<(String, Html)> {
     let step = BookingAction::from_code(fields.text("done"))?;
     let id = fields.parsed("id")?;
     let case = match fields.parsed::<u64>("referral") {
@@ -196,7 +196,7 @@ fn describe(context: &RequestContext<'_>, fields: &Fields) -> Option<(String, Ma
 }
 
 /// Renders a confirmation of the action that the user has just recorded or undone.
-pub fn render_notice(context: &RequestContext<'_>) -> Markup {
+pub fn render_notice(context: &RequestContext<'_>) -> Html {
     html! { @if let Some((text, remedy)) = describe(context, &context.fields) {
         (notice::render(context, &text, remedy))
     } }
@@ -212,7 +212,7 @@ pub fn render_recently_ended(
     context: &RequestContext<'_>,
     ended: &[v1::Commitment],
     names: &PatientsByCase,
-) -> Markup {
+) -> Html {
     let row = |booking: &v1::Commitment| {
         let (text, undo) = describe(context, &BookingAction::that_ended(booking)?.notice(booking))?;
         let time = datetime::format_hour(booking.end_time?, &booking.time_zone);

@@ -11,7 +11,7 @@ use crate::ui::{self, Button, Card, Icon, Notice, Tag};
 use api::names::NameField;
 use api::v1::{self, CommitmentStatus, Freshness};
 use i18n::{Message, t};
-use maud::{Markup, Render, html};
+use maud::{Html, ToHtml, html};
 
 /// The buttons that move one bed. Each entry has the label, the state next to which the button is
 /// shown, the state that the bed leaves, and the state that it enters.
@@ -98,18 +98,18 @@ impl Ward {
     }
 
     /// Renders the age of the last report, as a warning if another is due.
-    pub fn report_age(&self, context: &RequestContext<'_>) -> Markup {
+    pub fn report_age(&self, context: &RequestContext<'_>) -> Html {
         match self.capacity.heard_time.map(|time| context.render_age(time)) {
             Some(age) if self.capacity.freshness() == Freshness::Fresh => age,
             Some(age) => {
-                Tag::warning(html! { (t!(context, "web-ward-report-due")) br; (age) }).render()
+                Tag::warning(html! { (t!(context, "web-ward-report-due")) br; (age) }).to_html()
             }
-            None => Tag::warning(t!(context, "web-never-reported")).render(),
+            None => Tag::warning(t!(context, "web-never-reported")).to_html(),
         }
     }
 
     /// Warns that counts entered here do not last, if the hospital's system reports the ward.
-    pub fn overwrite_warning(&self, context: &RequestContext<'_>) -> Markup {
+    pub fn overwrite_warning(&self, context: &RequestContext<'_>) -> Html {
         let warning = Notice::warning(t!(context, "web-ward-board-overwrites"));
         html! { @if !self.capacity.board.is_empty() { (warning) } }
     }
@@ -145,7 +145,7 @@ fn percent_taken(free: u32, total: u32) -> Option<u32> {
 }
 
 /// Renders the free beds and the occupancy of the wards that are reporting.
-pub fn render_totals(context: &RequestContext<'_>, wards: &[Ward]) -> Markup {
+pub fn render_totals(context: &RequestContext<'_>, wards: &[Ward]) -> Html {
     let reporting = wards.iter().filter(|ward| ward.is_reporting());
     let vacant = reporting.clone().map(Ward::vacant).sum();
     let (free, total) = reporting
@@ -187,7 +187,7 @@ pub fn render_all(context: &RequestContext<'_>, wards: &[Ward]) -> Card {
     })
 }
 
-fn render_row(context: &RequestContext<'_>, ward: &Ward) -> Markup {
+fn render_row(context: &RequestContext<'_>, ward: &Ward) -> Html {
     let columns = || FIGURE_COLUMNS.into_iter().zip(ward.figures());
     let parts: Vec<_> = columns().map(|((class, _), beds)| (class, beds)).collect();
     let percent = percent_taken(ward.vacant(), ward.count.total()).filter(|_| ward.is_reporting());
@@ -219,7 +219,7 @@ fn render_row(context: &RequestContext<'_>, ward: &Ward) -> Markup {
 
 /// Describes the bed report that the user has just made, with an undo button as long as no newer
 /// report exists.
-fn render_notice(context: &RequestContext<'_>, ward: &Ward) -> Markup {
+fn render_notice(context: &RequestContext<'_>, ward: &Ward) -> Html {
     let fields = &context.fields;
     let tapped = fields.parsed("tap").and_then(|tap: usize| MOVE_BUTTONS.get(tap));
     let text = match (fields.text("beds"), tapped) {
@@ -243,7 +243,7 @@ fn render_notice(context: &RequestContext<'_>, ward: &Ward) -> Markup {
 }
 
 /// Renders what is wrong with a ward's count, and the link to its beds by number.
-fn render_remarks(context: &RequestContext<'_>, ward: &Ward) -> Markup {
+fn render_remarks(context: &RequestContext<'_>, ward: &Ward) -> Html {
     let v1::Capacity { overcommitted, registered, claimed_beds, .. } = ward.capacity;
     let unplaced = ward.count.unplaced_arrivals;
     let reports_no_beds = ward.is_reporting() && ward.count.total() == 0;
@@ -266,7 +266,7 @@ fn render_remarks(context: &RequestContext<'_>, ward: &Ward) -> Markup {
 }
 
 /// Renders a ward's beds by state, with the buttons that move, recount or confirm them.
-pub fn render_controls(context: &RequestContext<'_>, ward: &Ward) -> Markup {
+pub fn render_controls(context: &RequestContext<'_>, ward: &Ward) -> Html {
     let Ward { capacity, count, .. } = ward;
     let fields = with("ward", &capacity.name);
     let by_state = html! { div.bed-states { @for &state in BedState::ALL { div.effect.stack.tight {

@@ -5,7 +5,7 @@ use super::desk::ClientContext;
 use crate::cluster::counters::CallResult;
 use ledger::model::Author;
 use ledger::{Command, Operation, View};
-use rand::Rng;
+use rand::RngExt;
 use rand_chacha::ChaCha8Rng;
 use replica::{Instant, ProposeError};
 use std::time::Duration;

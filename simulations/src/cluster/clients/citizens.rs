@@ -16,7 +16,7 @@ use ledger::operations::{
     GrantConsent, Justify, PutPolicy, RevokeConsent,
 };
 use ledger::{Operation, View};
-use rand::Rng;
+use rand::RngExt;
 use rand::seq::IndexedRandom;
 use rand_chacha::ChaCha8Rng;
 

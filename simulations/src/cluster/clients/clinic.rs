@@ -16,7 +16,7 @@ use ledger::operations::{
     SetModality,
 };
 use ledger::{Operation, View};
-use rand::Rng;
+use rand::RngExt;
 use rand::seq::{IndexedRandom, IteratorRandom};
 use rand_chacha::ChaCha8Rng;
 use std::ops::Range;
@@ -113,7 +113,7 @@ fn generate(view: &View, rng: &mut ChaCha8Rng) -> Option<(Author, Operation)> {
 fn random_series(rng: &mut ChaCha8Rng, weeks: u64) -> Operation {
     let all =
         (0..weeks).flat_map(|week| (0..SLOTS_PER_WEEK).map(move |slot| slot_start(week, slot)));
-    let starts = all.choose_multiple(rng, 2);
+    let starts = all.sample(rng, 2);
     let person = Some(random_person(rng));
     let best_effort = rng.random();
     Operation::BookSeries(BookSeries {

@@ -18,7 +18,7 @@ use ledger::operations::{
     Arrive, AttachEnvelope, Cancel, Confirm, Discharge, Hold, HoldItem, HoldOrBook, Release,
 };
 use ledger::{Applied, Command, Done, Operation, Outcome, Rejection, View};
-use rand::Rng;
+use rand::RngExt;
 use rand::seq::IndexedRandom;
 use rand_chacha::ChaCha8Rng;
 use replica::{Consistency, Instant, ProposeError, ReadError, Replica};
@@ -259,7 +259,7 @@ impl Desk {
             .map(|_| {
                 let count = self.rng.random_range(1..=3);
                 let all = places();
-                HoldItem::new(all.choose_multiple(&mut self.rng, count).copied())
+                HoldItem::new(all.sample(&mut self.rng, count).copied())
             })
             .collect();
         let held = self.rng.random_ratio(1, 2);

@@ -8,7 +8,7 @@ use crate::cluster::country::operator;
 use ledger::model::{AddedField, Author, Detail, DetailField, Encrypted, PersonId};
 use ledger::operations::PutDetails;
 use ledger::{Operation, View};
-use rand::Rng;
+use rand::RngExt;
 use rand_chacha::ChaCha8Rng;
 use replica::Instant;
 use std::panic::{AssertUnwindSafe, catch_unwind};

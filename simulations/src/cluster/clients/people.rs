@@ -12,7 +12,7 @@ use ledger::model::{
 };
 use ledger::operations::{AffiliationLine, FeedAffiliations, PutPolicy};
 use ledger::{Command, Operation};
-use rand::Rng;
+use rand::RngExt;
 use rand_chacha::ChaCha8Rng;
 use std::num::NonZeroU128;
 

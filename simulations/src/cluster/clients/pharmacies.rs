@@ -13,7 +13,7 @@ use ledger::operations::{
     StockCountCutoff, StockRow, UndoDispense,
 };
 use ledger::{Operation, View};
-use rand::Rng;
+use rand::RngExt;
 use rand::seq::IteratorRandom;
 use rand_chacha::ChaCha8Rng;
 

@@ -16,7 +16,7 @@ use ledger::operations::{
     SetIntake, Suspend, TriageReferral,
 };
 use ledger::{Operation, View};
-use rand::Rng;
+use rand::RngExt;
 use rand::seq::IndexedRandom;
 use rand_chacha::ChaCha8Rng;
 

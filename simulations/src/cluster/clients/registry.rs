@@ -7,7 +7,7 @@ use crate::cluster::country::{BEDS_PER_WARD, FACILITY_COUNT, operator, ward};
 use ledger::model::{AddedField, BedCount};
 use ledger::operations::{ConfirmCapacity, Report};
 use ledger::{Command, Operation};
-use rand::Rng;
+use rand::RngExt;
 use rand_chacha::ChaCha8Rng;
 use replica::{Instant, Replica};
 use std::time::Duration;

@@ -7,7 +7,7 @@ use crate::cluster::country::places;
 use ledger::model::{Author, Revision, Role};
 use ledger::operations::{Hold, HoldItem, HoldOrBook};
 use ledger::{Command, Operation};
-use rand::Rng;
+use rand::RngExt;
 use rand::seq::IndexedRandom;
 use rand_chacha::ChaCha8Rng;
 use replica::{Instant, ProposeError, Replica};
@@ -83,7 +83,7 @@ impl Visitor {
 
 /// Generates a short anonymous hold with two random candidates.
 fn random_hold(rng: &mut ChaCha8Rng) -> Hold {
-    let item = HoldItem::new(places().choose_multiple(rng, 2).copied());
+    let item = HoldItem::new(places().sample(rng, 2).copied());
     Hold {
         items: [item].into(),
         terms: HoldOrBook::Hold { seconds: 10 },

@@ -7,7 +7,7 @@ use crate::cluster::mutant::Mutant;
 use ledger::model::{AddedField, BedCount, Registered, RequestId};
 use ledger::operations::Report;
 use ledger::{Command, Operation};
-use rand::Rng;
+use rand::RngExt;
 use rand_chacha::ChaCha8Rng;
 use replica::{Consistency, Instant};
 use std::time::Duration;

@@ -4,7 +4,7 @@ use super::desk::ClientContext;
 use crate::cluster::mutant::Mutant;
 use ledger::Event;
 use ledger::model::Revision;
-use rand::Rng;
+use rand::RngExt;
 use rand::seq::IndexedRandom;
 use rand_chacha::ChaCha8Rng;
 use replica::EventBatch;

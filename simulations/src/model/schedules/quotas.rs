@@ -197,7 +197,7 @@ impl Model {
                 let mut retained = agenda.sessions.clone().unwrap_or_default().list;
                 retained.retain(|item| is_used(item) && (!is_new || item.until <= self.moment));
                 retained.retain(|item| own.list.iter().all(|later| item.until <= later.from));
-                own.list.insert_from_slice(0, &retained);
+                own.list.splice(..0, retained);
                 let rates = own.list.iter().filter_map(|item| item.weekly.0);
                 own.overbooking = rates.map(|item| item.overbooking).max().unwrap_or(0);
             }

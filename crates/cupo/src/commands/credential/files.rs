@@ -325,9 +325,9 @@ fn day_or_today(date: Option<LocalDate>) -> Result<Day, LocalError> {
 
 /// Returns random bytes from the operating system's RNG.
 pub(crate) fn random_bytes<const BYTES: usize>() -> Result<RandomBytes<BYTES>, LocalError> {
-    use rand::TryRngCore;
+    use rand::TryRng;
     let mut bytes = [0; BYTES];
-    let result = rand::rngs::OsRng.try_fill_bytes(&mut bytes);
+    let result = rand::rngs::SysRng.try_fill_bytes(&mut bytes);
     result.map_err(|error| LocalError::NoRandomness(error.to_string()))?;
     Ok(RandomBytes::new(bytes))
 }

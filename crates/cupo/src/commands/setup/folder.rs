@@ -9,7 +9,7 @@ use configuration::{Address, CLUSTER_FILE, NodeFlags};
 use errors::LocalError;
 use i18n::t;
 use input::files::{self, invalid_file_error, unreadable_error};
-use rand::TryRngCore;
+use rand::TryRng;
 use std::collections::BTreeSet;
 use std::fs::{self, DirBuilder, File, Permissions};
 use std::io;
@@ -279,7 +279,7 @@ fn node_ids_in_directory(directory: &Path, suffix: &str) -> Result<BTreeSet<u64>
 /// Returns 32 random bytes in hexadecimal.
 fn random_key() -> Result<Zeroizing<String>, LocalError> {
     let mut bytes = Zeroizing::new([0; 32]);
-    let filled = rand::rngs::OsRng.try_fill_bytes(&mut *bytes);
+    let filled = rand::rngs::SysRng.try_fill_bytes(&mut *bytes);
     filled.map_err(|error| LocalError::NoRandomness(error.to_string()))?;
     Ok(Zeroizing::new(audit::to_hex(&*bytes)))
 }

@@ -21,7 +21,7 @@ use prost::bytes::Bytes;
 use prost_reflect::{DescriptorPool, MethodDescriptor};
 use rand::rngs::StdRng;
 use rand::seq::IndexedRandom;
-use rand::{Rng, SeedableRng};
+use rand::{RngExt, SeedableRng};
 use std::collections::BTreeSet;
 use tonic::body::Body;
 use tonic::codegen::http;

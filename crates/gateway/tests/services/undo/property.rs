@@ -12,7 +12,7 @@ use api::v1;
 use input::policy::example_pathways;
 use rand::rngs::StdRng;
 use rand::seq::{IndexedRandom, SliceRandom};
-use rand::{Rng, SeedableRng};
+use rand::{RngExt, SeedableRng};
 use std::collections::{BTreeMap, BTreeSet};
 use v1::medicine_service_client::MedicineServiceClient;
 use v1::recent_change::Kind;

@@ -79,7 +79,7 @@ impl RevocationList {
             return Err(RevocationListError::InvalidSignature { id });
         }
         let list = Self::from_claims(message.payload()).ok_or(malformed)?;
-        let day = i32::try_from(list.issued_at_seconds / DAY_SECONDS).map_or(i32::MAX, |day| day);
+        let day = i32::try_from(list.issued_at_seconds / DAY_SECONDS).unwrap_or(i32::MAX);
         if !(published.signs_from()..=published.signs_until()).contains(&Day(day)) {
             return Err(RevocationListError::KeyNotInUse { id, issued: Day(day) });
         }

@@ -6,7 +6,7 @@ use crate::model::{
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 use core::num::{NonZeroU8, NonZeroU128};
-use smallvec::{Array, SmallVec};
+use smallvec::SmallVec;
 
 /// A value that a command can carry. [`AddedField`] must not implement this trait, so that a new
 /// field does not compile until it declares its feature.
@@ -76,7 +76,7 @@ implement! {
 
 implement! {
     [T: RequiredLevel] Option<T>, [T: RequiredLevel] Vec<T>,
-    [A: Array<Item: RequiredLevel>] SmallVec<A>
+    [T: RequiredLevel, const N: usize] SmallVec<T, N>
         => |items| highest_level(items.iter())
 }
 

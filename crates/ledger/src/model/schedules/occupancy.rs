@@ -25,7 +25,7 @@ struct OccupancyLists {
     /// Each commitment and its slot index, in grant order.
     live: Vec<(CommitmentId, u16)>,
     /// The index and commitment count of each occupied slot, sorted by index.
-    counts: SmallVec<[(u16, u8); INLINE_COUNTS]>,
+    counts: SmallVec<(u16, u8), INLINE_COUNTS>,
 }
 
 impl Occupancy {

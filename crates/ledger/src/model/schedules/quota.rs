@@ -140,7 +140,7 @@ impl Session {
 pub struct Sessions {
     /// The sessions, sorted by time; in a command, by practitioner and then time. A weekly agenda
     /// usually has one, which repeats.
-    pub list: SmallVec<[Session; 1]>,
+    pub list: SmallVec<Session, 1>,
     /// The percentage by which the sessions are overbooked. In a weekly agenda each session has its
     /// own percentage, and this is the highest of them.
     pub overbooking: u8,

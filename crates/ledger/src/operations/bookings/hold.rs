@@ -33,7 +33,7 @@ use smallvec::SmallVec;
 #[derive(Clone, Debug, PartialEq, Eq, Digestible, RequiredLevel)]
 pub struct Hold {
     /// The places to take together, such as a teleconsultation's local room and remote specialist.
-    pub items: SmallVec<[HoldItem; 1]>,
+    pub items: SmallVec<HoldItem, 1>,
     /// Whether to hold the places, and for how long, or book them directly.
     pub terms: HoldOrBook,
     /// How many seconds the patient has to arrive once the bed is booked; 0 for the default.
@@ -65,7 +65,7 @@ pub struct Hold {
 #[derive(Clone, Debug, PartialEq, Eq, Digestible, RequiredLevel)]
 pub struct HoldItem {
     /// The candidate places, best first.
-    pub candidates: SmallVec<[Place; 1]>,
+    pub candidates: SmallVec<Place, 1>,
 }
 
 impl HoldItem {

@@ -15,7 +15,7 @@ use smallvec::SmallVec;
 const LOAD_MAX: u64 = 3;
 
 /// Sorted entries. A bucket that is next to be split has twice the average number.
-type Bucket = SmallVec<[OwnedCommitment; 2 * LOAD_MAX as usize]>;
+type Bucket = SmallVec<OwnedCommitment, { 2 * LOAD_MAX as usize }>;
 
 /// A commitment, and the hash of its person's ID. The ID is hashed because a cluster without a
 /// policy accepts any ID, random or not.

@@ -100,7 +100,7 @@ impl ApplyContext<'_> {
                 overbooking = rates.max().unwrap_or(0);
             }
             // Copy the list, because converting it would keep a single session on the heap.
-            let list = SmallVec::from_slice(&list);
+            let list = SmallVec::from(list.as_slice());
             let sessions = (!list.is_empty()).then(|| Arc::new(Sessions { list, overbooking }));
             if sessions != existing.sessions.0 {
                 self.apply_schedule_event(ScheduleEvent::QuotasSet { agenda, sessions });

@@ -7,7 +7,7 @@ pub use build::Region;
 
 use super::html::render_page;
 use i18n::{Language, t};
-use maud::{Markup, html};
+use maud::{Html, html};
 
 /// A snapshot of a region's free beds.
 #[derive(Clone, Debug)]
@@ -122,7 +122,7 @@ impl RegionalBedList {
     }
 }
 
-fn table(wards: &[Ward], has_distance: bool, language: Language) -> Markup {
+fn table(wards: &[Ward], has_distance: bool, language: Language) -> Html {
     html! {
         table {
             thead { tr {
@@ -145,7 +145,7 @@ fn table(wards: &[Ward], has_distance: bool, language: Language) -> Markup {
     }
 }
 
-fn hospital_headings(has_distance: bool, language: Language) -> Markup {
+fn hospital_headings(has_distance: bool, language: Language) -> Html {
     html! {
         @if has_distance { th.number { "km" } }
         th.name { (t!(language, "document-facility")) }
@@ -156,7 +156,7 @@ fn hospital_headings(has_distance: bool, language: Language) -> Markup {
     }
 }
 
-fn hospital_cells(hospital: &Hospital, has_distance: bool) -> Markup {
+fn hospital_cells(hospital: &Hospital, has_distance: bool) -> Html {
     html! {
         @if has_distance {
             td.number { @if let Some(km) = hospital.kilometres { (km) } }
@@ -174,7 +174,7 @@ fn hospital_cells(hospital: &Hospital, has_distance: bool) -> Markup {
 
 /// Renders a blank table in which staff write down the transfers made during an outage, with the
 /// data needed to enter them into cupo later. The table has no column for patient names.
-fn blank_table(language: Language) -> Markup {
+fn blank_table(language: Language) -> Html {
     let heads = [
         t!(language, "document-time"),
         t!(language, "document-patient-identifier"),

@@ -11,7 +11,7 @@ use api::names::NameField;
 use api::v1;
 use api::v1::ErrorReason;
 use i18n::{Message, t};
-use maud::{Markup, Render, html};
+use maud::{Html, ToHtml, html};
 use output::tables::labels;
 
 const PAGE: &str = "attachment";
@@ -48,10 +48,10 @@ impl ReferralFiles {
     }
 
     /// Renders the files and the form that adds one, which returns to the page `back`.
-    pub fn render(&self, context: &RequestContext<'_>, parent: &str, back: &str) -> Markup {
+    pub fn render(&self, context: &RequestContext<'_>, parent: &str, back: &str) -> Html {
         let files = match &self.0 {
             Ok(files) => files,
-            Err(error) => return Notice::error(error.message(context)).render(),
+            Err(error) => return Notice::error(error.message(context)).to_html(),
         };
         let fields = with("do", "add").with("back", back).with("parent", parent);
         let input = file_input(context).button(Button::submit(t!(context, "web-care-attach")));
@@ -60,17 +60,17 @@ impl ReferralFiles {
             div.tiles id="files" data-live { @for file in files { (tile(context, file, back)) } }
             (ui::upload_form(PAGE, fields, input))
         });
-        card.render()
+        card.to_html()
     }
 }
 
-fn tile(context: &RequestContext<'_>, file: &v1::Attachment, back: &str) -> Markup {
+fn tile(context: &RequestContext<'_>, file: &v1::Attachment, back: &str) -> Html {
     let id = file.name.id();
     let is_own = file.custodian.as_ref().is_some_and(|it| it.name == context.caller.facility);
     let source = if is_own { t!("web-care-file-own") } else { t!("web-care-file-received") };
     let meta = ui::meta(&[&size(file), &date(context, file), &context.translate(source)]);
     if let Some(warning) = warning(context, file).filter(|_| file.withdrawn) {
-        return Notice::warning(warning).advice(meta).render();
+        return Notice::warning(warning).advice(meta).to_html();
     }
 
     let title = context.translate(format_texts(file).0);
@@ -84,7 +84,7 @@ fn tile(context: &RequestContext<'_>, file: &v1::Attachment, back: &str) -> Mark
 }
 
 /// Renders the results that were released to the citizen: all, or those of one request.
-pub async fn own_results(context: &RequestContext<'_>, parent: &str) -> Result<Markup, PageError> {
+pub async fn own_results(context: &RequestContext<'_>, parent: &str) -> Result<Html, PageError> {
     let list = fetch(context, parent).await?.filter(|list| !list.attachments.is_empty());
     let Some(list) = list else { return Ok(html! {}) };
     let studies = rpc!(context, Studies.list_studies(ListStudiesRequest {}));
@@ -100,7 +100,7 @@ pub async fn own_results(context: &RequestContext<'_>, parent: &str) -> Result<M
             .detail(ui::optional(warning(context, file).map(Tag::warning)))
             .end(html! { @if !file.withdrawn { (open_link(context, file)) } })
     });
-    Ok(Card::new(t!(context, "web-care-own-results")).counted_list(rows).render())
+    Ok(Card::new(t!(context, "web-care-own-results")).counted_list(rows).to_html())
 }
 
 fn warning(context: &RequestContext<'_>, file: &v1::Attachment) -> Option<&'static str> {
@@ -111,7 +111,7 @@ fn warning(context: &RequestContext<'_>, file: &v1::Attachment) -> Option<&'stat
     }
 }
 
-fn date(context: &RequestContext<'_>, file: &v1::Attachment) -> Markup {
+fn date(context: &RequestContext<'_>, file: &v1::Attachment) -> Html {
     let stored = file.create_time.zip(file.custodian.as_ref());
     ui::optional(stored.map(|(time, custodian)| context.date_time(time, &custodian.time_zone)))
 }
@@ -133,9 +133,9 @@ fn format_texts(file: &v1::Attachment) -> (Message, Message) {
 }
 
 /// Renders the link that opens a file, with its size.
-pub fn open_link(context: &RequestContext<'_>, file: &v1::Attachment) -> Markup {
+pub fn open_link(context: &RequestContext<'_>, file: &v1::Attachment) -> Html {
     let label = format!("{} ({})", context.translate(format_texts(file).1), size(file));
-    Button::link(label, with("id", file.name.id()).to_url(PAGE)).render()
+    Button::link(label, with("id", file.name.id()).to_url(PAGE)).to_html()
 }
 
 /// Returns the field for a document. It must be the last field of its form.

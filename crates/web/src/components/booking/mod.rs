@@ -24,7 +24,7 @@ use crate::ui::{self, Button, Notice};
 use api::names::{Name, NameField};
 use api::v1::{self, BasisKind, CommitmentStatus as Status, Modality};
 use i18n::t;
-use maud::{Markup, Render, html};
+use maud::{Html, ToHtml, html};
 use output::tables::schedules;
 
 /// A hold or booking with its facility.
@@ -255,14 +255,14 @@ impl BookingView {
     }
 
     /// Renders the buttons of a hold, or says who can confirm it.
-    pub fn hold_buttons(&self, context: &RequestContext<'_>) -> Markup {
+    pub fn hold_buttons(&self, context: &RequestContext<'_>) -> Html {
         let has_consent = self.pending_consent_request().is_none();
         if !self.commitment.referral.is_empty() {
             let notice = Notice::warning(t!(context, "web-booking-hospital-yet-accept"));
             return ui::optional(has_consent.then_some(notice));
         }
         if !self.offers_hold_changes(context) {
-            return Notice::warning(t!(context, "web-booking-held-by-other-user")).render();
+            return Notice::warning(t!(context, "web-booking-held-by-other-user")).to_html();
         }
 
         let hold = with("id", self.commitment.id).with("fencing", self.commitment.fencing);

@@ -11,7 +11,7 @@ use api::v1;
 use i18n::t;
 use input::shifts;
 use ledger::limits::SERIES_VISITS_MAX;
-use maud::{Markup, html};
+use maud::{Html, html};
 use output::tables::schedules;
 use prost::bytes::Bytes;
 
@@ -19,7 +19,7 @@ use prost::bytes::Bytes;
 pub const FIELDS: [&str; 3] = ["count", "days", "weeks"];
 
 /// Renders the number of visits, their weekdays and their interval.
-pub fn inputs(context: &RequestContext<'_>, is_required: bool) -> Markup {
+pub fn inputs(context: &RequestContext<'_>, is_required: bool) -> Html {
     let field =
         |kind, name, label| Field::input(kind, name, label).value(context.fields.text(name));
     let count = field("number", "count", t!(context, "web-desk-number-visits"))

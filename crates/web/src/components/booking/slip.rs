@@ -11,13 +11,13 @@ use api::convert::ward_table::ward_excludes_age;
 use api::names::NameField;
 use api::v1::{self, BasisKind, CommitmentStatus as Status};
 use i18n::t;
-use maud::{Markup, html};
+use maud::{Html, html};
 use output::tables::labels;
 use prost_types::Timestamp;
 
 impl BookingView {
     /// Renders the slip for staff, under its warnings.
-    pub fn slip(&self, context: &RequestContext<'_>) -> Markup {
+    pub fn slip(&self, context: &RequestContext<'_>) -> Html {
         let card = Card::new(t!(context, "web-booking-slip"));
         html! { (self.alerts(context)) (self.fill_slip(context, card, &self.facts(context))) }
     }
@@ -99,7 +99,7 @@ impl BookingView {
     }
 
     /// Renders the warnings that go above the slip.
-    pub fn alerts(&self, context: &RequestContext<'_>) -> Markup {
+    pub fn alerts(&self, context: &RequestContext<'_>) -> Html {
         let commitment = &self.commitment;
         let age_years = self.patients.age_years(&commitment.name);
         let mismatch = match context.portal {
@@ -134,18 +134,18 @@ pub fn slip_lines(
     facility: &v1::Facility,
     service: &str,
     slot_start_time: Option<Timestamp>,
-) -> Markup {
+) -> Html {
     let visit = v1::Commitment { service: service.into(), slot_start_time, ..Default::default() };
     BookingView::list_entry(visit, facility.clone()).with_visit(context, Facts::default()).rows()
 }
 
 /// Tells a patient how to prepare, unless `text` is empty.
-pub fn preparation_notice(context: &RequestContext<'_>, text: &str) -> Markup {
+pub fn preparation_notice(context: &RequestContext<'_>, text: &str) -> Html {
     let notice = Notice::warning(t!(context, "care-column-preparation")).advice(text);
     ui::optional((!text.is_empty()).then_some(notice))
 }
 
-fn render_time(context: &RequestContext<'_>, time: Timestamp, zone: &str) -> Markup {
+fn render_time(context: &RequestContext<'_>, time: Timestamp, zone: &str) -> Html {
     html! {
         b { (capitalize(&context.date_time(time, zone))) } " " small { (context.zone_label(zone)) }
     }
@@ -156,7 +156,7 @@ pub fn facility_lines(
     context: &RequestContext<'_>,
     facility: &v1::Facility,
     has_address: bool,
-) -> Markup {
+) -> Html {
     let institution = places::institution_label(&facility.institution);
     let address = ui::optional(has_address.then_some(&facility.address));
     html! {

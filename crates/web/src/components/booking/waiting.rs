@@ -9,7 +9,7 @@ use crate::ui::{self, Field};
 use api::v1;
 use calendar::DAY_MINUTES;
 use i18n::t;
-use maud::{Markup, html};
+use maud::{Html, html};
 use output::tables::weekday;
 use prost::bytes::Bytes;
 use serde::Deserialize;
@@ -68,7 +68,7 @@ pub fn initial_values(entry: Option<v1::Waiter>, mut hours: Option<v1::Hours>) -
 }
 
 /// Renders the fields that [`submit`] reads, except `service` and `join`.
-pub fn inputs(context: &RequestContext<'_>, values: &Fields) -> Markup {
+pub fn inputs(context: &RequestContext<'_>, values: &Fields) -> Html {
     let time = |name: &str, label: &str| {
         let minutes = HOURS_OFFERED.map(|hour| hour * 60).chain([0]).chain(values.parsed(name));
         let options = minutes.collect::<BTreeSet<u32>>().into_iter().map(|minute| match minute {
@@ -129,7 +129,7 @@ pub async fn submit(context: &RequestContext<'_>, person: Bytes) -> Result<(), P
 }
 
 /// Describes an entry's days and hours.
-pub fn describe(context: &RequestContext<'_>, entry: &v1::Waiter) -> Markup {
+pub fn describe(context: &RequestContext<'_>, entry: &v1::Waiter) -> Html {
     let Some(hours) = &entry.hours else {
         return ui::meta(&[&t!(context, "web-patient-wait-any-time")]);
     };

@@ -1,7 +1,7 @@
 //! The base map under the pins: land, state borders and the largest towns.
 
 use super::{PIN_SPACING, Point};
-use maud::{Markup, html};
+use maud::{Html, html};
 
 /// Half of the map's width and height, in SVG units.
 const HALF_SIZE: f64 = 150.0;
@@ -63,7 +63,7 @@ struct Town {
 }
 
 /// Renders the base map. No name covers one of `marks`, each of which has the size of a pin.
-pub(super) fn render(projection: &Projection, marks: &[Point]) -> Markup {
+pub(super) fn render(projection: &Projection, marks: &[Point]) -> Html {
     let land = land_path(projection);
     html! {
         @if !land.is_empty() { path.land.here d=(land) {} }

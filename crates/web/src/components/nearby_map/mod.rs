@@ -7,7 +7,7 @@ use crate::request::context::RequestContext;
 use api::v1;
 use base::Projection;
 use i18n::t;
-use maud::{Markup, html};
+use maud::{Html, html};
 
 /// The radius of the outer ring, in SVG units.
 const OUTER_RING_RADIUS: f64 = 128.0;
@@ -27,7 +27,7 @@ pub fn render(
     start: Option<v1::Position>,
     start_name: &str,
     all: &[v1::Candidate],
-) -> Markup {
+) -> Html {
     let Some(from) = start else { return html! {} };
     if all.is_empty() || all.iter().any(|place| places::is_remote(place.kind)) {
         return html! {};

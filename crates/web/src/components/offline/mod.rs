@@ -8,7 +8,7 @@ use crate::request::context::RequestContext;
 use crate::request::portal::Portal;
 use crate::ui::{Button, Icon};
 use i18n::t;
-use maud::{Markup, html};
+use maud::{Html, html};
 
 /// The page that works without internet, in the ward's portal.
 pub const PAGE: &str = "offline";
@@ -17,7 +17,7 @@ pub const PAGE: &str = "offline";
 pub const VALUE: &str = "%value%";
 
 /// Renders a text whose each [`VALUE`] the script fills in with the next of these values.
-pub fn with_values(text: &str, names: &[&str]) -> Markup {
+pub fn with_values(text: &str, names: &[&str]) -> Html {
     html! { @for (index, part) in text.split(VALUE).enumerate() {
         @if let Some(name) = index.checked_sub(1).and_then(|index| names.get(index)) {
             span data-value=(name) {}
@@ -32,7 +32,7 @@ pub fn is_active(context: &RequestContext<'_>) -> bool {
 }
 
 /// Renders the banner, of which `offline.js` shows the part for the connection's state.
-pub fn banner(context: &RequestContext<'_>) -> Markup {
+pub fn banner(context: &RequestContext<'_>) -> Html {
     if !is_active(context) {
         return html! {};
     }

@@ -9,11 +9,11 @@ use crate::request::error::PageError;
 use crate::ui::{Card, NextStep};
 use api::v1::WardFit;
 use i18n::t;
-use maud::{Markup, html};
+use maud::{Html, html};
 
 impl Results<'_> {
     /// Renders the decision. The recommended ward is the first that a form names.
-    pub fn render_decision(&self) -> Result<Markup, PageError> {
+    pub fn render_decision(&self) -> Result<Html, PageError> {
         let Self { context, request, ref found, .. } = *self;
         let comparison = self.comparison()?;
         let stabilising = self.remedies.stabilising.as_ref().map(|ward| &ward.service);
@@ -44,7 +44,7 @@ impl Results<'_> {
     }
 
     /// Renders what to do while no ward can be recommended.
-    fn search_step(&self) -> Markup {
+    fn search_step(&self) -> Html {
         let context = self.context;
         let title = match &self.remedies.stabilising {
             None => self.no_place_title().to_owned(),
@@ -58,7 +58,7 @@ impl Results<'_> {
         html! { (NextStep { turn: "", title: &title, detail, action: self.refer_form() }) }
     }
 
-    fn other_options(&self, comparison: &Comparison<'_>) -> Result<Markup, PageError> {
+    fn other_options(&self, comparison: &Comparison<'_>) -> Result<Html, PageError> {
         let mut rows = Vec::new();
         for (index, place) in self.found.candidates.iter().enumerate().skip(1) {
             rows.push(self.row(comparison, place, Listing::Ranked(index))?);

@@ -8,11 +8,11 @@ use crate::desk::{need, pathways};
 use crate::request::error::PageError;
 use crate::ui::{self, Card, NextStep, Notice};
 use i18n::t;
-use maud::{Markup, html};
+use maud::{Html, html};
 
 impl Results<'_> {
     /// Renders the warnings, the places and their map.
-    pub fn render_list(&self) -> Result<Markup, PageError> {
+    pub fn render_list(&self) -> Result<Html, PageError> {
         let Self { context, request, .. } = *self;
         let comparison = self.comparison()?;
         let start = request.need.near.or(self.origin.position);
@@ -57,7 +57,7 @@ impl Results<'_> {
     }
 
     /// Renders the ranked places or, without any, the best ones that meet fewer requirements.
-    fn places(&self, comparison: &Comparison<'_>) -> Result<Markup, PageError> {
+    fn places(&self, comparison: &Comparison<'_>) -> Result<Html, PageError> {
         let context = self.context;
         let mut rows = Vec::new();
         for (index, place) in self.found.candidates.iter().enumerate() {
@@ -101,7 +101,7 @@ impl Results<'_> {
     }
 
     /// Renders how the places were chosen, and the other ways to get one.
-    fn side_notes(&self) -> Result<Markup, PageError> {
+    fn side_notes(&self) -> Result<Html, PageError> {
         let context = self.context;
 
         Ok(ui::panel(html! {

@@ -17,7 +17,7 @@ use crate::request::error::{PageError, Required};
 use crate::ui::{self, Button, Card, Item, Notice};
 use api::v1::{self, BasisKind, service_kind::Kind};
 use i18n::t;
-use maud::{Markup, html};
+use maud::{Html, html};
 use output::tables::labels;
 use row::Listing;
 use std::collections::BTreeMap;
@@ -130,7 +130,7 @@ impl<'a> Results<'a> {
     }
 
     /// Renders that button as the page's main action.
-    fn refer_form(&self) -> Markup {
+    fn refer_form(&self) -> Html {
         let is_main = self.has_default();
         let button = self.refer_button().large().main_if(is_main).autofocus(is_main);
         button.post("refer", need::query(self.context))
@@ -146,7 +146,7 @@ impl<'a> Results<'a> {
     }
 
     /// Renders the nearest ward that can stabilise the patient.
-    fn stabilising(&self, comparison: &Comparison<'_>) -> Result<Markup, PageError> {
+    fn stabilising(&self, comparison: &Comparison<'_>) -> Result<Html, PageError> {
         let context = self.context;
         let Some(place) = &self.remedies.stabilising else {
             let warning = Notice::warning(t!(context, "pathway-stabilising-none"));
@@ -162,7 +162,7 @@ impl<'a> Results<'a> {
     }
 
     /// Renders the wards that give other care than the first, or that no road leads to.
-    fn overrides(&self, comparison: &Comparison<'_>) -> Result<Markup, PageError> {
+    fn overrides(&self, comparison: &Comparison<'_>) -> Result<Html, PageError> {
         let title = t!(self.context, "pathway-overrides-title");
         let rows = html! { ul.list { @for place in &self.remedies.overrides {
             (self.row(comparison, place, Listing::Override)?)
@@ -174,7 +174,7 @@ impl<'a> Results<'a> {
     }
 
     /// Renders how many services the search excluded, by reason.
-    fn exclusions(&self) -> Markup {
+    fn exclusions(&self) -> Html {
         let context = self.context;
         let rows = html! { ul.list { @for entry in &self.found.exclusions {
             (Item::new(context.cell_title(labels::exclusion_reason(entry.reason))).end(entry.count))

@@ -6,7 +6,7 @@ use crate::request::context::RequestContext;
 use crate::ui::{Card, Icon, Tag};
 use api::v1::{self, ExclusionReason as Reason};
 use i18n::t;
-use maud::{Markup, html};
+use maud::{Html, html};
 use output::tables::labels;
 
 /// Renders the hospitals, if there are any. Times are in `zone`.
@@ -14,7 +14,7 @@ pub fn render(
     context: &RequestContext<'_>,
     hospitals: &[v1::PassedOverHospital],
     zone: &str,
-) -> Markup {
+) -> Html {
     let rows = hospitals.iter().map(|hospital| {
         html! { li.item {
             div.grow {

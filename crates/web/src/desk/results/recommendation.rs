@@ -12,7 +12,7 @@ use crate::request::error::PageError;
 use crate::ui::{self, Facts, Notice, Recommendation, Tag};
 use api::v1::{self, TreatmentTier, WardFit};
 use i18n::t;
-use maud::{Markup, Render, html};
+use maud::{Html, ToHtml, html};
 
 const LISTING: Listing = Listing::Ranked(0);
 
@@ -21,7 +21,7 @@ impl Results<'_> {
         &self,
         comparison: &Comparison<'_>,
         best: &v1::Candidate,
-    ) -> Result<Markup, PageError> {
+    ) -> Result<Html, PageError> {
         let context = self.context;
         let hospital = self.hospital(best, LISTING)?;
         let drawbacks = self.drawbacks(best);
@@ -54,7 +54,7 @@ impl Results<'_> {
             times,
             note,
         };
-        Ok(recommendation.render())
+        Ok(recommendation.to_html())
     }
 
     /// Renders the button. It asks first if a doctor may prefer another course: the hospital has a
@@ -65,7 +65,7 @@ impl Results<'_> {
         best: &v1::Candidate,
         mut hospital: Hospital<'_>,
         drawbacks: &[Drawback],
-    ) -> Markup {
+    ) -> Html {
         if !self.can_send(best) {
             return self.refer_form();
         }
@@ -134,7 +134,7 @@ impl Results<'_> {
         best: &v1::Candidate,
         mut warnings: Vec<String>,
         drawbacks: &[Drawback],
-    ) -> Markup {
+    ) -> Html {
         let context = self.context;
         warnings.retain(|text| drawbacks.iter().all(|it| it.title != text));
         if self.is_none_in_time() {
@@ -149,7 +149,11 @@ impl Results<'_> {
         let contact =
             ui::meta(&[&telephone, &context.report_age(best.heard_time, best.freshness())]);
 
-        if lines.0.is_empty() { contact } else { Notice::warning(lines).action(contact).render() }
+        if ui::is_empty(&lines) {
+            contact
+        } else {
+            Notice::warning(lines).action(contact).to_html()
+        }
     }
 
     /// Names what the desk's own facility has, if no other hospital is better for the patient.

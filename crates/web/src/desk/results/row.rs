@@ -10,7 +10,7 @@ use crate::request::fields::Fields;
 use crate::ui::{self, Button, Icon, Tag};
 use api::v1::{self, BasisKind};
 use i18n::t;
-use maud::{Markup, Render, html};
+use maud::{Html, ToHtml, html};
 use output::Cell;
 use output::tables::diversion;
 
@@ -96,7 +96,7 @@ impl Results<'_> {
         comparison: &Comparison<'_>,
         place: &v1::Candidate,
         listing: Listing,
-    ) -> Result<Markup, PageError> {
+    ) -> Result<Html, PageError> {
         let context = self.context;
         let hospital = self.hospital(place, listing)?.with_drawbacks(&self.drawbacks(place));
         let mut row = comparison.row(&hospital);
@@ -121,7 +121,7 @@ impl Results<'_> {
                 (hours::local_time_suffix(context, start, zone, &self.origin))
                 (hours::quota_suffix(context, place.quota))
             };
-            return Ok(row.render());
+            return Ok(row.to_html());
         }
 
         let distance = place.distance_metres.map(|metres| Cell::Distance { metres: metres.into() });
@@ -139,7 +139,7 @@ impl Results<'_> {
             let duration = context.travel_time(seconds, place.travel_measured);
             row.caption = html! { (t!(context, "web-desk-treated-in", duration)) };
         }
-        Ok(row.render())
+        Ok(row.to_html())
     }
 
     /// Whether a place has the filled button and the focus.
@@ -148,7 +148,7 @@ impl Results<'_> {
     }
 
     /// Renders the kind of ward, what it has, and the patient's relation to it.
-    pub(super) fn chips(&self, place: &v1::Candidate) -> Markup {
+    pub(super) fn chips(&self, place: &v1::Candidate) -> Html {
         let context = self.context;
         let count = place.free;
         let has = |text| Tag::good(text).icon(Icon::Ok);
@@ -186,7 +186,7 @@ impl Results<'_> {
             if needed.area != bed.area || ![0, needed.age_group].contains(&bed.age_group))
     }
 
-    fn slot_links(&self, place: &v1::Candidate) -> Markup {
+    fn slot_links(&self, place: &v1::Candidate) -> Html {
         let context = self.context;
         let query = need::query(context).with("service", &place.service);
         let other = Button::link(t!(context, "web-desk-another-day-time"), query.to_url("hours"));
@@ -244,7 +244,7 @@ impl Results<'_> {
         place: &v1::Candidate,
         hospital: &Hospital<'_>,
         listing: Listing,
-    ) -> Markup {
+    ) -> Html {
         let context = self.context;
         let request = self.request;
         let call = ui::optional(Button::call(&hospital.facility.telephone));

@@ -21,21 +21,21 @@ use api::names::NameField;
 use api::v1::{self, ReferralStage as Stage};
 use i18n::t;
 use ledger::model::Moment;
-use maud::{Markup, Render, html};
+use maud::{Html, ToHtml, html};
 use output::tables::labels;
 
 /// Renders the home page.
 pub async fn home(context: &RequestContext<'_>) -> PageResult {
-    render_home(context, Markup::default()).await
+    render_home(context, Html::default()).await
 }
 
 /// Renders the home page with the reason why a patient or case was not opened.
 pub async fn home_with_error(context: &RequestContext<'_>, failure: &PageError) -> PageResult {
-    render_home(context, Notice::error(failure.message(context)).render()).await
+    render_home(context, Notice::error(failure.message(context)).to_html()).await
 }
 
 /// Renders the home page: the search results in `found`, followed by the worklists.
-pub async fn render_home(context: &RequestContext<'_>, found: Markup) -> PageResult {
+pub async fn render_home(context: &RequestContext<'_>, found: Html) -> PageResult {
     let facility = context.own_facility().await?;
     let lists = Box::pin(Worklists::fetch(context)).await?;
     let follow_ups = referrals::worklist::render_links(context).await;
@@ -62,7 +62,7 @@ pub async fn render_home(context: &RequestContext<'_>, found: Markup) -> PageRes
         detail: html! { (t!(context, "web-desk-identify-hint")) },
         action: html! {
             (Button::submit(t!(context, "web-desk-unidentified-patient")).icon(Icon::Plus)
-                .main_if(found.0.is_empty()).post(HOME, need.clone().with("unknown", 1)))
+                .main_if(ui::is_empty(&found)).post(HOME, need.clone().with("unknown", 1)))
             @if let Some(person) = demo_person {
                 (Button::submit(t!(context, "web-demo-patient"))
                     .post(HOME, need.with("card", person)))
@@ -99,7 +99,7 @@ struct Home {
 }
 
 impl Home {
-    fn render(&self, context: &RequestContext<'_>) -> Markup {
+    fn render(&self, context: &RequestContext<'_>) -> Html {
         let tools = [
             (t!(context, "incident-all"), "incidents", Icon::Warning),
             (t!(context, "web-care-all"), "medicines", Icon::Pill),
@@ -118,7 +118,7 @@ impl Home {
         } }
     }
 
-    fn render_lists(&self, context: &RequestContext<'_>) -> Markup {
+    fn render_lists(&self, context: &RequestContext<'_>) -> Html {
         let Self { lists, filter, .. } = self;
         let is_shown = |list| filter.is_none_or(|chosen| chosen == list);
         let title = |list: Worklist| context.translate(list.definition().2);
@@ -143,16 +143,16 @@ impl Home {
         };
         html! {
             (cards)
-            @if cards.0.is_empty() { (ui::panel(ui::empty_state(Icon::Ok, empty, ""))) }
+            @if ui::is_empty(&cards) { (ui::panel(ui::empty_state(Icon::Ok, empty, ""))) }
             @if filter.is_some() { p { (all) } }
         }
     }
 
-    fn justification_row(&self, context: &RequestContext<'_>, entry: &v1::Justification) -> Markup {
+    fn justification_row(&self, context: &RequestContext<'_>, entry: &v1::Justification) -> Html {
         let booking = Some(entry.commitment_id);
         let item = self.lists.referrals.iter().find(|it| it.commitment.number() == booking);
         let referral = item.map_or("", |item| &item.name);
-        reservation::justification_row(context, entry, referral, &self.zone).render()
+        reservation::justification_row(context, entry, referral, &self.zone).to_html()
     }
 
     fn referral_row(&self, context: &RequestContext<'_>, item: &v1::Referral) -> Item {
@@ -212,7 +212,7 @@ impl Home {
 }
 
 /// Renders a list, unless it is empty.
-fn list_card(anchor: &str, title: &str, rows: impl IntoIterator<Item = impl Render>) -> Markup {
+fn list_card(anchor: &str, title: &str, rows: impl IntoIterator<Item = impl ToHtml>) -> Html {
     let rows: Vec<_> = rows.into_iter().collect();
     let card = Card::new(title).id(&format!("list-{anchor}"));
 

@@ -18,7 +18,7 @@ use api::names::NameField;
 use api::v1::{self, ReferralStage as Stage, Triage};
 use i18n::{Message, t};
 use ledger::model::Moment;
-use maud::{Markup, html};
+use maud::{Html, html};
 use prost_types::Timestamp;
 
 /// A list of a desk's pending work, in order of urgency.
@@ -183,7 +183,7 @@ impl Worklists {
 
     /// Renders links to the urgent lists, and the keys from which `sound.js` detects a new alert.
     /// The page of the referral `own` shows its alerts itself.
-    fn render_alerts(&self, context: &RequestContext<'_>, own: &str) -> Markup {
+    fn render_alerts(&self, context: &RequestContext<'_>, own: &str) -> Html {
         let counts = self.urgent_counts(own);
         let link = |(list, count): &(Worklist, usize)| {
             let label = context.translate(list.definition().2);
@@ -214,7 +214,7 @@ fn render_page(
     lists: Option<&Worklists>,
     mut page: Page<'_>,
     own: &str,
-    body: Markup,
+    body: Html,
 ) -> PageResult {
     if let Some(lists) = lists {
         page = lists.announce(context, page);
@@ -225,7 +225,7 @@ fn render_page(
 }
 
 /// Renders the size of each list, or a question mark if the lists could not be read.
-fn sidebar(context: &RequestContext<'_>, lists: Option<&Worklists>) -> Markup {
+fn sidebar(context: &RequestContext<'_>, lists: Option<&Worklists>) -> Html {
     let title = t!(context, "web-desk-pending-work");
     let link = |list: Worklist| {
         let (code, icon, label) = list.definition();
@@ -251,7 +251,7 @@ async fn fetch_optional(context: &RequestContext<'_>) -> Option<Worklists> {
 pub async fn page_with_sidebar(
     context: &RequestContext<'_>,
     page: Page<'_>,
-    body: Markup,
+    body: Html,
 ) -> PageResult {
     let lists = fetch_optional(context).await;
     let body = html! { (body) (sidebar(context, lists.as_ref())) };
@@ -263,7 +263,7 @@ pub async fn page_with_alerts(
     context: &RequestContext<'_>,
     page: Page<'_>,
     own: &str,
-    body: Markup,
+    body: Html,
 ) -> PageResult {
     render_page(context, fetch_optional(context).await.as_ref(), page, own, body)
 }

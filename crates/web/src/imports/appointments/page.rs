@@ -11,7 +11,7 @@ use crate::ui::{self, Button, Icon, Notice};
 use i18n::t;
 use input::appointments::Review;
 use input::table::Warnings;
-use maud::{Markup, html};
+use maud::{Html, html};
 
 /// What a request did.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -60,7 +60,7 @@ impl ReviewPage<'_> {
         Page::new(title).layout("import").own_heading().render(context, form)
     }
 
-    fn heading(&self, title: &str, booked: usize) -> Markup {
+    fn heading(&self, title: &str, booked: usize) -> Html {
         let context = self.context;
         let count = rows::count(self.review, Group::ToBook);
         let back = Sheet::Appointments.fields().to_url("import");
@@ -86,7 +86,7 @@ impl ReviewPage<'_> {
         } }
     }
 
-    fn notices(&self, booked: usize) -> Markup {
+    fn notices(&self, booked: usize) -> Html {
         let context = self.context;
         let open = rows::count(self.review, Group::Open);
         let invalid = rows::count(self.review, Group::Invalid);

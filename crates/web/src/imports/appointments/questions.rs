@@ -6,7 +6,7 @@ use crate::translation::capitalize;
 use crate::ui::{self, Button, Card, Field, Icon};
 use i18n::t;
 use input::appointments::{Answers, Question, Review, Topic};
-use maud::{Markup, html};
+use maud::{Html, html};
 
 const FIELD_PREFIX: &str = "answer:";
 
@@ -108,7 +108,7 @@ pub(super) fn mapping_card(
 }
 
 /// Renders the questions about rows, if there are any.
-pub(super) fn questions_card(context: &RequestContext<'_>, review: &Review) -> Markup {
+pub(super) fn questions_card(context: &RequestContext<'_>, review: &Review) -> Html {
     let total = numbered(review).count();
     let count = numbered(review).filter(|(_, question)| question.needs_answer()).count();
     let title = match count {
@@ -132,7 +132,7 @@ fn question_item(
     number: usize,
     index: usize,
     question: &Question,
-) -> Markup {
+) -> Html {
     let (choices, selected) = choices(context, question);
     let id = format!("question-{index}");
     let is_inferred = question.answer.is_none() && question.inferred.is_some();

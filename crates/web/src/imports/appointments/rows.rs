@@ -10,7 +10,7 @@ use api::Order as _;
 use api::names::NameField;
 use i18n::{Message, t};
 use input::appointments::{Outcome, Review, ReviewedRow, Topic};
-use maud::{Markup, html};
+use maud::{Html, html};
 use serde::Deserialize;
 
 /// The rows under one total. Apart from `All`, each row is in exactly one. They are listed in this
@@ -70,7 +70,7 @@ pub(super) fn count(review: &Review, group: Group) -> usize {
 }
 
 /// Renders a button for each group that has rows.
-pub(super) fn totals(context: &RequestContext<'_>, review: &Review, shown: Group) -> Markup {
+pub(super) fn totals(context: &RequestContext<'_>, review: &Review, shown: Group) -> Html {
     html! { div.card.totals role="group" aria-label=(t!(context, "web-import-rows")) {
         @for (group, code, label) in GROUPS {
             @let count = count(review, group);
@@ -127,7 +127,7 @@ fn table_row(
     review: &Review,
     row: &ReviewedRow,
     has_tabs: bool,
-) -> Markup {
+) -> Html {
     let report = &row.report;
     let quoted = |text: &String| match text.as_str() {
         "" => String::new(),

@@ -12,7 +12,7 @@ use crate::ui::{self, Button, Card, Choices, Icon, Item, Notice};
 use api::names::{Name, NameField};
 use api::v1::{self, ErrorReason};
 use i18n::t;
-use maud::{Markup, html};
+use maud::{Html, html};
 
 pub const PAGE: &str = "merges";
 pub const UNDO_PAGE: &str = "unmerge";
@@ -127,7 +127,7 @@ async fn form(context: &RequestContext<'_>, merge: &v1::PatientMerge) -> PageRes
 async fn record_label(
     context: &RequestContext<'_>,
     record: &v1::LaterRecord,
-) -> Result<Markup, PageError> {
+) -> Result<Html, PageError> {
     let kind = match Name::parse(&record.name) {
         Some(Name::Booking(number)) => t!(context, "web-duplicates-later-booking", number),
         Some(Name::Referral(number)) => t!(context, "web-duplicates-later-referral", number),

@@ -15,12 +15,12 @@ use crate::request::error::Required;
 use crate::request::fields::with;
 use crate::ui::{self, Button, TabLink};
 use i18n::t;
-use maud::{Markup, html};
+use maud::{Html, html};
 use prost::bytes::Bytes;
 use uuid::Uuid;
 
 /// Renders the links between these pages.
-async fn tabs(context: &RequestContext<'_>, current: &str) -> Markup {
+async fn tabs(context: &RequestContext<'_>, current: &str) -> Html {
     let link = |label, page: &str| TabLink::new(label, page, page == current);
     let mut requests = link(t!(context, "web-duplicates-requests"), requests::PAGE);
     if let Some(count @ 1..) = requests::count(context).await {
@@ -36,7 +36,7 @@ async fn tabs(context: &RequestContext<'_>, current: &str) -> Markup {
 }
 
 /// Links to a list's next page, if it has one.
-fn next_page_link(context: &RequestContext<'_>, page: &str, token: &str) -> Markup {
+fn next_page_link(context: &RequestContext<'_>, page: &str, token: &str) -> Html {
     let link = Button::link(t!(context, "web-clinic-rows-next"), with("page", token).to_url(page));
     html! { @if !token.is_empty() { p { (link) } } }
 }

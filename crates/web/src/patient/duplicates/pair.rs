@@ -12,7 +12,7 @@ use api::v1::patient_comparison::{Agreement, Reason, Verdict};
 use api::v1::{self, CommitmentStatus as Status};
 use i18n::t;
 use input::normalize::normalize;
-use maud::{Markup, Render, html};
+use maud::{Html, ToHtml, html};
 
 /// One of the two records.
 struct Side<'a> {
@@ -44,8 +44,8 @@ pub async fn render(
     context: &RequestContext<'_>,
     pair: &v1::PatientPair,
     hidden: Fields,
-    heading_end: Markup,
-) -> Result<Markup, PageError> {
+    heading_end: Html,
+) -> Result<Html, PageError> {
     let comparison = pair.comparison.required("comparison")?;
     let (survivor, duplicate) = futures::join!(
         Side::fetch(context, pair.survivor.as_ref().required("survivor")?),
@@ -120,11 +120,11 @@ fn compared_rows(
     context: &RequestContext<'_>,
     sides: &[Side<'_>; 2],
     comparison: &v1::PatientComparison,
-) -> Markup {
-    let row = |label, agreement: Agreement, value: &dyn Fn(&Side<'_>) -> Option<Markup>| {
+) -> Html {
+    let row = |label, agreement: Agreement, value: &dyn Fn(&Side<'_>) -> Option<Html>| {
         let [first, second] = sides.each_ref().map(value);
         let tag = agreement_tag(context, agreement, [first.is_some(), second.is_some()]);
-        let cell = |value: Option<Markup>| {
+        let cell = |value: Option<Html>| {
             value
                 .unwrap_or_else(|| html! { span.soft { (t!(context, "web-duplicates-no-value")) } })
         };
@@ -134,7 +134,7 @@ fn compared_rows(
             td { (cell(first)) } td { (cell(second)) } td { (ui::optional(tag)) }
         } }
     };
-    let text = |text: &str| (!text.is_empty()).then(|| text.render());
+    let text = |text: &str| (!text.is_empty()).then(|| text.to_html());
 
     html! {
         (row(t!("web-duplicates-name"), comparison.full_name(), &|side| {
@@ -142,14 +142,14 @@ fn compared_rows(
         }))
         (row(t!("web-duplicates-born"), comparison.birth_date(), &|side| born(context, side)))
         (row(t!("web-desk-sex"), comparison.sex(), &|side| {
-            patients::sex(context, side.details.sex()).map(|it| capitalize(it).render())
+            patients::sex(context, side.details.sex()).map(|it| capitalize(it).to_html())
         }))
         (row(t!("web-duplicates-phone"), comparison.phone(), &|side| {
             let phone = patients::phone(context, side.patient);
             text(&side.details.phone).map(|_| ui::telephone(&phone))
         }))
         (row(t!("web-patient-curp"), comparison.curp(), &|side| {
-            side.patient.has_curp.then(|| t!(context, "web-duplicates-has-curp").render())
+            side.patient.has_curp.then(|| t!(context, "web-duplicates-has-curp").to_html())
         }))
         (row(t!("web-patient-chart"), comparison.chart_number(), &|side| {
             text(&side.details.chart_numbers.join(", "))
@@ -181,7 +181,7 @@ fn agreement_tag(
 }
 
 /// Renders a name, and highlights the words that only one record has.
-fn marked_name(side: &Side<'_>, sides: &[Side<'_>; 2]) -> Markup {
+fn marked_name(side: &Side<'_>, sides: &[Side<'_>; 2]) -> Html {
     let is_shared = |word: &str| {
         let has = |it: &Side<'_>| {
             it.details.full_name.split(' ').any(|own| normalize(own) == normalize(word))
@@ -194,14 +194,14 @@ fn marked_name(side: &Side<'_>, sides: &[Side<'_>; 2]) -> Markup {
     } }
 }
 
-fn born(context: &RequestContext<'_>, side: &Side<'_>) -> Option<Markup> {
+fn born(context: &RequestContext<'_>, side: &Side<'_>) -> Option<Html> {
     let date = patients::birth_date(context, side.details)?;
     let summary = v1::CaseSummary { age_years: side.patient.age_years, ..Default::default() };
     Some(html! { (date) " (" (context.age_and_sex(&summary)) ")" })
 }
 
 /// Says whether the caller's institution covers a patient. Without a CURP, nobody knows.
-fn coverage(context: &RequestContext<'_>, side: &Side<'_>) -> Option<Markup> {
+fn coverage(context: &RequestContext<'_>, side: &Side<'_>) -> Option<Html> {
     let own = places::institution_label(&context.caller.institution_code);
     side.patient.has_curp.then(|| {
         html! {
@@ -210,7 +210,7 @@ fn coverage(context: &RequestContext<'_>, side: &Side<'_>) -> Option<Markup> {
     })
 }
 
-fn visit_rows(context: &RequestContext<'_>, sides: &[Side<'_>; 2], zone: &str) -> Markup {
+fn visit_rows(context: &RequestContext<'_>, sides: &[Side<'_>; 2], zone: &str) -> Html {
     let when = |visit: &v1::Commitment| visit.slot_start_time.map(|it| context.date_time(it, zone));
     let attended = |visits: &[v1::Commitment]| {
         let all: Vec<_> = visits.iter().filter(|it| it.status() == Status::Fulfilled).collect();
@@ -230,7 +230,7 @@ fn visit_rows(context: &RequestContext<'_>, sides: &[Side<'_>; 2], zone: &str) -
         }
     };
 
-    let row = |label, cell: &dyn Fn(&[v1::Commitment]) -> Markup| {
+    let row = |label, cell: &dyn Fn(&[v1::Commitment]) -> Html| {
         html! { tr {
             th scope="row" { (context.translate(label)) }
             @for side in sides { td { (ui::optional(side.visits.as_deref().map(cell))) } }
@@ -248,7 +248,7 @@ fn answers(
     context: &RequestContext<'_>,
     pair: &v1::PatientPair,
     comparison: &v1::PatientComparison,
-) -> Markup {
+) -> Html {
     let has_two_curps = comparison.curp() == Agreement::Different;
     let may_be_two = pair.marked_different
         || matches!(

@@ -11,7 +11,7 @@ use crate::ui::{self, Button, Card, Icon, Item, Notice, Tag};
 use api::limits::PATIENT_MATCHES_MAX;
 use api::v1::{self, ErrorReason};
 use i18n::t;
-use maud::{Markup, Render, html};
+use maud::{Html, ToHtml, html};
 
 pub const PAGE: &str = "duplicates";
 
@@ -33,18 +33,18 @@ pub async fn answer(context: &RequestContext<'_>) -> PageResult {
         Ok(outcome) => outcome,
         Err(error) if error.is_retryable() => return Err(error),
         Err(error) if error.reason() == Some(ErrorReason::ColleagueNeeded) => {
-            super::requests::sent_notice(context).render()
+            super::requests::sent_notice(context).to_html()
         }
         Err(error) if error.reason() == Some(ErrorReason::SamePerson) => {
             let review = Button::link(t!(context, "web-duplicates-review"), merges::PAGE);
-            Notice::warning(t!(context, "web-duplicates-already-merged")).action(review).render()
+            Notice::warning(t!(context, "web-duplicates-already-merged")).action(review).to_html()
         }
-        Err(error) => Notice::error(error.message(context)).render(),
+        Err(error) => Notice::error(error.message(context)).to_html(),
     };
     render(context, outcome).await
 }
 
-async fn merge(context: &RequestContext<'_>) -> Result<Markup, PageError> {
+async fn merge(context: &RequestContext<'_>) -> Result<Html, PageError> {
     let duplicate = person_field(context, "duplicate")?;
     let into = person_field(context, "into")?;
     let fields = with("duplicate", field_value(&duplicate)?).with("confirm", 1);
@@ -59,19 +59,19 @@ async fn merge(context: &RequestContext<'_>) -> Result<Markup, PageError> {
     Ok(ui::undo(context, text, merges::UNDO_PAGE, fields))
 }
 
-async fn mark_different(context: &RequestContext<'_>, undo: bool) -> Result<Markup, PageError> {
+async fn mark_different(context: &RequestContext<'_>, undo: bool) -> Result<Html, PageError> {
     let person = person_field(context, "duplicate")?;
     let other = person_field(context, "into")?;
     rpc_write!(context, Duplicates.mark_different(MarkDifferentRequest { person, other, undo }))?;
 
     if undo {
-        return Ok(Notice::success(t!(context, "web-duplicates-listed-again")).render());
+        return Ok(Notice::success(t!(context, "web-duplicates-listed-again")).to_html());
     }
     let fields = context.fields.only(&["duplicate", "into", "at"]).with("answer", "undo");
     Ok(ui::undo(context, t!(context, "web-duplicates-kept-apart"), PAGE, fields))
 }
 
-async fn render(context: &RequestContext<'_>, outcome: Markup) -> PageResult {
+async fn render(context: &RequestContext<'_>, outcome: Html) -> PageResult {
     let mut at: usize = context.fields.parsed("at").unwrap_or(0);
     let mut list = fetch(context, at).await?;
     if at > 0 && at >= list.total_size as usize {

@@ -14,7 +14,7 @@ use api::convert::request::author_text;
 use api::v1;
 use api::v1::identity_request::Kind;
 use i18n::t;
-use maud::{Markup, html};
+use maud::{Html, html};
 use prost_types::Timestamp;
 
 pub const PAGE: &str = "identity-requests";
@@ -31,7 +31,7 @@ pub async fn count(context: &RequestContext<'_>) -> Option<u32> {
 }
 
 /// Tells the user that requests await them, if any do.
-pub async fn render_alert(context: &RequestContext<'_>) -> Markup {
+pub async fn render_alert(context: &RequestContext<'_>) -> Html {
     let count = count(context).await.filter(|count| *count > 0);
     ui::optional(count.map(|count| {
         Notice::warning(t!(context, "web-duplicates-requests-waiting", count))

@@ -18,7 +18,7 @@ use i18n::t;
 use input::icalendar::{Window, read_absences};
 use input::table::Warnings;
 use input::values;
-use maud::{Markup, html};
+use maud::{Html, html};
 use output::tables::absences::{self, ImportEffect};
 use prost::Message;
 use serde::Deserialize;
@@ -70,7 +70,7 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
     context.page(t!(context, "web-clinic-absences"), body)
 }
 
-fn upload_form(clinic: &Clinic<'_>, people: Vec<(String, String)>, is_open: bool) -> Markup {
+fn upload_form(clinic: &Clinic<'_>, people: Vec<(String, String)>, is_open: bool) -> Html {
     let context = clinic.context;
     let nobody = (String::new(), t!(context, "web-clinic-absences-choose").to_owned());
     let people = [nobody].into_iter().chain(people);

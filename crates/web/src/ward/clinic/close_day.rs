@@ -15,7 +15,7 @@ use api::names::{Name, NameField};
 use api::v1::CommitmentStatus as Status;
 use i18n::t;
 use ledger::limits::LISTED_VISITS_MAX;
-use maud::{Markup, html};
+use maud::{Html, html};
 use std::collections::BTreeSet;
 
 const PAGE: &str = "close-day";
@@ -129,7 +129,7 @@ async fn fetch_closed_slots(
     Ok(slots.into_iter().filter(|slot| slot.blocked).map(|slot| slot.name).collect())
 }
 
-async fn render(context: &RequestContext<'_>, notices: Markup) -> PageResult {
+async fn render(context: &RequestContext<'_>, notices: Html) -> PageResult {
     let clinic = &Clinic::fetch(context).await?;
     let mut open = fetch(clinic).await?;
     let is_expected = |it: &Appointment| it.booking.status() == Status::Booked;

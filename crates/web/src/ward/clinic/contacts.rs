@@ -10,7 +10,7 @@ use crate::ui::{self, Item, Tag};
 use api::names::NameField;
 use api::v1::{self, DeliveryStatus, MessageKind};
 use i18n::t;
-use maud::{Markup, Render, html};
+use maud::{Html, ToHtml, html};
 
 /// The patients of some records, and the latest message about each booking.
 pub struct Contacts<'a> {
@@ -101,12 +101,12 @@ impl<'a> Contacts<'a> {
     }
 
     /// Renders the record's number, unless it is the [`title`](Self::title).
-    pub fn number(&self, record: &str) -> Markup {
+    pub fn number(&self, record: &str) -> Html {
         ui::optional(self.patients.name(record).map(|_| format_number(self.clinic.context, record)))
     }
 
     /// Renders the patient's phone number, if the user may see their details.
-    pub fn phone(&self, record: &str) -> Markup {
+    pub fn phone(&self, record: &str) -> Html {
         html! { @if let Some(details) = self.patients.details(record) {
             @if details.phone.is_empty() { (t!(self.clinic.context, "web-clinic-no-phone")) }
             @else { b { (ui::telephone(&details.phone)) } }
@@ -134,17 +134,17 @@ impl<'a> Contacts<'a> {
     }
 
     /// Renders a message's status. A silent visit is "without contact" even if it has a phone.
-    pub fn delivery_tag(&self, booking: &v1::Commitment, delivery: &v1::Delivery) -> Markup {
+    pub fn delivery_tag(&self, booking: &v1::Commitment, delivery: &v1::Delivery) -> Html {
         let context = self.clinic.context;
         if booking.silent && delivery.status() == DeliveryStatus::NoContact {
-            return Tag::warning(t!(context, "web-agenda-silent")).render();
+            return Tag::warning(t!(context, "web-agenda-silent")).to_html();
         }
         context.delivery_tag(delivery.status())
     }
 
     /// Renders the delivery status of a change notice. A delivered confirmation or reminder does
     /// not count, because it still gives the old time.
-    pub fn change_notice_tag(&self, booking: &v1::Commitment) -> Markup {
+    pub fn change_notice_tag(&self, booking: &v1::Commitment) -> Html {
         // No message tells a patient that their study is too late.
         let is_announced = booking.stranded || !booking.study_needs_rebooking;
         let relevant = self.delivery(booking).filter(|delivery| {
@@ -153,7 +153,7 @@ impl<'a> Contacts<'a> {
         });
         match relevant {
             Some(delivery) => self.delivery_tag(booking, delivery),
-            None => Tag::pending(t!(self.clinic.context, "web-clinic-not-told")).render(),
+            None => Tag::pending(t!(self.clinic.context, "web-clinic-not-told")).to_html(),
         }
     }
 }

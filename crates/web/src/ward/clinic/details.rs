@@ -6,7 +6,7 @@ use crate::request::fields::with;
 use crate::ui::{self, Button, Card, Icon, Item};
 use api::v1;
 use i18n::t;
-use maud::{Markup, html};
+use maud::{Html, html};
 
 /// Returns whether a booking has a patient whose details the counter can enter.
 pub fn is_editable(booking: &v1::Commitment) -> bool {
@@ -18,7 +18,7 @@ pub fn card(
     context: &RequestContext<'_>,
     patients: &PatientsByCase,
     booking: &v1::Commitment,
-) -> Option<Markup> {
+) -> Option<Html> {
     let url = with("booking", booking.id).to_url("patient");
     let item =
         Item::new(html! { a href=(url) { (context.patient_name(patients, &booking.name)) } });

@@ -10,12 +10,12 @@ use api::names::Name;
 use api::v1;
 use i18n::t;
 use ledger::limits::LISTED_VISITS_MAX;
-use maud::{Markup, html};
+use maud::{Html, html};
 
 const PAGE: &str = "visit-messages";
 
 /// Renders the button that turns one visit's messages on or off, and returns to its panel.
-pub fn toggle(context: &RequestContext<'_>, booking: &v1::Commitment, filters: Fields) -> Markup {
+pub fn toggle(context: &RequestContext<'_>, booking: &v1::Commitment, filters: Fields) -> Html {
     let label =
         if booking.silent { t!("web-messages-turn-on") } else { t!("web-messages-turn-off") };
     let fields = filters.with("ids", booking.id).with("visit", booking.id);
@@ -29,7 +29,7 @@ pub fn offer<'a>(
     contacts: &Contacts<'_>,
     bookings: impl Iterator<Item = &'a v1::Commitment>,
     next: Fields,
-) -> Markup {
+) -> Html {
     let context = contacts.clinic.context;
     let reachable = bookings.filter(|booking| {
         let details = contacts.patients.details(&booking.name);

@@ -17,7 +17,7 @@ use base64::prelude::{BASE64_URL_SAFE_NO_PAD as BASE64, Engine};
 use calendar::{DAY_MINUTES, LocalDate};
 use i18n::t;
 use input::shifts::{parse_minute_of_day, parse_number};
-use maud::{Markup, html};
+use maud::{Html, html};
 use prost::Message;
 use serde::Deserialize;
 
@@ -252,7 +252,7 @@ impl<'a> ScheduleView<'a> {
         with("service", &self.schedule.service).with(kind, content_key(entry))
     }
 
-    fn drawer(&self, form: &Form, rejection: Option<&Rejection>) -> Markup {
+    fn drawer(&self, form: &Form, rejection: Option<&Rejection>) -> Html {
         let context = self.clinic.context;
         let edited = find_by_key(&self.schedule.shifts, &self.query.shift);
         let values = match edited {
@@ -292,7 +292,7 @@ impl<'a> ScheduleView<'a> {
         })
     }
 
-    fn settings(&self, context: &RequestContext<'_>) -> Markup {
+    fn settings(&self, context: &RequestContext<'_>) -> Html {
         let v1::Schedule { service, holidays, .. } = &self.schedule;
         let is_remote = places::is_remote(places::service_kind(&self.clinic.facility, service));
         let [in_person @ .., _, _] = &SETTINGS;

@@ -11,7 +11,7 @@ use i18n::{Message, t};
 use input::shifts::{Cells, Column};
 use input::table::Column as _;
 use input::values::ValueError;
-use maud::{Markup, Render, html};
+use maud::{Html, ToHtml, html};
 use output::Cell;
 use output::tables::schedules;
 
@@ -151,7 +151,7 @@ impl Form {
         values: &Fields,
         people: &[(String, String)],
         rejection: Option<&Rejection>,
-    ) -> Markup {
+    ) -> Html {
         // A setting's only field has the form's name.
         let rejected =
             rejection.map(|it| it.field.unwrap_or(self.name)).filter(|it| self.has_field(it));
@@ -167,7 +167,7 @@ impl Form {
             let error = message(label).filter(|_| rejected == Some(name));
             let field = field.value(values.text(name)).autofocus(error.is_some()).error(error);
             let is_required = self.required.iter().any(|input| input.0 == name);
-            if is_required { field.required() } else { field }.render()
+            if is_required { field.required() } else { field }.to_html()
         };
         let fields = |inputs: &[Input]| html! { @for input in inputs { (field(input)) } };
 
@@ -203,7 +203,7 @@ pub fn shift_values(context: &RequestContext<'_>, shift: &v1::Shift) -> Fields {
 }
 
 /// Renders a shift's practitioner, the length of its visits, and its unusual settings.
-pub fn shift_facts(context: &RequestContext<'_>, shift: &v1::Shift, practitioner: &str) -> Markup {
+pub fn shift_facts(context: &RequestContext<'_>, shift: &v1::Shift, practitioner: &str) -> Html {
     let values = shift_values(context, shift);
     let is_listed = |key| values.has(key) && ADVANCED.iter().chain(&QUOTAS).any(|it| it.0 == key);
     let minutes = t!(context, "web-clinic-slot-minutes", minutes = shift.slot_minutes);

@@ -14,7 +14,7 @@ use api::v1::change_effect::Kind as Effect;
 use api::v1::preview_change_request::Change;
 use api::v1::recent_change::Kind;
 use i18n::t;
-use maud::{Render, html};
+use maud::{ToHtml, html};
 use output::changes::{describe_effect, describe_kept};
 use output::edits::describe_hours;
 use serde::Deserialize;
@@ -119,7 +119,7 @@ async fn confirm(
     }
     let notes = [t!(context, "change-hours-keeps"), t!(context, "change-hours-reversible")];
     lines.extend(notes.map(str::to_owned));
-    let consequences: Vec<_> = lines.iter().map(|line| line as &dyn Render).collect();
+    let consequences: Vec<_> = lines.iter().map(|line| line as &dyn ToHtml).collect();
 
     let when = time_of(clinic, change)?;
     let (title, question) = if change.reversal {

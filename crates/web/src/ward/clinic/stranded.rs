@@ -15,7 +15,7 @@ use crate::ward::disputes;
 use api::names::{Name, NameField};
 use api::v1;
 use i18n::t;
-use maud::{Markup, html};
+use maud::{Html, html};
 use serde::Deserialize;
 
 /// The prefix of the form fields `to-{booking ID}`, which hold the slot to move that booking to.
@@ -198,7 +198,7 @@ pub fn impact_fingerprint(preview: &v1::ScheduleResponse) -> String {
 }
 
 /// Renders the form that confirms a change, and the link that leaves without it.
-pub fn confirmation_bar(context: &RequestContext<'_>, confirm: Markup, back: &str) -> Markup {
+pub fn confirmation_bar(context: &RequestContext<'_>, confirm: Html, back: &str) -> Html {
     ui::action_bar(html! { (confirm) (Button::link(t!(context, "web-ward-change-nothing"), back)) })
 }
 
@@ -208,7 +208,7 @@ pub async fn confirmation(
     affected: &[v1::AffectedBooking],
     confirmed: Fields,
     back: &str,
-) -> Markup {
+) -> Html {
     let context = clinic.context;
     let shown = affected.iter().take(ROWS_MAX).filter_map(|it| it.booking.as_ref()).collect();
     let contacts = Contacts::fetch(clinic, shown).await;

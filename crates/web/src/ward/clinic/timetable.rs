@@ -10,7 +10,7 @@ use api::Order as _;
 use api::v1;
 use calendar::DAY_MINUTES;
 use i18n::t;
-use maud::{Markup, html};
+use maud::{Html, html};
 use output::{Cell, tables};
 
 /// Formats the hours of a shift as `08:00–14:00`.
@@ -26,7 +26,7 @@ pub fn shift_title(context: &RequestContext<'_>, shift: &v1::Shift) -> String {
 }
 
 /// Renders the days and hours of a closure, an absence or an extra session.
-pub fn exception_title(context: &RequestContext<'_>, entry: &v1::ScheduleException) -> Markup {
+pub fn exception_title(context: &RequestContext<'_>, entry: &v1::ScheduleException) -> Html {
     let v1::ScheduleException { first_date, last_date, from_minute, until_minute, .. } = entry;
     let last = context.format_iso_day(last_date).filter(|_| last_date != first_date);
     html! {
@@ -37,7 +37,7 @@ pub fn exception_title(context: &RequestContext<'_>, entry: &v1::ScheduleExcepti
 }
 
 /// Renders the heading of a row: a practitioner with their services and room, or a service.
-pub fn row_heading(clinic: &Clinic<'_>, owner: &RowKey, row: &Row) -> Markup {
+pub fn row_heading(clinic: &Clinic<'_>, owner: &RowKey, row: &Row) -> Html {
     let services: Vec<_> = row.services.iter().map(|name| clinic.service_label(name)).collect();
     let context = clinic.context;
     html! { th scope="row" { @match owner {
@@ -79,7 +79,7 @@ pub fn card(clinic: &Clinic<'_>, schedules: &[v1::Schedule]) -> Option<Card> {
     (!current.is_empty()).then(|| Card::new(title).part(ui::week_grid(title, headings, rows)))
 }
 
-fn cell(context: &RequestContext<'_>, shift: &v1::Shift, today: &str) -> Markup {
+fn cell(context: &RequestContext<'_>, shift: &v1::Shift, today: &str) -> Html {
     html! { span.cell.session {
         b { (format_hours(shift.from_minute, shift.until_minute)) }
         small { (t!(context, "web-clinic-slot-minutes", minutes = shift.slot_minutes)) }

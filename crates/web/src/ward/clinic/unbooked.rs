@@ -12,14 +12,14 @@ use crate::request::fields::with;
 use crate::ui::{self, Button, Card, Icon};
 use api::names::{Name, NameField};
 use i18n::t;
-use maud::{Markup, html};
+use maud::{Html, html};
 use prost_types::Timestamp;
 use uuid::Uuid;
 
 const PAGE: &str = "series-visits";
 
 /// Renders the link to the page, if it has any visits.
-pub async fn render_alert(context: &RequestContext<'_>) -> Markup {
+pub async fn render_alert(context: &RequestContext<'_>) -> Html {
     let found = series::fetch_pending(context, None).await;
     let all = context.optional(t!("web-series-unavailable"), found);
     let count = all.iter().flatten().flat_map(|it| &it.visits).filter(|it| !it.pending).count();

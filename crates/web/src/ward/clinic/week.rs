@@ -15,7 +15,7 @@ use api::names::NameField;
 use api::v1;
 use calendar::{LocalDate, Weekday};
 use i18n::{Message, t};
-use maud::{Markup, html};
+use maud::{Html, html};
 use serde::Deserialize;
 
 #[derive(Deserialize)]
@@ -98,7 +98,7 @@ impl Week<'_> {
             && !self.rows.values().any(|row| row.days.contains_key(&date))
     }
 
-    fn totals(&self, context: &RequestContext<'_>) -> Markup {
+    fn totals(&self, context: &RequestContext<'_>) -> Html {
         let loads = self.rows.values().flat_map(|row| row.days.values()).filter(|it| it.places > 0);
         let sum = |count: fn(&SlotCounts) -> u32| loads.clone().map(count).sum::<u32>();
         let free = sum(|it| it.free);
@@ -143,7 +143,7 @@ impl Week<'_> {
     }
 
     /// Renders the title between the links to the neighbouring weeks.
-    fn navigation(&self, context: &RequestContext<'_>, title: &str) -> Markup {
+    fn navigation(&self, context: &RequestContext<'_>, title: &str) -> Html {
         let today = self.clinic.today;
         let url = |date| date_fields(context, date).to_url("week");
         let arrow = |label, days| {
@@ -162,7 +162,7 @@ impl Week<'_> {
         }
     }
 
-    fn heading(&self, context: &RequestContext<'_>, date: LocalDate) -> Markup {
+    fn heading(&self, context: &RequestContext<'_>, date: LocalDate) -> Html {
         let free: u32 = self.rows.values().filter_map(|row| Some(row.days.get(&date)?.free)).sum();
         let tile = hours::date_tile(context, date);
 
@@ -186,7 +186,7 @@ impl Week<'_> {
             .or_else(|| calendar::official_holiday_on(date).map(|holiday| holiday.name))
     }
 
-    fn cell(&self, owner: &RowKey, row: &Row, date: LocalDate) -> Markup {
+    fn cell(&self, owner: &RowKey, row: &Row, date: LocalDate) -> Html {
         let Clinic { context, today, .. } = *self.clinic;
         let load = row.days.get(&date).filter(|it| it.places + it.booked + it.stranded > 0);
         let Some(&SlotCounts { places, booked, free, stranded, .. }) = load else {

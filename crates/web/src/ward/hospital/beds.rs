@@ -13,7 +13,7 @@ use api::Order as _;
 use api::v1;
 use i18n::t;
 use ledger::limits::BEDS_PER_SERVICE_MAX;
-use maud::{Markup, html};
+use maud::{Html, html};
 
 /// Fetches the open wards. The page names no patient, so it does not read their bookings.
 pub(super) async fn fetch_wards(
@@ -71,7 +71,7 @@ impl Column {
         }
     }
 
-    fn input(self, context: &RequestContext<'_>, ward: &Ward, stored: Option<u32>) -> Markup {
+    fn input(self, context: &RequestContext<'_>, ward: &Ward, stored: Option<u32>) -> Html {
         let name = self.name(ward);
         let original = original(&name);
         let hidden = Fields::default().with_some(&original, stored);
@@ -105,7 +105,7 @@ impl Column {
     }
 }
 
-pub(super) fn card(hospital: &Hospital<'_>) -> Markup {
+pub(super) fn card(hospital: &Hospital<'_>) -> Html {
     let context = hospital.clinic.context;
     let title = t!(context, "web-hospital-wards");
     let add = Button::link(t!(context, "web-hospital-add-ward"), services::ADD_WARD_URL).quiet();
@@ -132,7 +132,7 @@ pub(super) fn card(hospital: &Hospital<'_>) -> Markup {
     ui::form("hospital-beds", Fields::default(), card.part(closed))
 }
 
-fn row(context: &RequestContext<'_>, ward: &Ward) -> Markup {
+fn row(context: &RequestContext<'_>, ward: &Ward) -> Html {
     let [_, occupied, _, _, blocked, broken] = ward.count.by_state;
     let usable = ward.count.total().min(ward.capacity.registered).saturating_sub(blocked + broken);
     let confirmed = if ward.is_confirmed() { ward.capacity.registered } else { 0 };
@@ -164,7 +164,7 @@ fn row(context: &RequestContext<'_>, ward: &Ward) -> Markup {
 }
 
 /// Warns of each ward that has more patients than beds. That can be true, so it is not rejected.
-pub(super) fn overflow_warnings(hospital: &Hospital<'_>) -> Markup {
+pub(super) fn overflow_warnings(hospital: &Hospital<'_>) -> Html {
     let context = hospital.clinic.context;
 
     html! { @for entry in hospital.wards.iter().filter(|ward| ward.is_reporting()) {
@@ -178,7 +178,7 @@ pub(super) fn overflow_warnings(hospital: &Hospital<'_>) -> Markup {
 }
 
 /// Renders whether the wards' reports are up to date, and lists those that are not.
-pub(super) fn reports_card(hospital: &Hospital<'_>) -> Markup {
+pub(super) fn reports_card(hospital: &Hospital<'_>) -> Html {
     let context = hospital.clinic.context;
     let is_due = |ward: &&Ward| ward.capacity.freshness() != v1::Freshness::Fresh;
     let due = hospital.wards.iter().filter(is_due);

@@ -11,7 +11,7 @@ use crate::ui::{self, Button, Card, Field, Icon, Notice, Table, Tag};
 use api::v1;
 use i18n::t;
 use input::values::capabilities::parse_hours;
-use maud::{Markup, html};
+use maud::{Html, html};
 use output::tables::{self, diversion};
 use serde::Deserialize;
 
@@ -63,7 +63,7 @@ fn label(context: &RequestContext<'_>, code: &str) -> String {
 }
 
 /// Renders the days and the times, with a line for each run of days that have the same times.
-fn hours_cells(context: &RequestContext<'_>, hours: &[v1::CapabilityHours]) -> Markup {
+fn hours_cells(context: &RequestContext<'_>, hours: &[v1::CapabilityHours]) -> Html {
     let times = |from: u32, until: u32| {
         let text = if from == 0 && until == 0 {
             t!(context, "web-hospital-all-day").to_owned()

@@ -9,10 +9,10 @@ use crate::ui::{self, Button, Facts, Field, Icon, Notice};
 use api::names::NameField;
 use api::v1;
 use i18n::t;
-use maud::{Markup, html};
+use maud::{Html, html};
 
 /// Renders the facts beside the page's title, and the link to their form.
-pub(super) fn summary(context: &RequestContext<'_>, facility: &v1::Facility) -> Markup {
+pub(super) fn summary(context: &RequestContext<'_>, facility: &v1::Facility) -> Html {
     let institution = places::institution_label(&facility.institution);
     let municipality =
         u16::try_from(facility.municipality).ok().and_then(geography::municipality_name);

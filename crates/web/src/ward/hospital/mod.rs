@@ -18,7 +18,7 @@ use crate::request::fields::with;
 use crate::ui::{Drawer, Facts, Notice};
 use api::v1;
 use i18n::t;
-use maud::{Markup, html};
+use maud::{Html, html};
 
 const PAGE: &str = "hospital";
 
@@ -42,7 +42,7 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
     overview(context, notice).await
 }
 
-async fn overview(context: &RequestContext<'_>, notice: Markup) -> PageResult {
+async fn overview(context: &RequestContext<'_>, notice: Html) -> PageResult {
     let hospital = Box::pin(Hospital::fetch(context)).await?;
     let checklist = Box::pin(checklist::card(&hospital)).await?;
     let notice = html! { (notice) (beds::overflow_warnings(&hospital)) };
@@ -109,12 +109,12 @@ impl<'a> Hospital<'a> {
         !self.wards.is_empty() || is_hospital && self.schedules.is_empty()
     }
 
-    fn render_with_form(&self, title: &str, content: Markup) -> PageResult {
+    fn render_with_form(&self, title: &str, content: Html) -> PageResult {
         let drawer = Drawer { title, close_url: PAGE, facts: Facts::default(), content };
         self.render(&html! {}, &drawer.render(self.clinic.context))
     }
 
-    fn render(&self, notice: &Markup, side: &Markup) -> PageResult {
+    fn render(&self, notice: &Html, side: &Html) -> PageResult {
         let context = self.clinic.context;
         let facility = &self.clinic.facility;
         let inpatient = html! { (beds::card(self)) (capabilities::card(context, facility)) };

@@ -15,7 +15,7 @@ use api::names::{Name, NameField};
 use api::v1;
 use calendar::DAY_MINUTES;
 use i18n::t;
-use maud::{Markup, html};
+use maud::{Html, html};
 use serde::Deserialize;
 
 pub(super) const ADD_WARD_URL: &str = "add-service?form=ward";
@@ -52,7 +52,7 @@ pub(super) fn card(hospital: &Hospital<'_>) -> Card {
     card.part(table).foot(doctors.quiet()).part(closed)
 }
 
-fn row(hospital: &Hospital<'_>, service: &v1::Service) -> Markup {
+fn row(hospital: &Hospital<'_>, service: &v1::Service) -> Html {
     let clinic = &hospital.clinic;
     let context = clinic.context;
     let today = clinic.today.to_string();
@@ -94,7 +94,7 @@ fn weekly_visits(shift: &v1::Shift) -> u32 {
 }
 
 /// Renders the links that reopen the closed wards, or the closed clinics.
-pub(super) fn closed_links(hospital: &Hospital<'_>, of_wards: bool) -> Markup {
+pub(super) fn closed_links(hospital: &Hospital<'_>, of_wards: bool) -> Html {
     let context = hospital.clinic.context;
     let is_listed =
         |it: &&v1::Service| it.status() == v1::ServiceStatus::Closed && is_ward(it) == of_wards;

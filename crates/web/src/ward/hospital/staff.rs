@@ -11,7 +11,7 @@ use api::convert::request::author_text;
 use api::v1::{self, account::State};
 use i18n::t;
 use ledger::model::Permission;
-use maud::{Markup, html};
+use maud::{Html, html};
 use output::tables::accounts as labels;
 
 pub(super) const INVITE_URL: &str = "accounts?invite=1";
@@ -67,7 +67,7 @@ pub(super) fn card(hospital: &Hospital<'_>) -> Result<Card, PageError> {
     Ok(Card::new(title).aside(links).part(Table::new(title, &headings, rows)))
 }
 
-fn row(context: &RequestContext<'_>, account: &v1::Account) -> Result<Markup, PageError> {
+fn row(context: &RequestContext<'_>, account: &v1::Account) -> Result<Html, PageError> {
     let role = account.login.required("login")?.role();
     let url = account_url(account)?;
 

@@ -13,7 +13,7 @@ use api::names::Name;
 use api::v1::{self, ErrorReason, OfferAnswer, OfferRefusal};
 use calendar::LocalDate;
 use i18n::t;
-use maud::{Markup, Render, html};
+use maud::{Html, ToHtml, html};
 use output::tables::labels;
 use serde::Deserialize;
 use std::collections::BTreeMap;
@@ -90,7 +90,7 @@ fn offer_fields(context: &RequestContext<'_>, id: u64, offer: &v1::Offer) -> Fie
 }
 
 /// Renders the link to the other dates, and the button that accepts the proposed one.
-pub fn accept_buttons(context: &RequestContext<'_>, id: u64, offer: &v1::Offer) -> Markup {
+pub fn accept_buttons(context: &RequestContext<'_>, id: u64, offer: &v1::Offer) -> Html {
     let dates = step(context, id, "date").to_url(PAGE);
     let accept = Button::submit(t!(context, "web-inbox-accept")).icon(Icon::Ok).main().large();
     html! {
@@ -106,12 +106,12 @@ pub fn decline_link(context: &RequestContext<'_>, id: u64) -> Button {
     Button::link(t!(context, "web-ward-decline"), url).icon(Icon::Close)
 }
 
-pub(super) fn undo_button(context: &RequestContext<'_>, entry: &Entry) -> Markup {
+pub(super) fn undo_button(context: &RequestContext<'_>, entry: &Entry) -> Html {
     let fields = offer_fields(context, entry.id, &entry.offer).with("reopen", 1);
     notice::undo_button(context, PAGE, fields)
 }
 
-fn action_bar(context: &RequestContext<'_>, entry: &Entry, submit: Option<&str>) -> Markup {
+fn action_bar(context: &RequestContext<'_>, entry: &Entry, submit: Option<&str>) -> Html {
     let back = filter(context).with("id", entry.id).to_url(PAGE);
     ui::action_bar(html! {
         @if let Some(label) = submit { (Button::submit(label).main()) }
@@ -119,7 +119,7 @@ fn action_bar(context: &RequestContext<'_>, entry: &Entry, submit: Option<&str>)
     })
 }
 
-pub(super) fn choose_reason(context: &RequestContext<'_>, entry: &Entry) -> Markup {
+pub(super) fn choose_reason(context: &RequestContext<'_>, entry: &Entry) -> Html {
     let reasons =
         REASONS.map(i32::from).map(|it| (it, context.cell_title(labels::offer_refusal(it))));
     let content = html! {
@@ -134,7 +134,7 @@ pub(super) fn choose_reason(context: &RequestContext<'_>, entry: &Entry) -> Mark
 pub(super) async fn choose_date(
     context: &RequestContext<'_>,
     entry: &Entry,
-) -> Result<Markup, PageError> {
+) -> Result<Html, PageError> {
     let zone = &entry.offer.time_zone;
     let fields = context.fields.only(&["day", "since"]).with("service", &entry.offer.service);
     let query: SlotQuery = fields.deserialize().map_err(PageError::InvalidInput)?;
@@ -182,7 +182,7 @@ async fn fetch_times(
     query: &SlotQuery,
     zone: &str,
     day: LocalDate,
-) -> Result<Option<Markup>, PageError> {
+) -> Result<Option<Html>, PageError> {
     let mut by_doctor: BTreeMap<u32, Vec<(String, String)>> = BTreeMap::new();
     for slot in query.fetch(context, zone, Some(day), TIMES_SHOWN).await?.slots {
         let label = hours::slot_label(context, &slot, zone)?;
@@ -213,15 +213,15 @@ pub(super) fn render_notice(
     context: &RequestContext<'_>,
     query: &Query,
     entries: &[Entry],
-) -> Markup {
+) -> Html {
     let missing = query.id.filter(|id| entries.iter().all(|it| it.id != *id));
     let Some(id) = query.done.or(missing) else { return html! {} };
     let case = t!(context, "web-ward-referral-id", id);
     if query.sent.is_set() {
-        return Notice::success(t!(context, "web-inbox-note-sent", case)).render();
+        return Notice::success(t!(context, "web-inbox-note-sent", case)).to_html();
     }
     let Some(entry) = entries.iter().find(|it| it.id == id && it.tray() == Tray::Answered) else {
-        return Notice::warning(t!(context, "web-ward-offer-over", case)).render();
+        return Notice::warning(t!(context, "web-ward-offer-over", case)).to_html();
     };
 
     let offer = &entry.offer;
@@ -244,5 +244,5 @@ pub(super) fn render_notice(
         @if entry.asked.reopenable { (undo_button(context, entry)) }
         @else { (Button::link(t!(context, "web-inbox-correct"), correct)) }
     };
-    notice.action(remedy).render()
+    notice.action(remedy).to_html()
 }

@@ -12,14 +12,14 @@ use crate::ui::{self, Button, Facts, Icon, Notice};
 use api::names::NameField;
 use api::v1::{self, NoteKind, OfferAnswer};
 use i18n::t;
-use maud::{Markup, html};
+use maud::{Html, html};
 use output::tables::labels;
 
 pub(super) async fn render(
     context: &RequestContext<'_>,
     entry: &Entry,
     step: Option<&str>,
-) -> Result<Markup, PageError> {
+) -> Result<Html, PageError> {
     let mut view = ReferralView::default();
     if entry.is_declined() {
         view.directory = context.fetch_directory(vec![&entry.asked.origin]).await?;
@@ -44,7 +44,7 @@ pub(super) async fn render(
             let warnings = render_warnings(context, hold.as_ref());
             let actions = render_actions(context, entry, &view)?;
             let mut notes = view.render_notes(context);
-            if notes.0.is_empty() {
+            if ui::is_empty(&notes) {
                 notes = ui::empty_state(Icon::Document, t!(context, "web-inbox-no-note"), "");
             }
             html! { div.notes { (warnings) (notes) (files) } (actions) }
@@ -53,7 +53,7 @@ pub(super) async fn render(
     Ok(html! { article.card id="selected" { (render_header(context, entry, &view)) (content) } })
 }
 
-fn render_header(context: &RequestContext<'_>, entry: &Entry, view: &ReferralView) -> Markup {
+fn render_header(context: &RequestContext<'_>, entry: &Entry, view: &ReferralView) -> Html {
     let v1::AskedOffer { referral, origin, request_time, .. } = &entry.asked;
     let summary = view.patients.summary(referral);
     let name = view.patients.name(referral).map(str::to_owned);
@@ -83,7 +83,7 @@ fn render_header(context: &RequestContext<'_>, entry: &Entry, view: &ReferralVie
     } }
 }
 
-async fn fetch_files(context: &RequestContext<'_>, entry: &Entry) -> Markup {
+async fn fetch_files(context: &RequestContext<'_>, entry: &Entry) -> Html {
     let parent = entry.asked.referral.clone();
     let listed = rpc!(context, Documents.get_attachments(GetAttachmentsRequest { parent }));
     let mut files = match none_if_forbidden(listed) {
@@ -99,7 +99,7 @@ async fn fetch_files(context: &RequestContext<'_>, entry: &Entry) -> Markup {
     Facts::default().with(t!(context, "web-care-attachments"), links).rows()
 }
 
-fn render_warnings(context: &RequestContext<'_>, hold: Option<&v1::Commitment>) -> Markup {
+fn render_warnings(context: &RequestContext<'_>, hold: Option<&v1::Commitment>) -> Html {
     let basis = hold.and_then(|hold| hold.basis);
     html! {
         @if basis.is_some_and(|it| it.kind() == v1::BasisKind::ConsentRequest) {
@@ -111,7 +111,7 @@ fn render_warnings(context: &RequestContext<'_>, hold: Option<&v1::Commitment>) 
     }
 }
 
-fn render_refusal(context: &RequestContext<'_>, entry: &Entry) -> Markup {
+fn render_refusal(context: &RequestContext<'_>, entry: &Entry) -> Html {
     let reason = context.cell_text(labels::offer_refusal(entry.offer.refusal));
     html! { div.body.stack {
         h3 { (t!(context, "web-inbox-declined")) ": " (reason) }
@@ -126,7 +126,7 @@ fn render_actions(
     context: &RequestContext<'_>,
     entry: &Entry,
     view: &ReferralView,
-) -> Result<Markup, PageError> {
+) -> Result<Html, PageError> {
     let Entry { id, offer, .. } = entry;
     let is_booked = offer.answer() == OfferAnswer::Accepted;
     let day = offer.start_time.map(|start| hours::local_date(start, &offer.time_zone));

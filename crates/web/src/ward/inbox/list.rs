@@ -11,7 +11,7 @@ use crate::ui::{self, Button, Field, Icon, Item, TabLink, Tag};
 use api::names::NameField;
 use api::v1::{self, OfferAnswer};
 use i18n::t;
-use maud::{Markup, html};
+use maud::{Html, html};
 use std::collections::BTreeSet;
 
 pub(super) struct List<'a> {
@@ -20,11 +20,11 @@ pub(super) struct List<'a> {
     pub tray: Tray,
     pub selected: Option<&'a Entry>,
     /// The form that selects one service.
-    pub services: Markup,
+    pub services: Html,
 }
 
 impl List<'_> {
-    pub async fn render(&self, context: &RequestContext<'_>) -> Result<Markup, PageError> {
+    pub async fn render(&self, context: &RequestContext<'_>) -> Result<Html, PageError> {
         let mut shown: Vec<_> = self.entries.iter().filter(|it| it.tray() == self.tray).collect();
         let count = shown.len().saturating_sub(ROWS_MAX);
         shown.truncate(ROWS_MAX);
@@ -68,7 +68,7 @@ impl List<'_> {
         } })
     }
 
-    fn tabs(&self, context: &RequestContext<'_>) -> Markup {
+    fn tabs(&self, context: &RequestContext<'_>) -> Html {
         let links = Tray::ALL.map(|tray| {
             let label = match tray {
                 Tray::Open => t!(context, "web-inbox-tray-open"),
@@ -89,7 +89,7 @@ pub(super) fn service_filter(
     context: &RequestContext<'_>,
     facility: &v1::Facility,
     entries: &[Entry],
-) -> Markup {
+) -> Html {
     let chosen = context.fields.text("clinic");
     let mut names: BTreeSet<_> = entries.iter().map(|it| &it.offer.service).collect();
     names.extend(facility.services.iter().map(|it| &it.name).filter(|it| it.code() == chosen));

@@ -9,7 +9,7 @@ use crate::request::fields::{Flag, with};
 use crate::ui::{self, Button, Card, Icon, Item, Notice};
 use api::v1::{self, OfflineEntryKind as Kind, OfflineProblem as Problem};
 use i18n::{Message, t};
-use maud::{Markup, html};
+use maud::{Html, html};
 use serde::Deserialize;
 
 pub const PAGE: &str = "offline-conflicts";
@@ -21,7 +21,7 @@ struct Form {
 }
 
 /// Links to the worklist, if it has entries. The page around it must open even if this fails.
-pub async fn render_alert(context: &RequestContext<'_>) -> Markup {
+pub async fn render_alert(context: &RequestContext<'_>) -> Html {
     let status = context.optional(t!("web-unavailable-conflicts"), fetch_status(context).await);
 
     html! { div id=(PAGE) data-live {
@@ -105,7 +105,7 @@ fn row(
 }
 
 /// Links to the page on which staff enter by hand what could not be applied.
-fn remedy(context: &RequestContext<'_>, conflict: &v1::OfflineConflict) -> Markup {
+fn remedy(context: &RequestContext<'_>, conflict: &v1::OfflineConflict) -> Html {
     let (label, url) = match (conflict.kind(), conflict.problem(), conflict.booking_id) {
         (Kind::BedCount, ..) => {
             (t!("web-offline-count"), with("ward", &conflict.service).to_url("count"))

@@ -10,7 +10,7 @@ use api::Order as _;
 use api::v1;
 use i18n::t;
 use ledger::limits::OFFLINE_DEVICE_NAME_BYTES_MAX;
-use maud::{Markup, html};
+use maud::{Html, html};
 use serde::Deserialize;
 
 const PAGE: &str = "offline-devices";
@@ -70,7 +70,7 @@ pub async fn save(context: &RequestContext<'_>) -> PageResult {
 
 async fn render(
     context: &RequestContext<'_>,
-    notice: Markup,
+    notice: Html,
     failure: Option<PageError>,
 ) -> PageResult {
     let facility = context.own_facility().await?;
@@ -97,7 +97,7 @@ async fn render(
 }
 
 /// Renders what this browser may have granted. Only `offline.js` can tell which notice is true.
-fn readiness(context: &RequestContext<'_>) -> Markup {
+fn readiness(context: &RequestContext<'_>) -> Html {
     let retry = Button::submit(t!(context, "web-offline-retry")).value("persist", 1);
     let refused = Notice::error(t!(context, "web-offline-refused"))
         .advice(t!(context, "web-offline-refused-advice"));
@@ -131,7 +131,7 @@ fn row(
         .end(Button::submit(disable).post(PAGE, fields)))
 }
 
-fn enable_form(context: &RequestContext<'_>, failure: Option<&PageError>) -> Markup {
+fn enable_form(context: &RequestContext<'_>, failure: Option<&PageError>) -> Html {
     let label = t!(context, "web-offline-device-name");
     let name = Field::text("name", label)
         .hint(t!(context, "web-offline-device-name-hint"))

@@ -12,7 +12,7 @@ use crate::ward::count::BedState;
 use api::FULL_NAME_BYTES_MAX;
 use i18n::t;
 use ledger::limits::BEDS_PER_SERVICE_MAX;
-use maud::{Markup, html};
+use maud::{Html, html};
 
 /// The script replaces it with the choices.
 const PLACEHOLDER: [(&str, &str); 1] = [("", "…")];
@@ -51,7 +51,7 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
     page.own_heading().script("offline-page.js").render(context, body)
 }
 
-fn heading(context: &RequestContext<'_>) -> Markup {
+fn heading(context: &RequestContext<'_>) -> Html {
     let scan = Field::text("card", t!(context, "web-clinic-check-in"))
         .hide_label()
         .placeholder(t!(context, "web-offline-scan-hint"))
@@ -67,7 +67,7 @@ fn heading(context: &RequestContext<'_>) -> Markup {
     } }
 }
 
-fn notices(context: &RequestContext<'_>) -> Markup {
+fn notices(context: &RequestContext<'_>) -> Html {
     let back = Button::link(t!(context, "web-offline-back"), "day").quiet();
     let conflicts = t!(context, "web-offline-conflicts-count", number = VALUE);
     let conflicts =
@@ -111,7 +111,7 @@ fn list(context: &RequestContext<'_>) -> Card {
         })
 }
 
-fn walk_in_form(context: &RequestContext<'_>) -> Markup {
+fn walk_in_form(context: &RequestContext<'_>) -> Html {
     let institution = places::institution_label(&context.caller.institution_code);
     let name = Field::text("full_name", t!(context, "web-offline-full-name"));
     let born = Field::input("date", "birth_date", t!(context, "web-offline-birth-date"));
@@ -129,7 +129,7 @@ fn walk_in_form(context: &RequestContext<'_>) -> Markup {
     html! { div data-if="hosts" { (Card::new(t!(context, "web-offline-walk-in")).body(form)) } }
 }
 
-fn count_form(context: &RequestContext<'_>) -> Markup {
+fn count_form(context: &RequestContext<'_>) -> Html {
     let ward = Field::select("ward", t!(context, "web-offline-ward"), PLACEHOLDER);
     let fields = BedState::ALL.iter().zip(COUNT_FIELDS).map(|(state, name)| {
         let field = Field::input("number", name, context.translate(*state));
@@ -148,8 +148,7 @@ fn count_form(context: &RequestContext<'_>) -> Markup {
 }
 
 fn unavailable(context: &RequestContext<'_>) -> Card {
-    let item =
-        |icon: Icon, title: &str, advice: Markup| Item::new(title).lead(icon).meta(&[&advice]);
+    let item = |icon: Icon, title: &str, advice: Html| Item::new(title).lead(icon).meta(&[&advice]);
     let call = html! { (t!(context, "web-offline-no-referral-advice")) " " (ui::telephone("911")) };
 
     Card::new(t!(context, "web-offline-unavailable")).list([
@@ -167,7 +166,7 @@ fn unavailable(context: &RequestContext<'_>) -> Card {
     ])
 }
 
-fn sign_out_question(context: &RequestContext<'_>) -> Markup {
+fn sign_out_question(context: &RequestContext<'_>) -> Html {
     let loss = with_values(&t!(context, "web-offline-sign-out-loss", number = VALUE), &["waiting"]);
 
     Confirmation {
@@ -180,7 +179,7 @@ fn sign_out_question(context: &RequestContext<'_>) -> Markup {
 }
 
 /// Renders the rows that the script copies.
-fn templates(context: &RequestContext<'_>) -> Markup {
+fn templates(context: &RequestContext<'_>) -> Html {
     let button = |label: &str, step: &str| {
         let label = html! { (label) span.sr { ": " span data-value="name" {} } };
         Button::submit(label).value("step", step)

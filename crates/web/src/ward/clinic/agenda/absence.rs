@@ -13,7 +13,7 @@ use api::v1;
 use calendar::{DAY_MINUTES, LocalDate};
 use i18n::t;
 use input::shifts::parse_minute_of_day;
-use maud::{Markup, html};
+use maud::{Html, html};
 use prost_types::Timestamp;
 use serde::Deserialize;
 use std::collections::BTreeMap;
@@ -297,7 +297,7 @@ async fn unattended_visits(agenda: &Agenda<'_>) -> Result<Option<Card>, PageErro
 }
 
 /// Lists the day's closures, each with the button that reopens its hours.
-fn closures(agenda: &Agenda<'_>) -> Markup {
+fn closures(agenda: &Agenda<'_>) -> Html {
     let Agenda { context, clinic, date, .. } = agenda;
     // A practitioner's absence is the same in all their services.
     let mut rows = BTreeMap::new();

@@ -14,7 +14,7 @@ use api::names::{Name, NameField};
 use api::v1::{self, ErrorReason, VisitType};
 use i18n::t;
 use ledger::limits::CANDIDATES_MAX;
-use maud::{Markup, html};
+use maud::{Html, html};
 use output::tables::schedules;
 use serde::Deserialize;
 use std::collections::BTreeMap;
@@ -62,11 +62,11 @@ struct Layout {
     facts: Facts,
     fields: Fields,
     /// The choice of a slot or practitioner.
-    place: Markup,
+    place: Html,
     /// A field beside the note.
-    length: Markup,
+    length: Html,
     /// The fields of a series.
-    repeat: Markup,
+    repeat: Html,
     has_message: bool,
     confirm: &'static str,
 }
@@ -75,7 +75,7 @@ fn is_confirmed(agenda: &Agenda<'_>) -> bool {
     agenda.context.is_post() && !PatientPicker::is_step(agenda.context)
 }
 
-fn hour(slot: &v1::Slot) -> Markup {
+fn hour(slot: &v1::Slot) -> Html {
     ui::optional(slot.start_time.map(|start| datetime::format_hour(start, &slot.time_zone)))
 }
 
@@ -132,7 +132,7 @@ fn consecutive<'a>(agenda: &'a Agenda<'_>, first: &'a v1::Slot) -> Vec<&'a v1::S
 }
 
 /// Offers a longer visit, if the following slots are free.
-fn length_field(agenda: &Agenda<'_>, first: &v1::Slot) -> Result<Markup, PageError> {
+fn length_field(agenda: &Agenda<'_>, first: &v1::Slot) -> Result<Html, PageError> {
     let context = agenda.context;
     let mut options = Vec::new();
     for last in consecutive(agenda, first).into_iter().take_while(|slot| slot.available > 0) {
@@ -284,7 +284,7 @@ pub(super) async fn walk_in_panel(agenda: &Agenda<'_>) -> Result<Panel, PageErro
 
 /// Lists the practitioners by their first free slot. The first is preselected unless the facility
 /// has several services, because then only the clerk knows which one the patient needs.
-fn host_field(agenda: &Agenda<'_>, hosts: &BTreeMap<String, Vec<&v1::Slot>>) -> Markup {
+fn host_field(agenda: &Agenda<'_>, hosts: &BTreeMap<String, Vec<&v1::Slot>>) -> Html {
     let Agenda { context, clinic, .. } = agenda;
     let is_one_service = agenda.slots.windows(2).all(|pair| pair[0].service == pair[1].service);
     let mut options = Vec::new();

@@ -18,7 +18,7 @@ use api::v1::{self, CommitmentStatus as Status};
 use calendar::LocalDate;
 use i18n::{Message, t};
 use input::values::parse_curp;
-use maud::{Markup, html};
+use maud::{Html, html};
 use serde::Deserialize;
 
 /// The length of a Mexican phone number, which a folio can have too.
@@ -67,7 +67,7 @@ fn kept_filters(agenda: &Agenda<'_>) -> Fields {
 }
 
 /// Renders the scanner's box.
-pub(super) fn form(agenda: &Agenda<'_>, panel: &Panel) -> Markup {
+pub(super) fn form(agenda: &Agenda<'_>, panel: &Panel) -> Html {
     let Agenda { context, query, .. } = agenda;
     let error = if let Panel::ScanError(error) = panel { Some(error) } else { None };
     // After a button in a list's row, the focus must not take the browser away from that row.

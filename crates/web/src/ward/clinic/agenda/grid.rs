@@ -13,7 +13,7 @@ use api::Order as _;
 use api::names::NameField;
 use api::v1::{self, CommitmentStatus as Status};
 use i18n::t;
-use maud::{Markup, Render, html};
+use maud::{Html, ToHtml, html};
 use output::tables::schedules;
 use prost_types::Timestamp;
 use std::collections::{BTreeMap, BTreeSet};
@@ -32,7 +32,7 @@ struct Grid<'a> {
 }
 
 /// Fetches the patients of the day's visits, and renders the grid.
-pub(super) async fn render(agenda: &Agenda<'_>, all: &[Appointment]) -> Result<Markup, PageError> {
+pub(super) async fn render(agenda: &Agenda<'_>, all: &[Appointment]) -> Result<Html, PageError> {
     let Agenda { context, clinic, query, .. } = agenda;
     let columns = build_columns(agenda, all)?;
     if columns.is_empty() {
@@ -125,7 +125,7 @@ fn build_columns<'a>(
 }
 
 impl Grid<'_> {
-    fn table(&self, columns: &[(RowKey, Column<'_>)]) -> Markup {
+    fn table(&self, columns: &[(RowKey, Column<'_>)]) -> Html {
         let Agenda { context, clinic, date, .. } = self.agenda;
         let spans: Vec<&Span> = columns.iter().flat_map(|(_, column)| column.spans()).collect();
         let rows: BTreeSet<_> = spans.iter().map(|span| span.start).collect();
@@ -156,7 +156,7 @@ impl Grid<'_> {
     }
 
     /// Renders a column's heading, which is a link to that column alone.
-    fn heading(&self, key: &RowKey, column: &Column<'_>) -> Markup {
+    fn heading(&self, key: &RowKey, column: &Column<'_>) -> Html {
         let clinic = &self.agenda.clinic;
         let fields = self.agenda.fields().with("skip", "");
         let services: Vec<_> = column.services.iter().map(|it| clinic.service_label(it)).collect();
@@ -178,7 +178,7 @@ impl Grid<'_> {
         } } }
     }
 
-    fn cell(&self, column: &Column<'_>, cell: &Cell<'_>, time: &str) -> Markup {
+    fn cell(&self, column: &Column<'_>, cell: &Cell<'_>, time: &str) -> Html {
         let context = self.agenda.context;
         // An entry may then stand beside the time of a later row.
         let is_ambiguous = cell.rows > 1 && cell.entries.len() > 1;
@@ -245,7 +245,7 @@ impl Grid<'_> {
     }
 
     /// Returns what a receptionist most needs to know about a visit.
-    fn status(&self, visit: &Appointment) -> (SlotState, Option<Icon>, Markup) {
+    fn status(&self, visit: &Appointment) -> (SlotState, Option<Icon>, Html) {
         let context = self.agenda.context;
         let booking = &visit.booking;
         let status = visits::describe_status(context, visit);
@@ -263,9 +263,9 @@ impl Grid<'_> {
             Status::Held => (SlotState::Booked, Some(Icon::Pause), status),
             Status::Booked if booking.modality != 0 => {
                 let modality = context.cell_title(schedules::modality(booking.modality));
-                (SlotState::Booked, Some(Icon::Video), modality.render())
+                (SlotState::Booked, Some(Icon::Video), modality.to_html())
             }
-            Status::Booked => (SlotState::Booked, None, reason.map_or(status, |it| it.render())),
+            Status::Booked => (SlotState::Booked, None, reason.map_or(status, |it| it.to_html())),
             _ => (SlotState::Ended, Some(Icon::Close), status),
         }
     }

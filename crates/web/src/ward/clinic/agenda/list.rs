@@ -10,10 +10,10 @@ use api::Order as _;
 use api::v1::CommitmentStatus as Status;
 use i18n::t;
 use input::normalize::normalize;
-use maud::{Markup, html};
+use maud::{Html, html};
 
 /// Lists the day's appointments and, for today, the earlier ones that have no outcome.
-pub(super) async fn render(agenda: &Agenda<'_>, all: &[Appointment]) -> Markup {
+pub(super) async fn render(agenda: &Agenda<'_>, all: &[Appointment]) -> Html {
     let Agenda { context, clinic, query, date, .. } = agenda;
     let mut matching: Vec<_> =
         all.iter().filter(|it| it.booking.status() != Status::Held).collect();
@@ -58,7 +58,7 @@ pub(super) async fn render(agenda: &Agenda<'_>, all: &[Appointment]) -> Markup {
 }
 
 /// Renders a patient's phone and reason for paper only, because other patients may see the screen.
-fn printed_details(contacts: &Contacts<'_>, booking: &str) -> Markup {
+fn printed_details(contacts: &Contacts<'_>, booking: &str) -> Html {
     let summary = contacts.patients.summary(booking);
     let reason = ui::optional(summary.map(|it| contacts.clinic.context.reason_for_care(it)));
     html! { div.printed { (ui::meta(&[&contacts.phone(booking), &reason])) } }
@@ -79,7 +79,7 @@ fn name_matches(name: &str, query: &str) -> bool {
     parts.all(|part| words.iter().any(|word| word.starts_with(&part)))
 }
 
-fn pager(agenda: &Agenda<'_>, skip: usize, total: usize) -> Markup {
+fn pager(agenda: &Agenda<'_>, skip: usize, total: usize) -> Html {
     let context = agenda.context;
     let last = total.min(skip + ROWS_MAX);
     let filters = agenda.filters().with("name", context.fields.text("name"));

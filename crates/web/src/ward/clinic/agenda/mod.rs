@@ -34,7 +34,7 @@ use crate::ward::{disputes, offers, offline};
 use api::v1;
 use calendar::LocalDate;
 use i18n::t;
-use maud::{Markup, Render, html};
+use maud::{Html, ToHtml, html};
 use query::{FILTER_FIELDS, PanelName, Query};
 use std::collections::BTreeSet;
 
@@ -57,9 +57,9 @@ struct Agenda<'a> {
 enum Panel {
     Closed,
     /// A panel that leaves the focus in the scanner's box.
-    Details(Markup),
+    Details(Html),
     /// A panel that takes the focus.
-    Form(Markup),
+    Form(Html),
     /// The reason why a scan found no appointment.
     ScanError(String),
     /// The task is done, and continues at this URL.
@@ -180,9 +180,9 @@ impl<'a> Agenda<'a> {
         Fields::default().with("move", booking.id).with_some("date", date).to_url("day")
     }
 
-    fn drawer(&self, title: &str, facts: Facts, content: impl Render) -> Markup {
+    fn drawer(&self, title: &str, facts: Facts, content: impl ToHtml) -> Html {
         let close_url = &self.fields().to_url("day");
-        Drawer { title, close_url, facts, content: content.render() }.render(self.context)
+        Drawer { title, close_url, facts, content: content.to_html() }.render(self.context)
     }
 
     /// Returns a panel that only says why its task cannot go on.
@@ -276,6 +276,6 @@ impl<'a> Agenda<'a> {
 }
 
 /// Renders a panel's form. Its fields are in the URL too, because live updates refetch that.
-fn panel_form(fields: Fields, content: impl Render) -> Markup {
+fn panel_form(fields: Fields, content: impl ToHtml) -> Html {
     ui::form(&fields.to_url("day"), fields, content)
 }

@@ -10,7 +10,7 @@ use crate::translation::capitalize;
 use crate::ui::{self, Button, Drawer, Facts, Icon, Notice};
 use api::v1::{self, CommitmentStatus as Status};
 use i18n::t;
-use maud::{Markup, html};
+use maud::{Html, html};
 use serde::Deserialize;
 
 #[derive(Deserialize)]
@@ -23,7 +23,7 @@ struct MoveForm {
 }
 
 /// Says for whom the user is choosing a slot, if for anyone.
-pub(super) async fn search_bar(agenda: &Agenda<'_>) -> Result<Markup, PageError> {
+pub(super) async fn search_bar(agenda: &Agenda<'_>) -> Result<Html, PageError> {
     let Agenda { context, query, .. } = agenda;
     let text = match &agenda.moving {
         _ if query.slot.is_some() || query.panel.is_some() || context.is_post() => None,
@@ -93,7 +93,7 @@ pub(super) async fn panel(agenda: &Agenda<'_>) -> Result<Panel, PageError> {
     Ok(Panel::Form(agenda.drawer(title, facts, form(agenda, booking, slot)?)))
 }
 
-fn form(agenda: &Agenda<'_>, old: &v1::Commitment, slot: &v1::Slot) -> Result<Markup, PageError> {
+fn form(agenda: &Agenda<'_>, old: &v1::Commitment, slot: &v1::Slot) -> Result<Html, PageError> {
     let Agenda { context, clinic, .. } = agenda;
     let describe = |start, host: String| {
         html! { (capitalize(&context.date_time(start, &slot.time_zone))) " " small { (host) } }
@@ -150,7 +150,7 @@ async fn apply(agenda: &Agenda<'_>, booking: &v1::Commitment) -> Result<Panel, P
 pub(super) async fn describe_following(
     agenda: &Agenda<'_>,
     first: &v1::Commitment,
-) -> Result<Markup, PageError> {
+) -> Result<Html, PageError> {
     let Agenda { context, clinic, .. } = agenda;
     let start = first.slot_start_time.required("slot_start_time")?;
     let mut visits = clinic.active_bookings().await?;

@@ -9,7 +9,7 @@ use crate::ui::{self, Button, Card, Facts, Icon, Notice};
 use api::names::NameField;
 use api::v1;
 use i18n::t;
-use maud::{Markup, html};
+use maud::{Html, html};
 
 /// Whether the form asks to repeat the visit.
 pub(super) fn is_requested(agenda: &Agenda<'_>) -> bool {
@@ -17,7 +17,7 @@ pub(super) fn is_requested(agenda: &Agenda<'_>) -> bool {
 }
 
 /// Renders the fields under a fold.
-pub(super) fn fold(agenda: &Agenda<'_>) -> Markup {
+pub(super) fn fold(agenda: &Agenda<'_>) -> Html {
     let context = agenda.context;
     let content =
         html! { (series::inputs(context, false)) small { (t!(context, "web-series-hint")) } };

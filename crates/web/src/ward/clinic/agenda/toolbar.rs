@@ -10,10 +10,10 @@ use crate::ward::clinic::{close_day, practitioners};
 use api::names::NameField;
 use api::v1::CommitmentStatus as Status;
 use i18n::{Message, t};
-use maud::{Markup, html};
+use maud::{Html, html};
 
 /// Renders the switch between the day's grid, its list and the week.
-pub fn view_switch(context: &RequestContext<'_>, fields: &Fields, is_list: bool) -> Markup {
+pub fn view_switch(context: &RequestContext<'_>, fields: &Fields, is_list: bool) -> Html {
     let fields = fields.only(&["date", "practitioner", "service", "case", "move"]);
     let list = fields.clone().with("view", "list");
     let is_week = context.page == "week";
@@ -27,7 +27,7 @@ pub fn view_switch(context: &RequestContext<'_>, fields: &Fields, is_list: bool)
 }
 
 /// Renders the date, the links to other days and views, and the day's actions.
-pub(super) fn heading(agenda: &Agenda<'_>, title: &str, all: &[Appointment]) -> Markup {
+pub(super) fn heading(agenda: &Agenda<'_>, title: &str, all: &[Appointment]) -> Html {
     let Agenda { context, clinic, date, query, .. } = agenda;
     let fields = agenda.fields().with("skip", "");
     let url = |date| fields.clone().with("date", date).to_url("day");
@@ -62,7 +62,7 @@ pub(super) fn heading(agenda: &Agenda<'_>, title: &str, all: &[Appointment]) -> 
     } }
 }
 
-fn menu(agenda: &Agenda<'_>) -> Markup {
+fn menu(agenda: &Agenda<'_>) -> Html {
     let context = agenda.context;
     let open = |label, panel| Button::link(label, agenda.panel_url(panel));
     let filter = agenda.fields().with("panel", "filter").to_url("day");
@@ -86,7 +86,7 @@ pub(super) fn next_free_link(agenda: &Agenda<'_>) -> Button {
 }
 
 /// Renders the scanner's box, the filters in use, and the work that is left over.
-pub(super) fn render(agenda: &Agenda<'_>, panel: &Panel, all: &[Appointment]) -> Markup {
+pub(super) fn render(agenda: &Agenda<'_>, panel: &Panel, all: &[Appointment]) -> Html {
     let Agenda { context, clinic, query, .. } = agenda;
     let stranded =
         all.iter().filter(|it| it.booking.stranded || it.booking.study_needs_rebooking).count();

@@ -18,7 +18,7 @@ use crate::ward::clinic::{details, messages};
 use api::names::NameField;
 use api::v1::{self, CommitmentStatus as Status};
 use i18n::t;
-use maud::{Markup, html};
+use maud::{Html, html};
 use uuid::Uuid;
 
 /// Shows a visit with its next step, and the other things that reception can do with it.
@@ -60,7 +60,7 @@ pub(super) async fn panel(agenda: &Agenda<'_>) -> Result<Panel, PageError> {
     Ok(Panel::Details(agenda.drawer(&title, facts, content(agenda, &visits, visit))))
 }
 
-fn content(agenda: &Agenda<'_>, visits: &Visits<'_>, visit: &Appointment) -> Markup {
+fn content(agenda: &Agenda<'_>, visits: &Visits<'_>, visit: &Appointment) -> Html {
     let context = agenda.context;
     let booking = &visit.booking;
     let patients = &visits.contacts.patients;
@@ -90,7 +90,7 @@ fn content(agenda: &Agenda<'_>, visits: &Visits<'_>, visit: &Appointment) -> Mar
     } }
 }
 
-fn commands(agenda: &Agenda<'_>, booking: &v1::Commitment) -> Markup {
+fn commands(agenda: &Agenda<'_>, booking: &v1::Commitment) -> Html {
     let context = agenda.context;
     let link = |label, url: String, icon| Button::link(label, url).icon(icon).quiet();
     // A visit of several slots moves only after its arrival is undone.
@@ -128,7 +128,7 @@ fn commands(agenda: &Agenda<'_>, booking: &v1::Commitment) -> Markup {
 }
 
 /// Renders the buttons that book a patient and open their page.
-pub(super) fn patient_buttons(context: &RequestContext<'_>, person: &[u8]) -> Markup {
+pub(super) fn patient_buttons(context: &RequestContext<'_>, person: &[u8]) -> Html {
     let again = Button::submit(t!(context, "web-agenda-book-again")).icon(Icon::Plus).quiet();
     let record = Button::submit(t!(context, "web-agenda-open-patient")).icon(Icon::User).quiet();
 
@@ -139,7 +139,7 @@ pub(super) fn patient_buttons(context: &RequestContext<'_>, person: &[u8]) -> Ma
 }
 
 /// Asks before cancelling, because the waiting list may take the slot at once.
-fn cancellation(agenda: &Agenda<'_>, booking: &v1::Commitment) -> Markup {
+fn cancellation(agenda: &Agenda<'_>, booking: &v1::Commitment) -> Html {
     let context = agenda.context;
     let post = |label, step| {
         Button::submit(label).danger().post("visit", visits::step_fields(agenda, booking, step))

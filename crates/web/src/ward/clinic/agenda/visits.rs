@@ -19,7 +19,7 @@ use api::v1::CommitmentStatus::{self as Status, Arrived, Booked, Cancelled, Fulf
 use api::v1::{self, Modality};
 use i18n::{Message, t};
 use ledger::limits::{ARRIVAL_EARLY_SECONDS_MAX, CORRECTION_WINDOW_SECONDS};
-use maud::{Markup, Render, html};
+use maud::{Html, ToHtml, html};
 use output::tables::{labels, schedules};
 use serde::Deserialize;
 
@@ -57,17 +57,17 @@ pub(super) fn needs_attention(context: &RequestContext<'_>, visit: &Appointment)
 }
 
 /// Describes a visit's status, with how long the patient has been late or waiting.
-pub fn describe_status(context: &RequestContext<'_>, visit: &Appointment) -> Markup {
+pub fn describe_status(context: &RequestContext<'_>, visit: &Appointment) -> Html {
     let booking = &visit.booking;
     match booking.arrive_time.filter(|_| booking.status() == Arrived) {
-        _ if booking.stranded => t!(context, "web-clinic-status-stranded").render(),
+        _ if booking.stranded => t!(context, "web-clinic-status-stranded").to_html(),
         _ if booking.status() == Status::Held && !booking.referral.is_empty() => {
-            t!(context, "web-agenda-held-for-referral").render()
+            t!(context, "web-agenda-held-for-referral").to_html()
         }
         _ if let Some(time) = booking.consultation_time => {
             context.render_elapsed(|age| t!(context, "web-consulting-inside-for", age), time)
         }
-        _ if booking.patient_waiting => t!(context, "web-video-patient-waiting").render(),
+        _ if booking.patient_waiting => t!(context, "web-video-patient-waiting").to_html(),
         _ if needs_attention(context, visit) => {
             context.render_elapsed(|age| t!(context, "web-clinic-status-late", age), visit.start)
         }
@@ -77,12 +77,12 @@ pub fn describe_status(context: &RequestContext<'_>, visit: &Appointment) -> Mar
         Some(time) => {
             context.render_elapsed(|age| t!(context, "web-agenda-waiting-for", age), time)
         }
-        None => status_label(context, booking.status()).render(),
+        None => status_label(context, booking.status()).to_html(),
     }
 }
 
 /// Warns of an incomplete day, and offers to undo the change that was just made.
-pub(super) async fn notice(agenda: &Agenda<'_>, found: &Appointments) -> Result<Markup, PageError> {
+pub(super) async fn notice(agenda: &Agenda<'_>, found: &Appointments) -> Result<Html, PageError> {
     let context = agenda.context;
     let mut change = None;
     if let Some(booking) = fetch_visit(&agenda.clinic, agenda.query.changed).await? {
@@ -95,10 +95,7 @@ pub(super) async fn notice(agenda: &Agenda<'_>, found: &Appointments) -> Result<
     } })
 }
 
-async fn describe_change(
-    agenda: &Agenda<'_>,
-    booking: &v1::Commitment,
-) -> Result<Markup, PageError> {
+async fn describe_change(agenda: &Agenda<'_>, booking: &v1::Commitment) -> Result<Html, PageError> {
     let context = agenda.context;
     let name = agenda.fetch_title(booking).await;
     let start = booking.slot_start_time.required("slot_start_time")?;
@@ -174,7 +171,7 @@ impl<'a> Visits<'a> {
             .end(html! { div.row.end { (self.buttons(visit, false)) } })
     }
 
-    pub fn tags(&self, visit: &Appointment) -> Markup {
+    pub fn tags(&self, visit: &Appointment) -> Html {
         let context = self.agenda.context;
         let booking = &visit.booking;
         let label = describe_status(context, visit);
@@ -207,7 +204,7 @@ impl<'a> Visits<'a> {
     }
 
     /// Renders the steps that can follow a visit's status. `has_main` fills the usual one.
-    pub fn buttons(&self, visit: &Appointment, has_main: bool) -> Markup {
+    pub fn buttons(&self, visit: &Appointment, has_main: bool) -> Html {
         let Agenda { context, clinic, .. } = self.agenda;
         let Appointment { booking, start, date } = visit;
         let start = datetime::moment(*start);

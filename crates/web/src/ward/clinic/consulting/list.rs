@@ -19,7 +19,7 @@ use crate::ward::offers;
 use api::names::Name;
 use api::v1::{self, CommitmentStatus as Status};
 use i18n::t;
-use maud::{Markup, Render, html};
+use maud::{Html, ToHtml, html};
 
 /// Renders the list.
 pub async fn page(context: &RequestContext<'_>) -> PageResult {
@@ -79,13 +79,13 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
         .render(context, body)
 }
 
-fn next_step(queue: &Queue<'_>, contacts: &Contacts<'_>) -> Markup {
+fn next_step(queue: &Queue<'_>, contacts: &Contacts<'_>) -> Html {
     let context = queue.clinic.context;
     let (turn, visit, action) = match (queue.current(), queue.waiting().first()) {
         (Some(visit), _) => {
             let url = visit_url(context, visit.booking.id);
             let open = Button::link(t!(context, "web-consulting-continue"), url).main().large();
-            (t!(context, "web-consulting-current"), visit, open.render())
+            (t!(context, "web-consulting-current"), visit, open.to_html())
         }
         (None, Some(visit)) => {
             let call = Button::submit(t!(context, "web-consulting-call-next")).main().large();
@@ -100,11 +100,11 @@ fn next_step(queue: &Queue<'_>, contacts: &Contacts<'_>) -> Markup {
     };
 
     let title = &contacts.title(&visit.booking.name);
-    NextStep { turn, title, detail: facts(contacts, visit), action }.render()
+    NextStep { turn, title, detail: facts(contacts, visit), action }.to_html()
 }
 
 /// Renders a patient's age and why they have come.
-fn facts(contacts: &Contacts<'_>, visit: &Appointment) -> Markup {
+fn facts(contacts: &Contacts<'_>, visit: &Appointment) -> Html {
     let context = contacts.clinic.context;
     let summary = contacts.patients.summary(&visit.booking.name);
     let age = ui::optional(summary.map(|it| context.age_and_sex(it)));
@@ -120,7 +120,7 @@ fn row(contacts: &Contacts<'_>, visit: &Appointment) -> Item {
 
     let title = match booking.end_time {
         None => html! { a href=(visit_url(context, booking.id)) { (name) } },
-        Some(_) => name.render(),
+        Some(_) => name.to_html(),
     };
     let action = match booking.status() {
         Status::Arrived if booking.consultation_time.is_none() => {
@@ -142,7 +142,7 @@ fn row(contacts: &Contacts<'_>, visit: &Appointment) -> Item {
 }
 
 /// Asks once which list is the user's, and lets them see a colleague's.
-fn chooser(queue: &Queue<'_>) -> Markup {
+fn chooser(queue: &Queue<'_>) -> Html {
     let context = queue.clinic.context;
     if queue.practitioners.is_empty() {
         return html! {};

@@ -15,7 +15,7 @@ use api::v1::{self, ReferralStage as Stage};
 use i18n::t;
 use input::values::need::ParsedNeed;
 use ledger::limits::REASON_BYTES_MAX;
-use maud::{Markup, html};
+use maud::{Html, html};
 use output::tables::{labels, pathways};
 use serde::Deserialize;
 
@@ -23,7 +23,7 @@ use serde::Deserialize;
 const EMERGENCY: &str = "emergency";
 
 pub enum Outcome {
-    Form(Markup),
+    Form(Html),
     Sent(u64),
 }
 

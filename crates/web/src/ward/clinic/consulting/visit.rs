@@ -19,7 +19,7 @@ use crate::{care, referrals};
 use api::names::NameField;
 use api::v1::{self, CommitmentStatus as Status, ErrorReason};
 use i18n::{Message, t};
-use maud::{Markup, html};
+use maud::{Html, html};
 
 /// The panels, each with its value of the `panel` field.
 const PANELS: [(&str, Message, Icon); 4] = [
@@ -97,7 +97,7 @@ fn open(context: &RequestContext<'_>, booking: &v1::Commitment) -> PageResult {
 }
 
 /// Renders the buttons that begin, leave or end the visit.
-fn steps(context: &RequestContext<'_>, booking: Option<&v1::Commitment>, is_main: bool) -> Markup {
+fn steps(context: &RequestContext<'_>, booking: Option<&v1::Commitment>, is_main: bool) -> Html {
     let list = context.fields.only(&["practitioner"]).to_url(LIST_PAGE);
     let list = Button::link(t!(context, "web-consulting-back-to-list"), list).quiet();
     let Some(booking) = booking.filter(|it| it.status() == Status::Arrived) else {
@@ -120,7 +120,7 @@ fn steps(context: &RequestContext<'_>, booking: Option<&v1::Commitment>, is_main
 }
 
 /// Renders why the patient has come, and the links to the panels.
-async fn orders_card(clinic: &Clinic<'_>, visit: Option<&Appointment>, fields: &Fields) -> Markup {
+async fn orders_card(clinic: &Clinic<'_>, visit: Option<&Appointment>, fields: &Fields) -> Html {
     let context = clinic.context;
     let links = html! { div.chips { @for (name, title, icon) in PANELS {
         @let url = fields.clone().with("panel", name).to_url("consultation");
@@ -148,7 +148,7 @@ async fn orders_card(clinic: &Clinic<'_>, visit: Option<&Appointment>, fields: &
 }
 
 /// Offers the days on which to open the agenda for the patient's next visit.
-fn follow_up(clinic: &Clinic<'_>, case: &Case, visit: Option<&Appointment>) -> Markup {
+fn follow_up(clinic: &Clinic<'_>, case: &Case, visit: Option<&Appointment>) -> Html {
     let context = clinic.context;
     let mut fields = case.query();
     if let Some(Appointment { booking, .. }) = visit {
