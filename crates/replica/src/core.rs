@@ -6,6 +6,7 @@ use crate::member::{ClusterIdentity, NodeId, Residency};
 use crate::peers::Peers;
 use crate::peers::clocks::MemberClocks;
 use crate::raft::config::{Metrics, Raft};
+use crate::raft::members;
 use crate::runtime::background::supervisor::Supervisor;
 use crate::runtime::fatal::Fatal;
 use crate::time::ClusterClock;
@@ -55,11 +56,11 @@ impl Core {
     /// term, so openraft keeps naming that term's leader, however long it has been silent.
     pub fn leader(&self, metrics: &Metrics) -> Option<u64> {
         let is_silent = self.gate.is_leader_silent(metrics.current_term);
-        metrics.current_leader.filter(|id| *id == self.node.0 || !is_silent)
+        members::leader(metrics).filter(|id| *id == self.node.0 || !is_silent)
     }
 
     /// Returns whether this node believes that it is the leader.
     pub fn is_leader(&self) -> bool {
-        self.metrics.borrow().current_leader == Some(self.node.0)
+        members::leader(&self.metrics.borrow()) == Some(self.node.0)
     }
 }

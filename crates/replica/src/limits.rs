@@ -29,7 +29,7 @@ pub const URGENT_GROUPS_IN_A_ROW_MAX: u32 = 3;
 pub const GROUPS_IN_FLIGHT_MAX: usize = 3;
 
 /// The minimum number of commands in a group (one log entry) that is sent while other groups are in
-/// flight. openraft 0.9 keeps only one append in flight per follower, so a smaller group would just
+/// flight. The leader keeps only one append in flight per follower, so a smaller group would just
 /// wait behind that append and cost an extra sync.
 pub const PIPELINED_GROUP_COMMANDS_MIN: usize = 512;
 

@@ -10,6 +10,7 @@ use crate::runtime::Instant;
 use crate::runtime::dependencies::PeerCall;
 use ledger::View;
 use ledger::model::Revision;
+use openraft::ReadPolicy;
 use prost::Message;
 use std::sync::Arc;
 use std::time::Duration;
@@ -245,6 +246,6 @@ pub(crate) async fn confirm_leadership(core: &Core) -> Option<u64> {
     if core.gate.is_transferring_leadership() {
         return None;
     }
-    let (read, _) = core.raft.get_read_log_id().await.ok()?;
-    read.map(|id| id.index)
+    let (read, _) = core.raft.get_read_log_id(ReadPolicy::ReadIndex).await.ok()?;
+    Some(read.log_id().index)
 }

@@ -24,7 +24,6 @@ use crate::views::watch::WatchRegistry;
 use bytes::Bytes;
 use openraft::ServerState;
 use std::sync::{Arc, PoisonError};
-use std::time::Duration;
 use tokio::sync::{mpsc, oneshot, watch};
 
 /// The state shared by a replica's handles.
@@ -101,9 +100,8 @@ impl Inner {
 
     fn has_leader(&self) -> bool {
         let metrics = self.core.metrics.borrow();
-        let lost_quorum = metrics.millis_since_quorum_ack.is_some_and(|millis| {
-            Duration::from_millis(millis) > self.settings.election.wait_max * 2
-        });
+        let lost_quorum = members::quorum_silence(&metrics)
+            .is_some_and(|silence| silence > self.settings.election.wait_max * 2);
         self.core.leader(&metrics).is_some() && !(metrics.state.is_leader() && lost_quorum)
     }
 
@@ -149,7 +147,7 @@ impl Inner {
             node: self.settings.node,
             role,
             // If this node leads but has not heard from a quorum recently, report no leader.
-            leader: match metrics.current_leader {
+            leader: match members::leader(&metrics) {
                 Some(id) if self.has_leader() => members::member(&metrics, id),
                 _ => None,
             },

@@ -115,7 +115,7 @@ fn check_compatibility(
             // Other errors are reported when the checkpoint is restored.
             Err(_) => {}
         }
-        covered = metadata.meta().last_log_id.map_or(0, |last| last.index);
+        covered = metadata.last_log_id().map_or(0, |last| last.index);
     }
     let log = ScannedLog::read(dependencies.disk.clone(), "log", options)?;
     check_log_feature_levels(&log.reader(), covered, settings.supported_level)?;
@@ -133,7 +133,7 @@ fn restore(
     };
     let to_error = |reason| StartError::UnusableCheckpoint { number: newest.number, reason };
     let metadata = CheckpointMetaMessage::from_checkpoint(&newest).map_err(to_error)?;
-    let index = metadata.meta().last_log_id.map_or(0, |last| last.index);
+    let index = metadata.last_log_id().map_or(0, |last| last.index);
     progress.begin_own(index, newest.chunks.len());
 
     let ledger =
@@ -142,7 +142,7 @@ fn restore(
                 LoadError::Read(error) => StartError::Store(error),
                 LoadError::Invalid(error) => to_error(error.to_string()),
             })?;
-    Ok((ledger, metadata.meta()))
+    Ok((ledger, metadata.meta().map_err(to_error)?))
 }
 
 /// Rewinds the journal to the checkpoint's revision. The later batches are written again when the

@@ -20,15 +20,14 @@ use crate::raft::network::{
     CheckpointOfferMessage, ChunkMessage, EmptyMessage, InstallResponseMessage,
     MissingChunksMessage,
 };
-use crate::raft::snapshot::{Meta, SnapshotHandle};
+use crate::raft::snapshot::{Meta, Snapshot, SnapshotHandle};
 use crate::raft::submission::Priority;
 use crate::read::{self, ReadIndexMessage};
 use crate::runtime::Instant;
 use crate::runtime::dependencies::PeerCall;
 use crate::runtime::fatal::Fatal;
 use bytes::Bytes;
-use openraft::Snapshot;
-use openraft::raft::AppendEntriesResponse;
+use openraft::raft::AppendError;
 use prost::Message;
 use std::time::Duration;
 
@@ -190,11 +189,13 @@ impl Inner {
         if !request.entries.is_empty() && self.core.gate.is_out_of_space() {
             return Err(unavailable("the disk is full"));
         }
+
+        let last = request.last_log_id();
         let response = self.core.raft.append_entries(request).await.map_err(unavailable)?;
-        if !matches!(response, AppendEntriesResponse::HigherVote(_)) {
+        if !matches!(response, Err(AppendError::HigherVote(_))) {
             self.leadership_transfer.record_leader_contact();
         }
-        Ok(AppendResponseMessage::new(&response, self.core.clocks.local_time().micros()))
+        Ok(AppendResponseMessage::new(&response, last, self.core.clocks.local_time().micros()))
     }
 
     async fn handle_checkpoint_offer(
@@ -232,7 +233,7 @@ impl Inner {
         }
 
         // For a checkpoint that the ledger already includes, raft only responds with its vote.
-        let meta = Meta::from(snapshot_meta);
+        let meta = Meta::try_from(snapshot_meta).map_err(|reason| malformed(&reason))?;
         let applied = self.core.published.position().index;
         let is_included = applied > 0 && meta.last_log_id.is_some_and(|id| id.index <= applied);
         let leader = Member { id: from, address: message.leader_address };
@@ -243,7 +244,7 @@ impl Inner {
             return Ok(pending);
         }
 
-        let snapshot = Box::new(SnapshotHandle::Received(message.manifest));
+        let snapshot = SnapshotHandle::Received(message.manifest);
         let install =
             self.core.raft.install_full_snapshot(vote.into(), Snapshot { meta, snapshot });
         let Ok(installed) = tokio::time::timeout(INSTALL_WAIT_MAX, install).await else {

@@ -24,7 +24,6 @@ use crate::peers::digests::Digests;
 use crate::peers::health_reports::HealthReports;
 use crate::propose::Proposer;
 use crate::raft::config::{self, Raft};
-use crate::raft::early_send::EarlyAppendStreams;
 use crate::raft::load_progress::LoadProgress;
 use crate::raft::log::LogStore;
 use crate::raft::network::NetworkFactory;
@@ -222,13 +221,10 @@ async fn start_raft(
     let clocks = Arc::new(MemberClocks::new(node, dependencies.clock.clone()));
     let peers =
         Peers::new(dependencies.network.clone(), settings.cluster_identity, node, tasks.clone());
-    let early_send = Arc::new(EarlyAppendStreams::default());
     let log = LogStore::new(
-        node.0,
         opened.log_reader.clone(),
         opened.log.clone(),
         context.pending.clone(),
-        early_send.clone(),
         context.checkpointed_index.subscribe(),
     );
     let machine = StateMachine::new(context.clone(), &opened.meta);
@@ -237,17 +233,18 @@ async fn start_raft(
         clocks: clocks.clone(),
         checkpoints: opened.checkpoints.clone(),
         heartbeat: settings.election.heartbeat,
-        early_send,
+        unsynced: log.unsynced_entries(),
         metrics: Arc::default(),
     };
     let metrics_cell = network.metrics.clone();
     let raft = Raft::new(node.0, config, network, log, machine)
         .await
         .map_err(|error| StartError::Raft { reason: error.to_string() })?;
-    metrics_cell.set(raft.metrics()).expect("raft starts only once");
+    let metrics = raft.metrics().into_inner();
+    metrics_cell.set(metrics.clone()).expect("raft starts only once");
     let gate = Arc::new(AdmissionGate::new());
     let published = context.published.clone();
-    let time = ClusterClock::new(clocks.clone(), raft.metrics(), published.clone(), gate.clone());
+    let time = ClusterClock::new(clocks.clone(), metrics.clone(), published.clone(), gate.clone());
     Ok(Core {
         node,
         cluster_identity: settings.cluster_identity,
@@ -255,7 +252,7 @@ async fn start_raft(
         supported_level: settings.supported_level,
         residency: settings.residency.clone(),
         agreement: Arc::new(PeerCompatibility::new(settings)),
-        metrics: raft.metrics(),
+        metrics,
         raft,
         peers,
         clocks,

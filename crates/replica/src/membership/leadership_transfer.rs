@@ -1,9 +1,10 @@
 //! Leadership transfer: the leader hands over without an outage, so that no request is rejected
 //! meanwhile.
 //!
-//! openraft has no leadership transfer, and followers grant no vote until their leader's lease has
-//! expired. So once a follower has the whole log, the leader stops sending heartbeats and asks that
-//! follower to campaign as soon as the lease expires. Callers wait only that long.
+//! Followers grant no vote until their leader's lease has expired, and releases up to 1.1.0 lack
+//! the call with which openraft's own transfer ends that lease. So once a follower has the whole
+//! log, the leader stops sending heartbeats and asks that follower to campaign as soon as the lease
+//! expires. Callers wait only that long.
 
 use crate::core::Core;
 use crate::member::{Member, NodeId};
@@ -156,7 +157,7 @@ impl LeadershipTransfer {
                     metrics.current_term > term && metrics.current_leader.is_some()
                 };
                 if has_new_leader(&metrics.borrow())
-                    || this.core.raft.trigger().elect().await.is_err()
+                    || this.core.raft.trigger().elect(false).await.is_err()
                 {
                     return;
                 }

@@ -14,7 +14,7 @@ use crate::core::Core;
 use crate::error::MembershipError;
 use crate::limits::{ADDRESS_BYTES_MAX, LEARNER_LAG_MAX, MEMBERS_MAX, NO_QUORUM_RETRY_DELAY};
 use crate::member::{Member, NodeId};
-use crate::raft::config::Node;
+use crate::raft::config::{Node, RaftTypes};
 use crate::raft::members;
 use crate::runtime::Instant;
 use crate::runtime::dependencies::PeerCall;
@@ -23,7 +23,7 @@ use gossip::Gossip;
 use ledger::model::Feature;
 use messages::{ChangeMessage, ChangeResponseMessage};
 use openraft::ChangeMembers;
-use openraft::error::{ChangeMembershipError, ClientWriteError, InitializeError, RaftError};
+use openraft::errors::{ChangeMembershipError, ClientWriteError, InitializeError, RaftError};
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 use tokio::sync::Mutex;
@@ -94,7 +94,7 @@ impl MembershipManager {
             Err(RaftError::APIError(InitializeError::NotAllowed(_))) => {
                 return Err(MembershipError::AlreadyInitialized);
             }
-            Err(RaftError::APIError(InitializeError::NotInMembers(error))) => {
+            Err(RaftError::APIError(error)) => {
                 return Err(MembershipError::InvalidMembers { reason: error.to_string() });
             }
             Err(RaftError::Fatal(_)) => return Err(MembershipError::Stopping),
@@ -357,11 +357,20 @@ impl MembershipManager {
     ) -> Result<(), MembershipError> {
         let mut metrics = self.core.metrics.clone();
         let term = metrics.borrow().current_term;
+        let change = async {
+            // openraft rejects a change until a new leader has committed an entry.
+            let mut positions = self.core.published.subscribe();
+            if self.core.is_leader() {
+                drop(positions.wait_for(|position| position.term >= term).await);
+            }
+            self.core.raft.change_membership(change, retain).await
+        };
+
         // Give up when the term ends. A deposed leader may never learn the outcome, and would hold
         // `change_lock` meanwhile.
         let changed = tokio::select! {
             biased;
-            changed = self.core.raft.change_membership(change, retain) => changed,
+            changed = change => changed,
             () = metrics.wait_for(|metrics| metrics.current_term > term).map(drop) => {
                 return Err(MembershipError::NoQuorum { retry_after: NO_QUORUM_RETRY_DELAY });
             }
@@ -382,15 +391,19 @@ impl MembershipManager {
     }
 }
 
-fn to_membership_error(error: ClientWriteError<u64, Node>) -> MembershipError {
+fn to_membership_error(error: ClientWriteError<RaftTypes>) -> MembershipError {
     match error {
-        ClientWriteError::ForwardToLeader(_) => {
+        ClientWriteError::ForwardToLeader(_)
+        | ClientWriteError::LogEntryDiscarded(_)
+        | ClientWriteError::PreconditionFailed(_) => {
             MembershipError::NoQuorum { retry_after: NO_QUORUM_RETRY_DELAY }
         }
         ClientWriteError::ChangeMembershipError(ChangeMembershipError::LearnerNotFound(error)) => {
             MembershipError::NotAMember { id: NodeId(error.node_id) }
         }
-        ClientWriteError::ChangeMembershipError(ChangeMembershipError::InProgress(_)) => {
+        ClientWriteError::ChangeMembershipError(
+            ChangeMembershipError::InProgress(_) | ChangeMembershipError::UncommittedLeaderLog(_),
+        ) => {
             let reason = String::from("another change is in progress");
             MembershipError::Incomplete { reason }
         }

@@ -4,20 +4,21 @@
 //!
 //! A pre-vote is a vote request for term 0. It changes no node's vote, and every release responds
 //! with its vote and its last log ID. It decides only when an election starts, not who may win.
+//! openraft's own pre-vote needs a call that releases up to 1.1.0 do not have.
 
 use crate::core::Core;
 use crate::member::NodeId;
-use crate::raft::config::{LogId, Metrics, Vote};
+use crate::raft::config::{LogId, Metrics, RaftTypes, Vote};
 use crate::raft::members;
 use crate::raft::messages::{VoteRequestMessage, VoteResponseMessage};
 use crate::read::request_read_index;
-use crate::runtime::Instant;
 use crate::runtime::dependencies::PeerCall;
 use crate::settings::ElectionTiming;
 use futures::stream::{FuturesUnordered, StreamExt};
+use openraft::Instant;
 use openraft::raft::VoteRequest;
+use openraft_rt_tokio::TokioInstant;
 use std::collections::BTreeSet;
-use std::time::Duration;
 
 /// Sends pre-votes, and responds to them.
 #[derive(Clone)]
@@ -30,20 +31,20 @@ pub(crate) struct PreVote {
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) struct TimedVote {
     pub vote: Vote,
-    pub renewed_at: Instant,
+    pub renewed_at: TokioInstant,
 }
 
 impl PreVote {
     /// Returns the request that stands for a pre-vote.
-    pub fn request() -> VoteRequest<u64> {
-        VoteRequest::new(Vote::default(), None)
+    pub fn request() -> VoteRequest<RaftTypes> {
+        VoteRequest::new(Vote::new(0, 0), None)
     }
 
     /// Returns this node's vote, or `None` if raft has stopped.
     pub async fn current_vote(&self) -> Option<TimedVote> {
         let read = self.core.raft.with_raft_state(|state| TimedVote {
             vote: *state.vote_ref(),
-            renewed_at: state.vote_last_modified().unwrap_or_else(Instant::now),
+            renewed_at: state.vote_last_modified().unwrap_or_else(TokioInstant::now),
         });
         read.await.ok()
     }
@@ -53,9 +54,8 @@ impl PreVote {
     pub async fn has_live_leader(&self) -> bool {
         let lease = self.timing.wait_max;
         let Some(current) = self.current_vote().await else { return false };
-        let quorum_silence = self.core.metrics.borrow().millis_since_quorum_ack;
-        let has_quorum =
-            quorum_silence.is_some_and(|millis| Duration::from_millis(millis) <= lease);
+        let quorum_silence = members::quorum_silence(&self.core.metrics.borrow());
+        let has_quorum = quorum_silence.is_some_and(|silence| silence <= lease);
         current.vote.is_committed() && (current.renewed_at.elapsed() <= lease || has_quorum)
     }
 
@@ -64,7 +64,7 @@ impl PreVote {
     pub async fn campaign(&self, expired: TimedVote) -> bool {
         self.would_win().await
             && self.current_vote().await == Some(expired)
-            && self.core.raft.trigger().elect().await.is_ok()
+            && self.core.raft.trigger().elect(false).await.is_ok()
     }
 
     /// Asks all voters, and returns as soon as a quorum agrees, so a silent one causes no delay.

@@ -31,6 +31,8 @@ use futures::future::BoxFuture;
 use futures::stream::{FuturesUnordered, StreamExt};
 use ledger::model::Moment;
 use ledger::{Command, Operation};
+use openraft::errors::ClientWriteError;
+use openraft::impls::ProgressResponder;
 use std::sync::Arc;
 use std::time::Duration;
 use tokio::sync::mpsc;
@@ -54,6 +56,9 @@ struct ProposerState {
     previous_groups: FuturesUnordered<BoxFuture<'static, (u64, bool)>>,
     forwards_in_flight: FuturesUnordered<BoxFuture<'static, ForwardResult>>,
     leadership: Option<Leadership>,
+    /// The earliest time at which a group is proposed after openraft has rejected one. It rejects
+    /// every group while this leader has not heard from a quorum within its lease.
+    propose_at: Instant,
     /// The earliest time at which commands are forwarded again.
     retry_at: Instant,
     /// The earliest time at which the next tick (a command that only fires due timers) may be
@@ -102,6 +107,7 @@ impl Proposer {
                     if !state.groups_in_flight.is_empty() => {
                     state.pacer.on_applied(state.queue.count_commands(PACER_COMMANDS_ENOUGH));
                     if !accepted {
+                        state.propose_at = Instant::now() + RETRY_DELAY;
                         self.pending_proposals.withdraw(ticket);
                     }
                 }
@@ -239,12 +245,15 @@ impl Proposer {
         state.pacer.on_proposed(commands.len(), Instant::now());
         let entry = codec::assemble_entry(moment, &commands);
         let ticket = self.pending_proposals.register(group);
-        let proposed = self.core.raft.client_write_ff(Proposal { entry, ticket, term }).await;
+        let (responder, written) = ProgressResponder::complete_only();
+        let proposal = Proposal { entry, ticket, term };
+        let proposed = self.core.raft.client_write_ff(proposal, Some(responder)).await;
         state.groups_in_flight.push(match proposed {
-            Ok(written) => Box::pin(async move {
-                // The state machine responds to callers when it applies the entry. An error means
-                // that openraft rejected the group, or removed it from the log.
-                (ticket, !matches!(written.await, Ok(Err(_))))
+            // Only a group that never entered the log is certainly not applied. For any other,
+            // `PendingProposals` learns the outcome from the log or the state machine.
+            Ok(()) => Box::pin(async move {
+                let result = written.await;
+                (ticket, !matches!(result, Ok(Err(ClientWriteError::ForwardToLeader(_)))))
             }),
             // Raft has stopped, and this node is stopping. Retrying without a delay would spin.
             Err(_) => Box::pin(async move {
@@ -275,6 +284,7 @@ impl Proposer {
         let now = Instant::now();
         match role {
             Role::Leader(..) if state.leadership.is_none() => now + POLL_INTERVAL,
+            Role::Leader(..) if now < state.propose_at => state.propose_at,
             // Wait at least a millisecond, because a leadership transfer may block the commands.
             Role::Leader(..) if let Some(deadline) = state.paced_until() => {
                 deadline.max(now + Duration::from_millis(1))
@@ -305,6 +315,7 @@ impl ProposerState {
             previous_groups: FuturesUnordered::new(),
             forwards_in_flight: FuturesUnordered::new(),
             leadership: None,
+            propose_at: now,
             retry_at: now,
             next_tick: now,
         }
@@ -314,6 +325,9 @@ impl ProposerState {
     /// write and a sync regardless of its size. So while a group is in flight, the next must be
     /// large, and otherwise the pacer may delay it. Urgent commands are never paced.
     fn may_propose(&self) -> bool {
+        if Instant::now() < self.propose_at {
+            return false;
+        }
         if !self.groups_in_flight.is_empty() {
             let large = PIPELINED_GROUP_COMMANDS_MIN;
             return self.groups_in_flight.len() < GROUPS_IN_FLIGHT_MAX

@@ -5,9 +5,10 @@ use crate::checkpoint::patch::{self, StoredChunk};
 use crate::checkpoint::values::{self, CheckpointValues};
 use crate::checkpoint::{self, CheckpointRestorer, RestorationError, SaveError};
 use crate::limits::{PARALLEL_LOAD_BYTES_MIN, SCRUB_STEP_BYTES};
+use crate::raft::config::LogId;
 use crate::raft::load_progress::LoadProgress;
 use crate::raft::messages::LogPositionMessage;
-use crate::raft::snapshot::{CheckpointMetaMessage, Meta};
+use crate::raft::snapshot::CheckpointMetaMessage;
 use crate::runtime::background::{Completions, Worker};
 use crate::runtime::fatal::Fatal;
 use bytes::Bytes;
@@ -104,9 +105,8 @@ impl CheckpointWorker {
         if let Some(latest) = &latest {
             let latest_log_id = CheckpointMetaMessage::from_checkpoint(latest)
                 .map_err(WorkerError::Other)?
-                .meta()
-                .last_log_id;
-            let log_id = Meta::from(position.clone()).last_log_id;
+                .last_log_id();
+            let log_id = position.last.map(LogId::from);
             if latest_log_id > log_id || (latest_log_id == log_id && !is_damaged) {
                 return Ok(Written { checkpoint: latest.clone(), values: None });
             }
@@ -186,7 +186,7 @@ impl CheckpointWorker {
         let missing = self.checkpoints.begin_install(manifest).map_err(WorkerError::other)?;
         if let Some((meta, chunks)) = self.checkpoints.pending_install() {
             let metadata = CheckpointMetaMessage::decode(meta).map_err(WorkerError::other)?;
-            let index = metadata.meta().last_log_id.map_or(0, |last| last.index);
+            let index = metadata.last_log_id().map_or(0, |last| last.index);
             self.progress.begin(index, chunks.len(), missing.len());
         }
         Ok(missing)

@@ -1,36 +1,33 @@
 //! The openraft type configuration and settings.
 
 use crate::limits::APPEND_ENTRIES_MAX;
-use crate::raft::snapshot::SnapshotHandle;
+use crate::raft::state_machine::StateMachine;
 use crate::runtime::Runtime;
 use crate::settings::Settings;
 use bytes::Bytes;
-use openraft::{AnyError, SnapshotPolicy, StorageError, StorageIOError};
-use std::fmt;
+use openraft::vote::leader_id_adv;
+use openraft::{EntryPayload, SnapshotPolicy, StepDownPolicy};
 use std::sync::Arc;
+use std::{fmt, io};
 
-/// This crate's openraft type configuration.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) struct RaftTypes;
+openraft::declare_raft_types!(
+    /// This crate's openraft type configuration.
+    pub(crate) RaftTypes:
+        D = Proposal,
+        R = (),
+        NodeId = u64,
+        Node = Node,
+        AsyncRuntime = Runtime,
+);
 
-impl openraft::RaftTypeConfig for RaftTypes {
-    type D = Proposal;
-    type R = ();
-    type NodeId = u64;
-    type Node = Node;
-    type Entry = openraft::Entry<Self>;
-    type SnapshotData = SnapshotHandle;
-    type AsyncRuntime = Runtime;
-    type Responder = openraft::impls::OneshotResponder<Self>;
-}
-
-pub(crate) type Raft = openraft::Raft<RaftTypes>;
-pub(crate) type Entry = openraft::Entry<RaftTypes>;
-pub(crate) type LogId = openraft::LogId<u64>;
-pub(crate) type Vote = openraft::Vote<u64>;
-pub(crate) type StoredMembership = openraft::StoredMembership<u64, Node>;
-pub(crate) type Metrics = openraft::RaftMetrics<u64, Node>;
-pub(crate) type RaftStorageError = StorageError<u64>;
+pub(crate) type Raft = openraft::Raft<RaftTypes, StateMachine>;
+pub(crate) type Entry = openraft::Entry<LeaderId, EntryPayload<Proposal, Membership>>;
+pub(crate) type LeaderId = leader_id_adv::LeaderId<u64, u64>;
+pub(crate) type LogId = openraft::LogId<LeaderId>;
+pub(crate) type Vote = openraft::Vote<LeaderId>;
+pub(crate) type Membership = openraft::Membership<u64, Node>;
+pub(crate) type StoredMembership = openraft::StoredMembership<LeaderId, Membership>;
+pub(crate) type Metrics = openraft::RaftMetrics<RaftTypes>;
 
 /// A member, as recorded in the raft membership.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -63,7 +60,21 @@ pub(crate) struct Proposal {
 
 impl fmt::Debug for Proposal {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        fmt::Display::fmt(self, f)
+    }
+}
+
+impl fmt::Display for Proposal {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "{} bytes", self.entry.len())
+    }
+}
+
+/// Returns the size of an entry's commands.
+pub(crate) fn entry_bytes(entry: &Entry) -> u64 {
+    match &entry.payload {
+        EntryPayload::Normal(proposal) => proposal.entry.len() as u64,
+        EntryPayload::Blank | EntryPayload::Membership(_) => 0,
     }
 }
 
@@ -81,29 +92,22 @@ pub(crate) fn config(settings: &Settings) -> Result<Arc<openraft::Config>, Strin
         election_timeout_max: millis(election.wait_max),
         // `membership::gossip::election_timer` starts the elections, after a pre-vote.
         enable_elect: false,
+        enable_leader_restore: Some(false),
+        // The heartbeats of a removed leader would delay the election of its successor.
+        removed_leader_step_down: StepDownPolicy::After(0),
+        // Send entries to the peers while this node's disk is still syncing them.
+        broadcast_submitted_on_append: Some(true),
         max_payload_entries: APPEND_ENTRIES_MAX,
         // Disable openraft's own snapshot trigger: `maintenance::housekeeper` triggers checkpoints
         // by the log's growth in bytes and entries. openraft then purges the log.
         snapshot_policy: SnapshotPolicy::Never,
         max_in_snapshot_log_to_keep: settings.checkpoint.retained_entries,
-        // A follower gets a checkpoint only when the entries that it needs have been purged.
-        replication_lag_threshold: u64::MAX,
         ..openraft::Config::default()
     };
     config.validate().map(Arc::new).map_err(|error| error.to_string())
 }
 
-/// Converts a failed log write to an openraft error.
-pub(crate) fn write_error(error: impl fmt::Display) -> RaftStorageError {
-    StorageIOError::write_logs(AnyError::error(error.to_string())).into()
-}
-
-/// Converts a failed log read to an openraft error.
-pub(crate) fn read_error(error: impl fmt::Display) -> RaftStorageError {
-    StorageIOError::read_logs(AnyError::error(error.to_string())).into()
-}
-
-/// Converts a state machine failure to an openraft error.
-pub(crate) fn state_machine_error(error: impl fmt::Display) -> RaftStorageError {
-    StorageIOError::write_state_machine(AnyError::error(error.to_string())).into()
+/// Converts a failure of the log or the state machine to the error that stops openraft.
+pub(crate) fn storage_error(error: impl fmt::Display) -> io::Error {
+    io::Error::other(error.to_string())
 }

@@ -2,6 +2,24 @@
 
 use super::config::{Metrics, Node};
 use crate::member::{Member, NodeId};
+use openraft::Instant;
+use std::time::Duration;
+
+/// Returns the ID of the leader. A leader that has been removed from the voters does not count,
+/// although openraft names it until the next election.
+pub(crate) fn leader(metrics: &Metrics) -> Option<u64> {
+    let voter_sets = metrics.membership_config.membership().get_joint_config();
+    metrics.current_leader.filter(|id| voter_sets.iter().any(|voters| voters.contains(id)))
+}
+
+/// Returns how long ago a quorum last acknowledged this node as its leader. Returns `None` if this
+/// node does not lead, or no quorum has acknowledged it yet.
+pub(crate) fn quorum_silence(metrics: &Metrics) -> Option<Duration> {
+    if metrics.state.is_leader() && voters(metrics) == [NodeId(metrics.id)] {
+        return Some(Duration::ZERO);
+    }
+    metrics.last_quorum_acked.map(|at| at.elapsed())
+}
 
 /// Returns the member with this ID.
 pub(crate) fn member(metrics: &Metrics, id: u64) -> Option<Member> {

@@ -1,10 +1,13 @@
 //! Protobuf messages for openraft's types, used in the log, in checkpoints and between peers.
 //! Unknown fields are skipped, and field numbers are never reused.
 
-use crate::raft::config::{Entry, LogId, Node, Proposal, RaftTypes, StoredMembership, Vote};
+use crate::raft::config::{
+    Entry, LeaderId, LogId, Membership, Node, Proposal, RaftTypes, StoredMembership, Vote,
+};
+use crate::raft::snapshot::Meta;
 use bytes::Bytes;
-use openraft::raft::{AppendEntriesRequest, AppendEntriesResponse, VoteRequest, VoteResponse};
-use openraft::{CommittedLeaderId, EntryPayload, Membership, SnapshotMeta};
+use openraft::EntryPayload;
+use openraft::raft::{AppendEntriesRequest, AppendError, AppendResult, VoteRequest, VoteResponse};
 use prost::{Message, Oneof};
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -141,7 +144,8 @@ pub(crate) struct VoteResponseMessage {
     pub has_live_leader: Option<bool>,
 }
 
-/// A checkpoint's log position, and the membership at that position.
+/// A checkpoint's log position, and the membership at that position. Releases up to 1.1.0
+/// also wrote an ID as field 4.
 #[derive(Clone, PartialEq, Message)]
 pub(crate) struct LogPositionMessage {
     #[prost(message, optional, tag = "1")]
@@ -150,8 +154,6 @@ pub(crate) struct LogPositionMessage {
     pub membership_at: Option<LogIdMessage>,
     #[prost(message, optional, tag = "3")]
     pub membership: Option<MembershipMessage>,
-    #[prost(string, tag = "4")]
-    pub id: String,
 }
 
 impl From<LogId> for LogIdMessage {
@@ -162,7 +164,7 @@ impl From<LogId> for LogIdMessage {
 
 impl From<LogIdMessage> for LogId {
     fn from(message: LogIdMessage) -> Self {
-        Self::new(CommittedLeaderId::new(message.term, message.node), message.index)
+        Self::new(LeaderId { term: message.term, node_id: message.node }, message.index)
     }
 }
 
@@ -183,8 +185,8 @@ impl From<VoteMessage> for Vote {
     }
 }
 
-impl From<&Membership<u64, Node>> for MembershipMessage {
-    fn from(membership: &Membership<u64, Node>) -> Self {
+impl From<&Membership> for MembershipMessage {
+    fn from(membership: &Membership) -> Self {
         let voters = membership
             .get_joint_config()
             .iter()
@@ -221,13 +223,15 @@ pub(crate) fn decode_store_id(bytes: &[u8]) -> u128 {
     bytes.try_into().map_or(0, u128::from_be_bytes)
 }
 
-impl From<MembershipMessage> for Membership<u64, Node> {
-    fn from(message: MembershipMessage) -> Self {
+impl TryFrom<MembershipMessage> for Membership {
+    type Error = String;
+
+    fn try_from(message: MembershipMessage) -> Result<Self, String> {
         let voters: Vec<BTreeSet<u64>> =
             message.voters.into_iter().map(|set| set.ids.into_iter().collect()).collect();
         let nodes: BTreeMap<u64, Node> =
             message.members.into_iter().map(|m| (m.id, m.into())).collect();
-        Self::new(voters, nodes)
+        Self::new(voters, nodes).map_err(|error| error.to_string())
     }
 }
 
@@ -247,7 +251,7 @@ impl From<&Entry> for EntryMessage {
 }
 
 impl EntryMessage {
-    /// Converts to an entry. Returns `None` if the log ID is missing.
+    /// Converts to an entry. Returns `None` if the log ID or a voter's record is missing.
     pub fn into_entry(self) -> Option<Entry> {
         let payload = match self.content {
             None => EntryPayload::Blank,
@@ -255,7 +259,7 @@ impl EntryMessage {
                 EntryPayload::Normal(Proposal { entry, ticket: 0, term: 0 })
             }
             Some(EntryPayloadMessage::Membership(members)) => {
-                EntryPayload::Membership(members.into())
+                EntryPayload::Membership(members.try_into().ok()?)
             }
         };
         Some(Entry { log_id: self.log_id?.into(), payload })
@@ -290,44 +294,49 @@ impl AppendMessage {
 }
 
 impl AppendResponseMessage {
-    /// Builds the message from a response and the responding node's clock.
-    pub fn new(response: &AppendEntriesResponse<u64>, clock: u64) -> Self {
-        let (kind, matching, vote) = match response {
-            AppendEntriesResponse::Success => (1, None, None),
-            AppendEntriesResponse::PartialSuccess(matching) => (2, *matching, None),
-            AppendEntriesResponse::Conflict => (3, None, None),
-            AppendEntriesResponse::HigherVote(vote) => (4, None, Some(*vote)),
+    /// Builds the response to a request whose log ends at `last`. `clock` is this node's clock.
+    pub fn new(result: &AppendResult<RaftTypes>, last: Option<LogId>, clock: u64) -> Self {
+        let (kind, matching, vote) = match result {
+            Ok(accepted) if *accepted >= last => (1, None, None),
+            Ok(accepted) => (2, *accepted, None),
+            Err(AppendError::Conflict { .. }) => (3, None, None),
+            Err(AppendError::HigherVote(vote)) => (4, None, Some(*vote)),
         };
         Self { kind, matching: matching.map(Into::into), vote: vote.map(Into::into), clock }
     }
 
-    /// Converts to a response. Returns `None` if the message is invalid.
-    pub fn into_response(self) -> Option<AppendEntriesResponse<u64>> {
-        match (self.kind, self.vote) {
-            (1, _) => Some(AppendEntriesResponse::Success),
-            (2, _) => Some(AppendEntriesResponse::PartialSuccess(self.matching.map(Into::into))),
-            (3, _) => Some(AppendEntriesResponse::Conflict),
-            (4, Some(vote)) => Some(AppendEntriesResponse::HigherVote(vote.into())),
+    /// Converts to the result of a request for the entries after `previous` up to `last`. Returns
+    /// `None` if the message is invalid.
+    pub fn into_result(
+        self,
+        previous: Option<LogId>,
+        last: Option<LogId>,
+    ) -> Option<AppendResult<RaftTypes>> {
+        match self.kind {
+            1 => Some(Ok(last)),
+            2 => Some(Ok(self.matching.map(Into::into))),
+            3 => Some(Err(AppendError::Conflict { log_id: previous?, hint: None })),
+            4 => Some(Err(AppendError::HigherVote(self.vote?.into()))),
             _ => None,
         }
     }
 }
 
-impl From<VoteRequest<u64>> for VoteRequestMessage {
-    fn from(request: VoteRequest<u64>) -> Self {
+impl From<VoteRequest<RaftTypes>> for VoteRequestMessage {
+    fn from(request: VoteRequest<RaftTypes>) -> Self {
         Self { vote: Some(request.vote.into()), last: request.last_log_id.map(Into::into) }
     }
 }
 
 impl VoteRequestMessage {
     /// Converts to a request. Returns `None` if the vote is missing.
-    pub fn into_request(self) -> Option<VoteRequest<u64>> {
+    pub fn into_request(self) -> Option<VoteRequest<RaftTypes>> {
         Some(VoteRequest::new(self.vote?.into(), self.last.map(Into::into)))
     }
 }
 
-impl From<VoteResponse<u64>> for VoteResponseMessage {
-    fn from(response: VoteResponse<u64>) -> Self {
+impl From<VoteResponse<RaftTypes>> for VoteResponseMessage {
+    fn from(response: VoteResponse<RaftTypes>) -> Self {
         Self {
             vote: Some(response.vote.into()),
             last: response.last_log_id.map(Into::into),
@@ -339,31 +348,31 @@ impl From<VoteResponse<u64>> for VoteResponseMessage {
 
 impl VoteResponseMessage {
     /// Converts to a response. Returns `None` if the vote is missing.
-    pub fn into_response(self) -> Option<VoteResponse<u64>> {
+    pub fn into_response(self) -> Option<VoteResponse<RaftTypes>> {
         let vote: Vote = self.vote?.into();
         Some(VoteResponse::new(vote, self.last.map(Into::into), self.granted))
     }
 }
 
-impl From<&SnapshotMeta<u64, Node>> for LogPositionMessage {
-    fn from(meta: &SnapshotMeta<u64, Node>) -> Self {
+impl From<&Meta> for LogPositionMessage {
+    fn from(meta: &Meta) -> Self {
         Self {
             last: meta.last_log_id.map(Into::into),
             membership_at: meta.last_membership.log_id().map(Into::into),
             membership: Some(meta.last_membership.membership().into()),
-            id: meta.snapshot_id.clone(),
         }
     }
 }
 
-impl From<LogPositionMessage> for SnapshotMeta<u64, Node> {
-    fn from(message: LogPositionMessage) -> Self {
-        let membership = message.membership.unwrap_or_default().into();
+impl TryFrom<LogPositionMessage> for Meta {
+    type Error = String;
+
+    fn try_from(message: LogPositionMessage) -> Result<Self, String> {
+        let membership = message.membership.ok_or("the log position has no membership")?;
         let at = message.membership_at.map(Into::into);
-        Self {
+        Ok(Self {
             last_log_id: message.last.map(Into::into),
-            last_membership: StoredMembership::new(at, membership),
-            snapshot_id: message.id,
-        }
+            last_membership: StoredMembership::new(at, membership.try_into()?),
+        })
     }
 }

@@ -3,7 +3,6 @@
 pub(crate) mod appends;
 pub(crate) mod checkpoint_worker;
 pub(crate) mod config;
-pub(crate) mod early_send;
 pub(crate) mod level_check;
 pub(crate) mod load_progress;
 pub(crate) mod log;

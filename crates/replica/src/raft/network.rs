@@ -3,32 +3,34 @@
 use crate::member::{Member, NodeId};
 use crate::peers::Peers;
 use crate::peers::clocks::MemberClocks;
-use crate::raft::appends::AppendStream;
+use crate::raft::appends::{AppendSender, omit_commit_notifications};
 use crate::raft::config::{Metrics, Node, RaftTypes, Vote};
-use crate::raft::early_send::EarlyAppendStreams;
+use crate::raft::log::unsynced::UnsyncedEntries;
 use crate::raft::members;
 use crate::raft::messages::{
-    AppendMessage, AppendResponseMessage, LogPositionMessage, VoteMessage, VoteRequestMessage,
-    VoteResponseMessage,
+    LogPositionMessage, VoteMessage, VoteRequestMessage, VoteResponseMessage,
 };
-use crate::raft::snapshot::{Meta, SnapshotHandle};
+use crate::raft::snapshot::{Meta, Snapshot, SnapshotHandle};
 use crate::runtime::dependencies::{PeerCall, Unreachable};
 use bytes::Bytes;
-use openraft::error::{
-    Fatal as RaftFatal, NetworkError, RPCError, RaftError, ReplicationClosed, StreamingError,
-    Unreachable as RaftUnreachable,
+use futures::Stream;
+use futures::future::BoxFuture;
+use futures::stream::BoxStream;
+use openraft::errors::{
+    NetworkError, RPCError, ReplicationClosed, StreamingError, Unreachable as RaftUnreachable,
 };
-use openraft::network::{Backoff, RPCOption, RaftNetwork, RaftNetworkFactory};
+use openraft::network::{
+    Backoff, RPCOption, RaftNetworkFactory, RaftNetworkV2, stream_append_sequential,
+};
 use openraft::raft::{
-    AppendEntriesRequest, AppendEntriesResponse, SnapshotResponse, VoteRequest, VoteResponse,
+    AppendEntriesRequest, AppendResult, SnapshotResponse, VoteRequest, VoteResponse,
 };
-use openraft::{AnyError, Snapshot};
 use prost::Message;
 use std::future::Future;
 use std::sync::{Arc, OnceLock};
 use std::time::Duration;
 use store::checkpoint::{Checkpoint, CheckpointReader};
-use tokio::sync::{Mutex, watch};
+use tokio::sync::watch;
 
 /// Creates openraft's client for each peer.
 pub(crate) struct NetworkFactory {
@@ -36,16 +38,17 @@ pub(crate) struct NetworkFactory {
     pub clocks: Arc<MemberClocks>,
     pub checkpoints: CheckpointReader,
     pub heartbeat: Duration,
-    /// The registry of the streams on which entries are sent before the leader's own disk has
-    /// synced them. Each new client adds its stream to it.
-    pub early_send: Arc<EarlyAppendStreams>,
+    pub unsynced: UnsyncedEntries,
     /// The raft metrics, set once raft has started.
     pub metrics: Arc<OnceLock<watch::Receiver<Metrics>>>,
 }
 
 /// openraft's client for one peer.
 pub(crate) struct RaftClient {
-    appends: Arc<Mutex<AppendStream>>,
+    appends: AppendSender,
+    /// Whether openraft sends only heartbeats through this client.
+    is_for_heartbeats: bool,
+    unsynced: UnsyncedEntries,
     peers: Peers,
     checkpoints: CheckpointReader,
     heartbeat: Duration,
@@ -108,7 +111,7 @@ const INSTALL_POLL_INTERVAL: Duration = Duration::from_millis(50);
 /// it add one interval, so polling takes at most about 5 MB a second from the leader.
 const MANIFEST_BYTES_PER_POLL_INTERVAL: usize = 256 << 10;
 
-type CallError = RPCError<u64, Node, RaftError<u64>>;
+type CallError = RPCError<RaftTypes>;
 
 impl RaftNetworkFactory<RaftTypes> for NetworkFactory {
     type Network = RaftClient;
@@ -117,17 +120,21 @@ impl RaftNetworkFactory<RaftTypes> for NetworkFactory {
         let peers = self.peers.with_target_store(node.store_id);
         let to = Member { id: NodeId(target), address: node.address.clone() };
         let appends =
-            AppendStream::new(peers.clone(), self.clocks.clone(), self.heartbeat, to.clone());
-        let appends = Arc::new(Mutex::new(appends));
-        self.early_send.register(&appends);
+            AppendSender::new(peers.clone(), self.clocks.clone(), self.heartbeat, to.clone());
         RaftClient {
             appends,
+            is_for_heartbeats: false,
+            unsynced: self.unsynced.clone(),
             peers,
             checkpoints: self.checkpoints.clone(),
             heartbeat: self.heartbeat,
             metrics: self.metrics.clone(),
             to,
         }
+    }
+
+    async fn new_heartbeat_client(&mut self, target: u64, node: &Node) -> RaftClient {
+        RaftClient { is_for_heartbeats: true, ..self.new_client(target, node).await }
     }
 }
 
@@ -140,27 +147,47 @@ fn unreachable(error: &Unreachable) -> CallError {
 }
 
 fn invalid_response() -> CallError {
-    let error = AnyError::error("the peer's response is invalid");
-    RPCError::Network(NetworkError::new(&error))
+    RPCError::Network(NetworkError::from_string("the peer's response is invalid"))
 }
 
-impl RaftNetwork<RaftTypes> for RaftClient {
+impl RaftNetworkV2<RaftTypes> for RaftClient {
+    type SnapshotData = SnapshotHandle;
+
     async fn append_entries(
         &mut self,
         request: AppendEntriesRequest<RaftTypes>,
         _option: RPCOption,
-    ) -> Result<AppendEntriesResponse<u64>, CallError> {
-        self.appends.lock().await.send(request).await.map_err(|error| {
+    ) -> Result<AppendResult<RaftTypes>, CallError> {
+        let response = if self.is_for_heartbeats {
+            // A leader whose disk has stalled cannot apply entries. It must fall silent, so that
+            // its followers replace it.
+            self.unsynced.wait_for_current().await;
+            self.appends.send_heartbeat(request).await
+        } else {
+            self.appends.send(request).await
+        };
+        response.map_err(|error| {
             tracing::debug!(peer = self.to.id.0, %error, "raft: append failed");
             unreachable(&error)
         })
     }
 
+    fn stream_append<'s, S>(
+        &'s mut self,
+        requests: S,
+        option: RPCOption,
+    ) -> BoxFuture<'s, Result<BoxStream<'s, Result<AppendResult<RaftTypes>, CallError>>, CallError>>
+    where
+        S: Stream<Item = AppendEntriesRequest<RaftTypes>> + Send + Unpin + 'static,
+    {
+        stream_append_sequential(self, Box::pin(omit_commit_notifications(requests)), option)
+    }
+
     async fn vote(
         &mut self,
-        request: VoteRequest<u64>,
+        request: VoteRequest<RaftTypes>,
         option: RPCOption,
-    ) -> Result<VoteResponse<u64>, CallError> {
+    ) -> Result<VoteResponse<RaftTypes>, CallError> {
         let message = VoteRequestMessage::from(request);
         let response: VoteResponseMessage = self
             .peers
@@ -173,13 +200,13 @@ impl RaftNetwork<RaftTypes> for RaftClient {
     async fn full_snapshot(
         &mut self,
         vote: Vote,
-        snapshot: Snapshot<RaftTypes>,
+        snapshot: Snapshot,
         cancel: impl Future<Output = ReplicationClosed> + Send + 'static,
         _option: RPCOption,
-    ) -> Result<SnapshotResponse<u64>, StreamingError<RaftTypes, RaftFatal<u64>>> {
-        let SnapshotHandle::Stored(checkpoint) = *snapshot.snapshot else {
-            let error = AnyError::error("the checkpoint to send is not stored");
-            return Err(StreamingError::Unreachable(RaftUnreachable::new(&error)));
+    ) -> Result<SnapshotResponse<RaftTypes>, StreamingError<RaftTypes>> {
+        let SnapshotHandle::Stored(checkpoint) = snapshot.snapshot else {
+            let error = RaftUnreachable::from_string("the checkpoint to send is not stored");
+            return Err(StreamingError::Unreachable(error));
         };
         let unsent = |error| StreamingError::Unreachable(RaftUnreachable::new(&error));
         tokio::select! {
@@ -187,40 +214,18 @@ impl RaftNetwork<RaftTypes> for RaftClient {
                 self.log_transfer(sent.as_ref().err());
                 sent.map_err(unsent)
             }
-            error = self.send_heartbeats(vote) => Err(unsent(error)),
             closed = cancel => Err(StreamingError::Closed(closed)),
         }
     }
 
     /// Retries an unreachable peer every heartbeat interval. That is shorter than an election
     /// timeout, so a follower that comes back hears from its leader before it starts an election.
-    fn backoff(&self) -> Backoff {
-        Backoff::new(std::iter::repeat(self.heartbeat))
+    fn backoff(&self) -> Option<Backoff> {
+        Some(Backoff::new(std::iter::repeat(self.heartbeat)))
     }
 }
 
 impl RaftClient {
-    /// Sends heartbeats during a checkpoint transfer. openraft sends the peer nothing else
-    /// meanwhile, and a voter without heartbeats would start an election and unseat its leader.
-    ///
-    /// This function returns only when the peer knows a newer leader, and the caller then aborts
-    /// the transfer. openraft would let a former leader keep sending, and a node that is offered
-    /// two different checkpoints would never install either.
-    async fn send_heartbeats(&self, vote: Vote) -> Unreachable {
-        let message = AppendMessage { vote: Some(vote.into()), ..AppendMessage::default() };
-        loop {
-            tokio::time::sleep(self.heartbeat).await;
-            let response =
-                self.peers.call(&self.to, PeerCall::Append, &message, CALL_TIMEOUT).await;
-            let Ok(response) = response else { continue };
-            let response: AppendResponseMessage = response;
-            if let Some(AppendEntriesResponse::HigherVote(_)) = response.into_response() {
-                let reason = String::from("the peer knows a newer leader");
-                return Unreachable::NotSent { reason };
-            }
-        }
-    }
-
     /// Logs the result of a checkpoint transfer. The retries to a peer that is down are not logged,
     /// because `peer unreachable` already explains them.
     fn log_transfer(&self, error: Option<&Unreachable>) {
@@ -246,7 +251,7 @@ impl RaftClient {
         vote: Vote,
         meta: &Meta,
         checkpoint: &Checkpoint,
-    ) -> Result<SnapshotResponse<u64>, Unreachable> {
+    ) -> Result<SnapshotResponse<RaftTypes>, Unreachable> {
         let offer = CheckpointOfferMessage {
             vote: Some(vote.into()),
             position: Some(meta.into()),

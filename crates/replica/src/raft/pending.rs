@@ -145,10 +145,10 @@ impl PendingProposals {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::raft::config::LeaderId;
     use crate::raft::submission::{Priority, ProposalQueue};
     use crate::runtime::Instant;
     use bytes::Bytes;
-    use openraft::CommittedLeaderId;
     use std::sync::Arc;
 
     fn group() -> Vec<Submission> {
@@ -158,7 +158,7 @@ mod tests {
     }
 
     fn log_id(term: u64, index: u64) -> LogId {
-        LogId::new(CommittedLeaderId::new(term, 1), index)
+        LogId::new(LeaderId { term, node_id: 1 }, index)
     }
 
     #[tokio::test]

@@ -6,20 +6,22 @@ use crate::checkpoint::values::CheckpointValues;
 use crate::journal;
 use crate::raft::checkpoint_worker::{self, Written};
 use crate::raft::config::{
-    Node, RaftStorageError, RaftTypes, StoredMembership, state_machine_error,
+    LeaderId, LogId, Membership, RaftTypes, StoredMembership, storage_error,
 };
 use crate::raft::messages::LogPositionMessage;
 use crate::views::published::PublishedState;
 use bytes::Bytes;
 use ledger::View;
-use openraft::{RaftSnapshotBuilder, Snapshot, SnapshotMeta};
+use openraft::RaftSnapshotBuilder;
 use prost::Message;
+use std::io;
 use std::sync::Arc;
 use std::time::Duration;
 use store::checkpoint::Checkpoint;
 use tokio::sync::{mpsc, oneshot, watch};
 
-pub(crate) type Meta = SnapshotMeta<u64, Node>;
+pub(crate) type Meta = openraft::SnapshotMeta<LeaderId, Membership>;
+pub(crate) type Snapshot = openraft::Snapshot<LeaderId, Membership, SnapshotHandle>;
 
 /// A checkpoint, as passed through openraft.
 #[derive(Debug)]
@@ -29,8 +31,6 @@ pub(crate) enum SnapshotHandle {
     /// The manifest of a checkpoint received from a peer. This node has every chunk of it, and the
     /// journal up to its revision.
     Received(Bytes),
-    /// A placeholder, because openraft's own receiving mechanism is not used.
-    Placeholder,
 }
 
 /// A checkpoint's metadata.
@@ -62,8 +62,13 @@ impl CheckpointMetaMessage {
     }
 
     /// Returns the checkpoint's log position as openraft metadata.
-    pub fn meta(&self) -> Meta {
-        self.position.clone().unwrap_or_default().into()
+    pub fn meta(&self) -> Result<Meta, String> {
+        self.position.clone().ok_or("the checkpoint has no log position")?.try_into()
+    }
+
+    /// Returns the last log entry that the checkpoint includes.
+    pub fn last_log_id(&self) -> Option<LogId> {
+        self.position.as_ref()?.last.map(LogId::from)
     }
 }
 
@@ -71,7 +76,7 @@ impl CheckpointMetaMessage {
 pub(crate) struct CheckpointBuilder {
     pub view: Arc<View>,
     pub published: Arc<PublishedState>,
-    pub last_applied: Option<crate::raft::config::LogId>,
+    pub last_applied: Option<LogId>,
     pub membership: StoredMembership,
     pub journal: mpsc::Sender<journal::Request>,
     pub checkpoint_worker: mpsc::Sender<checkpoint_worker::Request>,
@@ -82,25 +87,24 @@ pub(crate) struct CheckpointBuilder {
 const DISK_FULL_RETRY_DELAY: Duration = Duration::from_secs(2);
 
 impl RaftSnapshotBuilder<RaftTypes> for CheckpointBuilder {
-    async fn build_snapshot(&mut self) -> Result<Snapshot<RaftTypes>, RaftStorageError> {
+    type SnapshotData = SnapshotHandle;
+
+    async fn build_snapshot(&mut self) -> io::Result<Snapshot> {
         self.sync_journal().await?;
-        let meta = Meta {
-            last_log_id: self.last_applied,
-            last_membership: self.membership.clone(),
-            snapshot_id: format!("{}-{:016x}", self.view.revision(), self.view.digest().0),
-        };
+        let meta =
+            Meta { last_log_id: self.last_applied, last_membership: self.membership.clone() };
         let Written { checkpoint, values } = loop {
             let (done, response) = oneshot::channel();
             let request =
                 checkpoint_worker::Request::Write(self.view.clone(), (&meta).into(), done);
-            self.checkpoint_worker.send(request).await.map_err(state_machine_error)?;
-            match response.await.map_err(state_machine_error)? {
+            self.checkpoint_worker.send(request).await.map_err(storage_error)?;
+            match response.await.map_err(storage_error)? {
                 Ok(written) => break written,
                 Err(checkpoint_worker::WorkerError::DiskFull) => {
                     tokio::time::sleep(DISK_FULL_RETRY_DELAY).await
                 }
                 Err(checkpoint_worker::WorkerError::Other(reason)) => {
-                    return Err(state_machine_error(reason));
+                    return Err(storage_error(reason));
                 }
             }
         };
@@ -109,8 +113,8 @@ impl RaftSnapshotBuilder<RaftTypes> for CheckpointBuilder {
         }
 
         let meta = CheckpointMetaMessage::from_checkpoint(&checkpoint)
-            .map_err(state_machine_error)?
-            .meta();
+            .and_then(|metadata| metadata.meta())
+            .map_err(storage_error)?;
         // The checkpoint is now durable, so allow the log to be purged up to the checkpoint's last
         // entry. This must not be allowed any earlier (guard G2 in `raft::log`).
         let index = meta.last_log_id.map_or(0, |id| id.index);
@@ -119,28 +123,27 @@ impl RaftSnapshotBuilder<RaftTypes> for CheckpointBuilder {
             *covered = (*covered).max(index);
             advanced
         });
-        let snapshot = Box::new(SnapshotHandle::Stored(checkpoint));
+        let snapshot = SnapshotHandle::Stored(checkpoint);
         Ok(Snapshot { meta, snapshot })
     }
 }
 
 impl CheckpointBuilder {
     /// Makes the ledger read the values that were written from the new checkpoint, and frees them.
-    async fn free_values(&mut self, values: CheckpointValues) -> Result<(), RaftStorageError> {
+    async fn free_values(&mut self, values: CheckpointValues) -> io::Result<()> {
         let written = std::mem::take(&mut self.view);
         self.published.modify(|ledger| ledger.adopt_saved_values(&written, Arc::new(values)));
 
         let request = checkpoint_worker::Request::Free(written);
-        self.checkpoint_worker.send(request).await.map_err(state_machine_error)
+        self.checkpoint_worker.send(request).await.map_err(storage_error)
     }
 
     /// Makes the journal durable up to the checkpoint before the checkpoint is written. Afterwards
     /// the log may be purged, and the journal could no longer be rebuilt.
-    async fn sync_journal(&self) -> Result<(), RaftStorageError> {
+    async fn sync_journal(&self) -> io::Result<()> {
         let (done, response) = oneshot::channel();
-        self.journal.send(journal::Request::Sync(done)).await.map_err(state_machine_error)?;
-        let (revision, head) =
-            response.await.map_err(state_machine_error)?.map_err(state_machine_error)?;
+        self.journal.send(journal::Request::Sync(done)).await.map_err(storage_error)?;
+        let (revision, head) = response.await.map_err(storage_error)?.map_err(storage_error)?;
         let expected = self.view.revision().0;
         assert!(revision >= expected, "the journal holds every entry that was applied");
         if revision == expected {

@@ -6,18 +6,20 @@ use crate::codec;
 use crate::journal::{self, Page};
 use crate::peers::digests::Digests;
 use crate::raft::checkpoint_worker;
-use crate::raft::config::{
-    Entry, LogId, RaftStorageError, RaftTypes, StoredMembership, state_machine_error,
-};
+use crate::raft::config::{Entry, LogId, RaftTypes, StoredMembership, storage_error};
 use crate::raft::pending::PendingProposals;
-use crate::raft::snapshot::{CheckpointBuilder, CheckpointMetaMessage, Meta, SnapshotHandle};
+use crate::raft::snapshot::{
+    CheckpointBuilder, CheckpointMetaMessage, Meta, Snapshot, SnapshotHandle,
+};
 use crate::raft::submission::Submission;
 use crate::runtime::fatal::Fatal;
 use crate::views::published::{LastApplied, PublishedState};
+use futures::{Stream, TryStreamExt};
 use ledger::model::FeatureLevel;
 use ledger::{Applied, Event, Ledger};
 use openraft::EntryPayload;
-use openraft::storage::{RaftStateMachine, Snapshot};
+use openraft::storage::{EntryResponder, RaftStateMachine};
+use std::io;
 use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::sync::Arc;
 use store::checkpoint::CheckpointReader;
@@ -71,10 +73,7 @@ impl StateMachine {
 
     /// Applies one entry. Returns its number of commands, and the responses for any waiting
     /// callers.
-    async fn apply_entry(
-        &mut self,
-        entry: Entry,
-    ) -> Result<(usize, Option<Responses>), RaftStorageError> {
+    async fn apply_entry(&mut self, entry: Entry) -> io::Result<(usize, Option<Responses>)> {
         let responses = match entry.payload {
             EntryPayload::Blank => (0, None),
             EntryPayload::Membership(membership) => {
@@ -102,10 +101,10 @@ impl StateMachine {
                     Some((applied, self.record_events(ledger, commands.len(), events)))
                 });
                 let (applied, pages) =
-                    result.ok_or_else(|| state_machine_error("failed to apply an entry"))?;
+                    result.ok_or_else(|| storage_error("failed to apply an entry"))?;
                 for page in pages {
                     let append = journal::Request::Append(page);
-                    self.context.journal.send(append).await.map_err(state_machine_error)?;
+                    self.context.journal.send(append).await.map_err(storage_error)?;
                 }
                 self.context.log_growth.grow(proposal.entry.len() as u64);
                 let group = self.context.pending.take_applied(&entry.log_id);
@@ -148,9 +147,9 @@ impl StateMachine {
         }
     }
 
-    fn fatal_error(&self, at: &LogId, reason: &str) -> RaftStorageError {
+    fn fatal_error(&self, at: &LogId, reason: &str) -> io::Error {
         self.report_fatal(at, reason);
-        state_machine_error(reason)
+        storage_error(reason)
     }
 
     /// Stops this node because it cannot apply an entry.
@@ -192,18 +191,16 @@ fn panic_message(panic: &(dyn std::any::Any + Send)) -> String {
 }
 
 impl RaftStateMachine<RaftTypes> for StateMachine {
+    type SnapshotData = SnapshotHandle;
     type SnapshotBuilder = CheckpointBuilder;
 
-    async fn applied_state(
-        &mut self,
-    ) -> Result<(Option<LogId>, StoredMembership), RaftStorageError> {
+    async fn applied_state(&mut self) -> io::Result<(Option<LogId>, StoredMembership)> {
         Ok((self.last_applied, self.membership.clone()))
     }
 
-    async fn apply<I>(&mut self, entries: I) -> Result<Vec<()>, RaftStorageError>
+    async fn apply<S>(&mut self, mut entries: S) -> io::Result<()>
     where
-        I: IntoIterator<Item = Entry> + Send,
-        I::IntoIter: Send,
+        S: Stream<Item = io::Result<EntryResponder<RaftTypes>>> + Unpin + Send,
     {
         if self.context.pending.is_empty() {
             // No caller is waiting for this node to apply entries, so yield first to let this
@@ -212,12 +209,12 @@ impl RaftStateMachine<RaftTypes> for StateMachine {
             tokio::task::yield_now().await;
         }
         let mut responses = Vec::new();
-        let mut count = 0;
+        let mut responders = Vec::new();
         let mut since_yield = 0;
-        for entry in entries {
+        while let Some((entry, responder)) = entries.try_next().await? {
             let (commands, waiting) = self.apply_entry(entry).await?;
             responses.extend(waiting);
-            count += 1;
+            responders.extend(responder);
             since_yield += commands;
             if since_yield > COMMANDS_PER_YIELD {
                 since_yield = 0;
@@ -226,7 +223,10 @@ impl RaftStateMachine<RaftTypes> for StateMachine {
             }
         }
         self.respond(responses);
-        Ok(vec![(); count])
+        for responder in responders {
+            responder.send(());
+        }
+        Ok(())
     }
 
     async fn get_snapshot_builder(&mut self) -> CheckpointBuilder {
@@ -242,17 +242,9 @@ impl RaftStateMachine<RaftTypes> for StateMachine {
         }
     }
 
-    async fn begin_receiving_snapshot(&mut self) -> Result<Box<SnapshotHandle>, RaftStorageError> {
-        Ok(Box::new(SnapshotHandle::Placeholder))
-    }
-
-    async fn install_snapshot(
-        &mut self,
-        meta: &Meta,
-        snapshot: Box<SnapshotHandle>,
-    ) -> Result<(), RaftStorageError> {
-        let SnapshotHandle::Received(manifest) = *snapshot else {
-            return Err(state_machine_error("cannot install a checkpoint that was not received"));
+    async fn install_snapshot(&mut self, meta: &Meta, snapshot: SnapshotHandle) -> io::Result<()> {
+        let SnapshotHandle::Received(manifest) = snapshot else {
+            return Err(storage_error("cannot install a checkpoint that was not received"));
         };
 
         // Raft has accepted the checkpoint, so no entry will be applied to the old ledger again.
@@ -260,8 +252,8 @@ impl RaftStateMachine<RaftTypes> for StateMachine {
         let old_ledger = self.context.published.unload().await;
         let (done, response) = oneshot::channel();
         let request = checkpoint_worker::Request::Install(manifest, old_ledger, done);
-        self.context.checkpoint_worker.send(request).await.map_err(state_machine_error)?;
-        let ledger = response.await.map_err(state_machine_error)?.map_err(state_machine_error)?;
+        self.context.checkpoint_worker.send(request).await.map_err(storage_error)?;
+        let ledger = response.await.map_err(storage_error)?.map_err(storage_error)?;
 
         let revision = ledger.revision();
         self.context.published.load(*ledger);
@@ -278,16 +270,14 @@ impl RaftStateMachine<RaftTypes> for StateMachine {
         Ok(())
     }
 
-    async fn get_current_snapshot(
-        &mut self,
-    ) -> Result<Option<Snapshot<RaftTypes>>, RaftStorageError> {
+    async fn get_current_snapshot(&mut self) -> io::Result<Option<Snapshot>> {
         let Some(checkpoint) = self.context.checkpoints.latest() else {
             return Ok(None);
         };
         let meta = CheckpointMetaMessage::from_checkpoint(&checkpoint)
-            .map_err(state_machine_error)?
-            .meta();
-        let snapshot = Box::new(SnapshotHandle::Stored(checkpoint));
+            .and_then(|metadata| metadata.meta())
+            .map_err(storage_error)?;
+        let snapshot = SnapshotHandle::Stored(checkpoint);
         Ok(Some(Snapshot { meta, snapshot }))
     }
 }

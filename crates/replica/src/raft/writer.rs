@@ -21,8 +21,8 @@ pub(crate) enum Request {
         entries: Vec<Payload>,
         /// The encoded ID of the last committed entry, if it has changed.
         committed: Option<Payload>,
-        /// Receives the result once the entries are durable.
-        done: ReplySender,
+        /// Called with the result once the entries are durable.
+        done: Callback,
     },
     /// Replace the vote.
     Vote(Payload, ReplySender),
@@ -37,6 +37,14 @@ pub(crate) enum Request {
 /// The channel for a request's result.
 pub(crate) type ReplySender = oneshot::Sender<Result<(), String>>;
 
+/// A function that receives a request's result.
+pub(crate) type Callback = Box<dyn FnOnce(Result<(), String>) + Send>;
+
+fn reply_to(sender: ReplySender) -> Callback {
+    // The caller may be gone. The request has been performed regardless.
+    Box::new(move |result| drop(sender.send(result)))
+}
+
 pub(crate) struct LogWriter {
     log: Log,
     on_fatal: Arc<dyn Fn(Fatal) + Send + Sync>,
@@ -49,7 +57,7 @@ pub(crate) struct LogWriter {
 /// The work to do once a batch of requests is written.
 #[derive(Default)]
 struct BatchState {
-    replies: Vec<ReplySender>,
+    replies: Vec<Callback>,
     needs_reclaim: bool,
 }
 
@@ -81,19 +89,19 @@ impl LogWriter {
                 self.log.append(first, &entries)?;
             }
             Request::Vote(vote, done) => {
-                batch.replies.push(done);
+                batch.replies.push(reply_to(done));
                 self.log.save_vote(&vote)?;
             }
             Request::Truncate(index, done) => {
-                batch.replies.push(done);
+                batch.replies.push(reply_to(done));
                 self.log.truncate_from(index)?;
             }
             Request::Purge(index, mark, done) => {
-                batch.replies.push(done);
+                batch.replies.push(reply_to(done));
                 self.log.purge_to(index, &mark)?;
                 batch.needs_reclaim = true;
             }
-            Request::Finish(done) => batch.replies.push(done),
+            Request::Finish(done) => batch.replies.push(reply_to(done)),
         }
         Ok(())
     }
@@ -120,13 +128,13 @@ impl LogWriter {
 }
 
 impl Request {
-    fn into_reply(self) -> ReplySender {
+    fn into_reply(self) -> Callback {
         match self {
-            Self::Append { done, .. }
-            | Self::Vote(_, done)
+            Self::Append { done, .. } => done,
+            Self::Vote(_, done)
             | Self::Truncate(_, done)
             | Self::Purge(_, _, done)
-            | Self::Finish(done) => done,
+            | Self::Finish(done) => reply_to(done),
         }
     }
 }
@@ -150,8 +158,7 @@ impl Worker for LogWriter {
         };
         for done in batch.replies {
             let result = result.clone();
-            // The caller may be gone. The request has been performed regardless.
-            completions.push(move || drop(done.send(result)));
+            completions.push(move || done(result));
         }
     }
 }

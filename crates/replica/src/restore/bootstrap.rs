@@ -146,12 +146,8 @@ impl Recovery {
                 ..MemberRecordMessage::default()
             }],
         };
-        let position = LogPositionMessage {
-            last,
-            membership_at: last,
-            membership: Some(membership),
-            id: format!("{}-{:016x}", self.ledger.revision(), self.ledger.digest().0),
-        };
+        let position =
+            LogPositionMessage { last, membership_at: last, membership: Some(membership) };
         let mut checkpoints = Checkpoints::open(disk.clone(), "checkpoints")?;
         let mut writer = checkpoints.begin_checkpoint()?;
         let ledger_meta = checkpoint::save(&self.ledger, &mut writer)?;

@@ -362,7 +362,7 @@ fn recover_until(
     for (_, name, reader, checkpoint, metadata) in candidates {
         match restore_verified(reader, &metadata, &checkpoint) {
             Ok(ledger) => {
-                let last = metadata.meta().last_log_id;
+                let last = metadata.last_log_id();
                 let note = metadata.note.to_vec();
                 let recovery = Recovery::new(ledger, last, note, name, problems.clone())
                     .replay(opened, until)?;

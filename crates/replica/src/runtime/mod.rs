@@ -8,16 +8,17 @@ pub(crate) mod background;
 pub(crate) mod clock;
 pub(crate) mod dependencies;
 pub(crate) mod fatal;
+mod watch;
 
-use openraft::async_runtime::AsyncOneshotSendExt;
-use openraft::{AsyncRuntime, TokioInstant};
-use rand_for_openraft::rngs::{StdRng, ThreadRng};
-use rand_for_openraft::{Error, RngCore, SeedableRng, thread_rng};
+use openraft::AsyncRuntime;
+use openraft_rt_tokio::{TokioInstant, TokioMpsc, TokioMutex, TokioOneshot, TokioRuntime};
+use rand::rngs::{StdRng, ThreadRng};
+use rand::{Rng, SeedableRng, TryRng};
+use std::convert::Infallible;
 use std::fmt;
 use std::future::Future;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
-use tokio::sync::oneshot;
 use tokio::task::{AbortHandle, JoinError, JoinHandle};
 use tokio::time::error::Elapsed;
 use tokio::time::{Sleep, Timeout};
@@ -95,17 +96,14 @@ impl fmt::Debug for TaskGroup {
 }
 
 /// The runtime for openraft: tokio, spawning into the current task group if there is one.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub(crate) struct Runtime;
+#[derive(Debug)]
+pub(crate) struct Runtime(TokioRuntime);
 
 /// The RNG of the current task group, or else of the thread.
 pub(crate) enum RuntimeRng {
     TaskGroup(TaskGroup),
     Thread(ThreadRng),
 }
-
-/// A oneshot sender that implements `Debug`, as openraft requires.
-pub(crate) struct OneshotSender<T>(oneshot::Sender<T>);
 
 impl AsyncRuntime for Runtime {
     type JoinError = JoinError;
@@ -115,9 +113,18 @@ impl AsyncRuntime for Runtime {
     type TimeoutError = Elapsed;
     type Timeout<R, T: Future<Output = R> + Send> = Timeout<T>;
     type ThreadLocalRng = RuntimeRng;
-    type OneshotSender<T: Send> = OneshotSender<T>;
-    type OneshotReceiver<T: Send> = oneshot::Receiver<T>;
-    type OneshotReceiverError = oneshot::error::RecvError;
+    type Mpsc = TokioMpsc;
+    type Watch = watch::Watch;
+    type Oneshot = TokioOneshot;
+    type Mutex<T: Send + 'static> = TokioMutex<T>;
+
+    fn new(threads: usize) -> Self {
+        Self(TokioRuntime::new(threads))
+    }
+
+    fn block_on<F: Future<Output = T>, T>(&mut self, future: F) -> T {
+        self.0.block_on(future)
+    }
 
     fn spawn<T>(future: T) -> JoinHandle<T::Output>
     where
@@ -135,7 +142,7 @@ impl AsyncRuntime for Runtime {
     }
 
     fn sleep_until(deadline: TokioInstant) -> Sleep {
-        tokio::time::sleep_until(deadline)
+        TokioRuntime::sleep_until(deadline)
     }
 
     fn timeout<R, F: Future<Output = R> + Send>(duration: Duration, future: F) -> Timeout<F> {
@@ -146,7 +153,7 @@ impl AsyncRuntime for Runtime {
         deadline: TokioInstant,
         future: F,
     ) -> Timeout<F> {
-        tokio::time::timeout_at(deadline, future)
+        TokioRuntime::timeout_at(deadline, future)
     }
 
     fn is_panic(join_error: &JoinError) -> bool {
@@ -156,60 +163,39 @@ impl AsyncRuntime for Runtime {
     fn thread_rng() -> RuntimeRng {
         match TASK_GROUP.try_with(TaskGroup::clone) {
             Ok(group) => RuntimeRng::TaskGroup(group),
-            Err(_) => RuntimeRng::Thread(thread_rng()),
+            Err(_) => RuntimeRng::Thread(rand::rng()),
         }
-    }
-
-    fn oneshot<T: Send>() -> (OneshotSender<T>, oneshot::Receiver<T>) {
-        let (sender, receiver) = oneshot::channel();
-        (OneshotSender(sender), receiver)
     }
 }
 
-impl<T: Send> AsyncOneshotSendExt<T> for OneshotSender<T> {
-    fn send(self, value: T) -> Result<(), T> {
-        self.0.send(value)
+impl RuntimeRng {
+    fn generate<T>(&mut self, generate: impl FnOnce(&mut dyn Rng) -> T) -> T {
+        match self {
+            Self::TaskGroup(group) => generate(&mut group.state().rng),
+            Self::Thread(thread) => generate(thread),
+        }
     }
 }
 
-impl<T> fmt::Debug for OneshotSender<T> {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str("OneshotSender")
-    }
-}
+impl TryRng for RuntimeRng {
+    type Error = Infallible;
 
-impl RngCore for RuntimeRng {
-    fn next_u32(&mut self) -> u32 {
-        match self {
-            Self::TaskGroup(group) => group.state().rng.next_u32(),
-            Self::Thread(thread) => thread.next_u32(),
-        }
+    fn try_next_u32(&mut self) -> Result<u32, Infallible> {
+        Ok(self.generate(|rng| rng.next_u32()))
     }
 
-    fn next_u64(&mut self) -> u64 {
-        match self {
-            Self::TaskGroup(group) => group.state().rng.next_u64(),
-            Self::Thread(thread) => thread.next_u64(),
-        }
+    fn try_next_u64(&mut self) -> Result<u64, Infallible> {
+        Ok(self.generate(|rng| rng.next_u64()))
     }
 
-    fn fill_bytes(&mut self, bytes: &mut [u8]) {
-        match self {
-            Self::TaskGroup(group) => group.state().rng.fill_bytes(bytes),
-            Self::Thread(thread) => thread.fill_bytes(bytes),
-        }
-    }
-
-    fn try_fill_bytes(&mut self, bytes: &mut [u8]) -> Result<(), Error> {
-        self.fill_bytes(bytes);
-        Ok(())
+    fn try_fill_bytes(&mut self, bytes: &mut [u8]) -> Result<(), Infallible> {
+        self.generate(|rng| rng.try_fill_bytes(bytes))
     }
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
-    use rand_for_openraft::Rng;
     use std::sync::atomic::{AtomicU64, Ordering};
 
     #[tokio::test(start_paused = true)]
@@ -236,7 +222,7 @@ mod tests {
     #[tokio::test]
     async fn same_seed_gives_the_same_random_numbers() {
         let generate = |seed| async move {
-            let task = TaskGroup::new(seed).spawn(async { Runtime::thread_rng().r#gen::<u64>() });
+            let task = TaskGroup::new(seed).spawn(async { Runtime::thread_rng().next_u64() });
             task.await.unwrap_or_default()
         };
         assert_eq!(generate(7).await, generate(7).await);

@@ -93,7 +93,7 @@ impl ClusterClock {
     }
 
     pub fn merge(&self, from: NodeId, message: TimeMessage) {
-        let is_from_leader = self.metrics.borrow().current_leader == Some(from.0);
+        let is_from_leader = members::leader(&self.metrics.borrow()) == Some(from.0);
         self.keeper().merge(message, is_from_leader, self.clocks.monotonic());
     }
 

@@ -2,7 +2,7 @@
 //! An isolated node refuses connections, and the lease lasts 500 ms.
 
 use crate::maintenance::cluster;
-use crate::world::{World, pause};
+use crate::world::{World, pause, propose};
 use replica::{Instant, NodeId};
 use std::sync::atomic::Ordering;
 use std::time::Duration;
@@ -41,6 +41,25 @@ async fn first_follower_takes_over_when_the_lease_expires() {
         world.converge().await;
         world.assert_nothing_fatal();
     }
+}
+
+#[tokio::test(start_paused = true)]
+async fn leader_with_a_stalled_disk_is_replaced() {
+    let (mut world, leader, followers) = start(3).await;
+
+    world.stalled_log.send_replace(Some(leader));
+    let node = world.node(leader);
+    let command = world.command();
+    let stalled = tokio::spawn(async move { propose(&node, vec![command]).await });
+    pause(2_000).await;
+    assert!(followers.iter().any(|id| world.node(*id).is_leader()));
+    world.put(followers[0]).await;
+
+    world.stalled_log.send_replace(None);
+    stalled.await.unwrap().expect("the followers had committed the entry");
+    pause(1_000).await;
+    world.converge().await;
+    world.assert_nothing_fatal();
 }
 
 #[tokio::test(start_paused = true)]

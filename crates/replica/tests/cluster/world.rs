@@ -6,9 +6,9 @@ use ledger::operations::PutInstitution;
 use ledger::{Applied, Command, Operation};
 use replica::history::MemoryStorage;
 use replica::{
-    CheckpointPolicy, Clock, ClusterIdentity, Dependencies, ElectionTiming, Fatal, Instant, Member,
-    Network, NodeId, PeerCall, ProposeError, Replica, Role, Settings, StartError, TaskExecutor,
-    Unreachable,
+    BackgroundExecutor, CheckpointPolicy, Clock, ClusterIdentity, Dependencies, ElectionTiming,
+    Fatal, Instant, Job, Member, Network, NodeId, PeerCall, ProposeError, Replica, Role, Settings,
+    StartError, Unreachable,
 };
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::atomic::{AtomicBool, AtomicI64, AtomicU64, Ordering};
@@ -16,6 +16,7 @@ use std::sync::{Arc, Mutex};
 use std::time::Duration;
 use store::disk::MemoryDisk;
 use store::identity::{Identity, claim_identity};
+use tokio::sync::watch;
 
 pub const CLUSTER_IDENTITY: ClusterIdentity = ClusterIdentity { cluster: 7, fingerprint: [3; 32] };
 
@@ -135,8 +136,31 @@ impl Clock for SimulatedClock {
     }
 }
 
+/// Runs a node's background jobs as tasks, and can stall its log writer.
+struct Executor {
+    node: u64,
+    stalled_log: watch::Receiver<Option<u64>>,
+}
+
+impl BackgroundExecutor for Executor {
+    fn start(&self, name: &'static str, mut job: Box<dyn Job>) {
+        let node = self.node;
+        let mut stalled_log = self.stalled_log.clone();
+        tokio::spawn(async move {
+            while job.ready().await {
+                if name == "log" {
+                    drop(stalled_log.wait_for(|stalled| *stalled != Some(node)).await);
+                }
+                job.work().run();
+            }
+        });
+    }
+}
+
 /// A test cluster.
 pub struct World {
+    /// The node whose log writes do not complete.
+    pub stalled_log: watch::Sender<Option<u64>>,
     pub mesh: Arc<Mesh>,
     pub disks: BTreeMap<u64, MemoryDisk>,
     pub clocks: BTreeMap<u64, Arc<SimulatedClock>>,
@@ -156,6 +180,7 @@ impl World {
     /// Like `new`, with `tune` applied to each node's settings.
     pub async fn with_settings(nodes: u64, tune: fn(&mut Settings)) -> Self {
         let mut world = Self {
+            stalled_log: watch::Sender::new(None),
             mesh: Arc::default(),
             disks: BTreeMap::new(),
             clocks: BTreeMap::new(),
@@ -230,7 +255,7 @@ impl World {
             index: Box::new(MemoryStorage),
             network: Arc::new(link),
             clock,
-            background: Arc::new(TaskExecutor),
+            background: Arc::new(Executor { node: id, stalled_log: self.stalled_log.subscribe() }),
             on_fatal: Arc::new(move |reason| fatal.lock().unwrap().push((id, reason))),
         };
         let replica = Replica::start(settings, parts).await?;

@@ -3,7 +3,7 @@
 use super::Gossip;
 use crate::raft::members;
 use crate::runtime::{Instant, Runtime};
-use openraft::ServerState;
+use openraft::{Instant as _, ServerState};
 use std::time::Duration;
 use tokio::time::{sleep, sleep_until};
 
@@ -20,12 +20,12 @@ impl Gossip {
             }
             let Some(current) = self.pre_vote.current_vote().await else { return };
             let lease = if current.vote.is_committed() { timing.wait_max } else { Duration::ZERO };
-            let deadline = current.renewed_at + lease + timeout;
+            let remaining = (lease + timeout).saturating_sub(current.renewed_at.elapsed());
             let now = Instant::now();
             let is_sole_follower =
                 voters.len() == 1 && self.core.metrics.borrow().state == ServerState::Follower;
-            if now < deadline && !is_sole_follower {
-                sleep_until(deadline).await;
+            if !remaining.is_zero() && !is_sole_follower {
+                sleep(remaining).await;
                 continue;
             }
             // The vote also ages while a slow disk delays this node's own append.

@@ -41,7 +41,7 @@ impl Gossip {
     /// The voters take turns by ascending ID, so that they do not split the vote.
     async fn replace_leader_if_down(&self, contact: Instant) {
         let metrics = self.core.metrics.borrow().clone();
-        let Some(leader) = metrics.current_leader.map(NodeId) else { return };
+        let Some(leader) = members::leader(&metrics).map(NodeId) else { return };
         let voters = members::voters(&metrics);
         let mut successors = voters.iter().filter(|id| **id != leader).zip(0..);
         let Some((_, turn)) = successors.find(|(id, _)| **id == self.core.node) else { return };

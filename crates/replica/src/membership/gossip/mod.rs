@@ -177,7 +177,7 @@ impl Gossip {
                         if changed.is_err() || self.core.gate.is_stopping() {
                             return;
                         }
-                        let now = self.core.metrics.borrow().current_leader;
+                        let now = members::leader(&self.core.metrics.borrow());
                         if self.update_drained() || now != leader {
                             leader = now;
                             break;

@@ -1,64 +1,50 @@
-//! Tests that a slow peer never receives the same entries twice.
+//! Tests the timeouts and conflicts of appends, and which commit notifications are sent.
 
 use super::*;
 use crate::member::{ClusterIdentity, NodeId};
-use crate::raft::config::{Entry, Proposal};
+use crate::raft::config::{Entry, LeaderId, Proposal, Vote};
 use crate::runtime::clock::SystemClock;
 use crate::runtime::dependencies::Network;
 use async_trait::async_trait;
 use bytes::Bytes;
-use openraft::CommittedLeaderId;
+use openraft::EntryPayload;
 use prost::Message;
-use std::sync::Mutex;
+use std::sync::atomic::{AtomicBool, Ordering};
 
 const HEARTBEAT_INTERVAL: Duration = Duration::from_millis(100);
 
-/// A slow peer that records each append's previous index and entries.
+/// A peer that responds to every append after a delay.
 #[derive(Default)]
-struct SlowPeer {
-    delays: Mutex<Vec<Duration>>,
-    conflicts: bool,
-    received: Mutex<Vec<(u64, Vec<u64>)>>,
+struct Peer {
+    delay: Duration,
+    conflicts: AtomicBool,
 }
 
 #[async_trait]
-impl Network for SlowPeer {
+impl Network for Peer {
     async fn call(
         &self,
         _: &Member,
         _: PeerCall,
-        body: Bytes,
+        _: Bytes,
         _: Instant,
     ) -> Result<Bytes, Unreachable> {
-        let cluster_identity = ClusterIdentity { cluster: 1, fingerprint: [0; 32] };
-        let (_, message) = crate::peers::header::split_header(&cluster_identity, |_| false, body)
-            .expect("the peer header is valid");
-        let append = AppendMessage::decode(message).expect("the message is an append");
-        let request = append.into_request().expect("the append has all required fields");
-        let Some(previous) = request.prev_log_id else {
-            // A bare heartbeat gets an immediate response.
-            return Ok(AppendResponseMessage::new(&AppendEntriesResponse::Success, 1)
-                .encode_to_vec()
-                .into());
-        };
-        let indices = request.entries.iter().map(|entry| entry.log_id.index).collect();
-        self.received.lock().unwrap().push((previous.index, indices));
-        let delays = self.delays.lock().unwrap().pop().unwrap_or_default();
-        tokio::time::sleep(delays).await;
-        let response = if self.conflicts {
-            AppendEntriesResponse::Conflict
+        tokio::time::sleep(self.delay).await;
+
+        let result = if self.conflicts.load(Ordering::Relaxed) {
+            Err(AppendError::Conflict { log_id: log_id(0), hint: None })
         } else {
-            AppendEntriesResponse::Success
+            Ok(None)
         };
-        Ok(AppendResponseMessage::new(&response, 1).encode_to_vec().into())
+        Ok(AppendResponseMessage::new(&result, None, 1).encode_to_vec().into())
     }
 }
 
 fn log_id(index: u64) -> LogId {
-    LogId::new(CommittedLeaderId::new(1, 1), index)
+    LogId::new(LeaderId { term: 1, node_id: 1 }, index)
 }
 
-fn request(indices: std::ops::RangeInclusive<u64>) -> AppendEntriesRequest<RaftTypes> {
+fn request(indices: std::ops::RangeInclusive<u64>) -> Request {
     let entry = Bytes::from(vec![7; 200 << 10]);
     let payload = |_| EntryPayload::Normal(Proposal { entry: entry.clone(), ticket: 0, term: 0 });
     AppendEntriesRequest {
@@ -69,12 +55,23 @@ fn request(indices: std::ops::RangeInclusive<u64>) -> AppendEntriesRequest<RaftT
     }
 }
 
-fn append_stream(peer: &Arc<SlowPeer>) -> AppendStream {
+/// Returns a request that only announces that the entry at `index` is committed.
+fn notification(index: u64) -> Request {
+    let committed = Some(log_id(index));
+    Request {
+        prev_log_id: committed,
+        leader_commit: committed,
+        entries: Vec::new(),
+        ..request(1..=1)
+    }
+}
+
+fn sender(peer: &Arc<Peer>) -> AppendSender {
     let cluster_identity = ClusterIdentity { cluster: 1, fingerprint: [0; 32] };
     let clocks = Arc::new(MemberClocks::new(NodeId(1), Arc::new(SystemClock::default())));
     let to = Member { id: NodeId(2), address: String::new() };
     let (tasks, _) = crate::runtime::background::supervisor::Supervisor::fake();
-    AppendStream::new(
+    AppendSender::new(
         Peers::new(peer.clone(), cluster_identity, NodeId(1), tasks),
         clocks,
         HEARTBEAT_INTERVAL,
@@ -83,114 +80,42 @@ fn append_stream(peer: &Arc<SlowPeer>) -> AppendStream {
 }
 
 #[tokio::test(start_paused = true)]
-async fn timed_out_append_is_not_resent() {
-    let peer = Arc::new(SlowPeer::default());
-    peer.delays.lock().unwrap().push(Duration::from_millis(250));
-    let mut appends = append_stream(&peer);
-    for _ in 0..2 {
-        let timed_out =
-            tokio::time::timeout(HEARTBEAT_INTERVAL, appends.send(request(5..=7))).await;
-        assert!(timed_out.is_err());
-    }
-    // The retry has more entries than the original request. The response reports which ones
-    // arrived, and openraft sends the rest itself.
-    let part = AppendEntriesResponse::PartialSuccess(Some(log_id(7)));
-    for (next, expected) in [(5..=9, part), (8..=9, AppendEntriesResponse::Success)] {
-        let response = tokio::time::timeout(HEARTBEAT_INTERVAL, appends.send(request(next))).await;
-        assert_eq!(response.expect("the response arrives in time"), Ok(expected));
-    }
-    assert_eq!(*peer.received.lock().unwrap(), [(4, vec![5, 6, 7]), (7, vec![8, 9])]);
+async fn large_append_may_take_longer_than_a_heartbeat() {
+    let peer = Arc::new(Peer { delay: 2 * HEARTBEAT_INTERVAL, ..Peer::default() });
+    let mut sender = sender(&peer);
+    assert_eq!(sender.send(request(5..=7)).await, Ok(Ok(Some(log_id(7)))));
+    assert!(sender.send(notification(7)).await.is_err());
+}
+
+#[tokio::test]
+async fn conflict_is_reported_unless_the_entry_was_acknowledged() {
+    let peer = Arc::new(Peer::default());
+    let mut sender = sender(&peer);
+    assert_eq!(sender.send(request(5..=7)).await, Ok(Ok(Some(log_id(7)))));
+
+    peer.conflicts.store(true, Ordering::Relaxed);
+    let conflict = AppendError::Conflict { log_id: log_id(8), hint: None };
+    assert_eq!(sender.send(request(9..=9)).await, Ok(Err(conflict)));
+    assert!(sender.send(request(8..=8)).await.is_err());
+    assert!(sender.send_heartbeat(notification(9)).await.is_err());
 }
 
 #[tokio::test(start_paused = true)]
-async fn late_conflict_is_reported() {
-    let delays = Mutex::new(vec![Duration::from_millis(150)]);
-    let peer = Arc::new(SlowPeer { delays, conflicts: true, received: Mutex::default() });
-    let mut appends = append_stream(&peer);
-    let timed_out = tokio::time::timeout(HEARTBEAT_INTERVAL, appends.send(request(5..=7))).await;
-    assert!(timed_out.is_err());
-    let response = tokio::time::timeout(HEARTBEAT_INTERVAL, appends.send(request(5..=8))).await;
-    assert_eq!(
-        response.expect("the response arrives in time"),
-        Ok(AppendEntriesResponse::Conflict)
-    );
-    assert_eq!(peer.received.lock().unwrap().len(), 1);
-}
+async fn commit_notification_is_omitted_or_delayed_while_entries_flow() {
+    let requests = (1..=3).flat_map(|index| [request(index..=index), notification(index)]);
+    let requests = futures::stream::iter(requests).chain(futures::stream::pending());
+    let started = Instant::now();
 
-#[tokio::test(start_paused = true)]
-async fn lost_append_is_resent_in_full() {
-    let peer = Arc::new(SlowPeer::default());
-    peer.delays.lock().unwrap().push(Duration::from_secs(60));
-    let mut appends = append_stream(&peer);
-    let mut result = None;
-    for _ in 0..10 {
-        let waited = tokio::time::timeout(HEARTBEAT_INTERVAL, appends.send(request(5..=6))).await;
-        if let Ok(Ok(response)) = waited {
-            result = Some(response);
-            break;
-        }
-    }
-    assert_eq!(result, Some(AppendEntriesResponse::Success));
-    assert_eq!(*peer.received.lock().unwrap(), [(4, vec![5, 6]), (4, vec![5, 6])]);
-}
-
-#[tokio::test(start_paused = true)]
-async fn commit_index_is_piggybacked_or_sent_after_a_delay() {
-    let peer = Arc::new(SlowPeer::default());
-    let mut appends = append_stream(&peer);
-    let committed = |index| AppendEntriesRequest {
-        leader_commit: Some(log_id(index)),
-        entries: Vec::new(),
-        prev_log_id: Some(log_id(index)),
-        ..request(1..=1)
-    };
-    // After the first entry, there is no sign that more will follow, so the commit index is sent
-    // immediately.
-    appends.send(request(1..=1)).await.expect("the peer responds");
-    appends.send(committed(1)).await.expect("the peer responds");
-    assert_eq!(peer.received.lock().unwrap().len(), 2);
-    for index in 2..=4 {
-        appends.send(request(index..=index)).await.expect("the peer responds");
-        appends.send(committed(index)).await.expect("the peer responds");
-        tokio::time::sleep(COMMIT_NOTIFY_DELAY / 2).await;
-    }
-    let received = || peer.received.lock().unwrap().len();
-    assert_eq!(received(), 5, "the next entries carry the commit index");
-    tokio::time::sleep(2 * COMMIT_NOTIFY_DELAY).await;
-    assert_eq!(received(), 6, "the last commit index is sent on its own");
-}
-
-#[tokio::test(start_paused = true)]
-async fn early_append_is_not_resent() {
-    let peer = Arc::new(SlowPeer::default());
-    let mut appends = append_stream(&peer);
-    let received = || peer.received.lock().unwrap().clone();
-    appends.send_early(&request(1..=1).entries, None);
-    assert_eq!(appends.send(request(1..=1)).await, Ok(AppendEntriesResponse::Success));
-    assert_eq!(received(), [(0, vec![1])], "nothing is sent early while the peer's log is unknown");
-
-    appends.send_early(&request(3..=3).entries, None);
-    appends.send_early(&request(2..=2).entries, None);
-    appends.send_early(&request(3..=3).entries, None);
-    let committed = AppendEntriesRequest { entries: Vec::new(), ..request(2..=2) };
-    appends.send(committed).await.expect("the commit notification is deferred");
-    assert_eq!(appends.send(request(2..=2)).await, Ok(AppendEntriesResponse::Success));
-    assert_eq!(received(), [(0, vec![1]), (1, vec![2])], "only the next entry is sent early");
-
-    let mut of_another_term = request(3..=3).entries;
-    of_another_term[0].log_id = LogId::new(CommittedLeaderId::new(2, 1), 3);
-    appends.send_early(&of_another_term, None);
-    assert_eq!(appends.send(request(3..=3)).await, Ok(AppendEntriesResponse::Success));
-    assert_eq!(received().len(), 3);
-}
-
-#[tokio::test(start_paused = true)]
-async fn lost_early_append_is_resent_on_request() {
-    let peer = Arc::new(SlowPeer::default());
-    let mut appends = append_stream(&peer);
-    appends.send(request(1..=1)).await.expect("the peer responds");
-    peer.delays.lock().unwrap().push(Duration::from_secs(60));
-    appends.send_early(&request(2..=2).entries, None);
-    assert_eq!(appends.send(request(2..=2)).await, Ok(AppendEntriesResponse::Success));
-    assert_eq!(*peer.received.lock().unwrap(), [(0, vec![1]), (1, vec![2]), (1, vec![2])]);
+    let sent = omit_commit_notifications(requests)
+        .map(|request| (request.entries.len(), request.leader_commit, started.elapsed()));
+    let now = Duration::ZERO;
+    // After the first entry, there is no sign that more will follow.
+    let expected = [
+        (1, None, now),
+        (0, Some(log_id(1)), now),
+        (1, None, now),
+        (1, None, now),
+        (0, Some(log_id(3)), COMMIT_NOTIFY_DELAY),
+    ];
+    assert_eq!(sent.take(5).collect::<Vec<_>>().await, expected);
 }

@@ -1,39 +1,38 @@
 //! Implements openraft's log storage on the store's log, with three safety rules, guards G1 to G3.
 //!
-//! - **G1** A restarted leader reads its vote for itself as uncommitted, so it must win an election
-//!   before it leads or serves reads. A vote for another node stays committed, so that node's
-//!   leader lease is still respected.
+//! - **G1** A restarted leader must win an election before it leads or serves reads. openraft
+//!   enforces this at startup.
 //! - **G2** No entry is purged before a durable checkpoint covers it.
 //! - **G3** A range whose start was purged reads as empty, never with a gap.
+
+pub(crate) mod unsynced;
 
 use crate::codec::{self, DecodeError};
 use crate::error::StartError;
 use crate::limits::APPEND_BYTES_MAX;
-use crate::raft::config::{
-    Entry, LogId, RaftStorageError, RaftTypes, Vote, read_error, write_error,
-};
-use crate::raft::early_send::EarlyAppendStreams;
+use crate::raft::config::{Entry, LogId, RaftTypes, Vote, storage_error};
 use crate::raft::messages::{EntryMessage, LogIdMessage, VoteMessage};
 use crate::raft::pending::PendingProposals;
 use crate::raft::writer::{ReplySender, Request};
 use bytes::Bytes;
 use ledger::model::FeatureLevel;
-use openraft::storage::{LogFlushed, RaftLogReader, RaftLogStorage};
+use openraft::storage::{IOFlushed, RaftLogReader, RaftLogStorage};
 use openraft::{EntryPayload, LogState};
 use prost::Message;
 use std::fmt::Debug;
+use std::io;
 use std::ops::{Bound, RangeBounds};
 use std::sync::Arc;
 use store::log::{LogReader, Payload};
 use tokio::sync::{mpsc, oneshot, watch};
+use unsynced::UnsyncedEntries;
 
 /// openraft's log storage.
 pub(crate) struct LogStore {
-    node: u64,
     reader: LogReader,
+    unsynced: UnsyncedEntries,
     requests: mpsc::Sender<Request>,
     pending: Arc<PendingProposals>,
-    early_send: Arc<EarlyAppendStreams>,
     /// The last entry that a durable checkpoint covers, or 0 if there is none.
     checkpointed_index: watch::Receiver<u64>,
     /// The newest commit position, if it has not been written to the log yet. It is written
@@ -48,37 +47,34 @@ pub(crate) struct LogStore {
 #[derive(Clone)]
 pub(crate) struct EntryReader {
     reader: LogReader,
+    unsynced: UnsyncedEntries,
 }
 
 impl LogStore {
     pub fn new(
-        node: u64,
         reader: LogReader,
         requests: mpsc::Sender<Request>,
         pending: Arc<PendingProposals>,
-        early_send: Arc<EarlyAppendStreams>,
         checkpointed_index: watch::Receiver<u64>,
     ) -> Self {
-        Self { node, reader, requests, pending, early_send, checkpointed_index, committed: None }
+        let unsynced = UnsyncedEntries::default();
+        Self { reader, unsynced, requests, pending, checkpointed_index, committed: None }
     }
 
-    async fn call_writer(
-        &self,
-        request: impl FnOnce(ReplySender) -> Request,
-    ) -> Result<(), RaftStorageError> {
+    pub fn unsynced_entries(&self) -> UnsyncedEntries {
+        self.unsynced.clone()
+    }
+
+    async fn call_writer(&self, request: impl FnOnce(ReplySender) -> Request) -> io::Result<()> {
         let (done, response) = oneshot::channel();
         self.send(request(done)).await?;
-        wait_for_writer(response).await
+        let result = response.await.map_err(|_| storage_error("the log writer has stopped"))?;
+        result.map_err(storage_error)
     }
 
-    /// Appends entries, and returns once they are readable and durable.
-    ///
-    /// openraft requires only that they are readable. But version 0.9 does nothing until the sync
-    /// anyway, so returning between the two would just wake its task once more.
-    async fn write_entries(&mut self, entries: Vec<Entry>) -> Result<(), RaftStorageError> {
-        let Some(first) = entries.first().map(|first| first.log_id.index) else { return Ok(()) };
-        let mut proposed_here = true;
-        for entry in &entries {
+    /// Records the log position of each entry that this node has proposed.
+    fn record_positions(&self, entries: &[Entry]) -> io::Result<()> {
+        for entry in entries {
             let (ticket, term) = match &entry.payload {
                 EntryPayload::Normal(proposal) => (proposal.ticket, proposal.term),
                 _ => (0, 0),
@@ -88,43 +84,25 @@ impl LogStore {
             // entry's timestamp could be older than those of the other leader's entries, and would
             // move every node's time backwards.
             if ticket != 0 && term != entry.log_id.leader_id.term {
-                return Err(write_error("a group was timestamped in an earlier term"));
+                return Err(storage_error("a group was timestamped in an earlier term"));
             }
             self.pending.set_position(ticket, &entry.log_id);
-            proposed_here &= ticket != 0;
         }
-        let payloads = entries.iter().map(encode).collect();
-        let committed = self.committed.take();
-        let mark = committed.as_ref().map(encode_log_id);
-        let (done, response) = oneshot::channel();
-        self.send(Request::Append { first, entries: payloads, committed: mark, done }).await?;
-        if proposed_here {
-            self.early_send.send(&entries, committed);
-        }
-        wait_for_writer(response).await
+        Ok(())
     }
 
-    async fn send(&self, request: Request) -> Result<(), RaftStorageError> {
-        self.requests.send(request).await.map_err(|_| write_error("the log writer has stopped"))
-    }
-}
-
-async fn wait_for_writer(
-    response: oneshot::Receiver<Result<(), String>>,
-) -> Result<(), RaftStorageError> {
-    match response.await {
-        Ok(result) => result.map_err(write_error),
-        Err(_) => Err(write_error("the log writer has stopped")),
+    async fn send(&self, request: Request) -> io::Result<()> {
+        self.requests.send(request).await.map_err(|_| storage_error("the log writer has stopped"))
     }
 }
 
 impl EntryReader {
-    pub const fn new(reader: LogReader) -> Self {
-        Self { reader }
+    pub fn new(reader: LogReader) -> Self {
+        Self { reader, unsynced: UnsyncedEntries::default() }
     }
 
-    /// Returns entries from `start` on, up to about `bytes_max` bytes. Returns none if `start` is
-    /// purged or not yet written.
+    /// Returns stored entries from `start` on, up to about `bytes_max` bytes. Returns none if
+    /// `start` is purged or not yet written.
     pub fn read(&self, start: u64, end: u64, bytes_max: u64) -> Result<Vec<Entry>, String> {
         if start >= end {
             return Ok(Vec::new());
@@ -201,7 +179,7 @@ impl RaftLogReader<RaftTypes> for EntryReader {
     async fn try_get_log_entries<R: RangeBounds<u64> + Clone + Debug + Send>(
         &mut self,
         range: R,
-    ) -> Result<Vec<Entry>, RaftStorageError> {
+    ) -> io::Result<Vec<Entry>> {
         let start = match range.start_bound() {
             Bound::Included(start) => *start,
             Bound::Excluded(start) => start + 1,
@@ -212,42 +190,46 @@ impl RaftLogReader<RaftTypes> for EntryReader {
             Bound::Excluded(end) => *end,
             Bound::Unbounded => u64::MAX,
         };
+        // The state machine reads through this method. It must not apply an entry that a power cut
+        // could still remove from this node's log.
+        self.unsynced.wait_until_synced(end).await;
+
         // No byte limit, because openraft needs every entry that it requests here: 64 entries at a
         // time, or those that it is about to apply.
-        self.read(start, end, u64::MAX).map_err(read_error)
+        self.read(start, end, u64::MAX).map_err(storage_error)
     }
 
-    async fn limited_get_log_entries(
-        &mut self,
-        start: u64,
-        end: u64,
-    ) -> Result<Vec<Entry>, RaftStorageError> {
-        self.read(start, end, APPEND_BYTES_MAX).map_err(read_error)
+    async fn limited_get_log_entries(&mut self, start: u64, end: u64) -> io::Result<Vec<Entry>> {
+        match self.unsynced.read(start, end, APPEND_BYTES_MAX) {
+            Some(entries) => Ok(entries),
+            None => self.read(start, end, APPEND_BYTES_MAX).map_err(storage_error),
+        }
     }
-}
 
-impl RaftLogReader<RaftTypes> for LogStore {
-    async fn try_get_log_entries<R: RangeBounds<u64> + Clone + Debug + Send>(
-        &mut self,
-        range: R,
-    ) -> Result<Vec<Entry>, RaftStorageError> {
-        EntryReader::new(self.reader.clone()).try_get_log_entries(range).await
+    async fn read_vote(&mut self) -> io::Result<Option<Vote>> {
+        let Some(bytes) = self.reader.state().vote else {
+            return Ok(None);
+        };
+        let message = VoteMessage::decode(&bytes[..]).map_err(storage_error)?;
+        Ok(Some(message.into()))
     }
 }
 
 impl RaftLogStorage<RaftTypes> for LogStore {
     type LogReader = EntryReader;
 
-    async fn get_log_state(&mut self) -> Result<LogState<RaftTypes>, RaftStorageError> {
+    async fn get_log_state(&mut self) -> io::Result<LogState<RaftTypes>> {
+        self.unsynced.wait_until_synced(u64::MAX).await;
+
         let state = self.reader.state();
         let purged =
-            state.purge.map(|(_, mark)| decode_log_id(&mark)).transpose().map_err(read_error)?;
+            state.purge.map(|(_, mark)| decode_log_id(&mark)).transpose().map_err(storage_error)?;
         let last = match state.last {
             None => purged,
             Some(last) => {
                 let entries = EntryReader::new(self.reader.clone())
                     .read(last, last + 1, u64::MAX)
-                    .map_err(read_error)?;
+                    .map_err(storage_error)?;
                 entries.first().map(|entry| entry.log_id)
             }
         };
@@ -255,68 +237,67 @@ impl RaftLogStorage<RaftTypes> for LogStore {
     }
 
     async fn get_log_reader(&mut self) -> EntryReader {
-        EntryReader::new(self.reader.clone())
+        EntryReader { reader: self.reader.clone(), unsynced: self.unsynced.clone() }
     }
 
-    async fn save_vote(&mut self, vote: &Vote) -> Result<(), RaftStorageError> {
+    async fn save_vote(&mut self, vote: &Vote) -> io::Result<()> {
         let bytes = Payload::from(VoteMessage::from(*vote).encode_to_vec());
         self.call_writer(|done| Request::Vote(bytes, done)).await
     }
 
-    async fn read_vote(&mut self) -> Result<Option<Vote>, RaftStorageError> {
-        let Some(bytes) = self.reader.state().vote else {
-            return Ok(None);
-        };
-        let mut message = VoteMessage::decode(&bytes[..]).map_err(read_error)?;
-        // Read this node's vote for itself as uncommitted, so that a restarted leader must win a
-        // new election before it leads again (guard G1). This affects only restarts, because
-        // openraft reads the vote once, at startup.
-        if message.node == self.node {
-            message.committed = false;
-        }
-        Ok(Some(message.into()))
-    }
-
-    async fn save_committed(&mut self, committed: Option<LogId>) -> Result<(), RaftStorageError> {
+    async fn save_committed(&mut self, committed: Option<LogId>) -> io::Result<()> {
         self.committed = committed.or(self.committed);
         Ok(())
     }
 
-    async fn read_committed(&mut self) -> Result<Option<LogId>, RaftStorageError> {
+    async fn read_committed(&mut self) -> io::Result<Option<LogId>> {
         self.reader
             .state()
             .committed
             .map(|mark| decode_log_id(&mark))
             .transpose()
-            .map_err(read_error)
+            .map_err(storage_error)
     }
 
-    async fn append<I>(
-        &mut self,
-        entries: I,
-        flushed: LogFlushed<RaftTypes>,
-    ) -> Result<(), RaftStorageError>
+    /// Queues the entries for the log writer, and returns without waiting for it.
+    async fn append<I>(&mut self, entries: I, flushed: IOFlushed<RaftTypes>) -> io::Result<()>
     where
         I: IntoIterator<Item = Entry> + Send,
         I::IntoIter: Send,
     {
-        self.write_entries(entries.into_iter().collect()).await?;
-        flushed.log_io_completed(Ok(()));
+        let entries: Vec<Entry> = entries.into_iter().collect();
+        let first = entries.first().ok_or_else(|| storage_error("an append has no entries"))?;
+        let first = first.log_id.index;
+        self.record_positions(&entries)?;
+
+        let payloads = entries.iter().map(encode).collect();
+        let committed = self.committed.take().as_ref().map(encode_log_id);
+        let count = entries.len();
+        self.unsynced.push(entries);
+
+        let unsynced = self.unsynced.clone();
+        let done = Box::new(move |result: Result<(), String>| {
+            flushed.io_completed(result.map_err(storage_error));
+            unsynced.remove_first(count);
+        });
+        self.send(Request::Append { first, entries: payloads, committed, done }).await
+    }
+
+    async fn truncate_after(&mut self, last: Option<LogId>) -> io::Result<()> {
+        let start = last.map_or(0, |last| last.index + 1);
+        // The writer works in order, so no entry is unsynced after this call.
+        self.call_writer(|done| Request::Truncate(start, done)).await?;
+        self.pending.on_truncate(start);
         Ok(())
     }
 
-    async fn truncate(&mut self, since: LogId) -> Result<(), RaftStorageError> {
-        self.call_writer(|done| Request::Truncate(since.index, done)).await?;
-        self.pending.on_truncate(since.index);
-        Ok(())
-    }
-
-    async fn purge(&mut self, upto: LogId) -> Result<(), RaftStorageError> {
+    async fn purge(&mut self, upto: LogId) -> io::Result<()> {
         // Guard G2: wait until a durable checkpoint covers these entries. Another task is
         // installing that checkpoint, or has already finished.
         let covers = self.checkpointed_index.wait_for(|covered| *covered >= upto.index).await;
-        covers
-            .map_err(|_| write_error("the checkpoint that covers the purge was never completed"))?;
+        covers.map_err(|_| {
+            storage_error("the checkpoint that covers the purge was never completed")
+        })?;
         let bytes = encode_log_id(&upto);
         self.call_writer(|done| Request::Purge(upto.index, bytes, done)).await
     }

@@ -1,22 +1,19 @@
-//! Tests the raft log's three safety rules, which `raft::log` documents as guards G1 to G3: a
-//! restarted leader must be re-elected, entries are purged only after a checkpoint, and reads never
-//! have gaps.
+//! Tests the raft log's durability, and its guards G2 and G3: entries are purged only after a
+//! checkpoint, and reads never have gaps.
 
-use crate::raft::config::{Entry, LogId, Proposal, Vote};
+use crate::raft::config::{Entry, LeaderId, LogId, Proposal, Vote};
 use crate::raft::log::LogStore;
 use crate::raft::pending::PendingProposals;
 use crate::raft::writer::{LogWriter, Request};
 use crate::runtime::background::{Completions, Worker, worker_job};
 use bytes::Bytes;
-use openraft::storage::{RaftLogReader, RaftLogStorage, RaftLogStorageExt};
-use openraft::{CommittedLeaderId, EntryPayload};
+use openraft::EntryPayload;
+use openraft::storage::{IOFlushed, RaftLogReader, RaftLogStorage, RaftLogStorageExt};
 use std::sync::Arc;
 use std::time::Duration;
 use store::disk::MemoryDisk;
 use store::log::{Log, LogOptions};
 use tokio::sync::{mpsc, oneshot, watch};
-
-const LOCAL_NODE_ID: u64 = 2;
 
 struct Fixture {
     store: LogStore,
@@ -38,19 +35,12 @@ fn open(disk: &MemoryDisk) -> Fixture {
     });
     let covered = watch::Sender::new(0);
     let waiting = Arc::new(PendingProposals::new().0);
-    let store = LogStore::new(
-        LOCAL_NODE_ID,
-        reader,
-        requests.clone(),
-        waiting,
-        Arc::default(),
-        covered.subscribe(),
-    );
+    let store = LogStore::new(reader, requests.clone(), waiting, covered.subscribe());
     Fixture { store, covered, requests }
 }
 
 fn log_id(index: u64) -> LogId {
-    LogId::new(CommittedLeaderId::new(1, 1), index)
+    LogId::new(LeaderId { term: 1, node_id: 1 }, index)
 }
 
 fn entries(indices: std::ops::RangeInclusive<u64>) -> Vec<Entry> {
@@ -60,18 +50,14 @@ fn entries(indices: std::ops::RangeInclusive<u64>) -> Vec<Entry> {
 }
 
 #[tokio::test]
-async fn own_vote_is_uncommitted_after_restart() {
-    let rows = [
-        (Vote::new_committed(5, LOCAL_NODE_ID), Vote::new(5, LOCAL_NODE_ID)),
-        (Vote::new(5, LOCAL_NODE_ID), Vote::new(5, LOCAL_NODE_ID)),
-        (Vote::new_committed(5, 3), Vote::new_committed(5, 3)),
-        (Vote::new(5, 3), Vote::new(5, 3)),
-    ];
-    for (stored, expected) in rows {
+async fn vote_survives_a_power_cut() {
+    for vote in [Vote::new(5, 3), Vote::new_committed(5, 3)] {
         let disk = MemoryDisk::new(1);
-        open(&disk).store.save_vote(&stored).await.unwrap();
+        open(&disk).store.save_vote(&vote).await.unwrap();
         disk.power_cut();
-        assert_eq!(open(&disk).store.read_vote().await.unwrap(), Some(expected), "{stored}");
+
+        let mut reader = open(&disk).store.get_log_reader().await;
+        assert_eq!(reader.read_vote().await.unwrap(), Some(vote));
     }
 }
 
@@ -87,16 +73,34 @@ async fn entry_timestamped_in_an_earlier_term_is_rejected() {
     }
 }
 
+#[tokio::test(start_paused = true)]
+async fn unsynced_entries_are_replicated_but_not_applied() {
+    let disk = MemoryDisk::new(1);
+    let log = Log::open(Arc::new(disk), "log", &LogOptions::default()).unwrap();
+    let (requests, mut queued) = mpsc::channel(1);
+    let pending = Arc::new(PendingProposals::new().0);
+    let mut store = LogStore::new(log.reader(), requests, pending, watch::channel(0).1);
+    let mut reader = store.get_log_reader().await;
+
+    store.append(entries(1..=3), IOFlushed::noop()).await.unwrap();
+    assert_eq!(reader.limited_get_log_entries(2, 3).await.unwrap(), entries(2..=2));
+    let to_apply = reader.try_get_log_entries(1..4);
+    assert!(tokio::time::timeout(Duration::from_secs(60), to_apply).await.is_err());
+
+    let mut completions = Completions::default();
+    let mut writer = LogWriter::new(log, Arc::new(|_| {}));
+    writer.work(vec![queued.try_recv().unwrap()], &mut completions);
+    completions.run();
+    assert_eq!(reader.try_get_log_entries(1..4).await.unwrap(), entries(1..=3));
+    assert_eq!(reader.limited_get_log_entries(2, 3).await.unwrap(), entries(2..=2));
+}
+
 #[tokio::test]
-async fn entries_are_readable_as_soon_as_the_append_returns() {
+async fn append_reports_a_failed_sync() {
     let disk = MemoryDisk::new(1);
     let mut fixture = open(&disk);
-    let reader = fixture.store.get_log_reader().await;
-    // `blocking_append` would hide an early return, because it also waits for the flush callback.
-    fixture.store.write_entries(entries(1..=3)).await.unwrap();
-    assert_eq!(reader.read(1, 4, u64::MAX).unwrap(), entries(1..=3));
     disk.fail_sync_after(0);
-    assert!(fixture.store.write_entries(entries(4..=4)).await.is_err());
+    assert!(fixture.store.blocking_append(entries(1..=1)).await.is_err());
 }
 
 #[tokio::test]
@@ -119,7 +123,8 @@ async fn purge_waits_for_a_checkpoint_and_is_durable() {
     let early =
         tokio::time::timeout(Duration::from_secs(60), fixture.store.purge(log_id(20))).await;
     assert!(early.is_err(), "entry 20 was purged although the checkpoint covers only 19");
-    assert_eq!(fixture.store.try_get_log_entries(1..2).await.unwrap().len(), 1);
+    let mut reader = fixture.store.get_log_reader().await;
+    assert_eq!(reader.try_get_log_entries(1..2).await.unwrap().len(), 1);
     fixture.covered.send_replace(20);
     fixture.store.purge(log_id(20)).await.unwrap();
     disk.power_cut();
@@ -149,13 +154,14 @@ async fn entries_and_truncations_survive_a_restart() {
     let disk = MemoryDisk::new(1);
     let mut fixture = open(&disk);
     fixture.store.blocking_append(entries(1..=9)).await.unwrap();
-    fixture.store.truncate(log_id(6)).await.unwrap();
+    fixture.store.truncate_after(Some(log_id(5))).await.unwrap();
     let (done, synced) = oneshot::channel();
     fixture.requests.send(Request::Finish(done)).await.unwrap();
     synced.await.unwrap().unwrap();
     disk.power_cut();
     let mut store = open(&disk).store;
-    assert_eq!(store.try_get_log_entries(1..6).await.unwrap(), entries(1..=5));
+    let mut reader = store.get_log_reader().await;
+    assert_eq!(reader.try_get_log_entries(1..6).await.unwrap(), entries(1..=5));
     assert_eq!(store.get_log_state().await.unwrap().last_log_id, Some(log_id(5)));
 }
 
