@@ -200,8 +200,10 @@ async fn node_that_loads_a_checkpoint_serves_only_its_status() {
     let mut stream =
         desk.stream_bookings(tokio_stream::pending()).await.expect("open the stream").into_inner();
 
-    world.disconnect(index as u64 + 1);
+    // An entry that the follower applied after reconnecting would replace the view held below.
     let deadline = replica::Instant::now() + Duration::from_secs(120);
+    follower.read(replica::Consistency::Linearizable, deadline).await.expect("catch up");
+    world.disconnect(index as u64 + 1);
     while leader.status().log.purged <= follower.status().log.last {
         for _ in 0..RETAINED_ENTRIES {
             let tick = ledger::Command::without_request_id(ledger::Operation::Tick);
