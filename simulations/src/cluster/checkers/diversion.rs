@@ -3,6 +3,7 @@
 use crate::cluster::run::NodeHistory;
 use ledger::model::{FacilityId, Moment, Suspension, SuspensionReason, SuspensionTarget};
 use ledger::{Event, EventKind, ReferralEvent};
+use replica::limits::CLOCK_AHEAD_MAX;
 use std::collections::BTreeMap;
 
 /// Returns the offers and acceptances of beds that were suspended, other than for saturation.
@@ -29,10 +30,12 @@ pub fn check_destinations(history: &NodeHistory) -> Vec<String> {
         let capabilities = required.get(referral).copied().unwrap_or_default();
         let mut targets = vec![SuspensionTarget::AllIntake, SuspensionTarget::Ward(ward)];
         targets.extend(capabilities.iter().map(SuspensionTarget::Capability));
+        // A search uses the cluster's time, which may be ahead of the entry's timestamp.
+        let latest_search_time = event.moment.plus_seconds(CLOCK_AHEAD_MAX.as_secs());
         for (facility, suspension) in &current {
             if *facility == service.facility
                 && suspension.reason != SuspensionReason::Saturation
-                && event.moment < suspension.until
+                && latest_search_time < suspension.until
                 && targets.contains(&suspension.target)
             {
                 let revision = event.revision.0;
