@@ -22,7 +22,7 @@ PATH=$work/node_modules/.bin:$PATH
 buf generate "$root/proto" \
     --template '{"version":"v2","plugins":[{"local":"protoc-gen-es","out":"made","opt":"target=ts"}]}'
 biome check --error-on-warnings --indent-style=space --line-width=100 ./*.ts
-tsc --noEmit --strict --skipLibCheck --target es2022 --module preserve ./*.ts
+tsc --noEmit --strict --types node --skipLibCheck --target es2022 --module preserve ./*.ts
 esbuild --log-level=warning --bundle app.ts --global-name=app --outfile=app.js
 esbuild --log-level=warning check.ts --outfile=check.js
 node check.js "$cupo" "$browser" "$root/proto/README.md"
