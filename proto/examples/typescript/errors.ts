@@ -6,7 +6,7 @@ import { ConnectError } from "@connectrpc/connect";
 /** Returns the values of a message's fields with this number. All must be length-delimited. */
 function fields(message: Uint8Array, number: number): Uint8Array[] {
   const values = [];
-  for (const reader = new BinaryReader(message); reader.pos < reader.len; ) {
+  for (const reader = new BinaryReader(message); reader.pos < reader.len;) {
     const [found] = reader.tag();
     const value = reader.bytes();
     if (found === number) values.push(value);
