@@ -164,12 +164,17 @@ async function bookStudy({ citizen, desk, ward, demo }) {
   await citizen.page.fill("[name=time]", "2:30 p.m.");
   await citizen.activate("Buscar horarios");
   await citizen.expectText(/laboratorio [^:]*(1[5-9]|2[0-3]):00/);
-  await citizen.page.fill("#date", "");
-  await citizen.activate("Buscar horarios");
-  await citizen.expectText("Agendar estos horarios");
-  // The demo's own patients may have taken the first slot during the audit.
-  await citizen.open(search);
-  await citizen.activate("Agendar estos horarios");
+  // The demo's own desks also book the earliest consultation, so they wait until this one is taken.
+  demo.pause();
+  try {
+    await citizen.page.fill("#date", "");
+    await citizen.activate("Buscar horarios");
+    await citizen.expectText("Agendar estos horarios");
+    await citizen.open(search);
+    await citizen.activate("Agendar estos horarios");
+  } finally {
+    demo.resume();
+  }
   await citizen.expectText("agendado", "citizen-study");
   const id = citizen.id();
   const [path, title] = [`studies/${id}?consistency.linearizable=true`, `estudio n.º ${id}`];
