@@ -69,6 +69,24 @@ async function waitForNode(demo, state) {
   assert.fail(`no single node is in the state "${state}"`);
 }
 
+/**
+ * Transfers the leadership, which the cluster rejects while a follower is far behind, as in a
+ * new demo.
+ * @param {Demo} demo
+ */
+async function chooseFirstLeader(demo) {
+  const deadline = Date.now() + TIMEOUT_MS;
+  for (;;) {
+    try {
+      return await demo.call("operator", "cluster:transferLeadership", { id: FIRST_LEADER });
+    } catch (error) {
+      if (Date.now() > deadline) throw error;
+    }
+
+    await sleep(1000);
+  }
+}
+
 /** @param {Visitor} user @param {Locator} [subject] highlighted if it is on this user's page */
 async function takeScreenshot({ page }, subject) {
   const png = await page.screenshot();
@@ -187,7 +205,7 @@ async function acknowledge(recording, id) {
 
 /** @param {Browser} browser @param {Demo} demo */
 async function record(browser, demo) {
-  await demo.call("operator", "cluster:transferLeadership", { id: FIRST_LEADER });
+  await chooseFirstLeader(demo);
 
   const desk = await openDesk(browser, demo);
   const ward = await openWard(browser, demo);
