@@ -94,7 +94,9 @@ export async function createVisitor(browser, address, options = {}) {
 
   /** @param {string | RegExp} missing */
   async function failWithContent(missing) {
-    assert.fail(`no ${missing} in ${page.url()}: ${await page.locator("main").innerText()}`);
+    // The browser's own error pages have no `main`.
+    const content = await page.locator("main, body:not(:has(main))").innerText();
+    assert.fail(`no ${missing} in ${page.url()}: ${content}`);
   }
 
   const self = {
