@@ -226,6 +226,7 @@ async function deliverResult({ citizen, demo, desk, ward }) {
   await ward.open(study.pathname + study.search);
   await upload(ward, RESULT);
   await ward.activate(/^Enviar$/);
+  await ward.expectText("Mostrar al paciente");
   await desk.page.reload();
   assert.equal(await openFile(desk), RESULT);
   await desk.activate("Cerrar la solicitud");
