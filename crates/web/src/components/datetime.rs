@@ -60,10 +60,14 @@ impl RequestContext<'_> {
         let [year, month, day] = parts(date)[..] else { return date.to_string() };
         let month =
             t!(self, "web-january-february-march").split(' ').nth(month - 1).unwrap_or_default();
-        let weekday = self.cell_text(tables::weekday(date.weekday() as i32 + 1));
+        let weekday = self.format_weekday(date);
         let day = t!(self, "web-weekday-day-month", weekday, day, month);
         let is_this_year = parts(Zone::MEXICO_CITY.to_local(self.now).date).first() == Some(&year);
         if is_this_year { day } else { t!(self, "web-day-year", day, year) }
+    }
+
+    fn format_weekday(&self, date: LocalDate) -> String {
+        self.cell_text(tables::weekday(date.weekday() as i32 + 1))
     }
 
     /// Formats the local date of a timestamp.
@@ -80,6 +84,18 @@ impl RequestContext<'_> {
     pub fn format_short_time(&self, time: Timestamp, name: &str) -> String {
         let is_today = to_local_time(time, name).date == zone(name).to_local(self.now).date;
         if is_today { format_hour(time, name) } else { self.date_time(time, name) }
+    }
+
+    /// Like [`Self::format_short_time`], but gives only the weekday of a date that is less than a
+    /// week away: `martes, 08:30`. Use it beside a countdown, which says in which week that is.
+    pub fn format_near_time(&self, time: Timestamp, name: &str) -> String {
+        let date = to_local_time(time, name).date;
+        let today = zone(name).to_local(self.now).date;
+
+        match date.day_number().0.abs_diff(today.day_number().0) {
+            1..7 => format!("{}, {}", self.format_weekday(date), format_hour(time, name)),
+            _ => self.format_short_time(time, name),
+        }
     }
 
     /// Returns a time zone's label, such as `hora de Tijuana`.

@@ -34,7 +34,9 @@ pub fn deadline(context: &RequestContext<'_>, view: &ReferralView) -> Option<Cou
         .into_iter()
         .filter_map(|(time, label)| Some((time?, context.translate(label))));
     let (time, label) = all.min_by_key(|(time, _)| time.seconds)?;
-    let clock = format!("{label}: {}", context.format_short_time(time, &item.time_zone));
+
+    // A full date would wrap on a phone, and push the next action off the first screen.
+    let clock = format!("{label}: {}", context.format_near_time(time, &item.time_zone));
     Some(Countdown { clock, ..context.deadline(time, &item.time_zone) })
 }
 
