@@ -86,8 +86,8 @@ impl RequestContext<'_> {
         if is_today { format_hour(time, name) } else { self.date_time(time, name) }
     }
 
-    /// Like [`Self::format_short_time`], but gives only the weekday of a date that is less than a
-    /// week away: `martes, 08:30`. Use it beside a countdown, which says in which week that is.
+    /// Formats a timestamp as `08:30` today, as `martes, 08:30` up to six days before or after, and
+    /// in full otherwise. A weekday may be past or future, so show it beside a countdown.
     pub fn format_near_time(&self, time: Timestamp, name: &str) -> String {
         let date = to_local_time(time, name).date;
         let today = zone(name).to_local(self.now).date;
