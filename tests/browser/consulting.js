@@ -14,10 +14,16 @@ const HOSPITAL = "CHIMB999975";
 const PATIENT = "Irma Muestra Vega";
 const ALL_DAY = { weekdays: [1, 2, 3, 4, 5, 6, 7], onHolidays: true, slotMinutes: 20 };
 
-/** Returns the clinic's minute of the day. */
-function minuteOfDay() {
-  const time = new Date().toLocaleTimeString("en-GB", { timeZone: "America/Chihuahua" });
+/** @param {string} timeZone */
+function minuteOfDay(timeZone) {
+  const time = new Date().toLocaleTimeString("en-GB", { timeZone });
   return Number(time.slice(0, 2)) * 60 + Number(time.slice(3, 5));
+}
+
+/** Returns a time zone in which at least 45 minutes of today remain, for the walk-ins' slots. */
+function zoneWithSlotsLeft() {
+  const isLate = minuteOfDay("America/Chihuahua") >= 23 * 60 + 15;
+  return isLate ? "America/Hermosillo" : "America/Chihuahua";
 }
 
 /** @param {Fixture["demo"]} demo @param {string} clues @param {string} code */
@@ -32,14 +38,13 @@ async function openService(demo, clues, code, hours = [{}]) {
 
 /** Creates a clinic with two doctors, and a hospital with a laboratory. @param {Fixture} fixture */
 async function setUp({ demo, visit }) {
-  // The walk-ins need free slots today.
-  while (minuteOfDay() >= 23 * 60 + 15) await sleep(1000);
-
+  const timeZone = zoneWithSlotsLeft();
   const [clerk, doctor, laboratory] = [await visit(), await visit(), await visit()];
-  await openClinic(demo, clerk, CLINIC, { job: "JOB_RECEPTIONIST" });
-  await openClinic(demo, laboratory, HOSPITAL, { job: "JOB_LABORATORY" }, "studies");
+  await openClinic(demo, clerk, CLINIC, { job: "JOB_RECEPTIONIST" }, { timeZone });
+  const options = { startPage: "studies", timeZone };
+  await openClinic(demo, laboratory, HOSPITAL, { job: "JOB_LABORATORY" }, options);
   // The second doctor's only slot is about to begin, so that a patient can miss it.
-  const fromMinute = minuteOfDay() + 2;
+  const fromMinute = minuteOfDay(timeZone) + 2;
   const second = { practitioner: 2, fromMinute, untilMinute: fromMinute + ALL_DAY.slotMinutes };
   await openService(demo, CLINIC, "family-medicine", [{ practitioner: 1 }, second]);
   await openService(demo, HOSPITAL, "cardiology");
@@ -53,7 +58,7 @@ async function setUp({ demo, visit }) {
     accounts: [{ ...account, ...duties, facility: `facilities/${CLINIC}` }],
   });
   await register(doctor, accounts[0].invitationLink, "consultations");
-  return { clerk, doctor, laboratory, fromMinute };
+  return { clerk, doctor, laboratory, timeZone, fromMinute };
 }
 
 /** @param {Visitor} clerk @param {string} name @param {string} born @param {number} doctor */
@@ -104,9 +109,13 @@ async function order(doctor) {
   assert.equal(await doctor.page.inputValue("#folio"), "R-2041");
 }
 
-/** Books visits every four weeks from the first free slot. @param {Visitor} user @param {number} count */
+/**
+ * Books visits every four weeks, at noon. An earlier time tomorrow could be within 12 hours of a
+ * late visit today, and cupo would then ask whether a second visit is intended.
+ * @param {Visitor} user @param {number} count
+ */
 async function bookSeries(user, count) {
-  await user.activate(/^Libre: 10:00/);
+  await user.activate(/^Libre: 12:00/);
   await user.expand("Repetir la cita");
   await user.page.fill("#count", String(count));
   await user.page.fill("#weeks", "4");
@@ -150,7 +159,7 @@ async function closeDay(clerk) {
 /** @type {Record<string, (fixture: Fixture) => Promise<void>>} */
 export const consultingTasks = {
   async "a doctor finishes a walk-in's visit, and reception closes the day"(fixture) {
-    const { clerk, doctor, laboratory, fromMinute } = await setUp(fixture);
+    const { clerk, doctor, laboratory, timeZone, fromMinute } = await setUp(fixture);
     await doctor.expectText("¿Cuál es tu lista?", "consultations-first");
     await doctor.page.selectOption("#practitioner", "1");
     await doctor.activate("Esta es mi lista");
@@ -188,7 +197,7 @@ export const consultingTasks = {
     await clerk.activate("Deshacer");
     await clerk.expectText("Noemí Ejemplo Luna: se canceló la serie");
 
-    while (minuteOfDay() < fromMinute) await sleep(1000);
+    while (minuteOfDay(timeZone) < fromMinute) await sleep(1000);
     await closeDay(clerk);
   },
 };

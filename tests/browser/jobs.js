@@ -15,16 +15,17 @@ const tabs = (user) => user.page.locator("header .sections a").allInnerTexts();
  * Creates an empty facility, far from the other tasks' searches, and signs a staff member in.
  * @param {Fixture["demo"]} demo @param {Visitor} manager @param {string} clues
  * @param {{job?: string, manager?: boolean}} duties
+ * @param {{startPage?: string, timeZone?: string}} options
  */
 export async function openClinic(
   demo,
   manager,
   clues,
   duties = { manager: true },
-  startPage = duties.manager ? "hospital" : "day",
+  { startPage = duties.manager ? "hospital" : "day", timeZone = "America/Chihuahua" } = {},
 ) {
   const position = { latitude: 28.63, longitude: -106.08 };
-  const location = { position, municipality: 8019, timeZone: "America/Chihuahua" };
+  const location = { position, municipality: 8019, timeZone };
   const record = { clues, institutionCode: "IMB", displayName: "Clínica de Ejemplo" };
   await demo.call("operator", "facilities:import", { facilities: [{ ...record, ...location }] });
   const account = { username: clues, displayName: "Olga Muestra", role: "ROLE_FACILITY" };
