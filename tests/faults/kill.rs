@@ -9,8 +9,9 @@ use std::time::Duration;
 /// Default number of kills. Set `CUPO_KILLS` for more.
 const DEFAULT_KILL_COUNT: u32 = 4;
 
-/// How long one request is retried: enough for an election and a restart, plus a margin.
-const RETRY_TIMEOUT: Duration = Duration::from_secs(20);
+/// How long one request is retried. Consecutive kills can keep two nodes down for many rounds, and
+/// late in a long run a debug build then takes about ten seconds to restart.
+const RETRY_TIMEOUT: Duration = Duration::from_secs(60);
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn acknowledged_writes_survive_random_kills_exactly_once() {
