@@ -12,7 +12,7 @@ const REQUEST_DEADLINE: Duration = Duration::from_secs(5);
 const UPGRADE_ARGS: [&str; 4] = ["cluster", "upgrade", "--author", "operator:1"];
 
 /// The commits of the releases, oldest first.
-const RELEASES: [&str; 5] = ["1e63d4c", "01c256d", "4f68d46", "bfc1199", "f12b529"];
+const RELEASES: [&str; 6] = ["1e63d4c", "01c256d", "4f68d46", "bfc1199", "f12b529", "e9ff0ef"];
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 #[ignore = "suite: upgrade"]

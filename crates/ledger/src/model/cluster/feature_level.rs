@@ -21,7 +21,7 @@ impl FeatureLevel {
     pub const FIRST: Self = Self(1);
     /// The highest level that this build supports. All features added between two releases share
     /// one level.
-    pub const NEWEST: Self = Self(12);
+    pub const NEWEST: Self = Self(13);
 
     /// Whether the feature is enabled at this level.
     #[must_use]
