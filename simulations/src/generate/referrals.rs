@@ -148,7 +148,7 @@ impl CommandDraft<'_> {
         let pathway =
             self.rng.once_in(2).then(|| self.rng.one_of([Pathway::HeartAttack, Pathway::Stroke]));
         let onset = (!self.rng.once_in(4)).then_some(onset);
-        Operation::SetPathway(SetPathway { referral, pathway, onset })
+        Operation::SetPathway(SetPathway { referral, pathway, onset, decline: AddedField(None) })
     }
 
     pub fn triage_referral(&mut self) -> Operation {

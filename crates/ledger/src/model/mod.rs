@@ -141,7 +141,9 @@ pub use referrals::emergency_queue::{EmergencyQueue, QueueRule};
 pub use referrals::incident::{Incident, IncidentMember, IncidentProfile};
 pub use referrals::note::{NoteKind, ReferralNote, ReferralNotes};
 pub use referrals::offer::{DeclineReason, Offer, OfferAnswer, OfferKind};
-pub use referrals::pathway::{Pathway, PathwayRule, PathwayTable, Treatment, TreatmentTier};
+pub use referrals::pathway::{
+    Pathway, PathwayAnswer, PathwayRule, PathwayTable, Treatment, TreatmentTier,
+};
 pub use referrals::queue_priority::QueuePriority;
 pub(crate) use referrals::referral::StageTimeouts;
 pub use referrals::referral::{Referral, Suggestion};

@@ -4,8 +4,9 @@ use super::message::{choice_messages, choices, messages};
 use super::value::enum_values;
 use ledger::model::{
     AddedCapabilities, AgeClass, CapabilityHours, CapabilitySet, DeclaredCapability,
-    FacilityCapabilities, Pathway, PathwayRule, PathwayTable, PatientTraits, Suspension,
-    SuspensionReason, SuspensionTarget, Suspensions, Treatment, TreatmentTier, ZoneOffset,
+    FacilityCapabilities, Pathway, PathwayAnswer, PathwayRule, PathwayTable, PatientTraits,
+    Suspension, SuspensionReason, SuspensionTarget, Suspensions, Treatment, TreatmentTier,
+    ZoneOffset,
 };
 use ledger::operations::{Resume, Suspend};
 
@@ -21,7 +22,7 @@ messages! {
         6 added onset_limit_seconds, 7 added door_seconds
     }
     Treatment { 1 one tier, 2 one capabilities, 3 one limit_seconds, 4 added door_seconds }
-    PatientTraits { 1 maybe age, 2 one is_pregnant, 3 one preferred }
+    PatientTraits { 1 maybe age, 2 one is_pregnant, 3 one preferred, 4 added pathway_answer }
     ZoneOffset { 1 one since, 2 one seconds }
     Suspension { 1 one target, 2 one reason, 3 one revision, 4 one since, 5 one until }
     Suspensions { 1 many current }
@@ -35,4 +36,4 @@ choices! {
 
 choice_messages!(SuspensionTarget);
 
-enum_values!(AgeClass, Pathway, SuspensionReason, TreatmentTier);
+enum_values!(AgeClass, Pathway, PathwayAnswer, SuspensionReason, TreatmentTier);

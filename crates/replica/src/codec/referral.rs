@@ -37,7 +37,7 @@ messages! {
     AnswerOffer { 1 one referral, 2 one offer, 3 one answer }
     AdvanceReferral { 1 one referral, 2 one progress }
     RedirectReferral { 1 one referral, 2 one ward, 3 one initial_offering }
-    SetPathway { 1 one referral, 2 maybe onset, 3 maybe pathway }
+    SetPathway { 1 one referral, 2 maybe onset, 3 maybe pathway, 4 added decline }
     AcknowledgeReferral { 1 one referral, 2 one ward, 3 maybe urgency, 4 one by_telephone }
     Acknowledgement { 1 one requested, 2 one due, 3 one overdue, 4 maybe receipt }
     WardReceipt { 1 one author, 2 one recorded, 3 one by_telephone }

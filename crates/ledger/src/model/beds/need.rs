@@ -9,7 +9,7 @@ use crate::model::catalogue::service::{
 };
 use crate::model::cluster::feature_level::{Feature, FeatureLevel};
 use crate::model::moment::Moment;
-use crate::model::referrals::pathway::{Pathway, Treatment};
+use crate::model::referrals::pathway::{Pathway, PathwayAnswer, Treatment};
 
 /// The requirements for a bed or slot. Searching, ranking and offering use only these, never the
 /// patient's identity.
@@ -26,7 +26,7 @@ pub struct Need {
     /// The capabilities that a bed's facility must have; unset for none.
     #[level(Diversion)]
     pub capabilities: AddedField<CapabilitySet>,
-    /// The emergency pathway that staff chose.
+    /// The emergency pathway.
     #[level(Pathways)]
     pub pathway: AddedField<Pathway>,
     /// The first symptom or the diagnosis, from which the pathway's time limit runs. If unset, it
@@ -110,6 +110,41 @@ impl Need {
 
         let is_stated = traits != PatientTraits::default();
         Self { traits: AddedField(is_stated.then_some(traits)), ..self }
+    }
+
+    /// Returns this need with another answer about its pathway.
+    #[must_use]
+    pub fn with_pathway_answer(self, answer: Option<PathwayAnswer>) -> Self {
+        self.with_traits(PatientTraits { pathway_answer: AddedField(answer), ..self.traits() })
+    }
+
+    /// Returns what became of a suggested pathway that staff did not choose.
+    #[must_use]
+    pub fn pathway_answer(&self) -> Option<PathwayAnswer> {
+        self.traits().pathway_answer.0
+    }
+
+    /// Whether the need has a pathway that no staff member has confirmed.
+    #[must_use]
+    pub fn has_assumed_pathway(&self) -> bool {
+        self.pathway.0.is_some() && self.pathway_answer() == Some(PathwayAnswer::Assumed)
+    }
+
+    /// Returns this need after staff have said that no pathway applies.
+    #[must_use]
+    pub fn with_pathway_declined(self) -> Self {
+        let traits = PatientTraits {
+            preferred: CapabilitySet::default(),
+            pathway_answer: AddedField(Some(PathwayAnswer::Declined)),
+            ..self.traits()
+        };
+        Self { pathway: AddedField(None), onset: AddedField(None), ..self }.with_traits(traits)
+    }
+
+    /// Whether the need lacks the time that decides its pathway's treatment.
+    #[must_use]
+    pub fn lacks_onset(&self) -> bool {
+        self.onset.0.is_none() && self.pathway.0.is_some_and(Pathway::depends_on_onset)
     }
 
     /// Describes the patient, if the need is for a bed.
@@ -208,9 +243,22 @@ impl Need {
             }
     }
 
-    /// Returns this need, plus the requirements of `earlier` that it leaves out.
+    /// Returns this need, plus the requirements of `earlier` that it leaves out. A refusal
+    /// removes a pathway that was only assumed.
     #[must_use]
     pub fn with_requirements_of(mut self, earlier: &Self) -> Self {
+        let earlier = &match (self.pathway_answer(), earlier.pathway_answer()) {
+            (Some(PathwayAnswer::Declined), Some(PathwayAnswer::Assumed)) => {
+                earlier.with_pathway_declined()
+            }
+            _ => *earlier,
+        };
+        let pathway_answer = match (self.pathway.0, earlier.pathway.0) {
+            (Some(_), _) => self.pathway_answer(),
+            (None, Some(_)) => earlier.pathway_answer(),
+            (None, None) => self.pathway_answer().or(earlier.pathway_answer()),
+        };
+
         if let NeedKind::Bed { age, isolation, ventilator, .. } = &mut self.kind
             && let NeedKind::Bed {
                 age: stated, isolation: isolated, ventilator: ventilated, ..
@@ -240,6 +288,7 @@ impl Need {
             age: traits.age.or(known.age.filter(is_same_group)),
             is_pregnant: traits.is_pregnant || known.is_pregnant,
             preferred: traits.preferred.union(known.preferred),
+            pathway_answer: AddedField(pathway_answer),
         };
         self.with_traits(traits).with_onset_of(earlier)
     }
@@ -253,10 +302,15 @@ impl Need {
         self
     }
 
-    /// Whether two needs differ at most in their onset, which requires nothing of a ward.
+    /// Whether two needs differ at most in their onset and in who decided their pathway. Neither
+    /// requires anything of a ward.
     #[must_use]
     pub fn requires_same_as(&self, other: &Self) -> bool {
-        Self { onset: other.onset, ..*self } == *other
+        let need = Self { onset: other.onset, ..*self };
+        match other.pathway_answer() {
+            answer if answer == need.pathway_answer() => need == *other,
+            answer => need.with_pathway_answer(answer) == *other,
+        }
     }
 
     /// Whether a service's intake criteria admit the patient. A patient of unspecified sex is

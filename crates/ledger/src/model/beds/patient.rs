@@ -1,9 +1,11 @@
 //! What decides which wards can receive a patient.
 
+use crate::model::added_field::AddedField;
 use crate::model::catalogue::capability::CapabilitySet;
 use crate::model::catalogue::facility::Level;
 use crate::model::catalogue::service::{AgeGroup, BedArea};
 use crate::model::numbered::numbered;
+use crate::model::referrals::pathway::PathwayAnswer;
 
 /// The ages that need different wards.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Digestible, RequiredLevel)]
@@ -52,6 +54,9 @@ pub struct PatientTraits {
     pub is_pregnant: bool,
     /// Further capabilities that a pathway's preferred treatment should have.
     pub preferred: CapabilitySet,
+    /// Unset if staff chose the pathway, or if none was suggested.
+    #[level(PathwayAnswers)]
+    pub pathway_answer: AddedField<PathwayAnswer>,
 }
 
 /// A patient who needs a bed, as the table of wards sees them.

@@ -359,6 +359,9 @@ features! {
     DetailsOnDisk = 12,
     /// The event of an extension says whether it extended a booking or a hold.
     BookingExtensions = 12,
+    /// A need records that its pathway was assumed or declined, and staff can remove a referral's
+    /// pathway.
+    PathwayAnswers = 13,
 }
 
 impl Default for FeatureLevel {

@@ -8,7 +8,7 @@ use alloc::vec::Vec;
 /// The time since a heart attack after which guidelines no longer advise thrombolysis, in seconds.
 const THROMBOLYSIS_SECONDS_MAX: u64 = 12 * 3_600;
 
-/// A protocol for a time-critical condition, which staff choose for a patient.
+/// A protocol for a time-critical condition, which staff choose or a reason suggests.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Digestible, RequiredLevel)]
 #[repr(u8)]
 pub enum Pathway {
@@ -24,7 +24,25 @@ pub enum Pathway {
 
 numbered!(Pathway: HeartAttack, Stroke, Obstetric, Trauma);
 
+/// What became of a suggested pathway that staff did not choose.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Digestible, RequiredLevel)]
+#[repr(u8)]
+pub enum PathwayAnswer {
+    /// Nobody answered, so the need has that pathway.
+    Assumed = 1,
+    /// Staff said that no pathway applies.
+    Declined = 2,
+}
+
+numbered!(PathwayAnswer: Assumed, Declined);
+
 impl Pathway {
+    /// Whether the time since the first symptom or the diagnosis decides the treatment.
+    #[must_use]
+    pub const fn depends_on_onset(self) -> bool {
+        matches!(self, Self::HeartAttack | Self::Stroke)
+    }
+
     /// Whether the fallback no longer helps, this many seconds after the onset.
     #[must_use]
     pub const fn is_too_late_for_fallback(self, elapsed_seconds: u64) -> bool {

@@ -1,4 +1,4 @@
-//! Correct a referral's pathway, or the time from which its limit runs.
+//! Confirm, correct or remove a referral's pathway, or the time from which its limit runs.
 
 use crate::events::referral::ReferralEvent;
 use crate::limit_kind::Limit;
@@ -14,10 +14,13 @@ use alloc::sync::Arc;
 pub struct SetPathway {
     /// The referral.
     pub referral: ReferralId,
-    /// The pathway; `None` keeps the current one.
+    /// The pathway, which staff thereby confirm; `None` keeps the current one.
     pub pathway: Option<Pathway>,
     /// The first symptom or the diagnosis; `None` keeps the current one, if the pathway is kept.
     pub onset: Option<Moment>,
+    /// Whether staff say that no pathway applies. The other two fields are then ignored.
+    #[level(PathwayAnswers)]
+    pub decline: AddedField<bool>,
 }
 
 impl SetPathway {
@@ -32,18 +35,14 @@ impl SetPathway {
         if !context.may_manage_referral(referral, author) {
             return Err(Rejection::NotYours);
         }
-        let pathway = AddedField(self.pathway.or(referral.need.pathway.0));
-        if pathway.0.is_none() {
-            return Err(Rejection::OutOfBounds { bound: Limit::Need });
-        }
+        let need =
+            self.corrected(referral.need).ok_or(Rejection::OutOfBounds { bound: Limit::Need })?;
         if !referral.awaits_bed() || !matches!(referral.need.kind, NeedKind::Bed { .. }) {
             return Err(Rejection::WrongStage { stage: referral.stage });
         }
 
         let origin = referral.origin;
-        let is_new = pathway != referral.need.pathway;
-        let need = Need { pathway, onset: AddedField(self.onset), ..referral.need };
-        let need = need.with_onset_of(&referral.need);
+        let is_new = need.pathway != referral.need.pathway;
         let primary = context.state.primary_treatment(&need);
         context.state.update_referral(id, |referral| {
             referral.need = need;
@@ -57,6 +56,19 @@ impl SetPathway {
         context.emit_referral_event(id, None, ReferralEvent::Requested { origin, need });
         context.on_need_changed(id);
         context.referral_result(id)
+    }
+
+    /// Returns the corrected need, or `None` for an onset without a pathway.
+    fn corrected(&self, current: Need) -> Option<Need> {
+        if self.decline.0 == Some(true) {
+            return Some(current.with_pathway_declined());
+        }
+
+        let pathway = AddedField(Some(self.pathway.or(current.pathway.0)?));
+        let need = Need { pathway, onset: AddedField(self.onset), ..current };
+        let is_answered = self.pathway.is_some() && current.pathway_answer().is_some();
+        let need = if is_answered { need.with_pathway_answer(None) } else { need };
+        Some(need.with_onset_of(&current))
     }
 }
 

@@ -80,6 +80,7 @@ pub fn operation(script: &Script, words: &[&str], options: &Options<'_>) -> Opti
             referral: id(),
             pathway: None,
             onset: Some(moment(words[2])),
+            decline: AddedField(None),
         }),
         "note" => note(script, words),
         "incident" => incident(script, words, options),

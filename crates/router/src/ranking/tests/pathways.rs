@@ -404,7 +404,9 @@ fn late_patient_is_suggested_only_a_hospital_that_treats_sooner() {
         }));
 
         let onset = Some(Moment::from_seconds(world.now.seconds() - 7_000));
-        world.apply_ok(Operation::SetPathway(SetPathway { referral: FIRST, pathway: None, onset }));
+        let decline = AddedField(None);
+        let correction = SetPathway { referral: FIRST, pathway: None, onset, decline };
+        world.apply_ok(Operation::SetPathway(correction));
 
         assert_eq!(world.ledger.referral_alert(FIRST), Some(BedAlert::PastTimeLimit));
         let referral = world.ledger.referral(FIRST).unwrap();
