@@ -30,7 +30,7 @@ const CRATE_DEPENDENCY_RULES: [(&str, &str, &str); 40] = [
     ("workers", "api calendar ledger notifications replica router", "openraft sled tonic"),
     (
         "gateway",
-        "api audit auth blobstore calendar errors figures geography i18n identity ledger \
+        "api audit auth blobstore calendar errors figures geography i18n identity input ledger \
          matching notifications occupancy replica router workers",
         "openraft sled chrono-tz clap",
     ),

@@ -140,6 +140,7 @@ async fn book(request: Request<BookRequest>) -> Result<Response<GrantResponse>, 
         in_the_way: Vec::new(),
         bookings: Vec::new(),
         summary_omitted: false,
+        suggested_pathways: Vec::new(),
     }))
 }
 

@@ -71,6 +71,10 @@ sheet! {
             time(&message.need.as_ref().and_then(|need| need.onset_time));
         "alternative_treatment" t!("pathway-column-alternative") =>
             pathways::treatment(message.alternative.as_ref().and_then(|it| it.treatment.as_ref()));
+        "assumed_pathway" t!("pathway-assumed-column") => optional_label(
+            message.need.as_ref().filter(|it| it.pathway_assumed).map_or(0, |it| it.pathway),
+            pathways::pathway,
+        );
     }
 }
 
@@ -139,6 +143,8 @@ sheet! {
         "stabilising_ward" t!("pathway-stabilising") => Cell::text(&response.stabilising_ward);
         "alternative_treatment" t!("pathway-column-alternative") =>
             pathways::treatment(response.alternative.as_ref().and_then(|it| it.treatment.as_ref()));
+        "assumed_pathway" t!("pathway-assumed-column") =>
+            optional_label(response.assumed_pathway, pathways::pathway);
     }
 }
 

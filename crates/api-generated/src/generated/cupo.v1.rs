@@ -2411,6 +2411,9 @@ pub enum ErrorReason {
     EditConflict = 152,
     UnknownChange = 32,
     ReferralPending = 151,
+    NeedsBed = 940,
+    NotUrgent = 941,
+    AlreadyReferred = 942,
     WouldStrand = 68,
     NoSchedule = 69,
     NotWaiting = 70,
@@ -2681,6 +2684,9 @@ impl ErrorReason {
             Self::EditConflict => "ERROR_REASON_EDIT_CONFLICT",
             Self::UnknownChange => "ERROR_REASON_UNKNOWN_CHANGE",
             Self::ReferralPending => "ERROR_REASON_REFERRAL_PENDING",
+            Self::NeedsBed => "ERROR_REASON_NEEDS_BED",
+            Self::NotUrgent => "ERROR_REASON_NOT_URGENT",
+            Self::AlreadyReferred => "ERROR_REASON_ALREADY_REFERRED",
             Self::WouldStrand => "ERROR_REASON_WOULD_STRAND",
             Self::NoSchedule => "ERROR_REASON_NO_SCHEDULE",
             Self::NotWaiting => "ERROR_REASON_NOT_WAITING",
@@ -2948,6 +2954,9 @@ impl ErrorReason {
             "ERROR_REASON_EDIT_CONFLICT" => Some(Self::EditConflict),
             "ERROR_REASON_UNKNOWN_CHANGE" => Some(Self::UnknownChange),
             "ERROR_REASON_REFERRAL_PENDING" => Some(Self::ReferralPending),
+            "ERROR_REASON_NEEDS_BED" => Some(Self::NeedsBed),
+            "ERROR_REASON_NOT_URGENT" => Some(Self::NotUrgent),
+            "ERROR_REASON_ALREADY_REFERRED" => Some(Self::AlreadyReferred),
             "ERROR_REASON_WOULD_STRAND" => Some(Self::WouldStrand),
             "ERROR_REASON_NO_SCHEDULE" => Some(Self::NoSchedule),
             "ERROR_REASON_NOT_WAITING" => Some(Self::NotWaiting),
@@ -3222,6 +3231,118 @@ pub struct Outcome {
     #[prost(uint64, repeated, tag = "22")]
     pub in_the_way: ::prost::alloc::vec::Vec<u64>,
 }
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct PathwayRule {
+    #[prost(enumeration = "Pathway", tag = "1")]
+    pub pathway: i32,
+    #[prost(string, repeated, tag = "2")]
+    pub capabilities: ::prost::alloc::vec::Vec<::prost::alloc::string::String>,
+    #[prost(message, optional, tag = "3")]
+    pub within: ::core::option::Option<::prost_types::Duration>,
+    #[prost(string, repeated, tag = "4")]
+    pub fallback: ::prost::alloc::vec::Vec<::prost::alloc::string::String>,
+    #[prost(bool, tag = "5")]
+    pub approved: bool,
+    #[prost(message, optional, tag = "6")]
+    pub within_onset: ::core::option::Option<::prost_types::Duration>,
+    #[prost(message, optional, tag = "7")]
+    pub door_to_treatment: ::core::option::Option<::prost_types::Duration>,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct Treatment {
+    #[prost(enumeration = "TreatmentTier", tag = "1")]
+    pub tier: i32,
+    #[prost(string, repeated, tag = "2")]
+    pub capabilities: ::prost::alloc::vec::Vec<::prost::alloc::string::String>,
+    #[prost(uint32, tag = "3")]
+    pub limit_seconds: u32,
+    #[prost(uint32, tag = "4")]
+    pub door_seconds: u32,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct TreatmentPlan {
+    #[prost(string, tag = "1")]
+    pub first_facility: ::prost::alloc::string::String,
+    #[prost(string, tag = "2")]
+    pub first_display_name: ::prost::alloc::string::String,
+    #[prost(message, optional, tag = "3")]
+    pub first_treatment: ::core::option::Option<Treatment>,
+    #[prost(bool, tag = "4")]
+    pub before_departure: bool,
+    #[prost(string, tag = "5")]
+    pub onward_ward: ::prost::alloc::string::String,
+    #[prost(string, tag = "6")]
+    pub onward_display_name: ::prost::alloc::string::String,
+    #[prost(uint32, tag = "7")]
+    pub onward_seconds: u32,
+}
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, PartialOrd, Ord, ::prost::Enumeration)]
+#[repr(i32)]
+pub enum Pathway {
+    Unspecified = 0,
+    HeartAttack = 1,
+    Stroke = 2,
+    Obstetric = 3,
+    Trauma = 4,
+}
+impl Pathway {
+    /// String value of the enum field names used in the ProtoBuf definition.
+    ///
+    /// The values are not transformed in any way and thus are considered stable
+    /// (if the ProtoBuf definition does not change) and safe for programmatic use.
+    pub fn as_str_name(&self) -> &'static str {
+        match self {
+            Self::Unspecified => "PATHWAY_UNSPECIFIED",
+            Self::HeartAttack => "PATHWAY_HEART_ATTACK",
+            Self::Stroke => "PATHWAY_STROKE",
+            Self::Obstetric => "PATHWAY_OBSTETRIC",
+            Self::Trauma => "PATHWAY_TRAUMA",
+        }
+    }
+    /// Creates an enum from field names used in the ProtoBuf definition.
+    pub fn from_str_name(value: &str) -> ::core::option::Option<Self> {
+        match value {
+            "PATHWAY_UNSPECIFIED" => Some(Self::Unspecified),
+            "PATHWAY_HEART_ATTACK" => Some(Self::HeartAttack),
+            "PATHWAY_STROKE" => Some(Self::Stroke),
+            "PATHWAY_OBSTETRIC" => Some(Self::Obstetric),
+            "PATHWAY_TRAUMA" => Some(Self::Trauma),
+            _ => None,
+        }
+    }
+}
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, PartialOrd, Ord, ::prost::Enumeration)]
+#[repr(i32)]
+pub enum TreatmentTier {
+    Unspecified = 0,
+    Primary = 1,
+    Fallback = 2,
+    Stabilisation = 3,
+}
+impl TreatmentTier {
+    /// String value of the enum field names used in the ProtoBuf definition.
+    ///
+    /// The values are not transformed in any way and thus are considered stable
+    /// (if the ProtoBuf definition does not change) and safe for programmatic use.
+    pub fn as_str_name(&self) -> &'static str {
+        match self {
+            Self::Unspecified => "TREATMENT_TIER_UNSPECIFIED",
+            Self::Primary => "TREATMENT_TIER_PRIMARY",
+            Self::Fallback => "TREATMENT_TIER_FALLBACK",
+            Self::Stabilisation => "TREATMENT_TIER_STABILISATION",
+        }
+    }
+    /// Creates an enum from field names used in the ProtoBuf definition.
+    pub fn from_str_name(value: &str) -> ::core::option::Option<Self> {
+        match value {
+            "TREATMENT_TIER_UNSPECIFIED" => Some(Self::Unspecified),
+            "TREATMENT_TIER_PRIMARY" => Some(Self::Primary),
+            "TREATMENT_TIER_FALLBACK" => Some(Self::Fallback),
+            "TREATMENT_TIER_STABILISATION" => Some(Self::Stabilisation),
+            _ => None,
+        }
+    }
+}
 #[derive(Clone, PartialEq, ::prost::Message)]
 pub struct ChangeResponse {
     #[prost(uint64, tag = "1")]
@@ -3236,6 +3357,8 @@ pub struct ChangeResponse {
     pub still_cancelled: ::prost::alloc::vec::Vec<::prost::alloc::string::String>,
     #[prost(message, repeated, tag = "6")]
     pub bookings: ::prost::alloc::vec::Vec<Commitment>,
+    #[prost(enumeration = "Pathway", repeated, tag = "7")]
+    pub suggested_pathways: ::prost::alloc::vec::Vec<i32>,
 }
 #[derive(Clone, PartialEq, ::prost::Message)]
 pub struct ImportFacilitiesRequest {
@@ -9146,118 +9269,6 @@ impl Freshness {
         }
     }
 }
-#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
-pub struct PathwayRule {
-    #[prost(enumeration = "Pathway", tag = "1")]
-    pub pathway: i32,
-    #[prost(string, repeated, tag = "2")]
-    pub capabilities: ::prost::alloc::vec::Vec<::prost::alloc::string::String>,
-    #[prost(message, optional, tag = "3")]
-    pub within: ::core::option::Option<::prost_types::Duration>,
-    #[prost(string, repeated, tag = "4")]
-    pub fallback: ::prost::alloc::vec::Vec<::prost::alloc::string::String>,
-    #[prost(bool, tag = "5")]
-    pub approved: bool,
-    #[prost(message, optional, tag = "6")]
-    pub within_onset: ::core::option::Option<::prost_types::Duration>,
-    #[prost(message, optional, tag = "7")]
-    pub door_to_treatment: ::core::option::Option<::prost_types::Duration>,
-}
-#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
-pub struct Treatment {
-    #[prost(enumeration = "TreatmentTier", tag = "1")]
-    pub tier: i32,
-    #[prost(string, repeated, tag = "2")]
-    pub capabilities: ::prost::alloc::vec::Vec<::prost::alloc::string::String>,
-    #[prost(uint32, tag = "3")]
-    pub limit_seconds: u32,
-    #[prost(uint32, tag = "4")]
-    pub door_seconds: u32,
-}
-#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
-pub struct TreatmentPlan {
-    #[prost(string, tag = "1")]
-    pub first_facility: ::prost::alloc::string::String,
-    #[prost(string, tag = "2")]
-    pub first_display_name: ::prost::alloc::string::String,
-    #[prost(message, optional, tag = "3")]
-    pub first_treatment: ::core::option::Option<Treatment>,
-    #[prost(bool, tag = "4")]
-    pub before_departure: bool,
-    #[prost(string, tag = "5")]
-    pub onward_ward: ::prost::alloc::string::String,
-    #[prost(string, tag = "6")]
-    pub onward_display_name: ::prost::alloc::string::String,
-    #[prost(uint32, tag = "7")]
-    pub onward_seconds: u32,
-}
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, PartialOrd, Ord, ::prost::Enumeration)]
-#[repr(i32)]
-pub enum Pathway {
-    Unspecified = 0,
-    HeartAttack = 1,
-    Stroke = 2,
-    Obstetric = 3,
-    Trauma = 4,
-}
-impl Pathway {
-    /// String value of the enum field names used in the ProtoBuf definition.
-    ///
-    /// The values are not transformed in any way and thus are considered stable
-    /// (if the ProtoBuf definition does not change) and safe for programmatic use.
-    pub fn as_str_name(&self) -> &'static str {
-        match self {
-            Self::Unspecified => "PATHWAY_UNSPECIFIED",
-            Self::HeartAttack => "PATHWAY_HEART_ATTACK",
-            Self::Stroke => "PATHWAY_STROKE",
-            Self::Obstetric => "PATHWAY_OBSTETRIC",
-            Self::Trauma => "PATHWAY_TRAUMA",
-        }
-    }
-    /// Creates an enum from field names used in the ProtoBuf definition.
-    pub fn from_str_name(value: &str) -> ::core::option::Option<Self> {
-        match value {
-            "PATHWAY_UNSPECIFIED" => Some(Self::Unspecified),
-            "PATHWAY_HEART_ATTACK" => Some(Self::HeartAttack),
-            "PATHWAY_STROKE" => Some(Self::Stroke),
-            "PATHWAY_OBSTETRIC" => Some(Self::Obstetric),
-            "PATHWAY_TRAUMA" => Some(Self::Trauma),
-            _ => None,
-        }
-    }
-}
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, PartialOrd, Ord, ::prost::Enumeration)]
-#[repr(i32)]
-pub enum TreatmentTier {
-    Unspecified = 0,
-    Primary = 1,
-    Fallback = 2,
-    Stabilisation = 3,
-}
-impl TreatmentTier {
-    /// String value of the enum field names used in the ProtoBuf definition.
-    ///
-    /// The values are not transformed in any way and thus are considered stable
-    /// (if the ProtoBuf definition does not change) and safe for programmatic use.
-    pub fn as_str_name(&self) -> &'static str {
-        match self {
-            Self::Unspecified => "TREATMENT_TIER_UNSPECIFIED",
-            Self::Primary => "TREATMENT_TIER_PRIMARY",
-            Self::Fallback => "TREATMENT_TIER_FALLBACK",
-            Self::Stabilisation => "TREATMENT_TIER_STABILISATION",
-        }
-    }
-    /// Creates an enum from field names used in the ProtoBuf definition.
-    pub fn from_str_name(value: &str) -> ::core::option::Option<Self> {
-        match value {
-            "TREATMENT_TIER_UNSPECIFIED" => Some(Self::Unspecified),
-            "TREATMENT_TIER_PRIMARY" => Some(Self::Primary),
-            "TREATMENT_TIER_FALLBACK" => Some(Self::Fallback),
-            "TREATMENT_TIER_STABILISATION" => Some(Self::Stabilisation),
-            _ => None,
-        }
-    }
-}
 #[derive(Clone, PartialEq, ::prost::Message)]
 pub struct Need {
     #[prost(message, optional, tag = "4")]
@@ -9284,6 +9295,12 @@ pub struct Need {
     pub pregnant: bool,
     #[prost(string, repeated, tag = "15")]
     pub preferred_capabilities: ::prost::alloc::vec::Vec<::prost::alloc::string::String>,
+    #[prost(bool, tag = "16")]
+    pub no_pathway: bool,
+    #[prost(bool, tag = "17")]
+    pub pathway_assumed: bool,
+    #[prost(bool, tag = "18")]
+    pub complete: bool,
     #[prost(oneof = "need::Kind", tags = "1, 2, 3")]
     pub kind: ::core::option::Option<need::Kind>,
 }
@@ -9759,6 +9776,8 @@ pub struct Referral {
     pub coordination: ::core::option::Option<Coordination>,
     #[prost(message, optional, tag = "90")]
     pub reopen_deadline_time: ::core::option::Option<::prost_types::Timestamp>,
+    #[prost(bool, tag = "95")]
+    pub needs_onset: bool,
 }
 #[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
 pub struct WardAcknowledgement {
@@ -16433,6 +16452,8 @@ pub struct GrantResponse {
     pub summary_omitted: bool,
     #[prost(message, repeated, tag = "61")]
     pub bookings: ::prost::alloc::vec::Vec<Commitment>,
+    #[prost(enumeration = "Pathway", repeated, tag = "62")]
+    pub suggested_pathways: ::prost::alloc::vec::Vec<i32>,
 }
 #[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
 pub struct ConfirmHoldRequest {
@@ -23886,6 +23907,8 @@ pub struct PatientGroup {
     pub triage: i32,
     #[prost(message, optional, tag = "3")]
     pub need: ::core::option::Option<Need>,
+    #[prost(string, tag = "4")]
+    pub description: ::prost::alloc::string::String,
 }
 #[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
 pub struct EvacuatedWard {
@@ -26298,6 +26321,40 @@ pub struct ReferralChangeResponse {
     pub preferred_ward_refused: bool,
     #[prost(bool, tag = "60")]
     pub summary_omitted: bool,
+    #[prost(enumeration = "Pathway", tag = "43")]
+    pub assumed_pathway: i32,
+    #[prost(enumeration = "Pathway", repeated, tag = "44")]
+    pub suggested_pathways: ::prost::alloc::vec::Vec<i32>,
+    #[prost(bool, tag = "45")]
+    pub needs_onset: bool,
+}
+#[derive(Clone, PartialEq, ::prost::Message)]
+pub struct AssessNeedRequest {
+    #[prost(message, optional, tag = "1")]
+    pub need: ::core::option::Option<Need>,
+    #[prost(enumeration = "Triage", tag = "2")]
+    pub triage: i32,
+    #[prost(message, optional, tag = "3")]
+    pub summary: ::core::option::Option<CaseSummary>,
+    #[prost(bytes = "bytes", tag = "4")]
+    pub person: ::prost::bytes::Bytes,
+    #[prost(string, tag = "5")]
+    pub origin: ::prost::alloc::string::String,
+    #[prost(message, optional, tag = "14")]
+    pub author: ::core::option::Option<Author>,
+}
+#[derive(Clone, PartialEq, ::prost::Message)]
+pub struct AssessNeedResponse {
+    #[prost(message, optional, tag = "1")]
+    pub need: ::core::option::Option<Need>,
+    #[prost(enumeration = "Triage", tag = "2")]
+    pub triage: i32,
+    #[prost(enumeration = "Pathway", repeated, tag = "3")]
+    pub suggested_pathways: ::prost::alloc::vec::Vec<i32>,
+    #[prost(bool, tag = "4")]
+    pub needs_onset: bool,
+    #[prost(bool, tag = "5")]
+    pub onset_unclear: bool,
 }
 #[derive(Clone, PartialEq, ::prost::Message)]
 pub struct CreateReferralRequest {
@@ -26496,6 +26553,8 @@ pub struct SetReferralPathwayRequest {
     pub onset_time: ::core::option::Option<::prost_types::Timestamp>,
     #[prost(enumeration = "Pathway", tag = "3")]
     pub pathway: i32,
+    #[prost(bool, tag = "4")]
+    pub no_pathway: bool,
     #[prost(uint32, optional, tag = "13")]
     pub policy_version: ::core::option::Option<u32>,
     #[prost(message, optional, tag = "14")]
@@ -26779,6 +26838,17 @@ pub mod referral_service_client {
             let path = "/cupo.v1.ReferralService/CreateReferral";
             crate::unary::decode_response(crate::unary::send(&mut self.inner, path, request).await)
         }
+        pub async fn assess_need(
+            &mut self,
+            request: impl tonic::IntoRequest<super::AssessNeedRequest>,
+        ) -> std::result::Result<
+            tonic::Response<super::AssessNeedResponse>,
+            tonic::Status,
+        > {
+            let request = crate::unary::encode_request(request.into_request());
+            let path = "/cupo.v1.ReferralService/AssessNeed";
+            crate::unary::decode_response(crate::unary::send(&mut self.inner, path, request).await)
+        }
         pub async fn triage_referral(
             &mut self,
             request: impl tonic::IntoRequest<super::TriageReferralRequest>,
@@ -27001,6 +27071,13 @@ pub mod referral_service_server {
             tonic::Response<super::ReferralChangeResponse>,
             tonic::Status,
         >> + Send;
+        fn assess_need(
+            &self,
+            request: tonic::Request<super::AssessNeedRequest>,
+        ) -> impl Future<Output = std::result::Result<
+            tonic::Response<super::AssessNeedResponse>,
+            tonic::Status,
+        >> + Send;
         fn triage_referral(
             &self,
             request: tonic::Request<super::TriageReferralRequest>,
@@ -27208,6 +27285,14 @@ pub mod referral_service_server {
                     crate::unary::serve(req, limits, Box::new(|request| Box::pin(async move {
                         let request = crate::unary::decode_request(request)?;
                         crate::unary::encode_response(T::create_referral(&inner, request).await)
+                    })))
+                }
+                "/cupo.v1.ReferralService/AssessNeed" => {
+                    let inner = Arc::clone(&self.inner);
+                    let limits = (self.max_decoding_message_size, self.max_encoding_message_size);
+                    crate::unary::serve(req, limits, Box::new(|request| Box::pin(async move {
+                        let request = crate::unary::decode_request(request)?;
+                        crate::unary::encode_response(T::assess_need(&inner, request).await)
                     })))
                 }
                 "/cupo.v1.ReferralService/TriageReferral" => {
@@ -29916,6 +30001,8 @@ pub struct GetAlertResponse {
     pub urgency: i32,
     #[prost(enumeration = "Pathway", tag = "4")]
     pub pathway: i32,
+    #[prost(bool, tag = "40")]
+    pub pathway_assumed: bool,
     #[prost(message, optional, tag = "5")]
     pub facility: ::core::option::Option<FacilityContact>,
     #[prost(message, optional, tag = "6")]

@@ -302,6 +302,7 @@ calls! {
     }
     referral_service_client::ReferralServiceClient {
         create_referral(CreateReferralRequest) -> ReferralChangeResponse = "/cupo.v1.ReferralService/CreateReferral";
+        assess_need(AssessNeedRequest) -> AssessNeedResponse = "/cupo.v1.ReferralService/AssessNeed";
         triage_referral(TriageReferralRequest) -> ReferralChangeResponse = "/cupo.v1.ReferralService/TriageReferral";
         suggest_triage(SuggestTriageRequest) -> SuggestTriageResponse = "/cupo.v1.ReferralService/SuggestTriage";
         get_referral(GetReferralRequest) -> GetReferralResponse = "/cupo.v1.ReferralService/GetReferral";
@@ -380,6 +381,8 @@ wire! {
     AnswerIdentityRequestRequest,
     AnswerLinkRequest,
     AnswerOfferRequest,
+    AssessNeedRequest,
+    AssessNeedResponse,
     AssignCaseRequest,
     AttachEnvelopeRequest,
     AttachmentResponse,

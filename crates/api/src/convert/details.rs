@@ -193,6 +193,17 @@ fn normalize_email(input: &str) -> Option<String> {
         .then(|| format!("{mailbox}@{}", domain.to_ascii_lowercase()))
 }
 
+/// Checks only the length of a reason, which bounds the work of reading it.
+///
+/// # Errors
+/// Fails if it is too long.
+pub fn check_reason_length(reason: &str) -> Result<(), FieldError> {
+    if reason.trim().len() > CASE_REASON_BYTES_MAX {
+        free_text::read::<CASE_REASON_BYTES_MAX>("reason", reason.trim())?;
+    }
+    Ok(())
+}
+
 /// Validates a case summary, and returns it with its reason trimmed.
 ///
 /// # Errors

@@ -1,8 +1,6 @@
 //! Conversions for incidents.
 
-use crate::convert::{
-    commitment, diversion, need, pathway, place, referral, referral_message, request,
-};
+use crate::convert::{commitment, need, place, referral, referral_message, request};
 use crate::input::{FieldError, InputError, Problem};
 use crate::validate::{check_range, parse_enum};
 use crate::{free_text, names, time, v1};
@@ -107,7 +105,8 @@ fn default_bed() -> v1::need::Kind {
     v1::need::Kind::Bed(v1::BedNeed { area: v1::BedArea::Emergency.into(), ..Default::default() })
 }
 
-/// Builds a group's need. An age group or a pathway that is given replaces that of `bed`.
+/// Builds a group's need. An age group or a pathway that is given replaces that of `bed`. The
+/// unspecified pathway declines them all.
 #[must_use]
 pub fn group_need(bed: Option<v1::Need>, age_group: Option<i32>, pathway: Option<i32>) -> v1::Need {
     let mut need = bed.unwrap_or_default();
@@ -119,9 +118,9 @@ pub fn group_need(bed: Option<v1::Need>, age_group: Option<i32>, pathway: Option
         need.age_years = None;
     }
 
-    if let Some(pathway) = pathway.filter(|pathway| *pathway != need.pathway) {
+    if let Some(pathway) = pathway {
         need.pathway = pathway;
-        need.preferred_capabilities.clear();
+        need.no_pathway = pathway == 0;
     }
     need
 }
@@ -137,9 +136,7 @@ fn parse_group(view: &View, group: &v1::PatientGroup) -> Result<NewPatient, Fiel
     if limits_area || !matches!(need.kind, NeedKind::Bed { .. }) {
         return Err(FieldError::inconsistent("need", t!("incident-needs-bed")));
     }
-    diversion::check_known(view, "need.capabilities", need.required().iter())?;
-    pathway::check_defined(view, &need)?;
-    need::check_cot(view, &need, Some(triage))?;
+    need::check(view, &need, Some(triage))?;
     Ok(NewPatient { triage, need: need::storable(view, need), is_deceased: false })
 }
 

@@ -1,7 +1,7 @@
 //! Converts a `Need` (the kind of bed or appointment that a patient requires) to and from its
 //! message.
 
-use crate::convert::{catalogue, details, diversion, pathway, place, policy, service};
+use crate::convert::{catalogue, details, diversion, pathway, place, service};
 use crate::input::{FieldError, Problem};
 use crate::limits::{ADOLESCENT_YEARS, ADULT_YEARS};
 use crate::validate::parse_enum;
@@ -9,8 +9,8 @@ use crate::{time, v1};
 use i18n::t;
 use ledger::View;
 use ledger::model::{
-    AddedField, AgeClass, AgeGroup, BedArea, Feature, Moment, Need, NeedKind, PatientTraits,
-    Pregnancy, Sex, Triage,
+    AddedField, AgeClass, AgeGroup, BedArea, Feature, Moment, Need, NeedKind, PathwayAnswer,
+    PatientTraits, Pregnancy, Sex, Triage,
 };
 
 /// Default search window for slots, in seconds: thirty days.
@@ -41,18 +41,28 @@ pub fn read(input: &v1::Need, now: Moment) -> Result<Need, FieldError> {
 /// rejected during an upgrade.
 #[must_use]
 pub fn storable(view: &View, need: Need) -> Need {
-    if view.level().supports(Feature::WardTable) {
+    if view.level().supports(Feature::PathwayAnswers) {
         return need;
+    }
+    if view.level().supports(Feature::WardTable) {
+        return need.with_pathway_answer(None);
     }
     Need { traits: AddedField(None), ..need }
 }
 
-/// Checks that a need for a cot is a newborn's. An emergency gets the same care at the patient's
-/// own age instead, unless the patient could be the baby's mother.
+/// Checks a need against the policy, and against the table of wards.
 ///
 /// # Errors
-/// Fails if it is unclear whom the cot is for.
-pub fn check_cot(view: &View, need: &Need, triage: Option<Triage>) -> Result<(), FieldError> {
+/// Fails if it names a capability or a pathway that the policy lacks, or a cot for the wrong patient.
+pub fn check(view: &View, need: &Need, triage: Option<Triage>) -> Result<(), FieldError> {
+    diversion::check_known(view, "need.capabilities", need.required().iter())?;
+    pathway::check_defined(view, need)?;
+    check_cot(view, need, triage)
+}
+
+/// Checks that a need for a cot is a newborn's. An emergency gets the same care at the patient's
+/// own age instead, unless the patient could be the baby's mother.
+fn check_cot(view: &View, need: &Need, triage: Option<Triage>) -> Result<(), FieldError> {
     let is_emergency = triage.is_some_and(|triage| view.is_emergency(triage));
     let Some(patient) = need.patient(is_emergency) else { return Ok(()) };
     if !patient.care.has_cots() || patient.age == AgeClass::Newborn {
@@ -84,7 +94,18 @@ fn parse_traits(input: &v1::Need) -> Result<PatientTraits, FieldError> {
         age: parse_age_class(input, &bed)?,
         is_pregnant: input.pregnant,
         preferred: diversion::parse_set("preferred_capabilities", &input.preferred_capabilities)?,
+        pathway_answer: AddedField(parse_pathway_answer(input)?),
     })
+}
+
+fn parse_pathway_answer(input: &v1::Need) -> Result<Option<PathwayAnswer>, FieldError> {
+    match (input.pathway != 0, input.no_pathway) {
+        (true, true) => {
+            Err(FieldError::new("no_pathway", Problem::MutuallyExclusive { other: "pathway" }))
+        }
+        (true, false) => Ok(input.pathway_assumed.then_some(PathwayAnswer::Assumed)),
+        (false, is_declined) => Ok(is_declined.then_some(PathwayAnswer::Declined)),
+    }
 }
 
 fn parse_age_class(input: &v1::Need, bed: &v1::BedNeed) -> Result<Option<AgeClass>, FieldError> {
@@ -105,7 +126,8 @@ fn parse_age_class(input: &v1::Need, bed: &v1::BedNeed) -> Result<Option<AgeClas
 }
 
 /// Returns the class of an age in years. An infant counts as a newborn only if staff name a cot.
-pub(super) const fn class_in_area(has_cots: bool, years: u32) -> AgeClass {
+#[must_use]
+pub const fn class_in_area(has_cots: bool, years: u32) -> AgeClass {
     match years {
         0 if has_cots => AgeClass::Newborn,
         ..ADOLESCENT_YEARS => AgeClass::Child,
@@ -212,7 +234,9 @@ pub fn lacks_age(need: &v1::Need) -> bool {
     states_no_age(need) && admits_by_age(bed.area())
 }
 
-fn states_no_age(need: &v1::Need) -> bool {
+/// Returns whether `need` is for a bed, and gives no age, age class or age group.
+#[must_use]
+pub fn states_no_age(need: &v1::Need) -> bool {
     let Some(v1::need::Kind::Bed(bed)) = need.kind else { return false };
     need.age_years.is_none() && need.age_class == 0 && bed.age_group == 0
 }
@@ -284,11 +308,11 @@ pub const fn required_age_group(age_years: u32) -> Option<AgeGroup> {
     }
 }
 
-/// Returns whether a patient with this triage level should get a bed instead of an appointment.
-/// The services do not enforce this, because released clients may request such an appointment.
+/// Returns whether a patient needs a bed instead of an appointment: one who is red or orange, or
+/// whom the policy counts as an emergency.
 #[must_use]
-pub fn is_too_urgent_for_appointment(triage: i32) -> bool {
-    policy::is_emergency(None, triage)
+pub fn is_too_urgent_for_appointment(view: &View, urgency: Triage) -> bool {
+    urgency <= Triage::Orange || view.is_emergency(urgency)
 }
 
 fn parse_slot_need(
@@ -336,6 +360,8 @@ pub fn message(need: &Need) -> v1::Need {
         age_class: need.traits().age.map_or(0, |class| class as i32),
         pregnant: need.traits().is_pregnant,
         preferred_capabilities: pathway::codes(need.traits().preferred),
+        no_pathway: need.pathway_answer() == Some(PathwayAnswer::Declined),
+        pathway_assumed: need.has_assumed_pathway(),
         ..v1::Need::default()
     }
 }

@@ -1,6 +1,6 @@
 //! Conversions for referral requests.
 
-use crate::convert::{booking, diversion, findings, need, pathway, request};
+use crate::convert::{booking, findings, need, request};
 use crate::input::{FieldError, InputError, Problem};
 use crate::validate::{check_count, check_max_count, check_range, narrow, parse_enum};
 use crate::{names, time, v1};
@@ -30,10 +30,8 @@ pub fn parse_request(
     let origin = resolve_facility(view, "origin", &input.origin)?;
     let from = |near| start_position(view, origin, near);
     let need = read_need(need_message, now, from).map_err(|error| error.within("need"))?;
-    diversion::check_known(view, "need.capabilities", need.required().iter())?;
-    pathway::check_defined(view, &need)?;
     let triage = request::parse_triage("triage", input.triage)?;
-    need::check_cot(view, &need, triage)?;
+    need::check(view, &need, triage)?;
 
     let allows_conflict = input.another && view.level().supports(Feature::DirectTransfers);
     Ok(RequestReferral {
@@ -107,8 +105,11 @@ pub(super) fn round_position(position: Position) -> Position {
 }
 
 /// Returns the suggested triage level: either the suggestion that the caller supplies from its own
-/// rule set, or one computed here from the clinical findings. Supplying both is an error.
-fn resolve_suggestion(
+/// rule set, or one computed here from the clinical findings.
+///
+/// # Errors
+/// Fails if one is invalid, or if both are given.
+pub fn resolve_suggestion(
     input: Option<&v1::Suggestion>,
     findings_input: Option<&v1::Findings>,
 ) -> Result<Option<Suggestion>, FieldError> {

@@ -107,6 +107,7 @@ pub fn summary_message(view: &View, id: ReferralId, referral: &Referral) -> v1::
         treatment: referral.treatment().map(pathway::treatment_message),
         incident: member.map(|it| names::numbered_name(it.incident.id)).unwrap_or_default(),
         wristband: member.map(|it| names::wristband(it.incident.id, it.number)).unwrap_or_default(),
+        needs_onset: referral.awaits_bed() && referral.need.lacks_onset(),
         routine: referral.is_routine(),
         question_open: view.has_open_question(referral),
         reopen_deadline_time: reopen_deadline(view, referral),

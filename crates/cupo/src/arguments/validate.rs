@@ -81,7 +81,6 @@ fn check_need(args: &NeedArgs) -> Result<(), UsageError> {
         ("--pregnant", args.pregnant),
         ("--isolation", args.isolation),
         ("--capability", !args.capability.is_empty()),
-        ("--pathway", args.pathway.is_some()),
         ("--ventilator", args.ventilator),
     ];
     let slot_options = [

@@ -3,7 +3,7 @@
 use super::options::death::DeathArgs;
 use super::options::fields::position;
 use super::options::person_args::{PersonArgs, person_reference};
-use crate::commands::{CommandError, Context, policy};
+use crate::commands::{CommandError, Context};
 use api::convert::incident::group_need;
 use api::names::{Name, NameField};
 use api::v1::incident_service_client::IncidentServiceClient as Incidents;
@@ -12,11 +12,10 @@ use clap::{Args, Subcommand};
 use client::LATEST;
 use errors::{Exit, LocalError};
 use i18n::{localize, t};
-use input::values::need::ParsedNeed;
 use input::values::wristband::Wristband;
-use input::values::{self, Location, ValueError, choices};
+use input::values::{self, Location, choices};
 use ledger::model::{Clues, IncidentId};
-use output::tables::{incidents, pathways};
+use output::tables::incidents;
 use std::collections::BTreeMap;
 
 #[derive(Clone, Debug, Subcommand)]
@@ -99,56 +98,40 @@ pub struct PatientArgs {
     #[arg(long, value_name = "N", default_value_t = 0, hide_default_value = true,
         help = localize(t!("incident-help-deceased")))]
     deceased: u32,
-    #[arg(long, value_name = "TEXT", value_parser = parse_bed,
+    #[arg(long, value_name = "TEXT", default_value = "", hide_default_value = true,
         help = localize(t!("incident-need")))]
-    bed: Option<Box<ParsedNeed>>,
+    bed: String,
     #[arg(long, value_name = "adult|paediatric", value_parser = values::age_group,
         help = localize(t!("incident-help-age")))]
     age: Option<i32>,
     #[arg(long, value_name = "trauma|obstetric|…",
         value_parser = values::pathways::parse_pathway, help = localize(t!("pathway-help")))]
     pathway: Option<i32>,
+    #[arg(long, conflicts_with = "pathway", help = localize(t!("pathway-help-decline")))]
+    no_pathway: bool,
     #[arg(long, help = localize(t!("incident-help-dry-run")))]
     dry_run: bool,
 }
 
-fn parse_bed(text: &str) -> Result<Box<ParsedNeed>, ValueError> {
-    let typed = ParsedNeed::parse(text)?;
-    typed.to_need()?;
-    Ok(Box::new(typed))
-}
-
 impl PatientArgs {
-    /// Returns the need of `--bed`. A pathway that its text suggests needs a yes or a no.
-    async fn bed(&self, context: &Context) -> Result<Option<v1::Need>, CommandError> {
-        let Some(typed) = &self.bed else { return Ok(None) };
-        if self.pathway.is_none()
-            && !typed.summary.reason.is_empty()
-            && let Some(policy) = policy::get_active(context).await?.policy
-            && let Some(pathway) = typed.unanswered_pathways(&policy.pathways).first()
-        {
-            let name = pathways::pathway((*pathway).into()).to_csv_field().replace('_', "-");
-            return Err(LocalError::impossible(t!("incident-bed-suggests-pathway", name)).into());
-        }
-        Ok(Some(typed.to_need().map_err(|error| LocalError::impossible(error.texts()))?))
-    }
-
-    async fn groups(&self, context: &Context) -> Result<Vec<v1::PatientGroup>, CommandError> {
+    fn groups(&self) -> Vec<v1::PatientGroup> {
         let counts = [
             (Triage::Red, self.red),
             (Triage::Orange, self.orange),
             (Triage::Yellow, self.yellow),
             (Triage::Green, self.green),
         ];
-        let need = group_need(self.bed(context).await?, self.age, self.pathway);
+        let declined = self.no_pathway.then_some(v1::Pathway::Unspecified.into());
+        let need = group_need(None, self.age, self.pathway.or(declined));
         let groups = counts.into_iter().filter_map(|(triage, count)| {
             Some(v1::PatientGroup {
                 count: count?,
                 triage: triage.into(),
                 need: Some(need.clone()),
+                description: self.bed.clone(),
             })
         });
-        Ok(groups.collect())
+        groups.collect()
     }
 }
 
@@ -158,6 +141,7 @@ pub async fn run(context: &Context, command: IncidentCommand) -> Result<Exit, Co
     let blank =
         v1::CreateIncidentRequest { author, request_id: request_id.clone(), ..Default::default() };
     let policy_version = None;
+    let is_adding = !matches!(command, IncidentCommand::Show(_) | IncidentCommand::Cancel(_));
     let response = match command {
         IncidentCommand::Open { title, near, opening } => {
             let site = Some(position(near));
@@ -171,7 +155,7 @@ pub async fn run(context: &Context, command: IncidentCommand) -> Result<Exit, Co
         IncidentCommand::Add { incident, patients } => {
             let request = v1::AddIncidentPatientsRequest {
                 name: incident.name,
-                groups: patients.groups(context).await?,
+                groups: patients.groups(),
                 deceased_count: patients.deceased,
                 preview: patients.dry_run,
                 policy_version,
@@ -214,6 +198,10 @@ pub async fn run(context: &Context, command: IncidentCommand) -> Result<Exit, Co
     };
     context.print_all(&incidents::PATIENT, &response.patients, incidents::patient)?;
     print_notices(context, &response);
+    if is_adding {
+        let mut needs = response.patients.iter().filter_map(|it| it.need.as_ref());
+        super::place::find::print_assumed_pathway(context, needs.find(|it| it.pathway_assumed));
+    }
     Ok(Exit::Success)
 }
 
@@ -223,7 +211,7 @@ async fn open(
     mut request: v1::CreateIncidentRequest,
 ) -> Result<v1::IncidentResponse, CommandError> {
     request.justification = args.reason;
-    request.groups = args.patients.groups(context).await?;
+    request.groups = args.patients.groups();
     request.deceased_count = args.patients.deceased;
     request.preview = args.patients.dry_run;
     let response = request!(context, send, Incidents::create_incident, request)?;

@@ -15,8 +15,11 @@ pub(super) async fn open_road_crash(
 ) -> Result<(), ClientError> {
     let mut site = position_message(hospital.record.profile.position);
     site.latitude += 0.05;
-    let group =
-        |count, triage: Triage| v1::PatientGroup { count, triage: triage.into(), need: None };
+    let group = |count, triage: Triage| v1::PatientGroup {
+        count,
+        triage: triage.into(),
+        ..Default::default()
+    };
     let request = v1::CreateIncidentRequest {
         title: "Choque múltiple en la autopista".into(),
         site: Some(site),

@@ -15,7 +15,7 @@ use crate::time::{self, Window};
 use api::convert::policy::is_emergency;
 use api::names::{Name, NameField};
 use api::v1::{self, CloseReason, need, service_kind::Kind};
-use api_columns::tables::labels;
+use api_columns::tables::{labels, pathways};
 use bytes::Bytes;
 use calendar::Zone;
 use i18n::{Language, t};
@@ -33,6 +33,12 @@ const TREATMENT_EXTENSION: &str = "https://cupo.mx/fhir/StructureDefinition/refe
 /// The extension that gives the time from which a pathway's limit runs.
 const ONSET_EXTENSION: &str = "https://cupo.mx/fhir/StructureDefinition/referral-onset";
 
+/// The extension that marks a pathway that was taken from the reason, and is not confirmed.
+const ASSUMED_EXTENSION: &str = "https://cupo.mx/fhir/StructureDefinition/referral-pathway-assumed";
+
+/// The code with which staff say that no pathway applies.
+const NO_PATHWAY: &str = "none";
+
 const DETAIL: &str = "ServiceRequest.orderDetail";
 
 /// A new referral's own elements. The cluster chooses the destination, so `performer` is not one.
@@ -42,6 +48,7 @@ const ELEMENTS: Elements = Elements {
         ("priority", Form::OneOf(&["routine", "urgent", "asap", "stat"])),
         ("category", Form::Concepts(SERVICE_KIND)),
         ("orderDetail", Form::List),
+        ("reasonCode", Form::List),
         ("asNeededBoolean", Form::OneOf(&["false"])),
         ("occurrencePeriod", Form::Object),
         ("occurrencePeriod.start", Form::Text),
@@ -88,6 +95,15 @@ fn is_for(referral: &v1::Referral, need: &v1::Need) -> bool {
         && api::convert::need::lacks_age(need)
     {
         bed.age_group = v1::AgeGroup::Unspecified.into();
+    }
+    // The reason can have added equipment, and a pathway can have raised the type of bed.
+    if let (Some(Kind::Bed(bed)), Some(need::Kind::Bed(asked))) = (&mut stored, need.kind) {
+        bed.ventilator &= asked.ventilator;
+        bed.isolation &= asked.isolation;
+        let has_pathway = referral.need.as_ref().is_some_and(|it| it.pathway != 0);
+        if has_pathway && asked.area() == v1::BedArea::General {
+            bed.area = asked.area;
+        }
     }
     stored == service_kind(need)
 }
@@ -137,6 +153,7 @@ pub async fn create(context: &Context) -> Result<Value> {
         check_no_older_referral(context, &origin, &person, &need).await?;
     }
     api::convert::need::complete(&mut need, registered.age_years, registered.sex());
+    let summary = parse_reason(body).map(|reason| v1::CaseSummary { reason, ..Default::default() });
     let need = Some(need);
     let request_id = context.request_id().await?;
     let response = rpc!(
@@ -146,14 +163,39 @@ pub async fn create(context: &Context) -> Result<Value> {
             person,
             need,
             triage,
+            summary,
             another,
             request_id
         })
     )?;
+    warn_of_gaps(context, &response);
+    read_back(context, response.id).await
+}
+
+/// Returns the text of the reasons. A code counts only by its display text.
+fn parse_reason(body: &Value) -> Option<String> {
+    let texts: Vec<_> = items(&body["reasonCode"])
+        .iter()
+        .filter_map(|it| it["text"].as_str().or_else(|| it["coding"][0]["display"].as_str()))
+        .collect();
+    (!texts.is_empty()).then(|| texts.join("; "))
+}
+
+/// Says what the cluster had to assume about a new referral.
+fn warn_of_gaps(context: &Context, response: &v1::ReferralChangeResponse) {
     if response.adult_assumed {
         context.warn(t!("fhir-adult-assumed"));
     }
-    read_back(context, response.id).await
+    if response.assumed_pathway != 0 {
+        let code = pathways::pathway(response.assumed_pathway).to_csv_field();
+        context.warn(t!("fhir-pathway-assumed", code));
+    }
+    if response.needs_onset {
+        context.warn(t!("fhir-onset-missing", extension = ONSET_EXTENSION));
+    }
+    if response.summary_omitted {
+        context.warn(t!("fhir-not-stored", fields = "ServiceRequest.reasonCode"));
+    }
 }
 
 /// Rejects a priority that promises more urgency than the triage level gives. An emergency opens
@@ -234,6 +276,7 @@ fn parse_need(body: &Value, zone: Zone) -> Result<(v1::Need, i32)> {
             _ if name == CARE_LEVEL.name => {
                 set_once(&mut need.level, CARE_LEVEL.parse(DETAIL, code)?)?
             }
+            _ if name == PATHWAY.name && code == NO_PATHWAY => need.no_pathway = true,
             _ if name == PATHWAY.name => set_once(&mut need.pathway, PATHWAY.parse(DETAIL, code)?)?,
             (CAPABILITY, _) => need.capabilities.push(code.to_owned()),
             (BED_ATTRIBUTE, Some(need::Kind::Bed(bed))) => match code {
@@ -402,13 +445,15 @@ fn resource(referral: &v1::Referral, language: Language) -> Value {
     });
     let onset =
         instant(need.onset_time).map(|it| json!({ "url": ONSET_EXTENSION, "valueDateTime": it }));
+    let assumed =
+        need.pathway_assumed.then(|| json!({ "url": ASSUMED_EXTENSION, "valueBoolean": true }));
     json!({
         "resourceType": "ServiceRequest",
         "id": referral.id.to_string(),
         "extension": [{
             "url": STAGE_EXTENSION,
             "valueCoding": STAGE.coding(referral.stage, language),
-        }, treatment, onset],
+        }, treatment, onset, assumed],
         "status": status,
         "intent": "order",
         "category": [concepts.category],

@@ -379,6 +379,7 @@ pub(super) const ACCESS_TABLE: &[(&str, &[Row])] = &[
     ]),
     ("ReferralService", &[
         (PUBLIC, &["SuggestTriage"]),
+        (STAFF_READS, &["AssessNeed"]),
         (PATIENT_ACTIONS.needing(REFERRING), &["CreateReferral", "CloseReferral"]),
         (PATIENT_ACTIONS.needing(BED_DECISIONS), &["AdvanceReferral"]),
         (STAFF_ACTIONS.needing(REFERRING), &[

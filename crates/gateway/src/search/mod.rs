@@ -10,9 +10,7 @@ use crate::errors::ApiError;
 use crate::limits::{CANDIDATES_DEFAULT, FREE_DAYS_MAX};
 use crate::search::slots::HoursFilter;
 use crate::state::GatewayState;
-use api::convert::{
-    capacity, diversion, need, pathway, place, referral, request, service, ward_table,
-};
+use api::convert::{capacity, need, pathway, place, referral, request, service, ward_table};
 use api::{FieldError, Problem, names, time, v1};
 use calendar::Hours;
 use i18n::t;
@@ -53,22 +51,34 @@ impl GatewayState {
         mut input: v1::SearchPlacesRequest,
     ) -> Result<v1::SearchPlacesResponse, ApiError> {
         let author = call.caller.resolve_author(input.author.as_ref())?;
-        if let Some(authenticated) = call.caller.authenticated_author() {
+        if call.caller.authenticated_author().is_some() {
             input.author = author.map(request::author_message);
             input.person = call.caller.patient(input.person);
-            let person = request::parse_person_id("person", &input.person)?;
-            if authenticated.role != Role::Citizen {
-                let institution = call.caller.acting_institution(view, None)?;
-                self.record_disclosure_async(call, person, institution, Purpose::Availability);
-            }
         }
-        if let Some(person) = request::parse_person_id("person", &input.person)? {
-            self.check_access(call, view, &Resource::Patient(person))?;
-        }
+        self.authorize_search(call, view, &input.person)?;
         if input.triage != 0 {
             self.check_access(call, view, &Resource::Triage)?;
         }
         self.search(view, &input, slots::booker_for_caller(view, call, author)).await
+    }
+
+    /// Checks that the caller may search for a patient, if one is named, and audits a search by
+    /// staff.
+    pub fn authorize_search(
+        &self,
+        call: &CallContext,
+        view: &View,
+        person: &[u8],
+    ) -> Result<(), ApiError> {
+        let person = request::parse_person_id("person", person)?;
+        if call.caller.authenticated_author().is_some_and(|it| it.role != Role::Citizen) {
+            let institution = call.caller.acting_institution(view, None)?;
+            self.record_disclosure_async(call, person, institution, Purpose::Availability);
+        }
+        if let Some(person) = person {
+            self.check_access(call, view, &Resource::Patient(person))?;
+        }
+        Ok(())
     }
 
     /// Returns the places for a need, lowest cost first.
@@ -235,16 +245,12 @@ fn build_query(
     let origin = referral::resolve_facility(view, "origin", &input.origin)?
         .map(|id| view.surviving_facility(id));
     need.near = need.near.or_else(|| Some(view.facility(origin?)?.profile.position));
-    if let Some(required) = need.capabilities.0 {
-        diversion::check_known(view, "need.capabilities", required.iter())?;
-    }
-    pathway::check_defined(view, &need)?;
     let author = request::author(input.author.as_ref())?;
     let person = request::parse_person_id("person", &input.person)?;
     // Only an identified author may declare an emergency.
     let triage = request::parse_triage("triage", input.triage)?;
     let triage = if author.is_some() { triage } else { None };
-    need::check_cot(view, &need, triage)?;
+    need::check(view, &need, triage)?;
     // Give the search a queue priority, unless the caller is a facility or an operator. A search
     // with a priority excludes a service's last free place if another patient has been invited to
     // take it, because the caller could not book that place.

@@ -49,6 +49,7 @@ mod incidents;
 mod key_rotation;
 mod locations;
 mod messages;
+mod needs;
 mod node_settings;
 mod occupancy;
 mod offline;

@@ -16,6 +16,7 @@ mod json;
 mod locations;
 mod messages;
 mod monitoring;
+mod needs;
 mod occupancy;
 mod outsider;
 mod pathways;

@@ -1,7 +1,7 @@
 //! The policy's emergency pathways, and referrals that follow one.
 
 use crate::people::consent::{from_now, policy};
-use crate::referrals::{advance, create, field, get, set_up};
+use crate::referrals::{Client, advance, create, field, get, set_up};
 use crate::world::{World, book, hospital, request_id, ward};
 use api::v1;
 use input::policy::example_pathways;
@@ -17,11 +17,27 @@ pub(crate) async fn put_table(world: &World, pathways: Vec<v1::PathwayRule>) -> 
     world.policies().await.put_policy(request).await.map(drop)
 }
 
-/// Returns a hospital with these capabilities.
-fn with(clues: &str, codes: &[&str]) -> v1::FacilityRecord {
+/// Sets up a referring hospital and a receiving one, each with three free emergency beds.
+async fn set_up_emergency_rooms() -> (World, Client) {
+    let world = World::new(1).await;
+    world.upgrade_to_newest().await;
+    for clues in ["OCIMB000010", "OCIMB000022"] {
+        world.import(vec![with(clues, &[])]).await;
+        world.report(clues, 1, 3).await;
+    }
+    let client = Client::new(world.channel(0).await);
+    (world, client)
+}
+
+/// Returns a hospital with an emergency ward and these capabilities.
+pub(crate) fn with(clues: &str, codes: &[&str]) -> v1::FacilityRecord {
     let declare =
         |code: &&str| v1::FacilityCapability { code: (*code).into(), ..Default::default() };
-    v1::FacilityRecord { capabilities: codes.iter().map(declare).collect(), ..hospital(clues, 4) }
+    let bed = v1::BedType { area: v1::BedArea::Emergency.into(), ..Default::default() };
+    let mut record = hospital(clues, 4);
+    record.services[0].kind =
+        Some(v1::ServiceKind { kind: Some(v1::service_kind::Kind::Bed(bed)) });
+    v1::FacilityRecord { capabilities: codes.iter().map(declare).collect(), ..record }
 }
 
 pub(crate) fn heart_attack() -> v1::CreateReferralRequest {
@@ -36,8 +52,7 @@ pub(crate) fn heart_attack() -> v1::CreateReferralRequest {
 
 #[tokio::test]
 async fn referral_needs_the_table_and_records_its_fallback() {
-    let (world, mut client) = set_up().await;
-    world.upgrade_to_newest().await;
+    let (world, mut client) = set_up_emergency_rooms().await;
     assert_eq!(field(client.create_referral(heart_attack()).await), "need.pathway");
 
     put_table(&world, example_pathways()).await.expect("put the policy");
@@ -59,8 +74,7 @@ async fn referral_needs_the_table_and_records_its_fallback() {
 
 #[tokio::test]
 async fn redirect_to_a_worse_treatment_than_expected_keeps_the_bed() {
-    let (world, mut client) = set_up().await;
-    world.upgrade_to_newest().await;
+    let (world, mut client) = set_up_emergency_rooms().await;
     put_table(&world, example_pathways()).await.expect("put the policy");
     let created = client.create_referral(heart_attack()).await.expect("refer").into_inner();
     let redirect = |expected_tier: i32| v1::RedirectReferralRequest {
@@ -82,8 +96,7 @@ async fn redirect_to_a_worse_treatment_than_expected_keeps_the_bed() {
 #[tokio::test]
 async fn onset_is_checked_stored_and_selects_the_limit() {
     use v1::Pathway::{HeartAttack, Stroke, Unspecified};
-    let (world, mut client) = set_up().await;
-    world.upgrade_to_newest().await;
+    let (world, mut client) = set_up_emergency_rooms().await;
     put_table(&world, example_pathways()).await.expect("put the policy");
     for (pathway, hours_ago, limit_minutes) in [
         (HeartAttack, 1, Some(120)),
@@ -112,8 +125,7 @@ async fn onset_is_checked_stored_and_selects_the_limit() {
 
 #[tokio::test]
 async fn corrected_onset_keeps_the_bed_and_selects_the_limit() {
-    let (world, mut client) = set_up().await;
-    world.upgrade_to_newest().await;
+    let (world, mut client) = set_up_emergency_rooms().await;
     put_table(&world, example_pathways()).await.expect("put the policy");
     let mut stroke = heart_attack();
     stroke.need.as_mut().expect("the need").set_pathway(v1::Pathway::Stroke);
@@ -147,8 +159,7 @@ async fn corrected_onset_keeps_the_bed_and_selects_the_limit() {
 
 #[tokio::test]
 async fn corrected_pathway_alerts_a_bed_that_cannot_treat_it() {
-    let (world, mut client) = set_up().await;
-    world.upgrade_to_newest().await;
+    let (world, mut client) = set_up_emergency_rooms().await;
     put_table(&world, example_pathways()).await.expect("put the policy");
     let booked = client.create_referral(heart_attack()).await.expect("refer").into_inner();
 
@@ -188,8 +199,7 @@ async fn invalid_rule_is_rejected_with_its_field() {
 #[tokio::test]
 async fn late_departure_is_answered_with_the_alternatives_treatment() {
     const OTHER: &str = "OCIMB000034";
-    let (world, mut client) = set_up().await;
-    world.upgrade_to_newest().await;
+    let (world, mut client) = set_up_emergency_rooms().await;
     put_table(&world, example_pathways()).await.expect("put the policy");
     world
         .import(vec![with("OCIMB000022", &["catheterisation"]), with(OTHER, &["thrombolysis"])])
@@ -211,8 +221,7 @@ async fn late_departure_is_answered_with_the_alternatives_treatment() {
 #[tokio::test]
 async fn transfer_to_a_distant_ward_counts_its_travel_time() {
     const DISTANT: &str = "OCIMB000034";
-    let (world, mut client) = set_up().await;
-    world.upgrade_to_newest().await;
+    let (world, mut client) = set_up_emergency_rooms().await;
     put_table(&world, example_pathways()).await.expect("put the policy");
     let position = Some(v1::Position { latitude: 19.4, longitude: -99.1 });
     let distant = v1::FacilityRecord { position, ..with(DISTANT, &["catheterisation"]) };
@@ -238,8 +247,7 @@ async fn transfer_to_a_distant_ward_counts_its_travel_time() {
 #[tokio::test]
 async fn stroke_past_its_window_gets_no_preferred_treatment() {
     use v1::TreatmentTier::{Fallback, Primary};
-    let (world, mut client) = set_up().await;
-    world.upgrade_to_newest().await;
+    let (world, mut client) = set_up_emergency_rooms().await;
     put_table(&world, example_pathways()).await.expect("put the policy");
     let hospitals = ["OCIMB000010", "OCIMB000022"].map(|it| with(it, &["ct", "thrombolysis"]));
     world.import(hospitals.into()).await;

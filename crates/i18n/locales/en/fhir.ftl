@@ -48,6 +48,8 @@ fhir-cannot-move = a hold cannot be moved or lengthened; cancel it, and hold or 
 fhir-comment-not-stored = the comment was not stored; give it to the facility directly
 fhir-conflicts = the patient has other reservations that conflict with this one ({ $others }); cancel those that are not needed
 fhir-adult-assumed = the patient's age is unknown, so the bed is for an adult; for a child, withdraw the referral and request it with the bed-attribute paediatric
+fhir-pathway-assumed = reasonCode suggests the pathway { $code }, so cupo assumed it; to answer, add that code or none to orderDetail, with the system pathway
+fhir-onset-missing = the time of the diagnosis or the first symptom is missing, so the treatment limit runs from now; send it in the extension { $extension }
 fhir-triage-required = priority does not set the urgency; add the triage level to orderDetail, with the system { $system }
 
 fhir-count-repeated = the code { $code } is in more than one group; send it once

@@ -49,7 +49,6 @@ incident-pathway = Emergency pathway
 incident-no-pathway = None
 incident-decline-pathway = Do not activate a pathway
 incident-pathway-suggested = The text of the bed suggests { $name }. Choose that pathway, or "Do not activate a pathway".
-incident-bed-suggests-pathway = --bed suggests the pathway { $name }; add --pathway { $name }, or decline it by adding +no-pathway to --bed
 incident-help-age = The age group of these patients; without it, they get adults' beds
 incident-all = Incidents
 incident-none = There are no recent incidents.

@@ -84,7 +84,6 @@ input-weekday-must-monday = the weekday must be monday, tuesday, …
 
 input-need-too-long = the text is too long: shorten the reason to about 25 words
 input-specify-urgency-triage = specify the urgency by its triage colour: red, orange, yellow, green or blue
-input-red-orange-cannot-wait = a patient with red or orange triage cannot wait for an appointment: request a bed, like “emergency red”
 input-labour-bed-for-male = a labour bed does not fit a male patient; correct the sex or the type of bed
 input-specify-only-triage-colour = specify only one triage colour, one age and one sex
 input-need-has-no-service = specify a bed type (ICU, emergency, general ward) or a specialty

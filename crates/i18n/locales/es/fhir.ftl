@@ -48,6 +48,8 @@ fhir-cannot-move = un apartado no se puede mover ni alargar; cancélalo y aparta
 fhir-comment-not-stored = el comentario no se guardó; comunícalo directamente a la unidad
 fhir-conflicts = el paciente tiene otras reservas que se empalman con esta ({ $others }); cancela las que no necesite
 fhir-adult-assumed = no se conoce la edad del paciente, así que la cama es de adulto; si es menor, retira la referencia y solicítala con el bed-attribute paediatric
+fhir-pathway-assumed = reasonCode sugiere el código { $code }, así que se supuso; para responder, agrega a orderDetail ese código o none, con el sistema pathway
+fhir-onset-missing = falta la hora del diagnóstico o del primer síntoma, así que el límite del tratamiento corre desde ahora; envíala en la extensión { $extension }
 fhir-triage-required = priority no determina la urgencia; agrega el nivel de triage a orderDetail, con el sistema { $system }
 
 fhir-count-repeated = el código { $code } aparece en más de un grupo; envíalo una sola vez

@@ -49,7 +49,6 @@ incident-pathway = Código de atención
 incident-no-pathway = Ninguno
 incident-decline-pathway = No activar ningún código
 incident-pathway-suggested = El texto de la cama sugiere { $name }. Elige ese código o «No activar ningún código».
-incident-bed-suggests-pathway = --bed sugiere el código { $name }; agrega --pathway { $name }, o descártalo agregando +sin-código a --bed
 incident-help-age = Grupo de edad de estos pacientes; si se omite, reciben camas de adultos
 incident-all = Incidentes
 incident-none = No hay incidentes recientes.

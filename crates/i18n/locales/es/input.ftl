@@ -73,7 +73,6 @@ input-weekday-must-monday = el día de la semana debe ser lunes, martes, …
 
 input-need-too-long = el texto es demasiado largo: resume el motivo en unas 25 palabras
 input-specify-urgency-triage = indica la urgencia con su color de triage: rojo, naranja, amarillo, verde o azul
-input-red-orange-cannot-wait = un paciente con triage rojo o naranja no puede esperar una cita: pide una cama, como «urgencias rojo»
 input-labour-bed-for-male = una cama de labor no corresponde a un paciente hombre; corrige el sexo o el tipo de cama
 input-specify-only-triage-colour = indica un solo color de triage, una edad y un sexo
 input-need-has-no-service = indica un tipo de cama (UCI, urgencias, piso) o una especialidad

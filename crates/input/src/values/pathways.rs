@@ -1,10 +1,9 @@
-//! Parses the names of emergency pathways, and suggests one from a reason for care.
+//! Parses the names of emergency pathways, and checks the time from which their limits run.
 
 use super::error::{ValueError, invalid};
-use super::need::suggest;
 use super::time::TimeInput;
 use crate::normalize::normalize;
-use api::v1::{Pathway, PathwayRule};
+use api::v1::Pathway;
 use i18n::t;
 use ledger::model::Moment;
 
@@ -58,17 +57,6 @@ fn find_name(key: &str) -> Option<i32> {
     NAMES.into_iter().find(|(_, names)| names.contains(&key)).map(|(it, ..)| it.into())
 }
 
-/// Returns those of the policy's pathways that `reason` suggests, and `earlier` did not.
-#[must_use]
-pub fn newly_suggested(reason: &str, earlier: &str, rules: &[PathwayRule]) -> Vec<Pathway> {
-    let answered = suggest(earlier);
-    let mut suggested = suggest(reason);
-    suggested.retain(|pathway| {
-        !answered.contains(pathway) && rules.iter().any(|rule| rule.pathway() == *pathway)
-    });
-    suggested
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -76,56 +64,20 @@ mod tests {
     use i18n::Texts;
 
     #[test]
-    fn typed_words_suggest_a_pathway_but_never_choose_it() {
-        for (text, expected) in [
-            ("UCI rojo infarto", vec![Pathway::HeartAttack]),
-            ("UCI rojo código mater", vec![Pathway::Obstetric]),
-            ("UCI rojo infarto cerebral", vec![Pathway::Stroke]),
-            ("UCI rojo derrame cerebral", vec![Pathway::Stroke]),
-            ("UCI rojo motivo: síndrome coronario agudo", vec![Pathway::HeartAttack]),
-            ("UCI rojo motivo: herida por arma de fuego", vec![Pathway::Trauma]),
-            ("UCI rojo motivo: derrame pleural", vec![]),
-            ("UCI rojo sin infarto", vec![]),
-        ] {
-            let need = ParsedNeed::parse(text).unwrap();
-            assert_eq!((need.pathway, suggest(&need.summary.reason)), (0, expected), "{text}");
+    fn typed_words_never_choose_a_pathway() {
+        for text in ["UCI rojo infarto", "UCI rojo código mater"] {
+            assert_eq!(ParsedNeed::parse(text).unwrap().pathway, 0, "{text}");
         }
     }
 
     #[test]
-    fn suggested_pathway_is_open_until_chosen_or_declined() {
-        let rules = crate::policy::example_pathways();
-        for (text, expected) in [
-            ("UCI mujer 70 años infarto rojo", vec![Pathway::HeartAttack]),
-            ("UCI rojo motivo: TCE y eclampsia", vec![Pathway::Obstetric, Pathway::Trauma]),
-            ("UCI infarto rojo +código-infarto", vec![]),
-            ("UCI infarto rojo +sin-código", vec![]),
-            ("cardiología motivo: infarto", vec![]),
-        ] {
-            let need = ParsedNeed::parse(text).unwrap();
-            assert_eq!(need.unanswered_pathways(&[]), [], "{text}");
-
-            let texts = Texts::from_fn(|language| need.to_text(language));
-            for text in [text, &texts.es, &texts.en] {
-                let need = ParsedNeed::parse(text).unwrap();
-                assert_eq!(need.unanswered_pathways(&rules), expected, "{text}");
-            }
+    fn refusal_round_trips_and_excludes_a_choice() {
+        let need = ParsedNeed::parse("UCI infarto rojo +sin-código").unwrap();
+        let texts = Texts::from_fn(|language| need.to_text(language));
+        for text in [texts.es, texts.en] {
+            assert!(ParsedNeed::parse(&text).unwrap().to_need().unwrap().no_pathway, "{text}");
         }
         assert!(ParsedNeed::parse("UCI +sin-código +código-trauma").is_err());
-    }
-
-    #[test]
-    fn corrected_reason_suggests_only_a_new_pathway() {
-        let rules = [Pathway::HeartAttack, Pathway::Stroke]
-            .map(|pathway| PathwayRule { pathway: pathway.into(), ..Default::default() });
-        for (reason, earlier, expected) in [
-            ("infarto", "dolor abdominal", &[Pathway::HeartAttack][..]),
-            ("infarto y EVC", "infarto", &[Pathway::Stroke]),
-            ("infarto agudo", "infarto", &[]),
-            ("eclampsia", "", &[]),
-        ] {
-            assert_eq!(newly_suggested(reason, earlier, &rules), expected, "{reason}");
-        }
     }
 
     #[test]
@@ -138,15 +90,6 @@ mod tests {
             let now = onset.plus_seconds(hours * 3_600);
             assert_eq!(check_onset_day(typed, onset, now).is_ok(), expected, "{text} {hours}");
         }
-    }
-
-    #[test]
-    fn refusal_does_not_answer_another_suggestion() {
-        let parse = |text: &str| ParsedNeed::parse(&format!("{text} +sin-código")).unwrap();
-        let earlier = parse("UCI rojo EVC");
-        assert_eq!(parse("cama rojo EVC").without_outdated_refusal(&earlier), None);
-        let edited = parse("UCI rojo infarto").without_outdated_refusal(&earlier);
-        assert!(!edited.unwrap().declines_pathway);
     }
 
     #[test]

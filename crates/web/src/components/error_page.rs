@@ -48,6 +48,7 @@ impl PageError {
             (_, Some(ErrorReason::HasAnother | ErrorReason::SlotTwice)) => {
                 t!("web-another-booking-conflicts")
             }
+            (_, Some(ErrorReason::AlreadyReferred)) => t!("web-consulting-referred-before"),
             (_, Some(ErrorReason::HoldsAnother)) => t!("web-place-type-already-held"),
             (_, Some(ErrorReason::Forgotten)) => t!("web-ended-time-ago-no"),
             (Self::Rpc(status), _) => {

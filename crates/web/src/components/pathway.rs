@@ -1,11 +1,15 @@
-//! The labels of a patient's emergency pathway and treatment, and the question that starts one.
+//! The labels of a patient's emergency pathway and treatment, and the questions about them.
 
+use crate::components::datetime;
 use crate::request::context::RequestContext;
-use crate::request::error::PageError;
-use crate::ui::{Button, Notice, Tag};
+use crate::request::error::{PageError, fail_on_outage};
+use crate::ui::{Button, Field, Notice, Tag};
+use api::convert::pathway::check_onset;
 use api::v1;
 use i18n::t;
-use input::values::need::ParsedNeed;
+use input::values::pathways::check_onset_day;
+use input::values::time::parse_past_time;
+use ledger::model::Moment;
 use maud::{Html, html};
 use output::tables::{diversion, pathways};
 
@@ -17,8 +21,14 @@ pub fn render(
 ) -> Html {
     html! { @if let Some(need) = need.filter(|need| need.pathway != 0) {
         " " (Tag::good(context.cell_text(pathways::pathway(need.pathway))))
+        @if need.pathway_assumed { (assumed_tag(context)) }
         @if let Some(treatment) = treatment { (treatment_tag(context, treatment)) }
     } }
+}
+
+/// Marks a pathway that no staff member has confirmed.
+pub fn assumed_tag(context: &RequestContext<'_>) -> Tag {
+    Tag::warning(t!(context, "pathway-assumed"))
 }
 
 /// Renders the treatment at a suggested ward. It warns if that is not the preferred one, and of
@@ -75,28 +85,85 @@ pub fn expected_tier(context: &RequestContext<'_>) -> Result<i32, PageError> {
     if context.fields.has("tier") { context.required_field("tier") } else { Ok(0) }
 }
 
-/// Returns a question while a pathway that the reason suggests has no answer.
-pub fn question_text(
+/// Asks the gateway for the need that a form describes, and for what staff must still answer.
+pub async fn assess(
     context: &RequestContext<'_>,
-    rules: &[v1::PathwayRule],
-    typed: &ParsedNeed,
-) -> Option<String> {
-    let pathway = typed.unanswered_pathways(rules).into_iter().next()?;
-    let name = context.cell_text(pathways::pathway(pathway.into()));
+    need: v1::Need,
+    triage: i32,
+    summary: v1::CaseSummary,
+) -> Result<v1::AssessNeedResponse, PageError> {
+    rpc!(
+        context,
+        Referrals.assess_need(AssessNeedRequest {
+            need: Some(need),
+            triage,
+            summary: Some(summary),
+            origin: context.caller.facility.clone(),
+        })
+    )
+}
+
+/// Returns the pathways that staff have yet to answer. A need that is rejected has none.
+pub async fn unanswered(
+    context: &RequestContext<'_>,
+    need: v1::Need,
+    triage: i32,
+    summary: v1::CaseSummary,
+) -> Result<Vec<i32>, PageError> {
+    if summary.reason.is_empty() {
+        return Ok(Vec::new());
+    }
+    let assessed = fail_on_outage(assess(context, need, triage, summary).await)?;
+    Ok(assessed.into_iter().flat_map(|it| it.suggested_pathways).collect())
+}
+
+/// Returns the question about the first suggested pathway, if there is one.
+pub fn question_text(context: &RequestContext<'_>, suggested: &[i32]) -> Option<String> {
+    let name = context.cell_text(pathways::pathway(*suggested.first()?));
     Some(t!(context, "pathway-suggested", name))
 }
 
 /// Returns that question with its answers. None has the focus, so Enter alone decides nothing.
-pub fn question(
-    context: &RequestContext<'_>,
-    rules: &[v1::PathwayRule],
-    typed: &ParsedNeed,
-) -> Option<Notice> {
-    Some(Notice::warning(question_text(context, rules, typed)?).action(html! { div.chips {
-        @for pathway in typed.unanswered_pathways(rules) {
-            @let name = context.cell_text(pathways::pathway(pathway.into()));
-            (Button::submit(t!(context, "pathway-accept", name)).value("pathway", pathway as i32))
+pub fn question(context: &RequestContext<'_>, suggested: &[i32]) -> Option<Notice> {
+    Some(Notice::warning(question_text(context, suggested)?).action(html! { div.chips {
+        @for pathway in suggested {
+            @let name = context.cell_text(pathways::pathway(*pathway));
+            (Button::submit(t!(context, "pathway-accept", name)).value("pathway", pathway))
         }
         (Button::submit(t!(context, "pathway-decline")).value("pathway", 0))
     } }))
+}
+
+/// Returns the policy's rule for a pathway.
+pub async fn fetch_rule(
+    context: &RequestContext<'_>,
+    pathway: i32,
+) -> Result<Option<v1::PathwayRule>, PageError> {
+    let policy = rpc!(context, Policies.get_policy(GetPolicyRequest {}))?.policy;
+    Ok(policy.into_iter().flat_map(|it| it.pathways).find(|rule| rule.pathway == pathway))
+}
+
+/// Names the event that a rule counts from.
+pub fn onset_label(context: &RequestContext<'_>, rule: &v1::PathwayRule) -> &'static str {
+    match rule.within_onset {
+        Some(_) => t!(context, "pathway-onset-symptoms"),
+        None => t!(context, "pathway-onset-diagnosis"),
+    }
+}
+
+/// Returns the field for the time from which a rule's limit runs.
+pub fn onset_field(context: &RequestContext<'_>, rule: &v1::PathwayRule) -> Field {
+    Field::text("onset", onset_label(context, rule)).hint(t!(context, "pathway-onset-unknown"))
+}
+
+/// Parses the text of that field, in the time zone of the user's facility.
+pub async fn parse_onset(context: &RequestContext<'_>, text: &str) -> Result<Moment, PageError> {
+    let zone = datetime::zone(&context.own_facility().await?.time_zone);
+    let parse = || {
+        let typed = parse_past_time(text)?;
+        let onset = check_onset_day(typed, typed.resolve_in(zone)?, context.now)?;
+        check_onset(onset, context.now).map_err(input::values::ValueError::FormattedMessage)?;
+        Ok(onset)
+    };
+    parse().map_err(|error| context.invalid_field(t!(context, "pathway-onset-column"), &error))
 }

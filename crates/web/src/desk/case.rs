@@ -7,7 +7,7 @@ use super::results::Results;
 use super::understood::{self, Understood};
 use super::{onset, pathways, patient, referral, worklists};
 use crate::components::page::Page;
-use crate::components::{booking, card, datetime, layout, near, places};
+use crate::components::{booking, card, datetime, layout, near, pathway, places};
 use crate::request::calls::{min_revision, person_reference, reference_by_id};
 use crate::request::cases::Case;
 use crate::request::context::RequestContext;
@@ -203,8 +203,17 @@ pub async fn show(
         onset::field(context, rule, saved, rejected_onset.map(|(_, it)| it.message(context)))
     });
     let error = error.filter(|_| !text.is_empty()).map(|failure| failure.message(context));
-    let editor =
-        Editor { case: &case, text: &text, typed: &typed, known: &known, error, onset, has_focus };
+    let suggested = Box::pin(need::unanswered_pathways(context, &typed)).await?;
+    let editor = Editor {
+        case: &case,
+        text: &text,
+        typed: &typed,
+        known: &known,
+        suggested: &suggested,
+        error,
+        onset,
+        has_focus,
+    };
 
     let body = html! {
         (view.banner(context, &html! {}))
@@ -274,15 +283,17 @@ impl CaseView<'_> {
 
     /// Searches, and renders the page with the results or with the question that they depend on.
     async fn search(&self, context: &RequestContext<'_>) -> PageResult {
-        let request = CaseWithNeed::new(context, self.case, self.known, self.text)?;
+        let request =
+            Box::pin(CaseWithNeed::new(context, self.case, self.known, self.text)).await?;
+        let view = CaseView { typed: &request.typed, ..*self };
         let results = Results::fetch(context, &request).await?;
         if request.is_emergency_bed() || results.needs_age() {
-            let body = self.render_decision(context, &request, &results)?;
+            let body = view.render_decision(context, &request, &results)?;
             let page = search_page(context).layout("search decision");
             return worklists::page_with_alerts(context, page, "", body).await;
         }
 
-        let body = self.render_list(context, &request, &results)?;
+        let body = view.render_list(context, &request, &results)?;
         // A pathway's time bars need the sidebar's space.
         if request.rule.is_some() {
             return worklists::page_with_alerts(context, search_page(context), "", body).await;
@@ -346,7 +357,7 @@ impl CaseView<'_> {
                 }
                 @if let Some(rule) = &request.rule {
                     @let time = onset.map(|it| context.format_short_time(it, results.zone()));
-                    @let label = html! { (onset::label(context, rule)) " " (ui::optional(time)) };
+                    @let label = html! { (pathway::onset_label(context, rule)) " " (ui::optional(time)) };
                     (Button::link(label, edit("onset")).icon(Icon::Time).quiet())
                 }
                 (Button::link(t!(context, "web-desk-edit-need"), edit("need"))

@@ -7,7 +7,7 @@ use crate::components::{layout, near, pathway};
 use crate::referrals::ward_fit;
 use crate::request::cases::Case;
 use crate::request::context::RequestContext;
-use crate::request::error::PageResult;
+use crate::request::error::{PageError, PageResult};
 use crate::request::fields::Flag;
 use crate::ui::{self, Button, Field, Icon, Notice, Tag};
 use api::v1::{AgeClass, AgeGroup, BedArea, Sex, Triage};
@@ -84,11 +84,11 @@ pub async fn submit(context: &RequestContext<'_>) -> PageResult {
 
     let typed = ParsedNeed::parse(text).ok();
     let lacks_triage = typed.as_ref().is_none_or(|typed| typed.triage == 0);
-    let reopened = typed
-        .clone()
-        .zip(earlier.as_ref().and_then(|it| ParsedNeed::parse(it).ok()))
-        .and_then(|(typed, earlier)| typed.without_outdated_refusal(&earlier))
-        .filter(|typed| typed.triage_error().is_none());
+    let before = earlier.as_ref().and_then(|it| ParsedNeed::parse(it).ok());
+    let mut reopened = None;
+    if let (Some(typed), Some(before)) = (&typed, before) {
+        reopened = Box::pin(without_outdated_refusal(context, typed, before)).await?;
+    }
     let changed = reopened.clone().or(typed).and_then(|it| form.apply_button(it)).or(reopened);
     let text = changed.map_or_else(|| text.to_owned(), |typed| typed.to_text(context.language));
 
@@ -113,6 +113,25 @@ pub async fn submit(context: &RequestContext<'_>) -> PageResult {
     layout::redirect(&corrected.map_or(url, referral::url))
 }
 
+/// Returns a need without the refusal that it kept from `earlier`, if its reason now suggests a
+/// pathway that the clerk was not asked about.
+async fn without_outdated_refusal(
+    context: &RequestContext<'_>,
+    typed: &ParsedNeed,
+    mut earlier: ParsedNeed,
+) -> Result<Option<ParsedNeed>, PageError> {
+    if !typed.declines_pathway || !earlier.declines_pathway || typed.triage_error().is_some() {
+        return Ok(None);
+    }
+
+    let mut reopened = typed.clone();
+    reopened.declines_pathway = false;
+    earlier.declines_pathway = false;
+    let declined = need::unanswered_pathways(context, &earlier).await?;
+    let suggested = need::unanswered_pathways(context, &reopened).await?;
+    Ok(suggested.iter().any(|it| !declined.contains(it)).then_some(reopened))
+}
+
 /// The form for a need.
 pub struct Editor<'a> {
     pub case: &'a Case,
@@ -120,6 +139,8 @@ pub struct Editor<'a> {
     /// What `text` means, completed from the patient's record.
     pub typed: &'a ParsedNeed,
     pub known: &'a PatientFacts,
+    /// The pathways that the clerk must choose from or decline.
+    pub suggested: &'a [i32],
     pub error: Option<String>,
     pub onset: Option<Html>,
     pub has_focus: bool,
@@ -129,7 +150,7 @@ impl Editor<'_> {
     pub fn render(&self, context: &RequestContext<'_>) -> Html {
         let typed = self.typed;
         let rules = self.known.rules();
-        let question = pathway::question(context, rules, typed);
+        let question = pathway::question(context, self.suggested);
         let search = Button::submit(t!(context, "web-desk-search")).icon(Icon::Find).main();
         let need = Field::text("need", t!(context, "web-desk-patient-need"))
             .hint(t!(context, "web-desk-example-icu-adult"))

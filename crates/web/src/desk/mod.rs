@@ -86,7 +86,6 @@ routes! {
     POST "phone" => details::confirm_phone;
     POST "code" => codes::send;
     POST "summary" => summary::save;
-    POST "pathway" => summary::set_pathway;
     GET "live" => stream;
 }
 

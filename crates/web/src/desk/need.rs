@@ -1,10 +1,11 @@
-//! A patient's need: what the clerk typed, completed from what is stored about the patient.
+//! A patient's need: what the clerk typed, completed from what is stored about the patient, and
+//! assessed by the gateway.
 
 use super::{case, onset, patient, referral};
 use crate::components::{near, pathway};
 use crate::request::cases::Case;
 use crate::request::context::RequestContext;
-use crate::request::error::{PageError, fail_on_outage};
+use crate::request::error::{PageError, Required, fail_on_outage};
 use crate::request::fields::Fields;
 use api::names::Name;
 use api::v1;
@@ -15,10 +16,16 @@ use prost_types::Timestamp;
 /// A patient's visit to the desk (case), with a care need complete enough to search for.
 pub struct CaseWithNeed {
     pub case: Case,
+    /// What the clerk's text means, with the assessed type of bed and triage level.
+    pub typed: ParsedNeed,
     pub need: v1::Need,
     pub triage: i32,
     pub is_emergency: bool,
     pub summary: v1::CaseSummary,
+    /// Whether to ask for the time from which the pathway's limit runs.
+    pub needs_onset: bool,
+    /// Whether the reason mentions a time that may be that one.
+    pub is_onset_unclear: bool,
     /// The age and sex in the patient's details or CURP, if the clerk typed different ones.
     pub contradicted: Option<v1::CaseSummary>,
     /// The rule of the need's pathway.
@@ -34,11 +41,12 @@ impl CaseWithNeed {
     pub async fn read(context: &RequestContext<'_>) -> Result<Self, PageError> {
         let case = case::require_case(context)?;
         let known = Box::pin(PatientFacts::fetch(context, &case)).await?;
-        Self::new(context, &case, &known, &typed_text(context, &case))
+        Box::pin(Self::new(context, &case, &known, &typed_text(context, &case))).await
     }
 
-    /// Parses a need, and fills its gaps from the patient's stored data.
-    pub fn new(
+    /// Parses a need, and fills its gaps from the patient's stored data. Fails with the question
+    /// while a suggested pathway has no answer, so that no bed is offered meanwhile.
+    pub async fn new(
         context: &RequestContext<'_>,
         case: &Case,
         known: &PatientFacts,
@@ -47,13 +55,23 @@ impl CaseWithNeed {
         let invalid = |error| context.invalid_input(&error);
         let typed = ParsedNeed::parse(text).map_err(invalid)?;
         let contradicted = Some(known.recorded(&typed)).filter(|it| typed.contradicts(it));
-        let typed = known.fill_missing(typed);
-        if let Some(question) = pathway::question_text(context, known.rules(), &typed) {
+        let mut typed = known.fill_missing(typed);
+
+        let mut stated = typed.to_partial_need();
+        stated.onset_time = known.onset(case, stated.pathway);
+        let assessed =
+            pathway::assess(context, stated, typed.triage, typed.summary.clone()).await?;
+        if let Some(question) = pathway::question_text(context, &assessed.suggested_pathways) {
             return Err(PageError::InvalidInput(question));
         }
+        // The gateway also assesses a text that is still unclear or incomplete.
+        typed.to_need().map_err(invalid)?;
 
-        let mut need = typed.to_need().map_err(invalid)?;
-        need.onset_time = known.onset(case, need.pathway);
+        let mut need = assessed.need.required("need")?;
+        typed.triage = assessed.triage;
+        if let Some(v1::need::Kind::Bed(bed)) = need.kind {
+            typed.bed.area = bed.area;
+        }
         need.near = context.fields.has("near").then(|| near::position(context)).transpose()?;
 
         Ok(Self {
@@ -64,8 +82,11 @@ impl CaseWithNeed {
             need,
             triage: typed.triage,
             is_emergency: api::convert::policy::is_emergency(known.policy.as_ref(), typed.triage),
-            summary: typed.summary,
+            summary: typed.summary.clone(),
+            needs_onset: assessed.needs_onset,
+            is_onset_unclear: assessed.onset_unclear,
             contradicted,
+            typed,
         })
     }
 
@@ -205,6 +226,14 @@ pub async fn fetch_bed_referral(
         let kind = item.need.as_ref().and_then(|need| need.kind);
         matches!(kind, Some(v1::need::Kind::Bed(_))) && item.person == case.person()
     }))
+}
+
+/// Returns the pathways that a need's reason suggests, and that the clerk has yet to answer.
+pub async fn unanswered_pathways(
+    context: &RequestContext<'_>,
+    typed: &ParsedNeed,
+) -> Result<Vec<i32>, PageError> {
+    pathway::unanswered(context, typed.to_partial_need(), typed.triage, typed.summary.clone()).await
 }
 
 /// Returns the fields that name the case and its need in links and forms.

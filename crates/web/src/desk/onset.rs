@@ -1,25 +1,23 @@
 //! The time of the first symptom or the diagnosis, from which a pathway's time limit runs.
 
-use super::need::{CaseWithNeed, PatientFacts};
+use super::need::CaseWithNeed;
 use super::{case, need, referral};
-use crate::components::{datetime, layout};
+use crate::components::{datetime, layout, pathway};
 use crate::request::cases::Case;
 use crate::request::context::RequestContext;
-use crate::request::error::{PageError, PageResult};
+use crate::request::error::{PageError, PageResult, fail_on_outage};
 use crate::request::fields::with;
-use crate::ui::{self, Button, Field, Notice};
-use api::convert::pathway::check_onset;
+use crate::ui::{self, Button, Notice};
 use api::v1::{self, ErrorReason};
-use calendar::Zone;
 use i18n::t;
-use input::values::ValueError;
-use input::values::need::{ParsedNeed, mentions_time, read_onset};
-use input::values::pathways::check_onset_day;
-use input::values::time::{TimeInput, parse_past_time};
+use input::values::need::ParsedNeed;
 use ledger::model::Moment;
 use maud::{Html, html};
 use prost_types::Timestamp;
 use serde::Deserialize;
+
+/// Two readings of `hace 6 horas` are moments apart, so closer times than this are the same.
+const SAME_TIME_SECONDS: u64 = 60;
 
 /// Returns the time that the clerk gave for this pathway. Another pathway may count from another
 /// event.
@@ -61,24 +59,13 @@ pub async fn set(
     *case = case.with("onset", "");
     let Some(text) = text else { return Ok(None) };
 
-    let zone = datetime::zone(&context.own_facility().await?.time_zone);
-    let invalid = |error| context.invalid_field(t!(context, "pathway-onset-column"), &error);
-    let typed = parse_past_time(text).map_err(invalid)?;
-    let onset = resolve(typed, zone, context.now).map_err(invalid)?;
-
+    let onset = pathway::parse_onset(context, text).await?;
     let corrected = Box::pin(correct_referral(context, case, pathway, onset)).await?;
     *case = match corrected {
         Some(id) => case.with("made", &referral::url(id)),
         None => with_onset(case, pathway, onset),
     };
     Ok(corrected)
-}
-
-fn resolve(typed: TimeInput, zone: Zone, now: Moment) -> Result<Moment, ValueError> {
-    let onset = typed.resolve_in(zone)?;
-    check_onset_day(typed, onset, now)?;
-    check_onset(onset, now).map_err(ValueError::FormattedMessage)?;
-    Ok(onset)
 }
 
 fn with_onset(case: &Case, pathway: i32, onset: Moment) -> Case {
@@ -93,42 +80,62 @@ pub async fn with_typed(
     text: &str,
     earlier: Option<&str>,
 ) -> Result<Case, PageError> {
-    let Some(typed) = ParsedNeed::parse(text).ok().filter(|it| mentions_time(&it.summary.reason))
+    let Some(typed) = ParsedNeed::parse(text).ok().filter(|it| !it.summary.reason.is_empty())
     else {
         return Ok(case);
     };
-    let known = Box::pin(PatientFacts::fetch(context, &case)).await?;
-    let typed = known.fill_missing(typed);
-    let Some(rule) = known.rule(typed.pathway) else { return Ok(case) };
+    let referred = Box::pin(need::fetch_bed_referral(context, &case))
+        .await?
+        .filter(|item| item.stage() < v1::ReferralStage::Arrived)
+        .and_then(|item| item.need);
+    let pathway_of = |typed: &ParsedNeed| match &referred {
+        Some(need) if typed.pathway == 0 && !typed.declines_pathway => need.pathway,
+        _ => typed.pathway,
+    };
+    let pathway = pathway_of(&typed);
+    let Some(onset) = Box::pin(stated(context, &typed, pathway)).await? else { return Ok(case) };
 
-    let stated = read_onset(&typed.summary.reason, rule);
-    let before = earlier
-        .and_then(|it| ParsedNeed::parse(it).ok())
-        .map(|it| known.fill_missing(it))
-        .filter(|it| it.pathway == rule.pathway)
-        .and_then(|it| read_onset(&it.summary.reason, rule));
-    let time = stated.filter(|_| stated != before).and_then(|it| it.time(context.now));
-    let Some(time) = time else { return Ok(case) };
-
-    let zone = datetime::zone(&context.own_facility().await?.time_zone);
-    let Ok(onset) = resolve(time, zone, context.now) else { return Ok(case) };
-
-    // A colleague who types the same words later must not restart the clock.
-    let saved = known.onset(&case, rule.pathway).map(datetime::moment);
-    if before.is_none() && saved.is_some_and(|saved| saved <= onset) {
-        return Ok(case);
-    }
-    Ok(with_onset(&case, rule.pathway, onset))
+    let earlier = earlier.and_then(|it| ParsedNeed::parse(it).ok());
+    let before = match earlier.filter(|it| pathway_of(it) == pathway) {
+        Some(earlier) => Box::pin(stated(context, &earlier, pathway)).await?,
+        None => None,
+    };
+    let saved = of_case(&case, pathway)
+        .or_else(|| referred.filter(|need| need.pathway == pathway)?.onset_time)
+        .map(datetime::moment);
+    let is_known = match before {
+        Some(before) => before.seconds().abs_diff(onset.seconds()) < SAME_TIME_SECONDS,
+        // A colleague who types the same words later must not restart the clock.
+        None => saved.is_some_and(|saved| saved <= onset),
+    };
+    Ok(if is_known { case } else { with_onset(&case, pathway, onset) })
 }
 
-/// Asks for the time if the search has none, although the reason may state it.
+/// Returns the onset that the gateway reads in a need's reason, for this pathway.
+async fn stated(
+    context: &RequestContext<'_>,
+    typed: &ParsedNeed,
+    pathway: i32,
+) -> Result<Option<Moment>, PageError> {
+    if pathway == 0 {
+        return Ok(None);
+    }
+    let need = v1::Need { pathway, ..typed.to_partial_need() };
+    let assessed = pathway::assess(context, need, typed.triage, typed.summary.clone()).await;
+    Ok(fail_on_outage(assessed)?.and_then(|it| it.need?.onset_time).map(datetime::moment))
+}
+
+/// Asks for the time if the search has none. The clerk can send the patient without it.
 pub fn question(context: &RequestContext<'_>, request: &CaseWithNeed) -> Option<Notice> {
-    let rule = request.rule.as_ref().filter(|_| request.need.onset_time.is_none())?;
-    read_onset(&request.summary.reason, rule)?;
+    let text = if request.is_onset_unclear {
+        t!(context, "web-decision-onset-unclear")
+    } else {
+        t!(context, "pathway-onset-missing")
+    };
 
     let url = need::query(context).with("edit", "onset").to_url("case");
-    let notice = Notice::warning(t!(context, "web-decision-onset-unclear"));
-    Some(notice.action(Button::link(label(context, rule), url)))
+    let link = Button::link(t!(context, "pathway-onset-enter"), url);
+    request.needs_onset.then(|| Notice::warning(text).action(link))
 }
 
 /// Saves the onset in the case's referral for this pathway, and returns the referral if it took it.
@@ -156,14 +163,6 @@ async fn correct_referral(
     }
 }
 
-/// Names the event that a rule counts from.
-pub fn label(context: &RequestContext<'_>, rule: &v1::PathwayRule) -> &'static str {
-    match rule.within_onset {
-        Some(_) => t!(context, "pathway-onset-symptoms"),
-        None => t!(context, "pathway-onset-diagnosis"),
-    }
-}
-
 /// Renders the field with the `saved` time or, after an error, with what the clerk typed.
 pub fn field(
     context: &RequestContext<'_>,
@@ -172,8 +171,7 @@ pub fn field(
     error: Option<String>,
 ) -> Html {
     let mut hidden = with("onset_pathway", rule.pathway);
-    let mut field = Field::text("onset", label(context, rule))
-        .hint(t!(context, "pathway-onset-unknown"))
+    let mut field = pathway::onset_field(context, rule)
         .autofocus(error.is_some() || context.fields.text("edit") == "onset")
         .button(Button::submit(t!(context, "pathway-onset-apply")));
     if error.is_some() {

@@ -16,8 +16,8 @@ use ledger::model::Pathway;
 use maud::{Html, html};
 use output::tables::pathways;
 
-/// Chooses a pathway, or drops the chosen one; `Unspecified` declines them all. It fills a missing
-/// bed type and triage level, so that one button starts the search.
+/// Chooses a pathway, or drops the chosen one; `Unspecified` declines them all. It writes an emergency
+/// bed and red triage into a text that has neither, so that the clerk sees and can change them.
 pub fn toggle(typed: &mut ParsedNeed, pathway: v1::Pathway) {
     typed.declines_pathway = [0, typed.pathway].contains(&i32::from(pathway));
     if typed.declines_pathway {

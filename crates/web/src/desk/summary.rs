@@ -16,27 +16,22 @@ use api::names::{Name, NameField};
 use api::v1::{self, CommitmentStatus as Status};
 use i18n::t;
 use input::values::need::ParsedNeed;
-use input::values::pathways::newly_suggested;
 use maud::{Html, html};
 use output::tables;
 use prost::bytes::Bytes;
 use serde::Deserialize;
 
-/// Stores the case summary of a hold, booking or referral, and returns the revision. It uses the
+/// Stores the case summary of a hold, booking or referral. It uses the
 /// form's second request ID (step 1), because the first one may have been used to create `item`.
 pub async fn put(
     context: &RequestContext<'_>,
     item: &str,
     summary: v1::CaseSummary,
-) -> Result<u64, PageError> {
+) -> Result<v1::ChangeResponse, PageError> {
     let name = item.to_owned();
     let summary = Some(summary);
     let request_id = context.request_id(1)?;
-    let response = rpc!(
-        context,
-        Details.put_case_summary(PutCaseSummaryRequest { name, summary, request_id })
-    );
-    Ok(response?.revision)
+    rpc!(context, Details.put_case_summary(PutCaseSummaryRequest { name, summary, request_id }))
 }
 
 /// Renders a warning if the case summary could not be sent to the receiving facility.
@@ -81,7 +76,7 @@ pub fn form(context: &RequestContext<'_>, patients: &PatientsByCase, item: &str)
     let mut sex = details::sex_select(context);
     let mut reason = Field::text("reason", t!(context, "web-desk-reason"));
     if let Some(summary) = patients.summary(item) {
-        fields = fields.with("was_reason", &summary.reason).with("visit_type", summary.visit_type);
+        fields = fields.with("visit_type", summary.visit_type);
         sex = sex.value(summary.sex);
         reason = reason.value(&summary.reason);
     }
@@ -116,31 +111,14 @@ pub async fn save(context: &RequestContext<'_>) -> PageResult {
         .transpose()
         .map_err(|_| context.input_error(t!("web-desk-age-not-number")))?;
     let summary = v1::CaseSummary { age_years, sex, reason: reason.trim().into(), visit_type };
-    let revision = put(context, item, summary.clone()).await?;
+    let saved = put(context, item, summary.clone()).await?;
 
-    let url = with("id", item.id()).with("at", revision).to_url(case::page_of(item));
-    match Box::pin(pathway_question(context, item, summary, &url)).await? {
+    let url = with("id", item.id()).with("at", saved.revision).to_url(case::page_of(item));
+    let suggested: Vec<_> = saved.suggested_pathways().collect();
+    match Box::pin(pathway_question(context, item, summary, &suggested, &url)).await? {
         Some(question) => context.page(t!(context, "pathway-choose"), question),
         None => layout::redirect(&url),
     }
-}
-
-#[derive(Deserialize)]
-struct PathwayChoice {
-    id: u64,
-    pathway: i32,
-}
-
-/// Sets the pathway of the referral `id`. Its page then shows whether the hospital can treat it.
-pub async fn set_pathway(context: &RequestContext<'_>) -> PageResult {
-    let PathwayChoice { id, pathway } = context.form()?;
-    let name = Name::Referral(id).to_string();
-
-    let changed = rpc_write!(
-        context,
-        Referrals.set_referral_pathway(SetReferralPathwayRequest { name, pathway })
-    )?;
-    layout::redirect(&with("id", id).with("at", changed.revision).to_url("referral"))
 }
 
 /// Asks about each pathway that a corrected reason newly suggests.
@@ -148,32 +126,28 @@ async fn pathway_question(
     context: &RequestContext<'_>,
     item: &str,
     summary: v1::CaseSummary,
+    suggested: &[v1::Pathway],
     back: &str,
 ) -> Result<Option<Html>, PageError> {
-    let policy = rpc!(context, Policies.get_policy(GetPolicyRequest {}))?.policy;
-    let Some(policy) = policy else { return Ok(None) };
-    let earlier = context.fields.text("was_reason");
-    let mut suggested = newly_suggested(&summary.reason, earlier, &policy.pathways);
     if suggested.is_empty() {
         return Ok(None);
     }
 
     let Some(mut bed) = AwaitedBed::fetch(context, item).await? else { return Ok(None) };
-    suggested.retain(|pathway| i32::from(*pathway) != bed.need.pathway);
     if bed.referral.is_none() {
         // Only a referral passes its summary on to the search.
         bed.need.summary = summary;
     }
 
     let question = html! {
-        @for pathway in &suggested {
+        @for pathway in suggested {
             @let name = context.cell_text(tables::pathways::pathway((*pathway).into()));
             (Notice::warning(t!(context, "pathway-suggested-by-correction", name)))
             (bed.accept_button(context, *pathway, &t!(context, "pathway-accept", name)))
         }
         (Button::link(t!(context, "pathway-keep-request"), back))
     };
-    Ok((!suggested.is_empty()).then_some(question))
+    Ok(Some(question))
 }
 
 /// A bed that is requested, held or booked for a patient who has not arrived.
@@ -217,7 +191,7 @@ impl AwaitedBed {
         if let Some(id) = self.referral {
             return Button::submit(label)
                 .value("pathway", pathway as i32)
-                .post("pathway", with("id", id));
+                .post("referral-pathway", with("id", id));
         }
 
         let mut need = self.need.clone();

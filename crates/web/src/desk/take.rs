@@ -149,6 +149,18 @@ fn booked_bed_page(context: &RequestContext<'_>, failure: PageError) -> PageResu
     Ok(error_page::page_with_action(context, &booked, &actions))
 }
 
+/// Links to the open referral to the same specialty, and offers to send another.
+fn open_referral_page(context: &RequestContext<'_>, failure: PageError) -> PageResult {
+    let Some(name) = failure.metadata("referral") else { return Err(failure) };
+    let id = last_segment(&name);
+    let fields = context.fields.clone().with("another", 1);
+    let actions = html! {
+        (Button::link(t!(context, "web-desk-referral-id", id), referral::url(id)))
+        (Button::submit(t!(context, "web-consulting-refer-again")).post(&context.page, fields))
+    };
+    Ok(error_page::page_with_action(context, &failure, &actions))
+}
+
 /// Returns the case's referral, if it has a bed for the same need and the patient has not arrived.
 async fn referral_to_move(
     context: &RequestContext<'_>,
@@ -198,6 +210,9 @@ async fn create_referral(
         Err(failure) if failure.reason() == Some(ErrorReason::HasAnother) => {
             return booked_bed_page(context, failure);
         }
+        Err(failure) if failure.reason() == Some(ErrorReason::AlreadyReferred) => {
+            return open_referral_page(context, failure);
+        }
         created => created?,
     };
     let is_worse = tier != 0 && created.treatment.as_ref().is_some_and(|it| it.tier > tier);
@@ -233,7 +248,7 @@ async fn finish(
         return layout::redirect(&query.to_url(page));
     }
     let query = match summary::put(context, item, case_need.summary.clone()).await {
-        Ok(revision) => query.with("at", revision),
+        Ok(saved) => query.with("at", saved.revision),
         Err(_) => query.with("unsent", 1),
     };
     layout::redirect(&query.to_url(page))

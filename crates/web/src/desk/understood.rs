@@ -1,10 +1,10 @@
 //! What was understood from the text of a need for a bed, as chips that correct it. Their buttons
 //! submit the [editor's](super::editor) form.
 
+use super::editor;
 use super::need::{self, CaseWithNeed, PatientFacts};
-use super::{editor, onset};
 use crate::components::near;
-use crate::components::pathway::capability_names;
+use crate::components::pathway::{capability_names, onset_label};
 use crate::request::context::RequestContext;
 use crate::request::fields::Fields;
 use crate::ui::{self, Button, Icon, NextStep};
@@ -147,7 +147,7 @@ impl Understood<'_> {
         let onset = self.request.need.onset_time;
         let time = ui::optional(onset.map(|time| context.format_short_time(time, self.zone)));
 
-        link_chip(onset::label(context, rule), time, self.editor_url("onset"))
+        link_chip(onset_label(context, rule), time, self.editor_url("onset"))
     }
 
     fn care(&self) -> Html {

@@ -4,7 +4,7 @@
 use super::hospitals::Distribution;
 use super::{LEVELS, patient};
 use crate::components::page::Page;
-use crate::components::{layout, near};
+use crate::components::{layout, near, pathway};
 use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult, Required};
 use crate::request::fields::{Flag, with};
@@ -102,8 +102,8 @@ async fn send(
     form: &Form,
 ) -> Result<v1::IncidentResponse, Rejection> {
     let beside = |field| move |error| Rejection { field: Some(field), error };
-    let bed = parse_bed(context, form).await.map_err(beside("bed"))?;
-    let groups = parse_groups(context, bed.as_ref(), form.pathway)?;
+    check_bed(context, form).await.map_err(beside("bed"))?;
+    let groups = parse_groups(context, form)?;
     let deceased_count = parse_count(context, "deceased")?.unwrap_or(0);
     let preview = !form.book.is_set();
 
@@ -138,40 +138,40 @@ async fn send(
     )?)
 }
 
-/// Parses the typed bed. A pathway that its text suggests needs a yes or a no, which the earlier
+/// Checks the typed bed. A pathway that its text suggests needs a yes or a no, which the earlier
 /// patients' pathway is not.
-async fn parse_bed(
-    context: &RequestContext<'_>,
-    form: &Form,
-) -> Result<Option<v1::Need>, PageError> {
-    let Some(text) = &form.bed else { return Ok(None) };
-    let invalid = |error| context.invalid_input(&error);
-    let typed = ParsedNeed::parse(text).map_err(invalid)?;
+async fn check_bed(context: &RequestContext<'_>, form: &Form) -> Result<(), PageError> {
+    let Some(text) = &form.bed else { return Ok(()) };
+    let typed = ParsedNeed::parse(text).map_err(|error| context.invalid_input(&error))?;
 
-    if [None, form.earlier_pathway].contains(&form.pathway)
-        && let Some(policy) = rpc!(context, Policies.get_policy(GetPolicyRequest {}))?.policy
-    {
-        let suggested = typed.unanswered_pathways(&policy.pathways).into_iter().map(i32::from);
+    if [None, form.earlier_pathway].contains(&form.pathway) {
+        let need = typed.to_partial_need();
+        let suggested =
+            pathway::unanswered(context, need, typed.triage, typed.summary.clone()).await?;
         let overridden = Some(typed.pathway).filter(|it| *it != 0 && form.pathway.is_some());
-        if let Some(pathway) = suggested.chain(overridden).find(|it| Some(*it) != form.pathway) {
+        let mut asked = suggested.into_iter().chain(overridden);
+        if let Some(pathway) = asked.find(|it| Some(*it) != form.pathway) {
             let name = context.cell_text(pathways::pathway(pathway));
             return Err(PageError::InvalidInput(t!(context, "incident-pathway-suggested", name)));
         }
     }
-    Ok(Some(typed.to_need().map_err(invalid)?))
+    Ok(())
 }
 
 fn parse_groups(
     context: &RequestContext<'_>,
-    bed: Option<&v1::Need>,
-    pathway: Option<i32>,
+    form: &Form,
 ) -> Result<Vec<v1::PatientGroup>, PageError> {
     let mut groups = Vec::new();
     for (prefix, age, _) in AGE_ROWS {
         for (triage, level) in LEVELS {
             if let Some(count) = parse_count(context, &format!("{prefix}{level}"))? {
-                let need = Some(group_need(bed.cloned(), age.map(i32::from), pathway));
-                groups.push(v1::PatientGroup { count, triage: triage.into(), need });
+                groups.push(v1::PatientGroup {
+                    count,
+                    triage: triage.into(),
+                    need: Some(group_need(None, age.map(i32::from), form.pathway)),
+                    description: context.fields.text("bed").to_owned(),
+                });
             }
         }
     }

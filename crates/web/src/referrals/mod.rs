@@ -10,6 +10,8 @@ pub mod next_step;
 mod note_form;
 mod notes;
 pub mod page;
+pub mod pathway_answers;
+pub mod send;
 pub mod status;
 pub mod ward_fit;
 pub mod worklist;
@@ -31,6 +33,9 @@ routes! {
     POST "referral-return" => counter_referral::submit;
     GET "referral-print" => page::printout;
     POST "referral-triage" => raise_triage;
+    POST "referral-pathway" => pathway_answers::set_pathway;
+    GET "referral-onset" => pathway_answers::onset_page;
+    POST "referral-onset" => pathway_answers::onset_page;
     POST "referral-admit" => admit;
     GET "referral-live" => stream;
 }

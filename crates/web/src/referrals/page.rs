@@ -4,7 +4,7 @@ use super::assignment;
 use super::coordination;
 use super::history::History;
 use super::next_step::{self, Task};
-use super::{notes, status, ward_fit};
+use super::{notes, pathway_answers, status, ward_fit};
 use crate::components::attachments::ReferralFiles;
 use crate::components::page::Page;
 use crate::components::pathway;
@@ -236,7 +236,11 @@ impl ReferralView {
         html! {
             (Card::default().live("progress").part(self.banner(context, end))
                 .part(ui::optional(steps)))
-            div.stack id="alerts" data-live { (parts.alerts) (coordination::alerts(context, self)) }
+            div.stack id="alerts" data-live {
+                (parts.alerts)
+                (pathway_answers::notices(context, &self.item))
+                (coordination::alerts(context, self))
+            }
             div.split {
                 div.column {
                     div.screen id="next-step" data-live { @if !parts.needs_decision {

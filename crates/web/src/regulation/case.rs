@@ -147,7 +147,10 @@ fn facts(context: &RequestContext<'_>, case: &Case) -> Facts {
 
     match referral.need.as_ref().filter(|need| need.pathway != 0) {
         Some(need) => {
-            let name = context.cell_text(pathways::pathway(need.pathway));
+            let mut name = context.cell_text(pathways::pathway(need.pathway));
+            if need.pathway_assumed {
+                name = t!(context, "pathway-name-assumed", name);
+            }
             match case.details.treatment_limit_time.map(hour) {
                 Some(time) => facts.with(name, t!(context, "web-regulation-limit", time)),
                 None => facts.with(t!(context, "web-transfer-pathway"), name),

@@ -124,6 +124,7 @@ fn details(context: &RequestContext<'_>, alert: &v1::GetAlertResponse) -> Result
             (ui::triage(context, alert.urgency))
             @if alert.pathway != 0 {
                 (Tag::good(context.cell_text(pathways::pathway(alert.pathway))))
+                @if alert.pathway_assumed { (crate::components::pathway::assumed_tag(context)) }
             }
         }
         @if alert.state() == State::Pending {

@@ -7,6 +7,7 @@ use super::{cases, patients};
 use crate::components::layout;
 use crate::components::page::Page;
 use crate::limits::REASON_CHARACTERS_MAX;
+use crate::referrals::send::{Attempt, Draft};
 use crate::referrals::{self, closing};
 use crate::request::calls::reference_by_id;
 use crate::request::context::RequestContext;
@@ -215,9 +216,11 @@ pub async fn transfer(context: &RequestContext<'_>) -> PageResult {
     }
 
     let mut error = None;
+    let mut question = None;
     if context.is_post() {
-        match refer(context, &stay).await {
-            Ok(id) => return layout::redirect(&referrals::url(id)),
+        match Box::pin(refer(context, &stay)).await {
+            Ok(Attempt::Sent(id)) => return layout::redirect(&referrals::url(id)),
+            Ok(Attempt::Question(asked)) => question = Some(asked),
             // The error page keeps the request ID, so that a retry cannot book a second bed.
             Err(failure) if failure.is_retryable() => return Err(failure),
             Err(failure) => error = Some(Notice::error(failure.message(context))),
@@ -249,6 +252,7 @@ pub async fn transfer(context: &RequestContext<'_>) -> PageResult {
     let reason = Field::text("reason", t!(context, "web-ward-reason")).value(typed.text("reason"));
 
     let inputs = html! {
+        (ui::optional(question))
         (ui::optional(error))
         (stay.patient.condition(context))
         (Notice::warning(t!(context, "web-ward-transfer-needs-note")))
@@ -267,7 +271,7 @@ pub async fn transfer(context: &RequestContext<'_>) -> PageResult {
     stay.page(context, t!("web-ward-transfer"), &ui::panel(ui::form("transfer", stay.id(), inputs)))
 }
 
-async fn refer(context: &RequestContext<'_>, stay: &Stay) -> Result<u64, PageError> {
+async fn refer(context: &RequestContext<'_>, stay: &Stay) -> Result<Attempt, PageError> {
     let form: TransferForm = context.form()?;
     let bed = v1::BedNeed {
         area: form.area,
@@ -287,15 +291,7 @@ async fn refer(context: &RequestContext<'_>, stay: &Stay) -> Result<u64, PageErr
         ..Default::default()
     };
 
-    let created = rpc_write!(
-        context,
-        Referrals.create_referral(CreateReferralRequest {
-            origin: context.caller.facility.clone(),
-            person: stay.bed.person.clone(),
-            need: Some(need),
-            triage: form.triage,
-            summary: context.caller.details_enabled.then_some(summary),
-        })
-    )?;
-    Ok(created.id)
+    let person = stay.bed.person.clone();
+    let draft = Draft { person, need, triage: form.triage, summary, another: false };
+    draft.send(context, t!(context, "web-ward-request-bed")).await
 }

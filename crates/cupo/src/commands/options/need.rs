@@ -6,8 +6,8 @@ use crate::commands::{CommandError, Context};
 use api::v1::people_service_client::PeopleServiceClient;
 use api::v1::person_reference::Person;
 use api::v1::{
-    AgeClass, BedArea, BedNeed, Need, PersonReference, RegisterPersonRequest, SlotNeed, Specialty,
-    need,
+    AgeClass, BedArea, BedNeed, CaseSummary, Need, PersonReference, RegisterPersonRequest,
+    SlotNeed, Specialty, need,
 };
 use bytes::Bytes;
 use calendar::Zone;
@@ -63,6 +63,10 @@ pub struct NeedArgs {
     #[arg(long, value_name = "heart-attack|stroke|…",
         value_parser = values::pathways::parse_pathway, help = localize(t!("pathway-help")))]
     pub pathway: Option<i32>,
+    #[arg(long, conflicts_with = "pathway", help = localize(t!("pathway-help-decline")))]
+    pub no_pathway: bool,
+    #[arg(long, value_name = "TEXT", help = localize(t!("pathway-help-reason")))]
+    pub reason: Option<String>,
     #[arg(long, value_name = "neurosurgery|…", value_delimiter = ',', requires = "pathway",
         value_parser = values::capabilities::parse_capability,
         help = localize(t!("help-need-needed-prefer")))]
@@ -94,6 +98,13 @@ pub struct NeedArgs {
 }
 
 impl NeedArgs {
+    /// Returns the summary for `--reason`, with the age and sex of the other options.
+    pub(crate) fn summary(&self) -> Option<CaseSummary> {
+        let age_years = if let Some(Age::Years(years)) = self.age { Some(years) } else { None };
+        let sex = self.sex.unwrap_or(api::v1::Sex::Unspecified.into());
+        Some(CaseSummary { age_years, sex, reason: self.reason.clone()?, ..Default::default() })
+    }
+
     /// Registers the CURP of `--curp`, if any, and gives a request its person, age and sex.
     pub(crate) async fn apply_curp(
         &self,
@@ -188,6 +199,7 @@ pub fn to_need_message(args: &NeedArgs) -> Need {
         preferred_capabilities: args.prefer.iter().map(ToString::to_string).collect(),
         capabilities: args.capability.iter().map(ToString::to_string).collect(),
         pathway: args.pathway.unwrap_or_default(),
+        no_pathway: args.no_pathway,
         ..Need::default()
     }
 }

@@ -166,11 +166,7 @@ pub(super) async fn run(context: &Context, command: &DetailsCommand) -> Result<E
                 request_id,
             };
             let response = request!(context, send, Details::put_case_summary, request)?;
-            if let Some(reason) = &args.reason
-                && ask_about_pathways(context, &args.case, reason).await.is_err()
-            {
-                context.print_notice(t!("pathway-check-failed").into());
-            }
+            ask_about_pathways(context, &args.case, &response.suggested_pathways).await?;
             return context.print_changed(&args.case, response.revision);
         }
         DetailsCommand::List { cases } => {

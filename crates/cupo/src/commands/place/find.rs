@@ -8,10 +8,11 @@ use api::names::Name;
 use api::v1::booking_service_client::BookingServiceClient;
 use api::v1::consistency::Want;
 use api::v1::need::Kind;
+use api::v1::referral_service_client::ReferralServiceClient;
 use api::v1::{
-    Candidate, CandidateView, Consistency, CreateReferralRequest, GetBookingRequest, Need,
-    ReferralChangeResponse, ReferralStage, Remedies, SearchPlacesRequest, SearchPlacesResponse,
-    TreatmentPlan, WardFit,
+    AssessNeedRequest, Candidate, CandidateView, CaseSummary, Consistency, CreateReferralRequest,
+    GetBookingRequest, Need, ReferralChangeResponse, ReferralStage, Remedies, SearchPlacesRequest,
+    SearchPlacesResponse, TreatmentPlan, WardFit,
 };
 use clap::Args;
 use errors::Exit;
@@ -80,6 +81,9 @@ pub async fn run(context: &Context, args: &FindArgs) -> Result<Exit, CommandErro
     let mut request = search_request(context, args);
     args.need.apply_onset(context, args.origin, request.need.as_mut()).await?;
     args.need.apply_curp(context, &mut request.person, request.need.as_mut()).await?;
+    if let Some(summary) = args.need.summary() {
+        apply_reason(context, &mut request, summary).await?;
+    }
     let person = Uuid::from_slice(&request.person).ok();
     if let (Some(id), Some(Kind::Outpatient(slot) | Kind::Teleconsultation(slot))) =
         (args.earlier_than, request.need.as_mut().and_then(|need| need.kind.as_mut()))
@@ -133,6 +137,36 @@ pub async fn run(context: &Context, args: &FindArgs) -> Result<Exit, CommandErro
         context.print_notice(t!("cli-wait-place-nearest-clinic", command));
     }
     Ok(if response.candidates.is_empty() { Exit::NoCapacity } else { Exit::Success })
+}
+
+/// Gives a search the need that the cluster reads in a reason.
+async fn apply_reason(
+    context: &Context,
+    search: &mut SearchPlacesRequest,
+    summary: CaseSummary,
+) -> Result<(), CommandError> {
+    let request = AssessNeedRequest {
+        need: search.need.take(),
+        triage: search.triage,
+        summary: Some(summary),
+        person: search.person.clone(),
+        origin: search.origin.clone(),
+        author: search.author,
+    };
+    let assessed = request!(context, read, ReferralServiceClient::assess_need, request)?;
+
+    print_assumed_pathway(context, assessed.need.as_ref());
+    search.need = assessed.need;
+    search.triage = assessed.triage;
+    Ok(())
+}
+
+/// Warns that a need has a pathway only because its text suggests it.
+pub(crate) fn print_assumed_pathway(context: &Context, need: Option<&Need>) {
+    if let Some(need) = need.filter(|need| need.pathway_assumed) {
+        let name = tables::pathways::pathway(need.pathway).to_display_text(context.language);
+        context.print_notice(t!("pathway-assumed-from-text", name));
+    }
 }
 
 /// Warns that the recommended ward is full, or is not the one that the patient needs.

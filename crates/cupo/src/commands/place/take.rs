@@ -215,9 +215,7 @@ pub async fn extend(
         fencing: response.fencing,
         revision: response.revision,
         expire_time: response.expire_time,
-        in_the_way: Vec::new(),
-        summary_omitted: false,
-        bookings: Vec::new(),
+        ..Default::default()
     };
     print_grants(context, response).await
 }

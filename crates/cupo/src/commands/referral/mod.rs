@@ -375,6 +375,7 @@ async fn print_change(
     if response.adult_assumed {
         context.print_notice(t!("notice-adult-assumed").into());
     }
+    pathway::print_questions(context, response);
     find::print_plan(context, response.plan.as_ref());
     acknowledge::print_reminder(context, response);
     redirect::print_options(context, response);
@@ -454,6 +455,7 @@ fn create_request(args: &ReferralRequest) -> v1::CreateReferralRequest {
         person: person_bytes(args.person),
         need: Some(need::to_need_message(&args.need)),
         triage: args.triage.unwrap_or_default(),
+        summary: args.need.summary(),
         another: args.another,
         ..Default::default()
     }

@@ -1,18 +1,17 @@
-//! `cupo referral set-pathway`, and the question that leads to it.
+//! `cupo referral set-pathway`, and the questions that lead to it.
 
 use super::referral_name;
 use crate::commands::{CommandError, Context};
 use api::names::{Name, NameField};
 use api::v1;
 use api::v1::booking_service_client::BookingServiceClient;
-use api::v1::policy_service_client::PolicyServiceClient;
 use api::v1::referral_service_client::ReferralServiceClient;
 use calendar::Zone;
 use clap::Args;
 use client::{ClientError, LATEST};
 use errors::LocalError;
 use i18n::{localize, t};
-use input::values::pathways::{check_onset_day, newly_suggested, parse_pathway};
+use input::values::pathways::{check_onset_day, parse_pathway};
 use input::values::time::TimeInput;
 use input::values::{self, time};
 use output::tables;
@@ -23,12 +22,15 @@ pub struct SetPathwayArgs {
     #[arg(value_parser = values::parse_referral_id, value_name = "REFERRAL",
         help = localize(t!("help-referral-referral-number")))]
     pub id: u64,
-    #[arg(value_name = "PATHWAY", value_parser = parse_pathway, required_unless_present = "onset",
-        help = localize(t!("pathway-help")))]
+    #[arg(value_name = "PATHWAY", value_parser = parse_pathway,
+        required_unless_present_any = ["onset", "no_pathway"], help = localize(t!("pathway-help")))]
     pub pathway: Option<i32>,
     #[arg(long, value_name = "TIME", value_parser = time::parse_past_time,
         help = localize(t!("help-referral-set-pathway-time")))]
     pub onset: Option<TimeInput>,
+    #[arg(long, conflicts_with_all = ["pathway", "onset"],
+        help = localize(t!("pathway-help-decline")))]
+    pub no_pathway: bool,
 }
 
 pub(super) async fn send(
@@ -55,6 +57,7 @@ pub(super) async fn send(
         name,
         pathway: args.pathway.unwrap_or(v1::Pathway::Unspecified.into()),
         onset_time: onset.and_then(api::time::timestamp),
+        no_pathway: args.no_pathway,
         policy_version: None,
         author: context.session.author(),
         request_id,
@@ -62,55 +65,55 @@ pub(super) async fn send(
     Ok(request!(context, send, ReferralServiceClient::set_referral_pathway, request)?)
 }
 
-/// Asks about each pathway that a case's reason suggests, while its patient awaits a bed.
+/// Prints what staff have yet to answer about a new referral's pathway.
+pub(super) fn print_questions(context: &Context, response: &v1::ReferralChangeResponse) {
+    let id = response.id;
+    for pathway in &response.suggested_pathways {
+        if *pathway != response.assumed_pathway {
+            print_suggestion(context, *pathway, Some(id));
+        }
+    }
+    if response.assumed_pathway != 0 {
+        let label = || tables::pathways::pathway(response.assumed_pathway);
+        let name = label().to_display_text(context.language);
+        let code = label().to_csv_field();
+        context.print_notice(t!("pathway-assumed-for-referral", name, id, code));
+    }
+    if response.needs_onset {
+        context.print_notice(t!("pathway-onset-missing-for-referral", id));
+    }
+}
+
+/// Asks about each pathway that a case's new summary suggests.
 pub async fn ask_about_pathways(
     context: &Context,
     case: &str,
-    reason: &str,
+    suggested: &[i32],
 ) -> Result<(), CommandError> {
-    let request = v1::GetPolicyRequest::default();
-    let policy = request!(context, read, PolicyServiceClient::get_policy, request)?.policy;
-    let Some(policy) = policy else { return Ok(()) };
+    if suggested.is_empty() {
+        return Ok(());
+    }
 
-    for pathway in newly_suggested(reason, "", &policy.pathways) {
-        if let Some(command) = activation_command(context, case, pathway).await? {
-            let name = tables::pathways::pathway(pathway.into()).to_display_text(context.language);
-            context.print_notice(t!("pathway-suggested-by-summary", name, command));
-        }
+    let mut referral = case.to_owned();
+    if !matches!(case.resource(), Some(Name::Referral(_))) {
+        let request = v1::GetBookingRequest { name: referral, consistency: LATEST };
+        let found = request!(context, read, BookingServiceClient::get_booking, request)?.commitment;
+        referral = found.ok_or(ClientError::IncompleteResponse { what: "commitment" })?.referral;
+    }
+    for pathway in suggested {
+        print_suggestion(context, *pathway, referral.number());
     }
     Ok(())
 }
 
-/// Returns the command that applies a pathway to a case, unless it has it or awaits no bed. A bed
-/// without a referral has no pathway, so it needs a new search.
-async fn activation_command(
-    context: &Context,
-    case: &str,
-    pathway: v1::Pathway,
-) -> Result<Option<String>, CommandError> {
-    let code = tables::pathways::pathway(pathway.into()).to_csv_field();
-    let mut name = case.to_owned();
-    if !matches!(case.resource(), Some(Name::Referral(_))) {
-        let request = v1::GetBookingRequest { name, consistency: LATEST };
-        let found = request!(context, read, BookingServiceClient::get_booking, request)?.commitment;
-        let bed = found.ok_or(ClientError::IncompleteResponse { what: "commitment" })?;
-        if bed.referral.is_empty() {
-            let is_awaited = bed.slot_start_time.is_none()
-                && matches!(
-                    bed.status(),
-                    v1::CommitmentStatus::Held | v1::CommitmentStatus::Booked
-                );
-            return Ok(is_awaited.then(|| format!("cupo place find --kind bed --pathway {code} …")));
-        }
-        name = bed.referral;
-    }
-
-    let request = v1::GetReferralRequest { name, consistency: LATEST };
-    let found = request!(context, read, ReferralServiceClient::get_referral, request)?.referral;
-    let referral = found.ok_or(ClientError::IncompleteResponse { what: "referral" })?;
-    let applies = referral.stage() < v1::ReferralStage::Arrived
-        && referral.need.is_some_and(|need| {
-            matches!(need.kind, Some(v1::need::Kind::Bed(_))) && need.pathway() != pathway
-        });
-    Ok(applies.then(|| format!("cupo referral set-pathway {} {code}", referral.id)))
+/// Prints the command that applies a pathway. A bed without a referral has none, so it needs a new
+/// search.
+fn print_suggestion(context: &Context, pathway: i32, referral: Option<u64>) {
+    let name = tables::pathways::pathway(pathway).to_display_text(context.language);
+    let code = tables::pathways::pathway(pathway).to_csv_field();
+    let command = match referral {
+        Some(id) => format!("cupo referral set-pathway {id} {code}"),
+        None => format!("cupo place find --kind bed --pathway {code} …"),
+    };
+    context.print_notice(t!("pathway-suggested-by-summary", name, command));
 }

@@ -108,6 +108,15 @@ rows! {
     151 REFERRAL_PENDING: FailedPrecondition, Conflict,
         t!("reason-referral-pending"),
         t!("reason-referral-pending-hint");
+    940 NEEDS_BED: InvalidArgument, Usage,
+        t!("reason-needs-bed"),
+        t!("reason-needs-bed-hint");
+    941 NOT_URGENT: InvalidArgument, Usage,
+        t!("reason-not-urgent"),
+        t!("reason-not-urgent-hint");
+    942 ALREADY_REFERRED: FailedPrecondition, Conflict,
+        t!("reason-already-referred"),
+        t!("reason-already-referred-hint");
     152 EDIT_CONFLICT: Aborted, Conflict,
         t!("reason-edit-conflict"),
         t!("reason-edit-conflict-hint");

@@ -10,6 +10,7 @@ pub(super) mod past_appointments;
 mod pending_series;
 pub(super) mod recent;
 mod requests;
+mod search;
 mod series;
 pub(crate) mod stranded;
 mod take;
@@ -17,15 +18,13 @@ mod upgrade;
 mod visit_problem;
 mod ward_age;
 
-use super::referrals::patient::continue_pathway;
-use super::referrals::treatment_plan;
-use super::{appointments, details, envelopes, teleconsultations};
+use super::{appointments, envelopes, teleconsultations};
 use crate::admission::CallContext;
 use crate::errors::ApiError;
 use crate::state::{AppliedChange, GatewayState};
 use crate::streams;
 use crate::streams::bookings::{self, BookingResponses};
-use api::convert::{booking, commitment, need, place, request};
+use api::convert::{booking, commitment, place};
 use api::{FieldError, names, time, v1};
 use i18n::t;
 use ledger::model::{
@@ -85,7 +84,7 @@ impl BookingService for BookingHandler {
         look_up_request(&LookUpRequestRequest) -> LookUpRequestResponse = requests::look_up;
         record_arrival(&RecordArrivalRequest) -> ChangeResponse = record_arrival;
         resolve_request(&ResolveRequestRequest) -> LookUpRequestResponse = requests::resolve;
-        search_places(SearchPlacesRequest) -> SearchPlacesResponse = search_places;
+        search_places(SearchPlacesRequest) -> SearchPlacesResponse = search::places;
         confirm_hold(&ConfirmHoldRequest) -> ChangeResponse = confirm_hold;
         extend_hold(&ExtendHoldRequest) -> ExtendHoldResponse = extend_hold;
         transfer_booking(&TransferBookingRequest) -> GrantResponse = transfer_booking;
@@ -180,36 +179,8 @@ impl BookingService for BookingHandler {
     ) -> Result<Response<Self::StreamBookingsStream>, Status> {
         let payer = streams::rate_limit_key(&request);
         let (call, messages) = self.0.begin(request)?;
-        call.respond(bookings::open(&self.0, call, payer, ward_age::check_streamed, messages))
+        call.respond(bookings::open(&self.0, call, payer, take::check_streamed, messages))
     }
-}
-
-async fn search_places(
-    gateway: &GatewayState,
-    call: &CallContext,
-    mut input: v1::SearchPlacesRequest,
-) -> Result<v1::SearchPlacesResponse, ApiError> {
-    gateway.admit_search(call, &input).await?;
-    let view = gateway.read(call, input.consistency.as_ref()).await?;
-    if let Some(bed_need) = &mut input.need
-        && need::lacks_age_or_sex(bed_need)
-    {
-        let person = call.caller.patient(input.person.clone());
-        let author = input.author.as_ref();
-        let triage = request::parse_triage("triage", input.triage)?;
-        let stored = details::stored_age_and_sex(gateway, call, &view, author, &person, triage);
-        if let Some(known) = stored {
-            known.complete(bed_need);
-        }
-    }
-
-    let adult_assumed = input.need.as_ref().is_some_and(need::lacks_age);
-    let booked = continue_pathway(gateway, call, &view, &mut input);
-    let mut response = gateway.search_for_caller(call, &view, input).await?;
-    if let (Some(id), Some(remedies)) = (booked, &mut response.remedies) {
-        remedies.plan = treatment_plan(gateway, &view, id).await;
-    }
-    Ok(v1::SearchPlacesResponse { adult_assumed, ..response })
 }
 
 async fn record_arrival(

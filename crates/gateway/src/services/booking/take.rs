@@ -1,21 +1,22 @@
 //! Holds and books places.
 
 use super::upgrade::check_newest_rules;
-use super::ward_age::WardChoice;
+use super::ward_age::{self, WardChoice};
 use super::{created_commitments, grant_response, hold_expiry};
 use crate::admission::CallContext;
 use crate::errors::ApiError;
 use crate::limits::AGREED_DAYS_MAX;
 use crate::services::details::initial_summary;
+use crate::services::needs;
 use crate::state::GatewayState;
-use api::convert::{booking, request};
+use api::convert::{booking, place, request};
 use api::v1::ErrorReason;
 use api::{FieldError, InputError, MutatingRequest, time, v1};
 use i18n::t;
 use ledger::limits::REQUEST_SKEW_SECONDS_MAX;
 use ledger::model::{Feature, Place, Role, Status};
 use ledger::operations::Hold;
-use ledger::{Operation, Rejection, View};
+use ledger::{Command, Operation, Rejection, View};
 use replica::Consistency;
 use uuid::Uuid;
 
@@ -29,6 +30,7 @@ pub(super) async fn hold(
         Box::pin(check_agreed_transfer(gateway, call, &input, booking::parse_hold)).await?;
     }
 
+    check_can_wait(gateway, &input.legs, input.triage)?;
     let summary = initial_summary(gateway, call, &input, input.summary.as_ref())?;
     let operation = |view: &View, input: &v1::CreateHoldRequest| {
         let hold = booking::parse_hold(view, input)?;
@@ -47,6 +49,7 @@ pub(super) async fn hold(
     response.in_the_way =
         gateway.find_conflicts(call, &changed, created_commitments(&changed)).await;
     response.summary_omitted = input.summary.is_some() && summary.0.is_none();
+    response.suggested_pathways = suggested_pathways(gateway, &input.legs, input.summary.as_ref());
     Ok(response)
 }
 
@@ -60,6 +63,7 @@ pub(super) async fn book(
         Box::pin(check_agreed_transfer(gateway, call, &input, booking::parse_book_request)).await?;
     }
 
+    check_can_wait(gateway, &input.legs, input.triage)?;
     let summary = initial_summary(gateway, call, &input, input.summary.as_ref())?;
     let operation = |view: &View, input: &v1::BookRequest| {
         let hold = booking::parse_book_request(view, input)?;
@@ -85,7 +89,62 @@ pub(super) async fn book(
     response.in_the_way =
         gateway.find_conflicts(call, &changed, created_commitments(&changed)).await;
     response.summary_omitted = input.summary.is_some() && summary.0.is_none();
+    response.suggested_pathways = suggested_pathways(gateway, &input.legs, input.summary.as_ref());
     Ok(response)
+}
+
+/// Looks nothing up, so that it also recognises a slot that this node does not know yet.
+fn has_slot(legs: &[v1::Leg]) -> bool {
+    legs.iter().flat_map(|leg| &leg.candidates).any(|candidate| match &candidate.place {
+        Some(v1::place::Place::Name(name)) => name.contains("/slots/"),
+        Some(v1::place::Place::Number(number)) => {
+            matches!(place::from_number("number", *number), Ok(Place::Slot(_)))
+        }
+        None => false,
+    })
+}
+
+/// Rejects a slot for a patient who needs a bed.
+fn check_can_wait(gateway: &GatewayState, legs: &[v1::Leg], triage: i32) -> Result<(), ApiError> {
+    let triage = request::parse_triage("triage", triage)?;
+    if triage.is_none() || !has_slot(legs) {
+        return Ok(());
+    }
+    gateway.replica.with_latest_view(|view| needs::check_can_wait(view, triage))
+}
+
+/// Applies the rules of [`hold`] and [`book`] to a bulk operation.
+pub(super) fn check_streamed(
+    gateway: &GatewayState,
+    call: &CallContext,
+    view: &View,
+    command: &Command,
+) -> Result<(), FieldError> {
+    if let Operation::Hold(hold) = &command.operation
+        && needs::check_can_wait(view, hold.triage).is_err()
+        && names_slot(hold)
+    {
+        return Err(FieldError::inconsistent("triage", t!("reason-needs-bed")));
+    }
+    ward_age::check_streamed(gateway, call, view, command)
+}
+
+fn names_slot(hold: &Hold) -> bool {
+    let mut places = hold.items.iter().flat_map(|item| &item.candidates);
+    places.any(|place| matches!(place, Place::Slot(_)))
+}
+
+fn suggested_pathways(
+    gateway: &GatewayState,
+    legs: &[v1::Leg],
+    summary: Option<&v1::CaseSummary>,
+) -> Vec<i32> {
+    match summary {
+        Some(summary) if !summary.reason.is_empty() && !has_slot(legs) => {
+            needs::suggested_for_chosen_ward(&gateway.replica.view(), summary)
+        }
+        _ => Vec::new(),
+    }
 }
 
 /// Returns the request ID of the hold that replaces a booking. It is far from the booking's own,
@@ -132,12 +191,7 @@ async fn check_agreed_transfer<T: MutatingRequest + Sync>(
     let Some(agreed) = hold.agreed.0 else { return Ok(()) };
 
     let author = call.caller.resolve_author(input.author())?;
-    let has_slot = hold
-        .items
-        .iter()
-        .flat_map(|item| &item.candidates)
-        .any(|place| matches!(place, Place::Slot(_)));
-    if has_slot || author.is_some_and(|author| author.role == Role::Citizen) {
+    if names_slot(&hold) || author.is_some_and(|author| author.role == Role::Citizen) {
         return Err(FieldError::inconsistent("agreed_time", t!("api-agreed-time-needs-bed")).into());
     }
     let now = gateway.now(&view);

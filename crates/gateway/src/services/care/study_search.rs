@@ -6,6 +6,7 @@ use crate::admission::{CallContext, SearchKind};
 use crate::errors::ApiError;
 use crate::limits::{CANDIDATES_DEFAULT, STUDY_OPTIONS_MAX};
 use crate::search::{place_candidate, slots};
+use crate::services::needs::{self, Record, Requester, Stated};
 use crate::state::GatewayState;
 use api::convert::care::study;
 use api::convert::{need, place, request};
@@ -87,6 +88,8 @@ fn parse_wanted(
     };
     let new = |person, visit_need| new_study(input.specialty, person, visit_need);
     if let Some(visit_need) = &input.visit_need {
+        let stated = Stated::new(Some(visit_need), 0, Requester::Public, now);
+        needs::assess(view, &stated, &Record::UNKNOWN)?;
         match need::read(visit_need, now).map_err(|error| error.within("visit_need"))?.kind {
             NeedKind::Slot { specialty, .. } if !specialty.is_study() => {}
             _ => return Err(not_a_consultation("visit_need").into()),

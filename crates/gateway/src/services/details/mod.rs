@@ -22,7 +22,7 @@ pub(super) use encryption::{
 };
 pub(super) use read::details as get_details;
 pub(super) use registration::{facility_copy, known_patient};
-pub(super) use repeated::completed_summary;
+pub(super) use repeated::{completed_summary, stored_summary};
 pub(super) use sources::{apply_curp, store_from_account, store_from_feed};
 pub(crate) use write::mark_phone_verified;
 pub(super) use write::{initial_summary, tag_contacts_of_representatives};

@@ -5,6 +5,7 @@ use crate::admission::CallContext;
 use crate::state::GatewayState;
 use api::convert::request;
 use api::v1;
+use ledger::View;
 use ledger::model::{Case, Referral};
 
 /// Returns a request's summary, with its gaps filled from the sender's pending emergency. The
@@ -53,6 +54,15 @@ fn pending_summary(
             && is_own(it)
     })?;
 
+    stored_summary(gateway, &view, Case::OfReferral { referral })
+}
+
+/// Returns a case's summary for the cluster's own use. It checks no access.
+pub(in crate::services) fn stored_summary(
+    gateway: &GatewayState,
+    view: &View,
+    case: Case,
+) -> Option<v1::CaseSummary> {
     let keys = gateway.details_keys().ok()?;
-    decrypt_summary(&keys, view.case_summary(Case::OfReferral { referral })?)
+    decrypt_summary(&keys, view.case_summary(case)?)
 }

@@ -11,6 +11,7 @@ use super::registration::has_numbers;
 use crate::access::{Resource, Viewer};
 use crate::admission::CallContext;
 use crate::errors::ApiError;
+use crate::services::needs;
 use crate::state::GatewayState;
 use api::convert::{details, request};
 use api::{FieldError, MutatingRequest, Problem, names, v1};
@@ -200,10 +201,13 @@ pub(super) async fn put_summary(
         input.summary.as_ref().ok_or_else(|| FieldError::new("summary", Problem::Missing))?;
     let summary = details::validate_summary(summary).map_err(|error| error.within("summary"))?;
     let value = encrypt_summary(&*gateway.details_keys()?, Binding::Summary(case), &summary);
-    let age = corrected_age_of_case(&gateway.replica.view(), case, summary.age_years);
+    let before = gateway.replica.view();
+    let age = corrected_age_of_case(&before, case, summary.age_years);
     let operation = Operation::PutSummary(PutSummary { case, value, age });
     let revision = apply(gateway, call, input, operation).await?;
-    Ok(v1::ChangeResponse { revision, ..Default::default() })
+
+    let suggested_pathways = needs::suggested_by_summary(gateway, &before, case, &summary);
+    Ok(v1::ChangeResponse { revision, suggested_pathways, ..Default::default() })
 }
 
 /// Validates and encrypts the summary of a request that creates a case. It is left out if it cannot

@@ -63,5 +63,5 @@ fn group(count: u32, bed: BedType, sex: Sex) -> v1::PatientGroup {
     let bed = v1::BedNeed { area: area as i32, age_group: age as i32, isolation, ventilator };
     let need =
         v1::Need { kind: Some(v1::need::Kind::Bed(bed)), sex: sex as i32, ..Default::default() };
-    v1::PatientGroup { count, triage: triage.into(), need: Some(need) }
+    v1::PatientGroup { count, triage: triage.into(), need: Some(need), ..Default::default() }
 }

@@ -5,6 +5,7 @@ use crate::access::operations;
 use crate::admission::CallContext;
 use crate::blocking::spawn_blocking;
 use crate::errors::ApiError;
+use crate::services::needs;
 use crate::state::GatewayState;
 use api::convert::{incident, request};
 use api::v1::ErrorReason;
@@ -76,7 +77,8 @@ async fn place<T: MutatingRequest + Sync>(
     gateway.check_access(call, &view, &operations::incident(&view, &batch.target)?)?;
     let uuid = request::parse_uuid("request_id", input.request_id())?;
     let mut operation = AddIncidentPatients { target: batch.target, patients: Vec::new() };
-    let patients = incident::parse_patients(&view, batch.groups, batch.deceased_count)?;
+    let groups = needs::assess_groups(&view, batch.groups, request::creation_time(uuid))?;
+    let patients = incident::parse_patients(&view, &groups, batch.deceased_count)?;
     for (patient, row) in patients.into_iter().zip(0..) {
         operation.patients.push(IncidentPatient {
             person: person_id(uuid, row),

@@ -1,14 +1,14 @@
 //! The referral service: requesting a place, and following the patient until the counter-referral.
 
 pub(crate) mod alerts;
+mod create;
 mod emergency_queue;
 mod ending;
 pub(crate) mod history;
 pub(crate) mod list;
-pub(super) mod patient;
 mod set_pathway;
 
-use super::{deaths, details};
+use super::{deaths, details, needs};
 use crate::access::{CareParties, Resource};
 use crate::admission::CallContext;
 use crate::errors::ApiError;
@@ -20,7 +20,7 @@ use api::convert::{
 use api::v1::ErrorReason;
 use api::{FieldError, InputError, MutatingRequest, Problem, names, v1};
 use i18n::t;
-use ledger::model::{NeedKind, Referral, ReferralId, Revision, Role};
+use ledger::model::{Moment, NeedKind, Referral, ReferralId, RequestId, Revision, Role, Stage};
 use ledger::operations::{InitialOffering, RedirectReferral, RequestReferral, TriageReferral};
 use ledger::{Done, Operation, View};
 use replica::Consistency;
@@ -34,6 +34,7 @@ pub(crate) struct ReferralHandler(pub Arc<GatewayState>);
 
 impl ReferralService for ReferralHandler {
     unary! {
+        assess_need(&AssessNeedRequest) -> AssessNeedResponse = needs::preview;
         get_emergency_queue(&GetEmergencyQueueRequest) -> GetEmergencyQueueResponse =
             emergency_queue::get;
         list_referral_history(&ListReferralHistoryRequest) -> ListReferralHistoryResponse =
@@ -63,7 +64,7 @@ impl ReferralService for ReferralHandler {
         }
         let summary = details::initial_summary(&self.0, &call, &input, input.summary.as_ref());
         let summary_omitted = input.summary.is_some() && summary.is_ok_and(|it| it.0.is_none());
-        let response = self.create_for_patient(&call, &input).await;
+        let response = self.assess_and_create(&call, &input).await;
         let suggestion = triage_suggestion(input.findings.as_ref());
         let response = response.map(|response| v1::ReferralChangeResponse {
             suggestion,
@@ -78,6 +79,9 @@ impl ReferralService for ReferralHandler {
         request: Request<v1::TriageReferralRequest>,
     ) -> Result<Response<v1::ReferralChangeResponse>, Status> {
         let (call, input) = self.0.begin(request)?;
+        if let Err(error) = self.check_new_triage(&call, &input).await {
+            return call.respond(Err(error));
+        }
         let advice = self.plan_nearer_bed(&call, &input).await;
         let operation = |_: &View, input: &_| {
             Ok(Operation::TriageReferral(TriageReferral {
@@ -262,6 +266,36 @@ impl ReferralHandler {
         planned
     }
 
+    /// Rejects a triage level that is too urgent for the appointment that a referral is for. The
+    /// ledger answers a retry, and a caller who may not read the referral.
+    async fn check_new_triage(
+        &self,
+        call: &CallContext,
+        input: &v1::TriageReferralRequest,
+    ) -> Result<(), ApiError> {
+        let change = referral::parse_triage_request(input)?;
+        let mut view = self.0.replica.view();
+        if view.referral(change.referral).is_none() {
+            view = self.0.replica.read(Consistency::Linearizable, call.deadline).await?;
+        }
+
+        let request = RequestId::Unique(request::parse_uuid("request_id", &input.request_id)?);
+        let Some(current) = view.referral(change.referral).filter(|it| {
+            matches!(it.need.kind, NeedKind::Slot { .. })
+                && it.stage < Stage::Arrived
+                && view.cached_outcome(&request).is_none()
+                && list::is_visible(&self.0, call, &view, it)
+        }) else {
+            return Ok(());
+        };
+        let changed = Referral {
+            triage: change.triage.or(current.triage),
+            suggested: change.suggested.or(current.suggested),
+            ..current.clone()
+        };
+        needs::check_can_wait(&view, changed.urgency())
+    }
+
     /// When a patient's triage level becomes urgent, looks for a bed nearer to them than the one
     /// that their referral currently holds.
     async fn plan_nearer_bed(
@@ -377,14 +411,18 @@ pub(super) async fn treatment_plan(
     plan_message(view, &router::plan_referral_treatment(&index, view, referral, gateway.now(view))?)
 }
 
+/// Returns when a request was first made, which is the same for each of its attempts.
+fn request_time(input: &v1::CreateReferralRequest) -> Result<Moment, FieldError> {
+    Ok(request::creation_time(request::parse_uuid("request_id", &input.request_id)?))
+}
+
 /// Builds the `RequestReferral` operation from the request, and resolves its preferred ward. The
 /// caller fills in `initial_offering` (the first places to offer) afterwards.
 fn referral_request(
     view: &View,
     input: &v1::CreateReferralRequest,
 ) -> Result<(RequestReferral, Option<WardChoice>), InputError> {
-    let made = request::creation_time(request::parse_uuid("request_id", &input.request_id)?);
-    let operation = referral::parse_request(view, input, made)?;
+    let operation = referral::parse_request(view, input, request_time(input)?)?;
     let expected = pathway::parse_expected_tier(input.expected_tier)?;
     if input.preferred_ward.is_empty() {
         return Ok((operation, None));

@@ -1,4 +1,4 @@
-//! Corrects a referral's pathway, or the time from which its limit runs.
+//! Confirms, corrects or removes a referral's pathway, or the time from which its limit runs.
 
 use super::{alerts, state_response, treatment_plan};
 use crate::admission::CallContext;
@@ -8,7 +8,7 @@ use api::convert::pathway;
 use api::v1::{self, ErrorReason};
 use api::{FieldError, Problem, names, time};
 use i18n::t;
-use ledger::model::{Referral, Revision};
+use ledger::model::{AddedField, Referral, Revision};
 use ledger::operations::SetPathway;
 use ledger::{Operation, View};
 
@@ -22,15 +22,20 @@ pub(super) async fn apply(
     let referral = names::referral("name", &input.name)?;
     let pathway = pathway::parse_optional(input.pathway)?;
     let onset = input.onset_time.map(|onset| time::moment(FIELD, &onset)).transpose()?;
+    if input.no_pathway && (pathway.is_some() || onset.is_some()) {
+        let other = if pathway.is_some() { "pathway" } else { FIELD };
+        return Err(FieldError::new("no_pathway", Problem::MutuallyExclusive { other }).into());
+    }
     if let Some(onset) = onset {
         pathway::check_onset(onset, gateway.clock.now())
             .map_err(|texts| FieldError::inconsistent(FIELD, texts))?;
-    } else if pathway.is_none() {
+    } else if pathway.is_none() && !input.no_pathway {
         return Err(FieldError::new(FIELD, Problem::Missing).into());
     }
 
-    let operation =
-        |_: &View, _: &_| Ok(Operation::SetPathway(SetPathway { referral, pathway, onset }));
+    let decline = AddedField(input.no_pathway.then_some(true));
+    let correction = SetPathway { referral, pathway, onset, decline };
+    let operation = |_: &View, _: &_| Ok(Operation::SetPathway(correction.clone()));
     let mut response = match gateway.change(call, input, operation).await {
         Err(error) if error.reason() == ErrorReason::OutOfBounds => {
             return Err(FieldError::inconsistent(FIELD, t!("pathway-onset-needs-pathway")).into());

@@ -69,6 +69,7 @@ pub(super) async fn get(
     Ok(v1::GetAlertResponse {
         urgency: shown.urgency().map_or(0, |triage| triage as i32),
         pathway: shown.need.pathway.0.map_or(0, |pathway| pathway as i32),
+        pathway_assumed: shown.need.has_assumed_pathway(),
         ward_kind: view.service(alert.bed.ward).map(|it| service::kind_message(it.profile.kind)),
         origin: shown.managing_facility().and_then(|id| coordination::facility_contact(&view, id)),
         announced_time: time::timestamp(shown.announced_arrival),

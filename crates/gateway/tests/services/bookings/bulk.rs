@@ -46,6 +46,25 @@ async fn send_on_stream(
 }
 
 #[tokio::test]
+async fn emergency_gets_a_bed_but_no_slot() {
+    let world = set_up(1).await;
+    let slot = ledger::model::SlotId { agenda: ledger::model::AgendaId(0), index: 0 };
+    let book_red = |place| {
+        let triage = v1::Triage::Red.into();
+        let take = v1::BulkTake { candidates: vec![place], triage, ..Default::default() };
+        v1::Operation { operation: Some(Asked::Book(take)) }
+    };
+    let places = [api::convert::place::number(ledger::model::Place::Slot(slot)), WARD_PLACE_NUMBER];
+
+    let messages = vec![message(&request_id(), 1, places.map(book_red).into())];
+    let responses = send_on_stream(&world, messages).await.expect("the stream has no error");
+
+    let [slot, bed] = &responses[0].outcomes[..] else { panic!("{responses:?}") };
+    assert_eq!(slot.metadata["field"], "triage");
+    assert!(bed.commitment.is_some(), "{bed:?}");
+}
+
+#[tokio::test]
 async fn messages_are_answered_in_order_and_applied_once() {
     let world = set_up(100).await;
     let stream = request_id();

@@ -370,10 +370,11 @@ async fn emergency_opens_no_details_to_the_sending_facility() {
 #[tokio::test]
 async fn urgent_referral_without_a_booking_opens_no_details() {
     let scenario = Scenario::with_name().await;
+    let unavailable = v1::BedNeed { area: v1::BedArea::Burns.into(), ..Default::default() };
     let request = v1::CreateReferralRequest {
         origin: format!("facilities/{HOSPITAL}"),
         person: scenario.patient_id(),
-        need: Some(super::need()),
+        need: Some(v1::Need { kind: Some(v1::need::Kind::Bed(unavailable)), ..super::need() }),
         triage: v1::Triage::Red.into(),
         request_id: request_id(),
         ..Default::default()

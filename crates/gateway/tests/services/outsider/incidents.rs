@@ -48,7 +48,12 @@ impl Crash {
             title: "Choque".into(),
             site: Some(SITE),
             justification: v1::JustificationReason::LifeInDanger.into(),
-            groups: vec![v1::PatientGroup { count: 1, triage: triage.into(), need }],
+            groups: vec![v1::PatientGroup {
+                count: 1,
+                triage: triage.into(),
+                need,
+                ..Default::default()
+            }],
             request_id: request_id(),
             ..Default::default()
         };

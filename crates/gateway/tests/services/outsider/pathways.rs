@@ -9,6 +9,8 @@ use api::v1::event::Happening;
 use input::policy::example_pathways;
 use ledger::model::Role;
 
+const EMERGENCY_HOSPITAL: &str = "OCIMB000046";
+
 /// Returns whether each of a referral's needs and decisions suggests a diagnosis.
 fn suggests_diagnosis(events: Vec<v1::Event>, referral: &str) -> Vec<bool> {
     let mut found = Vec::new();
@@ -34,7 +36,10 @@ async fn referred_scenario() -> (Scenario, String) {
         request_id: request_id(),
     };
     scenario.node.world.policies().await.put_policy(put).await.expect("put the policy");
-    let bed = v1::BedNeed { area: v1::BedArea::General.into(), ..Default::default() };
+    scenario.node.world.import(vec![crate::pathways::with(EMERGENCY_HOSPITAL, &[])]).await;
+    scenario.node.world.report(EMERGENCY_HOSPITAL, 1, 3).await;
+
+    let bed = v1::BedNeed { area: v1::BedArea::Emergency.into(), ..Default::default() };
     let request = v1::CreateReferralRequest {
         person: scenario.patient_id(),
         need: Some(v1::Need {
@@ -73,7 +78,7 @@ async fn search_continues_the_pathway_only_for_the_referrals_readers() {
     let (scenario, _) = referred_scenario().await;
     let clerk = scenario.staff(20, Role::Desk, PATIENT_HOSPITAL);
     for (caller, expected) in [(scenario.outsider(), true), (clerk, false)] {
-        let bed = v1::BedNeed { area: v1::BedArea::General.into(), ..Default::default() };
+        let bed = v1::BedNeed { area: v1::BedArea::Emergency.into(), ..Default::default() };
         let request = v1::SearchPlacesRequest {
             need: Some(v1::Need { kind: Some(v1::need::Kind::Bed(bed)), ..need() }),
             person: scenario.patient_id(),

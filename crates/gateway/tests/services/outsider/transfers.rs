@@ -93,6 +93,7 @@ async fn summary_is_stored_with_its_booking_or_referral() {
         person: scenario.patient_id(),
         need: Some(super::need()),
         summary: summary.clone(),
+        another: true,
         request_id: request_id(),
         ..Default::default()
     };

@@ -16,6 +16,7 @@ fn crash(green: u32, red: u32) -> v1::CreateIncidentRequest {
         count,
         triage: triage.into(),
         need: Some(need.clone()),
+        ..Default::default()
     };
     v1::CreateIncidentRequest {
         title: "Choque".into(),
@@ -89,7 +90,12 @@ async fn labour_and_newborns_go_first_within_their_level() {
     for area in [Labour, Newborn] {
         let bed = v1::BedNeed { area: area.into(), ..Default::default() };
         let need = Some(v1::Need { kind: Some(v1::need::Kind::Bed(bed)), ..Default::default() });
-        request.groups.push(v1::PatientGroup { count: 1, triage: v1::Triage::Green.into(), need });
+        request.groups.push(v1::PatientGroup {
+            count: 1,
+            triage: v1::Triage::Green.into(),
+            need,
+            ..Default::default()
+        });
     }
     let opened = desk.create_incident(request).await.expect("open").into_inner();
     let areas = opened.patients.into_iter().filter_map(|patient| {

@@ -16,17 +16,13 @@ use crate::values::error::{ValueError, invalid};
 use api::AGE_YEARS_MAX;
 use api::convert::need::{
     bed_age_group, class_of_years, fits_group, fits_years, has_cots, is_outside_age_group,
-    is_too_urgent_for_appointment,
 };
 use api::limits::{ADOLESCENT_YEARS, ADULT_YEARS, CASE_REASON_BYTES_MAX};
 use api::v1::need::Kind;
-use api::v1::{
-    AgeClass, AgeGroup, BedArea, BedNeed, CaseSummary, Need, Pathway, PathwayRule, Sex, SlotNeed,
-    Triage,
-};
-pub(super) use hints::suggest;
+use api::v1::{AgeClass, AgeGroup, BedArea, BedNeed, CaseSummary, Need, Sex, SlotNeed, Triage};
+pub use hints::Hints;
 use i18n::t;
-pub use onset::{Onset, mentions_time, read_onset};
+pub use onset::{Onset, read_onset};
 pub use vocabulary::{VOCABULARY_BYTES_MAX, Vocabulary};
 
 /// Maximum length of the text that describes a need, in characters. It has room for the longest
@@ -104,6 +100,13 @@ impl ParsedNeed {
         Ok(need)
     }
 
+    /// Returns what a reason for care says about a patient who needs a bed: their age, sex,
+    /// pregnancy and equipment. Returns `None` if it contradicts itself.
+    #[must_use]
+    pub fn from_reason(reason: &str) -> Option<Self> {
+        Self::parse(&format!("emergency reason: {reason}")).ok()
+    }
+
     /// Converts an API `Need` and its triage level. The result has no patient data.
     #[must_use]
     pub fn from_need(need: &Need, triage: i32) -> Self {
@@ -122,6 +125,7 @@ impl ParsedNeed {
             triage,
             capabilities: need.capabilities.clone(),
             pathway: need.pathway,
+            declines_pathway: need.no_pathway,
             age_class: need.age_class(),
             is_pregnant: need.pregnant,
             ..Self::default()
@@ -177,77 +181,42 @@ impl ParsedNeed {
         self.unclear_triage.as_ref()
     }
 
-    /// Returns those of the policy's pathways that the reason suggests, until staff choose one or
-    /// decline them. No bed may be offered meanwhile.
-    // The services cannot check this, because a need in the API has no reason.
-    #[must_use]
-    pub fn unanswered_pathways(&self, rules: &[PathwayRule]) -> Vec<Pathway> {
-        if self.pathway != 0 || self.declines_pathway || self.specialty != 0 {
-            return Vec::new();
-        }
-
-        let mut suggested = self.suggested_pathways();
-        suggested.retain(|pathway| rules.iter().any(|rule| rule.pathway() == *pathway));
-        suggested
-    }
-
-    /// Returns the pathways that the reason hints at for this patient.
-    fn suggested_pathways(&self) -> Vec<Pathway> {
-        if self.is_pregnant_patient() {
-            return hints::suggest_in_pregnancy(&self.summary.reason);
-        }
-
-        let mut suggested = suggest(&self.summary.reason);
-        if self.age_class == AgeClass::Newborn {
-            suggested.retain(|pathway| *pathway != Pathway::Obstetric);
-        }
-        suggested
-    }
-
-    /// Returns this need without the refusal that it kept from `earlier`, if its reason now
-    /// suggests a pathway that staff were not asked about.
-    #[must_use]
-    pub fn without_outdated_refusal(self, earlier: &Self) -> Option<Self> {
-        let declined = earlier.suggested_pathways();
-        let is_outdated = self.declines_pathway
-            && earlier.declines_pathway
-            && self.suggested_pathways().iter().any(|it| !declined.contains(it));
-        is_outdated.then_some(Self { declines_pathway: false, ..self })
-    }
-
-    /// Returns the need to search for.
+    /// Returns the stated need, which the gateway then assesses.
     ///
     /// # Errors
-    /// Fails if neither a bed nor a specialty was named, or if the urgency is unclear or too high
-    /// for an appointment.
+    /// Fails if no bed, specialty or pathway was named, or if the urgency is unclear.
     pub fn to_need(&self) -> Result<Need, ValueError> {
         if let Some(error) = &self.unclear_triage {
             return Err(error.clone());
         }
-        let slot = SlotNeed { specialty: self.specialty, ..SlotNeed::default() };
-        let kind = if self.bed.area != 0 {
-            Kind::Bed(BedNeed { age_group: self.age_group().into(), ..self.bed })
-        } else if self.specialty == 0 {
+        if [self.bed.area, self.specialty, self.pathway] == [0; 3] {
             return Err(invalid(t!("input-need-has-no-service")));
-        } else if is_too_urgent_for_appointment(self.triage) {
-            return Err(invalid(t!("input-red-orange-cannot-wait")));
+        }
+        Ok(self.to_partial_need())
+    }
+
+    /// Returns what is stated so far. Without a specialty it is for a bed, which may lack its area.
+    #[must_use]
+    pub fn to_partial_need(&self) -> Need {
+        let mut need = Need {
+            sex: self.summary.sex,
+            capabilities: self.capabilities.clone(),
+            pathway: self.pathway,
+            no_pathway: self.declines_pathway,
+            complete: true,
+            ..Need::default()
+        };
+
+        let slot = SlotNeed { specialty: self.specialty, ..SlotNeed::default() };
+        need.kind = Some(if self.bed.area != 0 || self.specialty == 0 {
+            self.describe_patient(&mut need);
+            Kind::Bed(BedNeed { age_group: self.age_group().into(), ..self.bed })
         } else if self.is_remote {
             Kind::Teleconsultation(slot)
         } else {
             Kind::Outpatient(slot)
-        };
-
-        let mut need = Need {
-            kind: Some(kind),
-            sex: self.summary.sex,
-            capabilities: self.capabilities.clone(),
-            pathway: self.pathway,
-            ..Need::default()
-        };
-        if self.bed.area != 0 {
-            self.describe_patient(&mut need);
-        }
-        Ok(need)
+        });
+        need
     }
 
     /// Fills in the fields that only a need for a bed has.
@@ -259,14 +228,6 @@ impl ParsedNeed {
         need.pregnant = self.is_pregnant_patient();
         if need.pregnant {
             need.set_sex(Sex::Female);
-        }
-        need.preferred_capabilities =
-            hints::preferred_capabilities(&self.summary.reason, self.pathway);
-
-        if self.pathway == 0 && is_too_urgent_for_appointment(self.triage) {
-            let mut required = hints::required_capabilities(&self.summary.reason);
-            required.retain(|code| !need.capabilities.contains(code));
-            need.capabilities.append(&mut required);
         }
     }
 

@@ -3,8 +3,7 @@
 use super::vocabulary::{Role, Vocabulary};
 use super::words::{self, Gap, Phrase};
 use crate::values::time::{TimeInput, parse_past_time};
-use api::v1::PathwayRule;
-use ledger::model::{Moment, Pathway};
+use ledger::model::{Moment, PathwayRule};
 
 const MINUTE_SECONDS: u32 = 60;
 const HOUR_SECONDS: u32 = 60 * MINUTE_SECONDS;
@@ -78,21 +77,12 @@ enum Event {
     Unknown,
 }
 
-/// Returns whether a reason has any time of day or period.
-#[must_use]
-pub fn mentions_time(reason: &str) -> bool {
-    let vocabulary = Vocabulary::current();
-    let phrases = words::scan(reason, &vocabulary);
-    (0..phrases.len()).any(|index| time_at(&phrases, index).is_some())
-}
-
 /// Returns the time that a reason gives for the start of a rule's limit.
 ///
 /// A rule that counts from the diagnosis ignores the first symptom, unless that is too long ago for
 /// its fallback.
 #[must_use]
 pub fn read_onset(reason: &str, rule: &PathwayRule) -> Option<Onset> {
-    let pathway = Pathway::ALL.into_iter().find(|it| *it as i32 == rule.pathway)?;
     let vocabulary = Vocabulary::current();
     let phrases = words::scan(reason, &vocabulary);
     let times = (0..phrases.len()).filter_map(|index| {
@@ -100,10 +90,10 @@ pub fn read_onset(reason: &str, rule: &PathwayRule) -> Option<Onset> {
         Some((time, event_of(&phrases, index, end, rule)))
     });
 
-    let counts_from_symptom = rule.within_onset.is_some();
+    let counts_from_symptom = rule.onset_limit_seconds.0.is_some();
     let relevant = times.filter_map(|(time, event)| {
         let is_too_late =
-            matches!(time, Onset::Ago(seconds) if pathway.is_too_late_for_fallback(seconds.into()));
+            matches!(time, Onset::Ago(seconds) if rule.pathway.is_too_late_for_fallback(seconds.into()));
         match event {
             Event::Diagnosis => (!counts_from_symptom).then_some(time),
             _ if !counts_from_symptom && !is_too_late => None,
@@ -196,7 +186,8 @@ fn event_of(phrases: &[Phrase<'_>], start: usize, end: usize, rule: &PathwayRule
     let is_symptom = |it: &Phrase<'_>| {
         is_in(&SYMPTOM_WORDS, it)
             || is_in(&COURSE_WORDS, it)
-            || it.is_affirmed() && it.term.pathway == Some(rule.pathway())
+            || it.is_affirmed()
+                && it.term.pathway.is_some_and(|it| it as i32 == rule.pathway as i32)
     };
     let is_content = |it: &&Phrase<'_>| {
         is_in(&DIAGNOSIS_WORDS, it)
@@ -220,13 +211,24 @@ fn event_of(phrases: &[Phrase<'_>], start: usize, end: usize, rule: &PathwayRule
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::values::need::ParsedNeed;
+    use crate::values::need::{Hints, ParsedNeed};
+    use ledger::model::{AddedField, CapabilitySet, Pathway};
 
+    /// Reads the onset for the suggested pathway. Only a stroke counts from the first symptom.
     fn read(text: &str) -> Option<Onset> {
-        let rules = crate::policy::example_pathways();
-        let typed = ParsedNeed::parse(text).expect(text);
-        let pathway = typed.unanswered_pathways(&rules)[0];
-        read_onset(&typed.summary.reason, rules.iter().find(|it| it.pathway() == pathway).unwrap())
+        let reason = ParsedNeed::parse(text).expect(text).summary.reason;
+        let suggested = Hints::read(&reason).pathways_for(&api::v1::Need::default());
+        let pathway = Pathway::from_number(suggested[0] as u8).unwrap();
+        let rule = PathwayRule {
+            pathway,
+            primary: CapabilitySet::default(),
+            limit_seconds: 7_200,
+            fallback: CapabilitySet::default(),
+            is_approved: false,
+            onset_limit_seconds: AddedField((pathway == Pathway::Stroke).then_some(16_200)),
+            door_seconds: AddedField(None),
+        };
+        read_onset(&reason, &rule)
     }
 
     fn minutes(count: u32) -> Onset {

@@ -100,26 +100,6 @@ fn what_a_hospital_lacks_is_needed_and_stays_in_the_reason() {
 }
 
 #[test]
-fn reason_names_the_capabilities_that_an_emergency_needs() {
-    for (text, required, preferred) in [
-        ("tumor cerebral requiere neurocirugía rojo", "neurosurgery", ""),
-        ("UCI hiperkalemia requiere hemodiálisis rojo", "dialysis", ""),
-        ("UCI no requiere diálisis rojo", "", ""),
-        ("UCI ERC en diálisis, neumonía, rojo", "", ""),
-        ("UCI postoperado de neurocirugía rojo", "", ""),
-        ("UCI inestabilidad hemodinámica rojo", "", ""),
-        ("cama requiere diálisis amarillo", "", ""),
-        ("EVC hemorrágico rojo +código-cerebro", "", "neurosurgery"),
-        ("EVC isquémico vs hemorrágico rojo +código-cerebro", "", ""),
-    ] {
-        let need = parse(text).to_need().expect(text);
-
-        assert_eq!(need.capabilities.concat(), required, "{text}");
-        assert_eq!(need.preferred_capabilities.concat(), preferred, "{text}");
-    }
-}
-
-#[test]
 fn misspelt_words_are_corrected_and_reported() {
     for (text, meant, corrected) in [
         ("uci ventilaodr", "uci ventilador", "ventilador"),
@@ -155,8 +135,6 @@ fn incomplete_or_contradictory_text_is_rejected() {
         ("labor hombre", "corrige el sexo"),
         ("uci 700 años", "130"),
         ("uci no rojo", "con su color"),
-        ("cardiología rojo", "pide una cama"),
-        ("cardiología naranja", "pide una cama"),
         ("cirugía", "cirugía general o"),
         (&long, "demasiado largo"),
     ] {
@@ -246,11 +224,11 @@ fn sentences_from_desks_are_understood() {
     let describe = |text| {
         let typed = ParsedNeed::parse(text)?;
         let need = typed.to_need()?;
-        let pathways: Vec<_> = typed
-            .unanswered_pathways(&crate::policy::example_pathways())
-            .iter()
-            .map(|it| name(it.as_str_name(), "PATHWAY_"))
-            .collect();
+        let mut suggested = Hints::read(&typed.summary.reason).pathways_for(&need);
+        suggested.retain(|_| typed.specialty == 0);
+        suggested.sort();
+        let pathways: Vec<_> =
+            suggested.iter().map(|it| name(it.as_str_name(), "PATHWAY_")).collect();
         let columns = [
             name(typed.bed.area().as_str_name(), "BED_AREA_"),
             yes_or_no(typed.bed.ventilator),
@@ -341,19 +319,6 @@ fn age_from_the_record_refines_but_never_overrides_the_text() {
         let need = typed.to_need().unwrap();
         assert_eq!((need.age_class(), need.age_years), expected, "{text} {years}");
         assert!(api::convert::need::read(&need, Moment::ZERO).is_ok(), "{text} {years}");
-    }
-}
-
-#[test]
-fn chosen_pathway_prefers_the_capability_for_the_injury() {
-    for (text, expected) in [
-        ("TCE rojo +código-trauma", &["neurosurgery"][..]),
-        ("EVC hemorrágico rojo +código-cerebro", &["neurosurgery"]),
-        ("TCE rojo", &[]),
-        ("EVC isquémico rojo +código-cerebro", &[]),
-        ("HPAF choque hemorrágico sin TCE rojo +código-trauma", &[]),
-    ] {
-        assert_eq!(parse(text).to_need().unwrap().preferred_capabilities, expected, "{text}");
     }
 }
 

@@ -1,7 +1,7 @@
 //! Referring a patient from a consultation, to a specialty or to an emergency room.
 
-use crate::components::pathway;
-use crate::referrals::{self, page::ReferralView};
+use crate::referrals::send::{Attempt, Draft};
+use crate::referrals::{self, page::ReferralView, pathway_answers};
 use crate::request::cases::Case;
 use crate::request::context::RequestContext;
 use crate::request::error::PageError;
@@ -10,10 +10,10 @@ use crate::ui::{self, Button, Field, Notice};
 use crate::ward::options;
 use api::Order as _;
 use api::convert::service::is_study;
+use api::names::last_segment;
 use api::v1::need::Kind;
-use api::v1::{self, ReferralStage as Stage};
+use api::v1::{self, ErrorReason};
 use i18n::t;
-use input::values::need::ParsedNeed;
 use ledger::limits::REASON_BYTES_MAX;
 use maud::{Html, html};
 use output::tables::{labels, pathways};
@@ -37,36 +37,19 @@ struct ReferralForm {
     again: Flag,
     /// The emergency pathway that the user chose.
     code: Option<i32>,
-    /// The answer to a suggested pathway; 0 declines it.
-    pathway: Option<i32>,
 }
 
 impl ReferralForm {
-    /// Returns the specialty, or `None` for an emergency room.
-    fn specialty(&self) -> Result<Option<i32>, PageError> {
-        let number = (self.to != EMERGENCY).then(|| self.to.parse());
-        number.transpose().map_err(|_| PageError::NotFound)
+    fn need(&self) -> Result<v1::Need, PageError> {
+        let kind = if self.to == EMERGENCY {
+            Kind::Bed(v1::BedNeed { area: v1::BedArea::Emergency.into(), ..Default::default() })
+        } else {
+            let specialty = self.to.parse().map_err(|_| PageError::NotFound)?;
+            Kind::Outpatient(v1::SlotNeed { specialty, ..Default::default() })
+        };
+        let pathway = self.code.unwrap_or(v1::Pathway::Unspecified.into());
+        Ok(v1::Need { kind: Some(kind), pathway, ..Default::default() })
     }
-
-    /// Returns an emergency as a desk would have typed it, so that the same rules route it.
-    fn emergency(&self, summary: v1::CaseSummary) -> ParsedNeed {
-        let mut typed = ParsedNeed::default();
-        typed.set_area(v1::BedArea::Emergency);
-        typed.triage = self.triage;
-        typed.summary = summary;
-        match self.pathway.or(self.code) {
-            Some(0) => typed.declines_pathway = true,
-            Some(pathway) => typed.pathway = pathway,
-            None => {}
-        }
-        typed
-    }
-}
-
-enum Attempt {
-    Sent(u64),
-    /// The reason suggests a pathway, and the user must answer first.
-    Question(Notice),
 }
 
 /// Renders the form, which posts `fields`, and sends the referral.
@@ -81,22 +64,23 @@ pub async fn panel(
     let mut question = None;
     let mut send = Button::submit(t!(context, "web-consulting-send-referral"));
     if context.is_post() {
-        let form: ReferralForm = context.form()?;
-        if let Some(id) = open_duplicate(context, case, &form).await? {
-            let link = Button::link(t!(context, "web-ward-referral-id", id), referrals::url(id));
-            notice =
-                Some(Notice::warning(t!(context, "web-consulting-referred-before")).action(link));
-            send = Button::submit(t!(context, "web-consulting-refer-again")).value("again", 1);
-        } else {
-            match Box::pin(create(context, case, &form, rules)).await {
-                Err(error) if !error.is_retryable() => {
-                    let label = t!(context, "web-ward-reason");
-                    notice = Some(Notice::error(error.message_with_label(context, label)));
+        match Box::pin(create(context, case)).await {
+            Ok(Attempt::Sent(id)) => return Ok(Outcome::Sent(id)),
+            Ok(Attempt::Question(asked)) => question = Some(asked),
+            Err(error) if error.is_retryable() => return Err(error),
+            Err(error) => {
+                let message = error.message_with_label(context, t!(context, "web-ward-reason"));
+                let is_repeated = error.reason() == Some(ErrorReason::AlreadyReferred);
+                if let Some(name) = error.metadata("referral").filter(|_| is_repeated) {
+                    let id = last_segment(&name);
+                    let label = t!(context, "web-ward-referral-id", id);
+                    let link = Button::link(label, referrals::url(id));
+                    notice = Some(Notice::warning(message).action(link));
+                    send =
+                        Button::submit(t!(context, "web-consulting-refer-again")).value("again", 1);
+                } else {
+                    notice = Some(Notice::error(message));
                 }
-                attempt => match attempt? {
-                    Attempt::Sent(id) => return Ok(Outcome::Sent(id)),
-                    Attempt::Question(asked) => question = Some(asked),
-                },
             }
         }
     }
@@ -115,8 +99,6 @@ pub async fn panel(
     let no_code = (String::new(), t!(context, "web-consulting-no-pathway").to_owned());
 
     let content = html! {
-        // Enter submits a form with its first button, which must not answer the question.
-        @if question.is_some() { button hidden { (t!(context, "web-consulting-send-referral")) } }
         (ui::optional(question))
         (ui::optional(notice))
         (Field::select("to", t!(context, "web-consulting-refer-to"),
@@ -138,100 +120,45 @@ pub async fn panel(
     Ok(Outcome::Form(ui::form("consultation", fields, content)))
 }
 
-/// Returns the patient's open referral to the same specialty, which a colleague may have sent. The
-/// ledger itself recognises a repeated emergency.
-async fn open_duplicate(
-    context: &RequestContext<'_>,
-    case: &Case,
-    form: &ReferralForm,
-) -> Result<Option<u64>, PageError> {
-    let Some(wanted) = form.specialty()? else { return Ok(None) };
-    if form.again.is_set() {
-        return Ok(None);
-    }
-
-    let origin = context.caller.facility.clone();
+async fn create(context: &RequestContext<'_>, case: &Case) -> Result<Attempt, PageError> {
+    let form: ReferralForm = context.form()?;
+    let need = form.need()?;
     let person = case.person();
-    let open = rpc!(context, Referrals.list_referrals(ListReferralsRequest { origin, person }))?;
-    let duplicate = open.referrals.iter().find(|it| {
-        let kind = it.need.as_ref().and_then(|need| need.kind.as_ref());
-        it.stage() < Stage::Arrived
-            && matches!(kind, Some(Kind::Outpatient(slot)) if slot.specialty == wanted)
-    });
-    Ok(duplicate.map(|it| it.id))
-}
 
-async fn create(
-    context: &RequestContext<'_>,
-    case: &Case,
-    form: &ReferralForm,
-    rules: &[v1::PathwayRule],
-) -> Result<Attempt, PageError> {
-    let specialty = form.specialty()?;
-    if specialty.is_some() && form.code.is_some() {
-        return Err(context.input_error(t!("web-consulting-pathway-needs-emergency")));
-    }
-    let is_urgent = (1..=v1::Triage::Yellow as i32).contains(&form.triage);
-    if specialty.is_none() && !is_urgent {
-        return Err(context.input_error(t!("web-consulting-emergency-needs-triage")));
-    }
-
-    let person = case.person();
-    let details = context.fetch_patient(&person).await?.and_then(|it| it.details);
-    let mut summary = v1::CaseSummary { reason: form.reason.clone(), ..Default::default() };
-    if let Some(details) = &details {
-        summary.age_years = context.age_years(details);
+    let mut summary = v1::CaseSummary { reason: form.reason, ..Default::default() };
+    if let Some(details) = context.fetch_patient(&person).await?.and_then(|it| it.details) {
+        summary.age_years = context.age_years(&details);
         summary.sex = details.sex;
     }
-    let need = if let Some(specialty) = specialty {
-        v1::Need {
-            kind: Some(Kind::Outpatient(v1::SlotNeed { specialty, ..Default::default() })),
-            sex: summary.sex,
-            age_years: summary.age_years,
-            ..Default::default()
-        }
-    } else {
-        let typed = form.emergency(summary.clone());
-        if let Some(question) = pathway::question(context, rules, &typed) {
-            return Ok(Attempt::Question(question));
-        }
-        typed.to_need().map_err(|error| context.invalid_input(&error))?
-    };
-
-    let created = rpc_write!(
-        context,
-        Referrals.create_referral(CreateReferralRequest {
-            origin: context.caller.facility.clone(),
-            person,
-            need: Some(need),
-            triage: form.triage,
-            summary: context.caller.details_enabled.then_some(summary),
-        })
-    )?;
-    Ok(Attempt::Sent(created.id))
+    let draft = Draft { person, need, triage: form.triage, summary, another: form.again.is_set() };
+    draft.send(context, t!(context, "web-consulting-send-referral")).await
 }
 
-/// Confirms a referral, and names the hospital that has a place for it.
-pub async fn confirmation(context: &RequestContext<'_>, id: u64) -> Notice {
+/// Confirms a referral, names the hospital that has a place for it, and asks for what its pathway
+/// lacks.
+pub async fn confirmation(context: &RequestContext<'_>, id: u64) -> Html {
     let text = t!(context, "web-consulting-referred", id);
     let link = Button::link(t!(context, "web-ward-referral-id", id), referrals::url(id));
-    let fetched = fetch_destination(context, id).await;
+    let fetched = fetch_with_destination(context, id).await;
+    let Some((item, name)) = context.optional(t!("web-unavailable-referrals"), fetched) else {
+        return html! { (Notice::success(text).action(link)) };
+    };
 
-    let notice = match context.optional(t!("web-unavailable-referrals"), fetched).flatten() {
+    let notice = match name {
         Some(name) => Notice::success(t!(context, "web-consulting-destination", name)).advice(text),
         None => Notice::success(text),
     };
-    notice.action(link)
+    html! { (notice.action(link)) (pathway_answers::notices(context, &item)) }
 }
 
-async fn fetch_destination(
+async fn fetch_with_destination(
     context: &RequestContext<'_>,
     id: u64,
-) -> Result<Option<String>, PageError> {
-    let item = referrals::fetch(context, id).await?;
-    let view = ReferralView::without_details(item);
+) -> Result<(v1::Referral, Option<String>), PageError> {
+    let view = ReferralView::without_details(referrals::fetch(context, id).await?);
     if !view.is_due() || view.item.alert != 0 {
-        return Ok(None);
+        return Ok((view.item, None));
     }
-    Ok(Some(context.facility(view.receiver()).await?.display_name))
+    let name = context.facility(view.receiver()).await?.display_name;
+    Ok((view.item, Some(name)))
 }
