@@ -111,9 +111,7 @@ pub fn read(caller: &Caller, resource: &Value) -> Response {
 pub fn browser(caller: &Caller) -> Caller {
     let token = caller.headers.iter().find_map(|(_, value)| value.strip_prefix("Bearer "));
     let cookie = format!("cupo_login={}", token.expect("the caller has a token"));
-    Caller::new(&caller.address)
-        .with("cookie", &cookie)
-        .with("origin", &format!("http://{}", caller.address))
+    caller.stranger().with("cookie", &cookie).with("origin", &caller.origin())
 }
 
 /// Returns the HTML of a page of the ward portal, in Spanish.

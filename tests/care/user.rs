@@ -1,7 +1,7 @@
 //! Opens pages and submits forms without a browser.
 
 use super::network::browser;
-use crate::fhir::http::Caller;
+use crate::fhir::http::{Caller, Response};
 use uuid::Uuid;
 
 /// A user of one of the web UI's portals, with the page that they last opened.
@@ -30,7 +30,15 @@ impl User {
         let body = format!("{fields}&request={}", Uuid::now_v7());
         let response =
             self.caller.send("POST", &target, "application/x-www-form-urlencoded", &body);
+        self.receive(response);
+    }
 
+    /// Opens a link that sets a cookie and redirects.
+    pub fn follow(&mut self, url: &str) {
+        self.receive(self.caller.get(&format!("/web/{}/{url}", self.portal)));
+    }
+
+    fn receive(&mut self, response: Response) {
         if let Some((cookie, _)) = response.header("set-cookie").split_once(';') {
             let (name, _) = cookie.split_once('=').expect("a cookie has a name");
             self.caller.headers.retain(|(_, earlier)| !earlier.starts_with(&format!("{name}=")));

@@ -1,9 +1,13 @@
 //! A small HTTP client, and accessors for FHIR responses.
 
 use crate::support::wait::WAIT_TIMEOUT;
+use rustls::pki_types::pem::PemObject;
+use rustls::pki_types::{CertificateDer, ServerName};
+use rustls::{ClientConfig, ClientConnection, RootCertStore, StreamOwned};
 use serde_json::{Value, json};
 use std::io::{Read, Write};
 use std::net::TcpStream;
+use std::path::Path;
 use std::sync::{Arc, Mutex};
 
 /// A caller of one node.
@@ -13,6 +17,7 @@ pub struct Caller {
     pub headers: Vec<(String, String)>,
     /// Every FHIR resource that any caller received, one JSON text each.
     pub received: Arc<Mutex<Vec<String>>>,
+    pub tls: Option<Arc<ClientConfig>>,
 }
 
 #[derive(Debug)]
@@ -24,7 +29,53 @@ pub struct Response {
 
 impl Caller {
     pub fn new(address: &str) -> Self {
-        Self { address: address.to_owned(), headers: Vec::new(), received: Arc::default() }
+        Self {
+            address: address.to_owned(),
+            headers: Vec::new(),
+            received: Arc::default(),
+            tls: None,
+        }
+    }
+
+    /// Returns a caller who uses TLS, and trusts the certificate in this file.
+    pub fn over_tls(address: &str, authority: &Path) -> Self {
+        let mut roots = RootCertStore::empty();
+        let certificate = CertificateDer::from_pem_file(authority).expect("the file is PEM");
+        roots.add(certificate).expect("the certificate is valid");
+        let config = ClientConfig::builder_with_provider(auth::crypto_provider())
+            .with_safe_default_protocol_versions()
+            .expect("the provider has a TLS version")
+            .with_root_certificates(roots)
+            .with_no_client_auth();
+        Self { tls: Some(Arc::new(config)), ..Self::new(address) }
+    }
+
+    /// Returns the node's origin, as a browser sends it.
+    pub fn origin(&self) -> String {
+        format!("{}://{}", if self.tls.is_some() { "https" } else { "http" }, self.address)
+    }
+
+    /// Returns a caller of the same node, without this one's headers and history.
+    pub fn stranger(&self) -> Self {
+        Self { tls: self.tls.clone(), ..Self::new(&self.address) }
+    }
+
+    /// Sends the text of a request on a new connection, and returns that of the response.
+    fn exchange(&self, request: &str) -> String {
+        fn over(mut stream: impl Read + Write, request: &str) -> String {
+            stream.write_all(request.as_bytes()).expect("the node reads the request");
+            let mut response = String::new();
+            stream.read_to_string(&mut response).expect("the node responds");
+            response
+        }
+
+        let stream = TcpStream::connect(&self.address).expect("the node listens");
+        stream.set_read_timeout(Some(WAIT_TIMEOUT)).expect("the timeout is valid");
+        stream.set_nodelay(true).expect("the option is valid");
+        let Some(config) = &self.tls else { return over(stream, request) };
+        let host = ServerName::from(stream.peer_addr().expect("it is connected").ip());
+        let connection = ClientConnection::new(Arc::clone(config), host).expect("TLS starts");
+        over(StreamOwned::new(connection, stream), request)
     }
 
     /// Returns this caller with a header added or replaced.
@@ -37,7 +88,7 @@ impl Caller {
 
     /// Sends a request. `target` is a URL of this node, a path, or a path relative to `/fhir/`.
     pub fn send(&self, method: &str, target: &str, content_type: &str, body: &str) -> Response {
-        let path = target.strip_prefix(&format!("http://{}", self.address)).unwrap_or(target);
+        let path = target.strip_prefix(&self.origin()).unwrap_or(target);
         let path = if path.starts_with('/') { path.to_owned() } else { format!("/fhir/{path}") };
         let path = path.replace('|', "%7C");
         // HTTP/1.0 rules out chunked responses.
@@ -48,11 +99,7 @@ impl Caller {
         let length = body.len();
         request +=
             &format!("content-type: {content_type}\r\ncontent-length: {length}\r\n\r\n{body}");
-        let mut stream = TcpStream::connect(&self.address).expect("the node listens");
-        stream.set_read_timeout(Some(WAIT_TIMEOUT)).expect("the timeout is valid");
-        stream.write_all(request.as_bytes()).expect("the node reads the request");
-        let mut all = String::new();
-        stream.read_to_string(&mut all).expect("the node responds");
+        let all = self.exchange(&request);
         let (head, text) = all.split_once("\r\n\r\n").expect("the response has a head");
         let status = head[9..12].parse().expect("the response has a status");
         let response = Response { status, head: head.to_owned(), text: text.to_owned() };

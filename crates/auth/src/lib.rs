@@ -30,7 +30,7 @@ pub use tls::files::{FileError, FileProblem, TlsFiles, read_secret_text};
 pub use tls::public_certificate::PublicCertificate;
 pub use tls::stream::{Stream, TlsError};
 pub use tls::subject::{Certificate, Subject};
-pub use tls::{EXPIRY_WARNING_DAYS, Tls};
+pub use tls::{EXPIRY_WARNING_DAYS, Tls, crypto_provider};
 pub use tokens::accounts;
 pub use tokens::authenticator::{AuthError, Authenticator};
 pub use tokens::citizens::{CitizenLogin, CitizenSignIn};

@@ -249,7 +249,8 @@ impl LoadedTls {
     deprecated,
     reason = "ring lacks post-quantum algorithms, but the alternatives need more build tools"
 )]
-pub(crate) fn crypto_provider() -> Arc<CryptoProvider> {
+#[must_use]
+pub fn crypto_provider() -> Arc<CryptoProvider> {
     Arc::new(ring::default_provider())
 }
 
