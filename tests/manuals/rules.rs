@@ -403,6 +403,7 @@ fn vocabulary() -> String {
         }
 
         if !effects.is_empty() {
+            effects.extend(term.get("ambiguous").map(|_| "Ambiguous".to_owned()));
             let words: Vec<_> = term["words"]
                 .as_str()
                 .expect("words are text")

@@ -47,6 +47,9 @@ pub const EMAIL_BYTES_MAX: usize = 254;
 /// deliberately too few for a clinical note.
 pub const CASE_REASON_BYTES_MAX: usize = 200;
 
+/// Maximum length of a reason for care, in characters: a doctor's note of about 400 words.
+pub const CASE_REASON_CHARACTERS_MAX: usize = 2_500;
+
 /// The highest age in years, which is above that of any person on record.
 pub const AGE_YEARS_MAX: u32 = 130;
 
@@ -87,6 +90,9 @@ pub const ADOLESCENT_YEARS: u32 = 12;
 
 /// The lowest age at which a patient is believed to be pregnant.
 pub const PREGNANCY_YEARS_MIN: u32 = 9;
+
+/// The age up to which words about a pregnancy imply that the patient is pregnant, in years.
+pub const PREGNANCY_YEARS_MAX: u32 = 55;
 
 /// The days after birth for which a patient is a newborn.
 pub const NEWBORN_DAYS: u32 = 28;

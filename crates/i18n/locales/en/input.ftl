@@ -82,11 +82,12 @@ input-most-days-allowed = at most { $holidays_max } days are allowed; remove pas
 input-specify-morning-until-12 = specify morning (until 12:00), afternoon (12:00-19:00), evening (from 19:00), or a range like 8:00-12:30
 input-weekday-must-monday = the weekday must be monday, tuesday, …
 
-input-need-too-long = the text is too long: shorten the reason to about 25 words
+input-reason-too-long = the reason can have up to { $max } characters; shorten it
 input-specify-urgency-triage = specify the urgency by its triage colour: red, orange, yellow, green or blue
 input-red-orange-cannot-wait = a patient with red or orange triage cannot wait for an appointment: request a bed, like “emergency red”
 input-labour-bed-for-male = a labour bed does not fit a male patient; correct the sex or the type of bed
-input-specify-only-triage-colour = specify only one triage colour, one age and one sex
+input-specify-one-age-and-sex = specify one age and one sex that do not contradict each other
+input-triage-which = the text says both { $one } and { $other }. Which is the triage level? Choose the colour
 input-need-has-no-service = specify a bed type (ICU, emergency, general ward) or a specialty
 input-pregnant-male = the text says both male and pregnant; correct the sex or remove the pregnancy
 input-vocabulary-too-large = the file exceeds { $max } KiB; keep only the words that cupo does not know

@@ -71,11 +71,12 @@ input-most-days-allowed = se admiten hasta { $holidays_max } días; quita los qu
 input-specify-morning-until-12 = indica mañana (hasta las 12:00), tarde (12:00-19:00), noche (desde las 19:00) o un horario como 8:00-12:30
 input-weekday-must-monday = el día de la semana debe ser lunes, martes, …
 
-input-need-too-long = el texto es demasiado largo: resume el motivo en unas 25 palabras
+input-reason-too-long = el motivo admite hasta { $max } caracteres; acórtalo
 input-specify-urgency-triage = indica la urgencia con su color de triage: rojo, naranja, amarillo, verde o azul
 input-red-orange-cannot-wait = un paciente con triage rojo o naranja no puede esperar una cita: pide una cama, como «urgencias rojo»
 input-labour-bed-for-male = una cama de labor no corresponde a un paciente hombre; corrige el sexo o el tipo de cama
-input-specify-only-triage-colour = indica un solo color de triage, una edad y un sexo
+input-specify-one-age-and-sex = indica una edad y un sexo que no se contradigan
+input-triage-which = el texto dice { $one } y { $other }. ¿Cuál es el triage? Elige el color
 input-need-has-no-service = indica un tipo de cama (UCI, urgencias, piso) o una especialidad
 input-pregnant-male = el texto dice hombre y embarazada; corrige el sexo o quita el embarazo
 input-vocabulary-too-large = el archivo pasa de { $max } KiB; deja solo las palabras que cupo no conoce

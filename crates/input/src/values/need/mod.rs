@@ -1,7 +1,10 @@
 //! Parses a care need that a clerk types as free text, such as `UCI mujer 70 años infarto rojo`
 //! (ICU, woman, 70 years, heart attack, triage red).
 
+mod background;
+mod evidence;
 mod hints;
+mod layout;
 mod onset;
 mod parser;
 mod patient;
@@ -9,6 +12,7 @@ mod periods;
 mod place;
 mod spelling;
 mod text;
+mod triage;
 mod vocabulary;
 mod words;
 
@@ -18,7 +22,7 @@ use api::convert::need::{
     bed_age_group, class_of_years, fits_group, fits_years, has_cots, is_outside_age_group,
     is_too_urgent_for_appointment,
 };
-use api::limits::{ADOLESCENT_YEARS, ADULT_YEARS, CASE_REASON_BYTES_MAX};
+use api::limits::{ADOLESCENT_YEARS, ADULT_YEARS, CASE_REASON_CHARACTERS_MAX};
 use api::v1::need::Kind;
 use api::v1::{
     AgeClass, AgeGroup, BedArea, BedNeed, CaseSummary, Need, Pathway, PathwayRule, Sex, SlotNeed,
@@ -31,7 +35,7 @@ pub use vocabulary::{VOCABULARY_BYTES_MAX, Vocabulary};
 
 /// Maximum length of the text that describes a need, in characters. It has room for the longest
 /// reason that the API accepts, and for the keywords before it.
-pub const NEED_CHARACTERS_MAX: usize = 360;
+pub const NEED_CHARACTERS_MAX: usize = CASE_REASON_CHARACTERS_MAX + 300;
 
 /// A patient's age, as given for a bed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -86,19 +90,20 @@ pub struct ParsedNeed {
 
 impl ParsedNeed {
     /// Parses words in Spanish or English, in any order. Words that do not describe the place or
-    /// the patient, and everything after the keyword `motivo` or `reason`, are kept as the reason
-    /// for the referral.
+    /// the patient are kept as the reason for the referral, and a doctor's note is kept whole.
     ///
     /// # Errors
-    /// Fails if words contradict each other, or if the text or its reason is too long.
+    /// Fails if keywords contradict each other, or if the text or its reason is too long.
     pub fn parse(text: &str) -> Result<Self, ValueError> {
-        let too_long = || invalid(t!("input-need-too-long"));
+        let max = CASE_REASON_CHARACTERS_MAX;
+        let too_long = || ValueError::FormattedMessage(t!("input-reason-too-long", max));
+        let text = text.replace("\r\n", "\n");
         if text.chars().count() > NEED_CHARACTERS_MAX {
             return Err(too_long());
         }
 
-        let need = parser::parse(text, &Vocabulary::current())?;
-        if need.summary.reason.len() > CASE_REASON_BYTES_MAX {
+        let need = parser::parse(&text, &Vocabulary::current())?;
+        if need.summary.reason.chars().count() > max {
             return Err(too_long());
         }
         Ok(need)

@@ -1,22 +1,24 @@
 //! Parses the free text in which a clerk describes a care need.
 
+use super::layout::{Layout, Parts, Requirement};
 use super::vocabulary::{AgeWord, Role, Term, Vocabulary};
 use super::words::{self, Phrase};
-use super::{ParsedNeed, patient, place};
-use crate::normalize::normalize;
-use crate::values::capabilities::parse_capability;
+use super::{ParsedNeed, evidence, patient, place, triage};
 use crate::values::error::{ValueError, invalid};
-use crate::values::pathways::{is_refusal, parse_full_name};
-use api_columns::tables::labels;
-use i18n::{Texts, t};
+use api::v1::{BedArea, Triage};
+use i18n::t;
 
-/// A text, split at the keyword `motivo` (reason).
+/// A text, split into staff's request (the head) and the doctor's note (the tail).
 pub(super) struct Sentence<'a> {
     pub head_text: &'a str,
     pub head: Vec<Phrase<'a>>,
-    /// The text after the keyword, which the reason keeps whole.
+    /// The note, which the reason keeps whole.
     pub tail_text: &'a str,
     pub tail: Vec<Phrase<'a>>,
+    /// Whether the note follows the keyword `motivo`.
+    pub is_marked: bool,
+    /// Whether the note is as terse as a clerk's line.
+    pub is_brief: bool,
 }
 
 impl<'a> Sentence<'a> {
@@ -36,7 +38,8 @@ impl<'a> Sentence<'a> {
 
     /// Whether the head negates such a keyword.
     pub(super) fn denies(&self, is_wanted: impl Fn(&Term) -> bool) -> bool {
-        self.head.iter().any(|it| it.is(Role::Keyword) && !it.is_affirmed() && is_wanted(it.term))
+        let mut negated = self.head.iter().filter(|it| it.negation.is_some());
+        negated.any(|it| it.is(Role::Keyword) && is_wanted(it.term))
     }
 
     /// Whether such a term occurs anywhere, and is not negated.
@@ -51,18 +54,42 @@ impl<'a> Sentence<'a> {
 }
 
 pub(super) fn parse(text: &str, vocabulary: &Vocabulary) -> Result<ParsedNeed, ValueError> {
-    let mut need = ParsedNeed::default();
-    let (head_text, tail_text) = split_at_reason(text);
-    let head_text = &take_requirements(head_text, vocabulary, &mut need)?;
-    let mut sentence = Sentence {
-        head_text,
-        head: words::scan(head_text, vocabulary),
-        tail_text,
-        tail: words::scan(tail_text, vocabulary),
-    };
+    let layout = Layout::new(text, vocabulary);
+    let parts = layout.parts();
 
-    consume_keywords(&mut sentence.head);
-    read_triage(&mut sentence.head, &mut need)?;
+    // A contradiction is an error only in the shorthand. Among other words, it shows that the line
+    // is a short note.
+    read(&parts, vocabulary).or_else(|error| {
+        let is_prose = parts.note.is_empty() && read(&layout.edges(), vocabulary).is_ok();
+        let is_contradiction =
+            matches!(error, ValueError::FixedMessage(_)) || error == patient::outside_group_error();
+        match layout.as_note().filter(|_| is_prose && is_contradiction) {
+            Some(parts) => read(&parts, vocabulary),
+            None => Err(error),
+        }
+    })
+}
+
+fn read(parts: &Parts, vocabulary: &Vocabulary) -> Result<ParsedNeed, ValueError> {
+    let mut need = ParsedNeed::default();
+    apply_requirements(&parts.requirements, &mut need)?;
+
+    let (head_text, tail_text) = (parts.request.as_str(), parts.note.as_str());
+    let mut head = words::scan(head_text, vocabulary);
+    evidence::weigh_line(&mut head);
+    triage::read(&mut head, parts.hints_at_triage, &mut need);
+    consume_keywords(&mut head);
+
+    let is_intensive = |it: &Phrase<'_>| {
+        matches!(it.term.area, Some(BedArea::Intensive | BedArea::NeonatalIntensive))
+    };
+    let is_critical = need.triage == Triage::Red as i32 || head.iter().any(is_intensive);
+    let mut tail = words::scan(tail_text, vocabulary);
+    let is_brief = evidence::is_brief(&tail);
+    evidence::weigh_note(&mut tail, is_critical);
+
+    let is_marked = parts.is_marked;
+    let mut sentence = Sentence { head_text, head, tail_text, tail, is_marked, is_brief };
     place::read_specialty(&mut sentence, vocabulary, &mut need)?;
     let is_preterm = patient::read(&mut sentence, &mut need)?;
     if need.specialty == 0 {
@@ -71,29 +98,16 @@ pub(super) fn parse(text: &str, vocabulary: &Vocabulary) -> Result<ParsedNeed, V
     }
 
     need.corrections = corrections(&sentence);
+    words::keep_sentences_whole(&mut sentence.head);
     let reason = format!("{} {tail_text}", words::remainder(head_text, &sentence.head));
     reason.trim().clone_into(&mut need.summary.reason);
     Ok(need)
-}
-
-/// Returns the text before and after the keyword `motivo` or `reason`.
-fn split_at_reason(text: &str) -> (&str, &str) {
-    let mut words = words::split(text).into_iter();
-    words.find(|word| ["MOTIVO", "REASON"].contains(&word.key.as_str())).map_or(
-        (text, ""),
-        |word| {
-            let is_separator = |letter: char| letter.is_whitespace() || ":,;.-·".contains(letter);
-            (&text[..word.span.start], text[word.span.end..].trim_start_matches(is_separator))
-        },
-    )
 }
 
 /// Removes from the reason the keywords whose whole meaning the need holds.
 fn consume_keywords(phrases: &mut [Phrase<'_>]) {
     for index in 0..phrases.len() {
         let term = phrases[index].term;
-        let is_resource =
-            term.area.is_some() || term.ventilator || term.isolation || term.role == Role::Bed;
         let is_switch = term.area.is_none()
             && (term.ventilator
                 || term.isolation
@@ -101,7 +115,8 @@ fn consume_keywords(phrases: &mut [Phrase<'_>]) {
                 || term.age == Some(AgeWord::Newborn));
 
         match (term.role, phrases[index].negation) {
-            _ if is_resource && words::is_lacked(phrases, index) => {}
+            _ if phrases[index].is_background => {}
+            _ if term.is_resource() && words::is_lacked(phrases, index) => {}
             (Role::Keyword | Role::Bed | Role::Visit | Role::Remote, None) => {
                 phrases[index].is_consumed = true;
             }
@@ -112,41 +127,6 @@ fn consume_keywords(phrases: &mut [Phrase<'_>]) {
             _ => {}
         }
     }
-}
-
-/// Sets the triage level from a correctly spelt colour. Without one, a word that hints at a level
-/// becomes a question.
-fn read_triage(phrases: &mut [Phrase<'_>], need: &mut ParsedNeed) -> Result<(), ValueError> {
-    let is_exact = |it: &Phrase<'_>| it.correction.is_none() && it.is_affirmed();
-    for level in phrases.iter().filter(|it| is_exact(it)).filter_map(|it| it.term.triage) {
-        set_once(&mut need.triage, level)?;
-    }
-
-    for phrase in phrases {
-        let question = match phrase.term.triage {
-            Some(_) if is_exact(phrase) => continue,
-            Some(level) if phrase.is_affirmed() => {
-                let level =
-                    Texts::from_fn(|language| labels::triage(level).to_display_text(language));
-                ValueError::FormattedMessage(t!(
-                    "input-triage-misspelt",
-                    word = phrase.typed,
-                    level
-                ))
-            }
-            Some(_) => invalid(t!("input-specify-urgency-triage")),
-            None if phrase.is(Role::Urgent) && phrase.is_affirmed() => {
-                invalid(t!("input-specify-urgency-triage"))
-            }
-            None => continue,
-        };
-
-        phrase.is_consumed = need.triage == 0 && phrase.is_affirmed();
-        if need.triage == 0 {
-            need.unclear_triage = Some(question);
-        }
-    }
-    Ok(())
 }
 
 /// Returns the misspelt phrases that affect the need, with their correct spelling.
@@ -166,39 +146,20 @@ pub(super) fn set_once(field: &mut i32, value: i32) -> Result<(), ValueError> {
 }
 
 pub(super) fn contradiction_error() -> ValueError {
-    invalid(t!("input-specify-only-triage-colour"))
+    invalid(t!("input-specify-one-age-and-sex"))
 }
 
-/// Applies words such as `+tomografía` and `+código-infarto`, and returns the other text. Without
-/// the sign, `diálisis` is only a reason for the referral.
-fn take_requirements(
-    text: &str,
-    vocabulary: &Vocabulary,
-    need: &mut ParsedNeed,
-) -> Result<String, ValueError> {
-    let mut rest = String::new();
-    for word in text.split_inclusive(char::is_whitespace) {
-        if word.strip_prefix('+').is_some_and(is_refusal) {
-            need.declines_pathway = true;
-            continue;
-        }
-        if let Some(pathway) = word.strip_prefix('+').and_then(parse_full_name) {
-            set_once(&mut need.pathway, pathway).map_err(|_| invalid(t!("pathway-only-one")))?;
-            continue;
-        }
-        match word.strip_prefix('+').and_then(|name| parse_capability(name).ok()) {
-            Some(it)
-                if it.is_standard()
-                    || !vocabulary.term(&normalize(word)).is_some_and(Term::has_effect) =>
-            {
-                need.capabilities.push(it.to_string());
+fn apply_requirements(all: &[Requirement], need: &mut ParsedNeed) -> Result<(), ValueError> {
+    let two_pathways = || invalid(t!("pathway-only-one"));
+    for requirement in all {
+        match requirement {
+            Requirement::Capability(it) => need.capabilities.push(it.to_string()),
+            Requirement::Pathway(it) => {
+                set_once(&mut need.pathway, *it).map_err(|_| two_pathways())?
             }
-            _ => rest.push_str(word),
+            Requirement::NoPathway => need.declines_pathway = true,
         }
     }
 
-    if need.declines_pathway && need.pathway != 0 {
-        return Err(invalid(t!("pathway-only-one")));
-    }
-    Ok(rest)
+    if need.declines_pathway && need.pathway != 0 { Err(two_pathways()) } else { Ok(()) }
 }

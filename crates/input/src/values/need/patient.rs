@@ -1,5 +1,5 @@
-//! Works out the patient's age, sex and pregnancy. The words before `motivo:` win over those after
-//! it, which only fill gaps.
+//! Works out the patient's age, sex and pregnancy. Staff's request wins over the note, which only
+//! fills gaps and never causes an error.
 
 use super::ParsedNeed;
 use super::parser::{Sentence, contradiction_error, set_once};
@@ -9,8 +9,10 @@ use super::words::Phrase;
 use crate::values::error::{ValueError, invalid};
 use api::AGE_YEARS_MAX;
 use api::convert::need::{class_of_years, fits_group, fits_years, has_cots, is_outside_age_group};
-use api::limits::{ADOLESCENT_YEARS, ADULT_YEARS, NEWBORN_DAYS, PREGNANCY_YEARS_MIN};
-use api::v1::{AgeClass, AgeGroup, Sex};
+use api::limits::{
+    ADOLESCENT_YEARS, ADULT_YEARS, NEWBORN_DAYS, PREGNANCY_YEARS_MAX, PREGNANCY_YEARS_MIN,
+};
+use api::v1::{AgeClass, AgeGroup, BedArea, Sex};
 use i18n::t;
 
 /// The age up to which a preterm baby still needs a newborn's care, in days.
@@ -24,15 +26,29 @@ struct AgeEvidence {
 }
 
 impl AgeEvidence {
-    fn of(text: &str, phrases: &[Phrase<'_>]) -> Self {
+    fn of(phrases: &[Phrase<'_>], periods: Vec<Period>) -> Self {
         // In `madre adolescente`, the second word is not about the patient.
         let is_own = |index: usize| index == 0 || !phrases[index - 1].is(Role::Relative);
         let words = phrases.iter().enumerate().filter(|(index, it)| {
             it.is_affirmed() && (is_own(*index) || it.term.age == Some(AgeWord::Newborn))
         });
-        Self {
-            words: words.filter_map(|(_, it)| it.term.age).collect(),
-            periods: periods::ages(text, phrases),
+        Self { words: words.filter_map(|(_, it)| it.term.age).collect(), periods }
+    }
+
+    /// Reads a note. One that contradicts itself says nothing, so that staff are asked.
+    fn of_note(sentence: &Sentence<'_>) -> Self {
+        let periods = periods::ages_in_note(sentence.tail_text, &sentence.tail, sentence.is_brief);
+        let mut note = Self::of(&sentence.tail, periods);
+
+        // `prematuro, en control desde los 8 meses` is no newborn, although it gives no age.
+        if note.periods.is_empty() && periods::has_months_or_years(&sentence.tail) {
+            note.words.retain(|it| !matches!(it, AgeWord::Newborn | AgeWord::Preterm));
+        }
+        let years = note.periods.first().map(Period::years);
+        if note.group().is_ok_and(|group| !is_outside_age_group(group, years)) {
+            note
+        } else {
+            Self::default()
         }
     }
 
@@ -70,11 +86,11 @@ impl AgeEvidence {
 
 /// Sets the sex, age, age class, age group and pregnancy. Returns whether the patient is preterm.
 pub(super) fn read(sentence: &mut Sentence<'_>, need: &mut ParsedNeed) -> Result<bool, ValueError> {
-    let head = AgeEvidence::of(sentence.head_text, &sentence.head);
+    let head = AgeEvidence::of(&sentence.head, periods::ages(sentence.head_text, &sentence.head));
     let tail = if head.has(AgeWord::Unknown) {
         AgeEvidence::default()
     } else {
-        AgeEvidence::of(sentence.tail_text, &sentence.tail)
+        AgeEvidence::of_note(sentence)
     };
     read_sex(sentence, need)?;
     need.bed.set_age_group(head.group()?);
@@ -83,8 +99,8 @@ pub(super) fn read(sentence: &mut Sentence<'_>, need: &mut ParsedNeed) -> Result
     need.summary.age_years = period.as_ref().map(Period::years);
     check_years(need)?;
 
-    let weeks = periods::gestation_weeks(&sentence.head)
-        .or_else(|| periods::gestation_weeks(&sentence.tail));
+    let weeks = periods::gestation_weeks(&sentence.head, true)
+        .or_else(|| periods::gestation_weeks(&sentence.tail, sentence.is_brief));
     let is_preterm = head.has(AgeWord::Preterm)
         || tail.has(AgeWord::Preterm)
         || weeks.is_some_and(periods::is_before_term);
@@ -130,8 +146,10 @@ fn read_sex(sentence: &Sentence<'_>, need: &mut ParsedNeed) -> Result<(), ValueE
     let beside_number = sentence.head.windows(2).any(|pair| {
         pair[0].typed == "F" && pair[1].is_numeric() || pair[0].is_numeric() && pair[1].typed == "F"
     });
+    let is_obstetric = sentence.states(|term| term.pregnant || term.area == Some(BedArea::Labour));
+    let of_note = sentence.tail.iter().filter(|it| it.is_affirmed()).find_map(|it| it.term.sex);
     let implied = own(&sentence.head)
-        .or_else(|| own(&sentence.tail))
+        .or_else(|| of_note.filter(|sex| *sex == Sex::Female || !is_obstetric))
         .or_else(|| beside_number.then_some(Sex::Female));
     if let Some(sex) = implied.filter(|_| need.summary.sex == 0) {
         need.summary.set_sex(sex);
@@ -170,7 +188,9 @@ fn choose_period(
     let Some(period) = head.periods.iter().find(is_plausible) else {
         let is_newborn = sentence.states(|term| term.age == Some(AgeWord::Newborn));
         let mut periods = tail.periods.iter().filter(is_plausible);
-        return Ok(periods.find(|it| fits_words(it) && !is_newborn).cloned());
+        return Ok(periods
+            .find(|it| fits_words(it) && !is_newborn && it.years() <= AGE_YEARS_MAX)
+            .cloned());
     };
 
     let mut stated = head.periods.iter().filter(|it| it.certainty == Certainty::Stated);
@@ -189,10 +209,14 @@ fn check_years(need: &ParsedNeed) -> Result<(), ValueError> {
         return Err(ValueError::FormattedMessage(t!("input-age-too-high", max = AGE_YEARS_MAX)));
     }
     if is_outside_age_group(need.bed.age_group(), years) {
-        let texts = t!("input-age-outside-group", min = ADOLESCENT_YEARS, adult = ADULT_YEARS);
-        return Err(ValueError::FormattedMessage(texts));
+        return Err(outside_group_error());
     }
     Ok(())
+}
+
+pub(super) fn outside_group_error() -> ValueError {
+    let texts = t!("input-age-outside-group", min = ADOLESCENT_YEARS, adult = ADULT_YEARS);
+    ValueError::FormattedMessage(texts)
 }
 
 /// Returns whether a text without an exact age describes a newborn, and not a pregnant woman.
@@ -213,6 +237,7 @@ fn names_newborn(
     // The text names its patient first: `puérpera con RN`, but `RN de madre primigesta`.
     let first = sentence.affirmed().map(|it| it.term).find(|term| {
         matches!(term.age, Some(AgeWord::Newborn | AgeWord::Preterm))
+            && (head.has_baby() || tail.has_baby())
             || term.pregnant && (term.role == Role::Keyword || term.sex.is_some())
     });
     if let Some(term) = first {
@@ -223,16 +248,17 @@ fn names_newborn(
             && (head.has(AgeWord::Newborn) || tail.has(AgeWord::Newborn) || !is_woman);
     }
 
-    let is_baby = need.summary.sex() == Sex::Male
+    let is_grown = head.has(AgeWord::Grown) || tail.has(AgeWord::Grown);
+    let is_baby = need.summary.sex() == Sex::Male && !is_grown
         || head.has(AgeWord::Infant)
-        || !head.has(AgeWord::Grown)
+        || !is_grown
             && !sentence.mentions(|term| term.pregnant && term.role != Role::Gestation)
             && (head.has(AgeWord::Child)
                 || sentence.mentions(|term| term.role == Role::Offspring)
                 || sentence.mentions(|term| term.area.is_some_and(has_cots))
                 || periods::has_birth_weight(&sentence.head)
                 || periods::has_birth_weight(&sentence.tail));
-    has_gestation && is_baby
+    has_gestation && is_baby && !periods::has_months_or_years(&sentence.tail)
 }
 
 fn named_class(head: &AgeEvidence, tail: &AgeEvidence, need: &ParsedNeed) -> AgeClass {
@@ -265,14 +291,14 @@ fn read_pregnancy(
         return Err(invalid(t!("input-pregnant-male")));
     }
 
-    let is_too_young = match need.summary.age_years {
-        Some(years) => years < PREGNANCY_YEARS_MIN,
+    let is_other_age = match need.summary.age_years {
+        Some(years) => !(PREGNANCY_YEARS_MIN..=PREGNANCY_YEARS_MAX).contains(&years),
         None => sentence.mentions(|term| term.age == Some(AgeWord::Infant)),
     };
     let is_implied = (has_gestation || sentence.mentions(|term| term.pregnant))
         && !sentence.denies(|term| term.pregnant)
         && !is_male
-        && !is_too_young;
+        && !is_other_age;
     need.is_pregnant = need.age_class != AgeClass::Newborn && (is_stated || is_implied);
     Ok(())
 }

@@ -73,7 +73,8 @@ pub(super) fn read_specialty(
             || name.iter().any(|it| it.term.has_effect() || it.is_known() && it.is(Role::Reason))
     } else {
         let is_ward = area_of(name, Role::Specialty).is_some();
-        is_ward && has_complaint && !is_visit && need.triage == Triage::Yellow as i32
+        let has_note = !sentence.is_marked && sentence.is_brief && !sentence.tail.is_empty();
+        is_ward && (has_complaint || has_note) && !is_visit && need.triage == Triage::Yellow as i32
     };
     if is_admission {
         return Ok(());

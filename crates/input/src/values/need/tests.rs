@@ -5,6 +5,7 @@ use api::v1::Specialty;
 use i18n::{Language, Texts};
 use ledger::model::Moment;
 
+const NOTES: &str = include_str!("notes.tsv");
 const SENTENCES: &str = include_str!("sentences.tsv");
 
 /// Returns each sentence of the table, and its expected columns.
@@ -124,9 +125,8 @@ fn misspelt_words_are_corrected_and_reported() {
     for (text, meant, corrected) in [
         ("uci ventilaodr", "uci ventilador", "ventilador"),
         ("uci bentilador", "uci ventilador", "ventilador"),
-        ("uci entubado", "uci ventilador", "intubado"),
+        ("uci inutbado", "uci ventilador", "intubado"),
         ("uci motivo: intuvada", "uci ventilador", "intubada"),
-        ("uic rojo", "uci rojo", "uci"),
         ("cardiolgia", "cardiología", "cardiología"),
         ("cama aislamineto", "cama aislamiento", "aislamiento"),
     ] {
@@ -138,7 +138,7 @@ fn misspelt_words_are_corrected_and_reported() {
 
 #[test]
 fn incomplete_or_contradictory_text_is_rejected() {
-    let long = "tos ".repeat(60);
+    let long = "tos ".repeat(626);
     for (text, expected) in [
         ("", "indica un tipo de cama"),
         ("amarillo zumbido", "indica un tipo de cama"),
@@ -147,7 +147,7 @@ fn incomplete_or_contradictory_text_is_rejected() {
         ("uci hombre embarazada", "quita el embarazo"),
         ("uci urgente", "con su color"),
         ("uci rjo", "«rjo» se parece a rojo"),
-        ("uci rojo verde", "un solo color"),
+        ("uci rojo verde", "rojo y verde. ¿Cuál es el triage?"),
         ("uci niño 70 años", "menores de 18"),
         ("cama pediatría 40 años", "menores de 18"),
         ("cama adulto 11 años rojo", "desde los 12 años"),
@@ -158,7 +158,7 @@ fn incomplete_or_contradictory_text_is_rejected() {
         ("cardiología rojo", "pide una cama"),
         ("cardiología naranja", "pide una cama"),
         ("cirugía", "cirugía general o"),
-        (&long, "demasiado largo"),
+        (&long, "500 caracteres"),
     ] {
         let result = ParsedNeed::parse(text).and_then(|typed| typed.to_need());
         let message = result.expect_err(text).texts().es;
@@ -359,11 +359,149 @@ fn chosen_pathway_prefers_the_capability_for_the_injury() {
 
 #[test]
 fn ordinary_words_are_not_corrected() {
-    for word in ["ventricular", "roto", "cara", "coma", "hombro", "extubado", "ITU", "peso", "paro"]
-    {
+    let short = ["tto", "uic", "roto", "cara", "coma", "hombro", "ITU", "peso", "paro"];
+    for word in short.into_iter().chain(["ventricular", "extubado", "incubado"]) {
         let typed = parse(&format!("UCI {word}"));
         assert_eq!((typed.to_need(), &*typed.summary.reason), (parse("UCI").to_need(), word));
         assert_eq!(typed.corrections, [], "{word}");
+    }
+}
+
+/// Returns a need's age and its other facts, as `notes.tsv` writes them.
+fn facts(typed: &ParsedNeed) -> String {
+    let name = |name: &str, prefix: &str| name.trim_start_matches(prefix).to_lowercase();
+    let age = match (typed.age_class, typed.summary.age_years) {
+        (AgeClass::Unspecified, None) => "-".to_owned(),
+        (class @ AgeClass::Newborn, _) | (class, None) => name(class.as_str_name(), "AGE_CLASS_"),
+        (_, Some(years)) => years.to_string(),
+    };
+
+    let flags = [
+        (typed.bed.ventilator, "ventilator"),
+        (typed.bed.isolation, "isolation"),
+        (typed.is_pregnant, "pregnant"),
+    ];
+    let mut others: Vec<_> = flags.iter().filter(|it| it.0).map(|it| it.1.to_owned()).collect();
+    let reason = &typed.summary.reason;
+    let pathways =
+        if typed.is_pregnant { hints::suggest_in_pregnancy(reason) } else { suggest(reason) };
+    others.extend(pathways.iter().map(|it| name(it.as_str_name(), "PATHWAY_")));
+    others.extend(typed.capabilities.iter().cloned());
+    format!("{age}\t{}", if others.is_empty() { "-".to_owned() } else { others.join(" ") })
+}
+
+#[test]
+fn pasted_note_is_kept_whole_and_gives_only_clear_facts() {
+    let mut wrong = Vec::new();
+    for line in NOTES.lines().skip(3) {
+        let (expected, note) = line.rsplit_once('\t').expect(line);
+        let typed = parse(&format!("urgencias naranja {note}"));
+        let again = parse(&typed.to_text(Language::Es));
+
+        let asked = (typed.bed.area(), typed.triage, typed.summary.reason.as_str());
+        if facts(&typed) != expected
+            || asked != (BedArea::Emergency, Triage::Orange as i32, note)
+            || (again.to_need(), &again.summary) != (typed.to_need(), &typed.summary)
+        {
+            wrong.push(format!("{note}: {} {asked:?}", facts(&typed)));
+        }
+    }
+    assert!(wrong.is_empty(), "{wrong:#?}");
+}
+
+#[test]
+fn note_without_a_request_is_never_rejected() {
+    for line in NOTES.lines().skip(3).filter(|it| !it.contains("70 años") && !it.contains("700")) {
+        let (_, note) = line.rsplit_once('\t').expect(line);
+        assert_eq!(parse(note).triage, 0, "{note}");
+    }
+}
+
+#[test]
+fn request_can_follow_or_be_part_of_a_note() {
+    let note = "Paciente de 59 años, diabética, con fiebre alta, tos productiva, disnea progresiva \
+        y mal estado general, sin respuesta a ceftriaxona";
+    for (ending, kept, area, triage) in [
+        (". UCI rojo", ".", BedArea::Intensive, Triage::Red),
+        (", naranja", "", BedArea::Emergency, Triage::Orange),
+        (". Piso amarillo", ".", BedArea::General, Triage::Yellow),
+        (". Requiere UCI. Rojo", ". Requiere UCI.", BedArea::Intensive, Triage::Red),
+        (". Triage rojo, sin acceso", ". Triage rojo, sin acceso", BedArea::Emergency, Triage::Red),
+        (", con esputo verde", ", con esputo verde", BedArea::Unspecified, Triage::Unspecified),
+    ] {
+        let typed = parse(&format!("{note}{ending}"));
+
+        assert_eq!((typed.bed.area(), typed.triage), (area, triage as i32), "{ending}");
+        assert_eq!(typed.summary.reason, format!("{note}{kept}"));
+        assert_eq!(typed.summary.age_years, Some(59));
+    }
+
+    let visit = parse(&format!("{note}. Solicito valoración por neumología. Verde"));
+    assert_eq!(
+        (visit.specialty, visit.triage),
+        (Specialty::Pulmonology as i32, Triage::Green as i32)
+    );
+    let chosen = parse(&format!("urgencias naranja {note}. Quizá requiere UCI"));
+    assert_eq!(chosen.bed.area(), BedArea::Emergency);
+}
+
+#[test]
+fn relative_does_not_describe_the_patient() {
+    let typed =
+        parse("Niño de 4 años, lo trae su mamá de 22 años embarazada, crisis convulsiva. Rojo");
+
+    assert_eq!(facts(&typed), "4\t-");
+    assert_eq!((typed.bed.area(), typed.triage), (BedArea::Emergency, Triage::Red as i32));
+    assert_eq!(typed.summary.reason, "lo trae su mamá de 22 años embarazada, crisis convulsiva");
+}
+
+#[test]
+fn two_possible_colours_are_a_question_that_a_choice_answers() {
+    for text in ["UCI rojo verde", "urgencias naranja dolor torácico rojo", "rojo sepsis amarillo"]
+    {
+        let mut typed = parse(text);
+        assert!(typed.triage_error().expect(text).texts().es.contains("¿Cuál"), "{text}");
+
+        typed.set_triage(Triage::Orange);
+        assert_eq!(parse(&typed.to_text(Language::Es)).triage, Triage::Orange as i32, "{text}");
+    }
+
+    let typed = parse("lactante con labios de color azul rojo");
+    assert_eq!(
+        (typed.triage, &*typed.summary.reason),
+        (Triage::Red as i32, "labios de color azul")
+    );
+}
+
+#[test]
+fn reason_holds_2500_characters_on_several_lines() {
+    let note = format!("Señora de 60 años.\n\n{}", "ñ".repeat(2_480));
+    let typed = parse(&format!("urgencias naranja {}", note.replace('\n', "\r\n")));
+    assert_eq!(typed.summary.reason, note);
+    assert_eq!(parse(&typed.to_text(Language::En)).summary, typed.summary);
+
+    let error = ParsedNeed::parse(&format!("urgencias naranja {note}ñ")).unwrap_err();
+    assert!(error.texts().en.contains("500 characters"), "{error:?}");
+}
+
+#[test]
+fn time_grows_in_proportion_to_the_text() {
+    let vocabulary = Vocabulary::current();
+    for word in
+        ["un ", "sin UCI ", "quemadura 5% ", "madre hace 2 años ", "antecedente ", "+TAC x "]
+    {
+        let fastest = |count: usize| {
+            let text = word.repeat(count);
+            let times = (0..3).map(|_| {
+                let start = std::time::Instant::now();
+                drop(parser::parse(&format!("rojo {text}"), &vocabulary));
+                start.elapsed()
+            });
+            times.min().unwrap()
+        };
+
+        // Quadratic work would take 1,024 times as long.
+        assert!(fastest(6_400) < fastest(200) * 250, "{word}");
     }
 }
 
@@ -399,7 +537,7 @@ fn invalid_addition_names_the_entry_and_the_remedy() {
     }
 }
 
-const ANY_TEXT: &str = r"(\PC{0,3}|[0-9./ ]{1,12}|[ab.]{4}| (a|de|sin|RN|m) ){0,12}";
+const ANY_TEXT: &str = r"(\PC{0,3}|[0-9./ ]{1,12}|[ab.]{4}| (a|de|sin|RN|m|UCI|rojo|motivo|madre|hace|2019|años|\+TAC) ){0,30}";
 
 proptest::proptest! {
     #[test]

@@ -43,6 +43,7 @@ pub(super) enum Role {
     Link,
     Negation,
     NegationAfter,
+    History,
     Lack,
     Available,
     Urgent,
@@ -71,6 +72,26 @@ pub(super) enum Role {
     Grams,
 }
 
+/// What a term tells about the words around it. `vocabulary.toml` explains each.
+#[derive(Clone, Copy, Debug, Deserialize, PartialEq, Eq)]
+#[serde(rename_all = "kebab-case")]
+pub(super) enum Cue {
+    Patient,
+    Presents,
+    Request,
+    Complaint,
+    Now,
+    Past,
+    Event,
+    Former,
+    Birth,
+    Detail,
+    Escort,
+    Triage,
+    Hue,
+    Coloured,
+}
+
 /// What a term says about the patient's age.
 #[derive(Clone, Copy, Debug, Deserialize, PartialEq, Eq)]
 #[serde(rename_all = "kebab-case")]
@@ -90,6 +111,9 @@ pub(super) enum AgeWord {
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(super) struct Term {
     pub role: Role,
+    pub cue: Option<Cue>,
+    /// Whether the words have another common sense, and so need more evidence.
+    pub is_ambiguous: bool,
     pub area: Option<BedArea>,
     pub emergency_area: Option<BedArea>,
     pub age: Option<AgeWord>,
@@ -116,6 +140,11 @@ impl Term {
             || self.pregnant
     }
 
+    /// Whether the term names a bed or its equipment.
+    pub(super) fn is_resource(&self) -> bool {
+        self.area.is_some() || self.ventilator || self.isolation || self.role == Role::Bed
+    }
+
     /// Whether the term affects the need or its pathway.
     pub(super) fn has_effect(&self) -> bool {
         self.affects_need()
@@ -139,6 +168,9 @@ struct Entry {
     words: String,
     #[serde(default)]
     role: Role,
+    cue: Option<Cue>,
+    #[serde(default)]
+    ambiguous: bool,
     area: Option<String>,
     emergency_area: Option<String>,
     age: Option<AgeWord>,
@@ -178,6 +210,8 @@ impl Entry {
         }
         Ok(Term {
             role: self.role,
+            cue: self.cue,
+            is_ambiguous: self.ambiguous,
             area: self.area.as_ref().map(area).transpose()?,
             emergency_area: self.emergency_area.as_ref().map(area).transpose()?,
             age: self.age,
@@ -294,6 +328,15 @@ impl Vocabulary {
         for phrase in phrases {
             let key = self.add_words(&phrase)?;
             let is_repeated = !added.insert(key.clone());
+            if term.triage.is_some() {
+                self.dictionary.add_colour(&key);
+            }
+
+            // An entry with only words protects them from correction, which a known word has.
+            let is_grammar = |known: &Term| !matches!(known.role, Role::Reason | Role::Keyword);
+            if term == Term::default() && !is_repeated && self.term(&key).is_some_and(is_grammar) {
+                continue;
+            }
             let Some(before) = self.terms.insert(key, term.clone()) else { continue };
             if before != term && (is_repeated || before.role != Role::Reason) {
                 return Err(ValueError::FormattedMessage(t!("input-vocabulary-taken", phrase)));

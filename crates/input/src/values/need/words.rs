@@ -1,13 +1,19 @@
 //! Splits a text into the vocabulary's words and phrases, and finds which of them are negated.
 
-use super::spelling;
-use super::vocabulary::{PHRASE_WORDS_MAX, Role, Term, Vocabulary};
+use super::vocabulary::{Cue, PHRASE_WORDS_MAX, Role, Term, Vocabulary};
+use super::{background, spelling};
 use crate::normalize::normalize;
 use std::ops::Range;
 use std::sync::LazyLock;
 use unicode_normalization::char::is_combining_mark;
 
 static UNKNOWN: LazyLock<Term> = LazyLock::new(Term::default);
+
+/// The meaning of a known word in another sense.
+static ORDINARY: LazyLock<Term> = LazyLock::new(Term::default);
+
+/// The most links between two phrases that belong together.
+pub(super) const LINKS_MAX: usize = 8;
 
 /// What separates a word from the one before it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -19,11 +25,42 @@ pub(super) enum Gap {
     Pause,
 }
 
+/// The punctuation before a word.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Mark {
+    None,
+    Comma,
+    Bracket,
+    /// A colon, or a dash or slash between spaces.
+    Colon,
+    /// The end of a sentence or a line.
+    Stop,
+}
+
+impl Mark {
+    fn of(between: &str) -> Self {
+        if between.contains(':') {
+            Self::Colon
+        } else if between.contains(['.', '\n']) {
+            Self::Stop
+        } else if between.contains('(') {
+            Self::Bracket
+        } else if between.contains([',', ';', ')']) {
+            Self::Comma
+        } else if between.contains(['-', '/']) && between.contains(' ') {
+            Self::Colon
+        } else {
+            Self::None
+        }
+    }
+}
+
 /// A run of letters, or a number such as `70`, `1.5` or `80/50`.
 pub(super) struct Word {
     pub span: Range<usize>,
     pub key: String,
     gap: Gap,
+    mark: Mark,
 }
 
 /// A word or phrase of a text, with its meaning.
@@ -33,11 +70,14 @@ pub(super) struct Phrase<'a> {
     /// The normalised words without links, with their spelling corrected.
     pub key: String,
     pub gap: Gap,
+    pub mark: Mark,
     pub term: &'a Term,
     /// The correct spelling, if the phrase is misspelt.
     pub correction: Option<String>,
     /// The index of the phrase that negates this one.
     pub negation: Option<usize>,
+    /// Whether the phrase tells of the patient's past, or of another person.
+    pub is_background: bool,
     /// Whether the need holds all that the phrase says, so that the reason omits it.
     pub is_consumed: bool,
 }
@@ -51,8 +91,49 @@ impl Phrase<'_> {
         !std::ptr::eq(self.term, &raw const *UNKNOWN)
     }
 
+    pub(super) fn has(&self, cue: Cue) -> bool {
+        self.term.cue == Some(cue)
+    }
+
+    pub(super) fn is_any(&self, keys: &[&str]) -> bool {
+        keys.contains(&self.key.as_str())
+    }
+
+    /// Whether the phrase is said of this patient, now: it is not negated, in the past, or about a
+    /// relative.
     pub(super) const fn is_affirmed(&self) -> bool {
-        self.negation.is_none()
+        self.negation.is_none() && !self.is_background
+    }
+
+    pub(super) fn opens_clause(&self) -> bool {
+        self.mark != Mark::None
+    }
+
+    /// Whether the phrase is a unit in which an age can be given.
+    pub(super) const fn is_period(&self) -> bool {
+        matches!(
+            self.term.role,
+            Role::Years
+                | Role::Months
+                | Role::Weeks
+                | Role::Days
+                | Role::DaysOfLife
+                | Role::HoursOfLife
+        )
+    }
+
+    /// Whether the phrase can be part of a request, and says nothing about the condition.
+    pub(super) fn is_shorthand(&self) -> bool {
+        let is_keyword = matches!(
+            self.term.role,
+            Role::Keyword | Role::Link | Role::Bed | Role::Visit | Role::Remote | Role::Life
+        );
+        is_keyword
+            || self.is_period()
+            || self.is_numeric()
+            || self.has(Cue::Patient)
+            || self.term.number.is_some()
+            || self.is_any(&["RN", "RECIEN NACIDO", "RECIEN NACIDA", "F"])
     }
 
     pub(super) fn is_numeric(&self) -> bool {
@@ -62,6 +143,12 @@ impl Phrase<'_> {
     /// Returns the whole part of a number. A ratio or a time of day has none.
     pub(super) fn number(&self) -> Option<u32> {
         self.term.number.or_else(|| self.typed.split('.').next()?.parse().ok())
+    }
+
+    /// Makes the phrase an ordinary word.
+    pub(super) fn forget(&mut self) {
+        self.term = &ORDINARY;
+        self.correction = None;
     }
 
     /// Makes the phrase a part of a name, without a meaning of its own.
@@ -93,6 +180,8 @@ pub(super) fn split(text: &str) -> Vec<Word> {
             _ => Gap::Space,
         };
 
+        let mark = Mark::of(&text[end..start]);
+
         let length = if let Some(length) = acronym_length(rest) {
             length
         } else if rest.starts_with(is_letter) {
@@ -102,18 +191,16 @@ pub(super) fn split(text: &str) -> Vec<Word> {
         };
         end = start + length;
         let key = normalize(&text[start..end]).replace(' ', "");
-        words.push(Word { span: start..end, key, gap });
+        words.push(Word { span: start..end, key, gap, mark });
     }
     words
 }
 
 /// Returns the length of the acronym with full stops that `text` starts with, such as `U.C.I`.
 fn acronym_length(text: &str) -> Option<usize> {
-    let initials = text.split('.').take_while(|part| {
-        let mut letters = part.chars();
-        letters.next().is_some_and(|first| first.is_ascii_alphabetic()) && letters.next().is_none()
-    });
-    let count = initials.count();
+    let pairs = text.as_bytes().as_chunks().0.iter();
+    let count =
+        pairs.take_while(|[letter, stop]| letter.is_ascii_alphabetic() && *stop == b'.').count();
     let mut rest = text.get(count * 2..).unwrap_or_default().chars();
     let has_last = rest.next().is_some_and(|last| last.is_ascii_alphabetic())
         && !rest.next().is_some_and(char::is_alphanumeric);
@@ -132,7 +219,15 @@ fn number_length(text: &[u8]) -> usize {
 
 /// Reads a text as the longest phrases that the vocabulary has.
 pub(super) fn scan<'a>(text: &'a str, vocabulary: &'a Vocabulary) -> Vec<Phrase<'a>> {
-    let mut words = split(text);
+    to_phrases(text, split(text), vocabulary)
+}
+
+/// Like [`scan`], for some of the text's words.
+pub(super) fn to_phrases<'a>(
+    text: &'a str,
+    mut words: Vec<Word>,
+    vocabulary: &'a Vocabulary,
+) -> Vec<Phrase<'a>> {
     let spellings: Vec<_> = words
         .iter_mut()
         .map(|word| {
@@ -158,15 +253,18 @@ pub(super) fn scan<'a>(text: &'a str, vocabulary: &'a Vocabulary) -> Vec<Phrase<
             span,
             key,
             gap: words[first].gap,
+            mark: words[first].mark,
             term,
             correction,
             negation: None,
+            is_background: false,
             is_consumed: false,
         });
         first += count;
     }
 
     mark_negations(&mut phrases);
+    background::mark(&mut phrases);
     phrases
 }
 
@@ -176,7 +274,8 @@ fn longest_match<'a>(words: &[Word], vocabulary: &'a Vocabulary) -> (usize, Stri
     let mut found = (1, key.clone(), vocabulary.term(&key).unwrap_or(&UNKNOWN));
 
     let clause = words.iter().enumerate().skip(1).take_while(|(_, word)| word.gap != Gap::Pause);
-    let rest = clause.filter(|(_, word)| !is_phrase_link(&word.key));
+    let rest =
+        clause.take(PHRASE_WORDS_MAX + LINKS_MAX).filter(|(_, word)| !is_phrase_link(&word.key));
     for (index, word) in rest.take(PHRASE_WORDS_MAX - 1) {
         key.push(' ');
         key.push_str(&word.key);
@@ -193,6 +292,7 @@ fn mark_negations(phrases: &mut [Phrase<'_>]) {
     for index in 0..phrases.len() {
         let with_effect = |other: &usize| phrases[*other].term.has_effect();
         let after = (index + 1..phrases.len())
+            .take(LINKS_MAX)
             .take_while(|next| phrases[*next].gap != Gap::Pause)
             .find(|next| !phrases[*next].is(Role::Link));
         let before = index.checked_sub(1).filter(|_| phrases[index].gap != Gap::Pause);
@@ -214,8 +314,8 @@ fn mark_negations(phrases: &mut [Phrase<'_>]) {
 /// `sin ventilador disponible`.
 pub(super) fn is_lacked(phrases: &[Phrase<'_>], index: usize) -> bool {
     let is_part = |it: &Phrase<'_>| it.is(Role::Link) || it.is(Role::Bed);
-    let start = phrases[..=index].iter().rposition(|it| it.gap == Gap::Pause).unwrap_or(0);
-    let before = phrases[start..index].iter().rfind(|it| !is_part(it));
+    let inside = (1..=index).rev().take(LINKS_MAX).take_while(|at| phrases[*at].gap != Gap::Pause);
+    let before = inside.map(|at| &phrases[at - 1]).find(|it| !is_part(it));
     let mut after = phrases[index + 1..]
         .iter()
         .take_while(|it| it.gap != Gap::Pause)
@@ -226,6 +326,21 @@ pub(super) fn is_lacked(phrases: &[Phrase<'_>], index: usize) -> bool {
         it.is(Role::Lack)
             || it.is(Role::Negation) && after.next().is_some_and(|it| it.is(Role::Available))
     })
+}
+
+/// Puts back the consumed words that a link ties into the middle of a sentence, as in `dolor en
+/// mujer embarazada con fiebre`.
+pub(super) fn keep_sentences_whole(phrases: &mut [Phrase<'_>]) {
+    let is_content = |it: &Phrase<'_>| !it.is_consumed && !it.is(Role::Link);
+    let first = phrases.iter().position(is_content);
+    let Some((first, last)) = first.zip(phrases.iter().rposition(is_content)) else { return };
+
+    for run in phrases[first..=last].split_mut(is_content) {
+        let is_tied = [run.first(), run.last()].into_iter().flatten().any(|it| it.is(Role::Link));
+        if is_tied && run.iter().all(|it| it.term.triage.is_none()) {
+            run.iter_mut().for_each(|it| it.is_consumed = false);
+        }
+    }
 }
 
 /// Returns the phrases that were not consumed, as they were typed. Links such as `de` stay only
