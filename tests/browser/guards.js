@@ -51,7 +51,7 @@ export const guards = {
     }
     assert.equal((await request(demo, "ward", "same", form)).status, 303);
     assert.equal(
-      (await request(demo, "ward", "same", { ...form, more: "x".repeat(33_000) })).status,
+      (await request(demo, "ward", "same", { ...form, more: "x".repeat(66_000) })).status,
       413,
     );
     const proxied = await request(

@@ -43,10 +43,6 @@ pub const CHART_NUMBERS_MAX: usize = 3;
 /// Maximum bytes of an e-mail address (RFC 5321, 4.5.3.1.3).
 pub const EMAIL_BYTES_MAX: usize = 254;
 
-/// Maximum bytes of the reason in a case summary: enough for one line for the receiving ward, but
-/// deliberately too few for a clinical note.
-pub const CASE_REASON_BYTES_MAX: usize = 200;
-
 /// Maximum length of a reason for care, in characters: a doctor's note of about 400 words.
 pub const CASE_REASON_CHARACTERS_MAX: usize = 2_500;
 

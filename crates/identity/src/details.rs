@@ -96,14 +96,10 @@ impl Keys {
         Encrypted::new(&self.encrypt_bytes(version, binding, plaintext)?)
     }
 
-    /// Like [`Keys::encrypt`], for a referral's note, which may be longer.
+    /// Like [`Keys::encrypt`], for a referral's note or a reason for care, which may be longer.
     #[must_use]
-    pub fn encrypt_note(&self, referral: ReferralId, plaintext: &[u8]) -> Option<Sealed> {
-        Sealed::new(&self.encrypt_bytes(
-            self.current_version(),
-            Binding::Note(referral),
-            plaintext,
-        )?)
+    pub fn encrypt_long(&self, binding: Binding, plaintext: &[u8]) -> Option<Sealed> {
+        Sealed::new(&self.encrypt_bytes(self.current_version(), binding, plaintext)?)
     }
 
     /// Encrypts free text with the key `version`. The result carries `person`, because the ledger
@@ -151,10 +147,10 @@ impl Keys {
         self.decrypt_bytes(binding, value.bytes())
     }
 
-    /// Like [`Keys::decrypt`], for a referral's note.
+    /// Like [`Keys::decrypt`], for the result of [`Keys::encrypt_long`].
     #[must_use]
-    pub fn decrypt_note(&self, referral: ReferralId, note: &Sealed) -> Option<Vec<u8>> {
-        self.decrypt_bytes(Binding::Note(referral), note.bytes())
+    pub fn decrypt_long(&self, binding: Binding, value: &Sealed) -> Option<Vec<u8>> {
+        self.decrypt_bytes(binding, value.bytes())
     }
 
     fn decrypt_bytes(&self, binding: Binding, bytes: &[u8]) -> Option<Vec<u8>> {

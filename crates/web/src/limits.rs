@@ -2,8 +2,9 @@
 
 use std::time::Duration;
 
-/// Maximum size of a submitted form, in bytes. The largest forms hold an access token or a receipt.
-pub const FORM_BYTES_MAX: usize = 32 << 10;
+/// Maximum size of a submitted form, in bytes. The largest holds a reason for care and its earlier
+/// version, whose characters take up to 12 bytes each in a form.
+pub const FORM_BYTES_MAX: usize = 64 << 10;
 
 /// The timeout for receiving a form, long enough for a slow phone.
 pub const FORM_TIMEOUT: Duration = Duration::from_secs(30);
@@ -37,9 +38,12 @@ pub const COOKIE_BYTES_MAX: usize = 4_000;
 /// Maximum size of a logo, in bytes, so that a citizen's page stays within 40 KB.
 pub const LOGO_BYTES_MAX: u64 = 8 << 10;
 
-/// Maximum number of cases (recent patients) that one desk's browser remembers. They are all stored
-/// in one cookie.
+/// Maximum number of cases (recent patients) that one desk's browser remembers.
 pub const CASES_MAX: usize = 8;
+
+/// Beyond this size of all cases, in bytes, the oldest are forgotten. With a login, it fits in the
+/// 8 KB that common proxies allow for a header.
+pub const CASES_BYTES_MAX: usize = 6_000;
 
 /// Maximum number of list rows shown. The heading shows the total.
 pub const ROWS_MAX: usize = 200;
@@ -102,9 +106,8 @@ pub const ACCESS_LINES_SHOWN: usize = 30;
 /// the patient's own page views, which are not shown.
 pub const ACCESS_PAGES_MAX: usize = 4;
 
-/// The most characters of a case's reason that a desk can enter. Spanish text of this length fits
-/// in the 200 bytes that the service accepts.
-pub const REASON_CHARACTERS_MAX: usize = 160;
+/// The most characters of a reason for care that a list shows.
+pub const LISTED_REASON_CHARACTERS_MAX: usize = 160;
 
 /// Maximum number of practitioners and services on one page of a day's agenda. Each live update
 /// reads all their patients.

@@ -107,7 +107,17 @@ impl CommandDraft<'_> {
             Case::OfReferral { referral: self.pick_referral(|_| true) }
         };
         let value = (!self.rng.once_in(6)).then(|| self.random_encrypted_value());
-        Operation::PutSummary(PutSummary { case, value, age: self.corrected_age() })
+        Operation::PutSummary(PutSummary {
+            case,
+            value,
+            age: self.corrected_age(),
+            whole: self.long_reason(),
+        })
+    }
+
+    fn long_reason(&mut self) -> AddedField<Sealed> {
+        let is_long = self.model.level.supports(Feature::LongReasons) && self.rng.once_in(2);
+        AddedField(is_long.then(|| Sealed::new(self.random_encrypted_value().bytes())).flatten())
     }
 
     pub fn initial_summary(&mut self) -> AddedField<Arc<InitialSummary>> {
@@ -115,7 +125,11 @@ impl CommandDraft<'_> {
             return AddedField(None);
         }
         let request = self.model.revision.0.into();
-        AddedField(Some(Arc::new(InitialSummary { request, value: self.random_encrypted_value() })))
+        AddedField(Some(Arc::new(InitialSummary {
+            request,
+            value: self.random_encrypted_value(),
+            whole: self.long_reason(),
+        })))
     }
 
     pub fn add_referral_note(&mut self) -> Operation {

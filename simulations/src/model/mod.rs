@@ -409,6 +409,7 @@ fn required_level(operation: &Operation) -> u16 {
     let offering = referrals::offering_of(operation);
 
     match operation {
+        _ if has_long_reason(operation) => 13,
         _ if uses_level_twelve(operation) => 12,
         Operation::LinkPerson(it) if it.grants_sign_in.0.is_some() => 11,
         Operation::RequestReferral(it) if it.summary.0.is_some() => 11,
@@ -473,6 +474,16 @@ fn required_level(operation: &Operation) -> u16 {
         Operation::AddIncidentPatients(_) | Operation::IdentifyPatient(_) => 10,
         _ => required_level_below_ten(operation),
     }
+}
+
+fn has_long_reason(operation: &Operation) -> bool {
+    let summary = match operation {
+        Operation::PutSummary(it) => return it.whole.0.is_some(),
+        Operation::Hold(it) => &it.summary,
+        Operation::RequestReferral(it) => &it.summary,
+        _ => return false,
+    };
+    summary.0.as_ref().is_some_and(|it| it.whole.0.is_some())
 }
 
 fn uses_level_twelve(operation: &Operation) -> bool {

@@ -63,6 +63,9 @@ fn restore_people(ledger: &Ledger, restorer: &mut Restorer) -> Result<(), Restor
     for (case, summary) in ledger.all_case_summaries() {
         restorer.load_summary(case, summary.clone());
     }
+    for stub in ledger.all_long_reasons() {
+        restorer.load_long_reason(stub, ledger.long_reason(stub));
+    }
     for (code, feed) in ledger.affiliation_feeds() {
         restorer.load_feed(code, feed);
     }

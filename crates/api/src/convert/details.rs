@@ -2,7 +2,7 @@
 
 use crate::convert::need;
 use crate::limits::{
-    AGE_YEARS_MAX, CASE_REASON_BYTES_MAX, CHART_NUMBER_BYTES_MAX, CHART_NUMBERS_MAX,
+    AGE_YEARS_MAX, CASE_REASON_CHARACTERS_MAX, CHART_NUMBER_BYTES_MAX, CHART_NUMBERS_MAX,
     EMAIL_BYTES_MAX, FULL_NAME_BYTES_MAX,
 };
 use crate::validate::parse_enum;
@@ -193,7 +193,22 @@ fn normalize_email(input: &str) -> Option<String> {
         .then(|| format!("{mailbox}@{}", domain.to_ascii_lowercase()))
 }
 
-/// Validates a case summary, and returns it with its reason trimmed.
+/// Checks only the length of a reason, which bounds the work of reading it.
+///
+/// # Errors
+/// Fails if it is too long.
+pub fn check_reason_length(reason: &str) -> Result<(), FieldError> {
+    let reason = reason.trim();
+    let actual = reason.chars().count() - reason.matches("\r\n").count();
+    let max = CASE_REASON_CHARACTERS_MAX;
+    if actual > max {
+        let problem = Problem::MalformedValue(t!("note-problem-long", actual, max));
+        return Err(FieldError::new("reason", problem));
+    }
+    Ok(())
+}
+
+/// Validates a case summary, and returns it with its reason trimmed, and its line breaks as `\n`.
 ///
 /// # Errors
 /// Fails if a value is out of range, or the reason is too long or contains an identifier.
@@ -203,8 +218,13 @@ pub fn validate_summary(input: &v1::CaseSummary) -> Result<v1::CaseSummary, Fiel
     parse_enum("visit_type", input.visit_type, |number| {
         v1::VisitType::try_from(i32::from(number)).ok()
     })?;
-    let reason = free_text::read::<CASE_REASON_BYTES_MAX>("reason", input.reason.trim())?;
-    Ok(v1::CaseSummary { reason: reason.to_string(), ..*input })
+    check_reason_length(&input.reason)?;
+
+    // Word processors also break lines with a vertical tab or a form feed.
+    let reason = input.reason.trim().replace("\r\n", "\n").replace(['\r', '\u{b}', '\u{c}'], "\n");
+    let on_one_line = reason.replace(['\n', '\t'], " ");
+    free_text::read::<{ CASE_REASON_CHARACTERS_MAX * char::MAX_LEN_UTF8 }>("reason", &on_one_line)?;
+    Ok(v1::CaseSummary { reason, ..*input })
 }
 
 pub(super) fn check_age(age_years: Option<u32>) -> Result<(), FieldError> {
@@ -229,6 +249,21 @@ pub fn parse_case_name(field: &str, name: &str) -> Result<Case, FieldError> {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn reason_is_limited_in_characters_and_keeps_its_lines() {
+        let validate = |reason: &str| {
+            let summary = v1::CaseSummary { reason: reason.into(), ..Default::default() };
+            validate_summary(&summary).map(|it| it.reason)
+        };
+        let longest = "🫀".repeat(CASE_REASON_CHARACTERS_MAX - 2);
+
+        assert_eq!(validate(&format!(" a\r\n{longest} ")), Ok(format!("a\n{longest}")));
+        assert_eq!(validate("a\tb\u{b}c"), Ok("a\tb\nc".to_owned()));
+        let error = validate(&format!("abc{longest}")).unwrap_err().problem.texts().en;
+        assert!(error.contains("501 characters") && error.ends_with("500"), "{error}");
+        assert!(validate("a\u{1b}[2J").is_err() && validate("tos\nXEXA400413MOCXXXA1").is_err());
+    }
 
     #[test]
     fn details_are_canonical_or_rejected() {

@@ -145,7 +145,12 @@ impl GeneratedCountry {
 
         let case = Case::OfReferral { referral };
         let value = keys.encrypt(Binding::Summary(case), SUMMARY.as_bytes());
-        self.apply(Operation::PutSummary(PutSummary { case, value, age: AddedField(None) }))
+        self.apply(Operation::PutSummary(PutSummary {
+            case,
+            value,
+            age: AddedField(None),
+            whole: AddedField(None),
+        }))
     }
 
     fn add_study(&mut self, keys: &Keys) -> io::Result<Done> {

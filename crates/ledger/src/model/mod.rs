@@ -107,7 +107,7 @@ pub use people::death::{
 };
 pub use people::details::{
     Case, CaseSummary, Detail, DetailField, DetailsRecord, Encrypted, FieldsStub, InitialSummary,
-    PackedDetails, PersonDetails, PhoneAttestation, Registration, Registrations,
+    PackedDetails, PersonDetails, PhoneAttestation, ReasonStub, Registration, Registrations,
 };
 pub use people::device_session::{DeviceSession, SessionGrant, SessionPhone};
 pub use people::envelope::{Envelope, EnvelopeKey, EnvelopeKeys, Fingerprint, Sealed};

@@ -3,7 +3,7 @@
 use crate::ledger::Ledger;
 use crate::model::{
     Case, CaseSummary, DetailField, DetailsRecord, FacilityId, FieldsStub, InstitutionCode, Moment,
-    PackedDetails, PersonDetails, PersonId, PhoneAttestation, Registration,
+    PackedDetails, PersonDetails, PersonId, PhoneAttestation, ReasonStub, Registration, Sealed,
 };
 use crate::state::SavedValues;
 use alloc::sync::Arc;
@@ -206,5 +206,41 @@ impl Ledger {
     /// Iterates over all stored summaries, for a checkpoint.
     pub fn all_case_summaries(&self) -> impl Iterator<Item = (Case, &CaseSummary)> {
         self.state().details.summaries()
+    }
+
+    /// Returns the encrypted summary that has a long reason. It may read the disk, and
+    /// [unwinds](SavedValues::abort_reason_read) if the reason is lost there.
+    #[must_use]
+    pub fn long_reason(&self, stub: ReasonStub) -> Sealed {
+        self.state().details.values.read_reason(stub)
+    }
+
+    /// Iterates over the long reasons that summaries have, in order.
+    pub fn all_long_reasons(&self) -> impl Iterator<Item = ReasonStub> {
+        self.state().details.values.reason_uses().map(|(stub, _)| stub)
+    }
+
+    /// Reads long reasons, for a checkpoint or a peer. The result has `None` for those that are
+    /// lost on disk, or that no summary has.
+    #[must_use]
+    pub fn read_long_reasons(&self, stubs: &[ReasonStub]) -> Vec<Option<Sealed>> {
+        self.state().details.values.try_read_reasons(stubs)
+    }
+
+    /// Whether a summary has this long reason.
+    #[must_use]
+    pub fn has_long_reason(&self, stub: ReasonStub) -> bool {
+        self.state().details.values.has_reason(stub)
+    }
+
+    /// As [`Ledger::repair_detail_values`], for a long reason.
+    pub fn repair_long_reason(&mut self, stub: ReasonStub, value: Sealed) {
+        self.state_mut().details.values.put_reason(stub, value);
+    }
+
+    /// The number of long reasons that are in memory, until the next checkpoint.
+    #[must_use]
+    pub fn unsaved_reason_count(&self) -> usize {
+        self.state().details.values.unsaved_reason_count()
     }
 }

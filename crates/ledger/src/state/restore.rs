@@ -9,8 +9,8 @@ use crate::model::{
     CommitmentId, Consent, ConsentId, ConsentRequest, ConsentRequestId, Day, DetailsRecord,
     Envelope, Facility, FacilityId, FieldsStub, Institution, InstitutionCode, JudicialOrder,
     Justification, JustificationId, Moment, Occupancy, OrderId, PackedDetails, Person,
-    PersonDetails, PersonId, Place, Policy, PolicyVersion, PresenceState, Referral, ReferralId,
-    Service, ServiceId, Status,
+    PersonDetails, PersonId, Place, Policy, PolicyVersion, PresenceState, ReasonStub, Referral,
+    ReferralId, Sealed, Service, ServiceId, Status,
 };
 use alloc::collections::{BTreeMap, BTreeSet};
 use alloc::sync::Arc;
@@ -455,6 +455,11 @@ impl Restorer {
     /// Loads a case's summary.
     pub fn load_summary(&mut self, case: Case, summary: CaseSummary) {
         self.state.details.put_summary(case, Some(summary));
+    }
+
+    /// Loads a long reason that is not on disk, after the summaries that have it.
+    pub fn load_long_reason(&mut self, stub: ReasonStub, value: Sealed) {
+        self.state.details.values.put_reason(stub, value);
     }
 
     /// Loads a consent.

@@ -65,7 +65,7 @@ const STREAM_OUTCOMES_PER_RUN: u64 = 1_024;
 /// [`STREAM_OUTCOMES_PER_RUN`] cached responses of a bulk stream.
 const OUTCOME_RUNS_PER_CHUNK: u128 = 8;
 
-/// Where a checkpoint has the values of patients' details.
+/// Where a checkpoint has the values of patients' details, and long reasons.
 #[derive(Clone, Copy)]
 enum Layout {
     ValuesInRecords,
@@ -270,6 +270,7 @@ const fn table_name(record: &Record) -> &'static str {
         Record::Person { .. } => "people",
         Record::Details { .. } | Record::DetailsApart { .. } => "details",
         Record::Summary { .. } => "summaries",
+        Record::LongReason { .. } => "long-reasons",
         Record::Feed { .. } => "feeds",
         Record::Voided { .. } => "voided",
         Record::Code { .. } => "codes",
@@ -313,6 +314,7 @@ fn chunk_name_of(record: &Record) -> String {
             Case::OfCommitment { commitment } => dense(commitment.0),
             Case::OfReferral { referral } => format!("{table}-r{:020}", referral.0),
         },
+        Record::LongReason { stub, .. } => format!("{table}-{:032x}", stub.key()),
         Record::Voided { until, person, generation } => {
             format!("{table}-{:05}-{:032x}-{generation:05}", until.0, person.key())
         }
@@ -446,6 +448,7 @@ impl CheckpointRestorer {
                 restorer.load_details_record(person, DetailsRecord::new(fields, &details))?;
             }
             Record::Summary { case, summary } => restorer.load_summary(case, summary),
+            Record::LongReason { stub, value } => restorer.load_long_reason(stub, value),
             Record::Feed { institution, feed } => restorer.load_feed(institution, feed),
             Record::Voided { until, person, generation } => {
                 restorer.load_revoked_credential(until, person, generation);

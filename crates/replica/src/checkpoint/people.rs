@@ -144,6 +144,11 @@ fn write_details<E, F: FnMut(&str, &[u8]) -> Result<(), E>>(
         let region = id / SUMMARY_IDS_PER_CHUNK;
         chunker.put(region.into(), &Record::Summary { case, summary: summary.clone() })?;
     }
+    if matches!(layout, Layout::ValuesInRecords) {
+        for stub in ledger.all_long_reasons() {
+            chunker.put(0, &Record::LongReason { stub, value: ledger.long_reason(stub) })?;
+        }
+    }
     Ok(())
 }
 

@@ -5,8 +5,8 @@ use super::value::enum_values;
 use ledger::DetailsEvent;
 use ledger::model::{
     Case, CaseSummary, CitizenSession, Detail, DetailField, DeviceSession, FieldsStub,
-    InitialSummary, PersonDetails, PhoneAttestation, Registration, Registrations, SessionGrant,
-    SessionPhone, SignInCode,
+    InitialSummary, PersonDetails, PhoneAttestation, ReasonStub, Registration, Registrations,
+    SessionGrant, SessionPhone, SignInCode,
 };
 use ledger::operations::{
     Disclosure, EnterSignInCode, IssueSignInCode, PutDetails, PutRegistration, PutSummary,
@@ -24,12 +24,13 @@ messages! {
     Registration { 1 one facility, 2 maybe copy }
     PutRegistration { 1 one person, 2 one facility, 3 maybe copy, 4 one remove, 5 one revoke_links }
     PhoneAttestation { 1 maybe institution, 2 maybe sole_witness, 3 one proves_identity }
-    CaseSummary { 1 maybe person, 2 one written_for, 3 one value, 10 added request }
-    InitialSummary { 1 one request, 2 one value }
+    CaseSummary { 1 maybe person, 2 one written_for, 3 one value, 10 added request, 11 added whole }
+    ReasonStub { 1 one written, 2 fixed hash }
+    InitialSummary { 1 one request, 2 one value, 10 added whole }
     PutDetails { 1 one person, 2 many set, 3 many clear, 4 many add_only, 10 added age }
     VerifyPhone { 1 one person, 2 one phone, 10 added attestation }
     RewrapDetail { 1 one person, 2 one old, 3 one new }
-    PutSummary { 1 one case, 2 maybe value, 10 added age }
+    PutSummary { 1 one case, 2 maybe value, 10 added age, 11 added whole }
     RecordDisclosures { 1 maybe institution, 2 many disclosures, 10 added purpose }
     Disclosure { 1 one person, 2 maybe basis }
     SignInCode {

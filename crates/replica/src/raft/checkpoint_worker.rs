@@ -12,7 +12,7 @@ use crate::raft::snapshot::CheckpointMetaMessage;
 use crate::runtime::background::{Completions, Worker};
 use crate::runtime::fatal::Fatal;
 use bytes::Bytes;
-use ledger::model::{Day, PersonId};
+use ledger::model::Day;
 use ledger::{Ledger, View};
 use prost::Message;
 use std::sync::Arc;
@@ -27,7 +27,7 @@ pub(crate) enum Request {
     /// Drop this ledger, which takes long if it is the last holder of many values.
     Free(Arc<View>),
     /// List the people whose details this ledger cannot read from disk.
-    FindLost(Arc<View>, Reply<Vec<PersonId>>),
+    FindLost(Arc<View>, Reply<Vec<values::ValueId>>),
     /// Start or resume installing the checkpoint with this manifest. The reply lists the missing
     /// chunks.
     Begin(Bytes, Reply<Vec<Hash>>),

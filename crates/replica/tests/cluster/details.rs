@@ -2,16 +2,21 @@
 
 use crate::world::{World, pause, propose};
 use ledger::model::{
-    AddedField, Author, Detail, DetailField, Encrypted, FeatureLevel, PersonId, PersonStatus,
-    Policy, Role,
+    AddedField, AgeGroup, Author, BedArea, Case, Detail, DetailField, Encrypted, FeatureLevel,
+    InitialSummary, Level, Need, NeedKind, PersonId, PersonStatus, Policy, Position, ReferralId,
+    Role, Sealed, Sex,
 };
-use ledger::operations::{ErasePerson, PutDetails, PutPolicy, RaiseLevel, RegisterPerson};
+use ledger::operations::{
+    ErasePerson, InitialOffering, PutDetails, PutPolicy, RaiseLevel, RegisterPerson,
+    RequestReferral,
+};
 use ledger::{Command, Operation, Outcome, View};
 use replica::Fatal;
 use replica::checkpoint::catch_lost_details;
 use replica::limits::SCRUB_PAUSE;
 use std::num::NonZeroU128;
 use std::panic::{AssertUnwindSafe, catch_unwind};
+use std::sync::Arc;
 use store::disk::{Disk, MemoryDisk, read_whole};
 
 /// Enough for four chunks of values.
@@ -287,4 +292,96 @@ async fn command_that_needs_a_damaged_value_stops_only_that_node() {
     assert!(matches!(fatal[0], (_, Fatal::Corrupt { .. })), "{fatal:?}");
     assert!(fatal.iter().all(|(node, _)| *node == follower), "{fatal:?}");
     assert_eq!(read(&world.node(world.leader().await).view(), 7), Ok(Some(name(7, 2))));
+}
+
+fn reason(number: u32) -> Sealed {
+    Sealed::new(format!("\x01sample reason {number:04} {:3000}", "").as_bytes()).unwrap()
+}
+
+/// Refers each of these people, with a long reason.
+async fn refer(world: &World, people: std::ops::Range<u32>) {
+    let need = Need {
+        kind: NeedKind::Bed {
+            area: BedArea::General,
+            age: AgeGroup::Any,
+            isolation: false,
+            ventilator: false,
+        },
+        near: Some(Position { latitude_e6: 17_000_000, longitude_e6: -96_000_000 }),
+        level: Level::NotApplicable,
+        sex: Sex::Any,
+        capabilities: AddedField(None),
+        pathway: AddedField(None),
+        onset: AddedField(None),
+        traits: AddedField(None),
+    };
+    let request = |number: u32| {
+        let whole = AddedField(Some(reason(number)));
+        let summary = InitialSummary { request: number.into(), value: name(number, 0), whole };
+        Operation::RequestReferral(RequestReferral {
+            origin: None,
+            person: Some(person(number)),
+            need: need.clone(),
+            triage: None,
+            suggested: None,
+            known_at: AddedField(None),
+            initial_offering: InitialOffering(None),
+            summary: AddedField(Some(Arc::new(summary))),
+            allow_conflict: AddedField(None),
+        })
+    };
+    apply(world, people.map(request)).await;
+}
+
+fn read_reason(view: &View, number: u32) -> Option<Sealed> {
+    let case = Case::OfReferral { referral: ReferralId(number.into()) };
+    Some(view.long_reason(view.case_summary(case)?.whole.0?))
+}
+
+#[tokio::test(start_paused = true)]
+async fn long_reasons_leave_memory_and_survive_a_restart_but_not_an_erasure() {
+    let mut world = cluster(1, FeatureLevel::NEWEST).await;
+    refer(&world, 0..300).await;
+    assert_eq!(world.node(1).view().unsaved_reason_count(), 300);
+    checkpoint_all(&world).await;
+    assert_eq!(world.node(1).view().unsaved_reason_count(), 0);
+
+    refer(&world, 300..301).await;
+    apply(&world, [Operation::ErasePerson(ErasePerson { person: person(7) })]).await;
+    world.crash(1).await;
+    world.start(1).await;
+    world.converge().await;
+
+    let view = world.node(1).view();
+    assert_eq!((view.unsaved_reason_count(), view.find_violation()), (1, None));
+    for number in 0..=300 {
+        assert_eq!(read_reason(&view, number), (number != 7).then(|| reason(number)));
+    }
+    drop(view);
+
+    checkpoint_all(&world).await;
+    for _ in 0..2 {
+        world.restart_after(1).await;
+        apply(&world, [Operation::Tick]).await;
+        checkpoint_all(&world).await;
+    }
+    assert!(places_of(&world.disks[&1], reason(7).bytes()).is_empty());
+}
+
+#[tokio::test(start_paused = true)]
+async fn damaged_reason_is_not_served_and_is_repaired_from_a_peer() {
+    let world = cluster(3, FeatureLevel::NEWEST).await;
+    refer(&world, 0..10).await;
+    checkpoint_all(&world).await;
+    let disk = &world.disks[&2];
+    let [(file, offset)] = &places_of(disk, reason(7).bytes())[..] else { panic!() };
+    disk.corrupt(file, offset + 3, 1).unwrap();
+
+    let call = async { read_reason(&world.node(2).view(), 7) };
+    assert_eq!(catch_lost_details(call).await, None);
+    pause(3_000).await;
+
+    assert_eq!(read_reason(&world.node(2).view(), 7), Some(reason(7)));
+    assert!(world.node(2).check_integrity().is_intact());
+    world.assert_nothing_fatal();
 }

@@ -1,5 +1,6 @@
 //! Fetches and displays the names and summaries of the patients on a page.
 
+use crate::limits::LISTED_REASON_CHARACTERS_MAX;
 use crate::request::cases::Case;
 use crate::request::context::RequestContext;
 use crate::request::portal::Portal;
@@ -70,10 +71,37 @@ impl PatientsByCase {
             )
             .with_some(
                 t!(context, "web-patient-reason-label"),
-                summary.map(|it| context.reason_for_care(it)),
+                summary.map(|it| whole_reason(&context.reason_for_care(it))),
             )
             .with_some(t!(context, "web-desk-mobile"), contact.map(|it| ui::telephone(&it.phone)))
     }
+}
+
+/// Returns the start of a reason for care on one line, for a list.
+pub fn reason_start(reason: &str) -> String {
+    let line = reason.split_whitespace().collect::<Vec<_>>().join(" ");
+    let Some((end, _)) = line.char_indices().nth(LISTED_REASON_CHARACTERS_MAX) else { return line };
+
+    // A word that is cut in two can read as another.
+    let start = line[..end].rsplit_once(' ').map_or(&line[..end], |(words, _)| words);
+    format!("{start}…")
+}
+
+/// Whether [`reason_start`] shows all of a reason.
+pub fn is_short_reason(reason: &str) -> bool {
+    reason.chars().count() <= LISTED_REASON_CHARACTERS_MAX && !reason.contains('\n')
+}
+
+/// Renders a reason for care whole, with its line breaks.
+pub fn whole_reason(reason: &str) -> Html {
+    html! { @if is_short_reason(reason) { (reason) } @else { span.typed.reason { (reason) } } }
+}
+
+/// Like [`whole_reason`], in a box that scrolls, so that a card's buttons stay in view.
+pub fn boxed_reason(reason: &str) -> Html {
+    html! { @if is_short_reason(reason) { (reason) } @else {
+        span.typed.reason.boxed tabindex="0" { (reason) }
+    } }
 }
 
 impl RequestContext<'_> {

@@ -3,6 +3,7 @@
 
 use super::need::{self, PatientFacts};
 use super::{case, onset, pathways, referral};
+use crate::components::patients::reason_start;
 use crate::components::{layout, near, pathway};
 use crate::referrals::ward_fit;
 use crate::request::cases::Case;
@@ -229,7 +230,7 @@ fn bed_buttons(context: &RequestContext<'_>, typed: &ParsedNeed) -> Html {
 /// Renders what is searched for, and what was guessed from the clerk's words.
 pub fn summary(context: &RequestContext<'_>, typed: &ParsedNeed) -> Html {
     let need = typed.to_need().ok();
-    let reason = &typed.summary.reason;
+    let reason = reason_start(&typed.summary.reason);
 
     html! {
         @if need.is_some() { b { (context.need_label(need.as_ref())) } " " }

@@ -4,7 +4,6 @@ use super::case;
 use super::{details, pathways, patient, referral};
 use crate::components::patients::PatientsByCase;
 use crate::components::{layout, places};
-use crate::limits::REASON_CHARACTERS_MAX;
 use crate::request::calls::{FacilityDirectory, linearizable};
 use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult, Required};
@@ -79,7 +78,7 @@ pub fn form(context: &RequestContext<'_>, patients: &PatientsByCase, item: &str)
     let mut fields = with("item", item);
     let mut age = Field::input("number", "age", t!(context, "web-desk-age-years")).min(0);
     let mut sex = details::sex_select(context);
-    let mut reason = Field::text("reason", t!(context, "web-desk-reason"));
+    let mut reason = Field::text_area("reason", t!(context, "web-desk-reason"));
     if let Some(summary) = patients.summary(item) {
         fields = fields.with("was_reason", &summary.reason).with("visit_type", summary.visit_type);
         sex = sex.value(summary.sex);
@@ -91,7 +90,7 @@ pub fn form(context: &RequestContext<'_>, patients: &PatientsByCase, item: &str)
 
     let content = html! {
         (ui::field_grid(html! { (age) (sex) }))
-        (reason.max_length(REASON_CHARACTERS_MAX).hint(t!(context, "web-desk-reason-hint")))
+        (reason.hint(t!(context, "web-desk-reason-hint")))
         (Button::submit(t!(context, "web-desk-send-summary")))
     };
     let form = ui::form("summary", fields, content);

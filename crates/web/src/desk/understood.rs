@@ -5,6 +5,7 @@ use super::need::{self, CaseWithNeed, PatientFacts};
 use super::{editor, onset};
 use crate::components::near;
 use crate::components::pathway::capability_names;
+use crate::components::patients::reason_start;
 use crate::request::context::RequestContext;
 use crate::request::fields::Fields;
 use crate::ui::{self, Button, Icon, NextStep};
@@ -189,7 +190,7 @@ impl ToHtml for Understood<'_> {
         let Self { context, request, typed, .. } = *self;
         let title = t!(context, "web-decision-understood");
         let preferred = capability_names(context, &request.need.preferred_capabilities);
-        let reason = &typed.summary.reason;
+        let reason = reason_start(&typed.summary.reason);
 
         output.push(html! { div.chips.understood id="understood" role="group" aria-label=(title) {
             span.soft aria-hidden="true" { (title) } " "

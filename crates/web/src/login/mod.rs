@@ -9,6 +9,7 @@ use crate::components::layout;
 use crate::components::page::Page;
 use crate::limits::COOKIE_BYTES_MAX;
 use crate::request::caller::{demo_token, fetch_caller, named_demo_token};
+use crate::request::cases;
 use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult, fail_on_outage};
 use crate::request::fields::{Fields, Flag, with};
@@ -176,7 +177,7 @@ async fn start_session(
 
 async fn sign_out(context: &RequestContext<'_>, portal: Portal) -> PageResult {
     providers::revoke(context).await;
-    for name in ["login", "renewal", "facility", "cases", "job"] {
+    for name in ["login", "renewal", "facility", "job"].into_iter().chain(cases::COOKIES) {
         context.set_cookie(&portal.path(), name, "");
     }
     let mut response = layout::redirect(ROOT)?;

@@ -2,7 +2,7 @@
 
 use super::CONSOLE_PAGE;
 use super::night::{Case, scope};
-use crate::components::patients::{PatientsByCase, headline};
+use crate::components::patients::{PatientsByCase, headline, whole_reason};
 use crate::components::{datetime, layout};
 use crate::referrals::assignment::{assignment, case_url, has_case, is_assigned_to_user};
 use crate::referrals::page::PortalParts;
@@ -115,7 +115,9 @@ pub async fn drawer(
         div.scroll role="group" tabindex="0" aria-label=(label) {
             p.pad {
                 @if let Some(name) = patients.name(&referral.name) { b { bdi { (name) } } br; }
-                @if let Some(reason) = reason.filter(|it| !it.is_empty()) { (reason) br; }
+                @if let Some(reason) = reason.filter(|it| !it.is_empty()) {
+                    (whole_reason(reason)) br;
+                }
                 (situation(context, case))
             }
             ul.list { (contacts(context, case, crew_number.as_deref())) }

@@ -3,7 +3,7 @@
 use super::night::{Case, Night, scope};
 use super::{CONSOLE_PAGE, case, notes};
 use crate::components::datetime;
-use crate::components::patients::PatientsByCase;
+use crate::components::patients::{PatientsByCase, reason_start};
 use crate::limits::ROWS_MAX;
 use crate::referrals::assignment::{assignment, is_assigned_to_user};
 use crate::request::context::RequestContext;
@@ -167,7 +167,7 @@ fn row(
     let reason = patients.summary(&referral.name).map(|it| &it.reason).filter(|it| !it.is_empty());
     let subject = match (pathway, reason) {
         (Some(pathway), _) => context.cell_text(pathways::pathway(pathway)),
-        (None, Some(reason)) => reason.clone(),
+        (None, Some(reason)) => reason_start(reason),
         (None, None) => context.need_label(referral.need.as_ref()),
     };
     let place = |facility: &Option<v1::FacilityContact>, otherwise| match facility {

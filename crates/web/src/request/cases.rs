@@ -4,17 +4,31 @@
 //!
 //! What a clerk types about the patient is encrypted in the cookie, with a random key that only the
 //! URL has: `case=ID.KEY`. Neither the cookie nor the URL alone reveals the text, and any server
-//! that receives both can decrypt it.
+//! that receives both can decrypt it. The text can be a doctor's note, so it is compressed, and the
+//! cases continue in further cookies if they do not fit in one.
 
-use crate::limits::{CASES_MAX, COOKIE_BYTES_MAX};
+use crate::limits::{CASES_BYTES_MAX, CASES_MAX, COOKIE_BYTES_MAX};
 use crate::request::context::RequestContext;
 use crate::request::fields::{Fields, with};
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD as BASE64;
+use flate2::Compression;
+use flate2::read::{ZlibDecoder, ZlibEncoder};
 use input::values::need::NEED_CHARACTERS_MAX;
 use prost::bytes::Bytes;
 use ring::aead::{AES_128_GCM, Aad, LessSafeKey, NONCE_LEN, Nonce, UnboundKey};
+use std::io::Read;
 use uuid::Uuid;
+
+/// The cookies that hold the cases, one after the other. They have room for the longest need, even
+/// if it cannot be compressed.
+pub const COOKIES: [&str; 5] = ["cases", "cases2", "cases3", "cases4", "cases5"];
+
+/// The most bytes of an encrypted field's text. A need may exceed its limit by one character.
+const TEXT_BYTES_MAX: usize = (NEED_CHARACTERS_MAX + 1) * char::MAX_LEN_UTF8;
+
+/// The most characters of a search's starting place.
+const START_CHARACTERS_MAX: usize = 360;
 
 /// One patient that a staff member is working on, and the progress so far, as fields stored in a
 /// cookie.
@@ -38,7 +52,8 @@ impl Case {
 
     /// Returns this clerk's cases, most recently used first.
     pub fn all(context: &RequestContext<'_>) -> Vec<Self> {
-        let all = context.cookie("cases").split('|').map(|entry| Fields::read(entry.as_bytes()));
+        let stored = COOKIES.map(|name| context.cookie(name)).concat();
+        let all = stored.split('|').map(|entry| Fields::read(entry.as_bytes()));
         let own = all.filter(|entry| entry.parsed("clerk") == clerk_id(context));
         own.filter(|entry| entry.parsed::<Uuid>("person").is_some()).map(Self).collect()
     }
@@ -85,7 +100,7 @@ impl Case {
 
     /// Returns a copy whose searches start at a location, or at the desk's facility if it is empty.
     pub fn with_start(&self, start: &str) -> Self {
-        let start: String = start.trim().chars().take(NEED_CHARACTERS_MAX).collect();
+        let start: String = start.trim().chars().take(START_CHARACTERS_MAX).collect();
         if start.is_empty() {
             self.with("near", "")
         } else {
@@ -106,7 +121,9 @@ impl Case {
             None => self.with("key", &BASE64.encode(rand::random::<[u8; 16]>())),
         };
         let nonce = rand::random::<[u8; NONCE_LEN]>();
-        let mut bytes = text.as_bytes().to_vec();
+        let mut bytes = Vec::new();
+        let mut compressed = ZlibEncoder::new(text.as_bytes(), Compression::best());
+        compressed.read_to_end(&mut bytes).expect("compressing in memory cannot fail");
         let key = case.encryption_key().expect("the case has a key");
         key.seal_in_place_append_tag(
             Nonce::assume_unique_for_key(nonce),
@@ -128,8 +145,9 @@ impl Case {
         let mut bytes = BASE64.decode(self.0.text(name)).ok()?;
         let (nonce, sealed) = bytes.split_first_chunk_mut::<NONCE_LEN>()?;
         let nonce = Nonce::assume_unique_for_key(*nonce);
-        let text = self.encryption_key()?.open_in_place(nonce, Aad::from(label), sealed).ok()?;
-        String::from_utf8(text.to_vec()).ok()
+        let compressed =
+            self.encryption_key()?.open_in_place(nonce, Aad::from(label), sealed).ok()?;
+        std::io::read_to_string(ZlibDecoder::new(&*compressed).take(TEXT_BYTES_MAX as u64)).ok()
     }
 
     fn encryption_key(&self) -> Option<LessSafeKey> {
@@ -142,17 +160,25 @@ impl Case {
         Self(self.0.clone().with(name, value))
     }
 
-    /// Saves the case in the cookie, evicting the oldest one if needed.
+    /// Saves the case in the cookies, evicting older ones if needed.
     pub fn save(&self, context: &RequestContext<'_>) {
         let mut all = Self::all(context);
         all.retain(|other| other.0.text("case") != self.0.text("case"));
         let mut cookie = self.with("key", "").0.to_string();
         for other in all.iter().take(CASES_MAX - 1).map(|other| format!("|{}", other.0)) {
-            if cookie.len() + other.len() <= COOKIE_BYTES_MAX {
+            if cookie.len() + other.len() <= CASES_BYTES_MAX {
                 cookie.push_str(&other);
             }
         }
-        context.set_cookie(&context.home_path(), "cases", cookie);
+
+        let mut rest = cookie.as_str();
+        for name in COOKIES {
+            let part;
+            (part, rest) = rest.split_at(rest.floor_char_boundary(COOKIE_BYTES_MAX));
+            if !part.is_empty() || !context.cookie(name).is_empty() {
+                context.set_cookie(&context.home_path(), name, part);
+            }
+        }
     }
 }
 

@@ -33,10 +33,12 @@ pub fn with(name: &str, value: impl Display) -> Fields {
 }
 
 impl Fields {
-    /// Parses `a=1&b=2`.
+    /// Parses `a=1&b=2`. Browsers send a line break as two characters, which become one.
     pub fn read(text: &[u8]) -> Self {
         let pairs = form_urlencoded::parse(text);
-        pairs.fold(Self::default(), |fields, (name, value)| fields.with(&name, value))
+        pairs.fold(Self::default(), |fields, (name, value)| {
+            fields.with(&name, value.replace("\r\n", "\n"))
+        })
     }
 
     /// Parses the fields into a struct, ignoring those that it lacks. The error is the name of the

@@ -42,6 +42,8 @@ pub fn correctable(value: impl ToHtml, hint: &str, corrections: impl ToHtml) -> 
 /// Renders the text that a page's results are for, in a form with `novalidate`. The field is
 /// invalid while it holds any other text, so [`while_unedited`] needs no script.
 pub fn searched_text(name: &str, label: &str, text: &str, search: Button) -> Html {
+    // A browser would drop a line break, and so join two words.
+    let text = &text.replace(['\r', '\n'], " ");
     html! { div.searched {
         label.soft for=(name) { (label) }
         input.input id=(name) name=(name) value=(text) pattern=(literal_pattern(text)) required
@@ -55,10 +57,10 @@ pub fn while_unedited(results: impl ToHtml, notice: impl ToHtml) -> Html {
     html! { div.column.unedited { (results) } div.edited { (notice) } }
 }
 
-/// Returns the pattern that matches only `text`, which a browser strips of line breaks.
+/// Returns the pattern that matches only `text`.
 fn literal_pattern(text: &str) -> String {
     let mut pattern = String::new();
-    for letter in text.chars().filter(|letter| !matches!(letter, '\r' | '\n')) {
+    for letter in text.chars() {
         if r"^$\.*+?()[]{}|".contains(letter) {
             pattern.push('\\');
         }

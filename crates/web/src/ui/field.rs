@@ -160,6 +160,8 @@ impl Field {
         html! { @match &self.control {
             Control::Input(kind) => {
                 @let list = self.suggestions.first().map(|_| format!("{id}-list"));
+                // A browser would drop a line break, and so join two words.
+                @let value = value.as_ref().map(|it| it.replace('\n', " "));
                 input.input type=(kind) id=(id) name=(name) value=[value] min=[&self.min]
                     max=[&self.max] maxlength=[self.max_length] accept=[self.accept]
                     inputmode=[self.input_mode] autocomplete=[self.autocomplete] spellcheck="false"

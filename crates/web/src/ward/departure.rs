@@ -6,7 +6,6 @@ use super::record::{self, BookingAction};
 use super::{cases, patients};
 use crate::components::layout;
 use crate::components::page::Page;
-use crate::limits::REASON_CHARACTERS_MAX;
 use crate::referrals::{self, closing};
 use crate::request::calls::reference_by_id;
 use crate::request::context::RequestContext;
@@ -246,7 +245,8 @@ pub async fn transfer(context: &RequestContext<'_>) -> PageResult {
         (v1::AgeGroup::Adult.into(), t!(context, "web-ward-adults").to_owned()),
         (v1::AgeGroup::Paediatric.into(), t!(context, "web-ward-children").to_owned()),
     ];
-    let reason = Field::text("reason", t!(context, "web-ward-reason")).value(typed.text("reason"));
+    let reason =
+        Field::text_area("reason", t!(context, "web-ward-reason")).value(typed.text("reason"));
 
     let inputs = html! {
         (ui::optional(error))
@@ -260,7 +260,7 @@ pub async fn transfer(context: &RequestContext<'_>) -> PageResult {
             (checkbox("isolation", t!(context, "web-ward-isolation")))
         }
         (choices("triage", t!("web-ward-triage"), levels))
-        (reason.max_length(REASON_CHARACTERS_MAX).required())
+        (reason.required())
         p.effect { (t!(context, "web-ward-transfer-effect")) }
         (ui::action_bar(Button::submit(t!(context, "web-ward-request-bed")).main()))
     };

@@ -5,6 +5,7 @@ use super::cases::{self, Cases};
 use super::patient::{self, Patient};
 use super::wards::Ward;
 use super::{inbox, notice};
+use crate::components::patients::boxed_reason;
 use crate::components::tabs::{self, Tab};
 use crate::components::{datetime, layout, pathway, places};
 use crate::referrals::ward_fit;
@@ -87,7 +88,7 @@ pub fn render_all(
         let due = deadlines.min_by_key(|time| datetime::moment(*time));
         let number = cases::case_link(context, &asked.referral, 0);
         let waited = asked.request_time.map(|time| context.render_age(time));
-        let reason = patient.summary.as_ref().map(|summary| &summary.reason);
+        let reason = patient.summary.as_ref().map(|summary| boxed_reason(&summary.reason));
         let phone = patient.origin.as_ref().map(|origin| ui::telephone(&origin.telephone));
 
         html! { li.card.pad.column {

@@ -1,7 +1,7 @@
 //! What the ward's pages show of one patient.
 
 use super::cases;
-use crate::components::patients::headline;
+use crate::components::patients::{boxed_reason, headline};
 use crate::components::{attachments, pathway, places, staff, suspensions};
 use crate::incidents;
 use crate::limits::{CLINICAL_PREVIEW_TIMEOUT, CLINICAL_PREVIEWS_MAX};
@@ -134,7 +134,7 @@ impl Patient {
 
         Facts::default()
             .with_some(t!(context, "web-ward-diagnosis"), diagnosis)
-            .with_some(t!(context, "web-ward-reason"), reason)
+            .with_some(t!(context, "web-ward-reason"), reason.map(|it| boxed_reason(it)))
             .with(t!(context, "note-field-allergies"), allergies)
     }
 

@@ -5,7 +5,7 @@ use super::patient::{self, Patient};
 use super::{Bookings, board, record};
 use crate::components::live;
 use crate::components::page::Page;
-use crate::components::patients::PatientsByCase;
+use crate::components::patients::{PatientsByCase, reason_start};
 use crate::referrals;
 use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult};
@@ -132,7 +132,7 @@ pub fn row(
     Item::new(name)
         .meta(&[
             &ui::optional(summary.map(|_| patient.headline(context))),
-            &ui::optional(summary.map(|it| &it.reason)),
+            &ui::optional(summary.map(|it| reason_start(&it.reason))),
             &context.service_label(facility, &bed.service),
             &cases::case_link(context, &bed.referral, bed.id),
         ])

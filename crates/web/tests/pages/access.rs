@@ -45,5 +45,5 @@ fn oversized_form_is_rejected() {
     let world = World::start();
     let mut desk = world.staff(Role::Desk, OWN);
 
-    assert_eq!(desk.enter("card", &"x".repeat(33_000)).status, 413);
+    assert_eq!(desk.enter("card", &"x".repeat(66_000)).status, 413);
 }

@@ -25,6 +25,34 @@ fn desk_sends_an_emergency_and_closes_it() {
     desk.open("/web/desk/").shows("Por trasladar o en camino 0");
 }
 
+/// Returns a note of 2,500 characters, which compresses too little to fit in one cookie.
+fn longest_note() -> String {
+    let start = "Señora de 61 años, en tto. por disnea de 3 años.\nSin fiebre. ";
+    let letters = (0..).map(|at: u32| 0x4e00 + at.wrapping_mul(2_654_435_761) % 20_000);
+    start.chars().chain(letters.filter_map(char::from_u32)).take(2_500).collect()
+}
+
+#[test]
+fn pasted_note_reaches_the_receiver_whole_and_lists_show_its_start() {
+    let world = World::start();
+    let mut desk = world.staff(Role::Desk, OWN);
+    let note = longest_note();
+    let on_one_line = note.replace('\n', " ");
+
+    desk.click("Paciente sin identificar").enter("need", &format!("cama rojo {note}x"));
+    desk.shows("el motivo admite hasta 2").enter("need", &format!("cama rojo {note}"));
+    let id = desk.shows("61 años").click_in("recommendation", "Enviar aquí").query("id");
+    desk.shows(&on_one_line);
+    world.staff(Role::Facility, NEIGHBOUR).reload_until(&on_one_line);
+    desk.open("/web/desk/").shows("Sin fiebre.…").hides(&on_one_line);
+
+    let corrected = on_one_line.replace("61 años", "62 años");
+    desk.click_in("list-pending", &format!("Referencia {id}"));
+    desk.fill("reason", &corrected).click("Enviar a la unidad que recibe").shows(&corrected);
+    desk.fill("reason", &format!("{corrected}x")).click("Enviar a la unidad que recibe");
+    desk.shows("501 caracteres");
+}
+
 #[test]
 fn mistaken_close_is_undone_with_its_bed() {
     let world = World::start();

@@ -5,7 +5,7 @@ use crate::model::bookings::commitments::find_commitment;
 use ledger::limits::{DISCLOSURES_MAX, EXPIRIES_PER_ENTRY_MAX};
 use ledger::model::{
     AddedField, CalendarOwner, Case, CaseSummary, CitizenSession, Detail, DetailField, Encrypted,
-    InitialSummary, Moment, PackedDetails, PersonDetails, PersonId, Role,
+    InitialSummary, Moment, PackedDetails, PersonDetails, PersonId, ReasonStub, Role, Sealed,
 };
 use ledger::operations::{PutDetails, PutSummary, RecordDisclosures, RewrapDetail, VerifyPhone};
 use ledger::{Done, Limit, Rejection};
@@ -153,10 +153,11 @@ impl Model {
         };
         let person = patient.map(|id| self.resolve_person(id)).transpose()?;
         let written_for = operation.case;
+        let whole = self.long_reason(&operation.whole);
         match operation.value.clone() {
             Some(value) => self.summaries.insert(
                 written_for,
-                CaseSummary { person, written_for, value, request: AddedField(None) },
+                CaseSummary { person, written_for, value, request: AddedField(None), whole },
             ),
             None => self.summaries.remove(&written_for),
         };
@@ -176,8 +177,14 @@ impl Model {
         if let (Some(summary), Ok(person), Ok(_)) = (summary, person, self.retention_days()) {
             let value = summary.value.clone();
             let request = AddedField(Some(summary.request));
-            self.summaries.insert(case, CaseSummary { person, written_for: case, value, request });
+            let whole = self.long_reason(&summary.whole);
+            self.summaries
+                .insert(case, CaseSummary { person, written_for: case, value, request, whole });
         }
+    }
+
+    fn long_reason(&self, whole: &AddedField<Sealed>) -> AddedField<ReasonStub> {
+        AddedField(whole.0.as_ref().map(|value| ReasonStub::new(self.moment, value)))
     }
 
     pub(crate) fn record_disclosures(

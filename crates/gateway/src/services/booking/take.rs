@@ -6,7 +6,7 @@ use super::{created_commitments, grant_response, hold_expiry};
 use crate::admission::CallContext;
 use crate::errors::ApiError;
 use crate::limits::AGREED_DAYS_MAX;
-use crate::services::details::initial_summary;
+use crate::services::details::{initial_summary, is_summary_omitted};
 use crate::state::GatewayState;
 use api::convert::{booking, request};
 use api::v1::ErrorReason;
@@ -46,7 +46,8 @@ pub(super) async fn hold(
     response.expire_time = hold_expiry(&view, &changed.done).and_then(time::timestamp);
     response.in_the_way =
         gateway.find_conflicts(call, &changed, created_commitments(&changed)).await;
-    response.summary_omitted = input.summary.is_some() && summary.0.is_none();
+    response.summary_omitted =
+        is_summary_omitted(gateway, input.summary.as_ref(), summary.0.as_deref());
     Ok(response)
 }
 
@@ -84,7 +85,8 @@ pub(super) async fn book(
         .with_latest_view(|view| grant_response(view, &changed, Status::Booked, requested_place))?;
     response.in_the_way =
         gateway.find_conflicts(call, &changed, created_commitments(&changed)).await;
-    response.summary_omitted = input.summary.is_some() && summary.0.is_none();
+    response.summary_omitted =
+        is_summary_omitted(gateway, input.summary.as_ref(), summary.0.as_deref());
     Ok(response)
 }
 

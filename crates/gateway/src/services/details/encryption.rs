@@ -16,7 +16,6 @@ use ledger::model::{
 };
 use ledger::operations::RewrapDetail;
 use ledger::{Operation, View};
-use prost::Message;
 use std::sync::Arc;
 
 /// Validated details that are not encrypted yet. It has no `Debug`, so that it cannot be logged.
@@ -307,23 +306,6 @@ fn decrypt_details(
         message.sign_in_limited = !attestation.proves_identity;
     }
     Some(message)
-}
-
-/// Encrypts a validated summary. Returns `None` if it is empty.
-pub(super) fn encrypt_summary(
-    keys: &Keys,
-    binding: Binding,
-    summary: &v1::CaseSummary,
-) -> Option<Encrypted> {
-    let plaintext = Some(summary.encode_to_vec()).filter(|bytes| !bytes.is_empty())?;
-    Some(keys.encrypt(binding, &plaintext).expect("a validated summary fits"))
-}
-
-pub(super) fn decrypt_summary(keys: &Keys, stored: &model::CaseSummary) -> Option<v1::CaseSummary> {
-    let binding =
-        stored.request.0.map_or(Binding::Summary(stored.written_for), Binding::InitialSummary);
-    let plaintext = keys.decrypt(binding, &stored.value);
-    v1::CaseSummary::decode(&*plaintext.or_else(|| report_unreadable(&stored.value))?).ok()
 }
 
 /// Returns the operations that re-encrypt a person's details from older keys to the current key.

@@ -13,6 +13,7 @@ mod read;
 mod registration;
 mod repeated;
 mod sources;
+mod summary;
 mod write;
 
 pub(super) use age::{KnownPatient, stored_age_and_sex};
@@ -24,6 +25,7 @@ pub(super) use read::details as get_details;
 pub(super) use registration::{facility_copy, known_patient};
 pub(super) use repeated::completed_summary;
 pub(super) use sources::{apply_curp, store_from_account, store_from_feed};
+pub(super) use summary::is_summary_omitted;
 pub(crate) use write::mark_phone_verified;
 pub(super) use write::{initial_summary, tag_contacts_of_representatives};
 

@@ -12,6 +12,7 @@ use api::v1::ErrorReason;
 use api::validate::parse_enum;
 use api::{FieldError, Problem, names, time, v1};
 use i18n::t;
+use identity::Binding;
 use identity::Keys;
 use ledger::model::{FacilityId, Feature, NoteKind, ReferralId, ReferralNote};
 use ledger::operations::AddReferralNote;
@@ -33,7 +34,8 @@ pub(super) async fn add(
     let facility =
         named.or_else(|| own_facility(call, &view)).ok_or_else(|| missing("facility"))?;
     let too_large = || FieldError::inconsistent("content", t!("note-problem-large"));
-    let encrypted = gateway.details_keys()?.encrypt_note(id, &content.encode_to_vec());
+    let encrypted =
+        gateway.details_keys()?.encrypt_long(Binding::Note(id), &content.encode_to_vec());
     let content = encrypted.ok_or_else(too_large)?;
     let note = AddReferralNote { referral: id, kind, facility, content };
     let revision = apply(gateway, call, input, Operation::AddReferralNote(note)).await?;
@@ -91,7 +93,7 @@ fn own_facility(call: &CallContext, view: &View) -> Option<FacilityId> {
 }
 
 fn decrypt(keys: &Keys, id: ReferralId, note: &ReferralNote) -> Result<v1::NoteContent, ApiError> {
-    let plaintext = keys.decrypt_note(id, &note.content);
+    let plaintext = keys.decrypt_long(Binding::Note(id), &note.content);
     let content = plaintext.and_then(|bytes| v1::NoteContent::decode(&*bytes).ok());
     Ok(content.ok_or(ErrorReason::DetailsKeyMissing)?)
 }

@@ -1,11 +1,12 @@
 //! Audited reads of details and summaries.
 
-use super::encryption::{age_years, decrypt_summary, details_for_viewer};
+use super::encryption::{age_years, details_for_viewer};
 use super::past_visits::{self, PastVisit};
 use super::registration::{
     fill_from_copy, fill_from_senders, is_description, known_patient, own_copy, sender_of,
     with_own_copy,
 };
+use super::summary::decrypt_summary;
 use crate::access::permissions::{self, CASE_PATIENTS, REFERRAL_REASONS};
 use crate::access::{Grant, Journal, Resource, Scope, Viewer};
 use crate::admission::CallContext;
@@ -360,8 +361,8 @@ fn patient_message(
         Some(details)
     });
     let keys = gateway.details_keys().ok()?;
-    let stored =
-        stored_summary(viewer.view, case).and_then(|stored| decrypt_summary(&keys, stored));
+    let stored = stored_summary(viewer.view, case)
+        .and_then(|stored| decrypt_summary(&keys, viewer.view, stored));
     let mut summary = stored.unwrap_or_default();
     if !may_read_reason(viewer, case) {
         summary.reason.clear();

@@ -1,6 +1,6 @@
 //! The summary of a referral request that repeats an emergency.
 
-use super::encryption::decrypt_summary;
+use super::summary::decrypt_summary;
 use crate::admission::CallContext;
 use crate::state::GatewayState;
 use api::convert::request;
@@ -54,5 +54,5 @@ fn pending_summary(
     })?;
 
     let keys = gateway.details_keys().ok()?;
-    decrypt_summary(&keys, view.case_summary(Case::OfReferral { referral })?)
+    decrypt_summary(&keys, &view, view.case_summary(Case::OfReferral { referral })?)
 }

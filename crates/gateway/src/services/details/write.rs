@@ -3,11 +3,10 @@
 use super::age::{corrected_age_of_case, corrected_age_of_person};
 use super::contact_source::{ContactSource, ContactTag};
 use super::copy_encryption::tag_copies;
-use super::encryption::{
-    DetailValues, age_years, decrypt_field, encrypt_summary, guardian_with, retag, stored_tag,
-};
+use super::encryption::{DetailValues, age_years, decrypt_field, guardian_with, retag, stored_tag};
 use super::phone_attestation::attest;
 use super::registration::has_numbers;
+use super::summary::{EncryptedSummary, encrypt_summary, is_cut_short};
 use crate::access::{Resource, Viewer};
 use crate::admission::CallContext;
 use crate::errors::ApiError;
@@ -199,15 +198,17 @@ pub(super) async fn put_summary(
     let summary =
         input.summary.as_ref().ok_or_else(|| FieldError::new("summary", Problem::Missing))?;
     let summary = details::validate_summary(summary).map_err(|error| error.within("summary"))?;
-    let value = encrypt_summary(&*gateway.details_keys()?, Binding::Summary(case), &summary);
+    let EncryptedSummary { value, whole } =
+        encrypt_summary(&*gateway.details_keys()?, Binding::Summary(case), &summary);
     let age = corrected_age_of_case(&gateway.replica.view(), case, summary.age_years);
-    let operation = Operation::PutSummary(PutSummary { case, value, age });
+    let operation = Operation::PutSummary(PutSummary { case, value, age, whole });
     let revision = apply(gateway, call, input, operation).await?;
     Ok(v1::ChangeResponse { revision, ..Default::default() })
 }
 
 /// Validates and encrypts the summary of a request that creates a case. It is left out if it cannot
-/// be stored, because the patient needs the place anyway.
+/// be stored, and its reason is cut short if that cannot, because the patient needs the place
+/// anyway.
 pub(in crate::services) fn initial_summary(
     gateway: &GatewayState,
     call: &CallContext,
@@ -223,13 +224,16 @@ pub(in crate::services) fn initial_summary(
     let is_enabled = gateway.replica.with_latest_view(|view| {
         view.level().supports(Feature::InitialSummaries) && view.stores_details()
     });
-    let value = match gateway.details_keys() {
-        Ok(keys) if is_staff && is_enabled => {
-            encrypt_summary(&keys, Binding::InitialSummary(request), &summary)
-        }
-        _ => None,
+    let Some(keys) = gateway.details_keys().ok().filter(|_| is_staff && is_enabled) else {
+        return Ok(AddedField(None));
     };
-    Ok(AddedField(value.map(|value| Arc::new(InitialSummary { request, value }))))
+
+    let EncryptedSummary { value, mut whole } =
+        encrypt_summary(&keys, Binding::InitialSummary(request), &summary);
+    if gateway.replica.with_latest_view(|view| is_cut_short(view, &summary)) {
+        whole = AddedField(None);
+    }
+    Ok(AddedField(value.map(|value| Arc::new(InitialSummary { request, value, whole }))))
 }
 
 /// Fails with the ledger's own rejection if storing patient details is unsupported or disabled. It

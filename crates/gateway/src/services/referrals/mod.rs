@@ -62,7 +62,9 @@ impl ReferralService for ReferralHandler {
             return call.respond(Err(ErrorReason::ReferralNeedsStaff.into()));
         }
         let summary = details::initial_summary(&self.0, &call, &input, input.summary.as_ref());
-        let summary_omitted = input.summary.is_some() && summary.is_ok_and(|it| it.0.is_none());
+        let summary_omitted = summary.is_ok_and(|it| {
+            details::is_summary_omitted(&self.0, input.summary.as_ref(), it.0.as_deref())
+        });
         let response = self.create_for_patient(&call, &input).await;
         let suggestion = triage_suggestion(input.findings.as_ref());
         let response = response.map(|response| v1::ReferralChangeResponse {

@@ -7,6 +7,7 @@ mod contacts;
 mod details;
 mod devices;
 mod incidents;
+mod long_reasons;
 mod notes;
 mod offline;
 mod pathways;

@@ -136,7 +136,7 @@ fn notes_are_stored_with_the_reason() {
 
     assert_eq!(stored("1a vez;en ayunas;Calle 1"), (VisitType::FirstVisit, "en ayunas".into()));
     assert_eq!(stored("Control;en ayunas;").1, "Control. en ayunas");
-    assert_eq!(stored(&format!("Control;{};", "ayuno ".repeat(40))).1, "Control");
+    assert_eq!(stored(&format!("Control;{};", "ayuno ".repeat(420))).1, "Control");
 }
 
 #[test]

@@ -94,7 +94,7 @@ fn past_tense(phrases: &[Phrase<'_>]) -> Vec<bool> {
         is_past |=
             phrase.is(Role::History) || phrase.has(Cue::Past) || is_remote_date(phrases, index);
 
-        // `antecedente de EPOC, intubado` returns to the present, and weeks of gestation are of now.
+        // `antecedente de EPOC, intubado` returns to the present, as weeks of gestation do.
         let is_present = phrase.gap == Gap::Pause || phrase.is(Role::Gestation);
         past.push(is_past && !is_present);
     }

@@ -128,8 +128,8 @@ fn has_same_ends(one: &str, other: &str) -> bool {
     one.bytes().next() == other.bytes().next() && one.bytes().last() == other.bytes().last()
 }
 
-/// Whether a word that sounds like `heard` can only be a slip for one that affects the need. Another
-/// letter often makes another word, as `localización` is not `focalización`.
+/// Whether a word that sounds like `heard` can only be a slip for one that affects the need.
+/// Another letter often makes another word, as `localización` is not `focalización`.
 fn is_slip(heard: &str, known: &str) -> bool {
     let has_no_other_letter = || {
         let mut letters = known.as_bytes().to_vec();

@@ -537,7 +537,10 @@ fn invalid_addition_names_the_entry_and_the_remedy() {
     }
 }
 
-const ANY_TEXT: &str = r"(\PC{0,3}|[0-9./ ]{1,12}|[ab.]{4}| (a|de|sin|RN|m|UCI|rojo|motivo|madre|hace|2019|años|\+TAC) ){0,30}";
+const ANY_TEXT: &str = concat!(
+    r"(\PC{0,3}|[0-9./ ]{1,12}|[ab.]{4}|",
+    r" (a|de|sin|RN|m|UCI|rojo|motivo|madre|hace|2019|años|\+TAC) ){0,30}"
+);
 
 proptest::proptest! {
     #[test]

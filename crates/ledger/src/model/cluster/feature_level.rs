@@ -359,6 +359,8 @@ features! {
     DetailsOnDisk = 12,
     /// The event of an extension says whether it extended a booking or a hold.
     BookingExtensions = 12,
+    /// A case summary can have a long reason, which stays on disk.
+    LongReasons = 13,
 }
 
 impl Default for FeatureLevel {

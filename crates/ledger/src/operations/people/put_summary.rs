@@ -3,7 +3,8 @@
 use crate::events::EventKind;
 use crate::events::details::DetailsEvent;
 use crate::model::{
-    AddedField, AgeGroup, Case, CaseSummary, Encrypted, FacilityId, InitialSummary,
+    AddedField, AgeGroup, Case, CaseSummary, Encrypted, FacilityId, InitialSummary, ReasonStub,
+    Sealed,
 };
 use crate::outcome::Done;
 use crate::rejection::Rejection;
@@ -22,6 +23,9 @@ pub struct PutSummary {
     /// The age group that the summary's age requires, which the case's bed must suit.
     #[level(AgeCorrections)]
     pub age: AddedField<AgeGroup>,
+    /// The summary with the whole of a long reason, of which `value` has only the start.
+    #[level(LongReasons)]
+    pub whole: AddedField<Sealed>,
 }
 
 impl PutSummary {
@@ -47,9 +51,20 @@ impl PutSummary {
         let person =
             patient.map(|id| context.state.people.person(id)).transpose()?.map(|(id, _)| id);
 
-        let summary =
-            |value| CaseSummary { person, written_for: case, value, request: AddedField(request) };
-        context.state.details.put_summary(case, self.value.clone().map(summary));
+        let whole = self.whole.0.as_ref().filter(|_| self.value.is_some());
+        let stub = whole.map(|value| ReasonStub::new(context.moment, value));
+        let summary = self.value.clone().map(|value| CaseSummary {
+            person,
+            written_for: case,
+            value,
+            request: AddedField(request),
+            whole: AddedField(stub),
+        });
+        context.state.details.put_summary(case, summary);
+        if let Some((stub, value)) = stub.zip(whole) {
+            context.state.details.values.put_reason(stub, value.clone());
+        }
+
         let event = EventKind::Details(DetailsEvent::SummaryChanged { case });
         let facilities = self.receiving_facilities(context);
         if facilities.is_empty() {
@@ -87,8 +102,12 @@ impl ApplyContext<'_> {
         summary: &AddedField<Arc<InitialSummary>>,
     ) {
         if let Some(summary) = &summary.0 {
-            let put =
-                PutSummary { case, value: Some(summary.value.clone()), age: AddedField(None) };
+            let put = PutSummary {
+                case,
+                value: Some(summary.value.clone()),
+                age: AddedField(None),
+                whole: summary.whole.clone(),
+            };
             put.store(self, Some(summary.request)).ok();
         }
     }

@@ -223,12 +223,19 @@ impl Details {
 
     /// Replaces a case's summary, or removes it.
     pub fn put_summary(&mut self, case: Case, summary: Option<CaseSummary>) {
+        // The new summary may have the former's long reason, which must then survive.
+        if let Some(stub) = summary.as_ref().and_then(|summary| summary.whole.0) {
+            self.values.retain_reason(stub);
+        }
         if self.summaries.contains_key(&case)
             && let Some(former) = self.summaries.remove(&case)
         {
             self.summaries_digest = self.summaries_digest.minus(summary_hash(case, &former));
             if let Some(person) = former.person {
                 self.cases_by_person.remove(&(person, case));
+            }
+            if let Some(stub) = former.whole.0 {
+                self.values.release_reason(stub);
             }
         }
         if let Some(summary) = summary {
@@ -264,7 +271,13 @@ impl Details {
             let stub = NonZeroU128::new(key).map(|key| FieldsStub::new(PersonId(key), fields));
             self.people.get(key).map(DetailsRecord::fields) == stub
         };
+        let mut reason_uses = BTreeMap::new();
+        for stub in self.summaries.values().filter_map(|summary| summary.whole.0) {
+            *reason_uses.entry(stub).or_default() += 1;
+        }
+
         self.by_last_use == LastUseIndex::build(&self.people)
+            && self.values.reason_uses().eq(reason_uses)
             && self.values.unsaved().all(matches_stub)
             && self.registered().all(is_indexed)
             && self.registered().count() as u64

@@ -31,8 +31,12 @@ fn script_with_stored_details() -> (Script, [PersonId; 2]) {
     for person in [first, second] {
         apply(&mut script, put_phone(person, 1)).unwrap();
     }
-    let summary =
-        PutSummary { case: BOOKING, value: Some(encrypted_value(9)), age: AddedField(None) };
+    let summary = PutSummary {
+        case: BOOKING,
+        value: Some(encrypted_value(9)),
+        age: AddedField(None),
+        whole: AddedField(Sealed::new(&[1; 900])),
+    };
     apply(&mut script, Operation::PutSummary(summary)).unwrap();
     (script, [first, second])
 }
@@ -85,6 +89,7 @@ fn details_are_kept_while_active_and_for_the_retention_period() {
         assert_eq!(script.line(line), "ok");
         assert_eq!(people.map(|person| script.ledger.details(person).is_some()), kept, "{line}");
         assert_eq!(script.ledger.case_summary(BOOKING).is_some(), has_summary, "{line}");
+        assert_eq!(script.ledger.unsaved_reason_count(), usize::from(has_summary), "{line}");
     }
 }
 
@@ -129,6 +134,35 @@ fn erasure_destroys_details_and_summaries_of_merged_records() {
     assert_eq!(script.ledger.details_count(), 1);
     assert_eq!(script.line("2 o1 erase 2"), "ok");
     assert_eq!((script.ledger.details_count(), script.ledger.all_case_summaries().count()), (0, 0));
+}
+
+#[test]
+fn long_reason_follows_its_summary() {
+    let (mut script, _) = script_with_stored_details();
+    let stored = |script: &Script| {
+        assert_eq!(script.ledger.find_violation(), None);
+        assert_eq!(script.ledger.all_long_reasons().count(), script.ledger.unsaved_reason_count());
+        let reasons = script.ledger.all_long_reasons();
+        Vec::from_iter(reasons.map(|stub| script.ledger.long_reason(stub).bytes()[0]))
+    };
+    let put = |byte: u8| {
+        let whole = AddedField(Sealed::new(&[byte; 900]));
+        let value = Some(encrypted_value(byte));
+        Operation::PutSummary(PutSummary { case: BOOKING, value, age: AddedField(None), whole })
+    };
+
+    for byte in [1, 2] {
+        apply(&mut script, put(byte)).unwrap();
+        assert_eq!(stored(&script), [byte]);
+    }
+    script.lines("1 o1 same 1 2 => person 2");
+    assert_eq!(stored(&script), [2]);
+    script.lines("2 o1 erase 2 => ok");
+    assert!(stored(&script).is_empty());
+
+    script.ledger.set_level_for_test(FeatureLevel(12));
+    let level = FeatureLevel(13);
+    assert_eq!(apply(&mut script, put(3)), Err(Rejection::UpgradeUnfinished { level }));
 }
 
 #[test]

@@ -37,6 +37,7 @@ pub fn rebuild_ledger(ledger: &Ledger) -> Ledger {
         assert!(records.load_details(id, details.clone()).is_err(), "a duplicate must be rejected");
     }
     ledger.all_case_summaries().for_each(|(case, it)| records.load_summary(case, it.clone()));
+    ledger.all_long_reasons().for_each(|it| records.load_long_reason(it, ledger.long_reason(it)));
     ledger.affiliation_feeds().for_each(|(code, feed)| records.load_feed(code, feed));
     ledger
         .revoked_credentials()

@@ -32,7 +32,15 @@ fn with_adult_ward(level: u8, lines: &str) -> Script {
 
 fn put_summary(script: &mut Script, case: Case, age: AgeGroup) -> Result<(), Rejection> {
     let value = Some(encrypted_value(1));
-    apply(script, Operation::PutSummary(PutSummary { case, value, age: AddedField(Some(age)) }))
+    apply(
+        script,
+        Operation::PutSummary(PutSummary {
+            case,
+            value,
+            age: AddedField(Some(age)),
+            whole: AddedField(None),
+        }),
+    )
 }
 
 fn put_birth_date(script: &mut Script, byte: u8, age: AgeGroup) {

@@ -154,7 +154,12 @@ fn details_are_restored_and_need_their_key() {
             add_only,
             age: AddedField(None),
         }),
-        Operation::PutSummary(PutSummary { case, value: Some(value), age: AddedField(None) }),
+        Operation::PutSummary(PutSummary {
+            case,
+            value: Some(value),
+            age: AddedField(None),
+            whole: AddedField(Sealed::new(&[1; 900])),
+        }),
     ] {
         let author = author(1, Role::Operator);
         let applied =
@@ -164,6 +169,7 @@ fn details_are_restored_and_need_their_key() {
     let ledger = restored(&written(&country.ledger)).expect("the checkpoint restores");
     assert_eq!((ledger.find_violation(), ledger.digest()), (None, country.ledger.digest()));
     assert!(ledger.details(person(1)).is_some() && ledger.case_summary(case).is_some());
+    assert_eq!(ledger.all_long_reasons().count(), 1);
 
     let tokens = (u32::from(link(1).version.get()), 11);
     let recorded = [tokens, (7, 77)].into();

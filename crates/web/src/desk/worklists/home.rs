@@ -2,7 +2,7 @@
 
 use super::{Worklist, Worklists, deadline, render_page, sidebar};
 use crate::components::page::Page;
-use crate::components::patients::PatientsByCase;
+use crate::components::patients::{PatientsByCase, reason_start};
 use crate::components::recovery::{self, Part};
 use crate::components::tabs::BOARD_URL;
 use crate::components::{booking, card, live};
@@ -169,7 +169,7 @@ impl Home {
         let ward = ward.filter(|it| is_own_turn || it.name != item.owner_facility);
         let summary = self.patients.summary(&item.name);
         let age = ui::optional(summary.map(|it| context.age_and_sex(it)));
-        let reason = ui::optional(summary.map(|it| &it.reason));
+        let reason = ui::optional(summary.map(|it| reason_start(&it.reason)));
         let waited = ui::optional(item.request_time.map(|time| context.render_age(time)));
         let due = deadline(item).filter(|_| item.stage() < Stage::Arrived && item.alert == 0);
         let due = due.map(|time| context.deadline(time, &item.time_zone).clock);

@@ -1,7 +1,7 @@
 //! The selected referral: what its sender asks, and the proposed appointment.
 
 use super::{Entry, answer, filter, list};
-use crate::components::patients::headline;
+use crate::components::patients::{headline, is_short_reason, whole_reason};
 use crate::components::{attachments, booking, hours, places};
 use crate::referrals::{self, page::ReferralView};
 use crate::request::context::RequestContext;
@@ -80,6 +80,9 @@ fn render_header(context: &RequestContext<'_>, entry: &Entry, view: &ReferralVie
             (ui::action_menu(context, "more", menu))
         }
         (facts)
+        @if let Some(reason) = summary.map(|it| &it.reason).filter(|it| !is_short_reason(it)) {
+            p { (whole_reason(reason)) }
+        }
     } }
 }
 

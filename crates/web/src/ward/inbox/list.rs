@@ -2,7 +2,7 @@
 
 use super::{Entry, PAGE, Tray, filter};
 use crate::components::datetime;
-use crate::components::patients::headline;
+use crate::components::patients::{headline, reason_start};
 use crate::limits::ROWS_MAX;
 use crate::request::context::RequestContext;
 use crate::request::error::{PageError, Required};
@@ -106,14 +106,14 @@ pub(super) fn service_filter(
     ui::filter_form(PAGE, &context.fields.only(&["tray"]), select)
 }
 
-/// Returns the reason for a referral or, without one, its number.
+/// Returns the start of the reason for a referral or, without one, its number.
 pub(super) fn title(
     context: &RequestContext<'_>,
     entry: &Entry,
     summary: Option<&v1::CaseSummary>,
 ) -> String {
     match summary {
-        Some(summary) if !summary.reason.is_empty() => capitalize(&summary.reason),
+        Some(summary) if !summary.reason.is_empty() => capitalize(&reason_start(&summary.reason)),
         _ => t!(context, "web-ward-referral-id", id = entry.id),
     }
 }

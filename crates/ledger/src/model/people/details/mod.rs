@@ -1,11 +1,14 @@
 //! Patient details and case summaries. The gateway encrypts them, and the ledger cannot read them.
 
+mod long_reason;
 mod packed;
 mod record;
 
+pub use long_reason::ReasonStub;
 pub use packed::PackedDetails;
 pub use record::{DetailsRecord, FieldsStub};
 
+use super::envelope::Sealed;
 use super::person::PersonId;
 use crate::collections::thin_slice::ThinSlice;
 use crate::digest::{Digester, Digestible};
@@ -244,10 +247,12 @@ pub struct CaseSummary {
     /// that the summary is stored under, because a moved booking inherits the old booking's
     /// summary.
     pub written_for: Case,
-    /// The encrypted summary.
+    /// The encrypted summary, with only the start of a long reason.
     pub value: Encrypted,
     /// The request that created the case, if `value` was encrypted for that instead.
     pub request: AddedField<u128>,
+    /// The summary with the whole of a long reason, which stays on disk.
+    pub whole: AddedField<ReasonStub>,
 }
 
 /// The summary in the command that creates its case.
@@ -255,8 +260,11 @@ pub struct CaseSummary {
 pub struct InitialSummary {
     /// The request ID that `value` was encrypted for, because the case has no ID yet.
     pub request: u128,
-    /// The encrypted summary.
+    /// The encrypted summary, with only the start of a long reason.
     pub value: Encrypted,
+    /// The encrypted summary with the whole of a long reason.
+    #[level(LongReasons)]
+    pub whole: AddedField<Sealed>,
 }
 
 /// It is excluded from the request's hash, because a retry may encrypt it with a newer key.

@@ -2,6 +2,7 @@
 
 use super::Agenda;
 use super::visits::Visits;
+use crate::components::patients::reason_start;
 use crate::limits::ROWS_MAX;
 use crate::ui::{self, Button, Icon};
 use crate::ward::clinic::contacts::Contacts;
@@ -60,7 +61,8 @@ pub(super) async fn render(agenda: &Agenda<'_>, all: &[Appointment]) -> Html {
 /// Renders a patient's phone and reason for paper only, because other patients may see the screen.
 fn printed_details(contacts: &Contacts<'_>, booking: &str) -> Html {
     let summary = contacts.patients.summary(booking);
-    let reason = ui::optional(summary.map(|it| contacts.clinic.context.reason_for_care(it)));
+    let reason =
+        ui::optional(summary.map(|it| reason_start(&contacts.clinic.context.reason_for_care(it))));
     html! { div.printed { (ui::meta(&[&contacts.phone(booking), &reason])) } }
 }
 

@@ -3,6 +3,7 @@
 use super::queue::Queue;
 use super::{LIST_PAGE, step_fields, visit_url};
 use crate::components::page::Page;
+use crate::components::patients::reason_start;
 use crate::components::staff::login_resource;
 use crate::components::{datetime, layout};
 use crate::referrals::worklist;
@@ -108,7 +109,7 @@ fn facts(contacts: &Contacts<'_>, visit: &Appointment) -> Html {
     let context = contacts.clinic.context;
     let summary = contacts.patients.summary(&visit.booking.name);
     let age = ui::optional(summary.map(|it| context.age_and_sex(it)));
-    let reason = ui::optional(summary.map(|it| context.reason_for_care(it)));
+    let reason = ui::optional(summary.map(|it| reason_start(&context.reason_for_care(it))));
     ui::meta(&[&age, &reason, &contacts.number(&visit.booking.name)])
 }
 

@@ -14,7 +14,6 @@ use api::v1::need::Kind;
 use api::v1::{self, ReferralStage as Stage};
 use i18n::t;
 use input::values::need::ParsedNeed;
-use ledger::limits::REASON_BYTES_MAX;
 use maud::{Html, html};
 use output::tables::{labels, pathways};
 use serde::Deserialize;
@@ -129,8 +128,8 @@ pub async fn panel(
                 std::iter::once(no_code).chain(codes)).value(typed.text("code")))
         }
         @if context.caller.details_enabled {
-            (Field::text("reason", t!(context, "web-ward-reason")).value(typed.text("reason"))
-                .max_length(REASON_BYTES_MAX).required())
+            (Field::text_area("reason", t!(context, "web-ward-reason")).value(typed.text("reason"))
+                .required())
         }
         small { (t!(context, "web-consulting-refer-hint")) }
         (ui::action_bar(send.main()))

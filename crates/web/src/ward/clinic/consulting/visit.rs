@@ -2,6 +2,7 @@
 
 use super::queue::is_own_consultation;
 use super::{LIST_PAGE, refer, step_fields};
+use crate::components::patients::boxed_reason;
 use crate::components::staff::login_resource;
 use crate::components::{datetime, layout};
 use crate::patient::{self, PageParts};
@@ -130,8 +131,9 @@ async fn orders_card(clinic: &Clinic<'_>, visit: Option<&Appointment>, fields: &
 
     let booking = &visit.booking;
     let patients = context.fetch_patients(vec![&booking.name]).await;
-    let reason =
-        ui::optional(patients.summary(&booking.name).map(|it| context.reason_for_care(it)));
+    let reason = ui::optional(
+        patients.summary(&booking.name).map(|it| boxed_reason(&context.reason_for_care(it))),
+    );
     let other = booking.consultation_author.filter(|_| !is_own_consultation(context, booking));
     let other = Vec::from_iter(other.as_ref().map(login_resource));
     let names = context.fetch_staff_names(other.clone()).await;
