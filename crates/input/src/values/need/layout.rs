@@ -78,9 +78,13 @@ impl<'a> Layout<'a> {
             let is_doubtful = |it: &Phrase<'_>| it.term.is_ambiguous && it.term.area.is_some();
             self.phrases[*cut..].iter().any(|it| !it.is_shorthand() || is_doubtful(it))
         };
+        let has_colon =
+            |at: usize| self.text[self.phrases[at].span.end..].trim_start().starts_with(':');
 
         match (keyword, complete.filter(is_prose)) {
-            (Some(keyword), _) if keyword == opening => self.marked(keyword),
+            (Some(keyword), cut) if keyword == opening && (cut.is_none() || has_colon(keyword)) => {
+                self.marked(keyword)
+            }
             (_, Some(cut)) => self.with_note(cut),
             (Some(keyword), None) if is_line(&self.phrases[..keyword]) => self.marked(keyword),
             _ if is_line(&self.phrases) => self.request(self.text.len()),
@@ -240,11 +244,13 @@ impl<'a> Layout<'a> {
     /// note cannot change the place that staff chose.
     fn lift_requests(&self, asked: &[&Phrase<'_>], parts: &mut Parts) {
         let mut note = words::scan(&parts.note, self.vocabulary);
+        let is_brief = evidence::is_brief(&note);
         let mut lifted = Vec::new();
         let mut hints_at_triage = false;
         for (index, phrase) in note.iter().enumerate().filter(|(_, it)| it.is_affirmed()) {
             match triage::colour_at(&note, index).filter(|_| phrase.correction.is_none()) {
                 Some(Colour::Named) => lifted.push(index),
+                Some(Colour::Bare) if is_brief && phrase.key == "ROJO" => lifted.push(index),
                 Some(Colour::Bare | Colour::Doubtful) => {
                     hints_at_triage |= !phrase.term.is_ambiguous
                 }
@@ -264,7 +270,7 @@ impl<'a> Layout<'a> {
         let is_ward = |at: &usize| note[*at].is(Role::Keyword) && self.is_place(&note[*at]);
         let wards: Vec<_> = (0..note.len()).filter(is_ward).collect();
         let specialty = specialty.filter(|_| !has_place && !is_emergency && wards.is_empty());
-        if !has_place || evidence::is_brief(&note) {
+        if !has_place || is_brief {
             lifted.extend(wards);
         }
 
