@@ -6,7 +6,7 @@ use super::{created_commitments, grant_response, hold_expiry};
 use crate::admission::CallContext;
 use crate::errors::ApiError;
 use crate::limits::AGREED_DAYS_MAX;
-use crate::services::details::initial_summary;
+use crate::services::details::{initial_summary, is_summary_omitted};
 use crate::services::needs;
 use crate::state::GatewayState;
 use api::convert::{booking, place, request};
@@ -48,7 +48,8 @@ pub(super) async fn hold(
     response.expire_time = hold_expiry(&view, &changed.done).and_then(time::timestamp);
     response.in_the_way =
         gateway.find_conflicts(call, &changed, created_commitments(&changed)).await;
-    response.summary_omitted = input.summary.is_some() && summary.0.is_none();
+    response.summary_omitted =
+        is_summary_omitted(gateway, input.summary.as_ref(), summary.0.as_deref());
     response.suggested_pathways = suggested_pathways(gateway, &input.legs, input.summary.as_ref());
     Ok(response)
 }
@@ -88,7 +89,8 @@ pub(super) async fn book(
         .with_latest_view(|view| grant_response(view, &changed, Status::Booked, requested_place))?;
     response.in_the_way =
         gateway.find_conflicts(call, &changed, created_commitments(&changed)).await;
-    response.summary_omitted = input.summary.is_some() && summary.0.is_none();
+    response.summary_omitted =
+        is_summary_omitted(gateway, input.summary.as_ref(), summary.0.as_deref());
     response.suggested_pathways = suggested_pathways(gateway, &input.legs, input.summary.as_ref());
     Ok(response)
 }

@@ -1,6 +1,6 @@
 //! The summary of a referral request that repeats an emergency.
 
-use super::encryption::decrypt_summary;
+use super::summary::decrypt_summary;
 use crate::admission::CallContext;
 use crate::state::GatewayState;
 use api::convert::request;
@@ -64,5 +64,5 @@ pub(in crate::services) fn stored_summary(
     case: Case,
 ) -> Option<v1::CaseSummary> {
     let keys = gateway.details_keys().ok()?;
-    decrypt_summary(&keys, view.case_summary(case)?)
+    decrypt_summary(&keys, view, view.case_summary(case)?)
 }

@@ -362,6 +362,8 @@ features! {
     /// A need records that its pathway was assumed or declined, and staff can remove a referral's
     /// pathway.
     PathwayAnswers = 13,
+    /// A case summary can have a long reason, which stays on disk.
+    LongReasons = 13,
 }
 
 impl Default for FeatureLevel {
